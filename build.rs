@@ -56,7 +56,7 @@ mod rows;
     unreachable_pub,
     reason = "only the rule's format is used here"
 )]
-#[path = "src/span.rs"]
+#[path = "src/span/mod.rs"]
 mod span;
 
 /// A table: the file it is in, and what makes Rust of its text.

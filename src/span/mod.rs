@@ -1,6 +1,10 @@
-//! Where something stands: byte ranges of a text.
+//! Positions: byte ranges of a text, and for rendered text where each range was written.
+
+mod origins;
 
 use std::ops::Range;
+
+pub use origins::{Gap, Origin, OriginId, OriginRole, Origins, RenderedText};
 
 /// A half-open range of bytes of one text. Always on character boundaries.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]

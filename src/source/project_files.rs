@@ -1,0 +1,21 @@
+//! Read access to the files of a project, for what is made of many of them: charts and kustomizations.
+
+use std::sync::Arc;
+
+use super::ReadError;
+
+/// The files that a renderer can read.
+///
+/// Paths are relative to the root of the project, with `/` between segments and without `.` and `..`; the root itself is `""`.
+/// A link that leads out of the project counts as missing.
+pub trait ProjectFiles: Sync {
+    /// The bytes of a regular file.
+    ///
+    /// # Errors
+    ///
+    /// When there is no such file, or it cannot be read or is too large.
+    fn read(&self, path: &str) -> Result<Arc<[u8]>, ReadError>;
+
+    /// The names in a directory, sorted, each with whether it is a directory; `None` if `path` is not a directory.
+    fn list(&self, path: &str) -> Option<Vec<(String, bool)>>;
+}

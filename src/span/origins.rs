@@ -1,0 +1,157 @@
+//! Where each range of a rendered text was written: the template, values file, patch or base that the user can edit.
+
+use std::iter;
+use std::sync::Arc;
+
+use super::{Location, Span};
+
+/// An [`Origin`] of one [`RenderedText`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct OriginId(u32);
+
+/// What wrote a range of rendered text.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum OriginRole {
+    /// A manifest that was taken over as it is.
+    Manifest,
+    /// The text or an action of a template.
+    Template,
+    /// A key in a values file, or in the values of a release.
+    Value,
+    /// A patch.
+    Patch,
+    /// An option of a kustomization, such as `namePrefix` or an entry of `images`.
+    Option,
+    /// An input of a generator: a literal, a line of a file, or a whole file.
+    Generator,
+}
+
+/// Where a piece of rendered text was written.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct Origin {
+    /// The characters to edit; its source is an index into [`RenderedText::files`].
+    pub location: Location,
+    /// What stands there.
+    pub role: OriginRole,
+    /// What this one replaced or came through: the field in the base under a patch, the template action that printed a value.
+    pub previous: Option<OriginId>,
+}
+
+/// Something that could not be rendered. Nothing that it might contain is missing.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Gap {
+    /// The entry that asks for it, such as a remote base or a dependency that was not downloaded.
+    pub location: Location,
+    /// What is not there, for a reader: "remote base `https://…` is not downloaded".
+    pub reason: String,
+}
+
+/// The output of a chart or kustomization, with the origin of each character.
+#[derive(Clone, Debug, Default)]
+pub struct RenderedText {
+    /// YAML documents.
+    pub text: String,
+    /// The files that origins point into, by their paths relative to the project's root.
+    pub files: Vec<Arc<str>>,
+    /// Who wrote which part of the text.
+    pub origins: Origins,
+    /// What could not be rendered.
+    pub gaps: Vec<Gap>,
+}
+
+/// For consecutive ranges of a text, where they come from.
+#[derive(Clone, Debug, Default)]
+pub struct Origins {
+    all: Vec<Origin>,
+    /// The end of each range, in bytes, and its origin. A range begins where the one before it ends.
+    ranges: Vec<(u32, Option<OriginId>)>,
+}
+
+impl Origins {
+    /// Adds an origin that ranges and other origins can refer to.
+    pub fn add(&mut self, origin: Origin) -> OriginId {
+        self.all.push(origin);
+        OriginId(self.all.len() as u32 - 1)
+    }
+
+    /// Gives all bytes from the end of the last range up to `end` this origin; `None` for text that nobody wrote, such as separators.
+    pub fn extend_to(&mut self, end: usize, origin: Option<OriginId>) {
+        let end = end as u32;
+        match self.ranges.last_mut() {
+            Some((last, _)) if *last >= end => {}
+            Some((last, same)) if *same == origin => *last = end,
+            None if end == 0 => {}
+            _ => self.ranges.push((end, origin)),
+        }
+    }
+
+    /// The ranges that share bytes with `span`, in order, each cut to it. An empty span has the origin of the byte before it.
+    pub fn within(&self, span: Span) -> impl Iterator<Item = (Span, OriginId)> + '_ {
+        let start = if span.is_empty() {
+            span.start.saturating_sub(1)
+        } else {
+            span.start
+        };
+        let first = self.ranges.partition_point(|(end, _)| *end <= start);
+        let mut from = start;
+        let ranges = self.ranges[first..].iter();
+        let ranges = ranges.map_while(move |&(end, origin)| {
+            let begin = from;
+            from = end;
+            (begin < span.end.max(start + 1)).then_some((begin, end.min(span.end), origin))
+        });
+        ranges.filter_map(|(begin, end, origin)| {
+            let span = Span::new(begin as usize, end.max(begin) as usize);
+            Some((span, origin?))
+        })
+    }
+
+    /// An origin, then what it replaced or came through, and so on.
+    pub fn chain(&self, id: OriginId) -> impl Iterator<Item = &Origin> {
+        iter::successors(self.get(id), |origin| self.get(origin.previous?))
+    }
+
+    fn get(&self, id: OriginId) -> Option<&Origin> {
+        self.all.get(id.0 as usize)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::span::SourceId;
+
+    fn origin(start: usize, end: usize, previous: Option<OriginId>) -> Origin {
+        Origin {
+            location: Location {
+                source: SourceId(0),
+                span: Span::new(start, end),
+            },
+            role: OriginRole::Manifest,
+            previous,
+        }
+    }
+
+    #[test]
+    fn ranges_are_found_by_the_bytes_that_they_share() {
+        let mut origins = Origins::default();
+        let base = origins.add(origin(3, 5, None));
+        let patch = origins.add(origin(7, 9, Some(base)));
+        origins.extend_to(4, Some(base));
+        origins.extend_to(6, None);
+        origins.extend_to(10, Some(patch));
+        let within = |start, end| origins.within(Span::new(start, end)).collect::<Vec<_>>();
+        assert_eq!(within(0, 2), [(Span::new(0, 2), base)]);
+        assert_eq!(within(4, 6), []);
+        assert_eq!(
+            within(2, 8),
+            [(Span::new(2, 4), base), (Span::new(6, 8), patch)]
+        );
+        assert_eq!(within(10, 10), [(Span::new(9, 10), patch)]);
+        assert_eq!(within(12, 14), []);
+        let starts = origins
+            .chain(patch)
+            .map(|origin| origin.location.span.start);
+        assert_eq!(starts.collect::<Vec<_>>(), [7, 3]);
+    }
+}
