@@ -53,6 +53,7 @@ mod roles;
 mod rows;
 #[expect(
     dead_code,
+    unused_imports,
     unreachable_pub,
     reason = "only the rule's format is used here"
 )]

@@ -21,7 +21,7 @@ use seaworthy::manifest::{Object, objects};
 use seaworthy::report::{self, Format, View};
 use seaworthy::rule::Rule;
 use seaworthy::schema;
-use seaworthy::source::{self, Excludes, SourceKind, Usage};
+use seaworthy::source::{self, Excludes, FilePurpose, SourceKind};
 use seaworthy::span::SourceId;
 use seaworthy::yaml::{Document, Syntax, Tree};
 
@@ -251,7 +251,7 @@ fn manifest(text: &str) -> Input {
     Input {
         path: "manifest.yaml".into(),
         kind: SourceKind::Manifest,
-        usage: Usage::default(),
+        usage: FilePurpose::default(),
         syntax: seaworthy::yaml::Syntax::Yaml,
         text: Ok(text.to_owned()),
     }

@@ -30,7 +30,7 @@ pub enum Request {
     /// Show the page of a rule.
     Explain(String, config::Page, config::RuleSource),
     /// Translate the configurations of other linters.
-    Import(config::Importing),
+    Import(config::ImportOptions),
     /// Write a first configuration.
     Init,
     /// List the rules.
@@ -71,7 +71,7 @@ pub fn parse(arguments: impl IntoIterator<Item = OsString>) -> Result<Request, F
             None => Request::Rules(format.into(), rules.into()),
         },
         Command::Test { paths, rules } => Request::Test(paths, rules.into()),
-        Command::Import(import) => Request::Import(config::Importing {
+        Command::Import(import) => Request::Import(config::ImportOptions {
             files: import.files,
             kubeconform: import.kubeconform,
             write: import.write,

@@ -34,7 +34,7 @@ pub enum Confidence {
 /// What the API server does about what a rule says.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum Server {
+pub enum ApiServerAction {
     /// It refuses the object.
     Refuses,
     /// It accepts the object and warns.
@@ -46,7 +46,7 @@ pub enum Server {
 /// What a finding is about: how much of it matters in a text that nobody applies to production.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum Concern {
+pub enum ProblemKind {
     /// Whether the text can be read at all.
     Syntax,
     /// Whether it does what it is written for.
@@ -76,7 +76,7 @@ pub enum Applicability {
     Safe,
 }
 
-/// Bytes to replace by a text. A rule knows a [`Location`], a finding a [`Place`].
+/// Bytes to replace by a text. A rule knows a [`Location`], a finding a [`ResolvedLocation`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Edit<At = Location> {
     /// What goes; empty for an insertion.
@@ -157,7 +157,7 @@ pub struct Excerpt {
 
 /// A location made concrete: a path, two positions, and the lines around.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Place {
+pub struct ResolvedLocation {
     /// As the user wrote it or as discovered below what he wrote, `/` between segments; `<stdin>` for standard input.
     pub path: Arc<str>,
     /// The first character.
@@ -168,7 +168,7 @@ pub struct Place {
     pub excerpt: Arc<Excerpt>,
 }
 
-impl Place {
+impl ResolvedLocation {
     /// The bytes of the source.
     #[must_use]
     pub fn span(&self) -> Span {
@@ -183,7 +183,7 @@ impl Place {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Related {
     /// Where.
-    pub place: Place,
+    pub place: ResolvedLocation,
     /// What is to be seen there.
     pub message: String,
 }
@@ -207,7 +207,7 @@ pub struct ObjectName {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Suppression {
     /// Where the words stand that silence it.
-    pub place: Place,
+    pub place: ResolvedLocation,
     /// Its words about why; may be empty.
     pub reason: String,
     /// The other linter whose mark it is.
@@ -243,13 +243,13 @@ pub struct Finding {
     /// How sure the rule is.
     pub confidence: Confidence,
     /// What the API server itself does about it; nothing when it does not care.
-    pub server: Option<Server>,
+    pub server: Option<ApiServerAction>,
     /// One line, lower case, names in backticks.
     pub message: String,
     /// What to write instead; may hold YAML to paste, indented for the place.
     pub help: Option<Arc<str>>,
     /// The place to point at.
-    pub place: Place,
+    pub place: ResolvedLocation,
     /// The other places.
     pub related: Vec<Related>,
     /// How many of them, from the first, are a way from one object to the next that begins at the place.
@@ -267,7 +267,7 @@ pub struct Finding {
     /// People are shown one finding for all findings of one topic in one object.
     pub topic: Option<Arc<str>>,
     /// A change that would resolve it.
-    pub fix: Option<Box<Fix<Place>>>,
+    pub fix: Option<Box<Fix<ResolvedLocation>>>,
     /// Set when something silences it.
     pub suppressed: Option<Box<Suppression>>,
 }
@@ -280,7 +280,7 @@ pub struct Problem {
     /// The way out.
     pub help: Option<String>,
     /// The place to point at.
-    pub place: Place,
+    pub place: ResolvedLocation,
     /// The other places.
     pub related: Vec<Related>,
 }
@@ -299,7 +299,7 @@ pub enum Outcome {
 /// One input and what became of it.
 #[derive(Clone, Debug)]
 pub struct Entry {
-    /// The path, as in `Place::path`.
+    /// The path, as in `ResolvedLocation::path`.
     pub path: Arc<str>,
     /// What became of it.
     pub outcome: Outcome,
@@ -343,7 +343,7 @@ impl Coverage {
 
 /// Inputs that were linted as one set.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Together {
+pub struct FileSetInfo {
     /// As in [`Entry::set`].
     pub set: Arc<str>,
     /// Why they are one set and no other inputs are in it, in a sentence.
@@ -379,7 +379,7 @@ pub struct Report {
     /// Every rule that ran, sorted by id.
     pub rules: Vec<RuleInfo>,
     /// The sets, sorted by what they are called.
-    pub sets: Vec<Together>,
+    pub sets: Vec<FileSetInfo>,
     /// What GitHub recognises the lines of findings by, by path and line; empty unless asked for, and without lines next to secrets.
     pub line_hashes: BTreeMap<Arc<str>, BTreeMap<u32, String>>,
 }

@@ -2,20 +2,20 @@
 
 mod accepted;
 mod applied;
-mod asked;
 mod charts;
-mod conclude;
-mod existing;
-mod frame;
-mod gathered;
-mod governed;
+mod coverage;
+mod directives;
+mod example;
+mod file_policy;
+mod file_set;
+mod finding_builder;
 mod kinds;
-mod ledger;
-mod marks;
 mod mask;
+mod object_index;
 mod overlays;
+mod report_builder;
+mod requested;
 mod set;
-mod trial;
 
 use std::collections::BTreeMap;
 use std::mem;
@@ -26,27 +26,27 @@ use std::sync::{Arc, OnceLock};
 use rayon::prelude::*;
 
 use crate::config::{DeclaredCluster, Policy};
-use crate::finding::{Entry, Finding, ObjectName, Place, Report, RuleInfo, Together};
+use crate::finding::{Entry, FileSetInfo, Finding, ObjectName, Report, ResolvedLocation, RuleInfo};
 use crate::manifest::{Cluster, ObjectSet};
 use crate::rule::Rule;
 use crate::rule::engine::Engine;
-use crate::source::{Discovery, ReadError, SourceKind, Usage, absolute};
+use crate::source::{Discovery, FilePurpose, ReadError, SourceKind, absolute};
 use crate::span::{Location, SourceId};
 use crate::value::Date;
 use crate::yaml::{Syntax, Tree};
-use asked::Asked;
 use charts::Charts;
-use existing::Existing;
-use frame::Frame;
-use gathered::Gathered;
-use governed::Varied;
-use kinds::FirstReading;
+use file_policy::VariantEngine;
+use file_set::FileSet;
+use kinds::DefinitionScan;
+use object_index::ObjectIndex;
 use overlays::Overlays;
-use set::Arena;
+use report_builder::ReportBuilder;
+use requested::RequestedPaths;
+use set::TreePool;
 
-pub use conclude::url;
-pub use governed::Variant;
-pub use trial::try_example;
+pub use example::run_example;
+pub use file_policy::Variant;
+pub use finding_builder::url;
 
 /// The rules of a run, and which of them are wanted.
 #[derive(Debug)]
@@ -54,7 +54,7 @@ pub struct Linter<'r> {
     rules: &'r [Rule],
     /// The first one governs what no other does; never empty.
     policies: Vec<Policy>,
-    variants: Vec<Varied<'r>>,
+    variants: Vec<VariantEngine<'r>>,
     clusters: &'r [DeclaredCluster],
     today: Date,
     compat: bool,
@@ -68,12 +68,12 @@ pub struct Linter<'r> {
 /// One text of a set, or why there is none.
 #[derive(Debug)]
 pub struct Input {
-    /// As in [`crate::finding::Place::path`].
+    /// As in [`crate::finding::ResolvedLocation::path`].
     pub path: Arc<str>,
     /// What it is, by name and place.
     pub kind: SourceKind,
     /// What it is there for.
-    pub usage: Usage,
+    pub usage: FilePurpose,
     /// By which rules it is read.
     pub syntax: Syntax,
     /// The text.
@@ -84,23 +84,23 @@ pub struct Input {
 pub type Observer<'o, T> = dyn Fn(&ObjectSet<'_>, &str, &PlaceOf<'_>) -> T + Sync + 'o;
 
 /// From a location in a text of a set to the place that a reader sees.
-pub type PlaceOf<'p> = dyn Fn(Location) -> Place + 'p;
+pub type PlaceOf<'p> = dyn Fn(Location) -> ResolvedLocation + 'p;
 
 /// How many sets are linted before what they leave behind is put together: until then it is there twice.
 const AT_ONCE: usize = 256;
 
 /// What one set leaves behind.
 #[derive(Debug, Default)]
-struct Outcome {
+struct SetResult {
     findings: Vec<Finding>,
     /// Findings that are wrong where another set holds the object that they miss.
     missing: Vec<(Finding, ObjectName)>,
-    existing: Existing,
+    existing: ObjectIndex,
     entries: Vec<Entry>,
     line_hashes: BTreeMap<Arc<str>, BTreeMap<u32, String>>,
     /// Words of marks that silenced something.
-    used: Vec<marks::Used>,
-    together: Option<Together>,
+    used: Vec<directives::Used>,
+    together: Option<FileSetInfo>,
 }
 
 /// Sets how many threads lint; 0 for one a core. Once a process, before the first run.
@@ -150,7 +150,7 @@ impl<'r> Linter<'r> {
     /// With rules whose parameters are others in places.
     #[must_use]
     pub fn varied(mut self, variants: &'r [Variant]) -> Self {
-        self.variants = variants.iter().map(Varied::new).collect();
+        self.variants = variants.iter().map(VariantEngine::new).collect();
         self
     }
 
@@ -193,19 +193,20 @@ impl<'r> Linter<'r> {
         let bytes = AtomicUsize::new(0);
         let readings = discovery.sources.par_iter();
         let readings = readings.map(|source| kinds::reading(source, &bytes));
-        let mut first = FirstReading::of(readings.collect());
+        let mut first = DefinitionScan::of(readings.collect());
         let deliveries = mem::take(&mut first.deliveries);
         let undeclared = |file: &str| self.undeclared(file);
-        let frames = Frame::all(discovery, self.clusters, deliveries, undeclared);
-        let asked = Asked::of(discovery);
+        let file_sets = FileSet::all(discovery, self.clusters, deliveries, undeclared);
+        let asked = RequestedPaths::of(discovery);
         let overlays = Overlays::of(&discovery.kustomizations);
-        let (frames, around): (Vec<_>, Vec<_>) =
-            frames.into_iter().partition(|frame| asked.count(frame) > 0);
+        let (file_sets, around): (Vec<_>, Vec<_>) = file_sets
+            .into_iter()
+            .partition(|file_set| asked.count(file_set) > 0);
         let charts = Charts::of(discovery, self.charts_in.as_deref());
-        let lint = |arena: &mut Arena, frame: &Frame| {
-            let (inputs, parsed) = read(discovery, frame, &first);
-            let frame = &*charts.tell(frame, &inputs);
-            let mut sources = frame.sources.iter().map(|&id| &discovery[id]);
+        let lint = |arena: &mut TreePool, file_set: &FileSet| {
+            let (inputs, parsed) = read(discovery, file_set, &first);
+            let file_set = &*charts.tell(file_set, &inputs);
+            let mut sources = file_set.sources.iter().map(|&id| &discovery[id]);
             let is_apart = sources.any(kinds::defines_for_itself);
             let trees = arena.parse(&inputs, parsed);
             let mut seen = Vec::new();
@@ -214,40 +215,44 @@ impl<'r> Linter<'r> {
             };
             let own = if is_apart { inputs.as_slice() } else { &[] };
             let custom = kinds::and_those_of(own, &trees, &first.kinds);
-            let outcome = set::lint(self, frame, &inputs, &trees, custom, &overlays, &mut show);
+            let outcome = set::lint(
+                self, file_set, &inputs, &trees, custom, &overlays, &mut show,
+            );
             arena.take_back(trees);
-            progress(asked.tell(frame));
+            progress(asked.tell(file_set));
             (asked.said(outcome), seen)
         };
-        let (mut gathered, mut seen) = (Gathered::default(), Vec::new());
-        for frames in frames.chunks(AT_ONCE) {
-            let outcomes = frames.par_iter().map_init(Arena::default, lint);
+        let (mut gathered, mut seen) = (ReportBuilder::default(), Vec::new());
+        for file_sets in file_sets.chunks(AT_ONCE) {
+            let outcomes = file_sets.par_iter().map_init(TreePool::default, lint);
             for (outcome, shown) in outcomes.collect::<Vec<_>>() {
                 gathered.add(outcome);
                 seen.extend(shown);
             }
         }
         if gathered.is_anything_missing() {
-            let around = around.par_iter().map_init(Arena::default, |arena, frame| {
-                let (inputs, parsed) = read(discovery, frame, &first);
-                let trees = arena.parse(&inputs, parsed);
-                let existing = set::existing(frame, &inputs, &trees);
-                arena.take_back(trees);
-                existing
-            });
+            let around = around
+                .par_iter()
+                .map_init(TreePool::default, |arena, file_set| {
+                    let (inputs, parsed) = read(discovery, file_set, &first);
+                    let trees = arena.parse(&inputs, parsed);
+                    let existing = set::existing(file_set, &inputs, &trees);
+                    arena.take_back(trees);
+                    existing
+                });
             let around: Vec<_> = around.collect();
             around
                 .into_iter()
                 .for_each(|existing| gathered.add_existing(existing));
         }
-        gathered.add(ledger::of_unread(self, discovery));
+        gathered.add(coverage::of_unread(self, discovery));
         (gathered.report(self), seen)
     }
 
     /// The report of a run that looks at nothing.
     #[must_use]
     pub fn nothing(&self) -> Report {
-        Gathered::default().report(self)
+        ReportBuilder::default().report(self)
     }
 
     /// Lints texts as one set.
@@ -258,20 +263,20 @@ impl<'r> Linter<'r> {
 
     /// The same, and shows the set before its texts are dropped.
     fn show_texts(&self, inputs: Vec<Input>, show: &mut dyn FnMut(&ObjectSet<'_>)) -> Report {
-        let trees = Arena::default().parse(&inputs, Vec::new());
-        let frame = Frame::of_texts(&inputs, &trees, self.undeclared(""));
+        let trees = TreePool::default().parse(&inputs, Vec::new());
+        let file_set = FileSet::of_texts(&inputs, &trees, self.undeclared(""));
         let custom = kinds::and_those_of(&inputs, &trees, &Arc::default());
         let overlays = Overlays::default();
         let outcome = set::lint(
             self,
-            &frame,
+            &file_set,
             &inputs,
             &trees,
             custom,
             &overlays,
             &mut |set, _, _| show(set),
         );
-        let mut gathered = Gathered::default();
+        let mut gathered = ReportBuilder::default();
         gathered.add(outcome);
         gathered.report(self)
     }
@@ -321,7 +326,7 @@ impl<'r> Linter<'r> {
                 summary: rule.file.summary.clone(),
                 severity: severities.max().unwrap_or(rule.file.severity),
                 docs: rule.file.docs.clone(),
-                url: conclude::url(rule),
+                url: finding_builder::url(rule),
             }
         };
         ran.map(info).collect()
@@ -331,8 +336,8 @@ impl<'r> Linter<'r> {
 /// The texts of a set, and the trees of those that are parsed already.
 fn read(
     discovery: &Discovery,
-    frame: &Frame,
-    first: &FirstReading,
+    file_set: &FileSet,
+    first: &DefinitionScan,
 ) -> (Vec<Input>, Vec<Option<Tree>>) {
     let input = |&id: &SourceId| {
         let (source, kept) = (&discovery[id], first.take(id));
@@ -345,5 +350,5 @@ fn read(
         };
         (input, kept.tree.map(|tree| *tree))
     };
-    frame.sources.iter().map(input).unzip()
+    file_set.sources.iter().map(input).unzip()
 }

@@ -22,7 +22,7 @@ use seaworthy::finding::{Report, Severity};
 use seaworthy::lint::{Input, Linter};
 use seaworthy::report::{self, Format, View, shown};
 use seaworthy::rule::Rule;
-use seaworthy::source::{self, Excludes, SourceKind, Usage};
+use seaworthy::source::{self, Excludes, FilePurpose, SourceKind};
 
 const PAGE: &str = "docs/noise.md";
 
@@ -114,7 +114,7 @@ fn input(path: &Path) -> Input {
     Input {
         path: Arc::from("chart.yaml"),
         kind: SourceKind::Manifest,
-        usage: Usage::default(),
+        usage: FilePurpose::default(),
         syntax: seaworthy::yaml::Syntax::Yaml,
         text: Ok(fs::read_to_string(path).unwrap()),
     }

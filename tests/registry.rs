@@ -10,9 +10,9 @@ use std::sync::Arc;
 
 use seaworthy::checks;
 use seaworthy::config::Selection;
-use seaworthy::finding::{Finding, Place, Report};
+use seaworthy::finding::{Finding, Report, ResolvedLocation};
 use seaworthy::lint::{Input, Linter};
-use seaworthy::source::{SourceKind, Usage};
+use seaworthy::source::{FilePurpose, SourceKind};
 
 const RULES: &[&str] = &["registry", "readiness-probe-missing"];
 
@@ -36,7 +36,7 @@ fn lint_texts(texts: Vec<(String, String)>) -> Report {
     let inputs = texts.into_iter().map(|(path, text)| Input {
         path: Arc::from(path),
         kind: SourceKind::Manifest,
-        usage: Usage::default(),
+        usage: FilePurpose::default(),
         syntax: seaworthy::yaml::Syntax::Yaml,
         text: Ok(text),
     });
@@ -70,7 +70,7 @@ fn way<'r>(report: &'r Report, rule: &str) -> (&'r Finding, Vec<String>) {
 }
 
 /// File, line and the marked words.
-fn at(place: &Place) -> String {
+fn at(place: &ResolvedLocation) -> String {
     let marked = (place.start.byte - place.excerpt.start) as usize
         ..(place.end.byte - place.excerpt.start) as usize;
     format!(

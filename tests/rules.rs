@@ -7,7 +7,7 @@ use std::{fs, path::Path};
 
 use libtest_mimic::{Arguments, Failed, Trial};
 use seaworthy::checks;
-use seaworthy::lint::try_example;
+use seaworthy::lint::run_example;
 use seaworthy::rule::{Example, Rule, embedded};
 
 mod support;
@@ -44,7 +44,7 @@ fn trials_of(rule: &'static Rule) -> Vec<Trial> {
 }
 
 fn check(rule: &Rule, kind: &str, example: &Example) -> Result<(), Failed> {
-    let tried = try_example(rule, kind == "bad", example);
+    let tried = run_example(rule, kind == "bad", example);
     tried.map_err(|why| format!("\n{why}").into())
 }
 

@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use super::{CLEAN, fail, print, terminal};
-use crate::config::Importing;
+use crate::config::ImportOptions;
 use crate::import::Imported;
 use crate::rule::embedded;
 use crate::source::{self, CONFIGURATION};
@@ -25,14 +25,14 @@ pub(super) const OTHERS: [&str; 11] = [
 
 /// Writes to standard output, or to `seaworthy.yaml`, what these files and flags say; what has no counterpart is said beside it.
 #[must_use]
-pub fn import(importing: &Importing) -> u8 {
+pub fn import(importing: &ImportOptions) -> u8 {
     match run(importing) {
         Ok(code) => code,
         Err(why) => fail(why),
     }
 }
 
-fn run(importing: &Importing) -> Result<u8, String> {
+fn run(importing: &ImportOptions) -> Result<u8, String> {
     let mut files = importing.files.clone();
     if files.is_empty() && importing.kubeconform.is_none() {
         files = there(Path::new(""));

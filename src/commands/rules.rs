@@ -3,7 +3,7 @@
 use std::fmt::Write as _;
 
 use super::rulebook::{self, configuration, own_rules};
-use super::{print, ruling};
+use super::{print, resolved_rules};
 use crate::config::{Configuration, Listing, Profile, RuleSource, profiles};
 use crate::finding::Severity;
 use crate::lint;
@@ -14,7 +14,7 @@ use crate::rule::{Default, Rule};
 pub fn rules(listing: Listing, source: &RuleSource) -> u8 {
     let own = configuration(source).and_then(|read| own_rules(&read, &source.folders));
     let files = own.and_then(|own| rulebook::files(&own));
-    let all = files.and_then(|files| ruling::made(files, &Configuration::default()));
+    let all = files.and_then(|files| resolved_rules::made(files, &Configuration::default()));
     let rules = match all {
         Ok(rules) => rules,
         Err(code) => return code,

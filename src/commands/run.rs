@@ -4,8 +4,8 @@ use std::fmt::Write;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
+use super::resolved_rules::ResolvedRules;
 use super::rulebook::OwnRules;
-use super::ruling::Ruling;
 use super::terminal::{self, refuse};
 use super::{CLEAN, FOUND, fail, since};
 use crate::config::{ConfigError, Configuration, Options};
@@ -13,7 +13,7 @@ use crate::finding::{Outcome, Report};
 use crate::lint::{self, Linter};
 use crate::rule;
 use crate::schema::{NEWEST, OLDEST};
-use crate::source::{Discovery, Excludes, Past};
+use crate::source::{Discovery, Excludes, GitSnapshot};
 use crate::value::Version;
 
 /// What is linted, and with what.
@@ -25,8 +25,8 @@ pub(super) struct Run {
     /// What is passed over.
     pub(super) excludes: Excludes,
     /// The project as it was, if it is to be compared.
-    pub(super) past: Option<Arc<Past>>,
-    ruling: Ruling,
+    pub(super) past: Option<Arc<GitSnapshot>>,
+    ruling: ResolvedRules,
 }
 
 impl Run {
@@ -46,7 +46,7 @@ impl Run {
             tell_of_unknown(&configuration, &nested);
         }
         let own = OwnRules::read(&configuration, &nested, &options.rules.folders)?;
-        let ruling = Ruling::new(&configuration, &nested, &own, options)?;
+        let ruling = ResolvedRules::new(&configuration, &nested, &own, options)?;
         lint::use_threads(options.jobs).map_err(fail)?;
         Ok(Self {
             configuration,
@@ -60,7 +60,7 @@ impl Run {
 
     /// The rules that would run, did the configuration not switch them off.
     pub(super) fn switched_off(&self) -> Vec<&str> {
-        let Ruling {
+        let ResolvedRules {
             rules, policies, ..
         } = &self.ruling;
         let runs = |index| {
@@ -76,7 +76,7 @@ impl Run {
 
     /// The linter.
     pub(super) fn linter(&self, options: &Options) -> Linter<'_> {
-        let Ruling {
+        let ResolvedRules {
             rules,
             policies,
             variants,
@@ -126,7 +126,7 @@ fn found(
     options: &Options,
     configuration: &Configuration,
     projects: &[PathBuf],
-    past: Option<&Past>,
+    past: Option<&GitSnapshot>,
 ) -> Result<Found, u8> {
     let mut excludes = configuration.excludes(options).map_err(fail)?;
     let mut discovery = since::discover(options, projects, &excludes, past)?;

@@ -12,17 +12,17 @@ use crate::config::{self, Options};
 use crate::finding::{Confidence, Finding, Report};
 use crate::lint::Linter;
 use crate::report::View;
-use crate::source::{self, Discovery, Excludes, Past, Since};
+use crate::source::{self, Discovery, Excludes, GitSnapshot, Since};
 
 /// Set by pre-commit and prek while they run hooks: what is not staged is out of the way, files that git does not know are not.
 const HOOK: &str = "PRE_COMMIT";
 
 /// The project as it was, if it is to be compared.
-pub(super) fn past(options: &Options) -> Result<Option<Arc<Past>>, u8> {
+pub(super) fn past(options: &Options) -> Result<Option<Arc<GitSnapshot>>, u8> {
     let past = options
         .since
         .as_ref()
-        .map(|since| Past::open(since, &options.paths));
+        .map(|since| GitSnapshot::open(since, &options.paths));
     Ok(past.transpose().map_err(fail)?.map(Arc::new))
 }
 
@@ -31,7 +31,7 @@ pub(super) fn discover(
     options: &Options,
     projects: &[PathBuf],
     excludes: &Excludes,
-    past: Option<&Past>,
+    past: Option<&GitSnapshot>,
 ) -> Result<Discovery, u8> {
     let (paths, stdin) = (&options.paths, options.stdin_filename.as_deref());
     let is_hook = env::var_os(HOOK).is_some_and(|value| value == "1");
@@ -66,7 +66,7 @@ pub(super) fn keep_new(
     options: &Options,
     linter: &Linter<'_>,
     run: &Run,
-    past: &Arc<Past>,
+    past: &Arc<GitSnapshot>,
 ) -> Result<(), u8> {
     let Run {
         projects, excludes, ..
@@ -95,7 +95,7 @@ pub(super) fn keep_new(
 
 /// Takes the doubt from what a change has broken elsewhere. What names something that is in none of the files may find it in the cluster; what
 /// found it here before, and has not changed, finds it no more.
-fn judge_broken(report: &mut Report, before: &Report, past: &Past) {
+fn judge_broken(report: &mut Report, before: &Report, past: &GitSnapshot) {
     let key = |finding: &Finding| {
         let Finding { rule, pointer, .. } = finding;
         (rule.clone(), finding.object.clone(), pointer.clone())

@@ -7,7 +7,7 @@ use super::rulebook::{clashes, configuration, own_rule, own_rules};
 use super::terminal::refuse;
 use super::{CLEAN, FOUND, fail, print};
 use crate::config::{ConfigError, RuleSource};
-use crate::lint::try_example;
+use crate::lint::run_example;
 use crate::rule::{OwnRule, Rule};
 use crate::source::yaml_files;
 
@@ -94,7 +94,7 @@ fn try_rule(own: &OwnRule, rule: &Rule, out: &mut String, tally: &mut Tally) {
         }
         for (n, example) in (1..).zip(examples) {
             tally.tried += 1;
-            if let Err(why) = try_example(rule, kind == "bad", example) {
+            if let Err(why) = run_example(rule, kind == "bad", example) {
                 tally.wrong += 1;
                 let line = own.line_of(&format!("/examples/{kind}/{}", n - 1));
                 let _ = writeln!(

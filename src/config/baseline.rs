@@ -15,7 +15,7 @@ use serde_json::Value;
 use super::find::ConfigError;
 use super::places::Places;
 use super::read::{Key, Keyed, Noun, Read, Reader, key, mark};
-use crate::finding::{Finding, Outcome, Place, Problem, Report};
+use crate::finding::{Finding, Outcome, Problem, Report, ResolvedLocation};
 use crate::report::{self, View};
 use crate::source::{read_file, shown};
 use crate::span::Span;
@@ -37,7 +37,7 @@ pub struct Baseline {
 #[derive(Clone, Debug, Default)]
 struct Entry {
     known: Known,
-    place: Option<Place>,
+    place: Option<ResolvedLocation>,
 }
 
 impl Baseline {

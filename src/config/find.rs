@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 
 use super::file::Configuration;
 use super::options::Options;
-use crate::finding::{Place, Problem};
+use crate::finding::{Problem, ResolvedLocation};
 use crate::report::{self, View};
 use crate::source::{CONFIGURATION, ReadError, nearest, resolved, shown};
 
@@ -120,7 +120,7 @@ impl ConfigError {
         Self::Wrong(vec![Problem {
             message: format!("`{path}` {}", error.message),
             help: error.help,
-            place: Place {
+            place: ResolvedLocation {
                 path: path.into(),
                 start: spot.start,
                 end: spot.end,

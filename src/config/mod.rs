@@ -28,10 +28,10 @@ pub use file::Configuration;
 pub use find::ConfigError;
 pub use names::UnknownWord;
 pub use options::{
-    Color, Importing, Listing, Options, Output, Page, RuleSource, Show, format_for_here,
+    Color, ImportOptions, Listing, Options, Output, Page, RuleSource, Show, format_for_here,
 };
 pub use overrides::{Day, Ignore, Override};
-pub use policy::{About, Accepted, AcceptedWord, Policy};
+pub use policy::{AcceptedWord, IgnoreEntry, Policy, ViolationContext};
 pub use profiles::{Profile, profiles};
 pub use schema::{reference, schema};
 pub use selection::Selection;

@@ -43,7 +43,7 @@ pub struct UnknownWord {
 
 /// How much a word says; the later ones say more.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Reach {
+pub(super) enum Specificity {
     All,
     Group,
     Rule,
@@ -124,12 +124,12 @@ impl<'r> Names<'r> {
         self.0.iter().map(|rule| rule.id)
     }
 
-    pub(super) fn reach(&self, word: &str) -> Reach {
+    pub(super) fn reach(&self, word: &str) -> Specificity {
         match split(word) {
-            (_, Some(_)) => Reach::Case,
-            (ALL | "default", None) => Reach::All,
-            (id, None) if self.rule(id).is_some() => Reach::Rule,
-            _ => Reach::Group,
+            (_, Some(_)) => Specificity::Case,
+            (ALL | "default", None) => Specificity::All,
+            (id, None) if self.rule(id).is_some() => Specificity::Rule,
+            _ => Specificity::Group,
         }
     }
 

@@ -78,7 +78,7 @@ pub struct RuleSource {
 
 /// Everything `import` can be told.
 #[derive(Clone, Debug, Default)]
-pub struct Importing {
+pub struct ImportOptions {
     /// The configurations of other linters; those of the current folder when there are none.
     pub files: Vec<PathBuf>,
     /// The flags of kubeconform, as a shell has them.

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use crate::finding::{Place, Problem, Related};
+use crate::finding::{Problem, Related, ResolvedLocation};
 use crate::source::Lines;
 use crate::span::Span;
 
@@ -39,12 +39,12 @@ impl<'t> Places<'t> {
     }
 
     /// Of bytes that go on in the next line, the ones in their first.
-    pub(super) fn place(&self, span: Span) -> Place {
+    pub(super) fn place(&self, span: Span) -> ResolvedLocation {
         let marked = self.text.get(span.range()).unwrap_or_default();
         let line = marked.find(['\n', '\r']).unwrap_or(span.len());
         let start = span.start as usize;
         let span = Span::new(start, start + line);
-        Place {
+        ResolvedLocation {
             path: self.path.clone(),
             start: self.lines.position(span.start),
             end: self.lines.position(span.end),

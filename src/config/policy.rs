@@ -13,10 +13,10 @@ use super::places::Places;
 use super::selection::Selection;
 use super::severities::{Severities, add_levels};
 use super::values::{Level, Word};
-use crate::finding::{Concern, Place, Server, Severity, Violation};
+use crate::finding::{ApiServerAction, ProblemKind, ResolvedLocation, Severity, Violation};
 use crate::manifest::{Cluster, Object};
 use crate::rule::Rule;
-use crate::source::{Usage, absolute};
+use crate::source::{FilePurpose, absolute};
 use crate::value::Date;
 
 /// Groups of rules about security and operation: what they find works all the same.
@@ -32,15 +32,15 @@ const FITNESS: [&str; 9] = [
     "security",
 ];
 
-fn concern(rule: &Rule) -> Concern {
+fn concern(rule: &Rule) -> ProblemKind {
     let is_fitness =
         FITNESS.contains(&&*rule.group) || rule.file.topic.as_deref() == Some("node-access");
-    let is_refused = rule.file.server == Some(Server::Refuses);
+    let is_refused = rule.file.server == Some(ApiServerAction::Refuses);
     rule.file
         .concern
         .unwrap_or(match is_fitness && !is_refused {
-            true => Concern::Fitness,
-            false => Concern::Function,
+            true => ProblemKind::Fitness,
+            false => ProblemKind::Function,
         })
 }
 
@@ -53,28 +53,28 @@ pub struct Policy {
     pub selection: Selection,
     /// How severe their findings are where no override says otherwise.
     pub severities: Severities,
-    overrides: Vec<Scoped>,
+    overrides: Vec<ResolvedOverride>,
     /// The folder that it governs, from the root of the file system; nothing where there is no file.
     folder: Option<PathBuf>,
 }
 
 /// An override with its words resolved.
 #[derive(Clone, Debug)]
-struct Scoped {
+struct ResolvedOverride {
     own: Override,
     levels: FxHashMap<Part, Level>,
-    accepted: Vec<Accepted>,
+    accepted: Vec<IgnoreEntry>,
 }
 
 /// Findings that an override accepts.
 #[derive(Clone, Debug)]
-pub struct Accepted {
+pub struct IgnoreEntry {
     /// What they are called.
     pub words: Vec<AcceptedWord>,
     /// Why.
     pub reason: Arc<str>,
     /// The last day on which they are, and where it is written.
-    pub until: Option<(Date, Place)>,
+    pub until: Option<(Date, ResolvedLocation)>,
     /// Whether the run looks at all that the file governs which says so, so that what silences nothing has no use.
     pub is_whole: bool,
 }
@@ -85,7 +85,7 @@ pub struct AcceptedWord {
     /// As written.
     pub text: Arc<str>,
     /// Where.
-    pub place: Place,
+    pub place: ResolvedLocation,
     /// What is wrong with it, when it names nothing.
     pub unknown: Option<UnknownWord>,
     parts: FxHashSet<Part>,
@@ -93,11 +93,11 @@ pub struct AcceptedWord {
 
 /// What a violation is about, as overrides ask for it.
 #[derive(Clone, Copy, Debug)]
-pub struct About<'a, 't> {
+pub struct ViolationContext<'a, 't> {
     /// The overrides that hold for its file, from [`Policy::overrides_for`].
     pub overrides: &'a [usize],
     /// What its file is there for.
-    pub usage: Usage,
+    pub usage: FilePurpose,
     /// The object.
     pub object: Option<&'a Object<'t>>,
     /// The violation.
@@ -130,7 +130,7 @@ impl Policy {
             let places = Places::new(file.path.clone(), &file.text);
             let is_whole = file.is_within(&options.paths);
             for own in &file.overrides {
-                overrides.push(Scoped::new(&names, own, &places, is_whole)?);
+                overrides.push(ResolvedOverride::new(&names, own, &places, is_whole)?);
             }
         }
         Ok(Self {
@@ -176,7 +176,7 @@ impl Policy {
 
     /// Whether a violation of the rule is wanted.
     #[must_use]
-    pub fn wants(&self, rule: usize, rules: &[Rule], about: About<'_, '_>) -> bool {
+    pub fn wants(&self, rule: usize, rules: &[Rule], about: ViolationContext<'_, '_>) -> bool {
         let case = about.violation.case.as_deref();
         self.selection.wants(rule, rules, case)
             && self.level(part(rule, rules, case), about) != Some(Level::Off)
@@ -184,7 +184,12 @@ impl Policy {
 
     /// How severe it is: what the user says, or else what the rule says of a file of that use.
     #[must_use]
-    pub fn severity(&self, rule: usize, rules: &[Rule], about: About<'_, '_>) -> Severity {
+    pub fn severity(
+        &self,
+        rule: usize,
+        rules: &[Rule],
+        about: ViolationContext<'_, '_>,
+    ) -> Severity {
         let part = part(rule, rules, about.violation.case.as_deref());
         if let Some(Level::At(severity)) = self.level(part, about) {
             return severity;
@@ -213,9 +218,9 @@ impl Policy {
         &'p self,
         rule: usize,
         rules: &'p [Rule],
-        about: About<'p, '_>,
+        about: ViolationContext<'p, '_>,
         today: Date,
-    ) -> impl Iterator<Item = (&'p Accepted, &'p AcceptedWord)> {
+    ) -> impl Iterator<Item = (&'p IgnoreEntry, &'p AcceptedWord)> {
         let part = part(rule, rules, about.violation.case.as_deref());
         let accepted = self.holding(about).flat_map(|scoped| &scoped.accepted);
         let accepted = accepted.filter(move |accepted| !accepted.is_expired(today));
@@ -227,12 +232,12 @@ impl Policy {
     }
 
     /// Everything that is accepted anywhere.
-    pub fn accepted(&self) -> impl Iterator<Item = &Accepted> {
+    pub fn accepted(&self) -> impl Iterator<Item = &IgnoreEntry> {
         self.overrides.iter().flat_map(|scoped| &scoped.accepted)
     }
 
     /// The last override that holds for what the violation is about, of these.
-    pub fn last_holding(&self, of: &[usize], about: About<'_, '_>) -> Option<usize> {
+    pub fn last_holding(&self, of: &[usize], about: ViolationContext<'_, '_>) -> Option<usize> {
         let mut holding = of.iter().rev().copied();
         holding.find(|index| {
             about.overrides.contains(index)
@@ -243,21 +248,24 @@ impl Policy {
         })
     }
 
-    fn level(&self, part: Part, about: About<'_, '_>) -> Option<Level> {
+    fn level(&self, part: Part, about: ViolationContext<'_, '_>) -> Option<Level> {
         let levels = self.holding(about);
         levels
             .filter_map(|scoped| scoped.levels.get(&part).copied())
             .last()
     }
 
-    fn holding<'p>(&'p self, about: About<'p, '_>) -> impl Iterator<Item = &'p Scoped> {
+    fn holding<'p>(
+        &'p self,
+        about: ViolationContext<'p, '_>,
+    ) -> impl Iterator<Item = &'p ResolvedOverride> {
         let for_file = about.overrides.iter();
         let for_file = for_file.filter_map(|&index| self.overrides.get(index));
         for_file.filter(move |scoped| scoped.holds(about))
     }
 }
 
-impl Scoped {
+impl ResolvedOverride {
     fn new(
         names: &Names<'_>,
         own: &Override,
@@ -271,18 +279,18 @@ impl Scoped {
             own: own.clone(),
             levels,
             accepted: accepted
-                .map(|ignore| Accepted::new(names, ignore, places, is_whole))
+                .map(|ignore| IgnoreEntry::new(names, ignore, places, is_whole))
                 .collect(),
         })
     }
 
-    fn holds(&self, about: About<'_, '_>) -> bool {
+    fn holds(&self, about: ViolationContext<'_, '_>) -> bool {
         self.own
             .holds_for(about.object, about.violation.container.as_deref())
     }
 }
 
-impl Accepted {
+impl IgnoreEntry {
     fn new(names: &Names<'_>, ignore: &Ignore, places: &Places<'_>, is_whole: bool) -> Self {
         let word = |word: &Word| {
             let found = names.find(&word.text);

@@ -3,7 +3,7 @@
 use rustc_hash::FxHashSet;
 
 use super::file::Configuration;
-use super::names::{ALL, Names, Part, Reach, UnknownWord, part};
+use super::names::{ALL, Names, Part, Specificity, UnknownWord, part};
 use super::options::Options;
 use super::severities::levels;
 use super::values::{Level, Word};
@@ -91,7 +91,7 @@ impl Selection {
         for part in ignored.chain(off.map(|(part, _)| part)) {
             chosen.remove(&part);
         }
-        let exact = words(select).filter(|word| names.reach(word) >= Reach::Rule);
+        let exact = words(select).filter(|word| names.reach(word) >= Specificity::Rule);
         chosen.extend(parts(names, exact)?);
         for part in parts(names, words(ignore))? {
             chosen.remove(&part);

@@ -1,10 +1,10 @@
 //! What is wrong with what the configuration accepts, said when every set has been linted.
 
 use super::Linter;
-use super::conclude::of_rule;
-use super::marks::{self, UNUSED};
-use crate::config::{Accepted, AcceptedWord, Policy};
-use crate::finding::{Finding, Place};
+use super::directives::{self, UNUSED};
+use super::finding_builder::of_rule;
+use crate::config::{AcceptedWord, IgnoreEntry, Policy};
+use crate::finding::{Finding, ResolvedLocation};
 
 /// What accepts nothing: a word that names no rule, an entry whose last day is over, and, where everything was looked at, a word
 /// that no finding needed; `used` words are told apart by who gathers the findings of the run.
@@ -15,7 +15,7 @@ pub(super) fn findings(linter: &Linter<'_>) -> Vec<Finding> {
         .collect()
 }
 
-fn of_accepted(linter: &Linter<'_>, policy: &Policy, accepted: &Accepted) -> Vec<Finding> {
+fn of_accepted(linter: &Linter<'_>, policy: &Policy, accepted: &IgnoreEntry) -> Vec<Finding> {
     let until = accepted.until.as_ref();
     if let Some((_, place)) = until.filter(|_| accepted.is_expired(linter.today)) {
         let message = format!("accepts nothing since `{}` is over", marked(place));
@@ -56,13 +56,13 @@ fn of_word(
 fn finding(
     linter: &Linter<'_>,
     policy: &Policy,
-    place: &Place,
+    place: &ResolvedLocation,
     (case, message): (&str, String),
     help: Option<String>,
 ) -> Option<Finding> {
-    let rule = marks::rule(linter)?;
+    let rule = directives::rule(linter)?;
     let is_wanted = policy.selection.wants(rule, linter.rules, Some(case));
-    let violation = marks::violation(crate::span::Location::default(), case, message);
+    let violation = directives::violation(crate::span::Location::default(), case, message);
     let severity = policy.severities.of(rule, linter.rules, &violation);
     is_wanted.then(|| Finding {
         case: Some(case.into()),
@@ -72,7 +72,7 @@ fn finding(
 }
 
 /// The bytes of a place.
-fn marked(place: &Place) -> &str {
+fn marked(place: &ResolvedLocation) -> &str {
     let excerpt = &place.excerpt;
     let [start, end] =
         [place.start.byte, place.end.byte].map(|byte| byte.saturating_sub(excerpt.start) as usize);

@@ -11,7 +11,7 @@ use folders::{Folder, folders};
 use rustc_hash::{FxHashMap, FxHashSet};
 
 use crate::manifest::{Delivered, Delivery, ValuesFiles};
-use crate::source::{Generated, Listing, Treatment, absolute};
+use crate::source::{Generated, Listing, Transform, absolute};
 use crate::span::{Location, SourceId};
 use crate::value::glob;
 
@@ -34,7 +34,7 @@ struct Order {
     /// The path that it names.
     at: Location,
     parts: Vec<Part>,
-    treatment: Treatment,
+    treatment: Transform,
     cluster: Option<Arc<str>>,
 }
 
@@ -56,9 +56,9 @@ pub(super) enum Part {
 
 /// What comes together from some parts.
 #[derive(Debug, Default)]
-pub(super) struct Gathered {
+pub(super) struct AppliedFiles {
     /// The files, and what becomes of their objects.
-    pub(super) files: BTreeMap<SourceId, Treatment>,
+    pub(super) files: BTreeMap<SourceId, Transform>,
     /// The path in an object that brings a file; the first one where there are several.
     pub(super) bringers: BTreeMap<SourceId, Location>,
     /// Those of the files that hold values of charts.
@@ -66,7 +66,7 @@ pub(super) struct Gathered {
 }
 
 /// A part on the way, what becomes of it, and the order that brings it.
-type Step = (Part, Treatment, Option<usize>);
+type Step = (Part, Transform, Option<usize>);
 
 impl<'d> Applied<'d> {
     /// What these kustomizations list; nothing is delivered.
@@ -125,11 +125,11 @@ impl<'d> Applied<'d> {
     /// All that some parts lead to, with what they have delivered to their own cluster where `is_followed`.
     pub(super) fn gather(
         &self,
-        parts: impl Iterator<Item = (Part, Treatment)>,
+        parts: impl Iterator<Item = (Part, Transform)>,
         is_followed: bool,
-    ) -> Gathered {
-        let mut gathered = Gathered::default();
-        let mut seen: FxHashMap<Part, (Treatment, bool)> = FxHashMap::default();
+    ) -> AppliedFiles {
+        let mut gathered = AppliedFiles::default();
+        let mut seen: FxHashMap<Part, (Transform, bool)> = FxHashMap::default();
         let mut pending: Vec<Step> = parts
             .map(|(part, treatment)| (part, treatment, None))
             .collect();
@@ -173,7 +173,7 @@ impl<'d> Applied<'d> {
     }
 
     /// The values that a kustomization makes ConfigMaps of, where they end up.
-    fn generated(&self, listing: usize, treatment: &Treatment) -> impl Iterator<Item = Generated> {
+    fn generated(&self, listing: usize, treatment: &Transform) -> impl Iterator<Item = Generated> {
         let listing = &self.listings[listing];
         let treatment = listing.treatment.within(treatment);
         listing.generated.iter().map(move |one| Generated {
@@ -221,7 +221,7 @@ impl<'d> Applied<'d> {
     }
 
     /// What is delivered to clusters other than the one in which the controller runs, by cluster.
-    pub(super) fn elsewhere(&self) -> BTreeMap<Arc<str>, Vec<(Part, Treatment)>> {
+    pub(super) fn elsewhere(&self) -> BTreeMap<Arc<str>, Vec<(Part, Transform)>> {
         let mut clusters: BTreeMap<Arc<str>, Vec<_>> = BTreeMap::new();
         for order in &self.orders {
             if let Some(cluster) = &order.cluster {
@@ -241,7 +241,7 @@ impl<'d> Applied<'d> {
                 done(part);
             } else if seen.insert(part) {
                 pending.push((part, true));
-                let step = (part, Treatment::default(), None);
+                let step = (part, Transform::default(), None);
                 self.each_step(step, |(next, ..)| pending.push((next, false)));
             }
         }

@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use rustc_hash::FxHashMap;
 
 use super::Input;
-use super::frame::{Frame, Why};
+use super::file_set::{FileSet, GroupedBy};
 use super::set::SOURCE;
 use crate::manifest::Cluster;
 use crate::schema::{NEWEST, OLDEST};
@@ -42,10 +42,10 @@ impl Charts {
     }
 
     /// The frame with what the chart asks for whose output all of its texts are, where nobody has named a version.
-    pub(super) fn tell<'f>(&self, frame: &'f Frame, inputs: &[Input]) -> Cow<'f, Frame> {
-        let is_stream = frame.why == Why::Stream;
-        if frame.cluster.is_pinned() || self.known.is_empty() && !is_stream {
-            return Cow::Borrowed(frame);
+    pub(super) fn tell<'f>(&self, file_set: &'f FileSet, inputs: &[Input]) -> Cow<'f, FileSet> {
+        let is_stream = file_set.why == GroupedBy::Stream;
+        if file_set.cluster.is_pinned() || self.known.is_empty() && !is_stream {
+            return Cow::Borrowed(file_set);
         }
         let asked = chart_of(inputs).and_then(|name| match self.known.get(name) {
             Some(asked) => asked.clone(),
@@ -55,17 +55,17 @@ impl Charts {
         let versions = (OLDEST..=NEWEST).map(Version::of_minor).filter(wanted);
         let versions: Vec<_> = versions.collect();
         let (Some(&oldest), Some(&newest)) = (versions.first(), versions.last()) else {
-            return Cow::Borrowed(frame);
+            return Cow::Borrowed(file_set);
         };
         let is_old = newest < Version::of_minor(NEWEST);
         let cluster = Cluster {
             versions: if is_old { vec![newest] } else { Vec::new() },
             supported_from: Some(oldest),
-            ..frame.cluster.clone()
+            ..file_set.cluster.clone()
         };
-        let mut frame = frame.clone();
-        frame.cluster = cluster;
-        Cow::Owned(frame)
+        let mut file_set = file_set.clone();
+        file_set.cluster = cluster;
+        Cow::Owned(file_set)
     }
 
     /// What the chart of this name asks for, if it stands where people render it from.

@@ -16,32 +16,32 @@ use crate::yaml::Tree;
 const MOST_KEPT: usize = 32 << 20;
 
 /// What was read of the files before any set was linted.
-pub(super) struct FirstReading {
+pub(super) struct DefinitionScan {
     /// The kinds that they define.
     pub(super) kinds: Arc<CustomKinds>,
     /// What they have applied, in the order of the sources.
     pub(super) deliveries: Vec<(SourceId, Delivery)>,
     /// Their texts, in the order of the sources.
-    texts: Vec<Mutex<Kept>>,
+    texts: Vec<Mutex<CachedFile>>,
 }
 
 /// One file of it.
 #[derive(Default)]
 pub(super) struct Reading {
-    kept: Kept,
+    kept: CachedFile,
     kinds: CustomKinds,
     deliveries: Vec<Delivery>,
 }
 
 /// A text that is kept, and its tree where it had to be parsed.
 #[derive(Default)]
-pub(super) struct Kept {
+pub(super) struct CachedFile {
     pub(super) text: Option<String>,
     /// In a box: few files have one, and there is a place for every file of the run.
     pub(super) tree: Option<Box<Tree>>,
 }
 
-impl FirstReading {
+impl DefinitionScan {
     /// Of the sources, in their order.
     pub(super) fn of(readings: Vec<Reading>) -> Self {
         let mut kinds = CustomKinds::default();
@@ -61,10 +61,10 @@ impl FirstReading {
     }
 
     /// What is kept of the source, for the first set that asks.
-    pub(super) fn take(&self, id: SourceId) -> Kept {
+    pub(super) fn take(&self, id: SourceId) -> CachedFile {
         let kept = self.texts.get(id.0 as usize);
         let kept = kept.map(|kept| kept.lock().unwrap_or_else(PoisonError::into_inner));
-        kept.map_or_else(Kept::default, |mut kept| mem::take(&mut *kept))
+        kept.map_or_else(CachedFile::default, |mut kept| mem::take(&mut *kept))
     }
 }
 

@@ -7,16 +7,16 @@ use std::sync::Arc;
 
 use rustc_hash::FxHashMap;
 
-use super::conclude::Concluder;
-use super::existing::Existing;
-use super::frame::{Frame, Twice, Why};
+use super::file_set::{FileSet, GroupedBy, Twice};
+use super::finding_builder::FindingBuilder;
+use super::object_index::ObjectIndex;
 use super::overlays::Overlays;
-use super::{Input, Linter, Outcome, PlaceOf, ledger, marks};
-use crate::finding::{Confidence, Outcome as Became, Together};
+use super::{Input, Linter, PlaceOf, SetResult, coverage, directives};
+use crate::finding::{Confidence, FileSetInfo, Outcome};
 use crate::manifest::{
     ChartValues, ComponentViews, Object, ObjectSet, ValuesFiles, name_charts, objects,
 };
-use crate::rule::{Found, Rule};
+use crate::rule::{Rule, RuleViolation};
 use crate::schema::CustomKinds;
 use crate::source::{Destination, Generated, SourceKind};
 use crate::span::{Location, SourceId};
@@ -24,11 +24,11 @@ use crate::yaml::{Document, Tree};
 
 /// What a worker uses again for each of its sets.
 #[derive(Debug, Default)]
-pub(super) struct Arena {
+pub(super) struct TreePool {
     trees: Vec<Tree>,
 }
 
-impl Arena {
+impl TreePool {
     /// A tree for every text: the one that it has already, or one from the arena; an empty one where there is no text.
     pub(super) fn parse(&mut self, inputs: &[Input], parsed: Vec<Option<Tree>>) -> Vec<Tree> {
         let parsed = parsed.into_iter().chain(iter::repeat_with(|| None));
@@ -55,35 +55,35 @@ pub(super) type Show<'s> = dyn FnMut(&ObjectSet<'_>, &str, &PlaceOf<'_>) + 's;
 /// Lints the texts as one set, or, in a folder of alternatives, each as its own.
 pub(super) fn lint(
     linter: &Linter<'_>,
-    frame: &Frame,
+    file_set: &FileSet,
     inputs: &[Input],
     trees: &[Tree],
     custom: Arc<CustomKinds>,
     overlays: &Overlays<'_>,
     show: &mut Show<'_>,
-) -> Outcome {
+) -> SetResult {
     // They outlive the set, which borrows them.
     let (values, views) = (OnceCell::new(), OnceCell::new());
-    let mut set = object_set(frame, inputs, trees);
+    let mut set = object_set(file_set, inputs, trees);
     set.custom = custom;
-    let merged = values.get_or_init(|| ChartValues::all(&set, &values_files(frame)));
+    let merged = values.get_or_init(|| ChartValues::all(&set, &values_files(file_set)));
     for (index, values) in merged {
         set.objects[*index].values = Some(values);
     }
     set.component_views = Some(views.get_or_init(|| ComponentViews::of(&set)));
     let governed = linter.governing(inputs);
-    let concluder = Concluder::new(linter, inputs, trees, &set, &governed);
-    let twice = (frame.why == Why::Folder)
+    let builder = FindingBuilder::new(linter, inputs, trees, &set, &governed);
+    let twice = (file_set.why == GroupedBy::Folder)
         .then(|| twice(&set, inputs))
         .flatten();
-    let name = frame.words(match twice {
-        Some(_) => Why::Alternative,
-        None => frame.why,
+    let name = file_set.words(match twice {
+        Some(_) => GroupedBy::Alternative,
+        None => file_set.why,
     });
-    let unread = inputs.iter().filter_map(|input| concluder.unread(input));
-    let mut outcome = Outcome {
+    let unread = inputs.iter().filter_map(|input| builder.unread(input));
+    let mut outcome = SetResult {
         findings: unread.collect(),
-        ..Outcome::default()
+        ..SetResult::default()
     };
     let mut not_judged = Vec::new();
     let mut judge_all = |set: &ObjectSet<'_>| {
@@ -92,37 +92,37 @@ pub(super) fn lint(
             found = without_general(linter.rules, found);
         }
         for (rule, violation) in &mut found {
-            let source = frame.sources[violation.location.source.0 as usize];
+            let source = file_set.sources[violation.location.source.0 as usize];
             if overlays.change(&linter.rules[*rule], set, source, violation) {
                 violation.confidence = Confidence::Possible;
             }
         }
-        conclude(&concluder, set, found, &mut outcome);
+        conclude(&builder, set, found, &mut outcome);
         not_judged.extend(set.not_judged());
-        show(set, &name, &|location| concluder.place(location));
+        show(set, &name, &|location| builder.place(location));
     };
     match twice {
         Some(_) => split(&set).iter().for_each(&mut judge_all),
         None => judge_all(&set),
     }
-    let of_marks = marks::violations(linter, &governed, concluder.marks()).into_iter();
+    let of_marks = directives::violations(linter, &governed, builder.marks()).into_iter();
     let of_marks = of_marks.filter(|(rule, found)| linter.wants(&governed, &set, *rule, found));
-    let of_marks = of_marks.map(|found| concluder.finding(&set, found));
+    let of_marks = of_marks.map(|found| builder.finding(&set, found));
     outcome.findings.extend(of_marks);
     // They stay until all sets are done.
     outcome.findings.shrink_to_fit();
     outcome.missing.shrink_to_fit();
     if linter.hashes_lines {
         let missing = outcome.missing.iter().map(|(finding, _)| finding);
-        outcome.line_hashes = concluder.line_hashes(outcome.findings.iter().chain(missing));
+        outcome.line_hashes = builder.line_hashes(outcome.findings.iter().chain(missing));
     }
-    outcome.used = concluder.used();
-    outcome.existing = Existing::of(&set);
-    outcome.entries = ledger::of_set(inputs, trees, &set, &not_judged, &name);
+    outcome.used = builder.used();
+    outcome.existing = ObjectIndex::of(&set);
+    outcome.entries = coverage::of_set(inputs, trees, &set, &not_judged, &name);
     let linted = outcome.entries.iter();
-    let linted = linted.filter(|entry| entry.outcome == Became::Linted);
-    let together = Together {
-        why: frame.sentence(twice.as_ref()),
+    let linted = linted.filter(|entry| entry.outcome == Outcome::Linted);
+    let together = FileSetInfo {
+        why: file_set.sentence(twice.as_ref()),
         inputs: linted.map(|entry| entry.path.clone()).collect(),
         set: name,
     };
@@ -132,14 +132,14 @@ pub(super) fn lint(
 
 /// Writes down what the rules found in a set.
 fn conclude(
-    concluder: &Concluder<'_, '_>,
+    builder: &FindingBuilder<'_, '_>,
     set: &ObjectSet<'_>,
-    found: Vec<Found>,
-    outcome: &mut Outcome,
+    found: Vec<RuleViolation>,
+    outcome: &mut SetResult,
 ) {
     for mut found in found {
         let absent = found.1.absent.take();
-        let finding = concluder.finding(set, found);
+        let finding = builder.finding(set, found);
         match absent {
             Some(object) => outcome.missing.push((finding, (*object).clone())),
             None => outcome.findings.push(finding),
@@ -148,8 +148,8 @@ fn conclude(
 }
 
 /// What exists in a set that nobody asked for.
-pub(super) fn existing(frame: &Frame, inputs: &[Input], trees: &[Tree]) -> Existing {
-    Existing::of(&object_set(frame, inputs, trees))
+pub(super) fn existing(file_set: &FileSet, inputs: &[Input], trees: &[Tree]) -> ObjectIndex {
+    ObjectIndex::of(&object_set(file_set, inputs, trees))
 }
 
 /// The first object (group, kind, namespace, name) that repeats across the files: nobody applies such files together.
@@ -199,9 +199,9 @@ fn split<'t>(set: &ObjectSet<'t>) -> Vec<ObjectSet<'t>> {
     parts.into_values().collect()
 }
 
-fn object_set<'t>(frame: &Frame, inputs: &'t [Input], trees: &'t [Tree]) -> ObjectSet<'t> {
-    let mut set = ObjectSet::of(frame.cluster.clone());
-    set.is_unbuilt = matches!(frame.why, Why::Kustomization | Why::Delivery);
+fn object_set<'t>(file_set: &FileSet, inputs: &'t [Input], trees: &'t [Tree]) -> ObjectSet<'t> {
+    let mut set = ObjectSet::of(file_set.cluster.clone());
+    set.is_unbuilt = matches!(file_set.why, GroupedBy::Kustomization | GroupedBy::Delivery);
     for (index, (input, tree)) in inputs.iter().zip(trees).enumerate() {
         let Ok(text) = &input.text else { continue };
         if is_ytt_template(text, tree) {
@@ -216,7 +216,7 @@ fn object_set<'t>(frame: &Frame, inputs: &'t [Input], trees: &'t [Tree]) -> Obje
             set.documents.push((source, document));
             if input.kind == SourceKind::Manifest && document.error().is_none() {
                 let objects = objects(source, document, templates.of(document)).into_iter();
-                let is_patch = |object: &Object<'_>| frame.may_hold_patches && object.is_patch();
+                let is_patch = |object: &Object<'_>| file_set.may_hold_patches && object.is_patch();
                 set.objects
                     .extend(objects.filter(|object| !is_patch(object)));
             }
@@ -225,7 +225,7 @@ fn object_set<'t>(frame: &Frame, inputs: &'t [Input], trees: &'t [Tree]) -> Obje
     if set.objects.iter().any(Object::is_laptop) {
         set.cluster.nodes.get_or_insert(1);
     }
-    put_on_ways(&mut set, frame);
+    put_on_ways(&mut set, file_set);
     name_namespaces(&mut set);
     name_charts(&mut set.objects);
     set
@@ -245,44 +245,44 @@ pub(super) fn is_ytt_template(text: &str, tree: &Tree) -> bool {
 }
 
 /// A location of the run in the set.
-fn here(frame: &Frame, location: Location) -> Option<Location> {
+fn here(file_set: &FileSet, location: Location) -> Option<Location> {
     Some(Location {
-        source: source_here(frame, location.source)?,
+        source: source_here(file_set, location.source)?,
         span: location.span,
     })
 }
 
-fn source_here(frame: &Frame, source: SourceId) -> Option<SourceId> {
-    let index = frame.sources.binary_search(&source).ok()?;
+fn source_here(file_set: &FileSet, source: SourceId) -> Option<SourceId> {
+    let index = file_set.sources.binary_search(&source).ok()?;
     Some(SourceId(index as u32))
 }
 
 /// What the frame knows of the way of each text to the cluster.
-fn put_on_ways(set: &mut ObjectSet<'_>, frame: &Frame) {
-    let here = |location| here(frame, location);
+fn put_on_ways(set: &mut ObjectSet<'_>, file_set: &FileSet) {
+    let here = |location| here(file_set, location);
     let holder = |location: Location| {
         let after = |object: &Object<'_>| {
             (object.source, object.root.span().start) <= (location.source, location.span.start)
         };
         set.objects.partition_point(after).checked_sub(1)
     };
-    let ways = frame.ways.iter().zip(0..);
+    let ways = file_set.ways.iter().zip(0..);
     let ways = ways.filter_map(|((_, by), index)| Some((SourceId(index), holder(here((*by)?)?)?)));
     set.bringers = ways.collect();
-    set.nowhere = frame.nowhere.iter().copied().filter_map(here).collect();
-    let treatments = frame.ways.iter().map(|(treatment, _)| treatment.clone());
+    set.nowhere = file_set.nowhere.iter().copied().filter_map(here).collect();
+    let treatments = file_set.ways.iter().map(|(treatment, _)| treatment.clone());
     set.treatments = treatments.collect();
 }
 
 /// The texts of the set that hold nothing but values of charts.
-fn values_files(frame: &Frame) -> ValuesFiles {
-    let named = frame.values.named.iter();
+fn values_files(file_set: &FileSet) -> ValuesFiles {
+    let named = file_set.values.named.iter();
     let named =
-        named.filter_map(|(at, file)| Some((here(frame, *at)?, source_here(frame, *file)?)));
-    let generated = frame.values.generated.iter();
+        named.filter_map(|(at, file)| Some((here(file_set, *at)?, source_here(file_set, *file)?)));
+    let generated = file_set.values.generated.iter();
     let generated = generated.filter_map(|one| {
         Some(Generated {
-            source: source_here(frame, one.source)?,
+            source: source_here(file_set, one.source)?,
             ..one.clone()
         })
     });
@@ -369,8 +369,8 @@ impl<'t> Templates<'t> {
 }
 
 /// One cause, one finding: where a specific rule speaks, the general one at the same place keeps quiet.
-fn without_general(rules: &[Rule], found: Vec<Found>) -> Vec<Found> {
-    let gives_way = |general: &Found, specific: &Found| {
+fn without_general(rules: &[Rule], found: Vec<RuleViolation>) -> Vec<RuleViolation> {
+    let gives_way = |general: &RuleViolation, specific: &RuleViolation| {
         let (general_rule, specific_rule) = (&rules[general.0], &rules[specific.0]);
         let named = specific_rule
             .file
@@ -390,7 +390,8 @@ fn without_general(rules: &[Rule], found: Vec<Found>) -> Vec<Found> {
     if !has_pairs {
         return found;
     }
-    let mut at_place: rustc_hash::FxHashMap<_, Vec<&Found>> = rustc_hash::FxHashMap::default();
+    let mut at_place: rustc_hash::FxHashMap<_, Vec<&RuleViolation>> =
+        rustc_hash::FxHashMap::default();
     for one in &found {
         at_place.entry(one.1.location).or_default().push(one);
     }

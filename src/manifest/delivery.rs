@@ -5,7 +5,7 @@ mod application_set;
 use std::sync::Arc;
 
 use super::{Object, every};
-use crate::source::{Destination, Treatment};
+use crate::source::{Destination, Transform};
 use crate::span::Span;
 use crate::value::placeholder;
 use crate::yaml::Node;
@@ -18,7 +18,7 @@ pub struct Delivery {
     /// What names the repository: a URL, or the kind and name of a source of Flux.
     pub repository: String,
     /// What becomes of the objects on the way.
-    pub treatment: Treatment,
+    pub treatment: Transform,
     /// Whether folders below are applied too, where no kustomization says what is.
     pub is_deep: bool,
     /// Which files of the folder are applied, and which of these are not: globs of their paths in it, `*` for any run of characters.
@@ -89,7 +89,7 @@ fn of_flux(object: &Object<'_>) -> Option<Delivery> {
     Some(Delivery {
         folders: std::iter::once(folder).chain(components).collect(),
         repository: format!("{} {}", text("kind"), text("name")),
-        treatment: Treatment {
+        treatment: Transform {
             namespace: namespace.map_or(Destination::Own, Destination::Always),
             is_changed: every(spec, "/patches/*").into_iter().any(changes),
         },
@@ -134,7 +134,7 @@ fn of_argo(spec: Node<'_>) -> Vec<Delivery> {
                 ..Delivered::default()
             }],
             repository: source.get("repoURL")?.text().into_owned(),
-            treatment: Treatment {
+            treatment: Transform {
                 namespace: match (own, &namespace) {
                     (Some(own), _) => Destination::Always(own),
                     (None, Some(namespace)) => Destination::Default(namespace.clone()),
@@ -168,7 +168,7 @@ fn values_files(spec: Node<'_>, cluster: Option<&str>) -> Vec<Delivery> {
                 ..Delivered::default()
             }],
             repository: source.get("repoURL")?.text().into_owned(),
-            treatment: Treatment::default(),
+            treatment: Transform::default(),
             is_deep: false,
             files: Some((vec![file.to_owned()], Vec::new())),
             cluster: cluster.map(Arc::from),

@@ -22,12 +22,12 @@ use std::borrow::Cow;
 use std::sync::OnceLock;
 
 pub use autoscalers::{Autoscaler, Axis, ScaleTarget};
-pub use bootstrap::{Circle, Dependency, Need, Reached, Says, Step};
+pub use bootstrap::{Dependency, DependencyCycle, Need, Reached, Step, StepKind};
 pub use choice::NearMiss;
 pub use circles::{Link, circles};
 pub use claims::{Claim, ClaimUse, StorageClass, is_default_class, is_usual_class};
 pub use drivers::drives;
-pub use presence::{Absence, Wanted, pods_with};
+pub use presence::{MissingReason, Wanted, pods_with};
 pub use references::{Reference, Referent, references};
 pub use routes::{Backend, Encryption, Host, Route};
 pub use webhooks::{Webhook, webhooks};
@@ -66,7 +66,7 @@ pub struct Index<'t> {
     roles: OnceLock<Vec<(usize, WorkloadRole)>>,
     claim_uses: OnceLock<claims::Uses<'t>>,
     default_classes: OnceLock<Vec<usize>>,
-    population: OnceLock<presence::Population>,
+    population: OnceLock<presence::ObjectLookup>,
     autoscalers: OnceLock<Hashed>,
     budgets: OnceLock<budgets::Budgets>,
     references: references::Latest<'t>,

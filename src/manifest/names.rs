@@ -31,12 +31,12 @@ pub struct Hop<'t> {
     /// The place.
     pub end: End<'t>,
     /// What it says.
-    pub via: Via,
+    pub via: HopKind,
 }
 
 /// What a place says on the way from an address to a workload.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Via {
+pub enum HopKind {
     /// A hostname is routed.
     Host,
     /// A route names a Service.
@@ -90,7 +90,7 @@ impl<'s, 't> Graph<'s, 't> {
                     object: workload.index,
                     node,
                 },
-                via: Via::HostPort,
+                via: HopKind::HostPort,
             };
             let port = node.as_i64().and_then(|port| u16::try_from(port).ok());
             out.push(Address::new(
@@ -110,7 +110,7 @@ impl<'s, 't> Graph<'s, 't> {
             };
             let hop = Hop {
                 end: End { object, node },
-                via: Via::Declared,
+                via: HopKind::Declared,
             };
             out.push(Address::new(
                 host.into(),
@@ -170,7 +170,7 @@ impl<'t> Address<'t> {
     /// Whether it is of a route, so that whoever routes must run first.
     #[must_use]
     pub fn is_routed(&self) -> bool {
-        self.hops.iter().any(|hop| hop.via == Via::Host)
+        self.hops.iter().any(|hop| hop.via == HopKind::Host)
     }
 }
 

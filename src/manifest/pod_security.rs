@@ -44,7 +44,7 @@ impl FromStr for Level {
 
 /// Something of a pod that a level forbids.
 #[derive(Debug)]
-pub struct Breach<'t> {
+pub struct PodSecurityViolation<'t> {
     /// The control that forbids it.
     pub control: &'static str,
     /// The value; for a missing field, the mapping that lacks it.
@@ -101,13 +101,13 @@ struct Judged<'t> {
     /// Of Kubernetes 1.x.
     minor: u8,
     control: &'static str,
-    found: Vec<Breach<'t>>,
+    found: Vec<PodSecurityViolation<'t>>,
 }
 
 impl<'t> PodSpec<'t> {
     /// Everything for which a level refuses the pod, as Kubernetes 1.`minor` has the level.
     #[must_use]
-    pub fn breaches(self, level: Level, minor: u8) -> Vec<Breach<'t>> {
+    pub fn breaches(self, level: Level, minor: u8) -> Vec<PodSecurityViolation<'t>> {
         let mut judged = Judged {
             pod: self,
             level,
@@ -185,7 +185,7 @@ impl<'t> Judged<'t> {
         missing: Option<&'static str>,
         what: String,
     ) {
-        self.found.push(Breach {
+        self.found.push(PodSecurityViolation {
             control: self.control,
             node,
             missing,

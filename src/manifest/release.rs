@@ -4,7 +4,7 @@ use std::borrow::Cow;
 
 use super::graph::End;
 use super::roles::source_of;
-use super::{Address, Hop, Object, Via, canonical_host, chart_name, every};
+use super::{Address, Hop, HopKind, Object, canonical_host, chart_name, every};
 use crate::finding::Confidence;
 use crate::value::placeholder;
 use crate::yaml::Node;
@@ -168,7 +168,7 @@ fn address<'t>(object: usize, node: Node<'t>) -> Option<Address<'t>> {
     };
     let hop = Hop {
         end: End { object, node },
-        via: Via::Declared,
+        via: HopKind::Declared,
     };
     Some(Address {
         host: canonical_host(host).into_owned().into(),

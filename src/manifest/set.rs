@@ -10,7 +10,7 @@ use super::graph::{Graph, Index};
 use super::{Cluster, Object, PodSpec, Workload};
 use crate::schema::validation::Invalid;
 use crate::schema::{self, CustomKinds, Fault, Problem, Verdict};
-use crate::source::Treatment;
+use crate::source::Transform;
 use crate::span::{Location, SourceId};
 use crate::yaml::{Document, Node};
 
@@ -28,7 +28,7 @@ pub struct ObjectSet<'t> {
     /// Texts that hold no objects and change some.
     pub patches: Vec<SourceId>,
     /// What becomes of the objects of each text before they are applied; nothing for texts behind the last one.
-    pub treatments: Vec<Treatment>,
+    pub treatments: Vec<Transform>,
     /// The object that has a text applied, by its place, where a GitOps controller applies it.
     pub bringers: FxHashMap<SourceId, usize>,
     /// Paths of a repository that objects have applied and that it does not have.

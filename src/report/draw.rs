@@ -14,7 +14,7 @@ use super::{
     View,
     snippet::{Mark, Snippet, snippets},
 };
-use crate::finding::{Place, Related, Severity};
+use crate::finding::{Related, ResolvedLocation, Severity};
 
 /// A finding as miette wants it: one source, in which the snippets follow each other.
 #[derive(Debug)]
@@ -26,7 +26,12 @@ pub(super) struct Block {
 
 impl Block {
     /// A place in the colour of a severity, and other places.
-    pub(super) fn new(severity: Severity, place: &Place, related: &[Related], view: &View) -> Self {
+    pub(super) fn new(
+        severity: Severity,
+        place: &ResolvedLocation,
+        related: &[Related],
+        view: &View,
+    ) -> Self {
         let mut start = 0;
         let placed = |snippet: Snippet| {
             let own = start;

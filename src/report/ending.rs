@@ -10,8 +10,8 @@ use super::{
     visible,
 };
 use crate::finding::{
-    Coverage, Entry, Finding, Outcome, Place, Report, Severity, Suppression, SuppressionKind,
-    Together,
+    Coverage, Entry, FileSetInfo, Finding, Outcome, Report, ResolvedLocation, Severity,
+    Suppression, SuppressionKind,
 };
 
 /// Writes the tables that were asked for: findings by rule, and every input.
@@ -91,7 +91,7 @@ pub(super) fn write_ending(
 
 /// What silences a finding, and why.
 pub(super) fn suppression_note(suppression: &Suppression) -> String {
-    let Place { path, start, .. } = &suppression.place;
+    let ResolvedLocation { path, start, .. } = &suppression.place;
     let line = start.line;
     let place = match suppression.kind {
         SuppressionKind::InSource => format!("line {line}"),
@@ -227,8 +227,8 @@ pub(super) fn by_rule<'a>(
 }
 
 /// What was linted together, each set with its reason and its inputs.
-fn write_sets(sets: &[Together], out: &mut dyn io::Write) -> io::Result<()> {
-    for Together { set, why, inputs } in sets {
+fn write_sets(sets: &[FileSetInfo], out: &mut dyn io::Write) -> io::Result<()> {
+    for FileSetInfo { set, why, inputs } in sets {
         writeln!(out, "one set: {}", visible::line(set))?;
         writeln!(out, "  because {}", visible::line(why))?;
         for input in inputs {

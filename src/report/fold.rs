@@ -13,11 +13,11 @@ pub(super) enum Item<'t, 'a> {
     /// A finding, in full, with those of its topic.
     Topic(&'t Topic<'a>),
     /// The like ones that are not.
-    More(More),
+    CollapsedFindings(CollapsedFindings),
 }
 
 /// Findings that are like the ones above.
-pub(super) struct More {
+pub(super) struct CollapsedFindings {
     /// How many, each of a topic counted.
     pub(super) count: usize,
     /// In how many files.
@@ -50,16 +50,16 @@ pub(super) fn fold<'t, 'a>(topics: &'t [Topic<'a>]) -> Vec<Item<'t, 'a>> {
             items.push(Item::Topic(topic));
         }
         if *count == SHOWN && !rest.is_empty() {
-            items.push(Item::More(more(rest)));
+            items.push(Item::CollapsedFindings(more(rest)));
         }
     }
     items
 }
 
-fn more(topics: &[&Topic<'_>]) -> More {
+fn more(topics: &[&Topic<'_>]) -> CollapsedFindings {
     let findings = topics.iter().flat_map(|topic| topic.findings());
     let paths = findings.clone().map(|finding| &*finding.place.path);
-    More {
+    CollapsedFindings {
         count: findings.count(),
         files: paths.collect::<BTreeSet<_>>().len(),
     }

@@ -6,7 +6,7 @@ use super::{
     STDIN, View,
     draw::Block,
     ending,
-    fold::{Item, More, fold},
+    fold::{CollapsedFindings, Item, fold},
     paint::Paint,
     severity_word, shown, title,
     topic::Topic,
@@ -30,11 +30,11 @@ pub(super) fn write(report: &Report, view: &View, out: &mut dyn io::Write) -> io
     } else {
         fold(&topics)
     };
-    let mut told = Told::default();
+    let mut told = AlreadyPrinted::default();
     for item in items {
         match item {
             Item::Topic(topic) => write_topic(topic, view, &mut told, out)?,
-            Item::More(more) => write_more(&more, out)?,
+            Item::CollapsedFindings(more) => write_more(&more, out)?,
         }
         writeln!(out)?;
     }
@@ -48,7 +48,7 @@ pub(super) fn write(report: &Report, view: &View, out: &mut dyn io::Write) -> io
 
 /// What need not be said again.
 #[derive(Default)]
-struct Told<'a> {
+struct AlreadyPrinted<'a> {
     /// Rules whose pages were named.
     rules: HashSet<&'a str>,
     /// Helps, by the file they were given for.
@@ -57,7 +57,7 @@ struct Told<'a> {
     last: String,
 }
 
-impl<'a> Told<'a> {
+impl<'a> AlreadyPrinted<'a> {
     /// Whether a help is news to the reader: it was not given for this file, nor just now. Where it stands makes no difference.
     fn is_new(&mut self, path: &'a str, help: &str) -> bool {
         let words = help.lines().map(str::trim_start).collect::<Vec<_>>();
@@ -71,7 +71,7 @@ impl<'a> Told<'a> {
 fn write_topic<'a>(
     topic: &Topic<'a>,
     view: &View,
-    told: &mut Told<'a>,
+    told: &mut AlreadyPrinted<'a>,
     out: &mut dyn io::Write,
 ) -> io::Result<()> {
     let finding = topic.lead;
@@ -189,8 +189,8 @@ fn write_help(help: &str, gutter: usize, view: &View, out: &mut dyn io::Write) -
     Ok(())
 }
 
-fn write_more(more: &More, out: &mut dyn io::Write) -> io::Result<()> {
-    let More { count, files } = more;
+fn write_more(more: &CollapsedFindings, out: &mut dyn io::Write) -> io::Result<()> {
+    let CollapsedFindings { count, files } = more;
     let files = ending::counted(*files, "file");
     writeln!(
         out,

@@ -3,7 +3,7 @@
 use std::{collections::BTreeMap, io};
 
 use super::{View, by_file, ending, severity_word, shown, title, xml};
-use crate::finding::{Finding, Outcome, Place, Report};
+use crate::finding::{Finding, Outcome, Report, ResolvedLocation};
 
 const HEAD: &str = r#"<!doctype html>
 <html lang="en">
@@ -140,7 +140,7 @@ fn write_finding(finding: &Finding, out: &mut dyn io::Write) -> io::Result<()> {
 }
 
 /// The lines around the place, which is marked where it is whole in them.
-fn write_excerpt(place: &Place, out: &mut dyn io::Write) -> io::Result<()> {
+fn write_excerpt(place: &ResolvedLocation, out: &mut dyn io::Write) -> io::Result<()> {
     let excerpt = &place.excerpt;
     if excerpt.text.is_empty() {
         return Ok(());

@@ -8,8 +8,8 @@ use serde::Serialize;
 
 use super::{View, fingerprint::fingerprints, summary::Summary, write_json};
 use crate::finding::{
-    Applicability, Confidence, Coverage, Edit, Entry, Finding, Fix, ObjectName, Outcome, Place,
-    Position, Related, Report, Server, Severity, Suppression,
+    ApiServerAction, Applicability, Confidence, Coverage, Edit, Entry, Finding, Fix, ObjectName,
+    Outcome, Position, Related, Report, ResolvedLocation, Severity, Suppression,
 };
 
 const VERSION: u32 = 1;
@@ -73,7 +73,7 @@ struct FindingRow<'a> {
     /// `certain`, `likely` or `possible`.
     confidence: Confidence,
     /// What the API server itself does about it, `refuses`, `warns` or `drops`; or null.
-    server: Option<Server>,
+    server: Option<ApiServerAction>,
     /// One line; names stand in backticks.
     message: &'a str,
     /// What to write instead, or null; may have several lines.
@@ -198,7 +198,7 @@ fn finding_row(finding: &Finding, fingerprint: String) -> FindingRow<'_> {
     }
 }
 
-fn at(place: &Place) -> At<'_> {
+fn at(place: &ResolvedLocation) -> At<'_> {
     At {
         path: &place.path,
         start: place.start,
@@ -213,7 +213,7 @@ fn label_row(related: &Related) -> LabelRow<'_> {
     }
 }
 
-fn fix_row(fix: &Fix<Place>) -> FixRow<'_> {
+fn fix_row(fix: &Fix<ResolvedLocation>) -> FixRow<'_> {
     FixRow {
         title: &fix.title,
         applicability: fix.applicability,
@@ -221,7 +221,7 @@ fn fix_row(fix: &Fix<Place>) -> FixRow<'_> {
     }
 }
 
-fn edit_row(edit: &Edit<Place>) -> EditRow<'_> {
+fn edit_row(edit: &Edit<ResolvedLocation>) -> EditRow<'_> {
     EditRow {
         at: at(&edit.location),
         text: &edit.text,

@@ -8,7 +8,7 @@ use std::io;
 use serde::Serialize;
 
 use super::{HOME, View, relative, shown, title, visible, write_json};
-use crate::finding::{Edit, Finding, Place, Position, Report, Severity};
+use crate::finding::{Edit, Finding, Position, Report, ResolvedLocation, Severity};
 
 /// Writes the shown findings.
 pub(super) fn write(report: &Report, view: &View, out: &mut dyn io::Write) -> io::Result<()> {
@@ -102,7 +102,7 @@ fn diagnostic(finding: &Finding) -> Diagnostic<'_> {
 /// The edits of the fix; none where one of them is in another file, since half a fix is none.
 fn suggestions(finding: &Finding) -> Vec<Suggestion<'_>> {
     let edits = finding.fix.iter().flat_map(|fix| &fix.edits);
-    let is_here = |edit: &&Edit<Place>| edit.location.path == finding.place.path;
+    let is_here = |edit: &&Edit<ResolvedLocation>| edit.location.path == finding.place.path;
     if !edits.clone().all(|edit| is_here(&edit)) {
         return Vec::new();
     }
@@ -114,7 +114,7 @@ fn suggestions(finding: &Finding) -> Vec<Suggestion<'_>> {
         .collect()
 }
 
-fn range(place: &Place) -> Range {
+fn range(place: &ResolvedLocation) -> Range {
     Range {
         start: point(place.start),
         end: point(place.end.max(place.start)),

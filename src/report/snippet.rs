@@ -6,7 +6,7 @@
 use std::{collections::BTreeMap, ops::Range};
 
 use super::visible;
-use crate::finding::{Excerpt, Place, Related};
+use crate::finding::{Excerpt, Related, ResolvedLocation};
 
 /// Lines shown before and after a marked one.
 pub(super) const CONTEXT: usize = 1;
@@ -43,7 +43,7 @@ pub(super) struct Mark {
 
 /// A marked range of a line as it is in the file. One that goes on in the next line ends with the first.
 struct Target<'a> {
-    place: &'a Place,
+    place: &'a ResolvedLocation,
     message: &'a str,
     order: usize,
     range: Range<usize>,
@@ -58,7 +58,11 @@ struct Row<'a> {
 /// The snippets of a place and of other places with a word about each; lines are cut to `width` characters.
 ///
 /// They stand in the order of the places; the first one holds the place itself.
-pub(super) fn snippets(place: &Place, related: &[Related], width: usize) -> Vec<Snippet> {
+pub(super) fn snippets(
+    place: &ResolvedLocation,
+    related: &[Related],
+    width: usize,
+) -> Vec<Snippet> {
     let mut files: Vec<(&str, BTreeMap<u32, Row<'_>>)> = Vec::new();
     let others = related.iter();
     let others = others.map(|related| (&related.place, related.message.as_str()));
@@ -82,7 +86,12 @@ pub(super) fn snippets(place: &Place, related: &[Related], width: usize) -> Vec<
 }
 
 /// Adds a place, and the lines around it, to the lines of its file.
-fn mark<'a>(rows: &mut BTreeMap<u32, Row<'a>>, place: &'a Place, message: &'a str, order: usize) {
+fn mark<'a>(
+    rows: &mut BTreeMap<u32, Row<'a>>,
+    place: &'a ResolvedLocation,
+    message: &'a str,
+    order: usize,
+) {
     let excerpt = &*place.excerpt;
     let lines = lines(&excerpt.text);
     let span = clamped(place, excerpt);
@@ -110,7 +119,7 @@ fn mark<'a>(rows: &mut BTreeMap<u32, Row<'a>>, place: &'a Place, message: &'a st
 }
 
 /// The bytes of a place inside its excerpt, whatever the place says.
-fn clamped(place: &Place, excerpt: &Excerpt) -> Range<usize> {
+fn clamped(place: &ResolvedLocation, excerpt: &Excerpt) -> Range<usize> {
     let inside = |byte: u32| (byte.saturating_sub(excerpt.start) as usize).min(excerpt.text.len());
     let start = inside(place.start.byte);
     start..inside(place.end.byte).max(start)

@@ -8,7 +8,7 @@ use super::{
     merge::{helps, messages},
     snippet, title,
 };
-use crate::finding::{Finding, ObjectName, Place, Related, Severity};
+use crate::finding::{Finding, ObjectName, Related, ResolvedLocation, Severity};
 
 /// A finding, and those that are told with it.
 pub(super) struct Topic<'a> {
@@ -20,11 +20,11 @@ pub(super) struct Topic<'a> {
 
 /// Other findings of a topic that have their place and severity in common, as one line says them.
 #[derive(Debug, PartialEq, Eq)]
-pub(super) struct Also<'a> {
+pub(super) struct GroupedFindings<'a> {
     pub(super) severity: Severity,
     /// Rules, with their cases.
     pub(super) titles: Vec<String>,
-    pub(super) place: &'a Place,
+    pub(super) place: &'a ResolvedLocation,
     pub(super) message: String,
 }
 
@@ -43,12 +43,12 @@ impl<'a> Topic<'a> {
     }
 
     /// Whether a place is the one that stands for all.
-    pub(super) fn is_at_lead(&self, place: &Place) -> bool {
+    pub(super) fn is_at_lead(&self, place: &ResolvedLocation) -> bool {
         is_same(place, &self.lead.place)
     }
 
     /// The others, one for each place and severity.
-    pub(super) fn also(&self) -> Vec<Also<'a>> {
+    pub(super) fn also(&self) -> Vec<GroupedFindings<'a>> {
         let together = |left: &&'a Finding, right: &&'a Finding| {
             left.severity == right.severity && is_same(&left.place, &right.place)
         };
@@ -59,7 +59,7 @@ impl<'a> Topic<'a> {
             titles.dedup();
             let mut said: Vec<_> = group.iter().map(|other| &*other.message).collect();
             said.dedup();
-            Some(Also {
+            Some(GroupedFindings {
                 severity: first.severity,
                 titles,
                 place: &first.place,
@@ -72,7 +72,7 @@ impl<'a> Topic<'a> {
     /// Where the others are in the lines that are shown of the first place; in another line than that, each with its rule.
     pub(super) fn near(&self) -> impl Iterator<Item = Related> {
         let first = &self.lead.place;
-        let is_near = |place: &Place| {
+        let is_near = |place: &ResolvedLocation| {
             let lines = place.start.line.abs_diff(first.start.line) as usize;
             place.path == first.path && lines <= snippet::CONTEXT && !is_same(place, first)
         };
@@ -123,7 +123,7 @@ pub(super) fn gather<'a>(findings: &[&'a Finding]) -> Vec<Topic<'a>> {
     findings.iter().filter_map(topic).collect()
 }
 
-fn is_same(left: &Place, right: &Place) -> bool {
+fn is_same(left: &ResolvedLocation, right: &ResolvedLocation) -> bool {
     left.path == right.path && left.span() == right.span()
 }
 

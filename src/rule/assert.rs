@@ -7,7 +7,7 @@ use serde_json::Value;
 use super::condition::Condition;
 use super::plan::Plan;
 use super::scope::Scope;
-use super::{Case, Fault, Mark, RuleFile, Subject, When, message};
+use super::{Anchor, Case, Fault, RuleFile, Subject, When, message};
 use crate::finding::Violation;
 use crate::json_schema::{Failure, Schema, Why};
 use crate::value::pattern::Pattern;
@@ -258,12 +258,12 @@ fn worded<'t>(
     let path = pick(|case| case.mark.as_ref(), file.mark.as_ref());
     let node = path.map_or(failure.node, |path| longest(failure.node, &path));
     let mark = match &failure.why {
-        Why::Missing(field) => Mark::Missing {
+        Why::Missing(field) => Anchor::Missing {
             parent: node,
             field,
         },
-        Why::Unwanted => Mark::Key(node),
-        Why::Value => Mark::Value(node),
+        Why::Unwanted => Anchor::Key(node),
+        Why::Value => Anchor::Value(node),
     };
     let words = pick(|case| case.message.as_ref(), file.message.as_ref()).unwrap_or_default();
     let help = pick(|case| case.help.as_ref(), file.help.as_ref());

@@ -5,10 +5,10 @@ use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 use rustc_hash::FxHashMap;
 
 use super::assert::{Assertion, Assertions};
-use super::heard::{Found, Heard, Wants};
+use super::collector::{RuleViolation, ViolationCollector, ViolationFilter};
 use super::plan::{Plan, Run};
 use super::scope::Scope;
-use super::{Check, Judging, Logic, Rule, Subject, Target, for_each_subject};
+use super::{Check, CompiledRule, Logic, Rule, Subject, Target, for_each_subject};
 use crate::finding::Violation;
 use crate::json_schema::Failure;
 use crate::manifest::ObjectSet;
@@ -80,8 +80,8 @@ impl<'r> Engine<'r> {
 
     /// Everything the rules have to say about a set that somebody wants to hear.
     #[must_use]
-    pub fn check(&self, set: &ObjectSet<'_>, wants: &Wants<'_>) -> Vec<Found> {
-        let mut heard = Heard::new(self.rules, wants);
+    pub fn check(&self, set: &ObjectSet<'_>, wants: &ViolationFilter<'_>) -> Vec<RuleViolation> {
+        let mut heard = ViolationCollector::new(self.rules, wants);
         let mut run = Run::default();
         let mut kinds: FxHashMap<_, Waiting<'_, '_, 'r>> = FxHashMap::default();
         for_each_subject(set, |subject| {
@@ -114,12 +114,12 @@ impl<'r> Engine<'r> {
     }
 
     /// Everything the rules about whole sets have to say.
-    fn check_set(&self, set: &ObjectSet<'_>, heard: &mut Heard<'_>) {
+    fn check_set(&self, set: &ObjectSet<'_>, heard: &mut ViolationCollector<'_>) {
         let mut violations = Vec::new();
         for &index in &self.wanted {
             let rule = &self.rules[index];
             let is_meant = || {
-                let holds = |it: &Judging| it.scope.holds_version(&set.cluster);
+                let holds = |it: &CompiledRule| it.scope.holds_version(&set.cluster);
                 rule.file.kubernetes.is_none() || rule.judging().is_ok_and(holds)
             };
             if let Some(Check::Set(check)) = rule.check.filter(|_| is_meant()) {
@@ -137,7 +137,7 @@ impl<'r> Engine<'r> {
         kind: &mut Waiting<'_, 't, 'r>,
         slot: usize,
         run: &mut Run<'t>,
-        heard: &mut Heard<'_>,
+        heard: &mut ViolationCollector<'_>,
     ) {
         let subjects = &mut kind.subjects[slot];
         let Some(first) = subjects.first() else {
@@ -160,7 +160,7 @@ impl<'r> Engine<'r> {
             if rule.file.target != Some(subject.target()) || !rule.kinds.hold(object) {
                 continue;
             }
-            let Ok(Judging { scope, logic }) = rule.judging() else {
+            let Ok(CompiledRule { scope, logic }) = rule.judging() else {
                 continue;
             };
             match logic {
@@ -203,7 +203,7 @@ fn check_declared<'t>(
     rules: &TargetRules<'_>,
     subjects: &[Subject<'_, 't>],
     run: &mut Run<'t>,
-    heard: &mut Heard<'_>,
+    heard: &mut ViolationCollector<'_>,
 ) {
     for subject in subjects {
         run.judge(&rules.plan, subject.node, subject.inherited());
@@ -232,7 +232,7 @@ fn add_failure<'t>(
     declared: &Declared<'_>,
     subject: &Subject<'_, 't>,
     failure: &Failure<'t>,
-    heard: &mut Heard<'_>,
+    heard: &mut ViolationCollector<'_>,
 ) {
     let Declared {
         rule,
@@ -247,7 +247,11 @@ fn add_failure<'t>(
 }
 
 /// Asks one rule after the other about all subjects: the code of all rules together is larger than what a processor keeps at hand.
-fn check_coded(rules: &TargetRules<'_>, subjects: &[Subject<'_, '_>], heard: &mut Heard<'_>) {
+fn check_coded(
+    rules: &TargetRules<'_>,
+    subjects: &[Subject<'_, '_>],
+    heard: &mut ViolationCollector<'_>,
+) {
     let mut subjects = subjects.to_vec();
     let mut violations = Vec::new();
     for (index, scope, check) in &rules.coded {

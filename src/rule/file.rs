@@ -10,7 +10,7 @@ use serde::ser::{SerializeMap, Serializer};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
-use crate::finding::{Concern, Server, Severity};
+use crate::finding::{ApiServerAction, ProblemKind, Severity};
 use crate::manifest::Role;
 
 /// A rule as its author wrote it. The id is the file's name, the group its folder's.
@@ -91,13 +91,13 @@ pub struct RuleFile {
     pub topic: Option<String>,
     /// What its findings are about; else its group says so.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub concern: Option<Concern>,
+    pub concern: Option<ProblemKind>,
     /// Selections it belongs to besides its group.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub profiles: Vec<String>,
     /// What the API server itself does about it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub server: Option<Server>,
+    pub server: Option<ApiServerAction>,
     /// The tests, and the second half of the page.
     #[serde(default, skip_serializing_if = "Examples::is_empty")]
     pub examples: Examples,
@@ -212,7 +212,7 @@ pub struct Case {
     pub severity: Option<Severity>,
     /// What the API server itself does about it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub server: Option<Server>,
+    pub server: Option<ApiServerAction>,
     /// Whether it runs without being asked for.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub default: Option<Default>,

@@ -1,15 +1,15 @@
 //! What a rule is: how it is written, what it looks at, how it decides.
 
+mod anchor;
 mod assert;
+mod collector;
 mod condition;
 pub mod embedded;
 pub mod engine;
 pub mod example;
 mod file;
-mod heard;
-mod judge;
 mod kinds;
-mod mark;
+mod matcher;
 mod message;
 mod own;
 mod params;
@@ -18,21 +18,21 @@ mod predicate;
 mod read;
 mod schema;
 mod scope;
-mod spot;
+mod site;
 mod subject;
 
 use std::sync::{Arc, OnceLock};
 
+pub use anchor::Anchor;
+pub use collector::{RuleViolation, ViolationFilter};
 pub use file::{
     Case, Cases, Default, Example, Examples, Folder, Predicate, RuleFile, Target, When, Workloads,
 };
-pub use heard::{Found, Wants};
-pub use mark::Mark;
 pub use own::OwnRule;
 pub use params::Params;
 pub use read::{At, Fault};
 pub use schema::schema;
-pub use spot::Spot;
+pub use site::ViolationSite;
 pub use subject::{
     Subject, for_each_subject, label_at_name, label_in, label_of, of_case, origin_in, violation_at,
     violation_in,
@@ -55,12 +55,12 @@ pub struct Rule {
     pub file: RuleFile,
     kinds: Kinds,
     check: Option<Check>,
-    judging: OnceLock<Result<Judging, Fault>>,
+    judging: OnceLock<Result<CompiledRule, Fault>>,
 }
 
 /// Where a rule applies and how it decides. Made when the first object that it may mean is met: most runs meet few kinds.
 #[derive(Debug)]
-struct Judging {
+struct CompiledRule {
     scope: Scope,
     logic: Logic,
 }
@@ -114,8 +114,8 @@ impl Rule {
         })
     }
 
-    fn judging(&self) -> Result<&Judging, Fault> {
-        let read = || Judging::new(&self.id, &self.file, self.check);
+    fn judging(&self) -> Result<&CompiledRule, Fault> {
+        let read = || CompiledRule::new(&self.id, &self.file, self.check);
         self.judging
             .get_or_init(read)
             .as_ref()
@@ -192,7 +192,7 @@ impl Rule {
     }
 }
 
-impl Judging {
+impl CompiledRule {
     fn new(id: &str, file: &RuleFile, check: Option<Check>) -> Result<Self, Fault> {
         let logic = match (check, Assertions::new(file)?) {
             (None, Some(assertions)) => Logic::Declared(assertions),

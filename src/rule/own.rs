@@ -7,7 +7,7 @@ use serde_json::Value;
 use super::embedded::Embedded;
 use super::read::{self, At, Fault};
 use super::{Rule, RuleFile};
-use crate::finding::{Place, Problem};
+use crate::finding::{Problem, ResolvedLocation};
 use crate::source::Lines;
 use crate::span::Span;
 use crate::yaml::{Node, Syntax, Tree};
@@ -194,7 +194,7 @@ fn problem_at(path: &str, text: &str, span: Span, message: &str) -> Problem {
     Problem {
         message: message.to_owned(),
         help: None,
-        place: Place {
+        place: ResolvedLocation {
             path: path.into(),
             start: lines.position(span.start),
             end: lines.position(span.end),

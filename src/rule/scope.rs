@@ -1,7 +1,7 @@
 //! Where a rule or a case of it applies.
 
-use super::judge::Judge;
 use super::kinds::Kinds;
+use super::matcher::SchemaMatcher;
 use super::{Case, Fault, Predicate, RuleFile, Subject, When, Workloads, predicate};
 use crate::manifest::{Cluster, Object, Role};
 use crate::value::version::Bounds;
@@ -15,9 +15,9 @@ pub(super) struct Scope {
     unless: Vec<Predicate>,
     facts: Vec<Predicate>,
     kubernetes: Option<Bounds>,
-    this: Option<Judge>,
-    pod: Option<Judge>,
-    object: Option<Judge>,
+    this: Option<SchemaMatcher>,
+    pod: Option<SchemaMatcher>,
+    object: Option<SchemaMatcher>,
 }
 
 impl Scope {
@@ -51,7 +51,7 @@ impl Scope {
         unless: &[Predicate],
     ) -> Result<Self, Fault> {
         let schema = |name: &str, pick: fn(&When) -> Option<&serde_json::Value>| {
-            let judge = when.and_then(pick).map(Judge::new).transpose();
+            let judge = when.and_then(pick).map(SchemaMatcher::new).transpose();
             judge.map_err(|why| Fault::at(format!("/when/{name}"), why))
         };
         Ok(Self {

@@ -5,7 +5,7 @@ use std::iter;
 
 use rustc_hash::FxHashSet;
 
-use super::{Mark, Params, Target};
+use super::{Anchor, Params, Target};
 use crate::finding::{Confidence, Label, Violation};
 use crate::manifest::{Component, Container, Object, ObjectSet, Origin, Setting, Workload};
 use crate::span::{Location, SourceId};
@@ -203,7 +203,7 @@ impl<'s, 't> Subject<'s, 't> {
 
     /// A violation at a place of the target: certain, without a case, with the rule's own severity and help.
     #[must_use]
-    pub fn violation(&self, mark: Mark<'_, 't>, message: impl Into<String>) -> Violation {
+    pub fn violation(&self, mark: Anchor<'_, 't>, message: impl Into<String>) -> Violation {
         let container = self.container.map(|container| container.name());
         let container = container.or_else(|| {
             self.component
@@ -222,25 +222,25 @@ impl<'s, 't> Subject<'s, 't> {
     }
 
     /// What a mark in the view of a component stands for.
-    fn written<'f>(&self, mark: Mark<'f, 't>) -> Mark<'f, 't> {
+    fn written<'f>(&self, mark: Anchor<'f, 't>) -> Anchor<'f, 't> {
         let Some(component) = self.component else {
             return mark;
         };
         match mark {
-            Mark::Missing { field, .. } => Mark::Missing {
+            Anchor::Missing { field, .. } => Anchor::Missing {
                 parent: component.place,
                 field,
             },
             _ => match self.setting(mark.node()) {
-                Some(setting) => Mark::of_setting(setting),
-                None => Mark::Value(component.place),
+                Some(setting) => Anchor::of_setting(setting),
+                None => Anchor::Value(component.place),
             },
         }
     }
 
     /// A second place of a violation, with a word about it.
     #[must_use]
-    pub fn label(&self, mark: Mark<'_, 't>, message: impl Into<String>) -> Label {
+    pub fn label(&self, mark: Anchor<'_, 't>, message: impl Into<String>) -> Label {
         Label {
             location: self.location(mark),
             message: message.into(),
@@ -249,11 +249,11 @@ impl<'s, 't> Subject<'s, 't> {
 
     /// The place of a mark.
     #[must_use]
-    pub fn location(&self, mark: Mark<'_, 't>) -> Location {
+    pub fn location(&self, mark: Anchor<'_, 't>) -> Location {
         self.origin(mark).location
     }
 
-    fn origin(&self, mark: Mark<'_, 't>) -> Origin {
+    fn origin(&self, mark: Anchor<'_, 't>) -> Origin {
         let mark = self.written(mark);
         match self.object {
             Some((_, object)) => origin_in(object, mark),
@@ -294,7 +294,7 @@ pub fn violation_at(location: Location, message: impl Into<String>) -> Violation
 pub fn violation_in<'t>(
     set: &ObjectSet<'t>,
     index: usize,
-    mark: Mark<'_, 't>,
+    mark: Anchor<'_, 't>,
     message: impl Into<String>,
 ) -> Violation {
     Violation {
@@ -305,13 +305,13 @@ pub fn violation_in<'t>(
 
 /// Where a mark in an object is written.
 #[must_use]
-pub fn origin_in<'t>(object: &Object<'t>, mark: Mark<'_, 't>) -> Origin {
+pub fn origin_in<'t>(object: &Object<'t>, mark: Anchor<'_, 't>) -> Origin {
     object.origin(mark.node(), mark.span())
 }
 
-fn of_mark(origin: Origin, mark: Mark<'_, '_>, message: impl Into<String>) -> Violation {
+fn of_mark(origin: Origin, mark: Anchor<'_, '_>, message: impl Into<String>) -> Violation {
     let missing = match mark {
-        Mark::Missing { field, .. } => Some(field.to_owned()),
+        Anchor::Missing { field, .. } => Some(field.to_owned()),
         _ => None,
     };
     Violation {
@@ -335,14 +335,18 @@ pub fn of_case(case: &str, violation: Violation) -> Violation {
 pub fn label_in<'t>(
     set: &ObjectSet<'t>,
     index: usize,
-    mark: Mark<'_, 't>,
+    mark: Anchor<'_, 't>,
     message: impl Into<String>,
 ) -> Label {
     label_of(&set.objects[index], mark, message)
 }
 
 /// As [`label_in`], of an object that is at hand.
-pub fn label_of<'t>(object: &Object<'t>, mark: Mark<'_, 't>, message: impl Into<String>) -> Label {
+pub fn label_of<'t>(
+    object: &Object<'t>,
+    mark: Anchor<'_, 't>,
+    message: impl Into<String>,
+) -> Label {
     Label {
         location: origin_in(object, mark).location,
         message: message.into(),
@@ -353,5 +357,5 @@ pub fn label_of<'t>(object: &Object<'t>, mark: Mark<'_, 't>, message: impl Into<
 #[must_use]
 pub fn label_at_name(set: &ObjectSet<'_>, index: usize, message: impl Into<String>) -> Label {
     let name = set.graph().name_of(index).node;
-    label_in(set, index, Mark::Value(name), message)
+    label_in(set, index, Anchor::Value(name), message)
 }

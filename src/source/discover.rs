@@ -15,11 +15,11 @@ use super::{
     gitignore::repository,
     kustomization::{Kustomizations, is_kustomization},
     listing::Listing,
-    past::Past,
+    past::GitSnapshot,
     path::{folder_of, shown},
     read::OsText,
     superseded,
-    usage::Usage,
+    usage::FilePurpose,
     walk::{Found, Named, Walk},
 };
 use crate::{finding::Outcome, span::SourceId};
@@ -57,7 +57,7 @@ pub fn discover(
     excludes: &Excludes,
     stdin_filename: Option<&Path>,
 ) -> Result<Discovery, DiscoveryError> {
-    World::now(excludes).at(paths, stdin_filename)
+    SearchContext::now(excludes).at(paths, stdin_filename)
 }
 
 /// The same, and what stands beside it in these projects, so that what spans files is seen whole: those sources are not asked
@@ -72,7 +72,7 @@ pub fn discover_in(
     excludes: &Excludes,
     stdin_filename: Option<&Path>,
 ) -> Result<Discovery, DiscoveryError> {
-    World::now(excludes).around(projects, paths, stdin_filename)
+    SearchContext::now(excludes).around(projects, paths, stdin_filename)
 }
 
 /// The same, without files that git does not know: what would be left behind if somebody committed now.
@@ -84,11 +84,11 @@ pub fn discover_tracked(
     projects: &[PathBuf],
     paths: &[PathBuf],
     excludes: &Excludes,
-    past: &Past,
+    past: &GitSnapshot,
 ) -> Result<Discovery, DiscoveryError> {
-    let world = World {
+    let world = SearchContext {
         tracked: Some(past),
-        ..World::now(excludes)
+        ..SearchContext::now(excludes)
     };
     world.around(projects, paths, None)
 }
@@ -102,11 +102,11 @@ pub fn discover_past(
     projects: &[PathBuf],
     paths: &[PathBuf],
     excludes: &Excludes,
-    past: &Arc<Past>,
+    past: &Arc<GitSnapshot>,
 ) -> Result<Discovery, DiscoveryError> {
-    let world = World {
-        files: Files::Past(past.clone()),
-        ..World::now(excludes)
+    let world = SearchContext {
+        files: Files::GitSnapshot(past.clone()),
+        ..SearchContext::now(excludes)
     };
     let there = paths.iter().filter(|path| world.files.is_there(path));
     let there: Vec<_> = there.cloned().collect();
@@ -114,14 +114,14 @@ pub fn discover_past(
 }
 
 /// What is searched.
-struct World<'a> {
+struct SearchContext<'a> {
     files: Files,
     /// Says which files git knows, where only those count.
-    tracked: Option<&'a Past>,
+    tracked: Option<&'a GitSnapshot>,
     excludes: &'a Excludes,
 }
 
-impl<'a> World<'a> {
+impl<'a> SearchContext<'a> {
     /// All that is on disk.
     fn now(excludes: &'a Excludes) -> Self {
         Self {
@@ -189,7 +189,7 @@ struct Search {
 
 impl Search {
     fn of(
-        world: &World<'_>,
+        world: &SearchContext<'_>,
         paths: &[PathBuf],
         stdin_filename: Option<&Path>,
     ) -> Result<Self, DiscoveryError> {
@@ -226,8 +226,8 @@ impl Search {
     }
 
     /// What there is to read; standard input stands in this folder.
-    fn sorted(self, world: &World<'_>, stdin: Option<Found>, folder: &Path) -> Discovery {
-        let around = Surroundings::of(&self.found, &self.contexts, &world.files);
+    fn sorted(self, world: &SearchContext<'_>, stdin: Option<Found>, folder: &Path) -> Discovery {
+        let around = ProjectContext::of(&self.found, &self.contexts, &world.files);
         let mut sorting = Sorting {
             around,
             met: Vec::with_capacity(self.found.len()),
@@ -262,7 +262,7 @@ fn standard_input(walk: &mut Walk<'_>, filename: Option<&Path>, files: &Files) -
             path: STDIN.into(),
             linked: false,
             is_asked: true,
-            usage: Usage::default(),
+            usage: FilePurpose::default(),
         },
     }
 }
@@ -290,12 +290,12 @@ fn distinct(mut found: Vec<Found>) -> Vec<Found> {
 }
 
 /// What gives files a meaning by standing around them.
-struct Surroundings {
+struct ProjectContext {
     charts: Charts,
     kustomizations: Kustomizations,
 }
 
-impl Surroundings {
+impl ProjectContext {
     /// Those among the files, and those above what the user named.
     fn of(found: &[Found], contexts: &BTreeSet<PathBuf>, files: &Files) -> Self {
         let mut charts = Charts::of(files);
@@ -338,13 +338,13 @@ impl Surroundings {
 
 /// What is to be read, with its folder, and what is not.
 struct Sorting {
-    around: Surroundings,
-    met: Vec<Met>,
+    around: ProjectContext,
+    met: Vec<ClassifiedFile>,
     skipped: Vec<Skipped>,
 }
 
 /// A source, and what it is on disk.
-struct Met {
+struct ClassifiedFile {
     folder: Arc<Path>,
     identity: PathBuf,
     source: Source,
@@ -358,7 +358,7 @@ impl Sorting {
                 let is_chart_crd = self.around.charts.is_crds(&found.folder);
                 let medium = medium(found.path);
                 let path = path.into();
-                self.met.push(Met {
+                self.met.push(ClassifiedFile {
                     folder: found.folder,
                     identity: found.identity,
                     source: Source {
@@ -400,7 +400,7 @@ impl Sorting {
 }
 
 /// The kustomizations, with what of their files is read.
-fn listings(kustomizations: &Kustomizations, met: &[Met]) -> Vec<Listing> {
+fn listings(kustomizations: &Kustomizations, met: &[ClassifiedFile]) -> Vec<Listing> {
     if kustomizations.is_empty() {
         return Vec::new();
     }
@@ -410,7 +410,7 @@ fn listings(kustomizations: &Kustomizations, met: &[Met]) -> Vec<Listing> {
 }
 
 /// Groups sources by folder, however the paths to it are written.
-fn folders(met: &[Met]) -> Vec<Folder> {
+fn folders(met: &[ClassifiedFile]) -> Vec<Folder> {
     let mut ids: HashMap<&Path, Vec<SourceId>> = HashMap::new();
     for (index, met) in met.iter().enumerate() {
         let folder = ids.entry(&met.folder).or_default();

@@ -11,7 +11,7 @@ use walkdir::WalkDir;
 
 use super::{
     files::Files,
-    past::{self, Past, Target},
+    past::{self, GitSnapshot, Target},
     read::ReadError,
 };
 
@@ -44,14 +44,14 @@ impl Entry {
 /// The entries below a folder.
 pub(super) enum Entries {
     Disk(walkdir::IntoIter),
-    Past(PastEntries),
+    GitSnapshot(PastEntries),
 }
 
 impl Entries {
     pub(super) fn below(folder: &Path, files: &Files) -> Self {
         match files {
             Files::Disk => Self::Disk(WalkDir::new(folder).min_depth(1).into_iter()),
-            Files::Past(past) => Self::Past(PastEntries::below(folder, past)),
+            Files::GitSnapshot(past) => Self::GitSnapshot(PastEntries::below(folder, past)),
         }
     }
 
@@ -59,7 +59,7 @@ impl Entries {
     pub(super) fn skip_folder(&mut self) {
         match self {
             Self::Disk(entries) => entries.skip_current_dir(),
-            Self::Past(entries) => entries.entered = None,
+            Self::GitSnapshot(entries) => entries.entered = None,
         }
     }
 }
@@ -73,7 +73,7 @@ impl Iterator for Entries {
                 |error| Err(Unlistable::new(&error)),
                 |entry| Ok(on_disk(entry)),
             )),
-            Self::Past(entries) => entries.next().map(Ok),
+            Self::GitSnapshot(entries) => entries.next().map(Ok),
         }
     }
 }
@@ -113,7 +113,7 @@ impl Unlistable {
 
 /// The entries below a folder of a commit.
 pub(super) struct PastEntries {
-    past: Arc<Past>,
+    past: Arc<GitSnapshot>,
     open: Vec<Open>,
     /// The folder that came last, and is entered next.
     entered: Option<Open>,
@@ -128,7 +128,7 @@ struct Open {
 }
 
 impl PastEntries {
-    fn below(folder: &Path, past: &Arc<Past>) -> Self {
+    fn below(folder: &Path, past: &Arc<GitSnapshot>) -> Self {
         let found = past.find(folder).ok();
         let entered = found.and_then(|target| match target {
             Target::Held(place, past::Entry::Folder(names)) => Some(Open {

@@ -9,7 +9,7 @@ use std::{
 use super::{
     Medium,
     decode::decode,
-    past::{Entry, Past, Target},
+    past::{Entry, GitSnapshot, Target},
     read::{MAX_BYTES, MAX_SMALL, ReadError, read_file, read_small, too_large},
 };
 
@@ -20,7 +20,7 @@ pub(super) enum Files {
     #[default]
     Disk,
     /// In a commit.
-    Past(Arc<Past>),
+    GitSnapshot(Arc<GitSnapshot>),
 }
 
 impl Files {
@@ -28,7 +28,7 @@ impl Files {
     pub(super) fn canonicalize(&self, path: &Path) -> io::Result<PathBuf> {
         match self {
             Self::Disk => fs::canonicalize(path),
-            Self::Past(past) => match past.find(path)? {
+            Self::GitSnapshot(past) => match past.find(path)? {
                 Target::Held(path, _) | Target::Outside(path) => Ok(path),
             },
         }
@@ -38,7 +38,7 @@ impl Files {
     pub(super) fn is_folder(&self, path: &Path) -> io::Result<bool> {
         match self {
             Self::Disk => fs::metadata(path).map(|metadata| metadata.is_dir()),
-            Self::Past(past) => match past.find(path)? {
+            Self::GitSnapshot(past) => match past.find(path)? {
                 Target::Held(_, entry) => Ok(matches!(entry, Entry::Folder(_))),
                 Target::Outside(path) => Self::Disk.is_folder(&path),
             },
@@ -49,7 +49,7 @@ impl Files {
     pub(super) fn is_file(&self, path: &Path) -> bool {
         match self {
             Self::Disk => path.is_file(),
-            Self::Past(past) => match past.find(path) {
+            Self::GitSnapshot(past) => match past.find(path) {
                 Ok(Target::Held(_, entry)) => matches!(entry, Entry::File(..)),
                 Ok(Target::Outside(path)) => path.is_file(),
                 Err(_) => false,
@@ -61,14 +61,14 @@ impl Files {
     pub(super) fn is_there(&self, path: &Path) -> bool {
         match self {
             Self::Disk => fs::symlink_metadata(path).is_ok(),
-            Self::Past(past) => past.entry(path).is_some() || past.find(path).is_ok(),
+            Self::GitSnapshot(past) => past.entry(path).is_some() || past.find(path).is_ok(),
         }
     }
 
     /// Whether a path, the links on the way resolved, is a link itself.
     pub(super) fn is_link(&self, path: &Path) -> bool {
         match self {
-            Self::Past(past) if past.entry(path).is_some() => {
+            Self::GitSnapshot(past) if past.entry(path).is_some() => {
                 matches!(past.entry(path), Some(Entry::Link(..)))
             }
             _ => fs::symlink_metadata(path).is_ok_and(|metadata| metadata.is_symlink()),
@@ -79,7 +79,7 @@ impl Files {
     pub(super) fn read(&self, path: &Path) -> Result<String, ReadError> {
         match self {
             Self::Disk => read_file(path),
-            Self::Past(past) => read_past(past, path),
+            Self::GitSnapshot(past) => read_past(past, path),
         }
     }
 
@@ -87,7 +87,7 @@ impl Files {
     pub(super) fn read_small(&self, path: &Path) -> Option<Vec<u8>> {
         match self {
             Self::Disk => read_small(path),
-            Self::Past(past) => match past.find(path).ok()? {
+            Self::GitSnapshot(past) => match past.find(path).ok()? {
                 Target::Held(path, Entry::File(repository, id)) => {
                     let bytes = past.content(*repository, *id, &path).ok()?;
                     (bytes.len() as u64 <= MAX_SMALL).then_some(bytes)
@@ -102,13 +102,13 @@ impl Files {
     pub(super) fn medium(&self, path: PathBuf) -> Medium {
         match self {
             Self::Disk => Medium::Disk(path),
-            Self::Past(past) => Medium::Past(past.clone(), path),
+            Self::GitSnapshot(past) => Medium::GitSnapshot(past.clone(), path),
         }
     }
 }
 
 /// The text of a file as a commit has it, decoded.
-pub(super) fn read_past(past: &Past, path: &Path) -> Result<String, ReadError> {
+pub(super) fn read_past(past: &GitSnapshot, path: &Path) -> Result<String, ReadError> {
     let found = past.find(path);
     match found.map_err(|error| ReadError::machine("cannot be opened", &error))? {
         Target::Held(path, Entry::File(repository, id)) => {

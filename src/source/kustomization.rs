@@ -10,7 +10,7 @@ use super::{
     Skipped, SourceKind,
     change::{Change, Target},
     files::Files,
-    listing::{Destination, Generated, Listing, Treatment},
+    listing::{Destination, Generated, Listing, Transform},
     path::{folder_of, has_extension, lexical, quoted, shown},
     walk::Found,
 };
@@ -245,7 +245,7 @@ impl Kustomizations {
                 is_component: unbuilt.is_component,
                 changes: unbuilt.changes.clone(),
                 is_root: !self.named.contains_key(&***folder),
-                treatment: Treatment {
+                treatment: Transform {
                     namespace: namespace.map_or(Destination::Own, Destination::Always),
                     is_changed: !unbuilt.is_plain || unbuilt.adds_labels,
                 },

@@ -17,7 +17,7 @@ pub struct Listing {
     /// What it changes of single objects among all that it leads to.
     pub changes: Arc<[Change]>,
     /// What it does to all that it lists.
-    pub treatment: Treatment,
+    pub treatment: Transform,
     /// The files that it lists itself.
     pub sources: Vec<SourceId>,
     /// The values of charts that it makes ConfigMaps of.
@@ -41,7 +41,7 @@ pub struct Generated {
 
 /// What becomes of the objects of a file before they are applied. The default is nothing.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Treatment {
+pub struct Transform {
     /// Where they are put.
     pub namespace: Destination,
     /// Whether something changes them, or adds others, that nobody has built.
@@ -62,7 +62,7 @@ pub enum Destination {
     Several,
 }
 
-impl Treatment {
+impl Transform {
     /// The namespace that an object ends up in which names this one; nothing where that is not known.
     #[must_use]
     pub fn place(&self, own: Option<Arc<str>>) -> Option<Arc<str>> {

@@ -44,13 +44,13 @@ pub use gitignore::repository;
 pub use globs::{GlobError, Globs};
 pub use line_hash::{LineHash, line_hashes};
 pub use lines::Lines;
-pub use listing::{Destination, Generated, Listing, Treatment};
-pub use past::{Past, Since};
+pub use listing::{Destination, Generated, Listing, Transform};
+pub use past::{GitSnapshot, Since};
 pub use path::shown;
 pub use project_files::ProjectFiles;
 pub use read::{Fault, MAX_BYTES, ReadError, Spot, read_file, read_text};
 pub use upwards::{absolute, lies_in, nearest, resolved};
-pub use usage::Usage;
+pub use usage::FilePurpose;
 
 /// The name of standard input, unless the user gives it another.
 pub const STDIN: &str = "<stdin>";
@@ -102,7 +102,7 @@ pub struct Source {
     /// Whether the user asked for it, rather than for something beside it.
     pub is_asked: bool,
     /// What it is there for.
-    pub usage: Usage,
+    pub usage: FilePurpose,
     medium: Medium,
 }
 
@@ -110,7 +110,7 @@ pub struct Source {
 #[derive(Clone, Debug)]
 enum Medium {
     Disk(PathBuf),
-    Past(Arc<Past>, PathBuf),
+    GitSnapshot(Arc<GitSnapshot>, PathBuf),
     /// What it held, once it has been read.
     Stdin(Arc<OnceLock<Result<String, ReadError>>>),
 }
@@ -158,7 +158,7 @@ impl Source {
     pub fn read(&self) -> Result<String, ReadError> {
         match &self.medium {
             Medium::Disk(file) => read::read_file(file),
-            Medium::Past(past, file) => files::read_past(past, file),
+            Medium::GitSnapshot(past, file) => files::read_past(past, file),
             Medium::Stdin(held) => held
                 .get_or_init(|| read_text(std::io::stdin().lock()))
                 .clone(),

@@ -31,7 +31,7 @@ pub enum Since {
 
 /// A project as a commit has it.
 #[derive(Debug)]
-pub struct Past {
+pub struct GitSnapshot {
     /// The repository, and those of its submodules.
     repositories: Vec<Git>,
     entries: HashMap<PathBuf, Entry>,
@@ -58,7 +58,7 @@ pub(super) enum Target<'p> {
     Outside(PathBuf),
 }
 
-impl Past {
+impl GitSnapshot {
     /// The commit that is meant, of the repository in which the paths lie.
     ///
     /// # Errors
@@ -216,7 +216,7 @@ impl Past {
             Medium::Disk(path) => {
                 !matches!(self.find(path), Ok(Target::Held(..) | Target::Outside(_)))
             }
-            Medium::Past(..) | Medium::Stdin(_) => true,
+            Medium::GitSnapshot(..) | Medium::Stdin(_) => true,
         };
         let has_changed = |(path, entry): (&PathBuf, &Entry)| match entry {
             Entry::Folder(_) => false,

@@ -2,11 +2,11 @@
 
 use std::path::{Component, Path};
 
-use crate::finding::{Concern, Severity};
+use crate::finding::{ProblemKind, Severity};
 
 /// What becomes of what a file holds. Several may be true; by default somebody applies it to a cluster that others rely on.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Usage {
+pub struct FilePurpose {
     /// Data of tests, code of others, what was put away: nobody applies it.
     pub is_kept: bool,
     /// Samples, documentation, clusters of developers, what others wrote: applied to try something out, or as it came.
@@ -125,7 +125,7 @@ const TEMPLATES: [&str; 9] = [
     "tpl",
 ];
 
-impl Usage {
+impl FilePurpose {
     /// Of a file by its path below the folder that the user named: what he names he wants to hear about.
     pub(super) fn of(below: &Path) -> Self {
         let names = below.components().filter_map(|part| match part {
@@ -185,15 +185,15 @@ impl Usage {
 
     /// How severe something is there: what breaks a sample is still an error, what makes it unfit for production is advice.
     #[must_use]
-    pub fn severity(self, severity: Severity, concern: Concern) -> Severity {
+    pub fn severity(self, severity: Severity, concern: ProblemKind) -> Severity {
         let is_mild_trial = match concern {
-            Concern::Fitness => true,
-            Concern::Syntax | Concern::Function => severity < Severity::Error,
-            Concern::Disclosure => false,
+            ProblemKind::Fitness => true,
+            ProblemKind::Syntax | ProblemKind::Function => severity < Severity::Error,
+            ProblemKind::Disclosure => false,
         };
         let is_mild = self.is_kept
-            || self.is_superseded && concern != Concern::Disclosure
-            || self.is_filled_in && concern == Concern::Syntax
+            || self.is_superseded && concern != ProblemKind::Disclosure
+            || self.is_filled_in && concern == ProblemKind::Syntax
             || self.is_tried && is_mild_trial;
         if is_mild { Severity::Info } else { severity }
     }
@@ -233,11 +233,11 @@ mod tests {
 
     #[test]
     fn folders_say_what_a_file_is_for() {
-        type Is = fn(Usage) -> bool;
-        let kept = |usage: Usage| usage.is_kept;
-        let tried = |usage: Usage| !usage.is_kept && usage.is_tried;
-        let filled = |usage: Usage| usage.is_filled_in;
-        let applied = |usage: Usage| usage == Usage::default();
+        type Is = fn(FilePurpose) -> bool;
+        let kept = |usage: FilePurpose| usage.is_kept;
+        let tried = |usage: FilePurpose| !usage.is_kept && usage.is_tried;
+        let filled = |usage: FilePurpose| usage.is_filled_in;
+        let applied = |usage: FilePurpose| usage == FilePurpose::default();
         let cases: [(&str, Is); 45] = [
             ("tests/web.yaml", kept),
             ("pkg/inject/testdata/web.yaml", kept),
@@ -286,26 +286,26 @@ mod tests {
             ("apps/testkube/web.yaml", applied),
         ];
         for (path, is_so) in cases {
-            assert!(is_so(Usage::of(Path::new(path))), "{path}");
+            assert!(is_so(FilePurpose::of(Path::new(path))), "{path}");
         }
     }
 
     #[test]
     fn errors_of_samples_stay() {
-        let usage = |path| Usage::of(Path::new(path));
-        let of = |path, severity| usage(path).severity(severity, Concern::Function);
+        let usage = |path| FilePurpose::of(Path::new(path));
+        let of = |path, severity| usage(path).severity(severity, ProblemKind::Function);
         assert_eq!(of("web.yaml", Severity::Warning), Severity::Warning);
         assert_eq!(of("docs/web.yaml", Severity::Error), Severity::Error);
         assert_eq!(of("docs/web.yaml", Severity::Warning), Severity::Info);
         assert_eq!(of("tests/web.yaml", Severity::Error), Severity::Info);
-        let fitness = usage("docs/web.yaml").severity(Severity::Error, Concern::Fitness);
+        let fitness = usage("docs/web.yaml").severity(Severity::Error, ProblemKind::Fitness);
         assert_eq!(fitness, Severity::Info);
         let disclosure =
-            usage("clusters/dev/web.yaml").severity(Severity::Error, Concern::Disclosure);
+            usage("clusters/dev/web.yaml").severity(Severity::Error, ProblemKind::Disclosure);
         assert_eq!(disclosure, Severity::Error);
         let template = usage("templates/web.yaml");
         let of = |concern| template.severity(Severity::Error, concern);
-        assert_eq!(of(Concern::Syntax), Severity::Info);
-        assert_eq!(of(Concern::Function), Severity::Error);
+        assert_eq!(of(ProblemKind::Syntax), Severity::Info);
+        assert_eq!(of(ProblemKind::Function), Severity::Error);
     }
 }

@@ -16,7 +16,7 @@ use super::{
     gitignore::{GIT, Rules},
     kustomization::is_kustomization,
     path::{clean, has_extension, shown},
-    usage::Usage,
+    usage::FilePurpose,
 };
 use crate::finding::Outcome;
 
@@ -34,7 +34,7 @@ pub(super) struct Found {
     /// Whether the user asked for it.
     pub(super) is_asked: bool,
     /// What it is there for.
-    pub(super) usage: Usage,
+    pub(super) usage: FilePurpose,
 }
 
 /// A walk over several paths.
@@ -133,7 +133,7 @@ impl<'a> Walk<'a> {
             path: named.path,
             linked: named.linked,
             is_asked: true,
-            usage: Usage::default(),
+            usage: FilePurpose::default(),
         }
     }
 
@@ -182,7 +182,7 @@ impl<'a> Walk<'a> {
             path: path.to_owned(),
             linked: true,
             is_asked: true,
-            usage: Usage::default(),
+            usage: FilePurpose::default(),
             identity,
         };
         let target = self.files.canonicalize(path);
@@ -270,7 +270,7 @@ impl<'a> Walk<'a> {
             Kind::File => self.found.push(Found {
                 identity: place,
                 folder,
-                usage: Usage::of(entry.path.strip_prefix(&tree.root).unwrap_or(&entry.path)),
+                usage: FilePurpose::of(entry.path.strip_prefix(&tree.root).unwrap_or(&entry.path)),
                 path: entry.path,
                 linked: tree.linked,
                 is_asked: true,

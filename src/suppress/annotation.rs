@@ -1,6 +1,6 @@
 //! Annotations of an object or of its pod template, which rendered output keeps.
 
-use super::{Area, Mark, Word, wording};
+use super::{Directive, DirectiveScope, RuleSelector, wording};
 use crate::manifest::ObjectSet;
 use crate::span::{Location, SourceId, Span};
 use crate::yaml::Node;
@@ -11,7 +11,7 @@ const OBJECT: &str = "seaworthy.dev/ignore";
 const CONTAINER: &str = "container.ignore.seaworthy.dev/";
 
 /// The marks among the annotations of an object and of the pod template in it.
-pub(super) fn marks(set: &ObjectSet<'_>, index: usize, marks: &mut Vec<Mark>) {
+pub(super) fn marks(set: &ObjectSet<'_>, index: usize, marks: &mut Vec<Directive>) {
     let object = &set.objects[index];
     let pod = set.workload(index).map(|workload| workload.pod);
     let metadata = object.root.get("metadata");
@@ -48,7 +48,7 @@ struct Annotation<'t> {
 
 impl Annotation<'_> {
     /// One mark a line: `id, id reason`, with a colon after the ids if one likes.
-    fn own(&self, marks: &mut Vec<Mark>) {
+    fn own(&self, marks: &mut Vec<Directive>) {
         for line in self.value.text().lines().map(str::trim) {
             if line.is_empty() {
                 continue;
@@ -56,7 +56,7 @@ impl Annotation<'_> {
             let (list, rest) = line.split_at(wording::list_length(line));
             let (until, reason) = wording::reason(rest.strip_prefix(':').unwrap_or(rest));
             let mark = self.mark(list, &reason, None);
-            marks.push(Mark { until, ..mark });
+            marks.push(Directive { until, ..mark });
         }
     }
 
@@ -65,7 +65,7 @@ impl Annotation<'_> {
     /// <https://polaris.docs.fairwinds.com/customization/exemptions/>, checkov:
     /// <https://www.checkov.io/2.Basics/Suppressing%20and%20Skipping%20Policies.html>, datree:
     /// <https://hub.datree.io/configuration/suppressing-a-rule>.
-    fn of_peer(&self, key: &str, marks: &mut Vec<Mark>) {
+    fn of_peer(&self, key: &str, marks: &mut Vec<Directive>) {
         let value = self.value.text();
         let (prefix, name) = key.split_once('/').unwrap_or((key, ""));
         let (peer, ids, reason) = match (prefix, name) {
@@ -89,7 +89,7 @@ impl Annotation<'_> {
         marks.push(self.mark(ids, reason.trim(), Some(peer)));
     }
 
-    fn mark(&self, ids: &str, reason: &str, peer: Option<&'static str>) -> Mark {
+    fn mark(&self, ids: &str, reason: &str, peer: Option<&'static str>) -> Directive {
         let span = self.value.span();
         let mut words = wording::words(ids, 0);
         for word in &mut words {
@@ -98,14 +98,14 @@ impl Annotation<'_> {
         // An annotation without an id is about everything that the other linter checks.
         if words.is_empty() && peer.is_some() {
             let text = String::new();
-            words.push(Word { text, span });
+            words.push(RuleSelector { text, span });
         }
-        Mark {
+        Directive {
             location: Location {
                 source: self.source,
                 span,
             },
-            area: Area::Bytes(self.area),
+            area: DirectiveScope::Bytes(self.area),
             words,
             reason: reason.to_owned(),
             until: None,

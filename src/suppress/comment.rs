@@ -1,6 +1,6 @@
 //! Comments: `# seaworthy: ignore[id] reason`, and what other linters read.
 
-use super::{Area, Mark, Word, wording};
+use super::{Directive, DirectiveScope, RuleSelector, wording};
 use crate::manifest::ObjectSet;
 use crate::span::{Location, SourceId, Span};
 use crate::yaml::Tree;
@@ -11,7 +11,7 @@ pub(super) fn marks(
     text: &str,
     tree: &Tree,
     set: &ObjectSet<'_>,
-    marks: &mut Vec<Mark>,
+    marks: &mut Vec<Directive>,
 ) {
     for &span in tree.comments() {
         let Some(whole) = text.get(span.range()) else {
@@ -27,12 +27,14 @@ pub(super) fn marks(
         let read = comment.own().or_else(|| comment.of_peer());
         let Some((reach, mark)) = read else { continue };
         let area = match reach {
-            Reach::Line => Area::Bytes(line_meant(text, span)),
-            Reach::File => Area::File,
-            Reach::Object => object_around(set, source, text, span)
-                .map_or_else(|| Area::Bytes(line_meant(text, span)), Area::Bytes),
+            Reach::Line => DirectiveScope::Bytes(line_meant(text, span)),
+            Reach::File => DirectiveScope::File,
+            Reach::Object => object_around(set, source, text, span).map_or_else(
+                || DirectiveScope::Bytes(line_meant(text, span)),
+                DirectiveScope::Bytes,
+            ),
         };
-        marks.push(Mark { area, ..mark });
+        marks.push(Directive { area, ..mark });
     }
 }
 
@@ -60,13 +62,13 @@ struct Comment<'t> {
 }
 
 impl Comment<'_> {
-    fn own(&self) -> Option<(Reach, Mark)> {
+    fn own(&self) -> Option<(Reach, Directive)> {
         let rest = self.text.strip_prefix("seaworthy:")?.trim_start();
         let (before, reach) = *REACHES.iter().find(|(word, _)| rest.starts_with(word))?;
         let (list, rest) = rest[before.len()..].split_once(']')?;
         let at = self.text.len() - rest.len() - 1 - list.len();
         let (until, reason) = wording::reason(rest);
-        let mark = Mark {
+        let mark = Directive {
             until,
             ..self.mark(wording::words(list, self.start + at), &reason, None)
         };
@@ -77,7 +79,7 @@ impl Comment<'_> {
     /// <https://docs.kics.io/latest/running-kics/#using_commands_on_scanned_files_as_comments>, trivy:
     /// <https://trivy.dev/latest/docs/configuration/filtering/#by-inline-comments>, gitleaks:
     /// <https://github.com/gitleaks/gitleaks#gitleaksallow>.
-    fn of_peer(&self) -> Option<(Reach, Mark)> {
+    fn of_peer(&self) -> Option<(Reach, Directive)> {
         if let Some(skip) = self.text.strip_prefix("checkov:skip=") {
             let (id, reason) = skip.split_once(':').unwrap_or((skip, ""));
             return Some((Reach::Object, self.peer("checkov", id, reason)));
@@ -98,22 +100,27 @@ impl Comment<'_> {
         }
     }
 
-    fn peer(&self, peer: &'static str, ids: &str, reason: &str) -> Mark {
+    fn peer(&self, peer: &'static str, ids: &str, reason: &str) -> Directive {
         self.mark(wording::words(ids, self.start), reason.trim(), Some(peer))
     }
 
-    fn everything(&self, peer: &'static str) -> Mark {
-        let all = Word {
+    fn everything(&self, peer: &'static str) -> Directive {
+        let all = RuleSelector {
             text: String::new(),
             span: self.location.span,
         };
         self.mark(vec![all], "", Some(peer))
     }
 
-    fn mark(&self, words: Vec<Word>, reason: &str, peer: Option<&'static str>) -> Mark {
-        Mark {
+    fn mark(
+        &self,
+        words: Vec<RuleSelector>,
+        reason: &str,
+        peer: Option<&'static str>,
+    ) -> Directive {
+        Directive {
             location: self.location,
-            area: Area::File,
+            area: DirectiveScope::File,
             words,
             reason: reason.to_owned(),
             until: None,

@@ -13,13 +13,13 @@ use crate::yaml::Tree;
 
 /// A comment or annotation that silences findings.
 #[derive(Clone, Debug)]
-pub struct Mark {
+pub struct Directive {
     /// The comment, or the annotation's value.
     pub location: Location,
     /// What it speaks of.
-    area: Area,
+    area: DirectiveScope,
     /// What it silences there.
-    pub words: Vec<Word>,
+    pub words: Vec<RuleSelector>,
     /// Why.
     pub reason: String,
     /// The last day on which it counts.
@@ -30,14 +30,14 @@ pub struct Mark {
 
 /// Where the findings are that a mark silences: those that begin in these bytes.
 #[derive(Clone, Copy, Debug)]
-enum Area {
+enum DirectiveScope {
     Bytes(Span),
     File,
 }
 
 /// An id, a case (`id/case`) or a group; of another linter's mark, one of its ids.
 #[derive(Clone, Debug)]
-pub struct Word {
+pub struct RuleSelector {
     /// The word; empty for everything that the other linter checks.
     pub text: String,
     /// Where it stands in its source.
@@ -55,7 +55,7 @@ pub struct Until {
 
 /// The marks of a set, text by text: comments first, then annotations. Those of other linters only with `compat`.
 #[must_use]
-pub fn marks(set: &ObjectSet<'_>, texts: &[(&str, &Tree)], compat: bool) -> Vec<Mark> {
+pub fn marks(set: &ObjectSet<'_>, texts: &[(&str, &Tree)], compat: bool) -> Vec<Directive> {
     let mut marks = Vec::new();
     for (index, (text, tree)) in texts.iter().enumerate() {
         comment::marks(SourceId(index as u32), text, tree, set, &mut marks);
@@ -67,7 +67,7 @@ pub fn marks(set: &ObjectSet<'_>, texts: &[(&str, &Tree)], compat: bool) -> Vec<
     marks
 }
 
-impl Mark {
+impl Directive {
     /// Whether its last day is over. What is written there and is no day never comes.
     #[must_use]
     pub fn is_expired(&self, today: Date) -> bool {
@@ -84,8 +84,10 @@ impl Mark {
         let at = violation.location;
         let is_there = at.source == self.location.source
             && match self.area {
-                Area::File => true,
-                Area::Bytes(span) => span.start <= at.span.start && at.span.start <= span.end,
+                DirectiveScope::File => true,
+                DirectiveScope::Bytes(span) => {
+                    span.start <= at.span.start && at.span.start <= span.end
+                }
             };
         let words = self.words.iter().enumerate().filter(move |_| is_there);
         let named = words.filter(|(_, word)| match self.peer {

@@ -1,18 +1,18 @@
 //! The words of a mark: ids with commas between, `until=YYYY-MM-DD`, and the reason.
 
-use super::{Until, Word};
+use super::{RuleSelector, Until};
 use crate::span::Span;
 use crate::value::Date;
 
 /// The words of a list with commas between. `start` is the byte of its source at which the list begins.
-pub(super) fn words(list: &str, start: usize) -> Vec<Word> {
+pub(super) fn words(list: &str, start: usize) -> Vec<RuleSelector> {
     let mut words = Vec::new();
     let mut at = start;
     for part in list.split(',') {
         let text = part.trim();
         if !text.is_empty() {
             let first = at + (part.len() - part.trim_start().len());
-            words.push(Word {
+            words.push(RuleSelector {
                 text: text.to_owned(),
                 span: Span::new(first, first + text.len()),
             });

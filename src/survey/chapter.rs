@@ -4,18 +4,18 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 use super::area::{Area, Question};
-use super::sighting::{Answer, Gap, NO_CLASS, Sighting};
-use super::verdict::{self, Judgement, Tally};
+use super::set_survey::{Answer, Gap, NO_CLASS, SetSurvey};
+use super::verdict::{self, Assessment, Tally};
 use crate::finding::{Finding, Report, Severity};
 use crate::report::{self, View};
 
 /// One area.
 #[derive(Debug)]
-pub struct Chapter<'r> {
+pub struct AreaReport<'r> {
     /// Which.
     pub area: Area,
     /// What is to be thought of it.
-    pub judgement: Judgement,
+    pub judgement: Assessment,
     /// Its questions, each with what was found; those to which nothing need be found only where something was.
     pub questions: Vec<(Question, Vec<Answer>)>,
     /// What is wrong, the worst first.
@@ -63,7 +63,7 @@ impl<'r> Concern<'r> {
     }
 }
 
-impl Chapter<'_> {
+impl AreaReport<'_> {
     /// How many errors there are.
     #[must_use]
     pub fn errors(&self) -> usize {
@@ -102,7 +102,7 @@ impl Hidden {
 }
 
 /// Every area with what belongs to it.
-pub(super) fn chapters<'r>(report: &'r Report, sightings: &[Sighting]) -> Vec<Chapter<'r>> {
+pub(super) fn chapters<'r>(report: &'r Report, sightings: &[SetSurvey]) -> Vec<AreaReport<'r>> {
     let summaries: BTreeMap<&str, &str> = report
         .rules
         .iter()
@@ -157,7 +157,7 @@ fn assemble<'r>(
     mut concerns: Vec<Concern<'r>>,
     gaps: Vec<Gap>,
     hidden: Hidden,
-) -> Chapter<'r> {
+) -> AreaReport<'r> {
     concerns.sort_by_key(|concern| {
         let worst = (Reverse(concern.severity), Reverse(concern.findings.len()));
         (worst, concern.rule)
@@ -182,7 +182,7 @@ fn assemble<'r>(
         is_optional: area.is_optional(),
     };
     questions.retain(|(question, answers)| question.is_required() || answered(answers));
-    Chapter {
+    AreaReport {
         area,
         judgement: verdict::of_area(&tally),
         questions,
@@ -193,7 +193,7 @@ fn assemble<'r>(
 }
 
 /// What all sets say to each question: the same answer once, with all its spots.
-fn answers(sightings: &[Sighting]) -> BTreeMap<Question, Vec<Answer>> {
+fn answers(sightings: &[SetSurvey]) -> BTreeMap<Question, Vec<Answer>> {
     let mut by_text: BTreeMap<(Question, &str), Answer> = BTreeMap::new();
     for answer in sightings.iter().flat_map(|one| &one.answers) {
         let known = by_text

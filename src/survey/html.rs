@@ -4,9 +4,9 @@ use std::io;
 
 use super::Survey;
 use super::area::Question;
-use super::chapter::{Chapter, Concern};
+use super::chapter::{AreaReport, Concern};
 use super::layout;
-use super::sighting::{Answer, Spot};
+use super::set_survey::{Answer, SourceLine};
 use super::svg;
 use super::text::{NOTHING, place};
 use super::verdict::Verdict;
@@ -84,7 +84,7 @@ fn write_overview(survey: &Survey<'_>, out: &mut dyn io::Write) -> io::Result<()
     writeln!(out, "</tbody>\n</table>\n</nav>")
 }
 
-fn write_chapter(chapter: &Chapter<'_>, out: &mut dyn io::Write) -> io::Result<()> {
+fn write_chapter(chapter: &AreaReport<'_>, out: &mut dyn io::Write) -> io::Result<()> {
     let judgement = &chapter.judgement;
     let index = chapter.area as usize;
     writeln!(
@@ -152,7 +152,7 @@ fn write_questions(
 /// How many spots of one answer are listed.
 const MOST_SPOTS: usize = 5;
 
-fn places(spots: &[Spot]) -> String {
+fn places(spots: &[SourceLine]) -> String {
     let shown = spots.iter().take(MOST_SPOTS);
     let mut places: Vec<_> = shown.map(place).collect();
     if let Some(more) = spots.len().checked_sub(MOST_SPOTS + 1) {

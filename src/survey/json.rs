@@ -5,8 +5,8 @@ use std::io;
 use serde_json::{Value, json};
 
 use super::Survey;
-use super::chapter::{Chapter, Concern};
-use super::sighting::{Answer, Spot};
+use super::chapter::{AreaReport, Concern};
+use super::set_survey::{Answer, SourceLine};
 use crate::report::severity_word;
 
 /// Of the format: it grows when a field goes or changes what it means.
@@ -16,11 +16,11 @@ const VERSION: u32 = 1;
 pub(super) fn write(survey: &Survey<'_>, out: &mut dyn io::Write) -> io::Result<()> {
     let landscape = &survey.landscape;
     let parts = landscape.parts.iter().map(|part| {
-        let Spot { path, line } = &part.spot;
+        let SourceLine { path, line } = &part.spot;
         json!({"kind": part.kind, "name": part.name, "role": part.role, "path": **path, "line": line})
     });
     let needs = landscape.needs.iter().map(|need| {
-        let Spot { path, line } = &need.spot;
+        let SourceLine { path, line } = &need.spot;
         json!({"from": need.from, "to": need.to, "reason": need.reason, "path": **path, "line": line})
     });
     let document = json!({
@@ -39,13 +39,13 @@ pub(super) fn write(survey: &Survey<'_>, out: &mut dyn io::Write) -> io::Result<
     writeln!(out)
 }
 
-fn area(chapter: &Chapter<'_>) -> Value {
+fn area(chapter: &AreaReport<'_>) -> Value {
     let questions = chapter.questions.iter().map(|(question, answers)| {
         let answers: Vec<_> = answers.iter().map(answer).collect();
         json!({"question": question.text(), "required": question.is_required(), "answers": answers})
     });
     let gaps = chapter.gaps.iter().map(|gap| {
-        let Spot { path, line } = &gap.spot;
+        let SourceLine { path, line } = &gap.spot;
         json!({"text": gap.text, "path": **path, "line": line})
     });
     let hidden = chapter.hidden;

@@ -2,20 +2,20 @@
 
 use std::collections::BTreeMap;
 
-use super::sighting::{Need, Part, Sighting};
+use super::set_survey::{Need, Part, SetSurvey};
 
 /// What runs, and what it needs.
 #[derive(Debug, Default)]
-pub struct Landscape {
+pub struct DependencyGraph {
     /// The nodes, each once.
     pub parts: Vec<Part>,
     /// The edges by where they begin, each once for a reason; the places in `parts` are those of the landscape.
     pub needs: Vec<Need>,
 }
 
-impl Landscape {
+impl DependencyGraph {
     /// The graphs of sets put together: what is called the same is the same.
-    pub(super) fn of(sightings: Vec<Sighting>) -> Self {
+    pub(super) fn of(sightings: Vec<SetSurvey>) -> Self {
         let mut landscape = Self::default();
         let mut known: BTreeMap<(String, String), usize> = BTreeMap::new();
         for sighting in sightings {

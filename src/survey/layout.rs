@@ -1,7 +1,7 @@
 //! Where the parts of a landscape stand in a drawing: in columns, each to the left of what it needs.
 
-use super::landscape::Landscape;
-use super::sighting::Reason;
+use super::landscape::DependencyGraph;
+use super::set_survey::Reason;
 
 /// How many parts are drawn: more nobody can follow.
 const MOST: usize = 60;
@@ -44,7 +44,7 @@ pub(super) struct Arrow {
 }
 
 /// Draws the parts that need something or are needed, those with a role and with many neighbours before others.
-pub(super) fn draw(landscape: &Landscape) -> Drawing {
+pub(super) fn draw(landscape: &DependencyGraph) -> Drawing {
     let parts = chosen(landscape);
     let mut arrows = arrows(landscape, &parts);
     let reached = reached(parts.len(), &arrows);
@@ -78,7 +78,7 @@ pub(super) fn draw(landscape: &Landscape) -> Drawing {
 }
 
 /// The parts that are drawn, in the order of the landscape; not the configuration, Secret or source that but one part reads.
-fn chosen(landscape: &Landscape) -> Vec<usize> {
+fn chosen(landscape: &DependencyGraph) -> Vec<usize> {
     let mut degree = vec![0_usize; landscape.parts.len()];
     let mut is_detail = vec![true; landscape.parts.len()];
     for need in &landscape.needs {
@@ -112,7 +112,7 @@ fn chosen(landscape: &Landscape) -> Vec<usize> {
 }
 
 /// One arrow for all needs between two nodes.
-fn arrows(landscape: &Landscape, parts: &[usize]) -> Vec<Arrow> {
+fn arrows(landscape: &DependencyGraph, parts: &[usize]) -> Vec<Arrow> {
     let mut arrows: Vec<Arrow> = Vec::new();
     for (from, &part) in parts.iter().enumerate() {
         for need in landscape.needs_of(part) {

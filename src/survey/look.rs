@@ -11,28 +11,32 @@ mod storage;
 mod workloads;
 
 use super::area::{Area, Question};
-use super::sighting::{Answer, Gap, Sighting, Spot};
-use crate::finding::Place;
+use super::set_survey::{Answer, Gap, SetSurvey, SourceLine};
+use crate::finding::ResolvedLocation;
 use crate::manifest::graph::Graph;
 use crate::manifest::{Object, ObjectSet, WorkloadRole, chart_name, chart_of};
-use crate::rule::{Mark, origin_in};
+use crate::rule::{Anchor, origin_in};
 use crate::span::Location;
 use crate::yaml::Node;
 use hosts::Hosts;
 
 /// Everything that a set says. `name` is what holds it together, `place` where its locations are.
 #[must_use]
-pub fn look(set: &ObjectSet<'_>, name: &str, place: &dyn Fn(Location) -> Place) -> Sighting {
+pub fn look(
+    set: &ObjectSet<'_>,
+    name: &str,
+    place: &dyn Fn(Location) -> ResolvedLocation,
+) -> SetSurvey {
     let mut notes = Notes {
         set,
         graph: set.graph(),
         place,
         hosts: Hosts::of(set),
-        sighting: Sighting {
+        sighting: SetSurvey {
             set: name.to_owned(),
             is_complete: set.cluster.complete,
             objects: set.objects.len(),
-            ..Sighting::default()
+            ..SetSurvey::default()
         },
     };
     installation::look(&mut notes);
@@ -51,20 +55,20 @@ pub fn look(set: &ObjectSet<'_>, name: &str, place: &dyn Fn(Location) -> Place) 
 struct Notes<'a, 's, 't> {
     set: &'s ObjectSet<'t>,
     graph: Graph<'s, 't>,
-    place: &'a dyn Fn(Location) -> Place,
+    place: &'a dyn Fn(Location) -> ResolvedLocation,
     hosts: Hosts<'s, 't>,
-    sighting: Sighting,
+    sighting: SetSurvey,
 }
 
 impl<'t> Notes<'_, '_, 't> {
     /// Writes down an answer that stands in an object.
     fn add(&mut self, question: Question, text: impl Into<String>, object: usize, node: Node<'t>) {
-        let spot = self.spot(object, Mark::Value(node));
+        let spot = self.spot(object, Anchor::Value(node));
         self.add_at(question, text, vec![spot]);
     }
 
     /// Writes down an answer with its spots.
-    fn add_at(&mut self, question: Question, text: impl Into<String>, spots: Vec<Spot>) {
+    fn add_at(&mut self, question: Question, text: impl Into<String>, spots: Vec<SourceLine>) {
         self.sighting.answers.push(Answer {
             question,
             text: text.into(),
@@ -92,13 +96,13 @@ impl<'t> Notes<'_, '_, 't> {
         role.map(|(_, role)| *role)
     }
 
-    fn spot(&self, object: usize, mark: Mark<'_, 't>) -> Spot {
+    fn spot(&self, object: usize, mark: Anchor<'_, 't>) -> SourceLine {
         self.spot_at(origin_in(&self.set.objects[object], mark).location)
     }
 
-    fn spot_at(&self, location: Location) -> Spot {
+    fn spot_at(&self, location: Location) -> SourceLine {
         let place = (self.place)(location);
-        Spot {
+        SourceLine {
             path: place.path,
             line: place.start.line,
         }
@@ -137,7 +141,7 @@ fn unrendered(notes: &mut Notes<'_, '_, '_>) {
                 object.kind,
                 full_name(object)
             ),
-            spot: notes.spot(index, Mark::Value(chart)),
+            spot: notes.spot(index, Anchor::Value(chart)),
         };
         notes.sighting.gaps.push(gap);
     }

@@ -3,8 +3,8 @@
 use std::io;
 
 use super::Survey;
-use super::chapter::{Chapter, Concern};
-use super::sighting::Answer;
+use super::chapter::{AreaReport, Concern};
+use super::set_survey::Answer;
 use super::text::{NOTHING, place, spots};
 use super::verdict::Verdict;
 use crate::report::markdown::cell;
@@ -34,7 +34,7 @@ pub(super) fn write(survey: &Survey<'_>, out: &mut dyn io::Write) -> io::Result<
     write_landscape(survey, out)
 }
 
-fn write_chapter(chapter: &Chapter<'_>, out: &mut dyn io::Write) -> io::Result<()> {
+fn write_chapter(chapter: &AreaReport<'_>, out: &mut dyn io::Write) -> io::Result<()> {
     let judgement = &chapter.judgement;
     let (area, verdict) = (chapter.area.title(), judgement.verdict.words());
     writeln!(out, "\n## {area}: {verdict}\n\n{}", cell(&judgement.reason))?;

@@ -12,7 +12,7 @@ mod landscape;
 mod layout;
 mod look;
 mod markdown;
-mod sighting;
+mod set_survey;
 mod svg;
 mod text;
 mod verdict;
@@ -22,23 +22,23 @@ use std::io;
 use crate::finding::{Entry, Outcome, Report};
 
 pub use area::{Area, Question};
-pub use chapter::{Chapter, Concern, Hidden};
-pub use landscape::Landscape;
+pub use chapter::{AreaReport, Concern, Hidden};
+pub use landscape::DependencyGraph;
 pub use look::look;
-pub use sighting::{Answer, Gap, Need, Part, Reason, Sighting, Spot};
-pub use verdict::{Judgement, Verdict};
+pub use set_survey::{Answer, Gap, Need, Part, Reason, SetSurvey, SourceLine};
+pub use verdict::{Assessment, Verdict};
 
 /// The page.
 #[derive(Debug)]
 pub struct Survey<'r> {
     /// Whether it can go to production, and why.
-    pub judgement: Judgement,
+    pub judgement: Assessment,
     /// One chapter an area, in their order.
-    pub chapters: Vec<Chapter<'r>>,
+    pub chapters: Vec<AreaReport<'r>>,
     /// What could not be seen and is of no one area.
     pub unseen: Vec<String>,
     /// What runs, and what it needs.
-    pub landscape: Landscape,
+    pub landscape: DependencyGraph,
     /// How much was read, in words.
     pub covered: String,
 }
@@ -46,7 +46,7 @@ pub struct Survey<'r> {
 impl<'r> Survey<'r> {
     /// Puts together what was found and what was seen, and what nobody looked for: the rules that are `off` although they would run.
     #[must_use]
-    pub fn of(report: &'r Report, sightings: Vec<Sighting>, off: &[&str]) -> Self {
+    pub fn of(report: &'r Report, sightings: Vec<SetSurvey>, off: &[&str]) -> Self {
         let mut unseen = unseen(report, &sightings);
         if !off.is_empty() {
             unseen.push(format!(
@@ -62,7 +62,7 @@ impl<'r> Survey<'r> {
             judgement: verdict::of_all(&chapters, report.coverage.objects(), is_all_seen),
             chapters,
             unseen,
-            landscape: Landscape::of(sightings),
+            landscape: DependencyGraph::of(sightings),
             covered,
         }
     }
@@ -92,7 +92,7 @@ const UNBUILT: &str = "kustomization: ";
 const FEW: usize = 2;
 
 /// What was given and not read, and what is not known of the sets.
-fn unseen(report: &Report, sightings: &[Sighting]) -> Vec<String> {
+fn unseen(report: &Report, sightings: &[SetSurvey]) -> Vec<String> {
     let entries = report.coverage.entries.iter();
     let not_understood = entries.filter(|entry| entry.outcome == Outcome::NotUnderstood);
     let (unbuilt, others): (Vec<_>, Vec<_>) =
@@ -110,7 +110,7 @@ fn unseen(report: &Report, sightings: &[Sighting]) -> Vec<String> {
             ));
         }
     }
-    let with_objects = |sighting: &&Sighting| sighting.objects > 0;
+    let with_objects = |sighting: &&SetSurvey| sighting.objects > 0;
     let mut names: Vec<_> = sightings
         .iter()
         .filter(with_objects)

@@ -5,9 +5,9 @@
 
 use std::io;
 
-use super::landscape::Landscape;
+use super::landscape::DependencyGraph;
 use super::layout::{Arrow, Drawing, Node};
-use super::sighting::{Part, Reason};
+use super::set_survey::{Part, Reason};
 use crate::report::xml;
 
 /// Of a box.
@@ -28,7 +28,7 @@ const KIND: usize = 33;
 /// Writes the drawing.
 pub(super) fn write(
     drawing: &Drawing,
-    landscape: &Landscape,
+    landscape: &DependencyGraph,
     out: &mut dyn io::Write,
 ) -> io::Result<()> {
     let (columns, rows) = drawing.size;
@@ -113,7 +113,7 @@ pub(super) fn sample(stroke: &str) -> String {
     )
 }
 
-fn write_node(node: &Node, landscape: &Landscape, out: &mut dyn io::Write) -> io::Result<()> {
+fn write_node(node: &Node, landscape: &DependencyGraph, out: &mut dyn io::Write) -> io::Result<()> {
     let part = &landscape.parts[node.part];
     let (x, y, id) = (left(node), top(node), node.part);
     let class = if part.role.is_some() {
@@ -147,7 +147,7 @@ pub(super) fn what(part: &Part) -> String {
 }
 
 /// What a part needs, in words.
-fn described(part: usize, landscape: &Landscape) -> String {
+fn described(part: usize, landscape: &DependencyGraph) -> String {
     let needs: Vec<_> = landscape
         .needs_of(part)
         .map(|need| {

@@ -3,8 +3,8 @@
 use std::io;
 
 use super::area::Question;
-use super::chapter::{Chapter, Concern};
-use super::sighting::{Answer, Spot};
+use super::chapter::{AreaReport, Concern};
+use super::set_survey::{Answer, SourceLine};
 use super::verdict::Verdict;
 use super::{Screen, Survey};
 use crate::finding::Severity;
@@ -56,7 +56,7 @@ pub(super) fn write(
 /// How many inputs that were not understood are listed.
 const MOST_UNSEEN: usize = 10;
 
-fn write_chapter(chapter: &Chapter<'_>, pen: Pen, out: &mut dyn io::Write) -> io::Result<()> {
+fn write_chapter(chapter: &AreaReport<'_>, pen: Pen, out: &mut dyn io::Write) -> io::Result<()> {
     let judgement = &chapter.judgement;
     let verdict = pen.verdict(judgement.verdict, judgement.verdict.words());
     let heading = format!("{}: {verdict} ({})", chapter.area.title(), judgement.reason);
@@ -124,7 +124,7 @@ fn write_more(all: usize, shown: usize, indent: usize, out: &mut dyn io::Write) 
 }
 
 /// `  a.yaml:3 and 2 more`; nothing where there is no spot.
-pub(super) fn spots(spots: &[Spot]) -> String {
+pub(super) fn spots(spots: &[SourceLine]) -> String {
     match spots {
         [] => String::new(),
         [one] => format!("  {}", place(one)),
@@ -133,7 +133,7 @@ pub(super) fn spots(spots: &[Spot]) -> String {
 }
 
 /// `a.yaml:3`.
-pub(super) fn place(spot: &Spot) -> String {
+pub(super) fn place(spot: &SourceLine) -> String {
     format!("{}:{}", spot.path, spot.line)
 }
 

@@ -1,7 +1,7 @@
 //! Whether something can go to production, as honestly as files can say.
 
 use super::area::Question;
-use super::chapter::Chapter;
+use super::chapter::AreaReport;
 
 /// What is to be thought of an area, or of all.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -49,7 +49,7 @@ impl Verdict {
 
 /// A verdict and why.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Judgement {
+pub struct Assessment {
     /// The verdict.
     pub verdict: Verdict,
     /// Why, in one line.
@@ -69,7 +69,7 @@ pub(super) struct Tally {
 }
 
 /// What is to be thought of one area.
-pub(super) fn of_area(tally: &Tally) -> Judgement {
+pub(super) fn of_area(tally: &Tally) -> Assessment {
     let verdict = match tally {
         Tally { errors: 1.., .. } => Verdict::NotFit,
         Tally { warnings: 1.., .. } => Verdict::Reserved,
@@ -84,7 +84,7 @@ pub(super) fn of_area(tally: &Tally) -> Judgement {
         Tally { unanswered, .. } if !unanswered.is_empty() => Verdict::Open,
         Tally { .. } => Verdict::Fit,
     };
-    Judgement {
+    Assessment {
         verdict,
         reason: reason(verdict, tally),
     }
@@ -137,7 +137,7 @@ fn counts(errors: usize, warnings: usize) -> String {
 }
 
 /// What is to be thought of all.
-pub(super) fn of_all(chapters: &[Chapter<'_>], objects: usize, is_all_seen: bool) -> Judgement {
+pub(super) fn of_all(chapters: &[AreaReport<'_>], objects: usize, is_all_seen: bool) -> Assessment {
     let titles = |verdict: Verdict| {
         let same = chapters
             .iter()
@@ -184,5 +184,5 @@ pub(super) fn of_all(chapters: &[Chapter<'_>], objects: usize, is_all_seen: bool
             "every area was seen, and nothing wrong was found".to_owned(),
         )
     };
-    Judgement { verdict, reason }
+    Assessment { verdict, reason }
 }

@@ -12,7 +12,7 @@ use seaworthy::config::{Configuration, Policy};
 use seaworthy::finding::Finding;
 use seaworthy::lint::{Input, Linter};
 use seaworthy::rule::Rule;
-use seaworthy::source::{SourceKind, Usage};
+use seaworthy::source::{FilePurpose, SourceKind};
 
 use crate::options;
 
@@ -78,7 +78,7 @@ fn lint(text: &str, configuration: &str) -> Vec<Finding> {
     let input = Input {
         path: "a.yaml".into(),
         kind: SourceKind::Manifest,
-        usage: Usage::default(),
+        usage: FilePurpose::default(),
         syntax: seaworthy::yaml::Syntax::Yaml,
         text: Ok(text.to_owned()),
     };

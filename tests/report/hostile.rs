@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use proptest::prelude::*;
 use seaworthy::{
-    finding::{Coverage, Excerpt, Outcome, Place, Position, Report, Severity},
+    finding::{Coverage, Excerpt, Outcome, Position, Report, ResolvedLocation, Severity},
     report::{Format, View},
 };
 
@@ -45,10 +45,10 @@ fn position() -> impl Strategy<Value = Position> {
     )
 }
 
-fn any_place() -> impl Strategy<Value = Place> {
+fn any_place() -> impl Strategy<Value = ResolvedLocation> {
     let path = prop_oneof![Just("a.yaml".to_owned()), nasty()];
     (path, position(), position(), number(), number(), nasty()).prop_map(
-        |(path, start, end, line, byte, text)| Place {
+        |(path, start, end, line, byte, text)| ResolvedLocation {
             path: path.into(),
             start,
             end,

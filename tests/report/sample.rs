@@ -5,7 +5,7 @@ use std::{ops::Range, sync::Arc};
 use seaworthy::{
     finding::{
         Applicability, Confidence, Coverage, Edit, Entry, Excerpt, Finding, Fix, ObjectName,
-        Outcome, Place, Position, Related, Report, RuleInfo, Severity, Suppression,
+        Outcome, Position, Related, Report, ResolvedLocation, RuleInfo, Severity, Suppression,
         SuppressionKind,
     },
     report::{Format, View, write},
@@ -47,13 +47,13 @@ pub(crate) fn everything() -> View {
 }
 
 /// The place of the first `what` in a text.
-pub(crate) fn place(path: &str, text: &str, what: &str) -> Place {
+pub(crate) fn place(path: &str, text: &str, what: &str) -> ResolvedLocation {
     let start = text.find(what).unwrap();
     place_at(path, text, start..start + what.len())
 }
 
 /// The place of these bytes, with two lines around.
-pub(crate) fn place_at(path: &str, text: &str, bytes: Range<usize>) -> Place {
+pub(crate) fn place_at(path: &str, text: &str, bytes: Range<usize>) -> ResolvedLocation {
     let start = position(text, bytes.start);
     let end = position(text, bytes.end);
     let lines: Vec<_> = text.split_inclusive('\n').collect();
@@ -65,7 +65,7 @@ pub(crate) fn place_at(path: &str, text: &str, bytes: Range<usize>) -> Place {
         start: lines[..first].concat().len() as u32,
         text: shown.trim_end_matches(['\n', '\r']).into(),
     };
-    Place {
+    ResolvedLocation {
         path: path.into(),
         start,
         end,
@@ -86,7 +86,7 @@ fn position(text: &str, byte: usize) -> Position {
 }
 
 /// A warning without anything that can be left out.
-pub(crate) fn finding(rule: &str, message: &str, place: Place) -> Finding {
+pub(crate) fn finding(rule: &str, message: &str, place: ResolvedLocation) -> Finding {
     Finding {
         rule: rule.into(),
         case: None,
@@ -111,7 +111,7 @@ pub(crate) fn finding(rule: &str, message: &str, place: Place) -> Finding {
     }
 }
 
-pub(crate) fn related(place: Place, message: &str) -> Related {
+pub(crate) fn related(place: ResolvedLocation, message: &str) -> Related {
     Related {
         place,
         message: message.to_owned(),
@@ -240,7 +240,7 @@ trait Narrowed {
     fn narrowed(self, len: u32) -> Self;
 }
 
-impl Narrowed for Place {
+impl Narrowed for ResolvedLocation {
     /// The first bytes of a place; all of one line and of one byte each.
     fn narrowed(mut self, len: u32) -> Self {
         let start = self.start;
@@ -293,7 +293,7 @@ pub(crate) fn hostile() -> Report {
         related(place("web.yaml", WEB, "labels: {"), "before"),
     ];
     let whole = place_at("whole.yaml", WEB, 0..WEB.len());
-    let nowhere = Place {
+    let nowhere = ResolvedLocation {
         path: "nowhere.yaml".into(),
         start: Position::default(),
         end: Position::default(),

@@ -3,7 +3,7 @@
 use crate::finding::{Confidence, Violation};
 use crate::manifest::graph::{Graph, shares};
 use crate::manifest::{Object, ObjectSet, WorkloadRole, every, host_of};
-use crate::rule::{Mark, Params, label_at_name, violation_in};
+use crate::rule::{Anchor, Params, label_at_name, violation_in};
 use crate::value::placeholder;
 use crate::yaml::Node;
 
@@ -56,7 +56,7 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
                     case: Some(case.into()),
                     confidence: Confidence::Likely,
                     labels: vec![label_at_name(set, maker, "the password comes from here")],
-                    ..violation_in(set, index, Mark::Value(node), message)
+                    ..violation_in(set, index, Anchor::Value(node), message)
                 });
             }
         }

@@ -2,7 +2,7 @@
 
 use crate::finding::{Severity, Violation};
 use crate::manifest::every;
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 use crate::value::{cron, duration};
 use crate::yaml::Node;
 
@@ -93,6 +93,6 @@ fn judge<'t>(
     Some(Violation {
         case: Some(case.into()),
         severity,
-        ..subject.violation(Mark::Value(place), message)
+        ..subject.violation(Anchor::Value(place), message)
     })
 }

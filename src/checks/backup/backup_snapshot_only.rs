@@ -6,7 +6,7 @@ use super::jobs::makes_backups;
 use super::velero::{self, Schedule, Servers};
 use crate::finding::{Confidence, Violation};
 use crate::manifest::{Object, ObjectSet, VolumeTrait, makes};
-use crate::rule::{Mark, Params, label_in, violation_in};
+use crate::rule::{Anchor, Params, label_in, violation_in};
 use crate::yaml::Node;
 
 pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
@@ -166,7 +166,13 @@ fn scheduled<'t>(
         return None;
     }
     let node = name.unwrap_or(set.graph().name_of(index).node);
-    Some(violation(set, index, "schedule", Mark::Value(node), class))
+    Some(violation(
+        set,
+        index,
+        "schedule",
+        Anchor::Value(node),
+        class,
+    ))
 }
 
 fn of_longhorn(set: &ObjectSet<'_>, index: usize, movers: &Movers<'_>) -> Option<Violation> {
@@ -180,7 +186,7 @@ fn of_longhorn(set: &ObjectSet<'_>, index: usize, movers: &Movers<'_>) -> Option
     Some(Violation {
         case: Some("longhorn".into()),
         confidence: Confidence::Likely,
-        ..violation_in(set, index, Mark::Value(node), MESSAGE)
+        ..violation_in(set, index, Anchor::Value(node), MESSAGE)
     })
 }
 
@@ -200,12 +206,12 @@ fn of_velero<'t>(
         return None;
     }
     let mark = match schedule.template.get("snapshotVolumes") {
-        Some(node) => Mark::Key(node),
-        None if schedule.template.key().is_some() => Mark::Missing {
+        Some(node) => Anchor::Key(node),
+        None if schedule.template.key().is_some() => Anchor::Missing {
             parent: schedule.template,
             field: "snapshotMoveData",
         },
-        None => Mark::Value(set.graph().name_of(schedule.object).node),
+        None => Anchor::Value(set.graph().name_of(schedule.object).node),
     };
     Some(violation(set, schedule.object, "velero", mark, class))
 }
@@ -214,7 +220,7 @@ fn violation<'t>(
     set: &ObjectSet<'t>,
     index: usize,
     case: &str,
-    mark: Mark<'_, 't>,
+    mark: Anchor<'_, 't>,
     class: &Class<'_, 't>,
 ) -> Violation {
     let label = format!(
@@ -224,7 +230,12 @@ fn violation<'t>(
     Violation {
         case: Some(case.into()),
         confidence: Confidence::Likely,
-        labels: vec![label_in(set, class.index, Mark::Value(class.driver), label)],
+        labels: vec![label_in(
+            set,
+            class.index,
+            Anchor::Value(class.driver),
+            label,
+        )],
         ..violation_in(set, index, mark, MESSAGE)
     }
 }

@@ -3,7 +3,7 @@
 use super::jobs::makes_backups;
 use super::table;
 use crate::finding::{Severity, Violation};
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 use crate::yaml::Node;
 
 pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
@@ -23,7 +23,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
         let message = format!("{kind} `{name}` is switched off: no backup is made");
         out.extend(paused.and_then(is_true).map(|node| Violation {
             case: Some("product".into()),
-            ..subject.violation(Mark::Value(node), message)
+            ..subject.violation(Anchor::Value(node), message)
         }));
     }
     if object.is("volsync.backube", "ReplicationSource") {
@@ -37,7 +37,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
         out.extend(workload.and_then(makes_backups).map(|why| Violation {
             case: Some("cron-job".into()),
             ..subject.violation(
-                Mark::Value(node),
+                Anchor::Value(node),
                 format!("CronJob `{name}` is suspended: no backup is made ({why})"),
             )
         }));
@@ -58,7 +58,7 @@ fn by_hand(subject: &Subject<'_, '_>) -> Option<Violation> {
         case: Some("manual".into()),
         severity: Some(Severity::Info),
         ..subject.violation(
-            Mark::Key(manual),
+            Anchor::Key(manual),
             "a copy is made only when somebody changes `manual`",
         )
     })

@@ -3,7 +3,7 @@
 use super::endpoints::{Endpoint, Inside, Reached, endpoints};
 use crate::finding::{Confidence, Severity, Violation};
 use crate::manifest::{ObjectSet, Workload};
-use crate::rule::{Mark, Params, label_at_name, label_in, violation_in};
+use crate::rule::{Anchor, Params, label_at_name, label_in, violation_in};
 
 pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
     let endpoints = endpoints(set);
@@ -23,7 +23,7 @@ fn judge<'t>(set: &ObjectSet<'t>, endpoint: &Endpoint<'t>, reached: Reached<'t>)
     let host = &endpoint.host;
     let violation = |case: &str, message| Violation {
         case: Some(case.into()),
-        ..violation_in(set, endpoint.object, Mark::Value(endpoint.node), message)
+        ..violation_in(set, endpoint.object, Anchor::Value(endpoint.node), message)
     };
     let name_of = |index: usize| {
         let object = &set.objects[index];
@@ -66,7 +66,7 @@ fn judge<'t>(set: &ObjectSet<'t>, endpoint: &Endpoint<'t>, reached: Reached<'t>)
             labels: vec![label_in(
                 set,
                 store,
-                Mark::Value(node),
+                Anchor::Value(node),
                 "its data are outside",
             )],
             ..violation(

@@ -7,7 +7,7 @@ use rustc_hash::FxHashSet;
 use super::jobs::makes_backups;
 use crate::finding::{Confidence, Violation};
 use crate::manifest::{Object, ObjectSet, Workload};
-use crate::rule::{Mark, Params, of_case, violation_in};
+use crate::rule::{Anchor, Params, of_case, violation_in};
 use crate::yaml::Node;
 
 pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
@@ -28,13 +28,13 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
 }
 
 /// Case, place and words.
-type Found<'t> = (&'static str, Mark<'static, 't>, String);
+type Found<'t> = (&'static str, Anchor<'static, 't>, String);
 
 /// <https://docs.k8up.io/k8up/references/object-specifications.html>.
 fn of_k8up<'t>(object: &Object<'t>) -> Option<Found<'t>> {
     let spec = object.root.get("spec")?;
     spec.get("backup")?;
-    let mark = Mark::Missing {
+    let mark = Anchor::Missing {
         parent: spec,
         field: "check",
     };
@@ -78,7 +78,7 @@ fn of_volsync<'t>(read: &Read<'t>, object: &Object<'t>) -> Option<Found<'t>> {
     let is_read = read
         .repositories
         .contains(&(object.namespace.clone(), name));
-    (!is_read).then_some(("volsync", Mark::Value(repository), message))
+    (!is_read).then_some(("volsync", Anchor::Value(repository), message))
 }
 
 /// A cluster that begins with the backup of another proves that it can be read:
@@ -86,7 +86,7 @@ fn of_volsync<'t>(read: &Read<'t>, object: &Object<'t>) -> Option<Found<'t>> {
 fn of_cnpg<'t>(read: &Read<'t>, object: &Object<'t>) -> Option<Found<'t>> {
     let cluster = object.root.at("/spec/cluster/name")?;
     let message = format!("no cluster begins with a backup of `{}`", cluster.text());
-    (!read.begins_with_backup).then_some(("cloudnative-pg", Mark::Value(cluster), message))
+    (!read.begins_with_backup).then_some(("cloudnative-pg", Anchor::Value(cluster), message))
 }
 
 /// Programs that can check what they wrote, and words of commands that do.
@@ -109,7 +109,7 @@ fn of_jobs(set: &ObjectSet<'_>, out: &mut Vec<Violation>) {
             confidence: Confidence::Likely,
             ..of_case(
                 "job",
-                violation_in(set, job.index, Mark::Value(name), message),
+                violation_in(set, job.index, Anchor::Value(name), message),
             )
         });
     }

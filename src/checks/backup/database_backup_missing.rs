@@ -7,7 +7,7 @@ use super::table::{self, Database};
 use crate::finding::{Confidence, Severity, Violation};
 use crate::manifest::graph::shares;
 use crate::manifest::{Object, ObjectSet, every};
-use crate::rule::{Mark, Params, label_at_name, violation_in};
+use crate::rule::{Anchor, Params, label_at_name, violation_in};
 use crate::yaml::Node;
 
 pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
@@ -130,13 +130,13 @@ fn judge(
         let message = format!("the backups of database `{name}` are switched off");
         return Some(Violation {
             case: Some("disabled".into()),
-            ..violation_in(set, index, Mark::Value(node), message)
+            ..violation_in(set, index, Anchor::Value(node), message)
         });
     }
     let section = is_there(database.section);
     if section.is_none() && !database.section.is_empty() {
         let field = database.section[0].split('/').nth(2).unwrap_or("backup");
-        let mark = Mark::Missing {
+        let mark = Anchor::Missing {
             parent: spec,
             field,
         };
@@ -153,7 +153,7 @@ fn judge(
             ..violation_in(set, index, mark, format!("database `{name}` has no backup"))
         });
     }
-    let place = section.map_or(Mark::Value(set.graph().name_of(index).node), Mark::Key);
+    let place = section.map_or(Anchor::Value(set.graph().name_of(index).node), Anchor::Key);
     if !database.schedules.is_empty() && is_there(database.schedules).is_none() {
         let message = format!("database `{name}` can be backed up, and no schedule does it");
         return Some(Violation {

@@ -2,7 +2,7 @@
 
 use crate::finding::Violation;
 use crate::manifest::{Object, ObjectSet, Workload};
-use crate::rule::{Mark, Spot};
+use crate::rule::{Anchor, ViolationSite};
 use crate::span::SourceId;
 use crate::yaml::Node;
 
@@ -140,10 +140,10 @@ impl<'t> Definition<'t> {
     pub(super) fn violation(
         &self,
         set: &ObjectSet<'t>,
-        mark: Mark<'static, 't>,
+        mark: Anchor<'static, 't>,
         message: impl Into<String>,
     ) -> Violation {
-        let spot = Spot {
+        let spot = ViolationSite {
             source: self.source,
             object: self.object,
             mark,

@@ -3,7 +3,7 @@
 use super::etcd::{Definition, Form, definitions, saves_etcd};
 use crate::finding::{Confidence, Violation};
 use crate::manifest::{ObjectSet, Workload};
-use crate::rule::{Mark, Params, violation_in};
+use crate::rule::{Anchor, Params, violation_in};
 use crate::yaml::Node;
 
 pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
@@ -20,7 +20,7 @@ const MESSAGE: &str = "snapshots of etcd stay on the machines that they are of";
 
 fn of_definition<'t>(set: &ObjectSet<'t>, one: &Definition<'t>) -> Option<Violation> {
     let (case, mark) = match one.form {
-        Form::Server if !is_server_sent(one) => ("server", Mark::Key(one.first(&SERVER_PLACES)?)),
+        Form::Server if !is_server_sent(one) => ("server", Anchor::Key(one.first(&SERVER_PLACES)?)),
         Form::Rancher
             if one
                 .first(&[
@@ -32,7 +32,7 @@ fn of_definition<'t>(set: &ObjectSet<'t>, one: &Definition<'t>) -> Option<Violat
             let parent = one.first(&["/spec/rkeConfig/etcd", "/spec/rkeConfig"])?;
             (
                 "rancher",
-                Mark::Missing {
+                Anchor::Missing {
                     parent,
                     field: "s3",
                 },
@@ -132,6 +132,6 @@ fn of_job<'t>(set: &ObjectSet<'t>, job: Workload<'_, 't>) -> Option<Violation> {
     Some(Violation {
         case: Some("job".into()),
         confidence: Confidence::Likely,
-        ..violation_in(set, job.index, Mark::Key(node), MESSAGE)
+        ..violation_in(set, job.index, Anchor::Key(node), MESSAGE)
     })
 }

@@ -4,7 +4,7 @@ use super::coverage::Coverage;
 use super::etcd::{Definition, Form, definitions, saves_etcd};
 use crate::finding::{Confidence, Severity, Violation};
 use crate::manifest::{ObjectSet, chart_name, every};
-use crate::rule::{Mark, Params, label_at_name};
+use crate::rule::{Anchor, Params, label_at_name};
 use crate::value::duration;
 
 pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
@@ -44,7 +44,7 @@ fn explicit<'t>(set: &ObjectSet<'t>, one: &Definition<'t>) -> Option<Violation> 
     };
     Some(Violation {
         case: Some("disabled".into()),
-        ..one.violation(set, Mark::Value(node), message)
+        ..one.violation(set, Anchor::Value(node), message)
     })
 }
 
@@ -58,7 +58,7 @@ fn of_kops<'t>(set: &ObjectSet<'t>, one: &Definition<'t>, out: &mut Vec<Violatio
             case: Some("disabled".into()),
             ..one.violation(
                 set,
-                Mark::Value(node),
+                Anchor::Value(node),
                 "this etcd is not managed, and nobody saves it",
             )
         }));
@@ -70,7 +70,7 @@ fn of_kops<'t>(set: &ObjectSet<'t>, one: &Definition<'t>, out: &mut Vec<Violatio
             case: Some("disabled".into()),
             ..one.violation(
                 set,
-                Mark::Value(node),
+                Anchor::Value(node),
                 "backups of etcd stay on the machine that they are of",
             )
         }));
@@ -82,7 +82,7 @@ fn of_kops<'t>(set: &ObjectSet<'t>, one: &Definition<'t>, out: &mut Vec<Violatio
             severity: Some(Severity::Warning),
             ..one.violation(
                 set,
-                Mark::Value(node),
+                Anchor::Value(node),
                 format!("etcd is saved every `{}` only", node.text()),
             )
         }));
@@ -112,7 +112,7 @@ fn absent<'t>(set: &ObjectSet<'t>, one: &Definition<'t>) -> Option<Violation> {
     let label = witness.map(|witness| label_at_name(set, witness, "this backs up other data"));
     let place = one
         .first(&["/machine/type", "/kind"])
-        .map_or(Mark::Key(one.root), Mark::Value);
+        .map_or(Anchor::Key(one.root), Anchor::Value);
     Some(Violation {
         case: Some("absent".into()),
         severity: Some(Severity::Warning),

@@ -3,7 +3,7 @@
 use super::velero::{Schedule, schedules, texts};
 use crate::finding::{Confidence, Severity, Violation};
 use crate::manifest::{Object, ObjectSet};
-use crate::rule::{Mark, Params, violation_in};
+use crate::rule::{Anchor, Params, violation_in};
 use crate::yaml::Node;
 
 /// The label of the Secrets that hold keys: <https://github.com/bitnami-labs/sealed-secrets#how-can-i-do-a-backup-of-my-sealedsecrets>.
@@ -26,7 +26,7 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
     out.push(Violation {
         confidence: Confidence::Likely,
         severity: (!is_whole).then_some(Severity::Info),
-        ..violation_in(set, first, Mark::Value(name.node), message)
+        ..violation_in(set, first, Anchor::Value(name.node), message)
     });
 }
 

@@ -5,7 +5,7 @@ use crate::checks::references::missing::missing;
 use crate::finding::{Confidence, Severity, Violation};
 use crate::manifest::ObjectSet;
 use crate::manifest::graph::{Wanted, shares};
-use crate::rule::{Mark, Params, label_at_name, violation_in};
+use crate::rule::{Anchor, Params, label_at_name, violation_in};
 
 /// The kind that says where backups go.
 const LOCATION: (&str, &str) = ("velero.io", "BackupStorageLocation");
@@ -77,11 +77,11 @@ impl Default {
             .as_ref()
             .filter(|&&location| !self.exists && !set.graph().is_patched_at(location))?;
         let mark = match set.objects[schedule.object].root.at("/spec/template") {
-            Some(parent) => Mark::Missing {
+            Some(parent) => Anchor::Missing {
                 parent,
                 field: "storageLocation",
             },
-            None => Mark::Value(set.graph().name_of(schedule.object).node),
+            None => Anchor::Value(set.graph().name_of(schedule.object).node),
         };
         let is_sure = set.cluster.complete;
         Some(Violation {

@@ -5,7 +5,7 @@ use super::velero::{Schedule, Servers, items, texts};
 use crate::finding::Violation;
 use crate::manifest::graph::shares;
 use crate::manifest::{Object, ObjectSet, Workload};
-use crate::rule::{Mark, Params, label_at_name, label_in, violation_in};
+use crate::rule::{Anchor, Params, label_at_name, label_in, violation_in};
 use crate::yaml::Node;
 
 pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
@@ -32,10 +32,10 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
                 labels: vec![label_in(
                     set,
                     volume.workload.index,
-                    Mark::Value(volume.node),
+                    Anchor::Value(volume.node),
                     label,
                 )],
-                ..violation_in(set, schedule.object, Mark::Value(node), why)
+                ..violation_in(set, schedule.object, Anchor::Value(node), why)
             });
         }
         out.extend(without_agent(set, schedule, &servers));
@@ -221,6 +221,6 @@ fn without_agent<'t>(
         case: Some("node-agent-missing".into()),
         confidence: crate::finding::Confidence::Likely,
         labels: vec![label_at_name(set, server, "the server is here")],
-        ..violation_in(set, schedule.object, Mark::Value(node), message)
+        ..violation_in(set, schedule.object, Anchor::Value(node), message)
     })
 }

@@ -4,7 +4,7 @@ use super::claims::claims;
 use super::coverage::Coverage;
 use crate::finding::{Confidence, Violation};
 use crate::manifest::ObjectSet;
-use crate::rule::{Mark, Params, label_at_name, violation_in};
+use crate::rule::{Anchor, Params, label_at_name, violation_in};
 
 pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
     let graph = set.graph();
@@ -29,7 +29,7 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
         out.push(Violation {
             confidence: Confidence::Likely,
             labels: label.into_iter().collect(),
-            ..violation_in(set, claim.object, Mark::Value(claim.node), message)
+            ..violation_in(set, claim.object, Anchor::Value(claim.node), message)
         });
     }
 }

@@ -2,9 +2,9 @@
 
 use crate::checks::registry::way;
 use crate::finding::{Confidence, Label, Severity, Violation};
-use crate::manifest::graph::{Circle, Dependency, Need, Says, Step};
+use crate::manifest::graph::{Dependency, DependencyCycle, Need, Step, StepKind};
 use crate::manifest::{Object, ObjectSet};
-use crate::rule::{Mark, Params, label_in, violation_in};
+use crate::rule::{Anchor, Params, label_in, violation_in};
 use crate::value::ImageReference;
 
 /// How many objects of a circle the message names.
@@ -20,12 +20,12 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
 }
 
 /// What waits for its own kind to be applied is told by `gitops-dependency-broken`.
-fn is_told(circle: &Circle<'_>) -> bool {
+fn is_told(circle: &DependencyCycle<'_>) -> bool {
     let mut needs = circle.dependencies.iter().map(|one| one.need);
     needs.any(|need| need != Need::Order)
 }
 
-fn of_circle<'t>(set: &ObjectSet<'t>, circle: &Circle<'t>) -> Option<Violation> {
+fn of_circle<'t>(set: &ObjectSet<'t>, circle: &DependencyCycle<'t>) -> Option<Violation> {
     let all = &circle.dependencies;
     let first = all.first()?;
     let start = first.steps.first()?;
@@ -39,7 +39,7 @@ fn of_circle<'t>(set: &ObjectSet<'t>, circle: &Circle<'t>) -> Option<Violation> 
         // The way of an object that waits for itself ends at its own name.
         let end = set.graph().name_of(first.to);
         let words = format!("{} is what is reached", title(first.to));
-        labels.push(label_in(set, end.object, Mark::Value(end.node), words));
+        labels.push(label_in(set, end.object, Anchor::Value(end.node), words));
     }
     labels.truncate(SHOWN);
     let between = all.iter().skip(1).map(|one| one.from);
@@ -91,26 +91,26 @@ fn severity(set: &ObjectSet<'_>, all: &[Dependency<'_>], is_soft: bool) -> Optio
     (is_soft || is_mixed || !(runs || is_release)).then_some(Severity::Warning)
 }
 
-fn mark<'t>(dependency: &Dependency<'t>, step: &Step<'t>) -> Mark<'static, 't> {
+fn mark<'t>(dependency: &Dependency<'t>, step: &Step<'t>) -> Anchor<'static, 't> {
     let node = step.end.node;
-    if dependency.need != Need::Image || step.says != Says::Need {
-        return Mark::Value(node);
+    if dependency.need != Need::Image || step.says != StepKind::Need {
+        return Anchor::Value(node);
     }
     let text = node.text();
     let host = ImageReference::parse(&text).and_then(|image| image.host);
-    Mark::start_of(node, &text, host.map_or(0, str::len))
+    Anchor::start_of(node, &text, host.map_or(0, str::len))
 }
 
 fn label<'t>(set: &ObjectSet<'t>, dependency: &Dependency<'t>, step: &Step<'t>) -> Label {
     let end = step.end;
     let object = way::title(&set.objects[end.object]);
     let words = match step.says {
-        Says::Need => words(set, dependency),
-        Says::Class => format!(
+        StepKind::Need => words(set, dependency),
+        StepKind::Class => format!(
             "{} provides volumes of this class",
             way::title(&set.objects[dependency.to])
         ),
-        Says::Way(via) => way::words(via, &object),
+        StepKind::Way(via) => way::words(via, &object),
     };
     label_in(set, end.object, mark(dependency, step), words)
 }

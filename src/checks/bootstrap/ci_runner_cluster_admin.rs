@@ -10,7 +10,7 @@ use crate::checks::registry::way::title;
 use crate::finding::{Severity, Violation};
 use crate::manifest::access::{self, Access};
 use crate::manifest::{ObjectSet, Release, Workload};
-use crate::rule::{Mark, Params, label_in, of_case, violation_in};
+use crate::rule::{Anchor, Params, label_in, of_case, violation_in};
 use crate::yaml::Node;
 
 pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
@@ -24,7 +24,7 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
         let access = access.filter(|access| access.as_bool() == Some(true));
         out.extend(access.map(|access| {
             let words = "builds start pods and read Secrets in every namespace";
-            let violation = violation_in(set, index, Mark::Value(access), words);
+            let violation = violation_in(set, index, Anchor::Value(access), words);
             of_case("cluster-wide", violation)
         }));
     }
@@ -88,13 +88,13 @@ fn of_bindings<'t>(set: &ObjectSet<'t>, accounts: &Accounts<'_, 't>, out: &mut V
         let label = label_in(
             set,
             workload.index,
-            Mark::Value(end),
+            Anchor::Value(end),
             "builds run under it here",
         );
         out.push(Violation {
             labels: vec![label],
             severity: (case == "takeover").then_some(Severity::Warning),
-            ..of_case(case, violation_in(set, index, Mark::Value(name), message))
+            ..of_case(case, violation_in(set, index, Anchor::Value(name), message))
         });
     }
 }

@@ -6,7 +6,7 @@ use super::ci;
 use crate::checks::control_plane::{Taint, taints};
 use crate::finding::{Confidence, Violation};
 use crate::manifest::{ClusterRole, Object, ObjectSet, Workload, WorkloadRole};
-use crate::rule::{Mark, Params, label_at_name, of_case, violation_in};
+use crate::rule::{Anchor, Params, label_at_name, of_case, violation_in};
 use crate::yaml::Node;
 
 /// How many applications of a namespace are compared with a runner: the parts of one program are fewer.
@@ -170,16 +170,16 @@ fn on_nodes<'t>(
 }
 
 /// What is missing for nodes of their own: a toleration, or else a selector.
-fn mark<'t>(set: &ObjectSet<'t>, runner: usize, pod: Option<Node<'t>>) -> Mark<'static, 't> {
+fn mark<'t>(set: &ObjectSet<'t>, runner: usize, pod: Option<Node<'t>>) -> Anchor<'static, 't> {
     match pod {
-        Some(parent) => Mark::Missing {
+        Some(parent) => Anchor::Missing {
             parent,
             field: match tolerates(parent) {
                 true => "nodeSelector",
                 false => "tolerations",
             },
         },
-        None => Mark::Value(set.graph().name_of(runner).node),
+        None => Anchor::Value(set.graph().name_of(runner).node),
     }
 }
 

@@ -3,7 +3,7 @@
 use super::ci;
 use crate::finding::Violation;
 use crate::manifest::{Object, ObjectSet, Release, Workload, every};
-use crate::rule::{Mark, Params, of_case, violation_in};
+use crate::rule::{Anchor, Params, of_case, violation_in};
 use crate::span::Span;
 use crate::yaml::Node;
 
@@ -35,7 +35,12 @@ fn of_workload<'t>(set: &ObjectSet<'t>, workload: Workload<'_, 't>, out: &mut Ve
         let name = container.name();
         out.extend(privileged.map(|node| Violation {
             container: Some(name.clone().into_owned()),
-            ..violation_in(set, workload.index, Mark::Value(node), of_container(&name))
+            ..violation_in(
+                set,
+                workload.index,
+                Anchor::Value(node),
+                of_container(&name),
+            )
         }));
     }
 }
@@ -87,10 +92,10 @@ fn of_resource<'t>(
         // Enabled unless it is not: <https://github.com/actions/actions-runner-controller/blob/master/docs/using-custom-volumes.md>.
         let mark = match spec.get("dockerEnabled") {
             _ if has("dockerdWithinRunnerContainer") == Some(true) => {
-                spec.get("dockerdWithinRunnerContainer").map(Mark::Value)
+                spec.get("dockerdWithinRunnerContainer").map(Anchor::Value)
             }
-            Some(node) => (node.as_bool() == Some(true)).then_some(Mark::Value(node)),
-            None => Some(Mark::Missing {
+            Some(node) => (node.as_bool() == Some(true)).then_some(Anchor::Value(node)),
+            None => Some(Anchor::Missing {
                 parent: spec,
                 field: "dockerEnabled",
             }),
@@ -101,14 +106,14 @@ fn of_resource<'t>(
         let privileged = steps.filter(|node| node.as_bool() == Some(true));
         out.extend(privileged.map(|node| {
             let words = "this step is privileged: whoever changes the build owns the node";
-            of_case("step", violation_in(set, index, Mark::Value(node), words))
+            of_case("step", violation_in(set, index, Anchor::Value(node), words))
         }));
     } else if let Some(release) = Release::of(object) {
         match &*release.chart {
             "gha-runner-scale-set" => {
                 let mode = release.value("/containerMode/type");
                 let mode = mode.filter(|mode| mode.text() == "dind");
-                out.extend(mode.map(|mode| daemon(Mark::Value(mode))));
+                out.extend(mode.map(|mode| daemon(Anchor::Value(mode))));
             }
             "gitlab-runner" => {
                 let config = release.value("/runners/config");
@@ -139,7 +144,7 @@ fn of_values<'t>(
             let name = container.key_text().unwrap_or_default();
             out.extend(privileged.map(|node| Violation {
                 container: Some(name.clone().into_owned()),
-                ..violation_in(set, index, Mark::Value(node), of_container(&name))
+                ..violation_in(set, index, Anchor::Value(node), of_container(&name))
             }));
         }
     }
@@ -167,7 +172,7 @@ fn in_text<'t>(set: &ObjectSet<'t>, index: usize, node: Node<'t>) -> Option<Viol
             let part = Span::new(start, start + written.len());
             let words =
                 "builds of this runner are privileged: whoever changes a build owns the node";
-            let mark = Mark::within(node, &text, part);
+            let mark = Anchor::within(node, &text, part);
             return Some(of_case(
                 "gitlab-runner",
                 violation_in(set, index, mark, words),

@@ -6,7 +6,7 @@ use super::ci;
 use crate::checks::registry::way::title;
 use crate::finding::{Confidence, Severity, Violation};
 use crate::manifest::{ClusterRole, Object, ObjectSet, Workload, WorkloadRole};
-use crate::rule::{Mark, Params, label_at_name, violation_in};
+use crate::rule::{Anchor, Params, label_at_name, violation_in};
 use crate::yaml::Node;
 
 const TOOLS: &[WorkloadRole] = &[WorkloadRole::Vcs, WorkloadRole::CiServer];
@@ -89,7 +89,7 @@ fn judge(
         labels: labels.collect(),
         confidence: Confidence::Likely,
         severity: is_pinned.then_some(Severity::Info),
-        ..violation_in(set, index, Mark::Value(end.node), message)
+        ..violation_in(set, index, Anchor::Value(end.node), message)
     }
 }
 

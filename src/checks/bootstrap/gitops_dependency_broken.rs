@@ -7,7 +7,7 @@ use crate::checks::references::missing::missing;
 use crate::finding::{Confidence, Severity, Violation};
 use crate::manifest::graph::{Link, Wanted, circles};
 use crate::manifest::{Object, ObjectSet};
-use crate::rule::{Mark, Params, label_in, of_case, violation_in};
+use crate::rule::{Anchor, Params, label_in, of_case, violation_in};
 use crate::yaml::Node;
 
 /// The kinds of Flux that wait for each other, each only for its own.
@@ -126,11 +126,11 @@ fn of_circles<'t>(set: &ObjectSet<'t>, waiting: &[Waiting<'t>], out: &mut Vec<Vi
                 set.objects[one.from].name,
                 one.name.text()
             );
-            label_in(set, one.from, Mark::Value(one.name), words)
+            label_in(set, one.from, Anchor::Value(one.name), words)
         });
         let labels: Vec<_> = labels.collect();
         let message = format!("{} `{}` waits for itself{by_way}", object.kind, object.name);
-        let violation = violation_in(set, first.from, Mark::Value(first.name), message);
+        let violation = violation_in(set, first.from, Anchor::Value(first.name), message);
         out.push(Violation {
             hops: labels.len(),
             labels,
@@ -153,10 +153,10 @@ fn suspended<'t>(set: &ObjectSet<'t>, one: &Waiting<'t>) -> Option<Violation> {
     );
     Some(Violation {
         severity: Some(Severity::Warning),
-        labels: vec![label_in(set, to, Mark::Value(suspend), "suspended here")],
+        labels: vec![label_in(set, to, Anchor::Value(suspend), "suspended here")],
         ..of_case(
             "suspended",
-            violation_in(set, one.from, Mark::Value(one.name), message),
+            violation_in(set, one.from, Anchor::Value(one.name), message),
         )
     })
 }

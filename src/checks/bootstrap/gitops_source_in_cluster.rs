@@ -8,7 +8,7 @@ use crate::checks::registry::way::{title, words};
 use crate::finding::{Severity, Violation};
 use crate::manifest::graph::Reached;
 use crate::manifest::{Address, Object, ObjectSet, Release, WorkloadRole, every, host_of};
-use crate::rule::{Mark, Params, label_at_name, label_in, of_case, violation_in};
+use crate::rule::{Anchor, Params, label_at_name, label_in, of_case, violation_in};
 use crate::value::placeholder;
 use crate::yaml::Node;
 
@@ -57,7 +57,7 @@ fn kept_here<'t>(
     let hops = address.hops.iter().map(|hop| {
         let object = hop.end.object;
         let text = words(hop.via, &title(&set.objects[object]));
-        label_in(set, object, Mark::Value(hop.end.node), text)
+        label_in(set, object, Anchor::Value(hop.end.node), text)
     });
     let keeper_title = title(&set.objects[keeper]);
     let end = label_at_name(set, keeper, format!("{keeper_title} keeps it"));
@@ -106,7 +106,7 @@ fn judge<'t>(set: &ObjectSet<'t>, source: &Source<'t>, where_it_is: String) -> V
         true => format!("{what}, {where_it_is}"),
         false => format!("{what} at {where_it_is}"),
     };
-    let violation = violation_in(set, source.object, Mark::Value(source.url), joined);
+    let violation = violation_in(set, source.object, Anchor::Value(source.url), joined);
     Violation {
         severity: (!source.is_root).then_some(Severity::Warning),
         ..of_case(case, violation)

@@ -2,7 +2,7 @@
 
 use crate::finding::{Severity, Violation};
 use crate::manifest::{Object, ObjectSet};
-use crate::rule::{Mark, Params, of_case, violation_at, violation_in};
+use crate::rule::{Anchor, Params, of_case, violation_at, violation_in};
 use crate::span::{Location, SourceId};
 use crate::value::placeholder;
 use crate::yaml::Node;
@@ -34,7 +34,7 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
 /// A part without a version of its own.
 struct Found<'t> {
     case: &'static str,
-    mark: Mark<'static, 't>,
+    mark: Anchor<'static, 't>,
     message: String,
     is_mild: bool,
 }
@@ -90,7 +90,7 @@ fn judge<'t>(
     let Some(node) = parent.get(field) else {
         return Some(Found {
             case,
-            mark: Mark::Missing { parent, field },
+            mark: Anchor::Missing { parent, field },
             message: format!("{what} has no version: the newest is installed"),
             is_mild: false,
         });
@@ -106,7 +106,7 @@ fn judge<'t>(
     };
     Some(Found {
         case,
-        mark: Mark::Value(node),
+        mark: Anchor::Value(node),
         message,
         is_mild: matches!(version(&text), Version::Compatible),
     })
@@ -129,7 +129,7 @@ fn of_oci_repository<'t>(object: &Object<'t>) -> Option<Found<'t>> {
     let Some(reference) = spec.get("ref").filter(|reference| !reference.is_empty()) else {
         return Some(Found {
             case: "chart",
-            mark: Mark::Missing {
+            mark: Anchor::Missing {
                 parent: spec,
                 field: "ref",
             },
@@ -178,7 +178,7 @@ fn of_kops<'t>(object: &Object<'t>) -> Option<Found<'t>> {
     let spec = object.root.get("spec")?;
     spec.get("kubernetesVersion").is_none().then(|| Found {
         case: "kubernetes",
-        mark: Mark::Missing {
+        mark: Anchor::Missing {
             parent: spec,
             field: "kubernetesVersion",
         },
@@ -204,7 +204,7 @@ fn of_kustomization(source: SourceId, root: Node<'_>) -> Vec<Violation> {
         .map(|(item, words)| {
             let location = Location {
                 source,
-                span: Mark::Value(item).span(),
+                span: Anchor::Value(item).span(),
             };
             Violation {
                 node: Some(item.id()),

@@ -5,7 +5,7 @@ use crate::checks::reliability::scale::scale;
 use crate::finding::{Confidence, Label, Severity, Violation};
 use crate::manifest::graph::{Graph, Webhook, webhooks};
 use crate::manifest::{ObjectSet, Workload};
-use crate::rule::{Mark, Params, label_at_name, of_case, violation_in};
+use crate::rule::{Anchor, Params, label_at_name, of_case, violation_in};
 use crate::value::placeholder;
 use crate::yaml::Node;
 
@@ -104,8 +104,8 @@ fn violation<'t>(
     message: String,
 ) -> Violation {
     let mark = match webhook.node.get("namespaceSelector") {
-        Some(selector) => Mark::Value(selector),
-        None => Mark::Missing {
+        Some(selector) => Anchor::Value(selector),
+        None => Anchor::Missing {
             parent: webhook.node,
             field: "namespaceSelector",
         },

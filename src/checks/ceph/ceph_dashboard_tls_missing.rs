@@ -5,7 +5,7 @@ use super::shapes::value_or_gap;
 use crate::finding::{Confidence, Violation};
 use crate::manifest::graph::shares;
 use crate::manifest::{Object, ObjectSet};
-use crate::rule::{Mark, Params, label_in, violation_in};
+use crate::rule::{Anchor, Params, label_in, violation_in};
 use crate::yaml::Node;
 
 pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
@@ -46,7 +46,7 @@ fn plain<'t>(set: &ObjectSet<'t>, index: usize, cluster: &Resource<'t>) -> Optio
         case: Some(case.into()),
         confidence: Confidence::Likely,
         labels: way
-            .map(|(other, node)| label_in(set, other, Mark::Value(node), "by this way"))
+            .map(|(other, node)| label_in(set, other, Anchor::Value(node), "by this way"))
             .into_iter()
             .collect(),
         ..violation_in(set, index, mark, message)

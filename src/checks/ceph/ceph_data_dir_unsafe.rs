@@ -6,7 +6,7 @@ use super::rook::{Resource, clusters};
 use super::shapes::value_or_gap;
 use crate::finding::Violation;
 use crate::manifest::ObjectSet;
-use crate::rule::{Mark, Params, label_in, violation_in};
+use crate::rule::{Anchor, Params, label_in, violation_in};
 use crate::value::{path, placeholder};
 use crate::yaml::Node;
 
@@ -38,8 +38,8 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
                 let words = format!("`{}` does, too", set.objects[other].name);
                 out.push(Violation {
                     case: Some("shared".into()),
-                    labels: vec![label_in(set, other, Mark::Value(place), words)],
-                    ..violation_in(set, index, Mark::Value(node), message)
+                    labels: vec![label_in(set, other, Anchor::Value(place), words)],
+                    ..violation_in(set, index, Anchor::Value(node), message)
                 });
             }
             None => {
@@ -96,6 +96,6 @@ fn unsafe_path<'t>(
     };
     Some(Violation {
         case: Some(case.into()),
-        ..violation_in(set, index, Mark::Value(node), format!("`{path}` {what}"))
+        ..violation_in(set, index, Anchor::Value(node), format!("`{path}` {what}"))
     })
 }

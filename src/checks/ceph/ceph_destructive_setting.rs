@@ -3,7 +3,7 @@
 use super::rook::{Resource, is_on, resources};
 use super::shapes::value_or_gap;
 use crate::finding::Violation;
-use crate::rule::{Mark, Subject, of_case};
+use crate::rule::{Anchor, Subject, of_case};
 use crate::yaml::Node;
 
 pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
@@ -20,7 +20,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
             );
             of_case(
                 "force-deletion",
-                subject.violation(Mark::Value(forced), message),
+                subject.violation(Anchor::Value(forced), message),
             )
         }));
     }
@@ -49,7 +49,7 @@ fn of_cluster<'t>(subject: &Subject<'_, 't>, cluster: &Resource<'t>, out: &mut V
         );
         out.push(of_case(
             "armed",
-            subject.violation(Mark::Value(armed), message),
+            subject.violation(Anchor::Value(armed), message),
         ));
     }
     if let Some(allowed) = spec.at("/cleanupPolicy/allowUninstallWithVolumes")
@@ -58,7 +58,7 @@ fn of_cluster<'t>(subject: &Subject<'_, 't>, cluster: &Resource<'t>, out: &mut V
         let message = format!("`{name}` may be deleted while volumes of it are in use");
         out.push(of_case(
             "volumes",
-            subject.violation(Mark::Value(allowed), message),
+            subject.violation(Anchor::Value(allowed), message),
         ));
     }
     for place in [
@@ -71,7 +71,7 @@ fn of_cluster<'t>(subject: &Subject<'_, 't>, cluster: &Resource<'t>, out: &mut V
                 format!("disks of `{name}` are emptied and filled anew, one after the other");
             out.push(of_case(
                 "migration",
-                subject.violation(Mark::Value(node), message),
+                subject.violation(Anchor::Value(node), message),
             ));
         }
     }

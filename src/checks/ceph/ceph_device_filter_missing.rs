@@ -2,7 +2,7 @@
 
 use super::rook::{cluster, is_on, switched};
 use crate::finding::Violation;
-use crate::rule::{Mark, Subject, of_case};
+use crate::rule::{Anchor, Subject, of_case};
 use crate::value::placeholder;
 use crate::yaml::Node;
 
@@ -21,7 +21,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
         );
         out.push(of_case(
             "wipe",
-            subject.violation(Mark::Value(wipe), message),
+            subject.violation(Anchor::Value(wipe), message),
         ));
     }
     let Some(storage) = cluster.spec.get("storage") else {
@@ -60,9 +60,9 @@ fn everywhere<'t>(
     let nodes = storage.get("nodes").filter(|nodes| !nodes.is_empty());
     let all_nodes = switched(storage, "/useAllNodes", true);
     let all_devices = switched(storage, "/useAllDevices", true);
-    let violation = |node, message: &str| subject.violation(Mark::Value(node), message);
+    let violation = |node, message: &str| subject.violation(Anchor::Value(node), message);
     if let (Some(all), Some(nodes)) = (all_nodes, nodes) {
-        let label = subject.label(Mark::Key(nodes), "nobody reads this");
+        let label = subject.label(Anchor::Key(nodes), "nobody reads this");
         let found = violation(
             all,
             "disks of all nodes are used, and the list of nodes is not",
@@ -114,6 +114,6 @@ fn unstable<'t>(subject: &Subject<'_, 't>, device: Node<'t>) -> Option<Violation
     let message = format!("`{name}` may be another disk after the next boot");
     Some(of_case(
         "unstable-name",
-        subject.violation(Mark::Value(node), message),
+        subject.violation(Anchor::Value(node), message),
     ))
 }

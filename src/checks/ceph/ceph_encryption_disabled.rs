@@ -2,7 +2,7 @@
 
 use super::rook::{cluster, is_on};
 use crate::finding::Violation;
-use crate::rule::{Mark, Subject, of_case};
+use crate::rule::{Anchor, Subject, of_case};
 use crate::yaml::Node;
 
 pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
@@ -14,11 +14,11 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
     let encrypted = connections.and_then(|it| it.at("/encryption/enabled"));
     if encrypted.and_then(Node::as_bool) != Some(true) {
         let mark = encrypted.map_or(
-            Mark::Missing {
+            Anchor::Missing {
                 parent: connections.unwrap_or(spec),
                 field: "encryption",
             },
-            Mark::Value,
+            Anchor::Value,
         );
         let message = format!(
             "`{}` sends all its data through the network in clear text",
@@ -38,11 +38,11 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
     };
     if !is_encrypted {
         let mark = all.map_or(
-            Mark::Missing {
+            Anchor::Missing {
                 parent: storage,
                 field: "config",
             },
-            Mark::Value,
+            Anchor::Value,
         );
         let message = format!("`{}` writes to its disks in clear text", cluster.name);
         out.push(of_case("disks", subject.violation(mark, message)));

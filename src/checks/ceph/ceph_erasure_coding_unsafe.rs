@@ -4,7 +4,7 @@ use super::rook::{Pool, Purpose, cluster_of, clusters, over_two_sites, pools};
 use crate::finding::Violation;
 use crate::manifest::graph::Graph;
 use crate::manifest::{Object, ObjectSet};
-use crate::rule::{Mark, Params, label_in, violation_in};
+use crate::rule::{Anchor, Params, label_in, violation_in};
 use crate::yaml::Node;
 
 pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
@@ -38,19 +38,19 @@ fn coding<'t>(
     let (case, mark, message) = match pool.purpose {
         Purpose::Metadata => (
             "metadata",
-            Mark::Key(coded),
+            Anchor::Key(coded),
             format!("the metadata of `{name}` cannot be erasure coded"),
         ),
         Purpose::FirstData => (
             "first-data",
-            Mark::Key(coded),
+            Anchor::Key(coded),
             format!(
                 "the first data pool of file system `{name}` is erasure coded, and Ceph keeps there what it needs to find all others"
             ),
         ),
         _ if is_stretched => (
             "stretched",
-            Mark::Key(coded),
+            Anchor::Key(coded),
             format!("pool `{name}` is erasure coded, which a cluster over two sites cannot be"),
         ),
         _ => {
@@ -69,7 +69,7 @@ fn coding<'t>(
                     ),
                 ),
             };
-            ("chunks", Mark::Value(chunks), message)
+            ("chunks", Anchor::Value(chunks), message)
         }
     };
     Some(Violation {
@@ -105,9 +105,9 @@ fn class<'t>(set: &ObjectSet<'t>, index: usize, class: &Object<'t>) -> Option<Vi
         labels: vec![label_in(
             set,
             other,
-            Mark::Key(coded),
+            Anchor::Key(coded),
             "it is erasure coded",
         )],
-        ..violation_in(set, index, Mark::Value(pool), message)
+        ..violation_in(set, index, Anchor::Value(pool), message)
     })
 }

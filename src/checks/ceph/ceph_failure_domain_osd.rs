@@ -2,7 +2,7 @@
 
 use super::rook::{number, pools};
 use crate::finding::Violation;
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 
 pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
     let Some((_, object)) = subject.object else {
@@ -30,7 +30,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
         );
         out.push(Violation {
             case: Some(case.into()),
-            ..subject.violation(Mark::Value(domain), message)
+            ..subject.violation(Anchor::Value(domain), message)
         });
     }
 }

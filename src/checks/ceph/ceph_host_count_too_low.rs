@@ -4,7 +4,7 @@ use super::ceph_pool_unsafe_replication::domains;
 use super::rook::{Pool, Resource, cluster_of, clusters, number, pools};
 use crate::finding::{Confidence, Severity, Violation};
 use crate::manifest::ObjectSet;
-use crate::rule::{Mark, Params, label_in, violation_in};
+use crate::rule::{Anchor, Params, label_in, violation_in};
 use crate::yaml::Node;
 
 pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
@@ -122,9 +122,9 @@ fn judge<'t>(
         labels: vec![label_in(
             set,
             cluster,
-            Mark::Key(node),
+            Anchor::Key(node),
             "the disks are here",
         )],
-        ..violation_in(set, index, Mark::Value(mark), message)
+        ..violation_in(set, index, Anchor::Value(mark), message)
     })
 }

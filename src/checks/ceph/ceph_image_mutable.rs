@@ -2,7 +2,7 @@
 
 use super::rook::{cluster, switched};
 use crate::finding::Violation;
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 use crate::value::{ImageReference, placeholder};
 
 pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
@@ -16,7 +16,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
         );
         out.push(Violation {
             case: Some("unsupported".into()),
-            ..subject.violation(Mark::Value(allowed), message)
+            ..subject.violation(Anchor::Value(allowed), message)
         });
     }
     let Some(node) = cluster.spec.at("/cephVersion/image") else {
@@ -33,7 +33,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
         format!("`{text}` is another version tomorrow: a daemon that starts anew is upgraded");
     out.push(Violation {
         case: Some("moving-tag".into()),
-        ..subject.violation(Mark::Value(node), message)
+        ..subject.violation(Anchor::Value(node), message)
     });
 }
 

@@ -2,7 +2,7 @@
 
 use super::rook::{cluster, switched};
 use crate::finding::{Severity, Violation};
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 use crate::yaml::Node;
 
 pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
@@ -23,7 +23,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
         );
         out.push(Violation {
             case: Some("same-node".into()),
-            ..subject.violation(Mark::Value(several), message)
+            ..subject.violation(Anchor::Value(several), message)
         });
     }
     for violation in &mut out[first..] {
@@ -37,7 +37,7 @@ fn of_count<'t>(
     stretched: Option<Node<'t>>,
 ) -> Option<Violation> {
     let count = node.as_i64()?;
-    let label = stretched.map(|stretched| subject.label(Mark::Key(stretched), "over two sites"));
+    let label = stretched.map(|stretched| subject.label(Anchor::Key(stretched), "over two sites"));
     let (case, message) = match count {
         // The operator's default.
         0 => return None,
@@ -72,7 +72,7 @@ fn of_count<'t>(
     Some(Violation {
         case: Some(case.into()),
         labels: label.into_iter().collect(),
-        ..subject.violation(Mark::Value(node), message)
+        ..subject.violation(Anchor::Value(node), message)
     })
 }
 

@@ -4,7 +4,7 @@ use super::rook::{Resource, clusters, values};
 use super::shapes::value_or_gap;
 use crate::finding::{Confidence, Violation};
 use crate::manifest::{ObjectSet, Release, WorkloadRole};
-use crate::rule::{Mark, Params, violation_in};
+use crate::rule::{Anchor, Params, violation_in};
 use crate::yaml::Node;
 
 pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
@@ -41,7 +41,7 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
             let message = format!("`{}` measures nothing", cluster.name);
             out.push(Violation {
                 case: Some("metrics".into()),
-                ..violation_in(set, index, Mark::Value(off), message)
+                ..violation_in(set, index, Anchor::Value(off), message)
             });
         } else if !is_watched && !is_open {
             out.extend(unwatched(set, index, &cluster, monitoring, has_prometheus));
@@ -62,7 +62,7 @@ fn unwatched<'t>(
     }
     let mark = match monitoring {
         Some(monitoring) => value_or_gap(monitoring, "enabled"),
-        None => Mark::Missing {
+        None => Anchor::Missing {
             parent: cluster.spec,
             field: "monitoring",
         },

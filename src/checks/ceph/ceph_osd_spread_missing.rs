@@ -5,7 +5,7 @@ use super::shapes::value_or_gap;
 use crate::finding::Violation;
 use crate::manifest::graph::Claim;
 use crate::manifest::{VolumeTrait, makes};
-use crate::rule::{Mark, Subject, of_case};
+use crate::rule::{Anchor, Subject, of_case};
 use crate::yaml::Node;
 
 pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
@@ -40,7 +40,7 @@ fn device_set<'t>(
         let message = format!("disks of `{name}` are parts of nodes, and cannot move to others");
         out.push(of_case(
             "portable",
-            subject.violation(Mark::Value(portable), message),
+            subject.violation(Anchor::Value(portable), message),
         ));
     }
     for spec in &templates {
@@ -73,7 +73,7 @@ fn device_set<'t>(
             format!("the {count} disks of `{name}` may all be used on one node"),
         ),
     };
-    let mark = Mark::Missing {
+    let mark = Anchor::Missing {
         parent: set,
         field: "placement",
     };

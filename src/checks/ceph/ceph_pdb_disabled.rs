@@ -4,7 +4,7 @@ use super::rook::clusters;
 use super::shapes::value_or_gap;
 use crate::finding::Violation;
 use crate::manifest::ObjectSet;
-use crate::rule::{Mark, Params, violation_in};
+use crate::rule::{Anchor, Params, violation_in};
 
 pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
     let clusters = clusters(set);
@@ -26,7 +26,7 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
         }
         let mark = match management {
             Some(management) => value_or_gap(management, "managePodBudgets"),
-            None => Mark::Missing {
+            None => Anchor::Missing {
                 parent: cluster.spec,
                 field: "disruptionManagement",
             },

@@ -5,7 +5,7 @@ use super::rook::{
 };
 use crate::finding::{Confidence, Label, Violation};
 use crate::manifest::{Object, ObjectSet};
-use crate::rule::{Mark, Params, label_in, violation_in};
+use crate::rule::{Anchor, Params, label_in, violation_in};
 use crate::yaml::Node;
 
 pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
@@ -33,7 +33,7 @@ fn replicated<'t>(
     let Some(replicated) = pool.spec.get("replicated") else {
         let is_alone = pool.purpose == Purpose::Block && !is_coded;
         return is_alone.then(|| {
-            let mark = Mark::Missing {
+            let mark = Anchor::Missing {
                 parent: pool.spec,
                 field: "replicated",
             };
@@ -74,14 +74,14 @@ fn replicated<'t>(
     let mut labels: Vec<Label> = Vec::new();
     match (case, stretched) {
         ("stretched", Some((cluster, node))) => {
-            labels.push(label_in(set, cluster, Mark::Key(node), "over two sites"));
+            labels.push(label_in(set, cluster, Anchor::Key(node), "over two sites"));
         }
         ("one-copy" | "two-copies", _) => {
             let label = |node| {
                 label_in(
                     set,
                     index,
-                    Mark::Value(node),
+                    Anchor::Value(node),
                     "and Ceph is told not to mind",
                 )
             };
@@ -92,7 +92,7 @@ fn replicated<'t>(
     Some(Violation {
         case: Some(case.into()),
         labels,
-        ..violation_in(set, index, Mark::Value(node), message)
+        ..violation_in(set, index, Anchor::Value(node), message)
     })
 }
 
@@ -129,7 +129,7 @@ fn defaults<'t>(set: &ObjectSet<'t>, index: usize, object: &Object<'t>, out: &mu
     for row @ (setting, value, _) in SETTINGS {
         let node = global.and_then(|global| global.get(setting));
         let node = node.filter(|node| node.text() == *value);
-        out.extend(node.map(|node| violation(Mark::Value(node), row)));
+        out.extend(node.map(|node| violation(Anchor::Value(node), row)));
     }
     if !object.is("", "ConfigMap") || object.name != "rook-config-override" {
         return;
@@ -149,12 +149,12 @@ fn defaults<'t>(set: &ObjectSet<'t>, index: usize, object: &Object<'t>, out: &mu
             let mark = match config.raw().find(line) {
                 Some(at) => {
                     let start = config.span().start as usize + at;
-                    Mark::Bytes {
+                    Anchor::Bytes {
                         node: config,
                         span: crate::span::Span::new(start, start + line.len()),
                     }
                 }
-                None => Mark::Value(config),
+                None => Anchor::Value(config),
             };
             out.push(violation(mark, row));
         }

@@ -2,7 +2,7 @@
 
 use super::rook::{Resource, resources};
 use crate::finding::Violation;
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 use crate::value::{Quantity, placeholder};
 use crate::yaml::Node;
 
@@ -53,7 +53,7 @@ fn of_cluster<'t>(subject: &Subject<'_, 't>, cluster: &Resource<'t>, out: &mut V
         let message = "the job that prepares disks is killed when it needs more";
         out.push(Violation {
             case: Some("prepare-limit".into()),
-            ..subject.violation(Mark::Value(limit), message)
+            ..subject.violation(Anchor::Value(limit), message)
         });
     }
     let priorities = spec.get("priorityClassNames");
@@ -82,8 +82,8 @@ fn missing<'t>(
     parent: Node<'t>,
     written: Option<Node<'t>>,
     field: &'static str,
-) -> Mark<'static, 't> {
-    written.map_or(Mark::Missing { parent, field }, Mark::Key)
+) -> Anchor<'static, 't> {
+    written.map_or(Anchor::Missing { parent, field }, Anchor::Key)
 }
 
 /// Whether something is said of what a daemon needs; of OSDs also by the class of their disks, or with the claims.
@@ -130,7 +130,7 @@ fn too_little<'t>(
     Some(Violation {
         case: Some(case.into()),
         ..subject.violation(
-            Mark::Value(node),
+            Anchor::Value(node),
             format!("`{text}` for {daemon} is below {words}"),
         )
     })
@@ -146,7 +146,7 @@ fn of_daemon<'t>(
     if daemon.get("resources").is_some() || is_given_requests(subject) {
         return None;
     }
-    let mark = Mark::Missing {
+    let mark = Anchor::Missing {
         parent: daemon,
         field: "resources",
     };

@@ -2,7 +2,7 @@
 
 use super::rook::{cluster, is_on};
 use crate::finding::Violation;
-use crate::rule::{Mark, Subject, of_case};
+use crate::rule::{Anchor, Subject, of_case};
 use crate::yaml::Node;
 
 /// A field, the boolean that is bad, the case, and what comes of it.
@@ -84,13 +84,13 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
     for (pointer, bad, case, what) in SWITCHES {
         let node = cluster.spec.at(pointer);
         let node = node.filter(|node| node.as_bool() == Some(*bad));
-        out.extend(node.map(|node| of_case(case, subject.violation(Mark::Value(node), *what))));
+        out.extend(node.map(|node| of_case(case, subject.violation(Anchor::Value(node), *what))));
     }
     let timeout = cluster.spec.at("/healthCheck/daemonHealth/mon/timeout");
     let timeout = timeout.filter(|it| matches!(&*it.text(), "0" | "0s"));
     out.extend(timeout.map(|node| {
         let what = "a monitor that is lost is not replaced";
-        of_case("health", subject.violation(Mark::Value(node), what))
+        of_case("health", subject.violation(Anchor::Value(node), what))
     }));
     let muted = cluster.spec.at("/healthCheck/muteHealthWarning");
     for warning in muted.into_iter().flat_map(Node::entries) {
@@ -103,7 +103,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
             let what = format!("nobody is told of `{name}` any more");
             out.push(of_case(
                 "muted",
-                subject.violation(Mark::Key(warning), what),
+                subject.violation(Anchor::Key(warning), what),
             ));
         }
     }

@@ -3,7 +3,7 @@
 use super::rook::{Resource, number, resources, switched};
 use super::shapes::value_or_gap;
 use crate::finding::Violation;
-use crate::rule::{Mark, Subject, of_case};
+use crate::rule::{Anchor, Subject, of_case};
 use crate::yaml::Node;
 
 pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
@@ -22,7 +22,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
                         "one server of NFS `{}`: clients wait while it starts anew",
                         resource.name
                     );
-                    of_case("nfs", subject.violation(Mark::Value(active), message))
+                    of_case("nfs", subject.violation(Anchor::Value(active), message))
                 }));
             }
             _ => {}
@@ -42,14 +42,14 @@ fn manager<'t>(subject: &Subject<'_, 't>, cluster: &Resource<'t>, out: &mut Vec<
         );
         out.push(of_case(
             "manager",
-            subject.violation(Mark::Value(count), message),
+            subject.violation(Anchor::Value(count), message),
         ));
     } else if let Some(several) = switched(spec, "/mgr/allowMultiplePerNode", true) {
         let message =
             format!("the managers of `{name}` may share a node, and go down with it together");
         out.push(of_case(
             "manager",
-            subject.violation(Mark::Value(several), message),
+            subject.violation(Anchor::Value(several), message),
         ));
     }
 }
@@ -80,7 +80,7 @@ fn metadata_server<'t>(subject: &Subject<'_, 't>, filesystem: &Resource<'t>) -> 
         let message = format!("file system `{name}` has no metadata server, and cannot be mounted");
         return Some(of_case(
             "no-metadata-server",
-            subject.violation(Mark::Value(count), message),
+            subject.violation(Anchor::Value(count), message),
         ));
     }
     let standby = server.get("activeStandby");
@@ -107,6 +107,6 @@ fn mirror<'t>(subject: &Subject<'_, 't>, pool: &Resource<'t>) -> Option<Violatio
     );
     Some(of_case(
         "mirror",
-        subject.violation(Mark::Value(enabled), message),
+        subject.violation(Anchor::Value(enabled), message),
     ))
 }

@@ -3,7 +3,7 @@
 use super::demand::at;
 use crate::finding::Violation;
 use crate::manifest::{Object, ObjectSet, Program};
-use crate::rule::{Mark, Params, of_case, violation_in};
+use crate::rule::{Anchor, Params, of_case, violation_in};
 
 const FLAGS: [&str; 2] = ["enable-admission-plugins", "admission-control"];
 
@@ -16,8 +16,8 @@ pub(super) fn check(set: &ObjectSet<'_>, params: Params<'_>, out: &mut Vec<Viola
         let setting = FLAGS.iter().find_map(|flag| server.setting(flag));
         let place = match setting {
             Some(setting) if setting.is_unknown() => continue,
-            Some(setting) => Mark::of_setting(setting),
-            None if server.lacks(&FLAGS) => Mark::Missing {
+            Some(setting) => Anchor::of_setting(setting),
+            None if server.lacks(&FLAGS) => Anchor::Missing {
                 parent: server.place,
                 field: "enable-admission-plugins",
             },
@@ -47,6 +47,6 @@ fn unlimited<'t>(set: &ObjectSet<'t>, index: usize, object: &Object<'t>) -> Opti
     }
     let message =
         "`EventRateLimit` is not configured: one client may flood the API server with events";
-    let violation = violation_in(set, index, Mark::Value(plugins), message);
+    let violation = violation_in(set, index, Anchor::Value(plugins), message);
     Some(of_case("event-rate-limit", violation))
 }

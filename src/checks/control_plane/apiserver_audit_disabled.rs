@@ -3,7 +3,7 @@
 use super::demand::{at, is_excerpt};
 use crate::finding::Violation;
 use crate::manifest::{Component, Form, Object, ObjectSet, Program};
-use crate::rule::{Mark, Params, of_case, violation_in};
+use crate::rule::{Anchor, Params, of_case, violation_in};
 
 /// Where the log goes.
 const SINKS: &[&str] = &["audit-log-path", "audit-webhook-config-file"];
@@ -35,7 +35,7 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
             .find(|(group, kind, _)| object.is(group, kind));
         let place = row.and_then(|(.., pointer)| object.root.at(pointer));
         if let Some(parent) = place.filter(|_| !set.is_unbuilt) {
-            let place = Mark::Missing {
+            let place = Anchor::Missing {
                 parent,
                 field: "audit-policy-file",
             };
@@ -50,7 +50,7 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
 fn of_server<'t>(set: &ObjectSet<'t>, server: &Component<'t>) -> Option<Violation> {
     let sink = SINKS.iter().find_map(|name| server.setting(name));
     let policy = server.setting("audit-policy-file");
-    let missing = |field| Mark::Missing {
+    let missing = |field| Anchor::Missing {
         parent: server.place,
         field,
     };
@@ -77,7 +77,7 @@ fn of_server<'t>(set: &ObjectSet<'t>, server: &Component<'t>) -> Option<Violatio
             );
             Some(of_case(
                 "policy-file",
-                at(set, server, Mark::of_setting(sink), message),
+                at(set, server, Anchor::of_setting(sink), message),
             ))
         }
         _ => None,

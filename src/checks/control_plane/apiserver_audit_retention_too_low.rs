@@ -1,26 +1,26 @@
 //! Audit logs that are thrown away early.
 
-use super::demand::{Demand, ask_where, at};
+use super::demand::{FlagRequirement, ask_where, at};
 use crate::finding::Violation;
 use crate::manifest::{Component, ObjectSet, Program, Setting};
-use crate::rule::{Mark, Params, of_case};
+use crate::rule::{Anchor, Params, of_case};
 
-const DEMANDS: &[Demand] = &[
-    Demand::unless(
+const DEMANDS: &[FlagRequirement] = &[
+    FlagRequirement::unless(
         "max-age",
         Program::ApiServer,
         &["audit-log-maxage"],
         |setting, params| is_enough(setting, params, "max-age"),
         "keeps audit logs for too few days",
     ),
-    Demand::unless(
+    FlagRequirement::unless(
         "max-backup",
         Program::ApiServer,
         &["audit-log-maxbackup"],
         |setting, params| is_enough(setting, params, "max-backup"),
         "keeps too few old audit logs",
     ),
-    Demand::unless(
+    FlagRequirement::unless(
         "max-size",
         Program::ApiServer,
         &["audit-log-maxsize"],
@@ -53,7 +53,7 @@ pub(super) fn check(set: &ObjectSet<'_>, params: Params<'_>, out: &mut Vec<Viola
     let silent =
         servers.filter(|server| server.program == Program::ApiServer && server.lacks(EVERYTHING));
     out.extend(silent.map(|server| {
-        let place = Mark::Missing {
+        let place = Anchor::Missing {
             parent: server.place,
             field: "audit-log-maxage",
         };

@@ -1,21 +1,21 @@
 //! API servers that do not ask RBAC, or do not hold kubelets to their own node.
 
-use super::demand::{Demand, ask};
+use super::demand::{FlagRequirement, ask};
 use crate::finding::Violation;
 use crate::manifest::{ObjectSet, Program};
 use crate::rule::Params;
 
 const FLAGS: &[&str] = &["authorization-mode", "authorization-config"];
 
-const DEMANDS: &[Demand] = &[
-    Demand::unless(
+const DEMANDS: &[FlagRequirement] = &[
+    FlagRequirement::unless(
         "node",
         Program::ApiServer,
         FLAGS,
         |setting, _| setting.items().any(|mode| mode == "Node"),
         "lets every kubelet read what belongs to other nodes",
     ),
-    Demand::unless(
+    FlagRequirement::unless(
         "rbac",
         Program::ApiServer,
         FLAGS,

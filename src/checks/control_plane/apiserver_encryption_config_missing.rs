@@ -1,11 +1,11 @@
 //! API servers that store Secrets as they are.
 
-use super::demand::{Demand, ask};
+use super::demand::{FlagRequirement, ask};
 use crate::finding::Violation;
 use crate::manifest::{ObjectSet, Program};
 use crate::rule::Params;
 
-const DEMANDS: &[Demand] = &[Demand::absent(
+const DEMANDS: &[FlagRequirement] = &[FlagRequirement::absent(
     "absent",
     Program::ApiServer,
     &[

@@ -5,7 +5,7 @@ use rustc_hash::FxHashMap;
 use super::demand::spot;
 use crate::finding::Violation;
 use crate::manifest::{Address, ObjectSet, Program, WorkloadRole, host_of};
-use crate::rule::{Mark, Params, Spot, label_at_name, label_in};
+use crate::rule::{Anchor, Params, ViolationSite, label_at_name, label_in};
 use crate::value::placeholder;
 use crate::yaml::Node;
 
@@ -26,7 +26,7 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
                 label_in(
                     set,
                     hop.end.object,
-                    Mark::Value(hop.end.node),
+                    Anchor::Value(hop.end.node),
                     "the cluster serves the name here",
                 )
             }));
@@ -41,14 +41,14 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
 }
 
 /// Where API servers are told who knows their users.
-fn issuers<'t>(set: &ObjectSet<'t>) -> Vec<(String, Spot<'t>)> {
+fn issuers<'t>(set: &ObjectSet<'t>) -> Vec<(String, ViolationSite<'t>)> {
     let components = set.components().iter();
     let servers = components.filter(|component| component.program == Program::ApiServer);
     let flags = servers.filter_map(|server| {
         let setting = server.setting("oidc-issuer-url")?;
         Some((
             setting.value.to_string(),
-            spot(server, Mark::of_setting(setting)),
+            spot(server, Anchor::of_setting(setting)),
         ))
     });
     let objects = set.objects.iter().enumerate();
@@ -58,10 +58,10 @@ fn issuers<'t>(set: &ObjectSet<'t>) -> Vec<(String, Spot<'t>)> {
         let jwt = object.root.get("jwt").into_iter().flat_map(Node::items);
         jwt.filter_map(move |jwt| {
             let url = jwt.at("/issuer/url")?;
-            let spot = Spot {
+            let spot = ViolationSite {
                 source: object.source,
                 object: Some(index),
-                mark: Mark::Value(url),
+                mark: Anchor::Value(url),
             };
             Some((url.text().into_owned(), spot))
         })

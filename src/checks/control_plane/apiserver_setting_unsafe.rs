@@ -1,6 +1,6 @@
 //! Settings of the API server about requests and tokens.
 
-use super::demand::{Bad, Demand, ask, is_false, is_true};
+use super::demand::{Bad, FlagRequirement, ask, is_false, is_true};
 use crate::finding::Violation;
 use crate::manifest::{ObjectSet, Program};
 use crate::rule::Params;
@@ -9,15 +9,15 @@ use crate::value::duration;
 /// A request may take no longer than this many seconds.
 const LONGEST: f64 = 300.0;
 
-const DEMANDS: &[Demand] = &[
-    Demand::when(
+const DEMANDS: &[FlagRequirement] = &[
+    FlagRequirement::when(
         "request-timeout",
         Program::ApiServer,
         &["request-timeout"],
         |setting, _| duration::seconds(&setting.value).is_none_or(|seconds| seconds > LONGEST),
         "lets requests run for longer than five minutes",
     ),
-    Demand::when(
+    FlagRequirement::when(
         "service-account-lookup",
         Program::ApiServer,
         &["service-account-lookup"],
@@ -27,7 +27,7 @@ const DEMANDS: &[Demand] = &[
 ];
 
 /// The default is true, for clients that do not read their token again.
-const TOKENS: Demand = Demand::when(
+const TOKENS: FlagRequirement = FlagRequirement::when(
     "token-extension",
     Program::ApiServer,
     &["service-account-extend-token-expiration"],
@@ -42,5 +42,5 @@ pub(super) fn check(set: &ObjectSet<'_>, params: Params<'_>, out: &mut Vec<Viola
     } else {
         TOKENS.bad
     };
-    ask(set, &[Demand { bad, ..TOKENS }], params, out);
+    ask(set, &[FlagRequirement { bad, ..TOKENS }], params, out);
 }

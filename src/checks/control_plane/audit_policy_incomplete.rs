@@ -1,7 +1,7 @@
 //! Audit policies that leave out what matters, or write down what must not be.
 
 use crate::finding::{Severity, Violation};
-use crate::rule::{Mark, Subject, of_case};
+use crate::rule::{Anchor, Subject, of_case};
 use crate::yaml::Node;
 
 /// Resources whose use must leave a trace, and what is said where it does not.
@@ -24,7 +24,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
     let rules = root.get("rules");
     let all: Vec<_> = rules.into_iter().flat_map(Node::items).collect();
     if all.is_empty() {
-        let place = Mark::Missing {
+        let place = Anchor::Missing {
             parent: root,
             field: "rules",
         };
@@ -40,7 +40,10 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
                 .any(|rule| level(*rule) != "None" && names(*rule, resource))
         });
         if let Some(rules) = rules.filter(|_| !is_traced) {
-            out.push(of_case(case, subject.violation(Mark::Key(rules), *message)));
+            out.push(of_case(
+                case,
+                subject.violation(Anchor::Key(rules), *message),
+            ));
         }
     }
     for rule in &all {
@@ -53,7 +56,10 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
                 severity: Some(Severity::Info),
                 ..of_case(
                     "secret-body",
-                    subject.violation(Mark::Value(node), "the audit log holds the text of Secrets"),
+                    subject.violation(
+                        Anchor::Value(node),
+                        "the audit log holds the text of Secrets",
+                    ),
                 )
             });
         }

@@ -6,7 +6,7 @@ use rustc_hash::FxHashSet;
 
 use crate::finding::{Confidence, Violation};
 use crate::manifest::{ObjectSet, Release, Workload, WorkloadRole};
-use crate::rule::{Mark, Params, violation_in};
+use crate::rule::{Anchor, Params, violation_in};
 use crate::yaml::Node;
 
 pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
@@ -57,14 +57,14 @@ fn of_release<'t>(
             ..violation_in(set, index, mark, message)
         });
     };
-    let missing = |field| Mark::Missing {
+    let missing = |field| Anchor::Missing {
         parent: values,
         field,
     };
     let is_scaled = is("/hpa/enabled", "true") || is("/autoscaler/enabled", "true");
     let replicas = values.get("replicaCount");
     if !is_scaled && replicas.is_none_or(|replicas| replicas.as_i64() == Some(1)) {
-        let mark = replicas.map_or(missing("replicaCount"), Mark::Value);
+        let mark = replicas.map_or(missing("replicaCount"), Anchor::Value);
         add("single", mark, ONE_POD);
     }
     let priority = ["/priorityClassName", "/deployment/priorityClassName"];
@@ -96,14 +96,14 @@ fn judge<'t>(
     server: Workload<'_, 't>,
     out: &mut Vec<Violation>,
 ) {
-    let mut add = |case: &'static str, mark: Mark<'_, 't>, message: &str| {
+    let mut add = |case: &'static str, mark: Anchor<'_, 't>, message: &str| {
         out.push(Violation {
             case: Some(case.into()),
             ..violation_in(set, server.index, mark, message)
         });
     };
     let pod = server.pod.spec;
-    let missing = |field| Mark::Missing { parent: pod, field };
+    let missing = |field| Anchor::Missing { parent: pod, field };
     if let Some(place) = single(scaled, server) {
         add("single", place, ONE_POD);
     } else if !is_spread(pod) {
@@ -121,12 +121,12 @@ fn judge<'t>(
 }
 
 /// Where it says that there is one pod.
-fn single<'t>(scaled: &Scaled<'t>, server: Workload<'_, 't>) -> Option<Mark<'static, 't>> {
+fn single<'t>(scaled: &Scaled<'t>, server: Workload<'_, 't>) -> Option<Anchor<'static, 't>> {
     let spec = server.object.root.get("spec")?;
     let is_scaled = scaled.by_nodes || scaled.names.contains(&server.object.name);
     match spec.get("replicas") {
-        Some(replicas) => (replicas.as_i64() == Some(1)).then_some(Mark::Value(replicas)),
-        None => (!is_scaled).then_some(Mark::Missing {
+        Some(replicas) => (replicas.as_i64() == Some(1)).then_some(Anchor::Value(replicas)),
+        None => (!is_scaled).then_some(Anchor::Missing {
             parent: spec,
             field: "replicas",
         }),

@@ -1,28 +1,28 @@
 //! Components that listen on every address of their node.
 
-use super::demand::{Demand, ask};
+use super::demand::{FlagRequirement, ask};
 use crate::finding::Violation;
 use crate::manifest::{ObjectSet, Program, Setting};
 use crate::rule::Params;
 
 const SAYS: &str = "listens on every address of its node";
 
-const DEMANDS: &[Demand] = &[
-    Demand::unless(
+const DEMANDS: &[FlagRequirement] = &[
+    FlagRequirement::unless(
         "controller-manager",
         Program::ControllerManager,
         &["bind-address"],
         is_local,
         SAYS,
     ),
-    Demand::unless(
+    FlagRequirement::unless(
         "scheduler",
         Program::Scheduler,
         &["bind-address"],
         is_local,
         SAYS,
     ),
-    Demand::when(
+    FlagRequirement::when(
         "kube-proxy",
         Program::KubeProxy,
         &["metrics-bind-address"],

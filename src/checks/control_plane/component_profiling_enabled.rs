@@ -1,6 +1,6 @@
 //! Profiling endpoints, which are on by default.
 
-use super::demand::{Demand, ask, is_false};
+use super::demand::{FlagRequirement, ask, is_false};
 use crate::finding::Violation;
 use crate::manifest::{ObjectSet, Program};
 use crate::rule::Params;
@@ -9,16 +9,16 @@ const FLAGS: &[&str] = &["profiling", "config"];
 
 const SAYS: &str = "serves profiles of itself";
 
-const DEMANDS: &[Demand] = &[
-    Demand::unless("apiserver", Program::ApiServer, FLAGS, is_false, SAYS),
-    Demand::unless(
+const DEMANDS: &[FlagRequirement] = &[
+    FlagRequirement::unless("apiserver", Program::ApiServer, FLAGS, is_false, SAYS),
+    FlagRequirement::unless(
         "controller-manager",
         Program::ControllerManager,
         FLAGS,
         is_false,
         SAYS,
     ),
-    Demand::unless("scheduler", Program::Scheduler, FLAGS, is_false, SAYS),
+    FlagRequirement::unless("scheduler", Program::Scheduler, FLAGS, is_false, SAYS),
 ];
 
 pub(super) fn check(set: &ObjectSet<'_>, params: Params<'_>, out: &mut Vec<Violation>) {

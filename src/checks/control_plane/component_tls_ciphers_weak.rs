@@ -1,6 +1,6 @@
 //! Cipher suites and versions of TLS that are no longer safe.
 
-use super::demand::{Demand, ask, at, mark_of_item};
+use super::demand::{FlagRequirement, ask, at, mark_of_item};
 use crate::finding::Violation;
 use crate::manifest::{ObjectSet, Program, Setting};
 use crate::rule::Params;
@@ -59,7 +59,7 @@ pub(super) fn check(set: &ObjectSet<'_>, params: Params<'_>, out: &mut Vec<Viola
         }
     }
     let demands = PROGRAMS.iter().map(|&program| {
-        Demand::when(
+        FlagRequirement::when(
             "version",
             program,
             &["tls-min-version"],
@@ -72,14 +72,14 @@ pub(super) fn check(set: &ObjectSet<'_>, params: Params<'_>, out: &mut Vec<Viola
 }
 
 /// The CIS Benchmark wants it said of those two.
-const UNSAID: &[Demand] = &[
-    Demand::absent(
+const UNSAID: &[FlagRequirement] = &[
+    FlagRequirement::absent(
         "absent",
         Program::ApiServer,
         &["tls-cipher-suites"],
         "offers the cipher suites of Go",
     ),
-    Demand::absent(
+    FlagRequirement::absent(
         "absent",
         Program::Kubelet,
         &["tls-cipher-suites", "config"],

@@ -1,91 +1,91 @@
 //! Certificates, keys and authorities that components are not given.
 
-use super::demand::{Demand, ask, is_false};
+use super::demand::{FlagRequirement, ask, is_false};
 use crate::finding::Violation;
 use crate::manifest::{ObjectSet, Program};
 use crate::rule::Params;
 
-const DEMANDS: &[Demand] = &[
-    Demand::absent(
+const DEMANDS: &[FlagRequirement] = &[
+    FlagRequirement::absent(
         "serving-cert",
         Program::ApiServer,
         &["tls-cert-file", "tls-sni-cert-key"],
         "serves a certificate that it signed itself",
     ),
-    Demand::absent(
+    FlagRequirement::absent(
         "serving-cert",
         Program::ApiServer,
         &["tls-private-key-file", "tls-sni-cert-key"],
         "has no key for its certificate",
     ),
-    Demand::absent(
+    FlagRequirement::absent(
         "client-ca",
         Program::ApiServer,
         &["client-ca-file"],
         "takes no client certificates",
     ),
-    Demand::when(
+    FlagRequirement::when(
         "kubelet-https",
         Program::ApiServer,
         &["kubelet-https"],
         is_false,
         "speaks to kubelets without TLS",
     ),
-    Demand::absent(
+    FlagRequirement::absent(
         "kubelet-client-cert",
         Program::ApiServer,
         &["kubelet-client-certificate"],
         "shows kubelets no certificate",
     ),
-    Demand::absent(
+    FlagRequirement::absent(
         "kubelet-client-cert",
         Program::ApiServer,
         &["kubelet-client-key"],
         "has no key for kubelets",
     ),
-    Demand::absent(
+    FlagRequirement::absent(
         "kubelet-ca",
         Program::ApiServer,
         &["kubelet-certificate-authority"],
         "does not verify kubelets",
     ),
-    Demand::absent(
+    FlagRequirement::absent(
         "etcd-client-cert",
         Program::ApiServer,
         &["etcd-certfile"],
         "shows etcd no certificate",
     ),
-    Demand::absent(
+    FlagRequirement::absent(
         "etcd-client-cert",
         Program::ApiServer,
         &["etcd-keyfile"],
         "has no key for etcd",
     ),
-    Demand::absent(
+    FlagRequirement::absent(
         "etcd-ca",
         Program::ApiServer,
         &["etcd-cafile"],
         "does not verify etcd",
     ),
-    Demand::absent(
+    FlagRequirement::absent(
         "service-account-key",
         Program::ApiServer,
         &["service-account-key-file"],
         "verifies tokens with the key of its own certificate",
     ),
-    Demand::absent(
+    FlagRequirement::absent(
         "service-account-key",
         Program::ControllerManager,
         &["service-account-private-key-file"],
         "signs no tokens",
     ),
-    Demand::absent(
+    FlagRequirement::absent(
         "kubelet-serving-cert",
         Program::Kubelet,
         &["tls-cert-file", "rotate-server-certificates", "config"],
         "serves a certificate that it signed itself",
     ),
-    Demand::absent(
+    FlagRequirement::absent(
         "kubelet-serving-cert",
         Program::Kubelet,
         &[
@@ -95,7 +95,7 @@ const DEMANDS: &[Demand] = &[
         ],
         "has no key for its certificate",
     ),
-    Demand::absent(
+    FlagRequirement::absent(
         "kubelet-client-ca",
         Program::Kubelet,
         &["client-ca-file", "config"],

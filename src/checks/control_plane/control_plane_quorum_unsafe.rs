@@ -3,7 +3,7 @@
 use super::members::{Members, Unit, control_planes, workers};
 use crate::finding::{Severity, Violation};
 use crate::manifest::{ClusterRole, ObjectSet};
-use crate::rule::{Mark, Params};
+use crate::rule::{Anchor, Params};
 
 /// More members than this only make every write wait for more of them.
 const MOST: u64 = 7;
@@ -18,7 +18,7 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
         // A patch may say how many.
         let object = members.spot.object;
         let is_patched = object.is_some_and(|index| set.graph().is_patched_at(index));
-        if is_patched && matches!(members.spot.mark, Mark::Missing { .. }) {
+        if is_patched && matches!(members.spot.mark, Anchor::Missing { .. }) {
             continue;
         }
         if let Some((case, severity, message)) = verdict(&members, is_production) {

@@ -2,7 +2,7 @@
 
 use crate::finding::{Severity, Violation};
 use crate::manifest::{Object, ObjectSet, Workload};
-use crate::rule::{Mark, Params, Spot, violation_in};
+use crate::rule::{Anchor, Params, ViolationSite, violation_in};
 use crate::yaml::Node;
 
 use super::members::workers;
@@ -36,11 +36,11 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
 }
 
 /// Where definitions of clusters let pods onto control-plane nodes.
-fn open<'t>(set: &ObjectSet<'t>) -> Vec<Spot<'t>> {
+fn open<'t>(set: &ObjectSet<'t>) -> Vec<ViolationSite<'t>> {
     let objects = set.objects.iter().enumerate();
     let mut found: Vec<_> = objects
         .filter_map(|(index, object)| {
-            Some(Spot {
+            Some(ViolationSite {
                 source: object.source,
                 object: Some(index),
                 mark: opening(object)?,
@@ -51,17 +51,17 @@ fn open<'t>(set: &ObjectSet<'t>) -> Vec<Spot<'t>> {
         let flag = root.at("/cluster/allowSchedulingOnControlPlanes");
         found.extend(
             flag.filter(|flag| flag.as_bool() == Some(true))
-                .map(|flag| Spot {
+                .map(|flag| ViolationSite {
                     source,
                     object: None,
-                    mark: Mark::Value(flag),
+                    mark: Anchor::Value(flag),
                 }),
         );
     }
     found
 }
 
-fn opening<'t>(object: &Object<'t>) -> Option<Mark<'static, 't>> {
+fn opening<'t>(object: &Object<'t>) -> Option<Anchor<'static, 't>> {
     let root = object.root;
     match (object.group(), &*object.kind) {
         ("kubeadm.k8s.io", "InitConfiguration") => untainted(root),
@@ -80,16 +80,16 @@ fn opening<'t>(object: &Object<'t>) -> Option<Mark<'static, 't>> {
             let mut pools = root.at("/spec/rkeConfig/machinePools")?.items();
             let both =
                 pools.find(|pool| is(*pool, "controlPlaneRole") && is(*pool, "workerRole"))?;
-            Some(Mark::Value(both.get("workerRole")?))
+            Some(Anchor::Value(both.get("workerRole")?))
         }
         _ => None,
     }
 }
 
 /// Where a configuration of kubeadm gives a node no taints at all; where it says nothing, kubeadm has its own.
-fn untainted<'t>(configuration: Node<'t>) -> Option<Mark<'static, 't>> {
+fn untainted<'t>(configuration: Node<'t>) -> Option<Anchor<'static, 't>> {
     let taints = configuration.at("/nodeRegistration/taints")?;
-    taints.is_empty().then_some(Mark::Key(taints))
+    taints.is_empty().then_some(Anchor::Key(taints))
 }
 
 /// Parts of the names of programs that belong to a cluster, and not to its users.
@@ -147,7 +147,7 @@ fn on_control_plane<'t>(
     let message = format!("`{name}` runs beside the control plane, and nowhere else");
     Violation {
         case: Some("pinned".into()),
-        ..violation_in(set, workload.index, Mark::Key(label), message)
+        ..violation_in(set, workload.index, Anchor::Key(label), message)
     }
 }
 
@@ -173,7 +173,7 @@ fn tolerant<'t>(set: &ObjectSet<'t>, workload: Workload<'_, 't>, out: &mut Vec<V
         out.push(Violation {
             case: Some("tolerated".into()),
             severity,
-            ..violation_in(set, workload.index, Mark::Value(node), message)
+            ..violation_in(set, workload.index, Anchor::Value(node), message)
         });
         return;
     }

@@ -1,26 +1,26 @@
 //! Settings of the controller manager that harden a cluster.
 
-use super::demand::{Demand, ask, is_true};
+use super::demand::{FlagRequirement, ask, is_true};
 use crate::finding::Violation;
 use crate::manifest::{ObjectSet, Program};
 use crate::rule::Params;
 
-const DEMANDS: &[Demand] = &[
-    Demand::when(
+const DEMANDS: &[FlagRequirement] = &[
+    FlagRequirement::when(
         "pod-gc-threshold",
         Program::ControllerManager,
         &["terminated-pod-gc-threshold"],
         |setting, _| setting.value.parse().is_ok_and(|number: i64| number < 1),
         "keeps all pods that have ended",
     ),
-    Demand::unless(
+    FlagRequirement::unless(
         "shared-credentials",
         Program::ControllerManager,
         &["use-service-account-credentials"],
         is_true,
         "gives all its controllers the same powers",
     ),
-    Demand::absent(
+    FlagRequirement::absent(
         "root-ca",
         Program::ControllerManager,
         &["root-ca-file"],

@@ -3,7 +3,7 @@
 use super::corefile::{Block, blocks};
 use crate::finding::Violation;
 use crate::manifest::{Object, ObjectSet};
-use crate::rule::{Mark, Params, violation_in};
+use crate::rule::{Anchor, Params, violation_in};
 use crate::span::Span;
 use crate::value::placeholder;
 use crate::yaml::Node;
@@ -40,7 +40,7 @@ fn judge<'t>(set: &ObjectSet<'t>, index: usize, value: Node<'t>, out: &mut Vec<V
     let mut add = |case: &'static str, span: Span, message: String| {
         out.push(Violation {
             case: Some(case.into()),
-            ..violation_in(set, index, Mark::within(value, &text, span), message)
+            ..violation_in(set, index, Anchor::within(value, &text, span), message)
         });
     };
     let mut blocks = blocks(&text);

@@ -2,12 +2,12 @@
 
 use crate::finding::{Confidence, Violation};
 use crate::manifest::{Component, Form, ObjectSet, Program, Setting};
-use crate::rule::{Mark, Params, Spot};
+use crate::rule::{Anchor, Params, ViolationSite};
 use crate::span::Span;
 
 /// One question about one flag of one program.
 #[derive(Clone, Copy)]
-pub(super) struct Demand {
+pub(super) struct FlagRequirement {
     /// The case of the rule.
     pub(super) case: &'static str,
     pub(super) program: Program,
@@ -35,7 +35,7 @@ pub(super) type Judge = fn(&Setting<'_>, Params<'_>) -> bool;
 /// Asks every row of every component of a set.
 pub(super) fn ask(
     set: &ObjectSet<'_>,
-    demands: &[Demand],
+    demands: &[FlagRequirement],
     params: Params<'_>,
     out: &mut Vec<Violation>,
 ) {
@@ -45,10 +45,10 @@ pub(super) fn ask(
 /// Asks the rows that make sense for a component of every component of a set.
 pub(super) fn ask_where(
     set: &ObjectSet<'_>,
-    demands: &[Demand],
+    demands: &[FlagRequirement],
     params: Params<'_>,
     out: &mut Vec<Violation>,
-    makes_sense: impl Fn(&Component<'_>, &Demand) -> bool,
+    makes_sense: impl Fn(&Component<'_>, &FlagRequirement) -> bool,
 ) {
     for component in set.components() {
         let own = demands
@@ -70,7 +70,7 @@ pub(super) fn is_excerpt(component: &Component<'_>) -> bool {
 
 /// Whether what is absent can be told from what is left out: in an excerpt that shows one of the settings, the others are left out, but
 /// for those that go with it.
-fn may_ask(component: &Component<'_>, own: &[&Demand], demand: &Demand) -> bool {
+fn may_ask(component: &Component<'_>, own: &[&FlagRequirement], demand: &FlagRequirement) -> bool {
     let mut shown = own
         .iter()
         .filter(|other| {
@@ -83,7 +83,7 @@ fn may_ask(component: &Component<'_>, own: &[&Demand], demand: &Demand) -> bool 
     !is_excerpt(component) || shown.peek().is_none() || shown.any(|other| other.case == demand.case)
 }
 
-impl Demand {
+impl FlagRequirement {
     /// Of a flag that must be set.
     pub(super) const fn absent(
         case: &'static str,
@@ -147,7 +147,7 @@ impl Demand {
             (Some(setting), Bad::Absent) if is_first(setting) && is_blank(component, setting) => {
                 let (name, written) = (component.program.name(), &setting.written);
                 let message = format!("`{name}` {}: `{written}` is empty", self.says);
-                at(set, component, Mark::of_setting(setting), message)
+                at(set, component, Anchor::of_setting(setting), message)
             }
             (Some(setting), Bad::Absent) if is_first(setting) && is_prose(component, setting) => {
                 let says = format!("{}, or none that is called so", self.says);
@@ -184,7 +184,7 @@ pub(super) fn told<'t>(
     } else {
         format!("`{name}` {says}: `{written}` is `{value}`")
     };
-    at(set, component, Mark::of_setting(setting), message)
+    at(set, component, Anchor::of_setting(setting), message)
 }
 
 /// A violation where a component is told none of these.
@@ -195,7 +195,7 @@ fn absent<'t>(
     says: &str,
 ) -> Option<Violation> {
     let flag = *flags.first().filter(|_| component.lacks(flags))?;
-    let place = Mark::Missing {
+    let place = Anchor::Missing {
         parent: component.place,
         field: flag,
     };
@@ -208,7 +208,7 @@ fn absent<'t>(
 pub(super) fn at<'t>(
     set: &ObjectSet<'t>,
     component: &Component<'t>,
-    mark: Mark<'static, 't>,
+    mark: Anchor<'static, 't>,
     message: impl Into<String>,
 ) -> Violation {
     Violation {
@@ -218,8 +218,8 @@ pub(super) fn at<'t>(
 }
 
 /// A place of a component.
-pub(super) fn spot<'t>(component: &Component<'t>, mark: Mark<'static, 't>) -> Spot<'t> {
-    Spot {
+pub(super) fn spot<'t>(component: &Component<'t>, mark: Anchor<'static, 't>) -> ViolationSite<'t> {
+    ViolationSite {
         source: component.source,
         object: component.object,
         mark,
@@ -227,11 +227,11 @@ pub(super) fn spot<'t>(component: &Component<'t>, mark: Mark<'static, 't>) -> Sp
 }
 
 /// The place of one item of a setting's list; of the whole where the item cannot be told apart.
-pub(super) fn mark_of_item<'t>(setting: &Setting<'t>, item: &str) -> Mark<'static, 't> {
+pub(super) fn mark_of_item<'t>(setting: &Setting<'t>, item: &str) -> Anchor<'static, 't> {
     let node = setting.node;
     let listed = node.items().find(|child| child.text() == item);
     if let Some(child) = listed.filter(|_| setting.span.is_none()) {
-        return Mark::Value(child);
+        return Anchor::Value(child);
     }
     let span = setting.span.unwrap_or_else(|| node.span());
     let text = node.source_text().get(span.range()).unwrap_or_default();
@@ -245,10 +245,10 @@ pub(super) fn mark_of_item<'t>(setting: &Setting<'t>, item: &str) -> Mark<'stati
     };
     let found = text.match_indices(item).find(|(at, _)| is_word(*at));
     found.map_or_else(
-        || Mark::of_setting(setting),
+        || Anchor::of_setting(setting),
         |(found, _)| {
             let start = span.start as usize + found;
-            Mark::Bytes {
+            Anchor::Bytes {
                 node,
                 span: Span::new(start, start + item.len()),
             }

@@ -2,7 +2,7 @@
 
 use crate::finding::Violation;
 use crate::manifest::ObjectSet;
-use crate::rule::{Mark, Params, Spot};
+use crate::rule::{Anchor, Params, ViolationSite};
 use crate::span::SourceId;
 use crate::yaml::Node;
 
@@ -30,7 +30,7 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
         if let Some(endpoint) = root.get("datastore-endpoint")
             && endpoint.text().starts_with("sqlite://")
         {
-            out.push(violation(set, *source, Mark::Value(endpoint)));
+            out.push(violation(set, *source, Anchor::Value(endpoint)));
         }
     }
     // Files of `config.yaml.d` are put together: one that says where speaks for all.
@@ -39,7 +39,7 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
         return;
     }
     for (source, root) in documents.iter().filter(|(_, root)| is_server(*root)) {
-        let place = Mark::Missing {
+        let place = Anchor::Missing {
             parent: *root,
             field: "cluster-init",
         };
@@ -62,8 +62,8 @@ fn is_server(root: Node<'_>) -> bool {
     (packaged.next().is_some() && (has(&options) || has(OWN))) || (has(OWN) && has(&options))
 }
 
-fn violation<'t>(set: &ObjectSet<'t>, source: SourceId, mark: Mark<'static, 't>) -> Violation {
-    let spot = Spot {
+fn violation<'t>(set: &ObjectSet<'t>, source: SourceId, mark: Anchor<'static, 't>) -> Violation {
+    let spot = ViolationSite {
         source,
         object: None,
         mark,

@@ -5,7 +5,7 @@ use rustc_hash::FxHashMap;
 use super::demand::{at, spot};
 use crate::finding::Violation;
 use crate::manifest::{ObjectSet, Program};
-use crate::rule::{Mark, Params};
+use crate::rule::{Anchor, Params};
 
 pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
     let of = |program: Program, flag: &'static str| {
@@ -27,8 +27,8 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
                 "`etcd` trusts the authority of the API server's clients, `{}`",
                 trusted.value
             );
-            let mut violation = at(set, etcd, Mark::of_setting(trusted), message);
-            let place = spot(server, Mark::of_setting(authority));
+            let mut violation = at(set, etcd, Anchor::of_setting(trusted), message);
+            let place = spot(server, Anchor::of_setting(authority));
             violation
                 .labels
                 .push(place.label("`kube-apiserver` trusts it here"));

@@ -1,43 +1,43 @@
 //! etcd without certificates, or that does not ask for one.
 
-use super::demand::{Demand, ask_where, is_true};
+use super::demand::{FlagRequirement, ask_where, is_true};
 use crate::finding::Violation;
 use crate::manifest::{Component, ObjectSet, Program};
 use crate::rule::Params;
 
-const DEMANDS: &[Demand] = &[
-    Demand::absent(
+const DEMANDS: &[FlagRequirement] = &[
+    FlagRequirement::absent(
         "server-cert",
         Program::Etcd,
         &["cert-file", "auto-tls"],
         "serves clients without TLS",
     ),
-    Demand::absent(
+    FlagRequirement::absent(
         "server-cert",
         Program::Etcd,
         &["key-file", "auto-tls"],
         "has no key for its certificate",
     ),
-    Demand::absent(
+    FlagRequirement::absent(
         "peer-cert",
         Program::Etcd,
         &["peer-cert-file", "peer-auto-tls"],
         "speaks to its peers without TLS",
     ),
-    Demand::absent(
+    FlagRequirement::absent(
         "peer-cert",
         Program::Etcd,
         &["peer-key-file", "peer-auto-tls"],
         "has no key for its peers",
     ),
-    Demand::unless(
+    FlagRequirement::unless(
         "client-auth",
         Program::Etcd,
         &["client-cert-auth"],
         is_true,
         "asks clients for no certificate",
     ),
-    Demand::unless(
+    FlagRequirement::unless(
         "peer-client-auth",
         Program::Etcd,
         &["peer-client-cert-auth"],

@@ -4,7 +4,7 @@ use rustc_hash::FxHashMap;
 
 use crate::finding::{Severity, Violation};
 use crate::manifest::ObjectSet;
-use crate::rule::{Mark, Params, violation_in};
+use crate::rule::{Anchor, Params, violation_in};
 use crate::yaml::Node;
 
 /// Zones and subnets of kops by the name of an instance group.
@@ -43,7 +43,7 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
                     format!("{held} of {total} members of etcd stand in the zone `{zone}`");
                 out.push(Violation {
                     severity: is_one_zone.then_some(Severity::Info),
-                    ..violation_in(set, index, Mark::Key(members), message)
+                    ..violation_in(set, index, Anchor::Key(members), message)
                 });
             }
         }

@@ -1,26 +1,26 @@
 //! Kubelets whose certificates are not replaced before they expire.
 
-use super::demand::{Demand, ask, is_false};
+use super::demand::{FlagRequirement, ask, is_false};
 use crate::finding::Violation;
 use crate::manifest::{ObjectSet, Program, Setting};
 use crate::rule::Params;
 
-const DEMANDS: &[Demand] = &[
-    Demand::when(
+const DEMANDS: &[FlagRequirement] = &[
+    FlagRequirement::when(
         "client",
         Program::Kubelet,
         &["rotate-certificates"],
         is_false,
         "loses the cluster when its certificate expires",
     ),
-    Demand::when(
+    FlagRequirement::when(
         "server",
         Program::Kubelet,
         &["feature-gates"],
         forbids_rotation,
         "does not renew the certificate that it serves",
     ),
-    Demand::when(
+    FlagRequirement::when(
         "server",
         Program::ControllerManager,
         &["feature-gates"],

@@ -3,7 +3,7 @@
 use super::demand::at;
 use crate::finding::Violation;
 use crate::manifest::{Component, Form, ObjectSet, Pair, Program, Setting};
-use crate::rule::{Mark, Params, of_case};
+use crate::rule::{Anchor, Params, of_case};
 
 /// The signals of the kubelet's default; a list of one's own replaces all of them (pkg/kubelet/eviction/defaults_linux.go).
 const SIGNALS: [&str; 4] = [
@@ -55,7 +55,7 @@ fn partial<'t>(
         );
         out.push(of_case(
             "partial",
-            at(set, kubelet, Mark::of_setting(hard), message),
+            at(set, kubelet, Anchor::of_setting(hard), message),
         ));
     }
 }
@@ -84,7 +84,7 @@ fn disabled<'t>(
         names.join(", ")
     );
     let node = hard.node.get(&first.name).filter(|_| hard.span.is_none());
-    let place = node.map_or_else(|| Mark::of_setting(hard), Mark::Value);
+    let place = node.map_or_else(|| Anchor::of_setting(hard), Anchor::Value);
     out.push(of_case("disabled", at(set, kubelet, place, message)));
     true
 }
@@ -111,7 +111,7 @@ fn images<'t>(
         );
         out.push(of_case(
             "images",
-            at(set, kubelet, Mark::of_setting(high), message),
+            at(set, kubelet, Anchor::of_setting(high), message),
         ));
     }
 }
@@ -133,7 +133,7 @@ fn soft<'t>(set: &ObjectSet<'t>, kubelet: &Component<'t>, out: &mut Vec<Violatio
                 pair.name
             );
             let node = soft.node.get(&pair.name).filter(|_| soft.span.is_none());
-            let place = node.map_or_else(|| Mark::of_setting(soft), Mark::Value);
+            let place = node.map_or_else(|| Anchor::of_setting(soft), Anchor::Value);
             out.push(of_case("grace-period", at(set, kubelet, place, message)));
         }
     }

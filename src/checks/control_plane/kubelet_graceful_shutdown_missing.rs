@@ -3,7 +3,7 @@
 use super::demand::at;
 use crate::finding::Violation;
 use crate::manifest::{Component, Form, ObjectSet, Program, Setting};
-use crate::rule::{Mark, Params};
+use crate::rule::{Anchor, Params};
 use crate::value::duration;
 
 pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
@@ -27,7 +27,10 @@ fn judge<'t>(set: &ObjectSet<'t>, kubelet: &Component<'t>) -> Option<(&'static s
             "the kubelet does not start: `{}` and a list by priority exclude each other",
             period.written
         );
-        return Some(("both", at(set, kubelet, Mark::of_setting(period), message)));
+        return Some((
+            "both",
+            at(set, kubelet, Anchor::of_setting(period), message),
+        ));
     }
     let seconds = |setting: Option<&Setting<'_>>| {
         setting.map_or(Some(0.0), |setting| duration::seconds(&setting.value))
@@ -40,7 +43,7 @@ fn judge<'t>(set: &ObjectSet<'t>, kubelet: &Component<'t>) -> Option<(&'static s
             );
             Some((
                 "inconsistent",
-                at(set, kubelet, Mark::of_setting(critical), message),
+                at(set, kubelet, Anchor::of_setting(critical), message),
             ))
         }
         (Some(period), _) if whole == 0.0 => Some((
@@ -48,12 +51,12 @@ fn judge<'t>(set: &ObjectSet<'t>, kubelet: &Component<'t>) -> Option<(&'static s
             at(
                 set,
                 kubelet,
-                Mark::of_setting(period),
+                Anchor::of_setting(period),
                 "a reboot of the node kills its pods without a word",
             ),
         )),
         (None, _) if by_priority.is_none() && kubelet.form == Form::File => {
-            let place = Mark::Missing {
+            let place = Anchor::Missing {
                 parent: kubelet.place,
                 field: "shutdownGracePeriod",
             };

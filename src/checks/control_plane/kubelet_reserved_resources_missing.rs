@@ -3,7 +3,7 @@
 use super::demand::at;
 use crate::finding::{Severity, Violation};
 use crate::manifest::{Component, Form, ObjectSet, Program};
-use crate::rule::{Mark, Params};
+use crate::rule::{Anchor, Params};
 
 pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
     let components = set.components().iter();
@@ -28,7 +28,7 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
         .iter()
         .filter(|kubelet| !kubelet.settings.is_empty() && !is_patched(kubelet))
     {
-        let place = Mark::Missing {
+        let place = Anchor::Missing {
             parent: kubelet.place,
             field: "systemReserved",
         };

@@ -1,33 +1,33 @@
 //! Settings of the kubelet that harden a node.
 
-use super::demand::{Demand, ask, is_false, is_set};
+use super::demand::{FlagRequirement, ask, is_false, is_set};
 use crate::finding::Violation;
 use crate::manifest::{ObjectSet, Program};
 use crate::rule::Params;
 
-const DEMANDS: &[Demand] = &[
-    Demand::when(
+const DEMANDS: &[FlagRequirement] = &[
+    FlagRequirement::when(
         "streaming-timeout",
         Program::Kubelet,
         &["streaming-connection-idle-timeout"],
         |setting, _| matches!(&*setting.value, "0" | "0s" | "0m" | "0h"),
         "never closes an idle `kubectl exec`",
     ),
-    Demand::when(
+    FlagRequirement::when(
         "kernel-defaults",
         Program::Kubelet,
         &["protect-kernel-defaults"],
         is_false,
         "changes settings of the kernel by itself",
     ),
-    Demand::when(
+    FlagRequirement::when(
         "iptables-chains",
         Program::Kubelet,
         &["make-iptables-util-chains"],
         is_false,
         "leaves the rules of the firewall to others",
     ),
-    Demand::when(
+    FlagRequirement::when(
         "hostname-override",
         Program::Kubelet,
         &["hostname-override"],
@@ -35,14 +35,14 @@ const DEMANDS: &[Demand] = &[
         "has a name that its certificate may not have",
     ),
     // Of the kubelet's validation of its configuration: "must not be a negative number".
-    Demand::when(
+    FlagRequirement::when(
         "event-qps",
         Program::Kubelet,
         &["event-qps"],
         |setting, _| setting.value.starts_with('-'),
         "does not start",
     ),
-    Demand::when(
+    FlagRequirement::when(
         "pod-pids",
         Program::Kubelet,
         &["pod-max-pids"],

@@ -6,7 +6,7 @@ use rustc_hash::{FxHashMap, FxHashSet};
 
 use crate::finding::Violation;
 use crate::manifest::{Object, ObjectSet, Selector};
-use crate::rule::{Mark, Params, violation_in};
+use crate::rule::{Anchor, Params, violation_in};
 use crate::yaml::Node;
 
 /// The label that Cluster API puts onto control-plane machines.
@@ -44,7 +44,7 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
         if !own.any(|selector| selector.matches(|key| label(object, labels, key))) {
             let place = object.root.at("/metadata/name").unwrap_or(object.root);
             let message = format!("nobody replaces a broken machine of `{}`", object.name);
-            out.push(violation_in(set, index, Mark::Value(place), message));
+            out.push(violation_in(set, index, Anchor::Value(place), message));
         }
     }
 }

@@ -1,7 +1,7 @@
 //! How many machines the definition of a cluster gives its control plane, and its workers.
 
 use crate::manifest::{Inventory, Object, ObjectSet};
-use crate::rule::{Mark, Spot};
+use crate::rule::{Anchor, ViolationSite};
 use crate::span::SourceId;
 use crate::yaml::Node;
 
@@ -21,7 +21,7 @@ pub(crate) enum Unit {
 pub(crate) struct Members<'t> {
     pub(crate) unit: Unit,
     pub(crate) count: u64,
-    pub(crate) spot: Spot<'t>,
+    pub(crate) spot: ViolationSite<'t>,
 }
 
 /// Kinds of Cluster API whose `spec.replicas` are control-plane machines; absent, it is one.
@@ -51,7 +51,7 @@ fn of_object<'t>(index: usize, object: &Object<'t>, found: &mut Vec<Members<'t>>
         found.extend(count.map(|count| Members {
             unit,
             count,
-            spot: Spot {
+            spot: ViolationSite {
                 source: object.source,
                 object: Some(index),
                 mark,
@@ -63,11 +63,11 @@ fn of_object<'t>(index: usize, object: &Object<'t>, found: &mut Vec<Members<'t>>
             let external = "/spec/kubeadmConfigSpec/clusterConfiguration/etcd/external";
             let unit = unit(root.at(external).is_some());
             match root.at("/spec/replicas") {
-                Some(replicas) => add(unit, number(replicas), Mark::Value(replicas)),
+                Some(replicas) => add(unit, number(replicas), Anchor::Value(replicas)),
                 // What is whole says its version; a patch need not.
                 None if root.at("/spec/version").is_some() => {
                     if let Some(parent) = root.get("spec") {
-                        let mark = Mark::Missing {
+                        let mark = Anchor::Missing {
                             parent,
                             field: "replicas",
                         };
@@ -79,16 +79,20 @@ fn of_object<'t>(index: usize, object: &Object<'t>, found: &mut Vec<Members<'t>>
         }
         ("cluster.x-k8s.io", "Cluster") => {
             if let Some(replicas) = root.at("/spec/topology/controlPlane/replicas") {
-                add(Unit::ControlPlane, number(replicas), Mark::Value(replicas));
+                add(
+                    Unit::ControlPlane,
+                    number(replicas),
+                    Anchor::Value(replicas),
+                );
             }
         }
         ("anywhere.eks.amazonaws.com", "Cluster") => {
             let etcd = root.at("/spec/externalEtcdConfiguration/count");
             if let Some(count) = root.at("/spec/controlPlaneConfiguration/count") {
-                add(unit(etcd.is_some()), number(count), Mark::Value(count));
+                add(unit(etcd.is_some()), number(count), Anchor::Value(count));
             }
             if let Some(count) = etcd {
-                add(Unit::Etcd, number(count), Mark::Value(count));
+                add(Unit::Etcd, number(count), Anchor::Value(count));
             }
         }
         ("provisioning.cattle.io", "Cluster") => {
@@ -97,9 +101,9 @@ fn of_object<'t>(index: usize, object: &Object<'t>, found: &mut Vec<Members<'t>>
                     quantity(pools, "controlPlaneRole"),
                     quantity(pools, "etcdRole"),
                 );
-                add(unit(etcd != control), control, Mark::Key(pools));
+                add(unit(etcd != control), control, Anchor::Key(pools));
                 if etcd != control {
-                    add(Unit::Etcd, etcd, Mark::Key(pools));
+                    add(Unit::Etcd, etcd, Anchor::Key(pools));
                 }
             }
         }
@@ -112,7 +116,7 @@ fn of_object<'t>(index: usize, object: &Object<'t>, found: &mut Vec<Members<'t>>
                 add(
                     Unit::ControlPlane,
                     Some(hosts.items().filter(is_controller).count() as u64),
-                    Mark::Key(hosts),
+                    Anchor::Key(hosts),
                 );
             }
         }
@@ -156,10 +160,10 @@ fn kops<'t>(set: &ObjectSet<'t>, found: &mut Vec<Members<'t>>) {
         found.extend(members.map(|members| Members {
             unit: Unit::Etcd,
             count: members.items().count() as u64,
-            spot: Spot {
+            spot: ViolationSite {
                 source: object.source,
                 object: Some(index),
-                mark: Mark::Key(members),
+                mark: Anchor::Key(members),
             },
         }));
     }
@@ -172,10 +176,10 @@ fn of_document<'t>(source: SourceId, root: Node<'t>, found: &mut Vec<Members<'t>
             found.push(Members {
                 unit,
                 count: count as u64,
-                spot: Spot {
+                spot: ViolationSite {
                     source,
                     object: None,
-                    mark: Mark::Key(node),
+                    mark: Anchor::Key(node),
                 },
             });
         }

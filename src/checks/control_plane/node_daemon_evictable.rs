@@ -3,7 +3,7 @@
 use super::taints::{Taint, taints};
 use crate::finding::Violation;
 use crate::manifest::{ObjectSet, Workload, WorkloadRole};
-use crate::rule::{Mark, Params, of_case, violation_in};
+use crate::rule::{Anchor, Params, of_case, violation_in};
 use crate::yaml::Node;
 
 pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
@@ -61,7 +61,7 @@ fn judge<'t>(
 ) {
     let (what, pod) = (work.what, daemon.pod.spec);
     let case = |case, mark, message| of_case(case, violation_in(set, daemon.index, mark, message));
-    let lacks = |field| Mark::Missing { parent: pod, field };
+    let lacks = |field| Anchor::Missing { parent: pod, field };
     if pod.get("priorityClassName").is_none() {
         let message = format!("a full node evicts this daemon, and has no {what} then");
         out.push(case("priority", lacks("priorityClassName"), message));
@@ -87,7 +87,7 @@ fn judge<'t>(
     {
         let message =
             format!("an update takes the {what} of {percent} % of the nodes away at once");
-        out.push(case("update", Mark::Value(most), message));
+        out.push(case("update", Anchor::Value(most), message));
     }
 }
 

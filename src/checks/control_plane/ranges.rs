@@ -2,7 +2,7 @@
 
 use super::demand::spot;
 use crate::manifest::{Object, ObjectSet, Program, every};
-use crate::rule::{Mark, Spot};
+use crate::rule::{Anchor, ViolationSite};
 use crate::span::SourceId;
 use crate::value::{Cidr, placeholder};
 use crate::yaml::{Kind, Node, Syntax, Tree};
@@ -32,7 +32,7 @@ pub(super) struct Range<'t> {
     pub(super) used_for: Use,
     pub(super) cidr: Cidr,
     pub(super) text: String,
-    pub(super) spot: Spot<'t>,
+    pub(super) spot: ViolationSite<'t>,
 }
 
 /// Group, kind, pointer and use of fields that hold ranges.
@@ -117,7 +117,7 @@ pub(super) fn of_set<'t>(set: &ObjectSet<'t>) -> Vec<Range<'t>> {
             _ => continue,
         };
         if let Some(setting) = component.setting(name) {
-            let spot = spot(component, Mark::of_setting(setting));
+            let spot = spot(component, Anchor::of_setting(setting));
             for item in setting.items() {
                 push(used_for, item, spot, &mut found);
             }
@@ -157,10 +157,10 @@ fn flannel<'t>(
         .next()
         .and_then(|document| document.root());
     if let Some(network) = root.and_then(|root| root.get("Network")) {
-        let spot = Spot {
+        let spot = ViolationSite {
             source,
             object,
-            mark: Mark::within(value, &text, network.span()),
+            mark: Anchor::within(value, &text, network.span()),
         };
         push(Use::Plugin, &network.text(), spot, found);
     }
@@ -179,17 +179,17 @@ fn add<'t>(
         }
         return;
     }
-    let spot = Spot {
+    let spot = ViolationSite {
         source,
         object,
-        mark: Mark::Value(node),
+        mark: Anchor::Value(node),
     };
     for item in node.text().split(',') {
         push(used_for, item.trim(), spot, found);
     }
 }
 
-fn push<'t>(used_for: Use, text: &str, spot: Spot<'t>, found: &mut Vec<Range<'t>>) {
+fn push<'t>(used_for: Use, text: &str, spot: ViolationSite<'t>, found: &mut Vec<Range<'t>>) {
     // A pool of MetalLB may be `first-last`: its first address stands for it.
     let first = text.split('-').next().unwrap_or(text);
     if placeholder::is_unknown(text) {

@@ -4,7 +4,7 @@ use rustc_hash::FxHashMap;
 
 use crate::finding::Violation;
 use crate::manifest::{Object, ObjectSet, Workload};
-use crate::rule::{Mark, Params, label_at_name, violation_in};
+use crate::rule::{Anchor, Params, label_at_name, violation_in};
 use crate::yaml::Node;
 
 /// Beginnings of the handlers that put pods into a kernel or machine of their own.
@@ -70,7 +70,7 @@ fn unscheduled<'t>(
 ) {
     let selector = class.root.at("/scheduling/nodeSelector");
     if selector.is_none_or(Node::is_empty) {
-        let place = Mark::Missing {
+        let place = Anchor::Missing {
             parent: class.root,
             field: "scheduling",
         };
@@ -105,7 +105,7 @@ fn defeated<'t>(
     for node in host.chain(volumes).chain(privileged) {
         let key = node.key_text().unwrap_or_default();
         let message = format!("`{key}` leads out of the sandbox that the pod runs in");
-        let mut violation = violation_in(set, workload.index, Mark::Value(node), message);
+        let mut violation = violation_in(set, workload.index, Anchor::Value(node), message);
         violation
             .labels
             .push(label_at_name(set, class, "the sandbox"));

@@ -3,7 +3,7 @@
 use std::borrow::Cow;
 
 use crate::manifest::{Object, ObjectSet, every};
-use crate::rule::{Mark, Spot};
+use crate::rule::{Anchor, ViolationSite};
 use crate::span::SourceId;
 use crate::yaml::{Kind, Node};
 
@@ -14,7 +14,7 @@ pub(crate) struct Taint<'t> {
     pub(crate) value: Cow<'t, str>,
     /// `NoSchedule`, as Kubernetes writes it.
     effect: Cow<'t, str>,
-    pub(crate) spot: Spot<'t>,
+    pub(crate) spot: ViolationSite<'t>,
 }
 
 /// Where objects list the taints of nodes: as Kubernetes does, or each as `key=value:NoSchedule`.
@@ -128,12 +128,12 @@ impl<'t> Taint<'t> {
             };
             (key, value.to_owned().into(), effect.to_owned().into())
         };
-        let mark = Mark::Value(node);
+        let mark = Anchor::Value(node);
         Some(Self {
             key,
             value,
             effect: effect_of(effect),
-            spot: Spot {
+            spot: ViolationSite {
                 source,
                 object,
                 mark,

@@ -5,7 +5,7 @@ use std::borrow::Cow;
 use rustc_hash::FxHashMap;
 
 use crate::manifest::{Object, ObjectSet, every};
-use crate::rule::{Mark, Spot};
+use crate::rule::{Anchor, ViolationSite};
 use crate::span::SourceId;
 use crate::value::{Date, ImageReference, Version};
 use crate::yaml::Node;
@@ -18,7 +18,7 @@ pub(crate) struct Wanted<'t> {
     pub(super) part: Part,
     /// The cluster's name, where several may stand in the set.
     pub(super) cluster: Option<Cow<'t, str>>,
-    pub(crate) spot: Spot<'t>,
+    pub(crate) spot: ViolationSite<'t>,
 }
 
 /// What of a cluster has a version of its own.
@@ -213,10 +213,10 @@ fn of_text<'t>(
         version,
         part,
         cluster,
-        spot: Spot {
+        spot: ViolationSite {
             source,
             object,
-            mark: Mark::Value(node),
+            mark: Anchor::Value(node),
         },
     })
 }
@@ -229,10 +229,10 @@ fn of_image<'t>(node: Node<'t>, part: Part, source: SourceId) -> Option<Wanted<'
         version,
         part,
         cluster: None,
-        spot: Spot {
+        spot: ViolationSite {
             source,
             object: None,
-            mark: Mark::Value(node),
+            mark: Anchor::Value(node),
         },
     })
 }

@@ -4,7 +4,7 @@ use rustc_hash::FxHashSet;
 
 use super::rollout::{is_fixed, is_rolled_out};
 use crate::finding::Violation;
-use crate::rule::{Mark, Subject, label_in};
+use crate::rule::{Anchor, Subject, label_in};
 use crate::yaml::Node;
 
 pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
@@ -35,10 +35,10 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
             labels: vec![label_in(
                 subject.set,
                 index,
-                Mark::Value(end.node),
+                Anchor::Value(end.node),
                 "the ConfigMap",
             )],
-            ..subject.violation(Mark::Value(name), message)
+            ..subject.violation(Anchor::Value(name), message)
         });
     }
 }

@@ -2,7 +2,7 @@
 
 use super::command::{self, Command};
 use crate::finding::{Confidence, Violation};
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 use crate::yaml::Node;
 
 /// Programs that take a good part of a second to start: virtual machines, interpreters, and tools that are written in one.
@@ -58,20 +58,20 @@ fn judge<'t>(subject: &Subject<'_, 't>, probe: Node<'t>) -> Option<Violation> {
             seconds(period),
             seconds(timeout)
         );
-        return Some(violation("heavy", Mark::Key(probe), message));
+        return Some(violation("heavy", Anchor::Key(probe), message));
     }
     if asks_itself(&command) {
         let message = format!(
             "`{kind}` of container `{name}` starts a program for a request that the kubelet can send itself"
         );
-        return Some(violation("local-request", Mark::Key(probe), message));
+        return Some(violation("local-request", Anchor::Key(probe), message));
     }
     let field = probe.get("periodSeconds").filter(|_| period < 5)?;
     let message = format!(
         "`{kind}` of container `{name}` starts a program every {}",
         seconds(period)
     );
-    Some(violation("frequent", Mark::Value(field), message))
+    Some(violation("frequent", Anchor::Value(field), message))
 }
 
 /// The large program that the command begins with.

@@ -2,7 +2,7 @@
 
 use super::command::{self, Command, commands};
 use crate::finding::{Confidence, Violation};
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 
 pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
     let (Some(workload), Some(Command::Script(script))) =
@@ -50,7 +50,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
     out.push(Violation {
         case: Some(case.into()),
         confidence: Confidence::Likely,
-        ..subject.violation(Mark::Value(script), message)
+        ..subject.violation(Anchor::Value(script), message)
     });
 }
 

@@ -4,7 +4,7 @@ use std::borrow::Cow;
 
 use crate::finding::{Confidence, Severity, Violation};
 use crate::manifest::{Container, Role, Workload};
-use crate::rule::{Mark, Subject, label_in};
+use crate::rule::{Anchor, Subject, label_in};
 use crate::value::{ImageReference, path, placeholder};
 use crate::yaml::Node;
 
@@ -136,7 +136,7 @@ fn in_file<'t>(
         case: Some("file".into()),
         container: Some(container.name().into_owned()),
         confidence: Confidence::Likely,
-        ..subject.violation(Mark::Value(file.node), message)
+        ..subject.violation(Anchor::Value(file.node), message)
     };
     match reader(workload, container, &file.path) {
         Some((mount, name)) => Violation {
@@ -145,7 +145,7 @@ fn in_file<'t>(
             labels: vec![label_in(
                 subject.set,
                 workload.index,
-                Mark::Value(mount),
+                Anchor::Value(mount),
                 format!("container `{name}` can read it"),
             )],
             ..violation
@@ -203,8 +203,8 @@ fn on_node<'t>(
             case: Some("node".into()),
             container: Some(container.name().into_owned()),
             confidence: Confidence::Likely,
-            labels: vec![subject.label(Mark::Value(host), "a folder of the node")],
-            ..subject.violation(Mark::Value(mount.get("mountPath")?), message)
+            labels: vec![subject.label(Anchor::Value(host), "a folder of the node")],
+            ..subject.violation(Anchor::Value(mount.get("mountPath")?), message)
         })
     })
 }

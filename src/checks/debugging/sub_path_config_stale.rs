@@ -3,7 +3,7 @@
 use super::rollout::{is_fixed, is_rolled_out};
 use crate::finding::Violation;
 use crate::manifest::{Container, Role, Workload};
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 use crate::value::placeholder;
 use crate::yaml::Node;
 
@@ -60,8 +60,8 @@ fn judge<'t>(
     );
     Some(Violation {
         container: Some(container.name().into_owned()),
-        labels: vec![subject.label(Mark::Value(source), "where it comes from")],
-        ..subject.violation(Mark::Value(part), message)
+        labels: vec![subject.label(Anchor::Value(source), "where it comes from")],
+        ..subject.violation(Anchor::Value(part), message)
     })
 }
 

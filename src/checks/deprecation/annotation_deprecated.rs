@@ -4,7 +4,7 @@ use std::borrow::Cow;
 
 use super::retired::{ANNOTATIONS, NODE_LABELS, Retired};
 use crate::finding::{Applicability, Edit, Fix, Severity, Violation};
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 use crate::yaml::Node;
 
 pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
@@ -43,7 +43,7 @@ fn of_annotation<'t>(subject: &Subject<'_, 't>, annotation: Node<'t>) -> Option<
     );
     Some(Violation {
         case: Some(case.into()),
-        ..subject.violation(Mark::Key(annotation), message)
+        ..subject.violation(Anchor::Key(annotation), message)
     })
 }
 
@@ -161,8 +161,8 @@ fn of_label<'t>(
 ) -> Option<Violation> {
     let name = label.name()?;
     let (mark, place) = match *label {
-        Label::Key(node) => (Mark::Key(node), node.key()?),
-        Label::Value(node) => (Mark::Value(node), node),
+        Label::Key(node) => (Anchor::Key(node), node.key()?),
+        Label::Value(node) => (Anchor::Value(node), node),
     };
     let row = Retired::named(NODE_LABELS, &name)?;
     let cluster = &subject.set.cluster;
@@ -196,7 +196,7 @@ fn rename<'t>(subject: &Subject<'_, 't>, place: Node<'t>, old: &str, new: &str) 
         title: format!("write `{new}`"),
         applicability: Applicability::Safe,
         edits: vec![Edit {
-            location: subject.location(Mark::start_of(place, old, old.len())),
+            location: subject.location(Anchor::start_of(place, old, old.len())),
             text: new.to_owned(),
         }],
     })

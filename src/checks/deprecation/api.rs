@@ -2,7 +2,7 @@
 
 use crate::finding::{Applicability, Edit, Fix};
 use crate::manifest::{Cluster, Object};
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 use crate::schema::{Lifecycle, OLDEST_SUPPORTED, Replacement, lifecycle};
 use crate::value::Version;
 
@@ -116,7 +116,7 @@ impl<'s, 't> Ending<'s, 't> {
             title: format!("write `{api}`"),
             applicability: Applicability::Unsafe,
             edits: vec![Edit {
-                location: subject.location(Mark::Value(node)),
+                location: subject.location(Anchor::Value(node)),
                 text: format!("{quote}{api}{quote}"),
             }],
         })
@@ -124,8 +124,8 @@ impl<'s, 't> Ending<'s, 't> {
 }
 
 /// The place that names the API: the value of `apiVersion`, or the object where a list says it for all of its items.
-pub(super) fn mark<'t>(object: &Object<'t>) -> Mark<'static, 't> {
-    Mark::Value(object.root.get("apiVersion").unwrap_or(object.root))
+pub(super) fn mark<'t>(object: &Object<'t>) -> Anchor<'static, 't> {
+    Anchor::Value(object.root.get("apiVersion").unwrap_or(object.root))
 }
 
 /// `` `policy/v1beta1` PodDisruptionBudget ``.

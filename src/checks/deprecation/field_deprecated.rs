@@ -1,7 +1,7 @@
 //! Fields that another one has replaced.
 
 use crate::finding::{Applicability, Edit, Fix, Severity, Violation};
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 use crate::value::{Version, placeholder};
 use crate::yaml::Node;
 
@@ -56,7 +56,7 @@ fn service_account<'t>(subject: &Subject<'_, 't>) -> Option<Violation> {
         severity,
         help: Some("write `serviceAccountName` alone".to_owned()),
         fix,
-        ..subject.violation(Mark::Key(alias), message)
+        ..subject.violation(Anchor::Key(alias), message)
     })
 }
 
@@ -66,7 +66,7 @@ fn rename<'t>(subject: &Subject<'_, 't>, alias: Node<'t>) -> Option<Fix> {
         title: "write `serviceAccountName`".to_owned(),
         applicability: Applicability::Safe,
         edits: vec![Edit {
-            location: subject.location(Mark::start_of(
+            location: subject.location(Anchor::start_of(
                 key,
                 "serviceAccount",
                 "serviceAccount".len(),
@@ -89,7 +89,7 @@ fn load_balancer_ip<'t>(subject: &Subject<'_, 't>, spec: Node<'t>) -> Option<Vio
     Some(Violation {
         case: Some("load-balancer-ip".into()),
         help: Some("ask for the address with the annotation of the provider".to_owned()),
-        ..subject.violation(Mark::Key(address), message)
+        ..subject.violation(Anchor::Key(address), message)
     })
 }
 
@@ -106,7 +106,7 @@ fn topology_keys<'t>(subject: &Subject<'_, 't>, spec: Node<'t>) -> Option<Violat
         help: Some(
             "use the annotation `service.kubernetes.io/topology-aware-hints: auto`".to_owned(),
         ),
-        ..subject.violation(Mark::Key(keys), message)
+        ..subject.violation(Anchor::Key(keys), message)
     })
 }
 
@@ -121,6 +121,6 @@ fn recycled<'t>(subject: &Subject<'_, 't>, spec: Node<'t>) -> Option<Violation> 
     Some(Violation {
         case: Some("generic".into()),
         help: Some("let a StorageClass make and delete the volumes, or write `Retain`".to_owned()),
-        ..subject.violation(Mark::Value(policy), message)
+        ..subject.violation(Anchor::Value(policy), message)
     })
 }

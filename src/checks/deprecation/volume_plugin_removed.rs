@@ -3,7 +3,7 @@
 use super::retired::{Retired, VOLUME_PLUGINS};
 use crate::finding::Violation;
 use crate::manifest::Object;
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 use crate::yaml::Node;
 
 pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
@@ -31,7 +31,7 @@ fn sources<'t>(subject: &Subject<'_, 't>, holder: Node<'t>, what: &str) -> Vec<V
         let key = entry.key_text()?;
         let plugin = Retired::named(VOLUME_PLUGINS, &key)?;
         let said = format!("{what} uses `{key}`");
-        violation(subject, Mark::Key(entry), plugin, &said)
+        violation(subject, Anchor::Key(entry), plugin, &said)
     };
     holder.entries().filter_map(source).collect()
 }
@@ -48,12 +48,12 @@ fn class<'t>(subject: &Subject<'_, 't>, object: &Object<'t>) -> Option<Violation
         "class `{}` makes its volumes with `{provisioner}`",
         object.name
     );
-    violation(subject, Mark::Value(node), plugin, &what)
+    violation(subject, Anchor::Value(node), plugin, &what)
 }
 
 fn violation<'t>(
     subject: &Subject<'_, 't>,
-    mark: Mark<'_, 't>,
+    mark: Anchor<'_, 't>,
     plugin: &Retired,
     what: &str,
 ) -> Option<Violation> {

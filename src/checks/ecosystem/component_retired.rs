@@ -2,7 +2,7 @@
 
 use crate::finding::Violation;
 use crate::manifest::{Container, Object, ObjectSet, Workload};
-use crate::rule::{Mark, Params, of_case, violation_in};
+use crate::rule::{Anchor, Params, of_case, violation_in};
 use crate::value::ImageReference;
 use crate::yaml::Node;
 
@@ -48,7 +48,7 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
         if let Some((case, node, message)) = of_object(object) {
             out.push(of_case(
                 case,
-                violation_in(set, index, Mark::Value(node), message),
+                violation_in(set, index, Anchor::Value(node), message),
             ));
         }
     }
@@ -61,7 +61,7 @@ fn of_workload<'t>(set: &ObjectSet<'t>, workload: Workload<'_, 't>, out: &mut Ve
             continue;
         };
         found = true;
-        let violation = violation_in(set, workload.index, Mark::Value(image), message);
+        let violation = violation_in(set, workload.index, Anchor::Value(image), message);
         out.push(Violation {
             container: Some(container.name().into_owned()),
             ..of_case(case, violation)
@@ -88,7 +88,7 @@ fn of_workload<'t>(set: &ObjectSet<'t>, workload: Workload<'_, 't>, out: &mut Ve
         };
         out.push(of_case(
             case,
-            violation_in(set, workload.index, Mark::Value(known), message),
+            violation_in(set, workload.index, Anchor::Value(known), message),
         ));
     } else if let Some(account) = workload.pod.spec.get("serviceAccountName")
         && account.text() == ACCOUNT
@@ -96,7 +96,7 @@ fn of_workload<'t>(set: &ObjectSet<'t>, workload: Workload<'_, 't>, out: &mut Ve
         let message = "this pod has the powers of the Kubernetes Dashboard";
         out.push(of_case(
             "dashboard-account",
-            violation_in(set, workload.index, Mark::Value(account), message),
+            violation_in(set, workload.index, Anchor::Value(account), message),
         ));
     }
 }
@@ -143,7 +143,7 @@ fn listener<'t>(
     });
     if !is_local {
         let message = "everybody in the cluster reaches Tiller, which asks nobody who they are";
-        let violation = violation_in(set, workload.index, Mark::Value(container.node), message);
+        let violation = violation_in(set, workload.index, Anchor::Value(container.node), message);
         out.push(Violation {
             container: Some(container.name().into_owned()),
             ..of_case("tiller-listener", violation)

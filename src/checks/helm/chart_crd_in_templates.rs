@@ -4,7 +4,7 @@ use rustc_hash::FxHashMap;
 
 use crate::finding::Violation;
 use crate::manifest::{Object, ObjectSet};
-use crate::rule::{Mark, Params, label_at_name, violation_in};
+use crate::rule::{Anchor, Params, label_at_name, violation_in};
 use crate::yaml::Node;
 
 pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
@@ -37,7 +37,7 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
             object.kind
         );
         let name = set.objects[definition].root.at("/metadata/name");
-        let mark = Mark::Value(name.unwrap_or(set.objects[definition].root));
+        let mark = Anchor::Value(name.unwrap_or(set.objects[definition].root));
         out.push(Violation {
             labels: vec![label_at_name(set, index, "an object of the kind")],
             ..violation_in(set, definition, mark, message)

@@ -3,7 +3,7 @@
 use super::version_label::is_of_helm;
 use crate::checks::secrets::names;
 use crate::finding::Violation;
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 use crate::yaml::{Node, base64};
 
 /// What charts, images and their documentation put where a password belongs, in small letters.
@@ -47,7 +47,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
                     "`{key}` of Secret `{}` is a password that everybody tries first",
                     secret.name
                 );
-                out.push(subject.violation(Mark::Key(value), message));
+                out.push(subject.violation(Anchor::Key(value), message));
             }
         }
     }

@@ -2,7 +2,7 @@
 
 use super::chart_file;
 use crate::finding::Violation;
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 use crate::yaml::Node;
 
 pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
@@ -19,11 +19,11 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
             continue;
         }
         let mark = dependency.get("version").map_or(
-            Mark::Missing {
+            Anchor::Missing {
                 parent: dependency,
                 field: "version",
             },
-            Mark::Value,
+            Anchor::Value,
         );
         let message = format!(
             "the chart takes every new version of `{}`, the next major one, too",

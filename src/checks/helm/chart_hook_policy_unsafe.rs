@@ -1,7 +1,7 @@
 //! Hooks that never run, that are gone too soon, or that stay.
 
 use crate::finding::Violation;
-use crate::rule::{Mark, Subject, of_case};
+use crate::rule::{Anchor, Subject, of_case};
 use crate::value::placeholder;
 use crate::yaml::Node;
 
@@ -36,7 +36,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
     if let Some(message) = invalid_hook(hook) {
         out.push(of_case(
             "invalid-hook",
-            subject.violation(Mark::Value(hook), message),
+            subject.violation(Anchor::Value(hook), message),
         ));
     }
     let ttl = subject.node.at("/spec/ttlSecondsAfterFinished");
@@ -48,7 +48,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
         );
         out.push(of_case(
             "ttl-zero",
-            subject.violation(Mark::Value(ttl), message),
+            subject.violation(Anchor::Value(ttl), message),
         ));
     }
     let stays = annotations.get("helm.sh/hook-delete-policy").is_none()
@@ -59,7 +59,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
         let message = format!("`{}` stays until the next run", object.name);
         out.push(of_case(
             "delete-policy-missing",
-            subject.violation(Mark::Key(hook), message),
+            subject.violation(Anchor::Key(hook), message),
         ));
     }
 }

@@ -2,7 +2,7 @@
 
 use super::chart_file;
 use crate::finding::Violation;
-use crate::rule::{Mark, Subject, of_case};
+use crate::rule::{Anchor, Subject, of_case};
 use crate::value::placeholder;
 use crate::yaml::{Node, Style};
 
@@ -13,7 +13,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
     }
     for field in ["name", "version"] {
         if chart.get(field).is_none() {
-            let mark = Mark::Missing {
+            let mark = Anchor::Missing {
                 parent: chart,
                 field,
             };
@@ -28,20 +28,20 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
     };
     if let Some((node, version)) = known("version").filter(|(_, version)| !is_version(version)) {
         let message = format!("Helm refuses the chart: `{version}` is no semantic version");
-        out.push(subject.violation(Mark::Value(node), message));
+        out.push(subject.violation(Anchor::Value(node), message));
     }
     if let Some((node, kind)) = known("type")
         && !matches!(&*kind, "application" | "library")
     {
         let message = format!("Helm refuses the chart: there is no type `{kind}`");
-        out.push(subject.violation(Mark::Value(node), message));
+        out.push(subject.violation(Anchor::Value(node), message));
     }
     for (node, text) in ["version", "appVersion"].into_iter().filter_map(known) {
         if let Some(read) = misread(node, &text) {
             let message = format!("without quotes it is a number, and Helm reads `{read}`");
             out.push(of_case(
                 "number",
-                subject.violation(Mark::Value(node), message),
+                subject.violation(Anchor::Value(node), message),
             ));
         }
     }
@@ -49,7 +49,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
         let message = "a chart of Helm 2: its dependencies stand in a file of their own";
         out.push(of_case(
             "api-version-v1",
-            subject.violation(Mark::Value(node), message),
+            subject.violation(Anchor::Value(node), message),
         ));
     }
 }

@@ -2,7 +2,7 @@
 
 use super::version_label::{is_of_helm, unstable};
 use crate::finding::Violation;
-use crate::rule::{Mark, Subject, of_case};
+use crate::rule::{Anchor, Subject, of_case};
 use crate::yaml::Node;
 
 pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
@@ -19,7 +19,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
                 "the next version is not `{text}`, and a selector cannot be changed: the upgrade of `{}` fails",
                 object.name
             );
-            out.push(subject.violation(Mark::Value(label), message));
+            out.push(subject.violation(Anchor::Value(label), message));
         }
     }
     let templates = root.at("/spec/volumeClaimTemplates").into_iter();
@@ -34,7 +34,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
             );
             out.push(of_case(
                 "claim-template-label",
-                subject.violation(Mark::Value(label), message),
+                subject.violation(Anchor::Value(label), message),
             ));
         }
     }

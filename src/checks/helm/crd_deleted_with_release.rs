@@ -1,7 +1,7 @@
 //! Definitions of custom kinds that go when the release goes.
 
 use crate::finding::Violation;
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 
 pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
     let Some((_, object)) = subject.object else {
@@ -20,7 +20,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
     };
     if is_template && !is_kept && !is_hook {
         out.push(subject.violation(
-            Mark::Value(name),
+            Anchor::Value(name),
             format!(
                 "`helm uninstall` deletes `{}`, and with it every object of the kind",
                 object.name

@@ -2,7 +2,7 @@
 
 use super::version_label::{is_of_helm, unstable};
 use crate::finding::Violation;
-use crate::rule::{Mark, Subject, label_of};
+use crate::rule::{Anchor, Subject, label_of};
 use crate::value::placeholder;
 use crate::yaml::Node;
 
@@ -51,7 +51,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
         object.name
     );
     out.push(Violation {
-        labels: vec![label_of(object, Mark::Value(changing), "this changes")],
-        ..subject.violation(Mark::Value(name), message)
+        labels: vec![label_of(object, Anchor::Value(changing), "this changes")],
+        ..subject.violation(Anchor::Value(name), message)
     });
 }

@@ -2,7 +2,7 @@
 
 use super::wanted::Wanted;
 use crate::finding::Violation;
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 use crate::value::{glob, placeholder};
 use crate::yaml::Node;
 
@@ -25,9 +25,12 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
             continue;
         };
         let (mark, message) = match one.value() {
-            "*" => (Mark::Key(entry), format!("annotation `{key}` is forbidden")),
+            "*" => (
+                Anchor::Key(entry),
+                format!("annotation `{key}` is forbidden"),
+            ),
             _ => (
-                Mark::Value(entry),
+                Anchor::Value(entry),
                 format!("annotation `{key}: {value}` is forbidden"),
             ),
         };

@@ -2,7 +2,7 @@
 
 use super::known_annotations::{KNOWN, VALUES};
 use crate::finding::{Confidence, Violation};
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 use crate::value::{near, placeholder};
 use crate::yaml::Node;
 
@@ -31,7 +31,7 @@ fn key_of<'t>(subject: &Subject<'_, 't>, annotation: Node<'t>, key: &str) -> Opt
     Some(Violation {
         case: Some("key".into()),
         confidence: Confidence::Likely,
-        ..subject.violation(Mark::Key(annotation), message)
+        ..subject.violation(Anchor::Key(annotation), message)
     })
 }
 
@@ -80,6 +80,6 @@ fn value_of<'t>(subject: &Subject<'_, 't>, annotation: Node<'t>, key: &str) -> O
     let message = format!("`{key}` knows no `{value}`; `{near}` is one");
     Some(Violation {
         case: Some("value".into()),
-        ..subject.violation(Mark::Value(annotation), message)
+        ..subject.violation(Anchor::Value(annotation), message)
     })
 }

@@ -6,7 +6,7 @@ use rustc_hash::FxHashMap;
 
 use crate::finding::Violation;
 use crate::manifest::{Container, Role, Workload};
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 use crate::value::placeholder;
 use crate::yaml::Node;
 
@@ -132,14 +132,14 @@ fn number<'t>(
     }
     let message = format!("two containers listen on port `{}` of the pod", key.0);
     let label = subject.label(
-        Mark::Value(*earlier),
+        Anchor::Value(*earlier),
         format!("container `{owner}` has it already"),
     );
     Some(Violation {
         case: Some("number".into()),
         container: Some(container.name().into_owned()),
         labels: vec![label],
-        ..subject.violation(Mark::Value(node), message)
+        ..subject.violation(Anchor::Value(node), message)
     })
 }
 
@@ -152,7 +152,7 @@ fn violation<'t>(
 ) -> Violation {
     Violation {
         case: Some(case.into()),
-        labels: vec![subject.label(Mark::Value(earlier), "of this name already")],
-        ..subject.violation(Mark::Value(node), message)
+        labels: vec![subject.label(Anchor::Value(earlier), "of this name already")],
+        ..subject.violation(Anchor::Value(node), message)
     }
 }

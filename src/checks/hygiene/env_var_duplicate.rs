@@ -3,7 +3,7 @@
 use rustc_hash::FxHashMap;
 
 use crate::finding::Violation;
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 use crate::value::placeholder;
 use crate::yaml::Node;
 
@@ -36,8 +36,8 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
         };
         let message = format!("container `{}` sets `{name}` twice", subject.name());
         out.push(Violation {
-            labels: vec![subject.label(Mark::Value(earlier), label)],
-            ..subject.violation(Mark::Value(node), message)
+            labels: vec![subject.label(Anchor::Value(earlier), label)],
+            ..subject.violation(Anchor::Value(node), message)
         });
     }
 }

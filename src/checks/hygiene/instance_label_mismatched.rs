@@ -1,7 +1,7 @@
 //! Workloads that are labelled as another release's.
 
 use crate::finding::Violation;
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 use crate::value::placeholder;
 
 pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
@@ -22,7 +22,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
     // A full name that is cut off at 63 characters may end before the release does.
     if is_known && !object.name.is_empty() && !is_right && !instance.starts_with(&*object.name) {
         out.push(subject.violation(
-            Mark::Value(node),
+            Anchor::Value(node),
             format!("`{}` is labelled as an object of `{instance}`", object.name),
         ));
     }

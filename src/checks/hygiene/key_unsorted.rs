@@ -1,7 +1,7 @@
 //! Keys that do not stand in their order.
 
 use crate::finding::Violation;
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 use crate::yaml::Kind;
 
 /// What Kubernetes writes first.
@@ -23,10 +23,10 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
                 |other: &String| rank(&key, is_alphabetical) < rank(other, is_alphabetical);
             match last {
                 Some(other) if is_before(&other) => {
-                    out.push(
-                        subject
-                            .violation(Mark::Key(entry), format!("`{key}` stands after `{other}`")),
-                    );
+                    out.push(subject.violation(
+                        Anchor::Key(entry),
+                        format!("`{key}` stands after `{other}`"),
+                    ));
                     break;
                 }
                 _ => last = Some(key),

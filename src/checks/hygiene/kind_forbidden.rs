@@ -2,7 +2,7 @@
 
 use super::wanted::is_of_kind;
 use crate::finding::Violation;
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 
 pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
     let Some((_, object)) = subject.object else {
@@ -12,6 +12,6 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
     if forbidden.any(|pattern| is_of_kind(object, pattern)) {
         let node = subject.node.get("kind").unwrap_or(subject.node);
         let message = format!("`{}` of `{}` is forbidden", object.kind, object.api_version);
-        out.push(subject.violation(Mark::Value(node), message));
+        out.push(subject.violation(Anchor::Value(node), message));
     }
 }

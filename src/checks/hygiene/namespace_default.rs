@@ -1,7 +1,7 @@
 //! Objects that nobody has given a namespace.
 
 use crate::finding::Violation;
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 
 pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
     let (Some((_, object)), Some(metadata)) = (subject.object, subject.node.get("metadata")) else {
@@ -18,7 +18,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
         Some(node) if node.text() == "default" => out.push(Violation {
             case: Some("written".into()),
             ..subject.violation(
-                Mark::Value(node),
+                Anchor::Value(node),
                 "the object is put into the namespace `default`",
             )
         }),
@@ -30,7 +30,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
             out.push(Violation {
                 case: Some("absent".into()),
                 ..subject.violation(
-                    Mark::Missing {
+                    Anchor::Missing {
                         parent: metadata,
                         field: "namespace",
                     },

@@ -2,7 +2,7 @@
 
 use crate::finding::Violation;
 use crate::manifest::is_template;
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 use crate::yaml::{Kind, Node};
 
 /// What Go templates print for a value that is not there, or not of the kind they want.
@@ -126,6 +126,6 @@ fn judge<'t>(
     };
     Some(Violation {
         case: Some(case.into()),
-        ..subject.violation(Mark::Value(node), format!("`{key}` is `{text}`{why}"))
+        ..subject.violation(Anchor::Value(node), format!("`{key}` is `{text}`{why}"))
     })
 }

@@ -2,7 +2,7 @@
 
 use crate::finding::Violation;
 use crate::manifest::{Object, Workload};
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 use crate::yaml::Node;
 
 /// How many workloads of one Service, and Services of one name, are looked at: more stand only in a set made to be slow.
@@ -43,7 +43,7 @@ fn by_number<'t>(
     };
     is_number.then(|| Violation {
         case: Some(case.into()),
-        ..subject.violation(Mark::Value(node), message)
+        ..subject.violation(Anchor::Value(node), message)
     })
 }
 
@@ -66,7 +66,7 @@ fn of_containers<'t>(
                 case: Some("container".into()),
                 container: Some(container.name().into_owned()),
                 ..subject.violation(
-                    Mark::Value(number),
+                    Anchor::Value(number),
                     format!("port `{}` has no name", number.text()),
                 )
             });

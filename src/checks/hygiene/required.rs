@@ -2,7 +2,7 @@
 
 use super::wanted::Wanted;
 use crate::finding::Violation;
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 use crate::yaml::Node;
 
 /// Judges the object, its pod template and the templates of its claims by a list of the parameters.
@@ -71,7 +71,7 @@ pub(super) fn missing<'f, 't>(
     object: Node<'t>,
     field: &'static str,
     name: &'f str,
-) -> Mark<'f, 't> {
+) -> Anchor<'f, 't> {
     let metadata = object.get("metadata");
     let map = metadata.and_then(|metadata| metadata.get(field));
     let (parent, field) = match (map, metadata) {
@@ -79,7 +79,7 @@ pub(super) fn missing<'f, 't>(
         (None, Some(metadata)) => (metadata, field),
         (None, None) => (object, "metadata"),
     };
-    Mark::Missing { parent, field }
+    Anchor::Missing { parent, field }
 }
 
 fn judge<'t>(
@@ -96,17 +96,17 @@ fn judge<'t>(
         Some(node) => Some(Violation {
             case,
             ..subject.violation(
-                Mark::Value(node),
+                Anchor::Value(node),
                 format!("{what} `{}` is not `{}`", wanted.key, wanted.value()),
             )
         }),
         None => {
             let mark = match map {
-                Some(map) => Mark::Missing {
+                Some(map) => Anchor::Missing {
                     parent: map,
                     field: wanted.key,
                 },
-                None => Mark::Missing {
+                None => Anchor::Missing {
                     parent: metadata,
                     field,
                 },

@@ -2,7 +2,7 @@
 
 use crate::finding::{Severity, Violation};
 use crate::manifest::Object;
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 use crate::yaml::{Kind, Node};
 
 /// Fields of `metadata` that the server writes; those first that make the manifest fail elsewhere.
@@ -53,7 +53,7 @@ fn fields<'t>(subject: &Subject<'_, 't>, metadata: Node<'t>) -> Option<Violation
     let is_ballast = matches!(&*first.key_text()?, "generation" | "creationTimestamp");
     Some(Violation {
         severity: is_ballast.then_some(Severity::Info),
-        ..case("metadata", subject.violation(Mark::Key(first), message))
+        ..case("metadata", subject.violation(Anchor::Key(first), message))
     })
 }
 
@@ -62,7 +62,7 @@ fn last_applied<'t>(subject: &Subject<'_, 't>, metadata: Node<'t>) -> Option<Vio
     let message = "this is `kubectl`'s note of what was applied last";
     Some(case(
         "last-applied",
-        subject.violation(Mark::Key(note), message),
+        subject.violation(Anchor::Key(note), message),
     ))
 }
 
@@ -74,7 +74,7 @@ fn owners<'t>(subject: &Subject<'_, 't>, metadata: Node<'t>) -> Option<Violation
         "this object is deleted as soon as it is made, unless an owner with this `uid` is there";
     Some(case(
         "owner-references",
-        subject.violation(Mark::Key(owners), message),
+        subject.violation(Anchor::Key(owners), message),
     ))
 }
 
@@ -88,7 +88,7 @@ fn finalizer<'t>(subject: &Subject<'_, 't>, metadata: Node<'t>) -> Option<Violat
     );
     Some(case(
         "finalizer",
-        subject.violation(Mark::Value(of_deletion), message),
+        subject.violation(Anchor::Value(of_deletion), message),
     ))
 }
 
@@ -105,7 +105,7 @@ fn cluster_ip<'t>(subject: &Subject<'_, 't>, object: &Object<'t>) -> Option<Viol
     );
     Some(case(
         "cluster-ip",
-        subject.violation(Mark::Value(address), message),
+        subject.violation(Anchor::Value(address), message),
     ))
 }
 
@@ -120,7 +120,7 @@ fn status<'t>(subject: &Subject<'_, 't>, object: &Object<'t>) -> Option<Violatio
     let message = "the server writes `status`, and takes none from a manifest";
     Some(case(
         "status",
-        subject.violation(Mark::Key(status), message),
+        subject.violation(Anchor::Key(status), message),
     ))
 }
 

@@ -1,7 +1,7 @@
 //! A handful of versions with holes through which clusters were taken.
 
 use crate::finding::Violation;
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 use crate::value::ImageReference;
 use crate::yaml::Node;
 
@@ -92,9 +92,9 @@ fn version(tag: &str) -> Option<Version> {
 }
 
 /// The tag, in front of a digest too.
-fn mark<'t>(node: Node<'t>, text: &str, tag: &str) -> Mark<'static, 't> {
+fn mark<'t>(node: Node<'t>, text: &str, tag: &str) -> Anchor<'static, 't> {
     match text.split_once('@') {
-        Some((name, _)) => Mark::end_of(node, name, tag.len()),
-        None => Mark::end_of(node, text, tag.len()),
+        Some((name, _)) => Anchor::end_of(node, name, tag.len()),
+        None => Anchor::end_of(node, text, tag.len()),
     }
 }

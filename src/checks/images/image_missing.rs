@@ -1,7 +1,7 @@
 //! Containers without an image.
 
 use crate::finding::Violation;
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 use crate::yaml::Node;
 
 pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
@@ -11,11 +11,11 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
         return;
     }
     let mark = image.map_or(
-        Mark::Missing {
+        Anchor::Missing {
             parent: subject.node,
             field: "image",
         },
-        Mark::Value,
+        Anchor::Value,
     );
     let message = format!("container `{}` has no image", subject.name());
     out.push(subject.violation(mark, message));

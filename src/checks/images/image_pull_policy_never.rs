@@ -1,7 +1,7 @@
 //! Images that no node pulls.
 
 use crate::finding::Violation;
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 use crate::yaml::Node;
 
 pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
@@ -15,7 +15,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
         "container `{}` starts only on nodes that have its image already",
         subject.name()
     );
-    out.push(subject.violation(Mark::Value(policy), message));
+    out.push(subject.violation(Anchor::Value(policy), message));
 }
 
 /// Whether a machine configuration of Talos in the set gives the nodes an image cache.

@@ -2,7 +2,7 @@
 
 use super::image_missing;
 use crate::finding::Violation;
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 use crate::value::placeholder;
 use crate::yaml::Node;
 
@@ -20,7 +20,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
         return;
     };
     let message = format!("`{text}` is no image reference: {fault}");
-    out.push(subject.violation(Mark::Value(image), message));
+    out.push(subject.violation(Anchor::Value(image), message));
 }
 
 /// What the grammar of `github.com/distribution/reference` has against the text.

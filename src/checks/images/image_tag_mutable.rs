@@ -2,7 +2,7 @@
 
 use super::official::{is_nowhere, is_official};
 use crate::finding::{Severity, Violation};
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 use crate::value::{ImageReference, placeholder};
 use crate::yaml::Node;
 
@@ -62,11 +62,11 @@ fn judge<'t>(
     };
     let mut violation = match image.tag {
         None => subject.violation(
-            Mark::Value(node),
+            Anchor::Value(node),
             format!("image `{text}` has no tag: what runs is `latest` on {when}"),
         ),
         Some(tag) => {
-            let mark = Mark::end_of(node, &text, tag.len());
+            let mark = Anchor::end_of(node, &text, tag.len());
             let name = name(&text, tag);
             if is_floating(tag, subject) {
                 let message =
@@ -91,7 +91,7 @@ fn judge<'t>(
         violation.severity = Some(Severity::Info);
     }
     let policy = policy.filter(|_| !is_pulled_anew);
-    let keeps = |policy| subject.label(Mark::Value(policy), "each node keeps the copy it has");
+    let keeps = |policy| subject.label(Anchor::Value(policy), "each node keeps the copy it has");
     violation.labels.extend(policy.map(keeps));
     Some(violation)
 }

@@ -4,7 +4,7 @@ use super::alerting::{Alerting, Origin, configurations};
 use super::releases::releases;
 use crate::finding::{Confidence, Severity, Violation};
 use crate::manifest::ObjectSet;
-use crate::rule::{Mark, Params, violation_in};
+use crate::rule::{Anchor, Params, violation_in};
 use crate::yaml::Node;
 
 pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
@@ -124,7 +124,7 @@ fn untouched(set: &ObjectSet<'_>) -> Vec<Violation> {
     found
         .map(|release| {
             let parent = release.values.get("alertmanager").unwrap_or(release.values);
-            let mark = Mark::Missing { parent, field: "config" };
+            let mark = Anchor::Missing { parent, field: "config" };
             Violation {
                 case: Some("chart-default".into()),
                 severity: Some(Severity::Warning),

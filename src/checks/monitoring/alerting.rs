@@ -4,7 +4,7 @@ use std::borrow::Cow;
 
 use super::releases::{Release, alerting_releases};
 use crate::manifest::ObjectSet;
-use crate::rule::Mark;
+use crate::rule::Anchor;
 use crate::value::placeholder;
 use crate::yaml::{Kind, Node, Syntax, Tree, base64};
 
@@ -37,9 +37,9 @@ pub(crate) enum Origin {
 #[derive(Debug)]
 pub(crate) struct Route<'t> {
     /// Where it names its receiver, or begins.
-    pub(crate) mark: Mark<'static, 't>,
+    pub(crate) mark: Anchor<'static, 't>,
     /// Where it says how often an alert is repeated.
-    pub(crate) repeat: Option<(Mark<'static, 't>, String)>,
+    pub(crate) repeat: Option<(Anchor<'static, 't>, String)>,
     /// `None` for its parent's.
     pub(crate) receiver: Option<String>,
     matchers: Vec<Matcher>,
@@ -66,11 +66,11 @@ pub(crate) struct Receiver<'t> {
 #[derive(Debug)]
 pub(crate) struct Channel<'t> {
     /// The URL or host, with its place; `None` where it is a service of somebody's, or kept in a Secret.
-    pub(crate) target: Option<(Mark<'static, 't>, String)>,
+    pub(crate) target: Option<(Anchor<'static, 't>, String)>,
 }
 
 /// How a part of a configuration becomes a place.
-type At<'a, 'd, 't> = &'a dyn Fn(Node<'d>) -> Mark<'static, 't>;
+type At<'a, 'd, 't> = &'a dyn Fn(Node<'d>) -> Anchor<'static, 't>;
 
 /// Every configuration of a set that can be read.
 pub(crate) fn configurations<'t>(set: &ObjectSet<'t>) -> Vec<Alerting<'t>> {
@@ -139,14 +139,14 @@ fn in_text<'t>(
     let document = tree.documents(&text).next()?;
     let root = document.root().filter(|_| document.error().is_none())?;
     let at = |node: Node<'_>| match is_encoded {
-        true => Mark::Value(value),
-        false => Mark::within(value, &text, Mark::Value(node).span()),
+        true => Anchor::Value(value),
+        false => Anchor::within(value, &text, Anchor::Value(node).span()),
     };
     read(object, origin, root, &at)
 }
 
 fn in_node(object: usize, origin: Origin, root: Node<'_>) -> Option<Alerting<'_>> {
-    read(object, origin, root, &|node| Mark::Value(node))
+    read(object, origin, root, &|node| Anchor::Value(node))
 }
 
 fn read<'d, 't>(
@@ -254,7 +254,7 @@ impl<'t> Route<'t> {
 pub(super) struct Selected<'r, 't> {
     pub(super) route: &'r Route<'t>,
     pub(super) receiver: Option<&'r str>,
-    pub(super) repeat: Option<&'r (Mark<'static, 't>, String)>,
+    pub(super) repeat: Option<&'r (Anchor<'static, 't>, String)>,
 }
 
 /// The matchers of a route in every form there is: `match`, `match_re`, `matchers` as strings or as mappings.

@@ -4,7 +4,7 @@ use super::alerting::{Alerting, Origin, configurations};
 use super::inside::Inside;
 use crate::finding::{Confidence, Severity, Violation};
 use crate::manifest::ObjectSet;
-use crate::rule::{Mark, Params, violation_in};
+use crate::rule::{Anchor, Params, violation_in};
 use crate::value::duration;
 use crate::yaml::Node;
 
@@ -79,7 +79,7 @@ fn judge<'t>(set: &ObjectSet<'t>, one: &Alerting<'t>, inside: &Inside<'_, 't>) -
         return Verdict::Unrouted;
     };
     let receiver = selected.receiver.unwrap_or_default();
-    let bad = |case: &str, mark: Mark<'static, 't>, message: String| {
+    let bad = |case: &str, mark: Anchor<'static, 't>, message: String| {
         Verdict::Bad(Box::new(Violation {
             case: Some(case.into()),
             ..violation(set, one, mark, message)
@@ -98,7 +98,7 @@ fn judge<'t>(set: &ObjectSet<'t>, one: &Alerting<'t>, inside: &Inside<'_, 't>) -
         .filter(|own| own.name == receiver)
         .flat_map(|own| &own.channels)
         .collect();
-    let ends_here = |target: &Option<(Mark<'static, 't>, String)>| {
+    let ends_here = |target: &Option<(Anchor<'static, 't>, String)>| {
         target
             .as_ref()
             .is_some_and(|(_, target)| inside.ends_at(target, namespace))
@@ -125,7 +125,7 @@ fn judge<'t>(set: &ObjectSet<'t>, one: &Alerting<'t>, inside: &Inside<'_, 't>) -
 fn violation<'t>(
     set: &ObjectSet<'t>,
     one: &Alerting<'t>,
-    mark: Mark<'static, 't>,
+    mark: Anchor<'static, 't>,
     message: impl Into<String>,
 ) -> Violation {
     let is_default = one.origin == Origin::Chart && !set.cluster.complete;

@@ -4,7 +4,7 @@ use super::monitors::GROUP;
 use super::releases::releases;
 use crate::finding::{Confidence, Violation};
 use crate::manifest::{ClusterRole, ObjectSet};
-use crate::rule::{Mark, Params, of_case, violation_in};
+use crate::rule::{Anchor, Params, of_case, violation_in};
 use crate::yaml::Node;
 
 /// What takes metrics elsewhere, in a `Prometheus` or in the chart's `prometheusSpec`.
@@ -18,7 +18,7 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
     if is_where_others_report {
         return;
     }
-    let missing = |parent| Mark::Missing {
+    let missing = |parent| Anchor::Missing {
         parent,
         field: "remoteWrite",
     };

@@ -5,7 +5,7 @@ use rustc_hash::FxHashSet;
 use super::monitors::{GROUP, Targets, monitors};
 use crate::finding::{Confidence, Violation};
 use crate::manifest::{ObjectSet, Workload, WorkloadRole};
-use crate::rule::{Mark, Params, of_case, violation_in};
+use crate::rule::{Anchor, Params, of_case, violation_in};
 use crate::yaml::Node;
 
 /// What scrapes by annotations, or by rules of its own.
@@ -43,7 +43,7 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
             Offer::Annotation => "the Prometheus operator does not read this annotation: nothing of the set scrapes these pods".to_owned(),
         };
         let case = match mark {
-            Mark::Key(_) => "annotation",
+            Anchor::Key(_) => "annotation",
             _ => "port",
         };
         out.push(Violation {
@@ -103,7 +103,7 @@ const PORTS: &[&str] = &[
     "prometheus",
 ];
 
-fn offered<'t>(workload: Workload<'_, 't>) -> Option<(Offer, Mark<'static, 't>)> {
+fn offered<'t>(workload: Workload<'_, 't>) -> Option<(Offer, Anchor<'static, 't>)> {
     let containers = workload.pod.containers();
     let ports = containers
         .filter_map(|container| container.node.get("ports"))
@@ -115,9 +115,9 @@ fn offered<'t>(workload: Workload<'_, 't>) -> Option<(Offer, Mark<'static, 't>)>
     });
     if let Some(name) = by_name {
         let offer = Offer::Port(name.text().into_owned());
-        return Some((offer, Mark::Value(name)));
+        return Some((offer, Anchor::Value(name)));
     }
     let annotations = workload.pod.metadata?.get("annotations")?;
     let scrape = annotations.get("prometheus.io/scrape")?;
-    (scrape.text() == "true").then_some((Offer::Annotation, Mark::Key(scrape)))
+    (scrape.text() == "true").then_some((Offer::Annotation, Anchor::Key(scrape)))
 }

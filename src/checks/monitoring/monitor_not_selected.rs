@@ -6,7 +6,7 @@ use super::monitors::GROUP;
 use crate::finding::Violation;
 use crate::manifest::graph::shares;
 use crate::manifest::{Object, ObjectSet, Selector, WorkloadRole};
-use crate::rule::{Mark, Params, label_in, violation_in};
+use crate::rule::{Anchor, Params, label_in, violation_in};
 use crate::value::placeholder;
 use crate::yaml::Node;
 
@@ -87,9 +87,9 @@ fn judge<'t>(
     let key = format!("{field}Selector");
     let selector = first.root.get("spec").and_then(|spec| spec.get(&key));
     let (node, text) = match selector {
-        Some(node) => (Mark::Key(node), "this selects others".to_owned()),
+        Some(node) => (Anchor::Key(node), "this selects others".to_owned()),
         None => (
-            Mark::Value(set.graph().name_of(*at).node),
+            Anchor::Value(set.graph().name_of(*at).node),
             format!("without `{key}` it selects none"),
         ),
     };
@@ -99,7 +99,7 @@ fn judge<'t>(
     );
     Some(Violation {
         labels: vec![label_in(set, *at, node, text)],
-        ..violation_in(set, index, Mark::Value(end.node), message)
+        ..violation_in(set, index, Anchor::Value(end.node), message)
     })
 }
 

@@ -5,7 +5,7 @@ use std::borrow::Cow;
 use super::monitors::{Monitor, Scraped, Targets, monitors};
 use crate::finding::Violation;
 use crate::manifest::ObjectSet;
-use crate::rule::{Mark, Params, label_at_name, violation_in};
+use crate::rule::{Anchor, Params, label_at_name, violation_in};
 use crate::value::{near, placeholder};
 use crate::yaml::Node;
 
@@ -73,7 +73,7 @@ fn judge<'t>(
     Some(Violation {
         labels: vec![label],
         help: Some(help),
-        ..violation_in(set, monitor.index, Mark::Value(node), message)
+        ..violation_in(set, monitor.index, Anchor::Value(node), message)
     })
 }
 

@@ -3,7 +3,7 @@
 use super::monitors::{Monitor, Scraped, Targets, monitors};
 use crate::finding::{Confidence, ObjectName, Violation};
 use crate::manifest::{Object, ObjectSet};
-use crate::rule::{Mark, Params, label_at_name, label_in, of_case, violation_in};
+use crate::rule::{Anchor, Params, label_at_name, label_in, of_case, violation_in};
 use crate::value::near;
 use crate::yaml::Node;
 
@@ -32,7 +32,7 @@ pub(super) fn check(set: &ObjectSet<'_>, params: Params<'_>, out: &mut Vec<Viola
         if monitor.takes_all() {
             let what = monitor.scraped.words();
             let message = format!("this selects every {what} of its namespace, and those to come");
-            let mark = Mark::Key(monitor.node);
+            let mark = Anchor::Key(monitor.node);
             let violation = violation_in(set, monitor.index, mark, message);
             out.push(of_case("everything", violation));
             continue;
@@ -59,13 +59,18 @@ fn judge<'t>(
     let message = format!("no {what} has these labels: nothing is scraped");
     let violation = |confidence| Violation {
         confidence,
-        ..violation_in(set, monitor.index, Mark::Key(monitor.node), message.clone())
+        ..violation_in(
+            set,
+            monitor.index,
+            Anchor::Key(monitor.node),
+            message.clone(),
+        )
     };
     if let Some((index, label, other)) = nearly_selected(monitor, targets) {
         let text = format!("did you mean `{}`?", other.text());
         return Some(Violation {
             case: Some("near-miss".into()),
-            labels: vec![label_in(set, index, Mark::Value(other), text)],
+            labels: vec![label_in(set, index, Anchor::Value(other), text)],
             help: Some(format!(
                 "ask for the label that is there: `{label}: {}`",
                 other.text()

@@ -5,7 +5,7 @@ use super::metrics_export_missing::exports;
 use super::monitors::GROUP;
 use crate::finding::{Confidence, Violation};
 use crate::manifest::{Object, ObjectSet};
-use crate::rule::{Mark, Params, label_at_name, violation_in};
+use crate::rule::{Anchor, Params, label_at_name, violation_in};
 use crate::value::glob::matches;
 
 /// Storage whose servers are pods of the cluster: the provisioner, the group and kind by which it is known that it is this cluster, and
@@ -78,6 +78,6 @@ fn judge<'t>(set: &ObjectSet<'t>, index: usize, object: &Object<'t>) -> Option<V
             server,
             format!("{words} is in the same cluster"),
         )],
-        ..violation_in(set, index, Mark::Value(class), message)
+        ..violation_in(set, index, Anchor::Value(class), message)
     })
 }

@@ -5,7 +5,7 @@ use super::releases::{Release, releases};
 use crate::checks::reliability::scale::scale;
 use crate::finding::{Confidence, Violation};
 use crate::manifest::{Object, ObjectSet, WorkloadRole};
-use crate::rule::{Mark, Params, of_case, violation_in};
+use crate::rule::{Anchor, Params, of_case, violation_in};
 use crate::yaml::Node;
 
 pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
@@ -33,7 +33,7 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
         };
         let written = workload.object.root.at("/spec/replicas");
         let name = set.graph().name_of(index).node;
-        let mark = Mark::Value(written.filter(|_| !scale.is_autoscaled).unwrap_or(name));
+        let mark = Anchor::Value(written.filter(|_| !scale.is_autoscaled).unwrap_or(name));
         out.push(of_case(
             "single",
             violation_in(set, index, mark, single(workload.object)),
@@ -59,11 +59,11 @@ fn of_release<'t>(set: &ObjectSet<'t>, release: &Release<'t>, out: &mut Vec<Viol
         if replicas.is_some_and(|replicas| replicas.as_i64() != Some(1)) {
             continue;
         }
-        let missing = Mark::Missing {
+        let missing = Anchor::Missing {
             parent: spec.or(part).unwrap_or(release.values),
             field: "replicas",
         };
-        let mark = replicas.map_or(missing, Mark::Value);
+        let mark = replicas.map_or(missing, Anchor::Value);
         let message = format!("{what} is one pod: the node that it is on takes it along");
         out.push(Violation {
             confidence: Confidence::Likely,
@@ -92,11 +92,11 @@ fn of_resource<'t>(
         // One is the operator's default.
         None | Some(Some(1)) => {
             let mark = replicas.map_or(
-                Mark::Missing {
+                Anchor::Missing {
                     parent: spec,
                     field: "replicas",
                 },
-                Mark::Value,
+                Anchor::Value,
             );
             Some(of_case(
                 "single",
@@ -110,7 +110,7 @@ fn of_resource<'t>(
                 "all {many} pods of {} `{}` may be on one node",
                 object.kind, object.name
             );
-            let mark = Mark::Missing {
+            let mark = Anchor::Missing {
                 parent: spec,
                 field: "topologySpreadConstraints",
             };

@@ -6,7 +6,7 @@ use super::storage::servers;
 use crate::checks::registry::data::Data;
 use crate::finding::{Confidence, Severity, Violation};
 use crate::manifest::{Object, ObjectSet};
-use crate::rule::{Mark, Params, violation_in};
+use crate::rule::{Anchor, Params, violation_in};
 use crate::yaml::Node;
 
 pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
@@ -16,12 +16,12 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
     }
     for server in servers(set) {
         let mark = match server.data() {
-            Some(Data::Unmounted) => Mark::Missing {
+            Some(Data::Unmounted) => Anchor::Missing {
                 parent: server.container,
                 field: "volumeMounts",
             },
             Some(Data::Volume { volume, .. }) => match volume.get_written("emptyDir") {
-                Some(field) => Mark::Key(field),
+                Some(field) => Anchor::Key(field),
                 None => continue,
             },
             _ => continue,
@@ -67,9 +67,9 @@ fn of_release<'t>(
     }
     let storage = spec.and_then(|spec| spec.get("storageSpec"));
     let mark = match storage.map(|storage| storage.get("emptyDir")) {
-        Some(field) => Mark::Key(field?),
+        Some(field) => Anchor::Key(field?),
         None if release.has_more || is_patched => return None,
-        None => Mark::Missing {
+        None => Anchor::Missing {
             parent: spec.or_else(|| values.get("prometheus")).unwrap_or(values),
             field: "storageSpec",
         },
@@ -106,8 +106,8 @@ fn of_operator<'t>(
         storage,
         storage.and_then(|storage| storage.get_written("emptyDir")),
     ) {
-        (_, Some(field)) => Mark::Key(field),
-        (None, None) if !is_patched => Mark::Missing {
+        (_, Some(field)) => Anchor::Key(field),
+        (None, None) if !is_patched => Anchor::Missing {
             parent: spec,
             field: "storage",
         },

@@ -2,7 +2,7 @@
 
 use crate::finding::{Confidence, Violation};
 use crate::manifest::{ObjectSet, WorkloadRole};
-use crate::rule::{Mark, Params, violation_in};
+use crate::rule::{Anchor, Params, violation_in};
 use crate::yaml::Node;
 
 pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
@@ -21,7 +21,7 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
         out.push(Violation {
             case: Some(case.into()),
             confidence: Confidence::Likely,
-            ..violation_in(set, index, Mark::Value(end.node), message)
+            ..violation_in(set, index, Anchor::Value(end.node), message)
         });
     };
     // What is in the cluster that somebody would want to know of.

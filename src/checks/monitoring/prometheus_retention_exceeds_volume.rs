@@ -5,7 +5,7 @@ use super::storage::servers;
 use crate::checks::registry::data::Data;
 use crate::finding::{Confidence, Severity, Violation};
 use crate::manifest::{Object, ObjectSet};
-use crate::rule::{Mark, Params, label_in, violation_in};
+use crate::rule::{Anchor, Params, label_in, violation_in};
 use crate::value::{Quantity, duration};
 use crate::yaml::Node;
 
@@ -34,7 +34,7 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
             continue;
         };
         if exceeds(&size, &room.text()) == Some(true) {
-            let label = label_in(set, claim.object, Mark::Value(room), "the volume");
+            let label = label_in(set, claim.object, Anchor::Value(room), "the volume");
             out.push(Violation {
                 container: server
                     .container
@@ -44,7 +44,7 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
                 ..violation(
                     set,
                     server.workload.index,
-                    Mark::Value(flag),
+                    Anchor::Value(flag),
                     &size,
                     &room.text(),
                 )
@@ -62,15 +62,15 @@ fn of_operator<'t>(set: &ObjectSet<'t>, index: usize, object: &Object<'t>) -> Op
     };
     let is_more = exceeds(&size.text(), &room.text())?;
     is_more.then(|| Violation {
-        labels: vec![label_in(set, index, Mark::Value(room), "the volume")],
-        ..violation(set, index, Mark::Value(size), &size.text(), &room.text())
+        labels: vec![label_in(set, index, Anchor::Value(room), "the volume")],
+        ..violation(set, index, Anchor::Value(size), &size.text(), &room.text())
     })
 }
 
 fn violation<'t>(
     set: &ObjectSet<'t>,
     index: usize,
-    mark: Mark<'_, 't>,
+    mark: Anchor<'_, 't>,
     size: &str,
     room: &str,
 ) -> Violation {
@@ -98,11 +98,11 @@ fn by_time_alone<'t>(
         case: Some("time-alone".into()),
         severity: Some(Severity::Info),
         confidence: Confidence::Likely,
-        labels: vec![label_in(set, index, Mark::Value(room), "the volume")],
+        labels: vec![label_in(set, index, Anchor::Value(room), "the volume")],
         ..violation_in(
             set,
             index,
-            Mark::Value(time),
+            Anchor::Value(time),
             format!("metrics are kept for `{text}`, whatever they take: the volume may run full"),
         )
     })

@@ -2,7 +2,7 @@
 
 use crate::finding::{Severity, Violation};
 use crate::manifest::Workload;
-use crate::rule::{Mark, Subject, of_case};
+use crate::rule::{Anchor, Subject, of_case};
 use crate::value::placeholder;
 use crate::yaml::Node;
 
@@ -42,7 +42,7 @@ fn wrong_object<'s, 't>(
     is_wrong.then(|| {
         of_case(
             "wrong-object",
-            subject.violation(Mark::Key(scrape), message),
+            subject.violation(Anchor::Key(scrape), message),
         )
     })
 }
@@ -65,7 +65,7 @@ fn wrong_port<'s, 't>(subject: &Subject<'s, 't>, workload: Workload<'s, 't>) -> 
         let message = format!("`{text}` is no number of a port: nothing is scraped");
         return Some(of_case(
             "value",
-            subject.violation(Mark::Value(port), message),
+            subject.violation(Anchor::Value(port), message),
         ));
     };
     let containers = workload.pod.containers();
@@ -81,6 +81,6 @@ fn wrong_port<'s, 't>(subject: &Subject<'s, 't>, workload: Workload<'s, 't>) -> 
     Some(Violation {
         // That a port is not listed keeps nobody from listening there.
         severity: ports.is_empty().then_some(Severity::Info),
-        ..of_case("port", subject.violation(Mark::Value(port), message))
+        ..of_case("port", subject.violation(Anchor::Value(port), message))
     })
 }

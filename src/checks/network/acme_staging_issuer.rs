@@ -5,7 +5,7 @@ use rustc_hash::FxHashMap;
 use super::certificates::served;
 use crate::finding::{Confidence, Violation};
 use crate::manifest::{ClusterRole, Object, ObjectSet};
-use crate::rule::{Mark, Params, label_in, violation_in};
+use crate::rule::{Anchor, Params, label_in, violation_in};
 use crate::yaml::Node;
 
 /// The directories of ACME servers whose certificates no browser trusts: Let's Encrypt, Google Trust Services, Buypass.
@@ -70,7 +70,7 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
         let mut labels = vec![label_in(
             set,
             issuer,
-            Mark::Value(
+            Anchor::Value(
                 set.objects[issuer]
                     .root
                     .at("/spec/acme/server")
@@ -97,7 +97,7 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
             labels.push(label_in(
                 set,
                 user.object,
-                Mark::Value(user.secret),
+                Anchor::Value(user.secret),
                 "it is served here",
             ));
         }
@@ -107,7 +107,7 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
             ..violation_in(
                 set,
                 index,
-                Mark::Value(node),
+                Anchor::Value(node),
                 format!(
                     "certificates of `{}` are trusted by no browser",
                     node.text()

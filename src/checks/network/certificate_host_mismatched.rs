@@ -3,7 +3,7 @@
 use super::certificates::{covers, served};
 use crate::finding::Violation;
 use crate::manifest::{Object, ObjectSet};
-use crate::rule::{Mark, Params, label_in, violation_in};
+use crate::rule::{Anchor, Params, label_in, violation_in};
 use crate::value::placeholder;
 use crate::yaml::Node;
 
@@ -32,13 +32,13 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
                 continue;
             }
             let place = object.root.at("/spec/dnsNames").unwrap_or(object.root);
-            let label = label_in(set, index, Mark::Value(place), "the names it holds");
+            let label = label_in(set, index, Anchor::Value(place), "the names it holds");
             out.push(Violation {
                 labels: vec![label],
                 ..violation_in(
                     set,
                     user.object,
-                    Mark::Value(host),
+                    Anchor::Value(host),
                     format!(
                         "Certificate `{}` does not hold `{}`",
                         object.name,

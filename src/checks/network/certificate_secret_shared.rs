@@ -6,7 +6,7 @@ use rustc_hash::FxHashMap;
 
 use crate::finding::Violation;
 use crate::manifest::{Object, ObjectSet};
-use crate::rule::{Mark, Params, label_in, violation_in};
+use crate::rule::{Anchor, Params, label_in, violation_in};
 use crate::value::placeholder;
 use crate::yaml::Node;
 
@@ -34,10 +34,10 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
             labels: vec![label_in(
                 set,
                 other,
-                Mark::Value(place),
+                Anchor::Value(place),
                 "the other one writes it here",
             )],
-            ..violation_in(set, index, Mark::Value(node), message)
+            ..violation_in(set, index, Anchor::Value(node), message)
         });
     }
 }

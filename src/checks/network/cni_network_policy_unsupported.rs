@@ -3,7 +3,7 @@
 use super::policy::OTHER_POLICIES;
 use crate::finding::{Confidence, Violation};
 use crate::manifest::Object;
-use crate::rule::{Mark, Subject, label_in};
+use crate::rule::{Anchor, Subject, label_in};
 use crate::value::ImageReference;
 use crate::yaml::Node;
 
@@ -64,13 +64,13 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
     let label = policy.map(|(index, object): (usize, &Object<'_>)| {
         let place = graph.name_of(index).node;
         let words = format!("NetworkPolicy `{}` restricts nothing", object.name);
-        label_in(subject.set, index, Mark::Value(place), words)
+        label_in(subject.set, index, Anchor::Value(place), words)
     });
     out.push(Violation {
         confidence: Confidence::Likely,
         labels: label.into_iter().collect(),
         ..subject.violation(
-            Mark::Key(node),
+            Anchor::Key(node),
             format!("the network plugin `{plugin}` keeps no NetworkPolicy"),
         )
     });

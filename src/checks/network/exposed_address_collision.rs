@@ -7,7 +7,7 @@ use rustc_hash::FxHashMap;
 use crate::checks::references::alternatives::unless_alternatives;
 use crate::finding::{Confidence, Severity, Violation};
 use crate::manifest::{Object, ObjectSet, Workload};
-use crate::rule::{Mark, Params, label_in, violation_in};
+use crate::rule::{Anchor, Params, label_in, violation_in};
 use crate::value::placeholder;
 use crate::yaml::Node;
 
@@ -135,10 +135,10 @@ fn of_address<'t>(
         labels: vec![label_in(
             set,
             other,
-            Mark::Value(place),
+            Anchor::Value(place),
             "it is claimed here",
         )],
-        ..violation_in(set, index, Mark::Value(node), message)
+        ..violation_in(set, index, Anchor::Value(node), message)
     }
 }
 
@@ -239,10 +239,10 @@ fn of_port<'t>(
         labels: vec![label_in(
             set,
             other,
-            Mark::Value(place),
+            Anchor::Value(place),
             "it is claimed here",
         )],
-        ..violation_in(set, index, Mark::Value(node), message)
+        ..violation_in(set, index, Anchor::Value(node), message)
     };
     unless_alternatives(set, (other, index), violation)
 }

@@ -3,7 +3,7 @@
 use crate::finding::Violation;
 use crate::manifest::graph::Route;
 use crate::manifest::{Object, ObjectSet, Workload};
-use crate::rule::{Mark, Subject, label_in};
+use crate::rule::{Anchor, Subject, label_in};
 use crate::yaml::Node;
 
 /// A way into the cluster that leads to a workload.
@@ -73,12 +73,12 @@ pub(super) fn violation<'t>(
     let entry = &set.objects[exposure.entry];
     let places = exposure.way.iter();
     let labels =
-        places.map(|(object, node, words)| label_in(set, *object, Mark::Value(*node), words));
+        places.map(|(object, node, words)| label_in(set, *object, Anchor::Value(*node), words));
     Violation {
         hops: exposure.way.len(),
         labels: labels.collect(),
         ..subject.violation(
-            Mark::Value(node),
+            Anchor::Value(node),
             format!("{what} through {} `{}`", entry.kind, entry.name),
         )
     }

@@ -1,7 +1,7 @@
 //! Annotations of an Ingress that become configuration of its proxy.
 
 use crate::finding::Violation;
-use crate::rule::{Mark, Subject, of_case};
+use crate::rule::{Anchor, Subject, of_case};
 use crate::value::placeholder;
 use crate::yaml::Node;
 
@@ -44,7 +44,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
             let message = format!("`{name}` breaks out of its place in the proxy's configuration");
             out.push(of_case(
                 "injection",
-                subject.violation(Mark::Value(annotation), message),
+                subject.violation(Anchor::Value(annotation), message),
             ));
         } else if let Some(refused) = refused(&key, &text) {
             let message = format!(
@@ -52,13 +52,13 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
             );
             out.push(of_case(
                 "refused",
-                subject.violation(Mark::Value(annotation), message),
+                subject.violation(Anchor::Value(annotation), message),
             ));
         } else if name == "mirror-host" && !is_host(&text) {
             let message = format!("`{text}` is no host: every mirrored request is sent with it");
             out.push(of_case(
                 "refused",
-                subject.violation(Mark::Value(annotation), message),
+                subject.violation(Anchor::Value(annotation), message),
             ));
         }
     }
@@ -79,7 +79,7 @@ fn snippet<'t>(subject: &Subject<'_, 't>, node: Node<'t>, name: &str, text: &str
     };
     Violation {
         case: Some(case.into()),
-        ..subject.violation(Mark::Key(node), message)
+        ..subject.violation(Anchor::Key(node), message)
     }
 }
 

@@ -3,7 +3,7 @@
 use super::class::class;
 use crate::finding::{Confidence, Violation};
 use crate::manifest::{Object, ObjectSet};
-use crate::rule::{Mark, Subject, label_in};
+use crate::rule::{Anchor, Subject, label_in};
 use crate::yaml::Node;
 
 /// Controllers that take an Ingress without a class, unless they are told otherwise.
@@ -46,7 +46,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
         labels: vec![label_in(
             subject.set,
             *first,
-            Mark::Value(graph.name_of(*first).node),
+            Anchor::Value(graph.name_of(*first).node),
             "this class is not the default one",
         )],
         help: Some(format!(
@@ -54,7 +54,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
             object.name
         )),
         ..subject.violation(
-            Mark::Missing {
+            Anchor::Missing {
                 parent: spec,
                 field: "ingressClassName",
             },

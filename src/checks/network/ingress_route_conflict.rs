@@ -8,7 +8,7 @@ use super::class::class;
 use crate::checks::references::alternatives::unless_alternatives;
 use crate::finding::Violation;
 use crate::manifest::{Object, ObjectSet};
-use crate::rule::{Mark, Params, label_in, violation_in};
+use crate::rule::{Anchor, Params, label_in, violation_in};
 use crate::value::placeholder;
 use crate::yaml::Node;
 
@@ -69,10 +69,10 @@ fn violation<'t>(
         labels: vec![label_in(
             set,
             other,
-            Mark::Value(place),
+            Anchor::Value(place),
             "the other route is here",
         )],
-        ..violation_in(set, index, Mark::Value(path.node), message)
+        ..violation_in(set, index, Anchor::Value(path.node), message)
     };
     unless_alternatives(set, (other, index), violation)
 }

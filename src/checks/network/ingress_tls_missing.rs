@@ -4,7 +4,7 @@ use super::certificates::covers;
 use super::class::class;
 use crate::finding::Violation;
 use crate::manifest::Object;
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 use crate::value::placeholder;
 use crate::yaml::Node;
 
@@ -82,10 +82,10 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
             continue;
         }
         let message = format!("host `{text}` is served without TLS");
-        let label = tls.map(|tls| subject.label(Mark::Key(tls), "none of these hosts is it"));
+        let label = tls.map(|tls| subject.label(Anchor::Key(tls), "none of these hosts is it"));
         out.push(Violation {
             labels: label.into_iter().filter(|_| !covered.is_empty()).collect(),
-            ..subject.violation(Mark::Value(host), message)
+            ..subject.violation(Anchor::Value(host), message)
         });
     }
 }

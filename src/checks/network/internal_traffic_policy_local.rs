@@ -1,7 +1,7 @@
 //! Services that are served on those nodes only that happen to have a pod of them.
 
 use crate::finding::Violation;
-use crate::rule::{Mark, Subject, label_in};
+use crate::rule::{Anchor, Subject, label_in};
 
 /// How many workloads of one Service are looked at: more stand only in a set that was made to be slow.
 const MOST_COMPARED: usize = 64;
@@ -34,11 +34,11 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
         labels: vec![label_in(
             set,
             workload.index,
-            Mark::Value(edge.to.node),
+            Anchor::Value(edge.to.node),
             format!("the pods of {what}"),
         )],
         ..subject.violation(
-            Mark::Value(node),
+            Anchor::Value(node),
             format!("on a node without a pod of {what} nobody answers"),
         )
     });

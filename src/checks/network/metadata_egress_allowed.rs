@@ -2,7 +2,7 @@
 
 use super::policy::{self, Direction};
 use crate::finding::Violation;
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 use crate::value::Cidr;
 use crate::yaml::Node;
 
@@ -38,7 +38,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
             };
             if let Some(address) = ADDRESSES.iter().find(is_open) {
                 out.push(subject.violation(
-                    Mark::Value(cidr),
+                    Anchor::Value(cidr),
                     format!(
                         "`{}` holds `{address}`, which gives out the credentials of the node",
                         cidr.text()

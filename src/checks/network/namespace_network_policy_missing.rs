@@ -4,7 +4,7 @@ use super::cilium;
 use super::policy::{self, Direction, MOST_COMPARED, OTHER_POLICIES};
 use crate::finding::Violation;
 use crate::manifest::Object;
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 
 /// Namespaces of the system, whose pods come from elsewhere.
 const SYSTEM: &[&str] = &["kube-node-lease", "kube-public", "kube-system"];
@@ -42,7 +42,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
             object.name
         )
     };
-    out.push(subject.violation(Mark::Value(graph.name_of(index).node), message));
+    out.push(subject.violation(Anchor::Value(graph.name_of(index).node), message));
 }
 
 /// Whether a policy closes all pods of its namespace to what comes in, and opens nothing.

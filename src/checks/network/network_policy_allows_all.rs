@@ -3,7 +3,7 @@
 use super::policy::{self, Direction};
 use crate::finding::Violation;
 use crate::manifest::Selector;
-use crate::rule::{Mark, Subject, of_case};
+use crate::rule::{Anchor, Subject, of_case};
 use crate::yaml::Node;
 
 pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
@@ -14,7 +14,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
         .iter()
         .all(|field| spec.get(field).is_none());
     if says_nothing && !spec.is_empty() {
-        let place = Mark::Missing {
+        let place = Anchor::Missing {
             parent: spec,
             field: "podSelector",
         };
@@ -43,7 +43,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
         };
         out.push(Violation {
             case: Some(direction.fields().0.into()),
-            ..subject.violation(Mark::Value(node), format!("{way}{whose}"))
+            ..subject.violation(Anchor::Value(node), format!("{way}{whose}"))
         });
     }
 }

@@ -3,7 +3,7 @@
 use super::policy::{self, Direction, MOST_COMPARED, OTHER_POLICIES};
 use crate::finding::{Confidence, Violation};
 use crate::manifest::{Object, Selector};
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 use crate::value::placeholder;
 use crate::yaml::Node;
 
@@ -31,12 +31,12 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
     let (case, mark, message) = match tcp {
         Some(port) => (
             "tcp-only",
-            Mark::Value(port),
+            Anchor::Value(port),
             "port 53 is open for TCP only: names are asked for over UDP",
         ),
         None => (
             "blocked",
-            Mark::Key(egress),
+            Anchor::Key(egress),
             "what goes out is restricted, and DNS is not among it: no name resolves",
         ),
     };

@@ -3,7 +3,7 @@
 use super::cilium;
 use super::policy::{self, Direction, MOST_COMPARED, OTHER_POLICIES};
 use crate::finding::Violation;
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 use crate::yaml::Node;
 
 pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
@@ -50,7 +50,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
         let place = subject.set.graph().name_of(workload.index).node;
         out.push(Violation {
             case: Some(direction.fields().0.into()),
-            ..subject.violation(Mark::Value(place), message)
+            ..subject.violation(Anchor::Value(place), message)
         });
     }
 }

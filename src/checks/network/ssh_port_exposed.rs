@@ -1,7 +1,7 @@
 //! Containers and Services that let somebody log in.
 
 use crate::finding::Violation;
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 use crate::yaml::Node;
 
 /// Programs that serve files or source code over SSH, by a word of their image.
@@ -36,7 +36,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
                     out.push(Violation {
                         container: Some(container.name().into_owned()),
                         ..subject.violation(
-                            Mark::Value(port),
+                            Anchor::Value(port),
                             format!("container `{}` offers SSH", container.name()),
                         )
                     });
@@ -58,7 +58,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
         let mut numbers = fields.iter().filter_map(|field| port.get(field));
         if let Some(number) = numbers.find(|number| is_ssh(*number)) {
             out.push(subject.violation(
-                Mark::Value(number),
+                Anchor::Value(number),
                 format!("Service `{}` offers SSH", object.name),
             ));
         }

@@ -3,7 +3,7 @@
 use super::exposure::{exposures, violation, way_to};
 use crate::finding::Violation;
 use crate::manifest::{Object, ObjectSet};
-use crate::rule::{Mark, Subject, of_case, violation_in};
+use crate::rule::{Anchor, Subject, of_case, violation_in};
 
 pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
     let Some((index, object)) = subject.object else {
@@ -37,6 +37,6 @@ fn unseen(set: &ObjectSet<'_>, service: usize) -> Option<Violation> {
         format!("{kind} `{by}` opens Service `{name}` to the outside")
     };
     let message = format!("{opened}, and its pods are not in these files");
-    let violation = violation_in(set, entry, Mark::Value(node), message);
+    let violation = violation_in(set, entry, Anchor::Value(node), message);
     Some(of_case("unseen", violation))
 }

@@ -4,7 +4,7 @@ use super::roles;
 use crate::finding::Violation;
 use crate::manifest::access::{self, Access};
 use crate::manifest::{Object, ObjectSet};
-use crate::rule::{Mark, Params, Subject, Target, for_each_subject, of_case};
+use crate::rule::{Anchor, Params, Subject, Target, for_each_subject, of_case};
 use crate::yaml::Node;
 
 /// Roles that Kubernetes itself gives to everybody.
@@ -61,7 +61,7 @@ fn of_kubernetes<'t>(
         "{} `{}` lets whoever reaches the API server read what is public",
         binding.kind, binding.name
     );
-    of_case("built-in", subject.violation(Mark::Value(name), message))
+    of_case("built-in", subject.violation(Anchor::Value(name), message))
 }
 
 /// How many may be meant by one name.
@@ -131,10 +131,10 @@ fn judge<'t>(
     Some(Violation {
         case: Some(case.into()),
         labels: role
-            .map(|role| subject.label(Mark::Value(role), "what they get"))
+            .map(|role| subject.label(Anchor::Value(role), "what they get"))
             .into_iter()
             .collect(),
-        ..subject.violation(Mark::Value(name), message)
+        ..subject.violation(Anchor::Value(name), message)
     })
 }
 

@@ -6,7 +6,7 @@ use super::roles;
 use crate::finding::Violation;
 use crate::manifest::access::{self, Access};
 use crate::manifest::{Object, ObjectSet};
-use crate::rule::{Mark, Params, Subject, Target, for_each_subject, of_case};
+use crate::rule::{Anchor, Params, Subject, Target, for_each_subject, of_case};
 use crate::value::placeholder;
 use crate::yaml::Node;
 
@@ -57,7 +57,7 @@ fn by_name(subject: &Subject<'_, '_>) -> Option<Violation> {
     );
     Some(of_case(
         "role-of-that-name",
-        subject.violation(Mark::Value(name), message),
+        subject.violation(Anchor::Value(name), message),
     ))
 }
 
@@ -71,7 +71,7 @@ fn of_every_namespace<'t>(subject: &Subject<'_, 't>, binding: &Object<'t>) -> Op
         let message = format!("{who} gets `{name}` in every namespace, `kube-system` included");
         of_case(
             "every-namespace",
-            subject.violation(Mark::Value(role), message),
+            subject.violation(Anchor::Value(role), message),
         )
     })
 }
@@ -92,9 +92,9 @@ fn judge<'t>(subject: &Subject<'_, 't>, binding: &Object<'t>) -> Vec<Violation> 
         match everybody(bound).filter(|_| is_cluster_wide) {
             Some(who) => found.push(Violation {
                 case: Some("broad-subject".into()),
-                labels: vec![subject.label(Mark::Value(role), "what they get")],
+                labels: vec![subject.label(Anchor::Value(role), "what they get")],
                 ..subject.violation(
-                    Mark::Value(bound.get("name").unwrap_or(bound)),
+                    Anchor::Value(bound.get("name").unwrap_or(bound)),
                     format!("{who} may do everything {scope}"),
                 )
             }),
@@ -120,8 +120,8 @@ fn judge<'t>(subject: &Subject<'_, 't>, binding: &Object<'t>) -> Vec<Violation> 
     let name = first.get("name").unwrap_or(*first);
     found.push(Violation {
         case: Some(case.into()),
-        labels: vec![subject.label(Mark::Value(name), "to whom it is given")],
-        ..subject.violation(Mark::Value(role), message)
+        labels: vec![subject.label(Anchor::Value(name), "to whom it is given")],
+        ..subject.violation(Anchor::Value(role), message)
     });
     found
 }

@@ -5,7 +5,7 @@ use rustc_hash::FxHashSet;
 use super::roles;
 use crate::finding::Violation;
 use crate::manifest::{ObjectSet, access};
-use crate::rule::{Mark, Params, Target, for_each_subject};
+use crate::rule::{Anchor, Params, Target, for_each_subject};
 
 pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
     let bindings = set
@@ -34,7 +34,7 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
         let message = format!("{} `{}` grants everything {what}", role.kind, role.name);
         out.push(Violation {
             case: case.map(Into::into),
-            ..subject.violation(Mark::Value(groups), message)
+            ..subject.violation(Anchor::Value(groups), message)
         });
     });
 }

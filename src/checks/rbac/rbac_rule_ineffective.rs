@@ -5,7 +5,7 @@ use std::borrow::Cow;
 use super::{built_in, roles};
 use crate::finding::Violation;
 use crate::manifest::access;
-use crate::rule::{Mark, Subject, of_case};
+use crate::rule::{Anchor, Subject, of_case};
 use crate::value::near::nearest;
 use crate::value::placeholder;
 use crate::yaml::Node;
@@ -19,7 +19,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
         let message = format!(
             "`resourceNames` knows no patterns: this is about an object called `{pattern}`, and there is none"
         );
-        let violation = subject.violation(Mark::Value(name), message);
+        let violation = subject.violation(Anchor::Value(name), message);
         out.push(of_case("resource-name", violation));
         return;
     }
@@ -115,7 +115,7 @@ impl<'t> Rule<'t> {
         let message = format!("no API group is called `{name}`, so this grants nothing: {meant}");
         Some(of_case(
             "api-group",
-            subject.violation(Mark::Value(node), message),
+            subject.violation(Anchor::Value(node), message),
         ))
     }
 
@@ -154,7 +154,7 @@ impl<'t> Rule<'t> {
         );
         Some(of_case(
             "wrong-group",
-            subject.violation(Mark::Value(first), message),
+            subject.violation(Anchor::Value(first), message),
         ))
     }
 
@@ -175,7 +175,7 @@ impl<'t> Rule<'t> {
                 );
                 return Some(of_case(
                     "resource",
-                    subject.violation(Mark::Value(*resource), message),
+                    subject.violation(Anchor::Value(*resource), message),
                 ));
             }
             let near =
@@ -193,7 +193,7 @@ impl<'t> Rule<'t> {
             );
             Some(of_case(
                 "subresource",
-                subject.violation(Mark::Value(*resource), message),
+                subject.violation(Anchor::Value(*resource), message),
             ))
         };
         self.resources.iter().filter_map(misspelled).collect()
@@ -213,7 +213,7 @@ impl<'t> Rule<'t> {
         );
         Some(of_case(
             "cluster-scoped",
-            subject.violation(Mark::Value(resource), message),
+            subject.violation(Anchor::Value(resource), message),
         ))
     }
 
@@ -243,7 +243,7 @@ impl<'t> Rule<'t> {
         let message = "`create` cannot be restricted by `resourceNames`, so it grants nothing";
         Some(of_case(
             "resource-name",
-            subject.violation(Mark::Value(create), message),
+            subject.violation(Anchor::Value(create), message),
         ))
     }
 }
@@ -323,6 +323,6 @@ fn unknown_verb<'t>(subject: &Subject<'_, 't>, node: Node<'t>) -> Option<Violati
     let message = format!("no verb is called `{verb}`, so it grants nothing{hint}");
     Some(of_case(
         "verb",
-        subject.violation(Mark::Value(node), message),
+        subject.violation(Anchor::Value(node), message),
     ))
 }

@@ -5,7 +5,7 @@ use crate::checks::security::account::Accounts;
 use crate::finding::Violation;
 use crate::manifest::access;
 use crate::manifest::{ObjectSet, Workload};
-use crate::rule::{Mark, Params, Subject, Target, for_each_subject};
+use crate::rule::{Anchor, Params, Subject, Target, for_each_subject};
 use crate::yaml::Node;
 
 pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
@@ -37,11 +37,11 @@ fn judge<'t>(
     }
     let message = format!("{} `{}` carries {}", object.kind, object.name, power.words);
     let mark = account.map_or(
-        Mark::Missing {
+        Anchor::Missing {
             parent: workload.pod.spec,
             field: "serviceAccountName",
         },
-        Mark::Value,
+        Anchor::Value,
     );
     let labels = reach.way(power);
     Some(Violation {

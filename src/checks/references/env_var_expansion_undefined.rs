@@ -4,7 +4,7 @@ use std::borrow::Cow;
 
 use crate::finding::Violation;
 use crate::manifest::ObjectSet;
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 use crate::span::Span;
 use crate::value::placeholder;
 use crate::yaml::Node;
@@ -41,7 +41,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
                 continue;
             }
             let later = names[at..].iter().position(|other| *other == name);
-            let mark = Mark::Bytes { node: value, span };
+            let mark = Anchor::Bytes { node: value, span };
             out.push(match later {
                 Some(_) => Violation {
                     case: Some("later".into()),
@@ -62,13 +62,17 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
     for word in words {
         for (name, span) in expansions(word) {
             if !names.contains(&name.as_str().into()) && !imported.may_have(&name) {
-                out.push(undefined(subject, Mark::Bytes { node: word, span }, &name));
+                out.push(undefined(
+                    subject,
+                    Anchor::Bytes { node: word, span },
+                    &name,
+                ));
             }
         }
     }
 }
 
-fn undefined<'t>(subject: &Subject<'_, 't>, mark: Mark<'_, 't>, name: &str) -> Violation {
+fn undefined<'t>(subject: &Subject<'_, 't>, mark: Anchor<'_, 't>, name: &str) -> Violation {
     Violation {
         case: Some("undefined".into()),
         ..subject.violation(

@@ -7,7 +7,7 @@ use super::{MOST_COMPARED, MOST_OF_A_NAME};
 use crate::finding::{Confidence, Severity, Violation};
 use crate::manifest::Object;
 use crate::manifest::graph::Wanted;
-use crate::rule::{Mark, Subject, label_in};
+use crate::rule::{Anchor, Subject, label_in};
 use crate::value::placeholder;
 use crate::yaml::Node;
 
@@ -91,7 +91,7 @@ fn on_gateway<'t>(
         label_in(
             subject.set,
             other,
-            Mark::Value(at),
+            Anchor::Value(at),
             "the listeners are here",
         )
     };
@@ -112,7 +112,7 @@ fn on_gateway<'t>(
             case: Some("section".into()),
             labels: vec![label(place)],
             ..subject.violation(
-                Mark::Value(section),
+                Anchor::Value(section),
                 format!("Gateway `{name}` has no listener `{own}`"),
             )
         });
@@ -130,7 +130,7 @@ fn on_gateway<'t>(
         labels: vec![label(place)],
         help: Some("let the listener take them: `allowedRoutes: {namespaces: {from: All}}`, or a `Selector`".to_owned()),
         ..subject.violation(
-            Mark::Value(node),
+            Anchor::Value(node),
             format!("Gateway `{name}` takes routes of its own namespace `{there}` only"),
         )
     })
@@ -164,7 +164,7 @@ fn to_service<'t>(
     let label = label_in(
         subject.set,
         *other,
-        Mark::Value(ports.unwrap_or(graph.name_of(*other).node)),
+        Anchor::Value(ports.unwrap_or(graph.name_of(*other).node)),
         "its ports are here",
     );
     if let Some(port) = backend.get("port") {
@@ -178,7 +178,7 @@ fn to_service<'t>(
                 case: Some("port".into()),
                 labels: vec![label],
                 ..subject.violation(
-                    Mark::Value(port),
+                    Anchor::Value(port),
                     format!("Service `{name}` has no port `{wanted}`"),
                 )
             });
@@ -197,11 +197,11 @@ fn to_service<'t>(
         labels: vec![label_in(
             subject.set,
             *other,
-            Mark::Value(graph.name_of(*other).node),
+            Anchor::Value(graph.name_of(*other).node),
             "the Service is here",
         )],
         ..subject.violation(
-            Mark::Value(node),
+            Anchor::Value(node),
             format!(
                 "no ReferenceGrant of namespace `{there}` lets the route reach Service `{name}`"
             ),

@@ -3,7 +3,7 @@
 use super::missing::missing;
 use crate::finding::{Severity, Violation};
 use crate::manifest::graph::Wanted;
-use crate::rule::{Mark, Subject, of_case};
+use crate::rule::{Anchor, Subject, of_case};
 use crate::yaml::Node;
 
 pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
@@ -20,7 +20,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
         } else {
             "scaleTargetRef"
         };
-        let mark = Mark::Missing {
+        let mark = Anchor::Missing {
             parent: parent.unwrap_or(subject.node),
             field,
         };

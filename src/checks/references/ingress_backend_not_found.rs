@@ -5,7 +5,7 @@ use super::{MOST_COMPARED, MOST_OF_A_NAME};
 use crate::finding::Violation;
 use crate::manifest::Object;
 use crate::manifest::graph::Wanted;
-use crate::rule::{Mark, Subject, label_in};
+use crate::rule::{Anchor, Subject, label_in};
 use crate::value::placeholder;
 use crate::yaml::Node;
 
@@ -77,14 +77,14 @@ fn judge<'t>(
     let label = label_in(
         subject.set,
         *first,
-        Mark::Value(ports.unwrap_or(graph.name_of(*first).node)),
+        Anchor::Value(ports.unwrap_or(graph.name_of(*first).node)),
         "its ports are here",
     );
     Some(Violation {
         case: Some("port".into()),
         labels: vec![label],
         ..subject.violation(
-            Mark::Value(port),
+            Anchor::Value(port),
             format!("Service `{name}` has no port `{text}`"),
         )
     })

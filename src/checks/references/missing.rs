@@ -4,8 +4,8 @@ use std::sync::Arc;
 
 use crate::finding::{Confidence, ObjectName, Severity, Violation};
 use crate::manifest::ObjectSet;
-use crate::manifest::graph::{Absence, Wanted};
-use crate::rule::{Mark, label_in, violation_in};
+use crate::manifest::graph::{MissingReason, Wanted};
+use crate::rule::{Anchor, label_in, violation_in};
 use crate::value::placeholder;
 use crate::yaml::Node;
 
@@ -22,13 +22,13 @@ pub(in crate::checks) fn missing<'t>(
         return None;
     }
     let absence = set.graph().absence(wanted)?;
-    let violation = |message| violation_in(set, index, Mark::Value(node), message);
+    let violation = |message| violation_in(set, index, Anchor::Value(node), message);
     let label = |other: usize, message: String| {
         let end = set.graph().name_of(other);
-        vec![label_in(set, other, Mark::Value(end.node), message)]
+        vec![label_in(set, other, Anchor::Value(end.node), message)]
     };
     let violation = match absence {
-        Absence::Misspelled(near) => {
+        MissingReason::Misspelled(near) => {
             let other = &set.objects[near].name;
             let message = format!("{kind} `{name}` does not exist; did you mean `{other}`?");
             Violation {
@@ -38,7 +38,7 @@ pub(in crate::checks) fn missing<'t>(
                 ..violation(message)
             }
         }
-        Absence::Complete => {
+        MissingReason::Complete => {
             let cluster = &set.cluster.name;
             let message = format!("{kind} `{name}` does not exist in cluster `{cluster}`");
             Violation {
@@ -46,14 +46,14 @@ pub(in crate::checks) fn missing<'t>(
                 ..violation(message)
             }
         }
-        Absence::Outlier(other) => Violation {
+        MissingReason::Outlier(other) => Violation {
             case: Some("object".into()),
             confidence: Confidence::Likely,
             severity: Some(Severity::Warning),
             labels: label(other, format!("another {kind} of the namespace is here")),
             ..violation(format!("{kind} `{name}` is in none of the files"))
         },
-        Absence::Unknown => Violation {
+        MissingReason::Unknown => Violation {
             case: Some("object".into()),
             confidence: Confidence::Possible,
             severity: Some(Severity::Info),

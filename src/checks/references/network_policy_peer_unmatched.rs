@@ -4,7 +4,7 @@ use super::MOST_COMPARED;
 use super::unmatched::is_open;
 use crate::finding::{Confidence, Violation};
 use crate::manifest::{Object, Selector};
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 use crate::yaml::Node;
 
 /// Namespaces that every cluster has.
@@ -49,7 +49,7 @@ fn pod<'t>(subject: &Subject<'_, 't>, policy: &Object<'_>, node: Node<'t>) -> Op
         } else {
             Confidence::Likely
         },
-        ..subject.violation(Mark::Value(node), "no pod of the files is this peer")
+        ..subject.violation(Anchor::Value(node), "no pod of the files is this peer")
     })
 }
 
@@ -76,7 +76,10 @@ fn namespace<'t>(subject: &Subject<'_, 't>, node: Node<'t>) -> Option<Violation>
         } else {
             Confidence::Likely
         },
-        ..subject.violation(Mark::Value(node), "no namespace of the files is this peer")
+        ..subject.violation(
+            Anchor::Value(node),
+            "no namespace of the files is this peer",
+        )
     })
 }
 

@@ -7,7 +7,7 @@ use super::missing::{missing, name_of};
 use crate::finding::{Confidence, Severity, Violation};
 use crate::manifest::Object;
 use crate::manifest::graph::{Wanted, is_usual_class};
-use crate::rule::{Mark, Subject, label_in};
+use crate::rule::{Anchor, Subject, label_in};
 use crate::yaml::Node;
 
 /// A place that names an object.
@@ -64,7 +64,7 @@ fn judge<'t>(subject: &Subject<'_, 't>, index: usize, named: &Named<'t>) -> Opti
             let label = label_in(
                 set,
                 other,
-                Mark::Value(set.graph().name_of(other).node),
+                Anchor::Value(set.graph().name_of(other).node),
                 format!("{kind} `{name}` is here"),
             );
             return Some(Violation {
@@ -74,7 +74,7 @@ fn judge<'t>(subject: &Subject<'_, 't>, index: usize, named: &Named<'t>) -> Opti
                 labels: vec![label],
                 help: Some(format!("say `kind: {kind}`")),
                 ..subject.violation(
-                    Mark::Value(named.node),
+                    Anchor::Value(named.node),
                     format!(
                         "{} `{name}` does not exist; `{name}` is a {kind}",
                         named.kind

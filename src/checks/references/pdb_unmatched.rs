@@ -3,7 +3,7 @@
 use super::unmatched::unmatched;
 use crate::finding::Violation;
 use crate::manifest::Selector;
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 
 pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
     let Some(spec) = subject.node.get("spec") else {
@@ -13,7 +13,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
         None => out.push(Violation {
             case: Some("selector-missing".into()),
             ..subject.violation(
-                Mark::Missing {
+                Anchor::Missing {
                     parent: spec,
                     field: "selector",
                 },

@@ -5,7 +5,7 @@ use super::{MOST_COMPARED, MOST_OF_A_NAME};
 use crate::finding::Violation;
 use crate::manifest::Object;
 use crate::manifest::graph::{Reference, Referent, Wanted};
-use crate::rule::{Mark, Subject, label_in};
+use crate::rule::{Anchor, Subject, label_in};
 use crate::value::placeholder;
 use crate::yaml::Node;
 
@@ -52,12 +52,12 @@ fn judge<'t>(
         let is_lacking = named.iter().all(|(_, object)| lacks(object, &key));
         let is_known = !placeholder::is_unknown(&key) && !graph.is_made(wanted);
         if is_lacking && is_known && !graph.is_patched_at(*first) {
-            let label = label_in(set, *first, Mark::Key(mark), "its keys are here");
+            let label = label_in(set, *first, Anchor::Key(mark), "its keys are here");
             let message = format!("{} `{name}` has no key `{key}`", wanted.kind);
             out.push(Violation {
                 case: Some("key".into()),
                 labels: vec![label],
-                ..subject.violation(Mark::Value(node), message)
+                ..subject.violation(Anchor::Value(node), message)
             });
         }
     }

@@ -4,7 +4,7 @@ use rustc_hash::FxHashMap;
 
 use crate::finding::{Severity, Violation};
 use crate::manifest::{Object, ObjectSet};
-use crate::rule::{Mark, Params, label_in, violation_in};
+use crate::rule::{Anchor, Params, label_in, violation_in};
 use crate::value::placeholder;
 
 pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
@@ -77,9 +77,14 @@ fn violation(set: &ObjectSet<'_>, earlier: usize, index: usize) -> Violation {
         labels: vec![label_in(
             set,
             earlier,
-            Mark::Value(graph.name_of(earlier).node),
+            Anchor::Value(graph.name_of(earlier).node),
             "the first one is here",
         )],
-        ..violation_in(set, index, Mark::Value(graph.name_of(index).node), message)
+        ..violation_in(
+            set,
+            index,
+            Anchor::Value(graph.name_of(index).node),
+            message,
+        )
     }
 }

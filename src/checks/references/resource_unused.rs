@@ -11,7 +11,7 @@ use crate::finding::{Confidence, Severity, Violation};
 use crate::manifest::access::{self, Request};
 use crate::manifest::graph::Wanted;
 use crate::manifest::{Object, ObjectSet};
-use crate::rule::{Mark, Params, label_in, violation_in};
+use crate::rule::{Anchor, Params, label_in, violation_in};
 use crate::value::placeholder;
 use crate::yaml::Node;
 
@@ -155,7 +155,7 @@ fn violation(set: &ObjectSet<'_>, index: usize, case: &str, message: String) -> 
     let label = label_in(
         set,
         other.index,
-        Mark::Value(graph.name_of(other.index).node),
+        Anchor::Value(graph.name_of(other.index).node),
         "other pods of the namespace are here",
     );
     Some(Violation {
@@ -171,6 +171,11 @@ fn violation(set: &ObjectSet<'_>, index: usize, case: &str, message: String) -> 
             Severity::Info
         }),
         labels: vec![label],
-        ..violation_in(set, index, Mark::Value(graph.name_of(index).node), message)
+        ..violation_in(
+            set,
+            index,
+            Anchor::Value(graph.name_of(index).node),
+            message,
+        )
     })
 }

@@ -4,7 +4,7 @@ use super::missing::{missing, name_of};
 use crate::finding::{Confidence, Severity, Violation};
 use crate::manifest::Object;
 use crate::manifest::graph::Wanted;
-use crate::rule::{Mark, Subject, label_in};
+use crate::rule::{Anchor, Subject, label_in};
 use crate::yaml::Node;
 
 const GROUP: &str = "rbac.authorization.k8s.io";
@@ -91,13 +91,13 @@ fn role<'t>(subject: &Subject<'_, 't>, index: usize, object: &Object<'t>) -> Opt
         labels: vec![label_in(
             subject.set,
             other,
-            Mark::Value(graph.name_of(other).node),
+            Anchor::Value(graph.name_of(other).node),
             format!("the one of namespace `{there}` is here"),
         )],
         absent: Some(name_of(wanted).into()),
         help: Some("put the role into the namespace of the binding, or bind a ClusterRole".to_owned()),
         ..subject.violation(
-            Mark::Value(node),
+            Anchor::Value(node),
             format!("Role `{name}` is in namespace `{there}`, and a binding reaches those of its own only"),
         )
     })

@@ -6,7 +6,7 @@ use super::missing::missing;
 use super::{MOST_COMPARED, pod};
 use crate::finding::{Severity, Violation};
 use crate::manifest::Object;
-use crate::manifest::graph::{Absence, Referent, Wanted};
+use crate::manifest::graph::{MissingReason, Referent, Wanted};
 use crate::rule::Subject;
 use crate::yaml::Node;
 
@@ -24,7 +24,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
             name: &node.text(),
         };
         // Names are alike by chance; what is meant has what is needed.
-        if let Some(Absence::Misspelled(near)) = subject.set.graph().absence(wanted)
+        if let Some(MissingReason::Misspelled(near)) = subject.set.graph().absence(wanted)
             && !is_fit(case, &subject.set.objects[near])
         {
             continue;

@@ -2,7 +2,7 @@
 
 use crate::finding::Violation;
 use crate::manifest::Selector;
-use crate::rule::{Mark, Subject, of_case};
+use crate::rule::{Anchor, Subject, of_case};
 use crate::value::placeholder;
 use crate::yaml::Node;
 
@@ -11,7 +11,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
         return;
     };
     if subject.node.at("/spec/selector").is_none() && object.group() == "apps" {
-        let mark = Mark::Missing {
+        let mark = Anchor::Missing {
             parent: subject.node.get("spec").unwrap_or(subject.node),
             field: "selector",
         };
@@ -68,8 +68,8 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
     let asked = wrong.and_then(|(key, _)| map?.get(key)).unwrap_or(node);
     let place = place(template);
     let own = wrong.and_then(|(key, _)| labels?.get(key));
-    let asked = subject.label(Mark::Value(asked), "the selector asks here");
-    let own = own.map(|own| subject.label(Mark::Value(own), "its pods have this"));
+    let asked = subject.label(Anchor::Value(asked), "the selector asks here");
+    let own = own.map(|own| subject.label(Anchor::Value(own), "its pods have this"));
     out.push(Violation {
         labels: [asked].into_iter().chain(own).collect(),
         ..subject.violation(place, message)
@@ -77,11 +77,11 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
 }
 
 /// The labels of the template, or the nearest place to where they would be: what the API server names.
-fn place(template: Node<'_>) -> Mark<'static, '_> {
-    let missing = |parent, field| Mark::Missing { parent, field };
+fn place(template: Node<'_>) -> Anchor<'static, '_> {
+    let missing = |parent, field| Anchor::Missing { parent, field };
     match template.get("metadata") {
         Some(metadata) => match metadata.get("labels") {
-            Some(labels) => Mark::Value(labels),
+            Some(labels) => Anchor::Value(labels),
             None => missing(metadata, "labels"),
         },
         None => missing(template, "metadata"),

@@ -4,7 +4,7 @@ use super::MOST_COMPARED;
 use super::alternatives::unless_alternatives;
 use crate::finding::{Severity, Violation};
 use crate::manifest::{Selector, Workload};
-use crate::rule::{Mark, Subject, label_in};
+use crate::rule::{Anchor, Subject, label_in};
 use crate::yaml::Node;
 
 /// Controllers that keep a number of pods.
@@ -55,11 +55,11 @@ fn mutual<'t>(subject: &Subject<'_, 't>, own: Workload<'_, 't>) -> Option<Violat
         labels: vec![label_in(
             set,
             other.index,
-            Mark::Value(set.graph().name_of(other.index).node),
+            Anchor::Value(set.graph().name_of(other.index).node),
             format!("{what} is here"),
         )],
         ..subject.violation(
-            Mark::Value(node),
+            Anchor::Value(node),
             format!("the selector chooses the pods of {what}, too, and that one's these"),
         )
     };
@@ -115,7 +115,7 @@ fn mixed<'t>(subject: &Subject<'_, 't>, index: usize) -> Option<Violation> {
             "the pods of {} `{}`",
             workload.object.kind, workload.object.name
         );
-        label_in(set, index, Mark::Value(node), words)
+        label_in(set, index, Anchor::Value(node), words)
     };
     Some(Violation {
         case: Some("service".into()),
@@ -125,7 +125,7 @@ fn mixed<'t>(subject: &Subject<'_, 't>, index: usize) -> Option<Violation> {
             label(other.index, edge.to.node, other),
         ],
         ..subject.violation(
-            Mark::Value(edge.from.node),
+            Anchor::Value(edge.from.node),
             format!(
                 "the Service mixes the pods of `{}` and `{}`, which have different ports",
                 first.object.name, other.object.name

@@ -3,7 +3,7 @@
 use super::unmatched::unmatched;
 use crate::finding::Violation;
 use crate::manifest::{Object, Selector};
-use crate::rule::{Mark, Subject, of_case};
+use crate::rule::{Anchor, Subject, of_case};
 use crate::yaml::Node;
 
 pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
@@ -43,7 +43,7 @@ fn unserved(subject: &Subject<'_, '_>) -> Option<Violation> {
     if written.next().is_some() || slices.any(|(_, slice)| is_of_it(slice)) {
         return None;
     }
-    let mark = Mark::Missing {
+    let mark = Anchor::Missing {
         parent: subject.node.get("spec").unwrap_or(subject.node),
         field: "selector",
     };

@@ -5,7 +5,7 @@ use std::borrow::Cow;
 use super::MOST_COMPARED;
 use crate::finding::{Severity, Violation};
 use crate::manifest::Workload;
-use crate::rule::{Mark, Subject, label_in};
+use crate::rule::{Anchor, Subject, label_in};
 use crate::yaml::Node;
 
 pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
@@ -41,10 +41,10 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
         labels: vec![label_in(
             subject.set,
             workload.index,
-            Mark::Value(edge.to.node),
+            Anchor::Value(edge.to.node),
             "the labels of its pods",
         )],
-        ..subject.violation(Mark::Value(edge.from.node), message)
+        ..subject.violation(Anchor::Value(edge.from.node), message)
     });
 }
 

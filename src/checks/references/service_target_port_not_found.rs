@@ -5,7 +5,7 @@ use std::borrow::Cow;
 use super::MOST_COMPARED;
 use crate::finding::{Confidence, Severity, Violation};
 use crate::manifest::{Role, Workload};
-use crate::rule::{Mark, Subject, label_in};
+use crate::rule::{Anchor, Subject, label_in};
 use crate::value::placeholder;
 use crate::yaml::Node;
 
@@ -38,7 +38,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
         let label = label_in(
             subject.set,
             workload.index,
-            Mark::Value(*labels),
+            Anchor::Value(*labels),
             format!(
                 "the pods of {} `{}`",
                 workload.object.kind, workload.object.name
@@ -66,7 +66,7 @@ fn judge<'t>(
     };
     let message =
         |what: &str| format!("{what} `{text}` is no port of the pods that the Service selects");
-    let violation = |message| subject.violation(Mark::Value(target), message);
+    let violation = |message| subject.violation(Anchor::Value(target), message);
     if text.parse::<u16>().is_ok() {
         return has_ports().then(|| Violation {
             case: Some("numeric".into()),

@@ -4,7 +4,7 @@ use super::missing::missing;
 use crate::finding::{Severity, Violation};
 use crate::manifest::graph::Wanted;
 use crate::manifest::{Object, Selector, Workload};
-use crate::rule::{Mark, Subject, label_in, of_case};
+use crate::rule::{Anchor, Subject, label_in, of_case};
 use crate::yaml::Node;
 
 pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
@@ -13,7 +13,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
     };
     let named = subject.node.at("/spec/serviceName");
     let Some(node) = named.filter(|name| !name.text().is_empty()) else {
-        let mark = Mark::Missing {
+        let mark = Anchor::Missing {
             parent: subject.node.get("spec").unwrap_or(subject.node),
             field: "serviceName",
         };
@@ -35,13 +35,20 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
         out.extend(found.map(|found| milder(subject, workload, &name, found)));
         return;
     };
-    let label = |node| label_in(subject.set, other, Mark::Value(node), "the Service is here");
+    let label = |node| {
+        label_in(
+            subject.set,
+            other,
+            Anchor::Value(node),
+            "the Service is here",
+        )
+    };
     if let Some(selector) = stranger(service, workload) {
         out.push(Violation {
             case: Some("selector".into()),
             labels: vec![label(selector)],
             ..subject.violation(
-                Mark::Value(node),
+                Anchor::Value(node),
                 format!("Service `{name}` does not select the pods of the StatefulSet: they get no DNS names"),
             )
         });
@@ -54,7 +61,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
             severity: Some(Severity::Info),
             labels: vec![label(graph.name_of(other).node)],
             ..subject.violation(
-                Mark::Value(node),
+                Anchor::Value(node),
                 format!("Service `{name}` is not headless: the pods get no DNS names"),
             )
         });

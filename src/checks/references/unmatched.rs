@@ -4,7 +4,7 @@ use super::missing::name_of;
 use crate::finding::{Confidence, Severity, Violation};
 use crate::manifest::Selector;
 use crate::manifest::graph::{NearMiss, Wanted, pods_with};
-use crate::rule::{Mark, Subject, label_in};
+use crate::rule::{Anchor, Subject, label_in};
 use crate::value::placeholder;
 use crate::yaml::Node;
 
@@ -59,7 +59,7 @@ pub(super) fn unmatched<'t>(
     if let Some(near) = graph.nearly_chosen(selector, namespace) {
         return Some(misspelled(subject, node, map, near));
     }
-    let mark = Mark::Value(node);
+    let mark = Anchor::Value(node);
     let kind = &object.kind;
     let is_hidden = graph.makes_pods() || graph.has_hole() || graph.is_patched_at(index);
     let Some(inhabitant) = graph.inhabitant(namespace).filter(|_| !is_hidden) else {
@@ -75,7 +75,7 @@ pub(super) fn unmatched<'t>(
     let own = label_in(
         subject.set,
         inhabitant.index,
-        Mark::Value(graph.name_of(inhabitant.index).node),
+        Anchor::Value(graph.name_of(inhabitant.index).node),
         "other pods of the namespace are here",
     );
     // Deployments and their Services may stand in folders of their own.
@@ -122,13 +122,13 @@ fn misspelled<'t>(
         labels: vec![label_in(
             subject.set,
             near.workload.index,
-            Mark::Value(near.label),
+            Anchor::Value(near.label),
             format!("the pods of {} `{}`", workload.kind, workload.name),
         )],
         help: Some(format!(
             "ask for the label that the pods have: `{key}: {own}`"
         )),
-        ..subject.violation(Mark::Value(asked), message)
+        ..subject.violation(Anchor::Value(asked), message)
     }
 }
 

@@ -8,8 +8,8 @@ use super::registries::{Pull, Registries, Registry};
 use super::release;
 use super::way::title;
 use crate::finding::{Confidence, Label};
-use crate::manifest::{Via, Workload, WorkloadRole};
-use crate::rule::{Mark, label_in};
+use crate::manifest::{HopKind, Workload, WorkloadRole};
+use crate::rule::{Anchor, label_in};
 use crate::yaml::Node;
 
 /// Why the workload that pulls must run before the registry can serve it.
@@ -78,9 +78,11 @@ fn by_role(registries: &Registries<'_, '_>, pull: &Pull<'_>, role: WorkloadRole)
                 .addresses
                 .iter()
                 .flat_map(|(_, address)| &address.hops);
-            let hop = hops.into_iter().find(|hop| hop.via == Via::LoadBalancer)?;
+            let hop = hops
+                .into_iter()
+                .find(|hop| hop.via == HopKind::LoadBalancer)?;
             let words = "the registry's address is a load balancer's";
-            let label = label_in(set, hop.end.object, Mark::Value(hop.end.node), words);
+            let label = label_in(set, hop.end.object, Anchor::Value(hop.end.node), words);
             Some(Need::likely("the load balancer", Some(label)))
         }
         WorkloadRole::Storage => storage::drives(registries, registry, object),
@@ -109,7 +111,7 @@ fn controller<'t>(
         .addresses
         .iter()
         .filter_map(|(_, address)| address.hops.first());
-    let hop = hops.find(|hop| hop.via == Via::Host)?;
+    let hop = hops.find(|hop| hop.via == HopKind::Host)?;
     let route = &graph.set.objects[hop.end.object];
     let class = route.root.at("/spec/ingressClassName");
     let class = class.or_else(|| {
@@ -127,7 +129,7 @@ fn controller<'t>(
     };
     let node = class.unwrap_or(hop.end.node);
     let words = format!("{} is served by it", title(route));
-    let because = label_in(graph.set, hop.end.object, Mark::Value(node), words);
+    let because = label_in(graph.set, hop.end.object, Anchor::Value(node), words);
     Some(Need {
         who: "the ingress controller",
         because: Some(because),

@@ -6,7 +6,7 @@ use rustc_hash::FxHashSet;
 
 use crate::finding::{Confidence, Violation};
 use crate::manifest::ObjectSet;
-use crate::rule::{Mark, Params, Subject, Target, for_each_subject};
+use crate::rule::{Anchor, Params, Subject, Target, for_each_subject};
 use crate::value::{ImageReference, placeholder};
 use crate::yaml::Node;
 
@@ -90,9 +90,9 @@ fn judge<'t>(
 }
 
 /// The bytes of the host.
-fn mark<'t>(node: Node<'t>, text: &str, host: &str) -> Mark<'static, 't> {
-    match Mark::end_of(node, text, text.len()) {
-        Mark::Bytes { node, span } => Mark::Bytes {
+fn mark<'t>(node: Node<'t>, text: &str, host: &str) -> Anchor<'static, 't> {
+    match Anchor::end_of(node, text, text.len()) {
+        Anchor::Bytes { node, span } => Anchor::Bytes {
             node,
             span: crate::span::Span::new(span.start as usize, span.start as usize + host.len()),
         },

@@ -2,7 +2,7 @@
 
 use super::prefix::{begins_with, name_in_full};
 use crate::finding::Violation;
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 use crate::value::ImageReference;
 use crate::yaml::Node;
 
@@ -29,10 +29,10 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
 }
 
 /// The registry of an image, if it is written; else all of it.
-pub(super) fn registry_mark<'t>(node: Node<'t>, text: &str) -> Mark<'static, 't> {
+pub(super) fn registry_mark<'t>(node: Node<'t>, text: &str) -> Anchor<'static, 't> {
     let host = ImageReference::parse(text).and_then(|image| image.host);
     let length = host.and_then(|_| text.find('/'));
-    length.map_or(Mark::Value(node), |length| {
-        Mark::start_of(node, text, length)
+    length.map_or(Anchor::Value(node), |length| {
+        Anchor::start_of(node, text, length)
     })
 }

@@ -6,7 +6,7 @@ use serde_json::{Map, Value};
 use super::prefix::{begins_with, name_in_full};
 use crate::finding::{Applicability, Edit, Fix, Violation};
 use crate::manifest::{Image, ObjectSet, images_of_pods};
-use crate::rule::{Mark, Params, label_in, violation_in};
+use crate::rule::{Anchor, Params, label_in, violation_in};
 use crate::span::Location;
 use crate::value::ImageReference;
 
@@ -137,16 +137,16 @@ fn of_group<'t>(
 }
 
 /// The prefix, as far as it is written.
-fn mark<'t>(image: &Image<'t>, prefix: &str) -> Mark<'static, 't> {
+fn mark<'t>(image: &Image<'t>, prefix: &str) -> Anchor<'static, 't> {
     let written = image.text.starts_with(prefix);
     let implied = prefix
         .strip_prefix("docker.io/")
         .filter(|rest| image.text.starts_with(rest));
     let length = implied.map_or(prefix.len(), str::len);
     if written || implied.is_some() {
-        Mark::start_of(image.node, &image.text, length)
+        Anchor::start_of(image.node, &image.text, length)
     } else {
-        Mark::Value(image.node)
+        Anchor::Value(image.node)
     }
 }
 
@@ -154,7 +154,7 @@ fn mark<'t>(image: &Image<'t>, prefix: &str) -> Mark<'static, 't> {
 fn fix<'t>(set: &ObjectSet<'t>, images: &[Image<'t>], prefix: &str, now: &str) -> Fix {
     let marks = images.iter().map(|image| (image, mark(image, prefix)));
     let edits = marks.filter_map(|(image, mark)| match mark {
-        Mark::Bytes { span, .. } => Some(Edit {
+        Anchor::Bytes { span, .. } => Some(Edit {
             location: Location {
                 source: set.objects[image.object].source,
                 span,

@@ -6,7 +6,7 @@
 mod text;
 
 use crate::manifest::ObjectSet;
-use crate::rule::{Mark, Spot};
+use crate::rule::{Anchor, ViolationSite};
 use crate::yaml::Node;
 
 /// Everything that nodes are told.
@@ -14,9 +14,9 @@ use crate::yaml::Node;
 pub(super) struct NodeConfig<'t> {
     pub(super) mirrors: Vec<Mirror<'t>>,
     /// Where the identity of a host is not verified, with the host.
-    pub(super) unverified: Vec<(String, Spot<'t>)>,
+    pub(super) unverified: Vec<(String, ViolationSite<'t>)>,
     /// Where nodes are told to share images with each other.
-    pub(super) embedded: Option<Spot<'t>>,
+    pub(super) embedded: Option<ViolationSite<'t>>,
     /// Whether they have images before they start.
     pub(super) has_preloaded_images: bool,
 }
@@ -27,9 +27,9 @@ pub(super) struct Mirror<'t> {
     /// The registry; `*` for all, empty where the file does not say.
     pub(super) host: String,
     /// The URLs of the mirrors.
-    pub(super) endpoints: Vec<(String, Spot<'t>)>,
+    pub(super) endpoints: Vec<(String, ViolationSite<'t>)>,
     /// Where nodes are told not to ask the registry itself.
-    pub(super) no_fallback: Option<Spot<'t>>,
+    pub(super) no_fallback: Option<ViolationSite<'t>>,
 }
 
 /// Where a mapping of registries stands in a document that is about more.
@@ -56,10 +56,10 @@ impl<'t> NodeConfig<'t> {
             let Some(root) = document.root().filter(|_| document.error().is_none()) else {
                 continue;
             };
-            let at = |node| Spot {
+            let at = |node| ViolationSite {
                 source: *source,
                 object: None,
-                mark: Mark::Value(node),
+                mark: Anchor::Value(node),
             };
             config.read_document(root, &at, &mut switch);
         }
@@ -70,7 +70,7 @@ impl<'t> NodeConfig<'t> {
             if object.is("", "ConfigMap") {
                 let data = object.root.get("data").into_iter().flat_map(Node::entries);
                 for value in data {
-                    let at = |mark| Spot {
+                    let at = |mark| ViolationSite {
                         source: object.source,
                         object: Some(index),
                         mark,
@@ -86,8 +86,8 @@ impl<'t> NodeConfig<'t> {
     fn read_document(
         &mut self,
         root: Node<'t>,
-        at: &dyn Fn(Node<'t>) -> Spot<'t>,
-        switch: &mut Option<Spot<'t>>,
+        at: &dyn Fn(Node<'t>) -> ViolationSite<'t>,
+        switch: &mut Option<ViolationSite<'t>>,
     ) {
         let kind = root.get("kind").map(Node::text);
         match kind.as_deref() {
@@ -117,7 +117,11 @@ impl<'t> NodeConfig<'t> {
     }
 
     /// `mirrors` and `configs` (k3s, RKE2, Rancher) or `config` (Talos), by host.
-    fn read_registries<'d>(&mut self, registries: Node<'d>, at: &dyn Fn(Node<'d>) -> Spot<'t>) {
+    fn read_registries<'d>(
+        &mut self,
+        registries: Node<'d>,
+        at: &dyn Fn(Node<'d>) -> ViolationSite<'t>,
+    ) {
         for mirror in registries
             .get("mirrors")
             .into_iter()
@@ -135,7 +139,12 @@ impl<'t> NodeConfig<'t> {
         }
     }
 
-    fn read_mirror<'d>(&mut self, host: &str, mirror: Node<'d>, at: &dyn Fn(Node<'d>) -> Spot<'t>) {
+    fn read_mirror<'d>(
+        &mut self,
+        host: &str,
+        mirror: Node<'d>,
+        at: &dyn Fn(Node<'d>) -> ViolationSite<'t>,
+    ) {
         let lists = ["endpoint", "endpoints"]
             .into_iter()
             .filter_map(|list| mirror.get(list));
@@ -152,7 +161,12 @@ impl<'t> NodeConfig<'t> {
         });
     }
 
-    fn read_tls<'d>(&mut self, host: &str, tls: Node<'d>, at: &dyn Fn(Node<'d>) -> Spot<'t>) {
+    fn read_tls<'d>(
+        &mut self,
+        host: &str,
+        tls: Node<'d>,
+        at: &dyn Fn(Node<'d>) -> ViolationSite<'t>,
+    ) {
         let names = ["insecure_skip_verify", "insecureSkipVerify"].into_iter();
         let switches = names.filter_map(|name| tls.get(name)).filter(is_true);
         self.unverified

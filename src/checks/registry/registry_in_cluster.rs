@@ -7,7 +7,7 @@ use super::registries::{Pull, Registries};
 use super::{closure, way};
 use crate::finding::{Confidence, Severity, Violation};
 use crate::manifest::{ObjectSet, images_of_pods};
-use crate::rule::{Mark, Params, label_in, violation_in};
+use crate::rule::{Anchor, Params, label_in, violation_in};
 use crate::value::{ImageReference, placeholder};
 
 /// How many further images are shown.
@@ -71,10 +71,10 @@ fn confidence(of_address: Confidence, host: &str) -> Confidence {
 }
 
 /// The bytes of the image's host, without its port.
-pub(super) fn host_mark<'t>(pull: &Pull<'t>) -> Mark<'static, 't> {
+pub(super) fn host_mark<'t>(pull: &Pull<'t>) -> Anchor<'static, 't> {
     let text = &pull.image.text;
     let host = ImageReference::parse(text).and_then(|image| image.host);
-    Mark::start_of(pull.image.node, text, host.map_or(0, str::len))
+    Anchor::start_of(pull.image.node, text, host.map_or(0, str::len))
 }
 
 /// The image's host, with its port.
@@ -116,7 +116,7 @@ fn loopback<'t>(
         if mirrors.iter().any(|mirror| mirror.host == authority) {
             continue;
         }
-        let mark = Mark::start_of(image.node, &image.text, host.len() + 1 + port.len());
+        let mark = Anchor::start_of(image.node, &image.text, host.len() + 1 + port.len());
         if let Some(&first) = by_port.get(port) {
             let labels: &mut Vec<_> = &mut out[first].labels;
             if labels.len() < SHOWN {

@@ -3,7 +3,7 @@
 use super::node_config::is_loopback;
 use crate::finding::Violation;
 use crate::manifest::{Object, ObjectSet};
-use crate::rule::{Mark, Params, violation_in};
+use crate::rule::{Anchor, Params, violation_in};
 use crate::yaml::Node;
 
 /// Arguments that turn verification off, and the end of the image that means it by them; none for any image.
@@ -41,7 +41,7 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
                 let message = format!("`{}` turns off the verification of a registry", word.text());
                 out.push(Violation {
                     container: Some(container.name().into_owned()),
-                    ..violation_in(set, workload.index, Mark::Value(word), message)
+                    ..violation_in(set, workload.index, Anchor::Value(word), message)
                 });
             }
         }
@@ -56,14 +56,14 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
                 violation_in(
                     set,
                     index,
-                    Mark::Value(switch),
+                    Anchor::Value(switch),
                     "the registry is asked in plain text",
                 )
             }));
         }
         out.extend(argo_switch(object).map(|switch| {
             let message = "the registry is not verified";
-            violation_in(set, index, Mark::Value(switch), message)
+            violation_in(set, index, Anchor::Value(switch), message)
         }));
         if object.is("", "ConfigMap") {
             let values = object.root.get("data").into_iter().flat_map(Node::entries);
@@ -109,7 +109,7 @@ fn of_file<'t>(set: &ObjectSet<'t>, index: usize, value: Node<'t>, out: &mut Vec
         let start = value.span().start as usize + at;
         let span = crate::span::Span::new(start, start + length);
         let message = format!("`{key}` turns off the verification of a registry");
-        let mark = Mark::Bytes { node: value, span };
+        let mark = Anchor::Bytes { node: value, span };
         out.push(violation_in(set, index, mark, message));
     }
 }

@@ -9,7 +9,7 @@ use super::settings::Settings;
 use crate::finding::{Confidence, Label, Severity, Violation};
 use crate::manifest::graph::{Claim, Graph};
 use crate::manifest::{ObjectSet, VolumeTrait, Workload, makes};
-use crate::rule::{Mark, Params, label_in, of_case, violation_in};
+use crate::rule::{Anchor, Params, label_in, of_case, violation_in};
 use crate::yaml::Node;
 
 pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
@@ -78,7 +78,7 @@ fn judge<'t>(
         );
         return Some(of_case(
             "node-bound",
-            violation_in(graph.set, workload.index, Mark::Key(path), message),
+            violation_in(graph.set, workload.index, Anchor::Key(path), message),
         ));
     }
     let claim = graph.claim(workload, &volume)?;
@@ -101,7 +101,7 @@ fn node_bound<'t>(
     );
     Some(of_case(
         "node-bound",
-        violation_in(graph.set, claim.object, Mark::Value(node), message),
+        violation_in(graph.set, claim.object, Anchor::Value(node), message),
     ))
 }
 
@@ -130,11 +130,11 @@ fn one_pod<'t>(
     let replicas = spec.get("replicas");
     let count = replicas.map_or(Some(1), Node::as_i64)?;
     let mark = replicas.map_or(
-        Mark::Missing {
+        Anchor::Missing {
             parent: spec,
             field: "replicas",
         },
-        Mark::Value,
+        Anchor::Value,
     );
     let (case, message) = match count {
         1 => (
@@ -154,7 +154,7 @@ fn one_pod<'t>(
         ),
         _ => return None,
     };
-    let label: Label = label_in(graph.set, claim.object, Mark::Value(modes), "the volume");
+    let label: Label = label_in(graph.set, claim.object, Anchor::Value(modes), "the volume");
     Some(Violation {
         labels: vec![label],
         ..of_case(case, violation_in(graph.set, workload.index, mark, message))

@@ -5,7 +5,7 @@ use super::registries::Registries;
 use super::settings::Settings;
 use crate::finding::{Confidence, Label, Violation};
 use crate::manifest::{ObjectSet, Release, Workload};
-use crate::rule::{Mark, Params, label_in, violation_in};
+use crate::rule::{Anchor, Params, label_in, violation_in};
 use crate::yaml::Node;
 
 pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
@@ -51,8 +51,8 @@ fn of_release<'t>(set: &ObjectSet<'t>, index: usize, release: &Release<'t>) -> O
         return None;
     }
     let mark = match enabled {
-        Some(enabled) => Mark::Value(enabled),
-        None => Mark::Missing {
+        Some(enabled) => Anchor::Value(enabled),
+        None => Anchor::Missing {
             parent: release.value("/persistence").or(release.values)?,
             field: "persistence",
         },
@@ -75,7 +75,7 @@ fn judge<'t>(
     let directory = settings.directory.as_deref()?;
     let (case, mark, what, label) = match data(workload, settings)? {
         Data::Unmounted => {
-            let mark = Mark::Missing {
+            let mark = Anchor::Missing {
                 parent: container.node,
                 field: "volumeMounts",
             };
@@ -91,11 +91,11 @@ fn judge<'t>(
             let label = label_in(
                 set,
                 workload.index,
-                Mark::Value(mount.get("mountPath")?),
+                Anchor::Value(mount.get("mountPath")?),
                 "here are the images",
             );
             let (case, field, what) = kind(workload, volume)?;
-            (case, Mark::Key(field), what, Some(label))
+            (case, Anchor::Key(field), what, Some(label))
         }
     };
     let message = format!("registry `{name}` keeps its images (`{directory}`) in {what}");

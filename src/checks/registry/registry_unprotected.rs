@@ -8,7 +8,7 @@ use super::way::{image_of, title};
 use crate::finding::{Confidence, Label, Violation};
 use crate::manifest::graph::{Encryption, Graph};
 use crate::manifest::{ObjectSet, Workload};
-use crate::rule::{Mark, Params, label_in, violation_in};
+use crate::rule::{Anchor, Params, label_in, violation_in};
 use crate::yaml::Node;
 
 pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
@@ -50,7 +50,7 @@ fn no_tls<'t>(
         labels: labels(registries, plain, end),
         hops: 2,
         confidence: Confidence::Likely,
-        ..violation_in(set, plain.object, Mark::Value(plain.node), message)
+        ..violation_in(set, plain.object, Anchor::Value(plain.node), message)
     })
 }
 
@@ -65,8 +65,8 @@ fn labels<'t>(
     let service = format!("{} selects these pods", title(&set.objects[from.object]));
     let registry = format!("the registry is {}", title(&set.objects[exposure.member]));
     vec![
-        label_in(set, from.object, Mark::Value(from.node), service),
-        label_in(set, exposure.member, Mark::Value(image), registry),
+        label_in(set, from.object, Anchor::Value(from.node), service),
+        label_in(set, exposure.member, Anchor::Value(image), registry),
     ]
 }
 
@@ -127,14 +127,14 @@ fn no_auth<'t>(
         labels: vec![label_in(
             set,
             exposure.object,
-            Mark::Value(exposure.node),
+            Anchor::Value(exposure.node),
             way,
         )],
         confidence: Confidence::Likely,
         ..violation_in(
             set,
             workload.index,
-            Mark::Missing {
+            Anchor::Missing {
                 parent: settings.container.node,
                 field: "env",
             },

@@ -2,8 +2,8 @@
 
 use super::registries::{Pull, Registries};
 use crate::finding::Label;
-use crate::manifest::{Object, Via};
-use crate::rule::{Mark, label_in};
+use crate::manifest::{HopKind, Object};
+use crate::rule::{Anchor, label_in};
 use crate::yaml::Node;
 
 /// The places from the image to the registry, in order: a route's host, the Service, the registry.
@@ -23,7 +23,7 @@ pub(super) fn to(registries: &Registries<'_, '_>, registry: usize, address: usiz
             label_in(
                 set,
                 hop.end.object,
-                Mark::Value(hop.end.node),
+                Anchor::Value(hop.end.node),
                 words(hop.via, &what),
             )
         })
@@ -32,22 +32,22 @@ pub(super) fn to(registries: &Registries<'_, '_>, registry: usize, address: usiz
     labels.push(label_in(
         set,
         *member,
-        Mark::Value(end),
+        Anchor::Value(end),
         format!("the registry is {}", title(&set.objects[*member])),
     ));
     labels
 }
 
 /// What a place on the way from an address says, for its label.
-pub(in crate::checks) fn words(via: Via, what: &str) -> String {
+pub(in crate::checks) fn words(via: HopKind, what: &str) -> String {
     match via {
-        Via::Host => format!("{what} routes this host"),
-        Via::Backend => format!("{what} sends it on"),
-        Via::Selector => format!("{what} selects these pods"),
-        Via::ServiceAddress | Via::LoadBalancer => format!("{what} has this address"),
-        Via::NodePort => format!("{what} has this port on every node"),
-        Via::HostPort => format!("{what} has this port of its node"),
-        Via::Declared => format!("{what} is told that this is its address"),
+        HopKind::Host => format!("{what} routes this host"),
+        HopKind::Backend => format!("{what} sends it on"),
+        HopKind::Selector => format!("{what} selects these pods"),
+        HopKind::ServiceAddress | HopKind::LoadBalancer => format!("{what} has this address"),
+        HopKind::NodePort => format!("{what} has this port on every node"),
+        HopKind::HostPort => format!("{what} has this port of its node"),
+        HopKind::Declared => format!("{what} is told that this is its address"),
     }
 }
 

@@ -3,7 +3,7 @@
 use super::metrics::{Metric, metrics};
 use crate::finding::{Label, Violation};
 use crate::manifest::{Container, Role, Workload};
-use crate::rule::{Mark, Subject, label_in};
+use crate::rule::{Anchor, Subject, label_in};
 use crate::yaml::{Kind, Node};
 
 pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
@@ -49,7 +49,7 @@ fn judge<'t>(
     let first = without.first()?;
     let label = |container: &Container<'t>| -> Label {
         let parent = container.node.get("resources").unwrap_or(container.node);
-        let mark = Mark::Missing {
+        let mark = Anchor::Missing {
             parent,
             field: "requests",
         };

@@ -1,7 +1,7 @@
 //! Autoscalers whose bounds leave no room.
 
 use crate::finding::Violation;
-use crate::rule::{Mark, Subject, of_case};
+use crate::rule::{Anchor, Subject, of_case};
 
 pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
     let Some(spec) = subject.node.get("spec") else {
@@ -9,7 +9,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
     };
     let (lower, upper) = (spec.get("minReplicas"), spec.get("maxReplicas"));
     let Some(upper) = upper else {
-        let mark = Mark::Missing {
+        let mark = Anchor::Missing {
             parent: spec,
             field: "maxReplicas",
         };
@@ -42,10 +42,10 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
             ),
         )
     };
-    let label = |lower| subject.label(Mark::Value(lower), "the lower bound");
+    let label = |lower| subject.label(Anchor::Value(lower), "the lower bound");
     out.push(Violation {
         case: Some(case.into()),
         labels: lower.map(label).into_iter().collect(),
-        ..subject.violation(Mark::Value(upper), message)
+        ..subject.violation(Anchor::Value(upper), message)
     });
 }

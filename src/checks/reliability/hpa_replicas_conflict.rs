@@ -2,7 +2,7 @@
 
 use super::scale;
 use crate::finding::Violation;
-use crate::rule::{Mark, Subject, label_in};
+use crate::rule::{Anchor, Subject, label_in};
 
 pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
     let Some(workload) = subject.workload else {
@@ -29,11 +29,11 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
         );
         ("number", message)
     };
-    let target = Mark::Value(autoscaler.target.name);
+    let target = Anchor::Value(autoscaler.target.name);
     let label = label_in(subject.set, autoscaler.index, target, "scaled from here");
     out.push(Violation {
         case: Some(case.into()),
         labels: vec![label],
-        ..subject.violation(Mark::Value(node), message)
+        ..subject.violation(Anchor::Value(node), message)
     });
 }

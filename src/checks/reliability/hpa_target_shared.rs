@@ -2,7 +2,7 @@
 
 use crate::finding::{Severity, Violation};
 use crate::manifest::graph::{Autoscaler, Axis};
-use crate::rule::{Mark, Subject, label_in};
+use crate::rule::{Anchor, Subject, label_in};
 use crate::yaml::Node;
 
 use super::metrics::{self, Metric};
@@ -109,7 +109,7 @@ fn violation<'t>(
         own.target.kind,
         own.target.name.text()
     );
-    let first = Mark::Value(rival.target.name);
+    let first = Anchor::Value(rival.target.name);
     Violation {
         case: Some(case.into()),
         labels: vec![label_in(
@@ -118,6 +118,6 @@ fn violation<'t>(
             first,
             "scaled from here, too",
         )],
-        ..subject.violation(Mark::Value(own.target.name), message)
+        ..subject.violation(Anchor::Value(own.target.name), message)
     }
 }

@@ -4,7 +4,7 @@ use std::borrow::Cow;
 use std::net::IpAddr;
 
 use crate::finding::{Confidence, Severity, Violation};
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 use crate::value::placeholder;
 use crate::yaml::Node;
 
@@ -88,7 +88,7 @@ fn deep_path<'t>(subject: &Subject<'_, 't>, http: Node<'t>) -> Option<Violation>
         case: Some(case.into()),
         confidence: Confidence::Likely,
         severity,
-        ..subject.violation(Mark::Value(path), message)
+        ..subject.violation(Anchor::Value(path), message)
     })
 }
 
@@ -113,7 +113,7 @@ fn client<'t>(subject: &Subject<'_, 't>, command: Node<'t>) -> Option<Violation>
                 );
                 return Some(Violation {
                     case: Some("command".into()),
-                    ..subject.violation(Mark::Value(*node), message)
+                    ..subject.violation(Anchor::Value(*node), message)
                 });
             }
             name if HOST_CLIENTS.contains(&name) => {
@@ -199,6 +199,6 @@ fn remote<'t>(subject: &Subject<'_, 't>, case: &str, node: Node<'t>, host: &str)
     );
     Violation {
         case: Some(case.into()),
-        ..subject.violation(Mark::Value(node), message)
+        ..subject.violation(Anchor::Value(node), message)
     }
 }

@@ -3,7 +3,7 @@
 use std::borrow::Cow;
 
 use crate::finding::Violation;
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 use crate::yaml::Node;
 
 pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
@@ -31,9 +31,9 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
     let name = subject.name();
     out.push(Violation {
         case: Some(case.into()),
-        labels: vec![subject.label(Mark::Key(readiness), "the same check")],
+        labels: vec![subject.label(Anchor::Key(readiness), "the same check")],
         ..subject.violation(
-            Mark::Key(liveness),
+            Anchor::Key(liveness),
             format!("container `{name}` is restarted as soon as it is not ready: both probes ask the same"),
         )
     });

@@ -3,7 +3,7 @@
 use std::borrow::Cow;
 
 use crate::manifest::graph::{Autoscaler, Axis};
-use crate::rule::Mark;
+use crate::rule::Anchor;
 use crate::yaml::Node;
 
 /// A metric that is computed as usage divided by request.
@@ -13,7 +13,7 @@ pub(super) struct Metric<'t> {
     /// The one container that is measured; else all of them are.
     pub(super) container: Option<Cow<'t, str>>,
     /// Where it is written.
-    pub(super) mark: Mark<'static, 't>,
+    pub(super) mark: Anchor<'static, 't>,
 }
 
 /// The metrics of an autoscaler that are shares of what pods request.
@@ -42,7 +42,7 @@ fn of_horizontal<'t>(spec: Node<'t>, version: &str) -> Vec<Metric<'t>> {
         None if by_default => vec![Metric {
             resource: "cpu".into(),
             container: None,
-            mark: Mark::Missing {
+            mark: Anchor::Missing {
                 parent: spec,
                 field,
             },
@@ -50,7 +50,7 @@ fn of_horizontal<'t>(spec: Node<'t>, version: &str) -> Vec<Metric<'t>> {
         Some(field) if version == "autoscaling/v1" => vec![Metric {
             resource: "cpu".into(),
             container: None,
-            mark: Mark::Key(field),
+            mark: Anchor::Key(field),
         }],
         _ => items(spec, "metrics").filter_map(of_metric).collect(),
     }
@@ -69,7 +69,7 @@ fn of_metric(metric: Node<'_>) -> Option<Metric<'_>> {
     Some(Metric {
         resource: name.text(),
         container: source.get("container").map(Node::text),
-        mark: Mark::Value(name),
+        mark: Anchor::Value(name),
     })
 }
 
@@ -84,7 +84,7 @@ fn of_trigger(trigger: Node<'_>) -> Option<Metric<'_>> {
     (is_share && matches!(&*resource, "cpu" | "memory")).then(|| Metric {
         resource,
         container: trigger.at("/metadata/containerName").map(Node::text),
-        mark: Mark::Value(kind),
+        mark: Anchor::Value(kind),
     })
 }
 

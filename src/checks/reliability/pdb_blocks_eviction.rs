@@ -6,7 +6,7 @@
 use super::scale::{Scale, scale};
 use crate::finding::{Confidence, Severity, Violation};
 use crate::manifest::Workload;
-use crate::rule::{Mark, Subject, label_in};
+use crate::rule::{Anchor, Subject, label_in};
 use crate::value::share;
 use crate::yaml::Node;
 
@@ -41,7 +41,7 @@ fn none_may_go<'t>(subject: &Subject<'_, 't>, most: Node<'t>) -> Option<Violatio
         );
         Violation {
             case: Some("zero-unavailable".into()),
-            ..subject.violation(Mark::Value(most), message)
+            ..subject.violation(Anchor::Value(most), message)
         }
     })
 }
@@ -56,7 +56,7 @@ fn all_must_stay<'t>(subject: &Subject<'_, 't>, least: Node<'t>) -> Option<Viola
         );
         Violation {
             case: Some("all-available".into()),
-            ..subject.violation(Mark::Value(least), message)
+            ..subject.violation(Anchor::Value(least), message)
         }
     })
 }
@@ -125,7 +125,7 @@ fn too_many_must_stay<'t>(subject: &Subject<'_, 't>, least: Node<'t>) -> Option<
             // An autoscaler elsewhere may decide.
             None => Confidence::Likely,
         },
-        labels: vec![label_in(set, end.object, Mark::Value(end.node), words)],
-        ..subject.violation(Mark::Value(least), message)
+        labels: vec![label_in(set, end.object, Anchor::Value(end.node), words)],
+        ..subject.violation(Anchor::Value(least), message)
     })
 }

@@ -2,7 +2,7 @@
 
 use super::scale::scale;
 use crate::finding::{Confidence, Violation};
-use crate::rule::{Mark, Subject, label_in};
+use crate::rule::{Anchor, Subject, label_in};
 
 pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
     let (Some(workload), Some(least)) = (subject.workload, subject.params.number("min-replicas"))
@@ -37,7 +37,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
     let end = graph.name_of(workload.index);
     let label = scale.end.map(|end| {
         let words = format!("{} pods", scale.least);
-        label_in(set, end.object, Mark::Value(end.node), words)
+        label_in(set, end.object, Anchor::Value(end.node), words)
     });
     let (kind, name) = (&workload.object.kind, &workload.object.name);
     let (case, message) = if is_open {
@@ -54,6 +54,6 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
         case: case.map(Into::into),
         confidence,
         labels: label.into_iter().collect(),
-        ..subject.violation(Mark::Value(end.node), message)
+        ..subject.violation(Anchor::Value(end.node), message)
     });
 }

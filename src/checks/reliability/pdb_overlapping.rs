@@ -4,7 +4,7 @@ use rustc_hash::FxHashSet;
 
 use crate::finding::Violation;
 use crate::manifest::ObjectSet;
-use crate::rule::{Mark, Params, label_in, violation_in};
+use crate::rule::{Anchor, Params, label_in, violation_in};
 
 pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
     let mut said = FxHashSet::default();
@@ -27,19 +27,19 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
                 "the pods of {} `{}` are in budgets `{}` and `{}`, and cannot be evicted",
                 workload.object.kind, workload.object.name, one.name, other.name
             );
-            let mark = Mark::Value(second.from.node);
+            let mark = Anchor::Value(second.from.node);
             out.push(Violation {
                 labels: vec![
                     label_in(
                         set,
                         first.from.object,
-                        Mark::Value(first.from.node),
+                        Anchor::Value(first.from.node),
                         "also in here",
                     ),
                     label_in(
                         set,
                         workload.index,
-                        Mark::Value(second.to.node),
+                        Anchor::Value(second.to.node),
                         "these pods",
                     ),
                 ],

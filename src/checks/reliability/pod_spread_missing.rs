@@ -3,7 +3,7 @@
 use super::scale::{Scale, scale};
 use super::spread::{is_spread, repulsions};
 use crate::finding::{Confidence, Violation};
-use crate::rule::{Mark, Subject, label_in, of_case};
+use crate::rule::{Anchor, Subject, label_in, of_case};
 
 pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
     together(subject, out);
@@ -12,7 +12,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
         .into_iter()
         .flat_map(|workload| repulsions(workload.pod));
     for term in terms.filter(|term| term.get("topologyKey").is_none()) {
-        let mark = Mark::Missing {
+        let mark = Anchor::Missing {
             parent: term,
             field: "topologyKey",
         };
@@ -41,7 +41,7 @@ fn together(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
     let Some(scale) = scale.filter(|_| !is_out) else {
         return;
     };
-    let mark = Mark::Missing {
+    let mark = Anchor::Missing {
         parent: workload.pod.spec,
         field: "topologySpreadConstraints",
     };
@@ -58,7 +58,7 @@ fn together(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
     }
     let label = scale.end.map(|end| {
         let words = format!("{} pods", scale.least);
-        label_in(subject.set, end.object, Mark::Value(end.node), words)
+        label_in(subject.set, end.object, Anchor::Value(end.node), words)
     });
     let message = format!(
         "nothing keeps the {} pods of `{}` on different nodes",

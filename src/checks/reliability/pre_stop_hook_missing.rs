@@ -3,7 +3,7 @@
 use super::readiness_probe_missing::has_services;
 use crate::finding::Violation;
 use crate::manifest::graph::Edge;
-use crate::rule::{Mark, Subject, label_in, of_case};
+use crate::rule::{Anchor, Subject, label_in, of_case};
 
 pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
     let Some(workload) = subject.workload else {
@@ -18,7 +18,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
         return;
     }
     let parent = subject.node.get("lifecycle").unwrap_or(subject.node);
-    let mark = Mark::Missing {
+    let mark = Anchor::Missing {
         parent,
         field: "preStop",
     };
@@ -30,7 +30,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
             let message =
                 format!("container `{name}` ends while requests are still on their way to it");
             Violation {
-                labels: vec![label_in(set, from.object, Mark::Key(from.node), words)],
+                labels: vec![label_in(set, from.object, Anchor::Key(from.node), words)],
                 ..subject.violation(mark, message)
             }
         }

@@ -2,7 +2,7 @@
 
 use crate::finding::Violation;
 use crate::manifest::{Object, ObjectSet};
-use crate::rule::{Mark, Params, violation_in};
+use crate::rule::{Anchor, Params, violation_in};
 use crate::yaml::Node;
 
 pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
@@ -14,7 +14,7 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
         if class.is_some_and(|class| !class.text().is_empty()) {
             continue;
         }
-        let mark = Mark::Missing {
+        let mark = Anchor::Missing {
             parent: workload.pod.spec,
             field: "priorityClassName",
         };

@@ -1,7 +1,7 @@
 //! Pods that are more important than they may be.
 
 use crate::finding::Violation;
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 use crate::value::placeholder;
 
 /// The classes that every cluster has, for what it does not work without.
@@ -40,6 +40,6 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
     };
     out.push(Violation {
         case: Some(case.into()),
-        ..subject.violation(Mark::Value(node), message)
+        ..subject.violation(Anchor::Value(node), message)
     });
 }

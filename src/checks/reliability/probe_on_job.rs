@@ -1,7 +1,7 @@
 //! Probes of containers that run to an end.
 
 use crate::finding::Violation;
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 
 pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
     let Some(workload) = subject.workload else {
@@ -12,7 +12,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
         let message = format!("container `{name}` may be killed in the middle of its work");
         out.push(Violation {
             case: Some("liveness".into()),
-            ..subject.violation(Mark::Key(probe), message)
+            ..subject.violation(Anchor::Key(probe), message)
         });
     }
     // Workers of one job may find each other by a Service.
@@ -24,7 +24,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
         let message = format!("nobody asks whether container `{name}` is ready");
         out.push(Violation {
             case: Some("readiness".into()),
-            ..subject.violation(Mark::Key(probe), message)
+            ..subject.violation(Anchor::Key(probe), message)
         });
     }
 }

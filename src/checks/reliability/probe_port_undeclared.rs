@@ -2,7 +2,7 @@
 
 use crate::finding::Violation;
 use crate::manifest::Object;
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 use crate::value::placeholder;
 use crate::yaml::{Node, Scalar};
 
@@ -54,7 +54,7 @@ fn numeric<'t>(subject: &Subject<'_, 't>, port: Node<'t>, what: &str) -> Option<
     let message = format!(
         "the {what} of container `{container}` goes to port {number}, which the container does not declare"
     );
-    let mut violation = subject.violation(Mark::Value(port), message);
+    let mut violation = subject.violation(Anchor::Value(port), message);
     violation.case = Some("numeric".into());
     Some(violation)
 }
@@ -92,21 +92,21 @@ fn violation<'t>(subject: &Subject<'_, 't>, port: Node<'t>, name: &str, what: &s
     let message = format!(
         "the {what} of container `{container}` goes to port `{name}`, which the container does not declare"
     );
-    let mut violation = subject.violation(Mark::Value(port), message);
+    let mut violation = subject.violation(Anchor::Value(port), message);
     violation.case = Some("named".into());
     if let Some((other, node)) = elsewhere(subject, name) {
         violation.message = format!(
             "the {what} of container `{container}` goes to port `{name}`, which only container `{other}` declares"
         );
         violation.labels.push(subject.label(
-            Mark::Value(node),
+            Anchor::Value(node),
             "a name is known inside its container only",
         ));
     } else {
         let declared = names(subject.node);
         violation
             .labels
-            .extend(declared.map(|node| subject.label(Mark::Value(node), "a port it declares")));
+            .extend(declared.map(|node| subject.label(Anchor::Value(node), "a port it declares")));
     }
     violation
 }

@@ -1,7 +1,7 @@
 //! HTTP probes of ports that wait for HTTPS.
 
 use crate::finding::Violation;
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 use crate::yaml::Node;
 
 /// The probes of a container, and what they are called.
@@ -65,10 +65,10 @@ fn violation<'t>(
         declared.and_then(|declared| Some((declared.get("containerPort")?, declared.get("name")?)));
     let label = named.map(|(number, name)| {
         let words = format!("the container calls this port `{}`", name.text());
-        subject.label(Mark::Value(number), words)
+        subject.label(Anchor::Value(number), words)
     });
     Violation {
         labels: label.into_iter().collect(),
-        ..subject.violation(Mark::Value(port), message)
+        ..subject.violation(Anchor::Value(port), message)
     }
 }

@@ -1,7 +1,7 @@
 //! Probes whose numbers kill too soon, or do not mean what they say.
 
 use crate::finding::Violation;
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 use crate::yaml::Node;
 
 /// Seconds of failing below which a restart is rash.
@@ -49,11 +49,16 @@ fn slow<'t>(subject: &Subject<'_, 't>, probe: Node<'t>) -> Option<Violation> {
         "a check of container `{}` may take {timeout} seconds, longer than the {period} until the next is due",
         subject.name()
     );
-    let label = |node| subject.label(Mark::Value(node), format!("a check every {period} seconds"));
+    let label = |node| {
+        subject.label(
+            Anchor::Value(node),
+            format!("a check every {period} seconds"),
+        )
+    };
     Some(Violation {
         case: Some("timeout-exceeds-period".into()),
         labels: probe.get("periodSeconds").map(label).into_iter().collect(),
-        ..subject.violation(Mark::Value(field), message)
+        ..subject.violation(Anchor::Value(field), message)
     })
 }
 
@@ -68,7 +73,7 @@ fn single_failure<'t>(subject: &Subject<'_, 't>, liveness: Node<'t>) -> Option<V
     );
     Some(Violation {
         case: Some("single-failure".into()),
-        ..subject.violation(Mark::Value(threshold), message)
+        ..subject.violation(Anchor::Value(threshold), message)
     })
 }
 
@@ -80,7 +85,7 @@ fn impatient<'t>(subject: &Subject<'_, 't>, liveness: Node<'t>) -> Option<Violat
     );
     Some(Violation {
         case: Some("impatient".into()),
-        ..subject.violation(Mark::Key(liveness), message)
+        ..subject.violation(Anchor::Key(liveness), message)
     })
 }
 
@@ -95,12 +100,12 @@ fn before_readiness<'t>(subject: &Subject<'_, 't>, liveness: Node<'t>) -> Option
         subject.name()
     );
     let label = subject.label(
-        Mark::Key(readiness),
+        Anchor::Key(readiness),
         format!("it fails for {longer} seconds first"),
     );
     Some(Violation {
         case: Some("liveness-before-readiness".into()),
         labels: vec![label],
-        ..subject.violation(Mark::Key(liveness), message)
+        ..subject.violation(Anchor::Key(liveness), message)
     })
 }

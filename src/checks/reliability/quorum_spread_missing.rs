@@ -4,7 +4,7 @@ use super::quorum::{Quorum, quorum};
 use super::scale::scale;
 use super::spread::{is_spread, is_spread_by_default};
 use crate::finding::{Confidence, Severity, Violation};
-use crate::rule::{Mark, Subject, label_in};
+use crate::rule::{Anchor, Subject, label_in};
 
 pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
     let Some(workload) = subject.workload else {
@@ -42,7 +42,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
             ("even", message)
         };
         if end.object == workload.index {
-            out.push(likely(case, Mark::Value(end.node), message));
+            out.push(likely(case, Anchor::Value(end.node), message));
         }
     }
     let is_one_node = subject.set.cluster.nodes == Some(1);
@@ -50,7 +50,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
         return;
     }
     let parent = workload.pod.spec;
-    let mark = Mark::Missing {
+    let mark = Anchor::Missing {
         parent,
         field: "topologySpreadConstraints",
     };
@@ -61,7 +61,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
         label_in(
             subject.set,
             workload.index,
-            Mark::Value(image),
+            Anchor::Value(image),
             format!("{name} runs here"),
         )
     });

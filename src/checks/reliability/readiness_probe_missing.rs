@@ -2,7 +2,7 @@
 
 use crate::finding::{Label, Violation};
 use crate::manifest::{ObjectSet, Role, Workload};
-use crate::rule::{Mark, Subject, label_in, of_case};
+use crate::rule::{Anchor, Subject, label_in, of_case};
 use crate::value::ImageReference;
 use crate::yaml::Node;
 
@@ -23,7 +23,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
     if container.get("readinessProbe").is_some() || is_asked || MESH.contains(&&*name) {
         return;
     }
-    let mark = Mark::Missing {
+    let mark = Anchor::Missing {
         parent: container,
         field: "readinessProbe",
     };
@@ -98,7 +98,7 @@ fn served_by<'t>(
     let label = label_in(
         set,
         index,
-        Mark::Value(node),
+        Anchor::Value(node),
         "requests go to this port of it",
     );
     Some((service.name.clone().into_owned(), label))

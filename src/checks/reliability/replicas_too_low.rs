@@ -3,7 +3,7 @@
 use super::claims::holds_one;
 use super::scale::{counting, scale};
 use crate::finding::{Confidence, Violation};
-use crate::rule::{Mark, Subject, label_in};
+use crate::rule::{Anchor, Subject, label_in};
 
 pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
     let (Some(workload), Some(least)) = (subject.workload, subject.params.number("min")) else {
@@ -23,8 +23,8 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
     }
     let service = set.graph().services_of(workload).next();
     let mark = match scale.end {
-        Some(end) => Mark::Value(end.node),
-        None => Mark::Missing {
+        Some(end) => Anchor::Value(end.node),
+        None => Anchor::Missing {
             parent: subject.node.get("spec").unwrap_or(subject.node),
             field: "replicas",
         },
@@ -35,7 +35,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
     };
     let label = service.map(|edge| {
         let name = &set.objects[edge.from.object].name;
-        let mark = Mark::Key(edge.from.node);
+        let mark = Anchor::Key(edge.from.node);
         label_in(
             set,
             edge.from.object,

@@ -2,7 +2,7 @@
 
 use crate::finding::{Confidence, Violation};
 use crate::manifest::{Container, Object};
-use crate::rule::{Mark, Subject, label_in};
+use crate::rule::{Anchor, Subject, label_in};
 use crate::value::ImageReference;
 use crate::yaml::Node;
 
@@ -145,10 +145,10 @@ fn judge<'t>(
         labels: vec![label_in(
             subject.set,
             index,
-            Mark::Value(end.node),
+            Anchor::Value(end.node),
             "this name makes the variable",
         )],
-        ..subject.violation(Mark::Value(image), message)
+        ..subject.violation(Anchor::Value(image), message)
     })
 }
 

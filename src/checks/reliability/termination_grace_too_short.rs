@@ -2,7 +2,7 @@
 
 use crate::finding::Violation;
 use crate::manifest::Container;
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 use crate::value::ImageReference;
 use crate::yaml::Node;
 
@@ -32,7 +32,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
         );
         out.push(Violation {
             case: Some("zero".into()),
-            ..subject.violation(Mark::Value(field), message)
+            ..subject.violation(Anchor::Value(field), message)
         });
     }
 }
@@ -61,13 +61,13 @@ fn hook<'t>(
     );
     let killed = |field| {
         let words = format!("and at {grace} seconds it is killed");
-        subject.label(Mark::Value(field), words)
+        subject.label(Anchor::Value(field), words)
     };
     Some(Violation {
         case: Some("hook".into()),
         container: Some(container.name().into_owned()),
         labels: field.map(killed).into_iter().collect(),
-        ..subject.violation(Mark::Value(node), message)
+        ..subject.violation(Anchor::Value(node), message)
     })
 }
 

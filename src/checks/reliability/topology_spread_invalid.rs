@@ -2,7 +2,7 @@
 
 use super::spread::{chooses, items};
 use crate::finding::Violation;
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 use crate::value::placeholder;
 use crate::yaml::Node;
 
@@ -14,7 +14,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
     for constraint in items(pod.spec, "topologySpreadConstraints") {
         out.extend(incomplete(subject, constraint));
         let Some(selector) = constraint.get("labelSelector") else {
-            let mark = Mark::Missing {
+            let mark = Anchor::Missing {
                 parent: constraint,
                 field: "labelSelector",
             };
@@ -32,7 +32,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
             continue;
         }
         let labels = pod.metadata.and_then(|metadata| metadata.get("labels"));
-        let label = |labels| subject.label(Mark::Key(labels), "the labels of its pods");
+        let label = |labels| subject.label(Anchor::Key(labels), "the labels of its pods");
         let message = format!(
             "constraint of `{}` does not count the pods of `{}` themselves, and does not spread them",
             subject.name(),
@@ -41,7 +41,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
         out.push(Violation {
             case: Some("selector-mismatched".into()),
             labels: labels.map(label).into_iter().collect(),
-            ..subject.violation(Mark::Value(selector), message)
+            ..subject.violation(Anchor::Value(selector), message)
         });
     }
 }
@@ -64,7 +64,7 @@ fn incomplete<'t>(subject: &Subject<'_, 't>, constraint: Node<'t>) -> Option<Vio
     let (case, mark, message) = match (key, below_one("maxSkew"), below_one("minDomains"), unknown)
     {
         (None, ..) => {
-            let mark = Mark::Missing {
+            let mark = Anchor::Missing {
                 parent: constraint,
                 field: "topologyKey",
             };
@@ -76,19 +76,19 @@ fn incomplete<'t>(subject: &Subject<'_, 't>, constraint: Node<'t>) -> Option<Vio
             let message = format!(
                 "constraint of `{name}` allows no difference between two places, which no pods have"
             );
-            ("max-skew", Mark::Value(skew), message)
+            ("max-skew", Anchor::Value(skew), message)
         }
         (_, _, Some(domains), _) => {
             let message =
                 format!("constraint of `{name}` counts places, and the least of them is 1");
-            ("min-domains", Mark::Value(domains), message)
+            ("min-domains", Anchor::Value(domains), message)
         }
         (.., Some(word)) => {
             let message = format!(
                 "constraint of `{name}` does not say what happens where no place is left: `{}` is no answer",
                 word.text()
             );
-            ("when-unsatisfiable", Mark::Value(word), message)
+            ("when-unsatisfiable", Anchor::Value(word), message)
         }
         _ => return None,
     };

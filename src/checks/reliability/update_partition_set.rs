@@ -1,7 +1,7 @@
 //! StatefulSets whose update is held back.
 
 use crate::finding::Violation;
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 
 pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
     let at = |pointer| subject.node.at(pointer);
@@ -32,11 +32,11 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
     };
     let label = |replicas| {
         let words = format!("{count} pods, numbered from 0");
-        subject.label(Mark::Value(replicas), words)
+        subject.label(Anchor::Value(replicas), words)
     };
     out.push(Violation {
         case: Some(case.into()),
         labels: replicas.map(label).into_iter().collect(),
-        ..subject.violation(Mark::Value(partition), message)
+        ..subject.violation(Anchor::Value(partition), message)
     });
 }

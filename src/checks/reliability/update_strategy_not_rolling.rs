@@ -2,7 +2,7 @@
 
 use super::claims::holds_one;
 use crate::finding::Violation;
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 
 pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
     let (Some((_, object)), Some(spec)) = (subject.object, subject.node.get("spec")) else {
@@ -44,7 +44,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
     }
     out.push(Violation {
         case: Some(case.into()),
-        ..subject.violation(Mark::Value(node), message)
+        ..subject.violation(Anchor::Value(node), message)
     });
 }
 

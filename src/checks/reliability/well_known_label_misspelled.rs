@@ -1,7 +1,7 @@
 //! Labels of nodes that no node has.
 
 use crate::finding::Violation;
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 use crate::value::near;
 use crate::yaml::Node;
 
@@ -45,11 +45,11 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
 }
 
 /// Every node label that the pod names.
-fn keys(pod: Node<'_>) -> Vec<(Mark<'static, '_>, String)> {
+fn keys(pod: Node<'_>) -> Vec<(Anchor<'static, '_>, String)> {
     let mut keys = Vec::new();
     for entry in pod.get("nodeSelector").into_iter().flat_map(Node::entries) {
         let key = entry.key_text().unwrap_or_default().into_owned();
-        keys.push((Mark::Key(entry), key));
+        keys.push((Anchor::Key(entry), key));
     }
     let spread = list(pod.get("topologySpreadConstraints"));
     let spread = spread.filter_map(|constraint| constraint.get("topologyKey"));
@@ -61,7 +61,7 @@ fn keys(pod: Node<'_>) -> Vec<(Mark<'static, '_>, String)> {
     let values = spread
         .chain(of_nodes.into_iter().flat_map(node_keys))
         .chain(of_pods.flat_map(topology_keys));
-    keys.extend(values.map(|node| (Mark::Value(node), node.text().into_owned())));
+    keys.extend(values.map(|node| (Anchor::Value(node), node.text().into_owned())));
     keys
 }
 

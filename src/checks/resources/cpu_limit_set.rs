@@ -2,7 +2,7 @@
 
 use super::amount::amount;
 use crate::finding::Violation;
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 
 pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
     let Some(limit) = subject.node.at("/resources/limits/cpu").and_then(amount) else {
@@ -22,5 +22,5 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
         subject.name(),
         limit.text
     );
-    out.push(subject.violation(Mark::Value(limit.node), message));
+    out.push(subject.violation(Anchor::Value(limit.node), message));
 }

@@ -3,7 +3,7 @@
 use super::amount::amount;
 use crate::finding::Violation;
 use crate::manifest::PodSpec;
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 use crate::yaml::Node;
 
 const RESOURCE: &str = "ephemeral-storage";
@@ -30,27 +30,27 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
 }
 
 /// Where a limit is missing, or is nothing; `None` where there is one, or one that is not known.
-fn unlimited(container: Node<'_>) -> Option<Mark<'static, '_>> {
+fn unlimited(container: Node<'_>) -> Option<Anchor<'static, '_>> {
     let Some(resources) = container.get("resources") else {
-        return Some(Mark::Missing {
+        return Some(Anchor::Missing {
             parent: container,
             field: "resources",
         });
     };
     let Some(amounts) = resources.get("limits") else {
-        return Some(Mark::Missing {
+        return Some(Anchor::Missing {
             parent: resources,
             field: "limits",
         });
     };
     match amounts.get(RESOURCE) {
-        None => Some(Mark::Missing {
+        None => Some(Anchor::Missing {
             parent: amounts,
             field: RESOURCE,
         }),
         Some(written) => {
             let is_zero = amount(written).is_some_and(|amount| amount.value.is_zero());
-            is_zero.then_some(Mark::Value(written))
+            is_zero.then_some(Anchor::Value(written))
         }
     }
 }

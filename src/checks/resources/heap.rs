@@ -1,7 +1,7 @@
 //! How much memory a container tells its program to use: the flags of Java, Node.js, Go and of databases.
 
 use crate::manifest::Container;
-use crate::rule::Mark;
+use crate::rule::Anchor;
 use crate::span::Span;
 use crate::value::{ImageReference, Quantity, placeholder};
 use crate::yaml::Node;
@@ -34,14 +34,14 @@ pub(super) enum What {
 
 impl<'t> Setting<'t> {
     /// Where it is written.
-    pub(super) fn mark(&self) -> Mark<'static, 't> {
+    pub(super) fn mark(&self) -> Anchor<'static, 't> {
         let start = self.node.span().start as usize;
         match self.node.raw().find(&self.text) {
-            Some(at) => Mark::Bytes {
+            Some(at) => Anchor::Bytes {
                 node: self.node,
                 span: Span::new(start + at, start + at + self.text.len()),
             },
-            None => Mark::Value(self.node),
+            None => Anchor::Value(self.node),
         }
     }
 }

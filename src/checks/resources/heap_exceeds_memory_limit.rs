@@ -4,7 +4,7 @@ use super::amount::{Amount, amount};
 use super::heap::{Setting, What, settings};
 use crate::finding::Violation;
 use crate::manifest::Container;
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 use crate::value::Quantity;
 use crate::yaml::Node;
 
@@ -89,7 +89,7 @@ fn judge<'t>(
     };
     Some(Violation {
         case: Some(case.into()),
-        labels: vec![subject.label(Mark::Value(limit.node), "its memory limit")],
+        labels: vec![subject.label(Anchor::Value(limit.node), "its memory limit")],
         ..subject.violation(setting.mark(), message)
     })
 }

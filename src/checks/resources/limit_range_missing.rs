@@ -3,7 +3,7 @@
 use super::unruled;
 use crate::finding::Violation;
 use crate::manifest::ObjectSet;
-use crate::rule::{Mark, Params, violation_in};
+use crate::rule::{Anchor, Params, violation_in};
 use crate::yaml::Node;
 
 pub(super) fn check(set: &ObjectSet<'_>, params: Params<'_>, out: &mut Vec<Violation>) {
@@ -33,7 +33,7 @@ pub(super) fn check(set: &ObjectSet<'_>, params: Params<'_>, out: &mut Vec<Viola
                 object.name,
                 lacking.join(", ")
             );
-            let mark = Mark::Missing {
+            let mark = Anchor::Missing {
                 parent: limit,
                 field: "default",
             };

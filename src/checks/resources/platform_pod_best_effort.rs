@@ -2,7 +2,7 @@
 
 use crate::finding::{Confidence, Violation};
 use crate::manifest::{Object, ObjectSet, Role, Workload, WorkloadRole, role_of_image};
-use crate::rule::{Mark, Params, violation_in};
+use crate::rule::{Anchor, Params, violation_in};
 use crate::value::Quantity;
 use crate::yaml::Node;
 
@@ -90,7 +90,7 @@ fn best_effort<'t>(set: &ObjectSet<'t>, workload: Workload<'_, 't>) -> Option<Vi
         return None;
     }
     let container = containers.find(|container| container.role == Role::Regular)?;
-    let mark = Mark::Missing {
+    let mark = Anchor::Missing {
         parent: container.node,
         field: "resources",
     };
@@ -115,7 +115,7 @@ fn without_priority<'t>(
     if spec.get("priorityClassName").is_some() || spec.get("priority").is_some() {
         return None;
     }
-    let mark = Mark::Missing {
+    let mark = Anchor::Missing {
         parent: spec,
         field: "priorityClassName",
     };
@@ -165,6 +165,6 @@ fn priority_class<'t>(set: &ObjectSet<'t>, index: usize, class: &Object<'t>) -> 
     };
     Some(Violation {
         case: Some(case.into()),
-        ..violation_in(set, index, Mark::Value(value.node), message)
+        ..violation_in(set, index, Anchor::Value(value.node), message)
     })
 }

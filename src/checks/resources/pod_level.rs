@@ -4,7 +4,7 @@
 use super::amount::{amount, amount_under, amounts};
 use crate::finding::Violation;
 use crate::manifest::{Container, PodSpec, Role};
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 use crate::value::Quantity;
 use crate::yaml::Node;
 
@@ -23,7 +23,7 @@ pub(super) fn check<'t>(subject: &Subject<'_, 't>, pod: PodSpec<'t>, out: &mut V
             out.push(Violation {
                 case: Some("pod-sum".into()),
                 ..subject.violation(
-                    Mark::Value(request.node),
+                    Anchor::Value(request.node),
                     format!(
                         "the pod requests `{}` of {name}, less than its containers together",
                         request.text
@@ -58,9 +58,9 @@ fn above_limit<'t>(
             out.push(Violation {
                 case: Some("pod-limit".into()),
                 container: Some(who.clone().into_owned()),
-                labels: vec![subject.label(Mark::Value(most.node), "the pod's limit")],
+                labels: vec![subject.label(Anchor::Value(most.node), "the pod's limit")],
                 ..subject.violation(
-                    Mark::Value(limit.node),
+                    Anchor::Value(limit.node),
                     format!("container `{who}` has a limit of `{}` of {name}, more than its pod with `{}`", limit.text, most.text),
                 )
             });

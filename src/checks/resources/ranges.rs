@@ -2,7 +2,7 @@
 
 use super::amount::{amount_under, amounts};
 use crate::finding::Violation;
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 use crate::yaml::Node;
 
 /// Pairs of fields of a LimitRange of which the first must not be above the second.
@@ -52,9 +52,9 @@ fn in_order<'t>(
         };
         out.push(Violation {
             case: Some("range".into()),
-            labels: vec![subject.label(Mark::Value(upper.node), format!("`{high}`"))],
+            labels: vec![subject.label(Anchor::Value(upper.node), format!("`{high}`"))],
             ..subject.violation(
-                Mark::Value(lower.node),
+                Anchor::Value(lower.node),
                 format!(
                     "`{low}` of {name} is `{}`, above `{high}` with `{}`",
                     lower.text, upper.text

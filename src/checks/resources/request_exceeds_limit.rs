@@ -4,7 +4,7 @@ use super::amount::{Amount, amount, amount_under, amounts};
 use super::{pod_level, ranges};
 use crate::finding::Violation;
 use crate::manifest::Container;
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 use crate::yaml::Node;
 
 pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
@@ -78,10 +78,10 @@ fn compare<'t>(
         out.push(Violation {
             case: case.map(Into::into),
             labels: limit
-                .map(|limit| subject.label(Mark::Value(limit.node), "the limit"))
+                .map(|limit| subject.label(Anchor::Value(limit.node), "the limit"))
                 .into_iter()
                 .collect(),
-            ..subject.violation(Mark::Value(request.node), message)
+            ..subject.violation(Anchor::Value(request.node), message)
         });
     }
 }
@@ -106,7 +106,7 @@ fn above_default<'t>(
     );
     Some(Violation {
         case: Some("limit-range-default".into()),
-        ..subject.violation(Mark::Value(request.node), message)
+        ..subject.violation(Anchor::Value(request.node), message)
     })
 }
 

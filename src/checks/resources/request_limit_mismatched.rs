@@ -2,7 +2,7 @@
 
 use super::amount::amount;
 use crate::finding::Violation;
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 
 pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
     for resource in subject.params.strings("resources") {
@@ -34,10 +34,10 @@ fn compare(subject: &Subject<'_, '_>, resource: &str) -> Option<Violation> {
         subject.name(),
         request.text
     );
-    let label = limit.map(|limit| subject.label(Mark::Value(limit.node), "the limit"));
+    let label = limit.map(|limit| subject.label(Anchor::Value(limit.node), "the limit"));
     Some(Violation {
         case: Some(resource.into()),
         labels: label.into_iter().collect(),
-        ..subject.violation(Mark::Value(request.node), message)
+        ..subject.violation(Anchor::Value(request.node), message)
     })
 }

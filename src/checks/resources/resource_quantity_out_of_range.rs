@@ -2,7 +2,7 @@
 
 use super::amount::{Amount, amounts};
 use crate::finding::Violation;
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 use crate::value::Quantity;
 use crate::yaml::Node;
 
@@ -47,7 +47,7 @@ fn compare<'t>(
     );
     is_beyond.then(|| Violation {
         case: Some(case.into()),
-        ..subject.violation(Mark::Value(amount.node), message)
+        ..subject.violation(Anchor::Value(amount.node), message)
     })
 }
 
@@ -72,7 +72,7 @@ fn ratio<'t>(
         .is_above(most, request.value)
         .then(|| Violation {
             case: Some("ratio".into()),
-            labels: vec![subject.label(Mark::Value(request.node), "the request")],
-            ..subject.violation(Mark::Value(limit.node), message)
+            labels: vec![subject.label(Anchor::Value(request.node), "the request")],
+            ..subject.violation(Anchor::Value(limit.node), message)
         })
 }

@@ -5,7 +5,7 @@ use std::borrow::Cow;
 use super::amount;
 use super::places::{Bound, Measure, Place, places};
 use crate::finding::Violation;
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 use crate::value::Quantity;
 use crate::value::quantity::Suffix;
 
@@ -23,7 +23,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
                 .container
                 .map(|container| container.name().into_owned()),
             ..subject.violation(
-                Mark::Value(place.node),
+                Anchor::Value(place.node),
                 format!("{} is `{text}`, {words}", place.what()),
             )
         });

@@ -1,7 +1,7 @@
 //! Quotas of things that nobody counts.
 
 use crate::finding::Violation;
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 use crate::schema::{Scope, resources};
 use crate::value::{near, placeholder};
 
@@ -23,7 +23,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
         let message = format!("the quota of `{key}` counts nothing: {why}");
         out.push(Violation {
             case: Some(case.into()),
-            ..subject.violation(Mark::Key(amount), message)
+            ..subject.violation(Anchor::Key(amount), message)
         });
     }
 }

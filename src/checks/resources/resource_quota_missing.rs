@@ -5,7 +5,7 @@ use rustc_hash::FxHashMap;
 use super::unruled;
 use crate::finding::Violation;
 use crate::manifest::ObjectSet;
-use crate::rule::{Mark, Params, violation_in};
+use crate::rule::{Anchor, Params, violation_in};
 use crate::yaml::Node;
 
 pub(super) fn check(set: &ObjectSet<'_>, params: Params<'_>, out: &mut Vec<Violation>) {
@@ -43,7 +43,7 @@ pub(super) fn check(set: &ObjectSet<'_>, params: Params<'_>, out: &mut Vec<Viola
         );
         out.push(Violation {
             case: Some("incomplete".into()),
-            ..violation_in(set, *index, Mark::Value(*hard), message)
+            ..violation_in(set, *index, Anchor::Value(*hard), message)
         });
     }
 }

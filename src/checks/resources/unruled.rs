@@ -4,7 +4,7 @@ use rustc_hash::{FxHashMap, FxHashSet};
 
 use crate::finding::Violation;
 use crate::manifest::ObjectSet;
-use crate::rule::{Mark, Params, violation_in};
+use crate::rule::{Anchor, Params, violation_in};
 use crate::value::placeholder;
 use crate::yaml::Node;
 
@@ -51,7 +51,7 @@ pub(super) fn namespaces(
         let message = format!("namespace `{name}` has no {kind}");
         Violation {
             case: Some("missing".into()),
-            ..violation_in(set, index, Mark::Value(node), message)
+            ..violation_in(set, index, Anchor::Value(node), message)
         }
     }));
 }

@@ -2,7 +2,7 @@
 
 use super::refused;
 use crate::finding::Violation;
-use crate::rule::{Mark, Subject, of_case};
+use crate::rule::{Anchor, Subject, of_case};
 use crate::schema::validation::Topic;
 use crate::value::cron;
 
@@ -14,7 +14,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
     let schedule = object.root.at("/spec/schedule");
     if let Some(schedule) = schedule.filter(|schedule| cron::never_runs(&schedule.text())) {
         let message = "`spec.schedule` names no day that there is: the job never runs";
-        let violation = subject.violation(Mark::Value(schedule), message);
+        let violation = subject.violation(Anchor::Value(schedule), message);
         out.push(of_case("never-fires", violation));
     }
 }

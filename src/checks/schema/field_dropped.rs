@@ -2,7 +2,7 @@
 
 use super::api;
 use crate::finding::Violation;
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 use crate::schema::Problem;
 
 pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
@@ -13,7 +13,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
         if let Problem::Dropped(words) = &fault.problem {
             let path = api::path(object.root, fault.node);
             let message = format!("`{path}` {words}");
-            out.push(subject.violation(Mark::Key(fault.node), message));
+            out.push(subject.violation(Anchor::Key(fault.node), message));
         }
     }
 }

@@ -2,7 +2,7 @@
 
 use super::api;
 use crate::finding::Violation;
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 use crate::schema::Problem;
 
 pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
@@ -15,7 +15,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
             let message = format!("`{}` has no field `{path}`", object.kind);
             out.push(Violation {
                 help: hint.clone(),
-                ..subject.violation(Mark::Key(fault.node), message)
+                ..subject.violation(Anchor::Key(fault.node), message)
             });
         }
     }

@@ -5,7 +5,7 @@ use rustc_hash::FxHashSet;
 use super::api;
 use crate::finding::Violation;
 use crate::manifest::{Object, every};
-use crate::rule::{Mark, Subject, of_case};
+use crate::rule::{Anchor, Subject, of_case};
 use crate::value::{Grammar, ip};
 use crate::yaml::{Kind, Node};
 
@@ -76,7 +76,10 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
     }
     for (case, node, said) in doubts {
         let message = format!("`{}`: {said}", api::path(object.root, node));
-        out.push(of_case(case, subject.violation(Mark::Value(node), message)));
+        out.push(of_case(
+            case,
+            subject.violation(Anchor::Value(node), message),
+        ));
     }
 }
 

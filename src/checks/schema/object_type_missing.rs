@@ -1,7 +1,7 @@
 //! Documents that say half of what they are: an `apiVersion` without a `kind`, or the other way round.
 
 use crate::finding::Violation;
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 use crate::schema::{self, Scope, ServedKind};
 use crate::value::near;
 use crate::yaml::{Kind, Node};
@@ -35,7 +35,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
     );
     out.push(Violation {
         help: Some(help),
-        ..subject.violation(Mark::Value(known), message)
+        ..subject.violation(Anchor::Value(known), message)
     });
 }
 

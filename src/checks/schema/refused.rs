@@ -2,8 +2,8 @@
 
 use super::api;
 use crate::finding::Violation;
-use crate::rule::{Mark, Subject, of_case};
-use crate::schema::validation::{Invalid, Place, Said, Topic};
+use crate::rule::{Anchor, Subject, of_case};
+use crate::schema::validation::{FieldErrorKind, Invalid, Place, Topic};
 use crate::schema::{Fault, Problem};
 use crate::span::SourceId;
 use crate::yaml::{Document, Node};
@@ -29,7 +29,7 @@ pub(super) fn say(subject: &Subject<'_, '_>, topic: Topic, out: &mut Vec<Violati
 /// a patch.
 fn is_given(refusal: &Invalid<'_>) -> bool {
     let is_selector =
-        matches!(&refusal.said, Said::Invalid(why) if why.starts_with("empty selector"));
+        matches!(&refusal.said, FieldErrorKind::Invalid(why) if why.starts_with("empty selector"));
     refusal.topic == Topic::Name || is_selector || matches!(refusal.place, Place::Missing(..))
 }
 
@@ -71,15 +71,17 @@ fn violation<'t>(
     let path = api::path(root, refusal.place.node());
     let path = if path.is_empty() { kind } else { &path };
     let message = match (&refusal.said, &refusal.place) {
-        (Said::Required(why), Place::Missing(_, field)) => {
+        (FieldErrorKind::Required(why), Place::Missing(_, field)) => {
             with(format!("`{path}` needs the field `{field}`"), why)
         }
-        (Said::Required(why), _) => with(format!("`{path}` is required, and this is empty"), why),
-        (Said::Invalid(why), _) => format!("`{path}`: {why}"),
-        (Said::Forbidden(why), _) => format!("`{path}` is forbidden: {why}"),
-        (Said::Duplicate, _) => format!("`{path}` stands there twice"),
-        (Said::Unsupported(words), _) => format!("`{path}` is one of {words}"),
-        (Said::NotFound(why), _) => format!("`{path}` is not found: {why}"),
+        (FieldErrorKind::Required(why), _) => {
+            with(format!("`{path}` is required, and this is empty"), why)
+        }
+        (FieldErrorKind::Invalid(why), _) => format!("`{path}`: {why}"),
+        (FieldErrorKind::Forbidden(why), _) => format!("`{path}` is forbidden: {why}"),
+        (FieldErrorKind::Duplicate, _) => format!("`{path}` stands there twice"),
+        (FieldErrorKind::Unsupported(words), _) => format!("`{path}` is one of {words}"),
+        (FieldErrorKind::NotFound(why), _) => format!("`{path}` is not found: {why}"),
     };
     let violation = place(subject, root, &refusal.place, message);
     if refusal.follows {
@@ -100,16 +102,16 @@ fn place<'t>(
     message: String,
 ) -> Violation {
     let (parent, field) = match place {
-        Place::Key(node) => return subject.violation(Mark::Key(*node), message),
-        Place::Value(node) => return subject.violation(Mark::Value(*node), message),
+        Place::Key(node) => return subject.violation(Anchor::Key(*node), message),
+        Place::Value(node) => return subject.violation(Anchor::Value(*node), message),
         Place::Missing(parent, field) => (*parent, field),
     };
-    let violation = subject.violation(Mark::Missing { parent, field }, message);
-    let written = parent.get_written(field).map(Mark::Key);
+    let violation = subject.violation(Anchor::Missing { parent, field }, message);
+    let written = parent.get_written(field).map(Anchor::Key);
     let of_object = (parent.id() == root.id())
         .then(|| root.get("kind"))
         .flatten();
-    match written.or(of_object.map(Mark::Value)) {
+    match written.or(of_object.map(Anchor::Value)) {
         Some(mark) => Violation {
             location: subject.location(mark),
             ..violation

@@ -2,7 +2,7 @@
 
 use super::api;
 use crate::finding::{Applicability, Edit, Fix, Severity, Violation};
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 use crate::schema::Problem;
 use crate::yaml::{Kind, Node, Style};
 
@@ -38,7 +38,7 @@ fn unquoted<'t>(
     Violation {
         help: Some(format!("write `{fixed}`")),
         fix: Some(fix(subject, node, fixed)),
-        ..subject.violation(Mark::Value(node), message)
+        ..subject.violation(Anchor::Value(node), message)
     }
 }
 
@@ -80,7 +80,7 @@ fn decimal<'t>(subject: &Subject<'_, 't>, root: Node<'t>, node: Node<'t>) -> Opt
         severity: (value <= HIGHEST_MODE).then_some(Severity::Warning),
         help: Some(format!("write `{fixed}`")),
         fix: Some(fix(subject, node, fixed)),
-        ..subject.violation(Mark::Value(node), message)
+        ..subject.violation(Anchor::Value(node), message)
     })
 }
 
@@ -96,7 +96,7 @@ fn fix<'t>(subject: &Subject<'_, 't>, node: Node<'t>, text: String) -> Fix {
         title: format!("write `{text}`"),
         applicability: Applicability::Safe,
         edits: vec![Edit {
-            location: subject.location(Mark::Value(node)),
+            location: subject.location(Anchor::Value(node)),
             text,
         }],
     }

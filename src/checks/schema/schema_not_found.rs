@@ -3,7 +3,7 @@
 use super::user_schema;
 use crate::finding::Violation;
 use crate::manifest::Object;
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 use crate::schema::{self, Located, Scope, ServedKind};
 use crate::source::shown;
 use crate::value::{near, placeholder};
@@ -152,6 +152,6 @@ fn group_of(kind: &ServedKind) -> &'static str {
         .map_or("", |(group, _)| group)
 }
 
-fn mark<'t>(object: &Object<'t>, field: &str) -> Mark<'static, 't> {
-    Mark::Value(object.root.get(field).unwrap_or(object.root))
+fn mark<'t>(object: &Object<'t>, field: &str) -> Anchor<'static, 't> {
+    Anchor::Value(object.root.get(field).unwrap_or(object.root))
 }

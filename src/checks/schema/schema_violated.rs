@@ -2,7 +2,7 @@
 
 use super::api;
 use crate::finding::Violation;
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 use crate::schema::Problem;
 
 pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
@@ -17,17 +17,17 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
             path.as_str()
         };
         let (mark, message) = match &fault.problem {
-            Problem::Unreadable(words) => (Mark::Value(fault.node), format!("`{owner}` {words}")),
+            Problem::Unreadable(words) => (Anchor::Value(fault.node), format!("`{owner}` {words}")),
             Problem::Unquoted(what) => {
                 let message = format!("`{owner}` is a string, and this is {what}");
-                (Mark::Value(fault.node), message)
+                (Anchor::Value(fault.node), message)
             }
             // A patch may bring it.
             Problem::Missing(_) if subject.set.graph().is_patched() => continue,
             Problem::Missing(field) => {
                 let parent = fault.node;
                 let message = format!("`{owner}` needs the field `{field}`");
-                (Mark::Missing { parent, field }, message)
+                (Anchor::Missing { parent, field }, message)
             }
             Problem::Unknown(_) | Problem::Dropped(_) | Problem::Blank(_) | Problem::NotJudged => {
                 continue;

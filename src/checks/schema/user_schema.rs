@@ -6,7 +6,7 @@ use super::api;
 use crate::finding::Violation;
 use crate::json_schema::{Failure, Why};
 use crate::manifest::Object;
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 use crate::schema::Located;
 use crate::value::placeholder;
 use crate::yaml::{Kind, Node};
@@ -32,7 +32,7 @@ pub(super) fn unknown(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
         if failure.why == Why::Unwanted {
             let path = api::path(object.root, failure.node);
             let message = format!("`{}` has no field `{path}`", object.kind);
-            out.push(subject.violation(Mark::Key(failure.node), message));
+            out.push(subject.violation(Anchor::Key(failure.node), message));
         }
     }
 }
@@ -55,12 +55,12 @@ pub(super) fn violated(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
             // A patch may bring it.
             Why::Missing(_) if subject.set.graph().is_patched() => continue,
             Why::Missing(field) => {
-                let mark = Mark::Missing { parent, field };
+                let mark = Anchor::Missing { parent, field };
                 (mark, format!("`{owner}` needs the field `{field}`"))
             }
             Why::Value => {
                 let words = words.unwrap_or_else(|| "is not what its schema says".to_owned());
-                (Mark::Value(parent), format!("`{owner}` {words}"))
+                (Anchor::Value(parent), format!("`{owner}` {words}"))
             }
         };
         out.push(subject.violation(mark, message));

@@ -3,7 +3,7 @@
 use super::api;
 use crate::finding::Violation;
 use crate::manifest::Object;
-use crate::rule::{Mark, Subject, of_case};
+use crate::rule::{Anchor, Subject, of_case};
 use crate::schema::{Problem, Type};
 
 /// What people fill with text for others to read: an empty one is rarely meant.
@@ -24,7 +24,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
             let message = format!("`{path}` has no value, {words}");
             out.push(of_case(
                 case,
-                subject.violation(Mark::Key(fault.node), message),
+                subject.violation(Anchor::Key(fault.node), message),
             ));
         }
     }

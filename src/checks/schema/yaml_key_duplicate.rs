@@ -3,7 +3,7 @@
 use rustc_hash::{FxHashMap, FxHashSet};
 
 use crate::finding::Violation;
-use crate::rule::{Mark, Subject, violation_at};
+use crate::rule::{Anchor, Subject, violation_at};
 use crate::yaml::{Kind, Node};
 
 /// How many of the other places a violation shows.
@@ -36,9 +36,9 @@ fn replaced<'t>(subject: &Subject<'_, 't>, key: &Repeated<'t>) -> Option<Violati
     Some(Violation {
         case: Some("other-value".into()),
         labels: dropped
-            .map(|value| subject.label(Mark::Key(*value), "this value is dropped"))
+            .map(|value| subject.label(Anchor::Key(*value), "this value is dropped"))
             .collect(),
-        ..violation_at(subject.location(Mark::Key(last)), message)
+        ..violation_at(subject.location(Anchor::Key(last)), message)
     })
 }
 
@@ -55,16 +55,16 @@ fn merely_repeated<'t>(subject: &Subject<'_, 't>, keys: &[Repeated<'t>]) -> Opti
     let written = first
         .values
         .first()
-        .map(|value| subject.label(Mark::Key(*value), "first written here"));
+        .map(|value| subject.label(Anchor::Key(*value), "first written here"));
     let others = others
         .iter()
         .filter_map(|key| key.values.last())
         .take(SHOWN);
-    let others = others.map(|value| subject.label(Mark::Key(*value), "written twice, too"));
+    let others = others.map(|value| subject.label(Anchor::Key(*value), "written twice, too"));
     Some(Violation {
         case: Some("same-value".into()),
         labels: written.into_iter().chain(others).collect(),
-        ..violation_at(subject.location(Mark::Key(last)), message)
+        ..violation_at(subject.location(Anchor::Key(last)), message)
     })
 }
 

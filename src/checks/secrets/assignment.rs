@@ -1,6 +1,6 @@
 //! Lines of configuration files that give a name a value.
 
-use crate::rule::Mark;
+use crate::rule::Anchor;
 use crate::span::Span;
 use crate::yaml::Node;
 
@@ -44,18 +44,18 @@ fn unquoted(text: &str) -> &str {
 
 impl Assignment<'_> {
     /// The bytes of the value in the text of a scalar, if they are written there as they are read; else the scalar.
-    pub(super) fn mark<'t>(&self, scalar: Node<'t>) -> Mark<'static, 't> {
+    pub(super) fn mark<'t>(&self, scalar: Node<'t>) -> Anchor<'static, 't> {
         let raw = scalar.raw();
         let at = raw.find(self.line).zip(self.line.rfind(self.value));
         match at.filter(|_| !self.value.is_empty()) {
             Some((line, value)) => {
                 let start = scalar.span().start as usize + line + value;
-                Mark::Bytes {
+                Anchor::Bytes {
                     node: scalar,
                     span: Span::new(start, start + self.value.len()),
                 }
             }
-            None => Mark::Value(scalar),
+            None => Anchor::Value(scalar),
         }
     }
 }

@@ -1,7 +1,7 @@
 //! Files from which a cluster is built, with its root keys in them.
 
 use crate::finding::Violation;
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 use crate::value::placeholder;
 use crate::yaml::{Kind, Node};
 
@@ -31,7 +31,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
     );
     out.push(Violation {
         case: Some(case.into()),
-        ..subject.violation(Mark::Value(node), message)
+        ..subject.violation(Anchor::Value(node), message)
     });
 }
 

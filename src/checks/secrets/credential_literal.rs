@@ -5,7 +5,7 @@ use rustc_hash::FxHashSet;
 use super::named;
 use super::shape::{self, Found};
 use crate::finding::{Confidence, Violation};
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 use crate::span::Span;
 use crate::yaml::{Kind, Node, base64};
 
@@ -88,7 +88,7 @@ impl<'t> Walk<'_, '_, 't> {
         let bytes = base64(&node.text()).unwrap_or_default();
         let text = String::from_utf8(bytes).unwrap_or_default();
         if let Some(found) = shape::find(&text).filter(|found| !self.is_allowed(&text, found)) {
-            self.add(Mark::Value(node), &found);
+            self.add(Anchor::Value(node), &found);
         }
     }
 
@@ -102,7 +102,7 @@ impl<'t> Walk<'_, '_, 't> {
         })
     }
 
-    fn add(&mut self, mark: Mark<'_, 't>, found: &Found) {
+    fn add(&mut self, mark: Anchor<'_, 't>, found: &Found) {
         let message = format!("{} is written here in plain text", found.what);
         self.out.push(Violation {
             case: Some(found.case.into()),
@@ -110,7 +110,7 @@ impl<'t> Walk<'_, '_, 't> {
         });
     }
 
-    fn add_example(&mut self, mark: Mark<'_, 't>, found: &Found) {
+    fn add_example(&mut self, mark: Anchor<'_, 't>, found: &Found) {
         let message = format!("what has the shape of {} is an example", found.what);
         self.out.push(Violation {
             case: Some("example".into()),
@@ -121,16 +121,16 @@ impl<'t> Walk<'_, '_, 't> {
 }
 
 /// The bytes of the credential, if they are written as they are read; else the scalar.
-fn mark<'t>(node: Node<'t>, text: &str, found: &Found) -> Mark<'static, 't> {
+fn mark<'t>(node: Node<'t>, text: &str, found: &Found) -> Anchor<'static, 't> {
     let token = text.get(found.range.clone()).unwrap_or_default();
     match node.raw().find(token) {
         Some(at) => {
             let start = node.span().start as usize + at;
-            Mark::Bytes {
+            Anchor::Bytes {
                 node,
                 span: Span::new(start, start + token.len()),
             }
         }
-        None => Mark::Value(node),
+        None => Anchor::Value(node),
     }
 }

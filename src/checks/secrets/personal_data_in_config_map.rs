@@ -2,7 +2,7 @@
 
 use super::{assignment, names};
 use crate::finding::{Confidence, Violation};
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 use crate::value::placeholder;
 use crate::yaml::Node;
 
@@ -13,7 +13,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
             continue;
         };
         if let Some(what) = what(&key, &text) {
-            out.push(violation(subject, Mark::Value(entry), &key, what));
+            out.push(violation(subject, Anchor::Value(entry), &key, what));
             continue;
         }
         let lines = text
@@ -26,7 +26,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
 
 fn violation<'t>(
     subject: &Subject<'_, 't>,
-    mark: Mark<'_, 't>,
+    mark: Anchor<'_, 't>,
     key: &str,
     what: &str,
 ) -> Violation {

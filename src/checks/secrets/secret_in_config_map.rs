@@ -2,7 +2,7 @@
 
 use super::{assignment, literal, names};
 use crate::finding::{Confidence, Violation};
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 use crate::yaml::Node;
 
 pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
@@ -20,14 +20,14 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
             continue;
         };
         if is_secret(subject, &key, &text) {
-            out.push(violation(subject, Mark::Value(entry), &key));
+            out.push(violation(subject, Anchor::Value(entry), &key));
         } else if let Some((case, what)) = possibly(subject, &key, &text) {
             let name = subject.name();
             let message = format!("`{key}` of ConfigMap `{name}` {what}");
             out.push(Violation {
                 case: Some(case.into()),
                 confidence: Confidence::Possible,
-                ..subject.violation(Mark::Value(entry), message)
+                ..subject.violation(Anchor::Value(entry), message)
             });
         } else if text.contains(['\n', '=', ':']) {
             let lines = text.lines().filter(|line| names::mentions_secret(line));
@@ -54,7 +54,7 @@ fn possibly(
     }
 }
 
-fn violation<'t>(subject: &Subject<'_, 't>, mark: Mark<'_, 't>, key: &str) -> Violation {
+fn violation<'t>(subject: &Subject<'_, 't>, mark: Anchor<'_, 't>, key: &str) -> Violation {
     let name = subject.name();
     let message = format!("`{key}` of ConfigMap `{name}` holds its secret in plain text");
     Violation {

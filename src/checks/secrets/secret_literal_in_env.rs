@@ -2,7 +2,7 @@
 
 use super::{literal, names};
 use crate::finding::{Confidence, Violation};
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 use crate::yaml::Node;
 
 pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
@@ -25,7 +25,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
         out.push(Violation {
             case: case.map(Into::into),
             confidence,
-            ..subject.violation(Mark::Value(value), message)
+            ..subject.violation(Anchor::Value(value), message)
         });
     }
 }

@@ -3,7 +3,7 @@
 use super::{literal, names, shape};
 use crate::finding::{Confidence, Violation};
 use crate::manifest::{Object, ObjectSet};
-use crate::rule::{Mark, Params, Target, for_each_subject};
+use crate::rule::{Anchor, Params, Target, for_each_subject};
 use crate::span::Location;
 use crate::value::placeholder;
 use crate::yaml::{Node, base64};
@@ -27,13 +27,13 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
         );
         let mut violation = Violation {
             confidence: Confidence::Likely,
-            ..subject.violation(Mark::Value(value), message)
+            ..subject.violation(Anchor::Value(value), message)
         };
         let kind = witness.root.get("kind").unwrap_or(witness.root);
         violation.labels.push(crate::finding::Label {
             location: Location {
                 source: witness.source,
-                span: Mark::Value(kind).span(),
+                span: Anchor::Value(kind).span(),
             },
             message: format!("`{}` is", witness.name),
         });

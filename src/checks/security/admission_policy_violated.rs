@@ -6,7 +6,7 @@ use super::admission_match::{Created, Gathered, chooses};
 use crate::cel::{Bindings, Budget, Expression, Verdict};
 use crate::finding::Violation;
 use crate::manifest::{Object, ObjectSet};
-use crate::rule::{Mark, Params, label_in, violation_in};
+use crate::rule::{Anchor, Params, label_in, violation_in};
 use crate::schema::variables;
 use crate::yaml::Node;
 
@@ -182,11 +182,11 @@ impl<'t> Policy<'t> {
             "the policy `{policy}` denies this {}: {message}",
             object.kind
         );
-        let mut violation = violation_in(set, at, Mark::Value(mark), message);
+        let mut violation = violation_in(set, at, Anchor::Value(mark), message);
         let label = label_in(
             set,
             self.index,
-            Mark::Value(validation),
+            Anchor::Value(validation),
             "this does not hold",
         );
         violation.labels.push(label);

@@ -2,7 +2,7 @@
 
 use super::{apparmor_unconfined, context};
 use crate::finding::Violation;
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 use crate::yaml::Node;
 
 pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
@@ -14,11 +14,11 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
     let is_none = |profile: &Node<'_>| profile.text().eq_ignore_ascii_case("unconfined");
     if profile.as_ref().is_none_or(is_none) {
         let message = format!("{container} asks for no AppArmor profile");
-        let missing = Mark::Missing {
+        let missing = Anchor::Missing {
             parent: container.node,
             field: "securityContext",
         };
-        let mark = profile.map_or(missing, Mark::Value);
+        let mark = profile.map_or(missing, Anchor::Value);
         out.push(subject.violation(mark, message));
     }
 }

@@ -2,7 +2,7 @@
 
 use crate::finding::Violation;
 use crate::manifest::{Container, PodSpec};
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 use crate::yaml::Node;
 
 /// A field of a security context where it is written: once, however many containers it counts for.
@@ -105,7 +105,7 @@ impl<'t> Setting<'t> {
         Violation {
             case: case.map(Into::into),
             container,
-            ..subject.violation(Mark::Value(self.node), message)
+            ..subject.violation(Anchor::Value(self.node), message)
         }
     }
 }

@@ -5,7 +5,7 @@ use rustc_hash::FxHashSet;
 use super::context;
 use crate::finding::Violation;
 use crate::manifest::{Container, PodSpec, Role, Workload};
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 use crate::yaml::Node;
 
 pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
@@ -30,7 +30,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
         "{container} is not root and writes to volume `{}`, which belongs to root without an `fsGroup`",
         name.text()
     );
-    let mark = Mark::Missing {
+    let mark = Anchor::Missing {
         parent: of_pod.unwrap_or(pod.spec),
         field: if of_pod.is_some() {
             "fsGroup"
@@ -40,7 +40,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
     };
     let mut violation = subject.violation(mark, message);
     violation.container = Some(container.name().into_owned());
-    violation.labels = vec![subject.label(Mark::Value(name), "mounted here")];
+    violation.labels = vec![subject.label(Anchor::Value(name), "mounted here")];
     out.push(violation);
 }
 

@@ -3,7 +3,7 @@
 use super::{apparmor_unconfined, context};
 use crate::finding::Violation;
 use crate::manifest::{Container, PodSpec};
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 use crate::yaml::Node;
 
 pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
@@ -17,8 +17,8 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
         "{container} asks for none of the kernel's walls: seccomp, AppArmor, SELinux, dropped capabilities"
     );
     let mark = match container.node.get("securityContext") {
-        Some(own) => Mark::Value(own),
-        None => Mark::Missing {
+        Some(own) => Anchor::Value(own),
+        None => Anchor::Missing {
             parent: container.node,
             field: "securityContext",
         },

@@ -2,7 +2,7 @@
 
 use crate::finding::Violation;
 use crate::manifest::Level;
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 
 pub(super) fn baseline(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
     check(subject, Level::Baseline, out);
@@ -18,7 +18,7 @@ fn check(subject: &Subject<'_, '_>, level: Level, out: &mut Vec<Violation>) {
     };
     let minor = subject.set.cluster.minor();
     for breach in workload.pod.breaches(level, minor) {
-        let mark = Mark::of(breach.node, breach.missing);
+        let mark = Anchor::of(breach.node, breach.missing);
         let message = format!("{}, which the level `{level}` forbids", breach.what);
         out.push(Violation {
             case: Some(breach.control.into()),

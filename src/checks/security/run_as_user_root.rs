@@ -3,7 +3,7 @@
 use super::context::{self, Setting};
 use crate::finding::Violation;
 use crate::manifest::{Container, PodSpec, Role};
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 use crate::yaml::Node;
 
 pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
@@ -68,7 +68,7 @@ fn contradiction<'t>(
     let message =
         format!("{whom} is told to be root and must not be: the kubelet does not start it");
     let mut violation = setting.violation(subject, Some("contradiction"), message);
-    violation.labels = vec![subject.label(Mark::Value(forbidding), "it must not be root")];
+    violation.labels = vec![subject.label(Anchor::Value(forbidding), "it must not be root")];
     Some(violation)
 }
 

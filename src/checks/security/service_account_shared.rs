@@ -7,7 +7,7 @@ use rustc_hash::FxHashMap;
 use super::account::{self, Accounts};
 use crate::finding::{Label, Violation};
 use crate::manifest::{ObjectSet, Workload};
-use crate::rule::{Mark, Params, Target, for_each_subject};
+use crate::rule::{Anchor, Params, Target, for_each_subject};
 use crate::span::Location;
 use crate::yaml::Node;
 
@@ -38,11 +38,11 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
             "{} `{}` shares ServiceAccount `{}`, and its rights, with {} `{}`",
             object.kind, object.name, account.name, other.object.kind, other.object.name
         );
-        let mut violation = subject.violation(Mark::Value(node), message);
+        let mut violation = subject.violation(Anchor::Value(node), message);
         violation.labels = vec![Label {
             location: Location {
                 source: other.object.source,
-                span: Mark::Value(*place).span(),
+                span: Anchor::Value(*place).span(),
             },
             message: "and here".into(),
         }];

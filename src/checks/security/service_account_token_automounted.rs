@@ -3,7 +3,7 @@
 use super::account::{self, Accounts};
 use crate::finding::{Confidence, Violation};
 use crate::manifest::{ObjectSet, Workload};
-use crate::rule::{Mark, Params, Subject, Target, for_each_subject};
+use crate::rule::{Anchor, Params, Subject, Target, for_each_subject};
 use crate::yaml::Node;
 
 pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
@@ -35,8 +35,8 @@ fn pod<'t>(
         workload.object.kind, workload.object.name, account.name
     );
     let mark = match account.node {
-        Some(node) => Mark::Value(node),
-        None => Mark::Missing {
+        Some(node) => Anchor::Value(node),
+        None => Anchor::Missing {
             parent: spec,
             field: "automountServiceAccountToken",
         },
@@ -74,6 +74,6 @@ fn declared(subject: &Subject<'_, '_>, accounts: &Accounts<'_, '_>) -> Option<Vi
     );
     Some(Violation {
         case: Some("service-account".into()),
-        ..subject.violation(Mark::Value(name), message)
+        ..subject.violation(Anchor::Value(name), message)
     })
 }

@@ -1,7 +1,7 @@
 //! Commands that turn somebody into root.
 
 use crate::finding::Violation;
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 use crate::yaml::Node;
 
 pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
@@ -10,7 +10,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
     };
     for command in commands(container.node) {
         if let Some(word) = calling(&command) {
-            out.push(subject.violation(Mark::Value(word), format!("{container} calls `sudo`")));
+            out.push(subject.violation(Anchor::Value(word), format!("{container} calls `sudo`")));
         }
     }
 }

@@ -4,7 +4,7 @@ use super::one_node::is_of;
 use crate::finding::{Confidence, Severity, Violation};
 use crate::manifest::graph::{Claim, StorageClass};
 use crate::manifest::{ObjectSet, VolumeTrait};
-use crate::rule::{Mark, Subject, label_in};
+use crate::rule::{Anchor, Subject, label_in};
 use crate::yaml::Node;
 
 pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
@@ -69,7 +69,7 @@ fn judge<'t>(
         let root = set.objects[edge.to.object].root;
         let node = root.get("provisioner").unwrap_or(edge.to.node);
         let words = format!("class `{}` is its", class.name);
-        label_in(set, edge.to.object, Mark::Value(node), words)
+        label_in(set, edge.to.object, Anchor::Value(node), words)
     });
     // A class that is not in the set is known by its name alone.
     let is_likely = class.edge.is_none();
@@ -82,7 +82,7 @@ fn judge<'t>(
             Confidence::Certain
         },
         labels: label.into_iter().collect(),
-        ..subject.violation(Mark::Value(mark), message)
+        ..subject.violation(Anchor::Value(mark), message)
     })
 }
 

@@ -4,7 +4,7 @@ use super::database::is_cache;
 use super::precious::KEEPERS;
 use crate::finding::Violation;
 use crate::manifest::Object;
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 use crate::yaml::Node;
 
 pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
@@ -60,7 +60,7 @@ fn stateful_set<'t>(subject: &Subject<'_, 't>, object: &Object<'t>, out: &mut Ve
         let message = format!("the data of `{}` is deleted when {when}", object.name);
         out.push(Violation {
             case: Some("stateful-set".into()),
-            ..subject.violation(Mark::Value(value), message)
+            ..subject.violation(Anchor::Value(value), message)
         });
     }
 }
@@ -75,11 +75,11 @@ fn elasticsearch<'t>(subject: &Subject<'_, 't>, object: &Object<'t>) -> Option<V
         return None;
     }
     let mark = policy.map_or(
-        Mark::Missing {
+        Anchor::Missing {
             parent: spec,
             field: "volumeClaimDeletePolicy",
         },
-        Mark::Value,
+        Anchor::Value,
     );
     let message = format!("the volumes of `{}` are deleted with it", object.name);
     Some(Violation {
@@ -93,6 +93,6 @@ fn switch<'t>(subject: &Subject<'_, 't>, parent: Node<'t>, field: &str) -> Optio
     let message = format!("the data of `{}` is deleted with it", subject.name());
     (value.as_bool() == Some(true)).then(|| Violation {
         case: Some("operator".into()),
-        ..subject.violation(Mark::Value(value), message)
+        ..subject.violation(Anchor::Value(value), message)
     })
 }

@@ -33,12 +33,12 @@ pub(super) struct Mount<'t> {
     /// The volume's name.
     pub(super) volume: Cow<'t, str>,
     /// How long what is written there lives.
-    pub(super) life: Life<'t>,
+    pub(super) life: VolumeLifetime<'t>,
 }
 
 /// How long what is written to a volume lives.
 #[derive(Clone, Copy)]
-pub(super) enum Life<'t> {
+pub(super) enum VolumeLifetime<'t> {
     /// As long as the pod; with the field of the volume that says so.
     Pod(Node<'t>),
     /// Longer than the pod.
@@ -134,7 +134,7 @@ impl<'t> Server<'t> {
     pub(super) fn lasting(&self) -> impl Iterator<Item = &Mount<'t>> {
         self.mounts
             .iter()
-            .filter(|mount| matches!(mount.life, Life::Longer))
+            .filter(|mount| matches!(mount.life, VolumeLifetime::Longer))
     }
 }
 
@@ -155,7 +155,8 @@ impl Mount<'_> {
     /// Whether files of settings lie there: `/etc/mysql/conf.d`, `/etc/my.cnf`, `/etc/mongod.conf`.
     fn is_settings(&self) -> bool {
         let mut places = ["/etc/my", "/etc/mariadb", "/etc/mongo"].iter();
-        matches!(self.life, Life::Other) && places.any(|place| self.path.starts_with(place))
+        matches!(self.life, VolumeLifetime::Other)
+            && places.any(|place| self.path.starts_with(place))
     }
 }
 
@@ -303,19 +304,19 @@ fn mounts<'t>(subject: &Subject<'_, 't>, container: Container<'t>) -> Vec<Mount<
         .collect()
 }
 
-fn life<'t>(subject: &Subject<'_, 't>, volume: &str) -> Life<'t> {
+fn life<'t>(subject: &Subject<'_, 't>, volume: &str) -> VolumeLifetime<'t> {
     let Some(workload) = subject.workload else {
-        return Life::Other;
+        return VolumeLifetime::Other;
     };
     let is_it = |name: Option<Node<'_>>| name.is_some_and(|name| name.text() == volume);
     let templates = workload.object.root.at("/spec/volumeClaimTemplates");
     let mut templates = templates.into_iter().flat_map(Node::items);
     if templates.any(|template| is_it(template.at("/metadata/name"))) {
-        return Life::Longer;
+        return VolumeLifetime::Longer;
     }
     let mut volumes = workload.pod.volumes();
     let Some(volume) = volumes.find(|volume| is_it(volume.get("name"))) else {
-        return Life::Other;
+        return VolumeLifetime::Other;
     };
     let of_pod = ["emptyDir", "ephemeral"];
     let of_nobody = [
@@ -327,9 +328,11 @@ fn life<'t>(subject: &Subject<'_, 't>, volume: &str) -> Life<'t> {
         "secret",
     ];
     match of_pod.iter().find_map(|source| volume.get(source)) {
-        Some(source) => Life::Pod(source),
-        None if of_nobody.iter().any(|source| volume.get(source).is_some()) => Life::Other,
-        None if volume.len() < 2 => Life::Other,
-        None => Life::Longer,
+        Some(source) => VolumeLifetime::Pod(source),
+        None if of_nobody.iter().any(|source| volume.get(source).is_some()) => {
+            VolumeLifetime::Other
+        }
+        None if volume.len() < 2 => VolumeLifetime::Other,
+        None => VolumeLifetime::Longer,
     }
 }

@@ -5,7 +5,7 @@ use super::one_node::is_of;
 use crate::finding::{Confidence, Label, Violation};
 use crate::manifest::graph::Claim;
 use crate::manifest::{Container, VolumeTrait, Workload, WorkloadRole, role_of_image, source_of};
-use crate::rule::{Mark, Subject, label_in};
+use crate::rule::{Anchor, Subject, label_in};
 use crate::value::path;
 use crate::yaml::{Kind, Node};
 
@@ -56,7 +56,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
 /// A volume that a file server keeps.
 struct Remote<'t> {
     /// Where it is named, in the pod.
-    mark: Mark<'static, 't>,
+    mark: Anchor<'static, 't>,
     /// What says that it is on a server.
     label: Option<Label>,
     how: String,
@@ -72,7 +72,7 @@ impl<'t> Remote<'t> {
     ) -> Violation {
         let name = container.name();
         let message = format!("{what} of container `{name}` keeps its files {}", self.how);
-        let mut labels = vec![subject.label(Mark::Value(mount), "its files are here")];
+        let mut labels = vec![subject.label(Anchor::Value(mount), "its files are here")];
         labels.extend(self.label);
         Violation {
             container: Some(name.into_owned()),
@@ -93,7 +93,7 @@ fn remote<'s, 't>(
     for source in ["nfs", "azureFile"] {
         if let Some(source) = written.and_then(|volume| volume.get(source)) {
             return Some(Remote {
-                mark: Mark::Key(source),
+                mark: Anchor::Key(source),
                 label: None,
                 how: "on a file server".to_owned(),
             });
@@ -120,11 +120,11 @@ fn of_volume<'t>(
         .cluster_wide(("", "PersistentVolume"), &name)?;
     let source = source_of(volume, VolumeTrait::NetworkFileSystem)?;
     let of = match source.kind() {
-        Kind::Scalar => Mark::Value(source),
-        _ => Mark::Key(source),
+        Kind::Scalar => Anchor::Value(source),
+        _ => Anchor::Key(source),
     };
     Some(Remote {
-        mark: Mark::Value(mark),
+        mark: Anchor::Value(mark),
         label: Some(label_in(
             subject.set,
             index,
@@ -146,12 +146,12 @@ fn of_class<'t>(subject: &Subject<'_, 't>, claim: Claim<'t>, mark: Node<'t>) -> 
         label_in(
             subject.set,
             edge.to.object,
-            Mark::Value(provisioner),
+            Anchor::Value(provisioner),
             "its volumes are on a file server",
         )
     });
     Some(Remote {
-        mark: Mark::Value(mark),
+        mark: Anchor::Value(mark),
         label,
         how: format!(
             "in a volume of class `{}`, which is on a file server",

@@ -1,8 +1,8 @@
 //! Databases whose data goes with the pod.
 
-use super::database::{self, Life, Server};
+use super::database::{self, Server, VolumeLifetime};
 use crate::finding::{Confidence, Violation};
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 
 pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
     for server in database::servers(subject) {
@@ -23,13 +23,13 @@ fn violation<'t>(subject: &Subject<'_, 't>, server: &Server<'t>) -> Option<Viola
     let (name, container) = (server.database.name, server.container.name());
     let violation = match mounts.first() {
         None => subject.violation(
-            Mark::Value(server.image),
+            Anchor::Value(server.image),
             format!(
                 "{name} of container `{container}` keeps its data in `{directory}`, where no volume is: it is gone with the container"
             ),
         ),
         Some(mount) => {
-            let Life::Pod(source) = mount.life else {
+            let VolumeLifetime::Pod(source) = mount.life else {
                 return None;
             };
             let message = format!(
@@ -37,8 +37,8 @@ fn violation<'t>(subject: &Subject<'_, 't>, server: &Server<'t>) -> Option<Viola
                 mount.volume
             );
             Violation {
-                labels: vec![subject.label(Mark::Value(mount.node), "its data is here")],
-                ..subject.violation(Mark::Key(source), message)
+                labels: vec![subject.label(Anchor::Value(mount.node), "its data is here")],
+                ..subject.violation(Anchor::Key(source), message)
             }
         }
     };

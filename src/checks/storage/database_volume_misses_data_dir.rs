@@ -2,7 +2,7 @@
 
 use super::database::{self, Mount, Server};
 use crate::finding::Violation;
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 use crate::value::path;
 
 pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
@@ -75,9 +75,9 @@ fn violation<'t>(
         case: Some(case.into()),
         container: Some(server.container.name().into_owned()),
         labels: vec![subject.label(
-            Mark::Value(server.image),
+            Anchor::Value(server.image),
             "this image says where the data is",
         )],
-        ..subject.violation(Mark::Value(mount.node), message)
+        ..subject.violation(Anchor::Value(mount.node), message)
     }
 }

@@ -2,7 +2,7 @@
 
 use crate::finding::{Confidence, Violation};
 use crate::manifest::ObjectSet;
-use crate::rule::{Mark, Params, label_in, violation_in};
+use crate::rule::{Anchor, Params, label_in, violation_in};
 use crate::yaml::Node;
 
 pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
@@ -26,11 +26,11 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
             let words = format!("`{one}` is the default here");
             Violation {
                 case: Some("two-defaults".into()),
-                labels: vec![label_in(set, *first, Mark::Value(mark(*first)), words)],
+                labels: vec![label_in(set, *first, Anchor::Value(mark(*first)), words)],
                 ..violation_in(
                     set,
                     index,
-                    Mark::Value(mark(index)),
+                    Anchor::Value(mark(index)),
                     format!(
                         "`{one}` and `{other}` are both the default class: the newer one is used"
                     ),
@@ -56,7 +56,7 @@ fn without_default(set: &ObjectSet<'_>, out: &mut Vec<Violation>) {
         if spec.get("storageClassName").is_some() || spec.get("volumeName").is_some() {
             continue;
         }
-        let mark = Mark::Missing {
+        let mark = Anchor::Missing {
             parent: spec,
             field: "storageClassName",
         };

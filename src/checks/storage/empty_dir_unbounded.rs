@@ -2,7 +2,7 @@
 
 use crate::finding::Violation;
 use crate::manifest::Container;
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 use crate::value::Quantity;
 use crate::yaml::Node;
 
@@ -76,8 +76,8 @@ fn memory<'t>(
     let message = format!("volume `{volume}` may take all the memory of the node");
     Some(Violation {
         case: Some("memory".into()),
-        labels: vec![subject.label(Mark::Value(unlimited.node), words)],
-        ..subject.violation(Mark::Value(medium?), message)
+        labels: vec![subject.label(Anchor::Value(unlimited.node), words)],
+        ..subject.violation(Anchor::Value(medium?), message)
     })
 }
 
@@ -105,8 +105,8 @@ fn above_limit<'t>(
     let message = format!("volume `{volume}` never gets as large as `{}`", size.text());
     Some(Violation {
         case: Some("above-limit".into()),
-        labels: vec![subject.label(Mark::Value(limit), words)],
-        ..subject.violation(Mark::Value(size), message)
+        labels: vec![subject.label(Anchor::Value(limit), words)],
+        ..subject.violation(Anchor::Value(size), message)
     })
 }
 
@@ -123,6 +123,6 @@ fn disk<'t>(
     let message = format!("volume `{volume}` may fill the disk of the node");
     Some(Violation {
         case: Some("disk".into()),
-        ..subject.violation(Mark::Key(source), message)
+        ..subject.violation(Anchor::Key(source), message)
     })
 }

@@ -5,7 +5,7 @@ use std::borrow::Cow;
 use rustc_hash::FxHashMap;
 
 use crate::finding::{Label, Violation};
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 use crate::value::{path, placeholder};
 use crate::yaml::Node;
 
@@ -137,7 +137,7 @@ impl<'t> HostPath<'t> {
                 .map(|mount| self.label(subject, mount))
                 .into_iter()
                 .collect(),
-            ..subject.violation(Mark::Value(self.node), message)
+            ..subject.violation(Anchor::Value(self.node), message)
         }
     }
 
@@ -149,7 +149,7 @@ impl<'t> HostPath<'t> {
             "reads it here"
         };
         subject.label(
-            Mark::Value(place),
+            Anchor::Value(place),
             format!("container `{}` {how}", mount.container),
         )
     }

@@ -3,7 +3,7 @@
 use rustc_hash::FxHashMap;
 
 use crate::finding::Violation;
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 use crate::value::{path, placeholder};
 use crate::yaml::Node;
 
@@ -40,7 +40,7 @@ fn relative<'t>(subject: &Subject<'_, 't>, node: Node<'t>, cleaned: &str) -> Vio
     );
     Violation {
         case: Some("relative".into()),
-        ..subject.violation(Mark::Value(node), message)
+        ..subject.violation(Anchor::Value(node), message)
     }
 }
 
@@ -56,7 +56,7 @@ fn same<'t>(
     );
     Violation {
         case: Some("same-path".into()),
-        labels: vec![subject.label(Mark::Value(earlier), "hidden by it")],
-        ..subject.violation(Mark::Value(node), message)
+        labels: vec![subject.label(Anchor::Value(earlier), "hidden by it")],
+        ..subject.violation(Anchor::Value(node), message)
     }
 }

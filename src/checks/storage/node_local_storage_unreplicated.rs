@@ -7,7 +7,7 @@ use super::precious::{ClassUse, KEEPERS, labels, members, uses_by, who};
 use crate::finding::{Confidence, Violation};
 use crate::manifest::graph::{ClaimUse, StorageClass};
 use crate::manifest::{ObjectSet, VolumeTrait};
-use crate::rule::{Mark, Params, violation_in};
+use crate::rule::{Anchor, Params, violation_in};
 use crate::yaml::Node;
 
 pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
@@ -44,7 +44,7 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
             ..violation_in(
                 set,
                 class.from.object,
-                Mark::Value(class.from.node),
+                Anchor::Value(class.from.node),
                 message,
             )
         });

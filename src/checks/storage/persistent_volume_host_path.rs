@@ -1,7 +1,7 @@
 //! Volumes that lie on one node without saying which.
 
 use crate::finding::Violation;
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 use crate::value::{path, placeholder};
 use crate::yaml::Node;
 
@@ -34,14 +34,14 @@ fn host_path<'t>(
     let name = subject.name();
     Some(match affinity {
         None => subject.violation(
-            Mark::Value(node),
+            Anchor::Value(node),
             format!("volume `{name}` is `{path}` of whichever node the pod runs on, empty on all but one"),
         ),
         Some(affinity) => Violation {
             case: Some("affinity".into()),
-            labels: vec![subject.label(Mark::Key(affinity), "the node it is tied to")],
+            labels: vec![subject.label(Anchor::Key(affinity), "the node it is tied to")],
             ..subject.violation(
-                Mark::Value(node),
+                Anchor::Value(node),
                 format!("volume `{name}` is a `hostPath` tied to a node; `local` says the same and is checked"),
             )
         },
@@ -60,15 +60,15 @@ fn local<'t>(
         None => Some(Violation {
             case: Some("local".into()),
             ..subject.violation(
-                Mark::Value(node),
+                Anchor::Value(node),
                 format!("local volume `{name}` does not say on which node `{path}` lies, and the API server refuses it"),
             )
         }),
         Some(terms) if !names_a_node(terms) => Some(Violation {
             case: Some("node-label".into()),
-            labels: vec![subject.label(Mark::Key(terms), "no term names a node")],
+            labels: vec![subject.label(Anchor::Key(terms), "no term names a node")],
             ..subject.violation(
-                Mark::Value(node),
+                Anchor::Value(node),
                 format!("local volume `{name}` is tied to a label that several nodes may carry, and `{path}` to one disk"),
             )
         }),

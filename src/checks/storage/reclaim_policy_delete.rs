@@ -4,7 +4,7 @@ use super::precious::{KEEPERS, by_class, labels, uses_by, who};
 use crate::finding::{Confidence, Violation};
 use crate::manifest::graph::ClaimUse;
 use crate::manifest::{Object, ObjectSet};
-use crate::rule::{Mark, Params, violation_in};
+use crate::rule::{Anchor, Params, violation_in};
 use crate::value::Quantity;
 use crate::yaml::Node;
 
@@ -38,14 +38,14 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
 }
 
 /// Where a class says that it deletes; what it makes itself, that is.
-fn deletes<'t>(class: &Object<'t>) -> Option<Mark<'static, 't>> {
+fn deletes<'t>(class: &Object<'t>) -> Option<Anchor<'static, 't>> {
     let provisioner = class.root.get("provisioner")?.text();
     if provisioner == "kubernetes.io/no-provisioner" {
         return None;
     }
     match class.root.get("reclaimPolicy") {
-        Some(policy) => (policy.text() == "Delete").then_some(Mark::Value(policy)),
-        None => Some(Mark::Missing {
+        Some(policy) => (policy.text() == "Delete").then_some(Anchor::Value(policy)),
+        None => Some(Anchor::Missing {
             parent: class.root,
             field: "reclaimPolicy",
         }),

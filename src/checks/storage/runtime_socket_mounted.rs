@@ -2,7 +2,7 @@
 
 use super::host_path::{self, Owner};
 use crate::finding::Violation;
-use crate::rule::{Mark, Subject, of_case};
+use crate::rule::{Anchor, Subject, of_case};
 use crate::value::path;
 use crate::yaml::Node;
 
@@ -77,7 +77,7 @@ fn nameless(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
                 );
                 out.push(of_case(
                     "nameless",
-                    subject.violation(Mark::Value(place), message),
+                    subject.violation(Anchor::Value(place), message),
                 ));
             }
         }

@@ -6,7 +6,7 @@ use super::one_node::{is_on_one_node, is_one_pod, one_node_modes};
 use crate::finding::{Severity, Violation};
 use crate::manifest::graph::{ClaimUse, End};
 use crate::manifest::{ObjectSet, Workload};
-use crate::rule::{Mark, Params, label_in, violation_in};
+use crate::rule::{Anchor, Params, label_in, violation_in};
 use crate::yaml::Node;
 
 pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
@@ -93,17 +93,17 @@ impl<'s, 't> Shared<'s, 't> {
         let (case, mark, who) = match &several {
             Several::Replicas(count, node) => (
                 "replicas",
-                Mark::Value(*node),
+                Anchor::Value(*node),
                 format!("{count} pods of `{who}`"),
             ),
             Several::DaemonSet => (
                 "daemon-set",
-                Mark::Value(self.name.node),
+                Anchor::Value(self.name.node),
                 format!("the pods of `{who}` on all nodes"),
             ),
             Several::Autoscaled(count, _) => (
                 "autoscaled",
-                Mark::Value(self.name.node),
+                Anchor::Value(self.name.node),
                 format!("up to {count} pods of `{who}`"),
             ),
         };
@@ -116,12 +116,12 @@ impl<'s, 't> Shared<'s, 't> {
         match several {
             Several::Replicas(..) => labels.insert(
                 0,
-                label_in(set, index, Mark::Value(self.name.node), "the claim"),
+                label_in(set, index, Anchor::Value(self.name.node), "the claim"),
             ),
             Several::Autoscaled(_, End { object, node }) => labels.push(label_in(
                 set,
                 object,
-                Mark::Value(node),
+                Anchor::Value(node),
                 "the autoscaler's upper bound",
             )),
             Several::DaemonSet => {}
@@ -151,19 +151,19 @@ impl<'s, 't> Shared<'s, 't> {
         Violation {
             case: Some("two-workloads".into()),
             labels: vec![
-                label_in(set, other, Mark::Value(name.node), words),
+                label_in(set, other, Anchor::Value(name.node), words),
                 self.modes_label("one node mounts it at a time"),
             ],
             ..violation_in(
                 set,
                 self.workload.index,
-                Mark::Value(self.name.node),
+                Anchor::Value(self.name.node),
                 message,
             )
         }
     }
 
     fn modes_label(&self, words: &str) -> crate::finding::Label {
-        label_in(self.set, self.claim, Mark::Value(self.modes), words)
+        label_in(self.set, self.claim, Anchor::Value(self.modes), words)
     }
 }

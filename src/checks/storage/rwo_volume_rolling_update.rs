@@ -4,7 +4,7 @@ use super::one_node::{is_database, is_on_one_node, one_node_modes};
 use crate::finding::{Confidence, Severity, Violation};
 use crate::manifest::ObjectSet;
 use crate::manifest::graph::ClaimUse;
-use crate::rule::{Mark, Params, label_in, violation_in};
+use crate::rule::{Anchor, Params, label_in, violation_in};
 use crate::value::placeholder;
 use crate::yaml::Node;
 
@@ -65,11 +65,11 @@ fn violation<'t>(set: &ObjectSet<'t>, used: &ClaimUse<'t>) -> Option<Violation> 
         confidence: Confidence::Likely,
         severity: is_mild.then_some(Severity::Info),
         labels: vec![
-            label_in(set, used.user, Mark::Value(name), "the claim"),
+            label_in(set, used.user, Anchor::Value(name), "the claim"),
             label_in(
                 set,
                 claim.object,
-                Mark::Value(modes),
+                Anchor::Value(modes),
                 "one node mounts it at a time",
             ),
         ],
@@ -78,9 +78,9 @@ fn violation<'t>(set: &ObjectSet<'t>, used: &ClaimUse<'t>) -> Option<Violation> 
 }
 
 /// The field that lets the new pod start before the old one is gone; `None` where it does not, or is not known.
-fn surge(spec: Node<'_>) -> Option<Mark<'static, '_>> {
+fn surge(spec: Node<'_>) -> Option<Anchor<'static, '_>> {
     let Some(strategy) = spec.get("strategy") else {
-        return Some(Mark::Missing {
+        return Some(Anchor::Missing {
             parent: spec,
             field: "strategy",
         });
@@ -96,9 +96,9 @@ fn surge(spec: Node<'_>) -> Option<Mark<'static, '_>> {
                 .trim_end_matches('%')
                 .trim_start_matches('0')
                 .is_empty();
-            (!is_none && !placeholder::is_unknown(&text)).then_some(Mark::Value(surge))
+            (!is_none && !placeholder::is_unknown(&text)).then_some(Anchor::Value(surge))
         }
         // The default of 25 % is one pod.
-        None => Some(kind.map_or(Mark::Key(strategy), Mark::Value)),
+        None => Some(kind.map_or(Anchor::Key(strategy), Anchor::Value)),
     }
 }

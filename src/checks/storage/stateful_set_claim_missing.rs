@@ -2,7 +2,7 @@
 
 use crate::finding::{Confidence, Violation};
 use crate::manifest::{PodSpec, WorkloadRole};
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 use crate::yaml::Node;
 
 use super::precious::KEEPERS;
@@ -42,7 +42,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
     } else if let Some(mount) = data_mount(pod).filter(|_| !is_cache) {
         let message =
             format!("StatefulSet `{name}` has a directory for data that goes with the pod");
-        ("data-directory", Mark::Value(mount), message)
+        ("data-directory", Anchor::Value(mount), message)
     } else if pod.volumes().next().is_none() {
         let message = format!("StatefulSet `{name}` keeps nothing: a Deployment may be meant");
         ("no-volumes", missing(spec), message)
@@ -56,8 +56,8 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
     });
 }
 
-fn missing(spec: Node<'_>) -> Mark<'static, '_> {
-    Mark::Missing {
+fn missing(spec: Node<'_>) -> Anchor<'static, '_> {
+    Anchor::Missing {
         parent: spec,
         field: "volumeClaimTemplates",
     }

@@ -2,7 +2,7 @@
 
 use crate::finding::Violation;
 use crate::manifest::encryption_parameter;
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 
 pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
     let Some(provisioner) = subject.node.get("provisioner") else {
@@ -15,8 +15,8 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
     let parameters = subject.node.get("parameters");
     let mark = match parameters.and_then(|parameters| parameters.get(parameter)) {
         Some(value) if value.text().eq_ignore_ascii_case("true") => return,
-        Some(value) => Mark::Value(value),
-        None => Mark::Missing {
+        Some(value) => Anchor::Value(value),
+        None => Anchor::Missing {
             parent: parameters.unwrap_or(subject.node),
             field: parameter,
         },

@@ -4,7 +4,7 @@ use super::one_node::is_of;
 use super::precious::{by_class, labels, uses_by, who};
 use crate::finding::{Confidence, Violation};
 use crate::manifest::{ObjectSet, VolumeTrait, WorkloadRole};
-use crate::rule::{Mark, Params, violation_in};
+use crate::rule::{Anchor, Params, violation_in};
 
 /// Who fills a volume until there is no place left.
 const FILLERS: &[WorkloadRole] = &[
@@ -18,11 +18,11 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
     for (index, uses) in by_class(uses_by(set, FILLERS)) {
         let class = set.objects[index].root;
         let mark = match class.get("allowVolumeExpansion") {
-            None => Mark::Missing {
+            None => Anchor::Missing {
                 parent: class,
                 field: "allowVolumeExpansion",
             },
-            Some(allowed) if allowed.as_bool() == Some(false) => Mark::Value(allowed),
+            Some(allowed) if allowed.as_bool() == Some(false) => Anchor::Value(allowed),
             Some(_) => continue,
         };
         let mut classes = uses.iter().map(|(_, class)| class);

@@ -6,7 +6,7 @@ use rustc_hash::{FxHashMap, FxHashSet};
 
 use crate::finding::Violation;
 use crate::manifest::Container;
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 use crate::value::{near, placeholder};
 use crate::yaml::Node;
 
@@ -56,7 +56,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
             .map(|(name, node)| Violation {
                 case: Some("unused".into()),
                 ..subject.violation(
-                    Mark::Key(*node),
+                    Anchor::Key(*node),
                     format!("volume `{name}` is mounted by no container"),
                 )
             }),
@@ -76,8 +76,8 @@ fn twice<'t>(subject: &Subject<'_, 't>, first: Node<'t>, second: Node<'t>) -> Vi
     let message = format!("the pod has two volumes called `{}`", second.text());
     Violation {
         case: Some("duplicate-volume".into()),
-        labels: vec![subject.label(Mark::Value(first), "of this name already")],
-        ..subject.violation(Mark::Value(second), message)
+        labels: vec![subject.label(Anchor::Value(first), "of this name already")],
+        ..subject.violation(Anchor::Value(second), message)
     }
 }
 
@@ -98,7 +98,7 @@ fn undefined<'t>(
     Violation {
         case: Some("undefined".into()),
         container: Some(container.name().into_owned()),
-        ..subject.violation(Mark::Value(name), message)
+        ..subject.violation(Anchor::Value(name), message)
     }
 }
 
@@ -122,8 +122,8 @@ fn same_path<'t>(subject: &Subject<'_, 't>, container: Container<'t>, out: &mut 
         out.push(Violation {
             case: Some("duplicate-path".into()),
             container: Some(container.name().into_owned()),
-            labels: vec![subject.label(Mark::Value(earlier), "here already")],
-            ..subject.violation(Mark::Value(path), message)
+            labels: vec![subject.label(Anchor::Value(earlier), "here already")],
+            ..subject.violation(Anchor::Value(path), message)
         });
     }
 }

@@ -1,7 +1,7 @@
 //! Volumes that the API server makes empty directories of, because nothing says what they are.
 
 use crate::finding::Violation;
-use crate::rule::{Mark, Subject, of_case};
+use crate::rule::{Anchor, Subject, of_case};
 use crate::schema::Problem;
 use crate::value::placeholder;
 use crate::yaml::{Kind, Node};
@@ -31,10 +31,10 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
             continue;
         }
         let (mark, lacks) = match written.first() {
-            None => (Mark::Key(name), "no source".to_owned()),
+            None => (Anchor::Key(name), "no source".to_owned()),
             Some(null) => {
                 let key = null.key_text().unwrap_or_default();
-                (Mark::Key(*null), format!("a `{key}` that is null"))
+                (Anchor::Key(*null), format!("a `{key}` that is null"))
             }
         };
         let message = format!(
@@ -43,7 +43,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
         );
         let label = mount(subject, &name.text()).map(|path| {
             subject.label(
-                Mark::Value(path),
+                Anchor::Value(path),
                 "what is written here is gone with the pod",
             )
         });
@@ -71,7 +71,7 @@ fn hollow<'t>(subject: &Subject<'_, 't>, volume: Node<'t>, name: Node<'t>) -> Op
         format!("the API server keeps nothing of a source of the projected volume `{name_text}`");
     Some(of_case(
         "projected",
-        subject.violation(Mark::Value(name), message),
+        subject.violation(Anchor::Value(name), message),
     ))
 }
 

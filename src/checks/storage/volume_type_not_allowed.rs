@@ -1,7 +1,7 @@
 //! Kinds of volumes that nobody has allowed.
 
 use crate::finding::Violation;
-use crate::rule::{Mark, Subject};
+use crate::rule::{Anchor, Subject};
 use crate::yaml::Node;
 
 pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
@@ -19,7 +19,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
             let message = format!("volume `{name}` is of the kind `{kind}`, which is not allowed");
             // Where `host-path-volume` points, too, so that this one is not said besides.
             let path = source.get("path").filter(|_| kind == "hostPath");
-            let mark = path.map_or(Mark::Key(source), Mark::Value);
+            let mark = path.map_or(Anchor::Key(source), Anchor::Value);
             out.push(subject.violation(mark, message));
         }
     }

@@ -14,7 +14,7 @@ use std::cell::OnceCell;
 use super::circles::{Link, circles, circles_with_one};
 use super::{End, Graph};
 use crate::finding::Confidence;
-use crate::manifest::Via;
+use crate::manifest::HopKind;
 pub use names::Reached;
 
 /// Why one object is nothing without another; in the order of what is easiest to do without.
@@ -67,23 +67,23 @@ pub struct Step<'t> {
     /// The place.
     pub end: End<'t>,
     /// What it says, for a place behind the first.
-    pub says: Says,
+    pub says: StepKind,
 }
 
 /// What a place says.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Says {
+pub enum StepKind {
     /// That it needs what the dependency is for.
     Need,
     /// That a claim is of a class.
     Class,
     /// Something on the way from an address to who is reached there.
-    Way(Via),
+    Way(HopKind),
 }
 
 /// A circle of objects that wait for each other.
 #[derive(Debug)]
-pub struct Circle<'t> {
+pub struct DependencyCycle<'t> {
     /// Each ends where the next begins, and the last where the first does; the first is the easiest to do without.
     pub dependencies: Vec<Dependency<'t>>,
 }
@@ -92,7 +92,7 @@ impl<'t> Graph<'_, 't> {
     /// One circle of every group of objects of which each waits for the others, and at most one of them only because it is told to
     /// talk to another.
     #[must_use]
-    pub fn bootstrap_circles(self) -> Vec<Circle<'t>> {
+    pub fn bootstrap_circles(self) -> Vec<DependencyCycle<'t>> {
         let nodes = self.set.objects.len();
         let mut bootstrap = Bootstrap::new(self);
         bootstrap.find_hard();
@@ -103,7 +103,7 @@ impl<'t> Graph<'_, 't> {
         let with_one = circles_with_one(nodes, &hard, &soft);
         let circles = found.into_iter().chain(with_one);
         circles
-            .map(|circle| Circle {
+            .map(|circle| DependencyCycle {
                 dependencies: circle
                     .into_iter()
                     .map(|index| bootstrap.found[index].clone())
@@ -177,7 +177,7 @@ impl<'s, 't> Bootstrap<'s, 't> {
             need,
             steps: vec![Step {
                 end: from,
-                says: Says::Need,
+                says: StepKind::Need,
             }],
             confidence: Confidence::Certain,
         });

@@ -20,7 +20,7 @@ pub struct Wanted<'w> {
 
 /// Why an object that the set does not hold may, or may not, exist.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Absence {
+pub enum MissingReason {
     /// The object at this place has a name so like it that one of the two is misspelled.
     Misspelled(usize),
     /// The set holds everything that its cluster holds.
@@ -36,7 +36,7 @@ const MOST_COMPARED: usize = 1024;
 
 /// Where objects are looked for that are not there.
 #[derive(Debug)]
-pub(super) struct Population {
+pub(super) struct ObjectLookup {
     by_kind: Hashed,
     /// What objects of the set make at run time, by kind and name.
     products: Hashed,
@@ -51,7 +51,7 @@ pub(super) struct Population {
 impl<'s, 't> Graph<'s, 't> {
     /// Why the object may be absent; `None` where it is there: in the set, made by an object of it, or declared to exist.
     #[must_use]
-    pub fn absence(self, wanted: Wanted<'_>) -> Option<Absence> {
+    pub fn absence(self, wanted: Wanted<'_>) -> Option<MissingReason> {
         let Wanted {
             group,
             kind,
@@ -68,15 +68,15 @@ impl<'s, 't> Graph<'s, 't> {
         let mut like = self.of_kind((group, kind), namespace).take(MOST_COMPARED);
         let near = like.find(|(_, other)| near::is_slip(name, &other.name));
         Some(if let Some((index, _)) = near {
-            Absence::Misspelled(index)
+            MissingReason::Misspelled(index)
         } else if self.is_patched() || self.has_hole() {
-            Absence::Unknown
+            MissingReason::Unknown
         } else if self.set.cluster.complete {
-            Absence::Complete
+            MissingReason::Complete
         } else if let Some(index) = self.witness((group, kind), namespace) {
-            Absence::Outlier(index)
+            MissingReason::Outlier(index)
         } else {
-            Absence::Unknown
+            MissingReason::Unknown
         })
     }
 
@@ -232,9 +232,9 @@ impl<'s, 't> Graph<'s, 't> {
         })
     }
 
-    fn population(self) -> &'s Population {
+    fn population(self) -> &'s ObjectLookup {
         let population = &self.index.population;
-        population.get_or_init(|| Population::of(self.set))
+        population.get_or_init(|| ObjectLookup::of(self.set))
     }
 }
 
@@ -244,7 +244,7 @@ pub fn pods_with(key: &str, value: &str) -> String {
     format!("{key}={value}")
 }
 
-impl Population {
+impl ObjectLookup {
     fn of(set: &ObjectSet<'_>) -> Self {
         let objects = || set.objects.iter().enumerate();
         let by_kind = objects().map(|(index, object)| {

@@ -2,7 +2,7 @@
 
 use std::borrow::Cow;
 
-use super::{Address, Hop, LOCALHOST, Via, items, number};
+use super::{Address, Hop, HopKind, LOCALHOST, items, number};
 use crate::finding::Confidence;
 use crate::manifest::Object;
 use crate::manifest::graph::{Edge, End, Graph, Route};
@@ -30,7 +30,7 @@ impl<'s, 't> Graph<'s, 't> {
         let service = &self.set.objects[index];
         let select = Hop {
             end: selection.from,
-            via: Via::Selector,
+            via: HopKind::Selector,
         };
         let spec = service.root.get("spec");
         let ports = spec.into_iter().flat_map(|spec| items(spec, "ports"));
@@ -70,7 +70,7 @@ impl<'s, 't> Graph<'s, 't> {
                         object: index,
                         node,
                     },
-                    via: Via::NodePort,
+                    via: HopKind::NodePort,
                 };
                 let number = self::number(port, "nodePort");
                 out.push(Address::new(
@@ -99,7 +99,7 @@ fn dns_names<'t>(service: &Object<'t>) -> [Cow<'t, str>; 3] {
 }
 
 /// Addresses that are written in a Service.
-fn own_addresses<'t>(service: &Object<'t>) -> Vec<(Node<'t>, Via, Cow<'t, str>)> {
+fn own_addresses<'t>(service: &Object<'t>) -> Vec<(Node<'t>, HopKind, Cow<'t, str>)> {
     let mut found = Vec::new();
     let Some(spec) = service.root.get("spec") else {
         return found;
@@ -109,21 +109,23 @@ fn own_addresses<'t>(service: &Object<'t>) -> Vec<(Node<'t>, Via, Cow<'t, str>)>
         .into_iter()
         .chain(items(spec, "clusterIPs"));
     let cluster = cluster.filter(|node| node.text() != "None");
-    found.extend(cluster.map(|node| (node, Via::ServiceAddress, node.text())));
-    found.extend(items(spec, "externalIPs").map(|node| (node, Via::ServiceAddress, node.text())));
+    found.extend(cluster.map(|node| (node, HopKind::ServiceAddress, node.text())));
+    found.extend(
+        items(spec, "externalIPs").map(|node| (node, HopKind::ServiceAddress, node.text())),
+    );
     found.extend(
         spec.get("loadBalancerIP")
-            .map(|node| (node, Via::LoadBalancer, node.text())),
+            .map(|node| (node, HopKind::LoadBalancer, node.text())),
     );
     let ingress = service.root.at("/status/loadBalancer").into_iter();
     for node in ingress.flat_map(|status| items(status, "ingress")) {
         let address = node.get("ip").or_else(|| node.get("hostname"));
-        found.extend(address.map(|node| (node, Via::LoadBalancer, node.text())));
+        found.extend(address.map(|node| (node, HopKind::LoadBalancer, node.text())));
     }
     let annotations = service.root.at("/metadata/annotations");
     for (keys, via) in [
-        (ADDRESS_ANNOTATIONS, Via::LoadBalancer),
-        (DNS_ANNOTATIONS, Via::ServiceAddress),
+        (ADDRESS_ANNOTATIONS, HopKind::LoadBalancer),
+        (DNS_ANNOTATIONS, HopKind::ServiceAddress),
     ] {
         for node in keys.iter().filter_map(|key| annotations?.get(key)) {
             let text = node.text();
@@ -147,13 +149,13 @@ fn routed<'t>(
     named.map(move |host| {
         let mut hops = vec![Hop {
             end: host.end,
-            via: Via::Host,
+            via: HopKind::Host,
         }];
         if host.end.object != edge.from.object {
             // A hostname of the gateway: the route that leads on is a place of its own.
             hops.push(Hop {
                 end: edge.from,
-                via: Via::Backend,
+                via: HopKind::Backend,
             });
         }
         hops.push(select);

@@ -7,7 +7,7 @@ use super::types::{
     Region, Replacement, ResultProperties, ResultRow, Step, SuppressionRow, ThreadFlow,
 };
 use crate::finding::{
-    Edit, Finding, Fix, Place, Related, Report, Severity, Suppression, SuppressionKind,
+    Edit, Finding, Fix, Related, Report, ResolvedLocation, Severity, Suppression, SuppressionKind,
 };
 
 /// The name of our fingerprint; its number changes when the hash does.
@@ -95,7 +95,7 @@ fn code_flow(finding: &Finding) -> Option<CodeFlow> {
     })
 }
 
-fn step(place: &Place, message: &str) -> Step {
+fn step(place: &ResolvedLocation, message: &str) -> Step {
     Step {
         location: Location {
             message: Some(Message::text(words(message))).filter(|message| !message.text.is_empty()),
@@ -158,7 +158,7 @@ fn words(text: &str) -> String {
     text.replace('`', "'").replace("](", "] (")
 }
 
-fn location(place: &Place) -> Location {
+fn location(place: &ResolvedLocation) -> Location {
     Location {
         id: None,
         physical_location: Physical {
@@ -170,7 +170,7 @@ fn location(place: &Place) -> Location {
     }
 }
 
-fn region(place: &Place) -> Region {
+fn region(place: &ResolvedLocation) -> Region {
     let start = place.start;
     let end = place.end.max(start);
     Region {
@@ -222,7 +222,7 @@ fn field_path(pointer: &str) -> String {
     path
 }
 
-fn fix(fix: &Fix<Place>) -> FixRow {
+fn fix(fix: &Fix<ResolvedLocation>) -> FixRow {
     let mut files: BTreeMap<&str, Vec<Replacement>> = BTreeMap::new();
     for edit in &fix.edits {
         files
@@ -240,7 +240,7 @@ fn fix(fix: &Fix<Place>) -> FixRow {
     }
 }
 
-fn replacement(edit: &Edit<Place>) -> Replacement {
+fn replacement(edit: &Edit<ResolvedLocation>) -> Replacement {
     Replacement {
         deleted_region: region(&edit.location),
         inserted_content: Message::text(&edit.text),

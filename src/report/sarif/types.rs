@@ -233,7 +233,7 @@ pub(super) struct Artifact {
 }
 
 impl Artifact {
-    /// The file of a path as in `Place::path`.
+    /// The file of a path as in `ResolvedLocation::path`.
     pub(super) fn of(path: &str) -> Self {
         let uri = uri::of(path);
         Self {

@@ -8,7 +8,7 @@ pub(super) struct Uri {
     pub(super) below_root: bool,
 }
 
-/// The address of a path as in `Place::path`.
+/// The address of a path as in `ResolvedLocation::path`.
 ///
 /// Standard input is `stdin`: it is no file below the root, but every result needs an address.
 pub(super) fn of(path: &str) -> Uri {

@@ -15,7 +15,7 @@ pub struct Invalid<'t> {
     /// Where.
     pub place: Place<'t>,
     /// What is wrong, in the server's words.
-    pub said: Said,
+    pub said: FieldErrorKind,
     /// What it is about.
     pub topic: Topic,
     /// Whether it follows from a mistake that is said elsewhere, and goes with it.
@@ -45,7 +45,7 @@ impl<'t> Place<'t> {
 
 /// How the server puts it.
 #[derive(Debug)]
-pub enum Said {
+pub enum FieldErrorKind {
     /// `Required value`, and why.
     Required(Cow<'static, str>),
     /// `Invalid value`, and why.
@@ -134,22 +134,22 @@ impl<'t> Judge<'t> {
             Some(value) => Place::Value(value),
             None => Place::Missing(parent, field),
         };
-        self.say(place, Said::Required(why.into()));
+        self.say(place, FieldErrorKind::Required(why.into()));
     }
 
     /// The value is wrong.
     pub(super) fn invalid(&mut self, node: Node<'t>, why: impl Into<Cow<'static, str>>) {
-        self.say(Place::Value(node), Said::Invalid(why.into()));
+        self.say(Place::Value(node), FieldErrorKind::Invalid(why.into()));
     }
 
     /// The key is wrong.
     pub(super) fn invalid_key(&mut self, value: Node<'t>, why: impl Into<Cow<'static, str>>) {
-        self.say(Place::Key(value), Said::Invalid(why.into()));
+        self.say(Place::Key(value), FieldErrorKind::Invalid(why.into()));
     }
 
     /// The field may not be set.
     pub(super) fn forbidden(&mut self, node: Node<'t>, why: impl Into<Cow<'static, str>>) {
-        self.say(Place::Key(node), Said::Forbidden(why.into()));
+        self.say(Place::Key(node), FieldErrorKind::Forbidden(why.into()));
     }
 
     /// The field may not be set, if it is there.
@@ -166,17 +166,20 @@ impl<'t> Judge<'t> {
 
     /// The value stands there already.
     pub(super) fn duplicate(&mut self, node: Node<'t>) {
-        self.say(Place::Value(node), Said::Duplicate);
+        self.say(Place::Value(node), FieldErrorKind::Duplicate);
     }
 
     /// The value is none of these.
     pub(super) fn unsupported(&mut self, node: Node<'t>, supported: &[&str]) {
-        self.say(Place::Value(node), Said::Unsupported(words(supported)));
+        self.say(
+            Place::Value(node),
+            FieldErrorKind::Unsupported(words(supported)),
+        );
     }
 
     /// The value names something that is not there.
     pub(super) fn not_found(&mut self, node: Node<'t>, why: impl Into<Cow<'static, str>>) {
-        self.say(Place::Value(node), Said::NotFound(why.into()));
+        self.say(Place::Value(node), FieldErrorKind::NotFound(why.into()));
     }
 
     /// The text of the field does not follow the grammar; an empty one does not either.
@@ -199,7 +202,7 @@ impl<'t> Judge<'t> {
     }
 
     /// Says it where nothing has been said yet, and the value is known.
-    pub(super) fn say(&mut self, place: Place<'t>, said: Said) {
+    pub(super) fn say(&mut self, place: Place<'t>, said: FieldErrorKind) {
         let node = place.node();
         let field = match &place {
             Place::Key(_) | Place::Value(_) => Cow::Borrowed(""),
@@ -208,7 +211,7 @@ impl<'t> Judge<'t> {
         // `0 3 * * SUNDAY` is a schedule, and a wrong one.
         let is_schedule = self.topic == Topic::Schedule && node.text().contains([' ', '/']);
         let waits = match said {
-            Said::Invalid(_) if !is_schedule => placeholder::is_blank,
+            FieldErrorKind::Invalid(_) if !is_schedule => placeholder::is_blank,
             _ => placeholder::is_unknown,
         };
         let is_unknown = match place {

@@ -36,7 +36,7 @@ use super::plain::Others;
 use super::{Definition, Scope, ServedKind, Type};
 use crate::yaml::{Kind, Node};
 use judge::Judge;
-pub use judge::{Invalid, Place, Said, Topic};
+pub use judge::{FieldErrorKind, Invalid, Place, Topic};
 
 /// Everything that the API server refuses in an object of a kind of its own, in the order of the walk.
 pub(super) fn refusals<'t>(

@@ -6,7 +6,7 @@ use super::hosts::without_secrets;
 use super::{Notes, called};
 use crate::checks::backup::{self, Maker, endpoints, is_destination, makes_backups, saves_etcd};
 use crate::manifest::{Object, every};
-use crate::rule::Mark;
+use crate::rule::Anchor;
 use crate::span::Location;
 use crate::survey::area::Question;
 use crate::value::placeholder;
@@ -141,7 +141,7 @@ fn snapshots(notes: &mut Notes<'_, '_, '_>) {
             Some(node) => format!("`{}`", without_secrets(&node.text())),
             None => "a bucket".to_owned(),
         };
-        let span = Mark::Value(node).span();
+        let span = Anchor::Value(node).span();
         let spot = notes.spot_at(Location { source, span });
         let text = format!("k3s or RKE2 itself: snapshots to {to}");
         notes.add_at(Question::EtcdBackup, text, vec![spot]);

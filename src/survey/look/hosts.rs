@@ -4,7 +4,7 @@ use rustc_hash::FxHashMap;
 
 use super::called;
 use crate::manifest::graph::Graph;
-use crate::manifest::{ObjectSet, Via, host_of};
+use crate::manifest::{HopKind, ObjectSet, host_of};
 
 /// The hosts under which what has a role is reached.
 pub(super) struct Hosts<'s, 't> {
@@ -33,7 +33,7 @@ impl<'s, 't> Hosts<'s, 't> {
                 // A short name means this Service in its own namespace only; `localhost` means any node.
                 if address.host.contains('.') {
                     let first = address.hops.first();
-                    let route = first.filter(|hop| hop.via == Via::Host);
+                    let route = first.filter(|hop| hop.via == HopKind::Host);
                     let reached = Reached {
                         object: index,
                         route: route.map(|hop| hop.end.object),

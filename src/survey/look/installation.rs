@@ -3,7 +3,7 @@
 use super::{Notes, full_name};
 use crate::checks::control_plane::{Unit, control_planes, wanted};
 use crate::manifest::{Inventory, Object, has_kubespray_variables, is_node_configuration};
-use crate::rule::Mark;
+use crate::rule::Anchor;
 use crate::span::Location;
 use crate::survey::area::Question;
 use crate::yaml::Node;
@@ -143,7 +143,7 @@ pub(super) fn look(notes: &mut Notes<'_, '_, '_>) {
     for (source, root) in notes.set.plain_documents() {
         let Some(tool) = tool_of(root) else { continue };
         let first = root.entries_written().next().unwrap_or(root);
-        let span = Mark::Key(first).span();
+        let span = Anchor::Key(first).span();
         let spot = notes.spot_at(Location { source, span });
         notes.add_at(Question::Definition, tool, vec![spot]);
     }
@@ -256,7 +256,7 @@ fn settings(notes: &mut Notes<'_, '_, '_>) {
         }
         let spot = notes.spot_at(Location {
             source: component.source,
-            span: Mark::Value(component.place).span(),
+            span: Anchor::Value(component.place).span(),
         });
         let text = format!("`{}`", component.program.name());
         notes.add_at(Question::ControlPlaneSettings, text, vec![spot]);

@@ -7,8 +7,8 @@ use rustc_hash::FxHashMap;
 use super::registry::host_of_image;
 use super::{Notes, full_name};
 use crate::manifest::WorkloadRole;
-use crate::rule::Mark;
-use crate::survey::sighting::{Need, Part, Reason, Spot};
+use crate::rule::Anchor;
+use crate::survey::set_survey::{Need, Part, Reason, SourceLine};
 
 pub(super) fn look(notes: &mut Notes<'_, '_, '_>) {
     let mut map = Map::default();
@@ -50,7 +50,7 @@ impl Map {
             kind: object.kind.to_string(),
             name: full_name(object),
             role: notes.role_of(index).map(WorkloadRole::words),
-            spot: notes.spot(index, Mark::Value(notes.graph.name_of(index).node)),
+            spot: notes.spot(index, Anchor::Value(notes.graph.name_of(index).node)),
         };
         self.parts.push(part);
         self.objects.insert(index, self.parts.len() - 1);
@@ -58,7 +58,7 @@ impl Map {
     }
 
     /// The part that is no object of the set.
-    fn other(&mut self, kind: &'static str, name: String, spot: &Spot) -> usize {
+    fn other(&mut self, kind: &'static str, name: String, spot: &SourceLine) -> usize {
         let parts = &mut self.parts;
         let key = (kind, name.clone());
         *self.others.entry(key).or_insert_with(|| {
@@ -72,7 +72,7 @@ impl Map {
         })
     }
 
-    fn need(&mut self, from: usize, to: usize, reason: Reason, spot: Spot) {
+    fn need(&mut self, from: usize, to: usize, reason: Reason, spot: SourceLine) {
         if from != to {
             self.needs.push(Need {
                 from,

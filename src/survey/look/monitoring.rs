@@ -3,7 +3,7 @@
 use super::Notes;
 use crate::checks::monitoring::{Alerting, configurations};
 use crate::manifest::{WorkloadRole, host_of};
-use crate::rule::Mark;
+use crate::rule::Anchor;
 use crate::survey::area::Question;
 use crate::yaml::Node;
 
@@ -67,7 +67,7 @@ fn last_words(notes: &mut Notes<'_, '_, '_>) {
         let mut containers = workload.pod.containers();
         if containers.all(|container| tells(container.node)) {
             let name = notes.graph.name_of(workload.index).node;
-            spots.push(notes.spot(workload.index, Mark::Value(name)));
+            spots.push(notes.spot(workload.index, Anchor::Value(name)));
         }
     }
     if !spots.is_empty() {

@@ -5,9 +5,9 @@ use rustc_hash::FxHashMap;
 use super::Notes;
 use crate::manifest::images;
 use crate::manifest::{WorkloadRole, canonical_host};
-use crate::rule::Mark;
+use crate::rule::Anchor;
 use crate::survey::area::Question;
-use crate::survey::sighting::Spot;
+use crate::survey::set_survey::SourceLine;
 use crate::value::ImageReference;
 
 /// Images without a host are Docker Hub's.
@@ -15,14 +15,14 @@ pub(super) const DOCKER_HUB: &str = "docker.io";
 
 pub(super) fn look(notes: &mut Notes<'_, '_, '_>) {
     let mut order: Vec<String> = Vec::new();
-    let mut by_source: FxHashMap<String, Vec<Spot>> = FxHashMap::default();
+    let mut by_source: FxHashMap<String, Vec<SourceLine>> = FxHashMap::default();
     for image in images(notes.set) {
         let Some(host) = host_of_image(&image.text) else {
             continue;
         };
         let namespace = notes.set.objects[image.object].namespace.clone();
         let text = notes.hosts.described(&host, namespace.as_deref());
-        let spot = notes.spot(image.object, Mark::Value(image.node));
+        let spot = notes.spot(image.object, Anchor::Value(image.node));
         let spots = by_source.entry(text.clone()).or_insert_with(|| {
             order.push(text);
             Vec::new()

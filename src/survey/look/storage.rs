@@ -7,7 +7,7 @@ use crate::checks::ceph::{Resource, resources};
 use crate::manifest::graph::is_default_class;
 use crate::manifest::{ObjectSet, Release, WorkloadRole, chart_of, every};
 use crate::survey::area::Question;
-use crate::survey::sighting::NO_CLASS;
+use crate::survey::set_survey::NO_CLASS;
 use crate::value::placeholder;
 use crate::yaml::Node;
 

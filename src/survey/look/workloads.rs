@@ -4,15 +4,15 @@ use std::collections::BTreeMap;
 
 use super::Notes;
 use crate::manifest::{WorkloadRole, chart_of};
-use crate::rule::Mark;
+use crate::rule::Anchor;
 use crate::survey::area::Question;
-use crate::survey::sighting::Spot;
+use crate::survey::set_survey::SourceLine;
 
 pub(super) fn look(notes: &mut Notes<'_, '_, '_>) {
-    let mut kinds: BTreeMap<String, Vec<Spot>> = BTreeMap::new();
+    let mut kinds: BTreeMap<String, Vec<SourceLine>> = BTreeMap::new();
     for workload in notes.set.workloads() {
         let name = notes.graph.name_of(workload.index).node;
-        let spot = notes.spot(workload.index, Mark::Value(name));
+        let spot = notes.spot(workload.index, Anchor::Value(name));
         let kind = workload.object.kind.to_string();
         kinds.entry(kind).or_default().push(spot);
     }
@@ -29,7 +29,7 @@ fn releases(notes: &mut Notes<'_, '_, '_>) {
     let mut spots = Vec::new();
     for (index, object) in notes.set.objects.iter().enumerate() {
         if let Some(chart) = chart_of(object) {
-            spots.push(notes.spot(index, Mark::Value(chart)));
+            spots.push(notes.spot(index, Anchor::Value(chart)));
         }
     }
     if !spots.is_empty() {

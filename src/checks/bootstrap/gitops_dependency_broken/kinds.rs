@@ -8,7 +8,7 @@ use rustc_hash::{FxHashMap, FxHashSet};
 
 use crate::finding::{Confidence, Severity, Violation};
 use crate::manifest::{Object, ObjectSet, Release};
-use crate::rule::{Mark, label_at_name, of_case, violation_in};
+use crate::rule::{Anchor, label_at_name, of_case, violation_in};
 use crate::yaml::Node;
 
 const DEFINITION: (&str, &str) = ("apiextensions.k8s.io", "CustomResourceDefinition");
@@ -71,7 +71,7 @@ fn violation(set: &ObjectSet<'_>, index: usize, release: usize, bringer: usize) 
         labels: vec![label_at_name(set, release, "this defines its kind")],
         ..of_case(
             "one-step",
-            violation_in(set, index, Mark::Value(name), message),
+            violation_in(set, index, Anchor::Value(name), message),
         )
     }
 }

@@ -2,7 +2,7 @@
 
 use crate::finding::Violation;
 use crate::manifest::{ObjectSet, every};
-use crate::rule::{Mark, of_case, violation_in};
+use crate::rule::{Anchor, of_case, violation_in};
 use crate::span::Location;
 use crate::yaml::Node;
 
@@ -45,6 +45,6 @@ fn judge(set: &ObjectSet<'_>, place: Location) -> Option<Violation> {
     );
     Some(of_case(
         "path",
-        violation_in(set, index, Mark::Value(path), message),
+        violation_in(set, index, Anchor::Value(path), message),
     ))
 }

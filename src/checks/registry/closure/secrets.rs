@@ -2,8 +2,8 @@
 
 use super::{Need, Registries, Registry, title};
 use crate::manifest::graph::{Reference, Referent, references};
-use crate::manifest::{Via, Workload};
-use crate::rule::{Mark, label_in};
+use crate::manifest::{HopKind, Workload};
+use crate::rule::{Anchor, label_in};
 
 /// A certificate of a route to the registry that cert-manager issues.
 pub(super) fn certificate(
@@ -16,7 +16,7 @@ pub(super) fn certificate(
         .iter()
         .filter_map(|(_, address)| address.hops.first());
     routes.find_map(|hop| {
-        if hop.via != Via::Host {
+        if hop.via != HopKind::Host {
             return None;
         }
         let annotations = set.objects[hop.end.object]
@@ -28,7 +28,7 @@ pub(super) fn certificate(
                 .is_some_and(|key| key.starts_with("cert-manager.io/"))
         })?;
         let words = "the registry's certificate is issued here";
-        let label = label_in(set, hop.end.object, Mark::Key(issuer), words);
+        let label = label_in(set, hop.end.object, Anchor::Key(issuer), words);
         Some(Need::likely("the issuer of its certificate", Some(label)))
     })
 }
@@ -67,7 +67,12 @@ pub(super) fn waits(registries: &Registries<'_, '_>, registry: &Registry<'_>) ->
             "the registry waits for this Secret, which {} becomes",
             title(maker)
         );
-        let label = label_in(graph.set, member.index, Mark::Value(reference.name), words);
+        let label = label_in(
+            graph.set,
+            member.index,
+            Anchor::Value(reference.name),
+            words,
+        );
         Some(Need::likely("the operator of its Secret", Some(label)))
     })
 }

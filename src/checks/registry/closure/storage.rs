@@ -4,7 +4,7 @@ use std::borrow::Cow;
 
 use super::{Need, Registries, Registry};
 use crate::manifest::{Workload, graph};
-use crate::rule::{Mark, label_in};
+use crate::rule::{Anchor, label_in};
 use crate::yaml::Node;
 
 /// The driver of a volume that the registry mounts: its name stands in the driver's arguments, or a word of it in the
@@ -36,7 +36,7 @@ pub(super) fn drives(
         let because = label_in(
             graph.set,
             claim.object,
-            Mark::Value(node),
+            Anchor::Value(node),
             "the registry's volume is of this class",
         );
         Some(Need {

@@ -1,15 +1,15 @@
 //! Files that a ConfigMap brings onto nodes.
 
 use super::{Mirror, NodeConfig};
-use crate::rule::{Mark, Spot};
+use crate::rule::{Anchor, ViolationSite};
 use crate::span::Span;
 use crate::yaml::{Node, Syntax, Tree};
 
 /// Reads one value of a ConfigMap: a `registries.yaml`, or a `hosts.toml`.
 pub(super) fn read<'t>(
     value: Node<'t>,
-    switch: Option<Spot<'t>>,
-    at: &dyn Fn(Mark<'static, 't>) -> Spot<'t>,
+    switch: Option<ViolationSite<'t>>,
+    at: &dyn Fn(Anchor<'static, 't>) -> ViolationSite<'t>,
     config: &mut NodeConfig<'t>,
 ) {
     let key = value.key_text().unwrap_or_default();
@@ -22,8 +22,8 @@ pub(super) fn read<'t>(
 
 fn registries<'t>(
     value: Node<'t>,
-    switch: Option<Spot<'t>>,
-    at: &dyn Fn(Mark<'static, 't>) -> Spot<'t>,
+    switch: Option<ViolationSite<'t>>,
+    at: &dyn Fn(Anchor<'static, 't>) -> ViolationSite<'t>,
     config: &mut NodeConfig<'t>,
 ) {
     let text = value.text();
@@ -38,7 +38,7 @@ fn registries<'t>(
     };
     let first = config.mirrors.len();
     if let Some(root) = document.root() {
-        config.read_registries(root, &|node| at(Mark::within(value, &text, node.span())));
+        config.read_registries(root, &|node| at(Anchor::within(value, &text, node.span())));
     }
     for mirror in &mut config.mirrors[first..] {
         mirror.no_fallback = mirror.no_fallback.or(switch);
@@ -49,7 +49,7 @@ fn registries<'t>(
 /// words are about builds.
 fn toml<'t>(
     value: Node<'t>,
-    at: &dyn Fn(Mark<'static, 't>) -> Spot<'t>,
+    at: &dyn Fn(Anchor<'static, 't>) -> ViolationSite<'t>,
     config: &mut NodeConfig<'t>,
 ) {
     let text = value.text();
@@ -63,7 +63,7 @@ fn toml<'t>(
     for line in text.split_inclusive('\n') {
         let words = line.trim();
         let start = offset + (line.len() - line.trim_start().len());
-        let spot = at(Mark::within(
+        let spot = at(Anchor::within(
             value,
             &text,
             Span::new(start, start + words.len()),

@@ -4,7 +4,7 @@
 use super::Namespace;
 use crate::finding::Violation;
 use crate::manifest::{Level, ObjectSet};
-use crate::rule::{Mark, label_in, violation_in};
+use crate::rule::{Anchor, label_in, violation_in};
 use crate::value::Version;
 use crate::yaml::Node;
 
@@ -37,16 +37,16 @@ pub(super) fn check(set: &ObjectSet<'_>, namespace: &Namespace, out: &mut Vec<Vi
             "pods of `{}` are refused: {}, which the level `{level}` of their namespace forbids{more}",
             workload.object.name, first.what
         );
-        let mut labels = vec![label_in(set, index, Mark::Value(enforced), "the level")];
+        let mut labels = vec![label_in(set, index, Anchor::Value(enforced), "the level")];
         labels.extend(others.iter().map(|breach| {
-            let mark = Mark::of(breach.node, breach.missing);
+            let mark = Anchor::of(breach.node, breach.missing);
             label_in(set, object, mark, breach.what.as_str())
         }));
         out.push(Violation {
             case: Some("pod-security".into()),
             container: first.container.map(|it| it.name().into_owned()),
             labels,
-            ..violation_in(set, object, Mark::of(first.node, first.missing), message)
+            ..violation_in(set, object, Anchor::of(first.node, first.missing), message)
         });
     }
 }

@@ -6,7 +6,7 @@ use super::Namespace;
 use crate::checks::resources::amount::{Amount, amount, amounts};
 use crate::finding::Violation;
 use crate::manifest::{Container, Object, ObjectSet, Role, Workload};
-use crate::rule::{Mark, label_in, violation_in};
+use crate::rule::{Anchor, label_in, violation_in};
 use crate::schema::{Resource, resources};
 use crate::value::Quantity;
 use crate::yaml::Node;
@@ -112,7 +112,7 @@ fn unset<'t>(
     let first = unset.first()?;
     let keys: Vec<_> = unset.iter().map(|demand| demand.key).collect();
     let resources = container.node.get("resources");
-    let mark = Mark::Missing {
+    let mark = Anchor::Missing {
         parent: resources.unwrap_or(container.node),
         field: if resources.is_some() {
             first.list
@@ -132,7 +132,7 @@ fn unset<'t>(
         labels: vec![label_in(
             set,
             quota,
-            Mark::Key(first.most.node),
+            Anchor::Key(first.most.node),
             "asked for here",
         )],
         ..violation_in(set, workload.index, mark, message)
@@ -175,10 +175,10 @@ fn sum<'t>(
         labels: vec![label_in(
             set,
             largest,
-            Mark::Value(name.node),
+            Anchor::Value(name.node),
             "it wants most",
         )],
-        ..violation_in(set, quota, Mark::Value(demand.most.node), message)
+        ..violation_in(set, quota, Anchor::Value(demand.most.node), message)
     })
 }
 
@@ -215,7 +215,7 @@ fn count<'t>(
     );
     Some(Violation {
         case: Some("quota-count".into()),
-        ..violation_in(set, quota, Mark::Value(most.node), message)
+        ..violation_in(set, quota, Anchor::Value(most.node), message)
     })
 }
 

@@ -4,7 +4,7 @@ use super::Namespace;
 use crate::checks::resources::amount::{Amount, amount, amounts};
 use crate::finding::Violation;
 use crate::manifest::{Object, ObjectSet, Role};
-use crate::rule::{Mark, label_in, violation_in};
+use crate::rule::{Anchor, label_in, violation_in};
 use crate::yaml::Node;
 
 pub(super) fn check(set: &ObjectSet<'_>, namespace: &Namespace, out: &mut Vec<Violation>) {
@@ -103,7 +103,7 @@ impl<'t> Item<'_, 't> {
         Some(Violation {
             case: Some("limit-range".into()),
             labels: vec![self.label(&bound)],
-            ..violation_in(self.set, index, Mark::Value(own.node), message)
+            ..violation_in(self.set, index, Anchor::Value(own.node), message)
         })
     }
 
@@ -120,13 +120,13 @@ impl<'t> Item<'_, 't> {
             limit.value.is_above(ratio.value, request.value).then(|| Violation {
                 case: Some("limit-range".into()),
                 labels: vec![self.label(&ratio)],
-                ..violation_in(self.set, index, Mark::Value(limit.node), message)
+                ..violation_in(self.set, index, Anchor::Value(limit.node), message)
             })
         })
     }
 
     fn label(&self, bound: &Amount<'t>) -> crate::finding::Label {
-        label_in(self.set, self.range, Mark::Value(bound.node), "the bound")
+        label_in(self.set, self.range, Anchor::Value(bound.node), "the bound")
     }
 }
 

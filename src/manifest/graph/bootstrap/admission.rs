@@ -2,7 +2,7 @@
 
 use rustc_hash::FxHashSet;
 
-use super::{Bootstrap, Dependency, Need, Says, Step};
+use super::{Bootstrap, Dependency, Need, Step, StepKind};
 use crate::finding::Confidence;
 use crate::manifest::graph::{End, Webhook, webhooks};
 
@@ -58,7 +58,7 @@ pub(super) fn find(bootstrap: &mut Bootstrap<'_, '_>) {
                     need: Need::Admission,
                     steps: vec![Step {
                         end,
-                        says: Says::Need,
+                        says: StepKind::Need,
                     }],
                     confidence: Confidence::Likely,
                 });

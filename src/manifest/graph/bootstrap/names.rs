@@ -2,11 +2,11 @@
 
 use rustc_hash::{FxHashMap, FxHashSet};
 
-use super::{Bootstrap, Dependency, Need, Says, Step};
+use super::{Bootstrap, Dependency, Need, Step, StepKind};
 use crate::finding::Confidence;
 use crate::manifest::graph::{End, Graph, Referent, items};
 use crate::manifest::{
-    Address, AddressBook, Hop, Object, Via, Workload, WorkloadRole, addresses_of_release,
+    Address, AddressBook, Hop, HopKind, Object, Workload, WorkloadRole, addresses_of_release,
 };
 use crate::yaml::Node;
 
@@ -102,7 +102,7 @@ fn addresses_of_operator<'t>(
     });
     let hop = Hop {
         end: graph.name_of(index),
-        via: Via::Declared,
+        via: HopKind::Declared,
     };
     let address = |host: String| Address {
         host: host.into(),
@@ -122,11 +122,11 @@ pub(super) fn dependency<'t>(
 ) -> Dependency<'t> {
     let first = Step {
         end: from,
-        says: Says::Need,
+        says: StepKind::Need,
     };
     let way = address.hops.iter().map(|hop| Step {
         end: hop.end,
-        says: Says::Way(hop.via),
+        says: StepKind::Way(hop.via),
     });
     Dependency {
         from: from.object,

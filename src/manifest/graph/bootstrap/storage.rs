@@ -4,7 +4,7 @@ use std::borrow::Cow;
 
 use rustc_hash::FxHashMap;
 
-use super::{Bootstrap, Dependency, Need, Says, Step};
+use super::{Bootstrap, Dependency, Need, Step, StepKind};
 use crate::finding::Confidence;
 use crate::manifest::WorkloadRole;
 use crate::manifest::graph::{ClaimUse, End, StorageClass, drives};
@@ -50,7 +50,7 @@ fn steps<'t>(one: &ClaimUse<'t>, class: &StorageClass<'t>) -> Vec<Step<'t>> {
     let claim = one.claim.and_then(|claim| claim.edge);
     let claim = claim.map(|edge| Step {
         end: edge.from,
-        says: Says::Need,
+        says: StepKind::Need,
     });
     let of_class = Step {
         end: End {
@@ -58,9 +58,9 @@ fn steps<'t>(one: &ClaimUse<'t>, class: &StorageClass<'t>) -> Vec<Step<'t>> {
             node: class.from.node,
         },
         says: if claim.is_some() {
-            Says::Class
+            StepKind::Class
         } else {
-            Says::Need
+            StepKind::Need
         },
     };
     claim.into_iter().chain([of_class]).collect()

@@ -5,8 +5,8 @@ use crate::manifest::WorkloadRole;
 use crate::manifest::graph::{Reference, Referent, Wanted};
 use crate::manifest::images_of_pods;
 use crate::manifest::{Object, Workload};
-use crate::rule::Mark;
-use crate::survey::sighting::Reason;
+use crate::rule::Anchor;
+use crate::survey::set_survey::Reason;
 use crate::yaml::Node;
 
 /// From workloads to the registries that their images come from, or to the routes that lead there.
@@ -17,7 +17,7 @@ pub(super) fn images(notes: &Notes<'_, '_, '_>, map: &mut Map) {
         };
         let name = host.rsplit_once(':').map_or(&*host, |(host, _)| host);
         let namespace = notes.set.objects[image.object].namespace.as_deref();
-        let spot = notes.spot(image.object, Mark::Value(image.node));
+        let spot = notes.spot(image.object, Anchor::Value(image.node));
         let to = match notes.hosts.reached(name, namespace) {
             Some(reached) => map.object(notes, reached.route.unwrap_or(reached.object)),
             None if name.ends_with(".svc") => map.other("name in this cluster", host, &spot),
@@ -33,7 +33,7 @@ pub(super) fn storage(notes: &Notes<'_, '_, '_>, map: &mut Map) {
     for used in notes.graph.claim_uses() {
         let Some(class) = &used.class else { continue };
         let from = map.object(notes, used.user);
-        let spot = notes.spot(class.from.object, Mark::Value(class.from.node));
+        let spot = notes.spot(class.from.object, Anchor::Value(class.from.node));
         let to = match class.edge {
             Some(edge) => map.object(notes, edge.to.object),
             None => map.other("StorageClass", class.name.to_string(), &spot),
@@ -58,7 +58,7 @@ pub(super) fn configuration(notes: &Notes<'_, '_, '_>, map: &mut Map) {
             };
             let from = map.object(notes, workload.index);
             let to = map.object(notes, index);
-            let spot = notes.spot(workload.index, Mark::Value(reference.name));
+            let spot = notes.spot(workload.index, Anchor::Value(reference.name));
             map.need(from, to, reason, spot);
             operator(notes, map, index, operators);
         }
@@ -99,7 +99,7 @@ fn operator(
     };
     if let Some(operator) = operator {
         let (from, to) = (map.object(notes, index), map.object(notes, operator));
-        let spot = notes.spot(index, Mark::Value(notes.graph.name_of(index).node));
+        let spot = notes.spot(index, Anchor::Value(notes.graph.name_of(index).node));
         map.need(from, to, Reason::Operator, spot);
     }
 }
@@ -117,7 +117,7 @@ pub(super) fn routes(notes: &Notes<'_, '_, '_>, map: &mut Map) {
         }
         for (route, edge) in notes.graph.routes_to(index).take(MOST) {
             let from = map.object(notes, route.object);
-            let spot = notes.spot(edge.from.object, Mark::Value(edge.from.node));
+            let spot = notes.spot(edge.from.object, Anchor::Value(edge.from.node));
             for selected in notes.graph.workloads_of(index).take(MOST) {
                 let to = map.object(notes, selected.to.object);
                 map.need(from, to, Reason::Route, spot.clone());
@@ -176,7 +176,7 @@ fn connect<'t>(
     let mut found = notes.graph.named(kind, namespace.as_deref(), &text);
     if let Some((other, _)) = found.next() {
         let (from, to) = (map.object(notes, index), map.object(notes, other));
-        map.need(from, to, reason, notes.spot(index, Mark::Value(name)));
+        map.need(from, to, reason, notes.spot(index, Anchor::Value(name)));
     }
 }
 
@@ -199,7 +199,7 @@ pub(super) fn classes(notes: &Notes<'_, '_, '_>, map: &mut Map) {
             ceph_of(notes, object).or_else(|| driver(notes, &drivers, &provisioner.text()));
         if let Some(provider) = provider {
             let (from, to) = (map.object(notes, index), map.object(notes, provider));
-            let spot = notes.spot(index, Mark::Value(provisioner));
+            let spot = notes.spot(index, Anchor::Value(provisioner));
             map.need(from, to, Reason::Storage, spot);
         }
     }

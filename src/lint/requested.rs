@@ -4,14 +4,14 @@ use std::sync::atomic::{AtomicBool, Ordering};
 
 use rustc_hash::FxHashSet;
 
-use super::Outcome;
-use super::frame::Frame;
+use super::SetResult;
+use super::file_set::FileSet;
 use crate::finding::{Finding, ObjectName};
 use crate::source::Discovery;
 use crate::span::SourceId;
 
 /// The paths that were asked for.
-pub(super) struct Asked<'d> {
+pub(super) struct RequestedPaths<'d> {
     discovery: &'d Discovery,
     /// Nothing when it is all of them.
     paths: Option<FxHashSet<&'d str>>,
@@ -19,7 +19,7 @@ pub(super) struct Asked<'d> {
     told: Vec<AtomicBool>,
 }
 
-impl<'d> Asked<'d> {
+impl<'d> RequestedPaths<'d> {
     pub(super) fn of(discovery: &'d Discovery) -> Self {
         let sources = discovery.sources.iter();
         let asked = sources.clone().filter(|source| source.is_asked);
@@ -32,21 +32,21 @@ impl<'d> Asked<'d> {
     }
 
     /// How many sources of a set were asked for.
-    pub(super) fn count(&self, frame: &Frame) -> usize {
-        let asked = frame.sources.iter();
+    pub(super) fn count(&self, file_set: &FileSet) -> usize {
+        let asked = file_set.sources.iter();
         asked.filter(|&&id| self.discovery[id].is_asked).count()
     }
 
     /// How many sources of a set that was linted were asked for and stand in none that was linted before.
-    pub(super) fn tell(&self, frame: &Frame) -> usize {
-        let asked = frame.sources.iter();
+    pub(super) fn tell(&self, file_set: &FileSet) -> usize {
+        let asked = file_set.sources.iter();
         let asked = asked.filter(|&&id| self.discovery[id].is_asked);
         let is_new = |id: &&SourceId| !self.told[id.0 as usize].swap(true, Ordering::Relaxed);
         asked.filter(is_new).count()
     }
 
     /// What of a set's outcome is to be said.
-    pub(super) fn said(&self, mut outcome: Outcome) -> Outcome {
+    pub(super) fn said(&self, mut outcome: SetResult) -> SetResult {
         if let Some(paths) = &self.paths {
             let missing = |(finding, _): &(Finding, ObjectName)| is_about(paths, finding);
             outcome.findings.retain(|finding| is_about(paths, finding));

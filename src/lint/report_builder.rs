@@ -2,25 +2,25 @@
 
 use rustc_hash::FxHashSet;
 
-use super::existing::Existing;
-use super::marks::{self, Used};
-use super::{Linter, Outcome, accepted, conclude};
+use super::directives::{self, Used};
+use super::object_index::ObjectIndex;
+use super::{Linter, SetResult, accepted, finding_builder};
 use crate::finding::{Coverage, Entry, Finding, ObjectName, Report};
 
 /// What the sets have left behind so far.
 #[derive(Debug, Default)]
-pub(super) struct Gathered {
+pub(super) struct ReportBuilder {
     report: Report,
     /// Findings that are wrong where another set holds the object that they miss.
     missing: Vec<(Finding, ObjectName)>,
-    existing: Existing,
+    existing: ObjectIndex,
     entries: Vec<Entry>,
     used: FxHashSet<Used>,
 }
 
-impl Gathered {
+impl ReportBuilder {
     /// Adds what one set leaves behind.
-    pub(super) fn add(&mut self, outcome: Outcome) {
+    pub(super) fn add(&mut self, outcome: SetResult) {
         let report = &mut self.report;
         report.sets.extend(outcome.together);
         report.findings.extend(outcome.findings);
@@ -37,7 +37,7 @@ impl Gathered {
     }
 
     /// Adds what exists in a set that nobody asked for.
-    pub(super) fn add_existing(&mut self, existing: Existing) {
+    pub(super) fn add_existing(&mut self, existing: ObjectIndex) {
         self.existing.add(existing);
     }
 
@@ -48,10 +48,12 @@ impl Gathered {
         let findings = &mut report.findings;
         findings.extend(self.existing.still_missing(self.missing));
         findings.extend(accepted::findings(linter));
-        findings.sort_by(|left, right| conclude::order(left).cmp(&conclude::order(right)));
+        findings.sort_by(|left, right| {
+            finding_builder::order(left).cmp(&finding_builder::order(right))
+        });
         // Two sets may hold the same file.
-        findings.dedup_by(|later, first| conclude::is_same(first, later));
-        findings.retain(|finding| !marks::is_used_elsewhere(finding, &self.used));
+        findings.dedup_by(|later, first| finding_builder::is_same(first, later));
+        findings.retain(|finding| !directives::is_used_elsewhere(finding, &self.used));
         entries
             .sort_by(|left: &Entry, right| (&left.path, &left.set).cmp(&(&right.path, &right.set)));
         entries.dedup_by(|later, first| is_same_input(first, later));

@@ -8,12 +8,12 @@ use crate::yaml::Node;
 
 /// A condition over a node.
 #[derive(Debug)]
-pub(super) enum Judge {
+pub(super) enum SchemaMatcher {
     Plan(Plan),
     Schema(Box<Schema>),
 }
 
-impl Judge {
+impl SchemaMatcher {
     /// Compiles a schema.
     pub(super) fn new(schema: &Value) -> Result<Self, String> {
         match Plan::new([(0, schema)]) {

@@ -3,12 +3,12 @@
 use std::path::Path;
 
 use super::{Input, Linter};
-use crate::config::{About, Policy};
+use crate::config::{Policy, ViolationContext};
 use crate::finding::Violation;
 use crate::manifest::{ClusterRole, ObjectSet};
 use crate::rule::engine::Engine;
-use crate::rule::{Found, Rule};
-use crate::source::Usage;
+use crate::rule::{Rule, RuleViolation};
+use crate::source::FilePurpose;
 
 /// Rules with other parameters than those of all: where a policy's override holds, or everywhere in a policy.
 #[derive(Debug)]
@@ -25,12 +25,12 @@ pub struct Variant {
 
 /// A variant, ready to be asked.
 #[derive(Debug)]
-pub(super) struct Varied<'r> {
+pub(super) struct VariantEngine<'r> {
     own: &'r Variant,
     engine: Engine<'r>,
 }
 
-impl<'r> Varied<'r> {
+impl<'r> VariantEngine<'r> {
     pub(super) fn new(own: &'r Variant) -> Self {
         let engine = Engine::new(&own.rules, (0..own.rules.len()).collect());
         Self { own, engine }
@@ -39,26 +39,26 @@ impl<'r> Varied<'r> {
 
 /// What governs one text.
 #[derive(Clone, Debug)]
-pub(super) struct Governed<'l> {
+pub(super) struct FilePolicy<'l> {
     /// Its place among the policies.
     index: usize,
     pub(super) policy: &'l Policy,
     /// The overrides that hold for the file.
     overrides: Vec<usize>,
-    usage: Usage,
+    usage: FilePurpose,
 }
 
-impl Governed<'_> {
+impl FilePolicy<'_> {
     /// What a violation in the text is about.
     pub(super) fn about<'a, 't>(
         &'a self,
         set: &'a ObjectSet<'t>,
         violation: &'a Violation,
-    ) -> About<'a, 't> {
-        About {
+    ) -> ViolationContext<'a, 't> {
+        ViolationContext {
             overrides: &self.overrides,
             usage: match set.cluster.role {
-                Some(ClusterRole::Production) => Usage::default(),
+                Some(ClusterRole::Production) => FilePurpose::default(),
                 _ => self.usage,
             },
             object: violation.object.and_then(|index| set.objects.get(index)),
@@ -69,12 +69,12 @@ impl Governed<'_> {
 
 impl Linter<'_> {
     /// What governs the texts, in their order.
-    pub(super) fn governing(&self, inputs: &[Input]) -> Vec<Governed<'_>> {
+    pub(super) fn governing(&self, inputs: &[Input]) -> Vec<FilePolicy<'_>> {
         let governed = |input: &Input| {
             let file = Path::new(&*input.path);
             let index = self.policy_of(file);
             let policy = &self.policies[index];
-            Governed {
+            FilePolicy {
                 index,
                 policy,
                 overrides: policy.overrides_for(file),
@@ -87,7 +87,7 @@ impl Linter<'_> {
     /// Whether any of them wants the violation.
     pub(super) fn wants(
         &self,
-        governed: &[Governed<'_>],
+        governed: &[FilePolicy<'_>],
         set: &ObjectSet<'_>,
         rule: usize,
         violation: &Violation,
@@ -98,7 +98,11 @@ impl Linter<'_> {
     }
 
     /// Everything that the wanted rules have to say, each with the parameters that hold there.
-    pub(super) fn judged(&self, set: &ObjectSet<'_>, governed: &[Governed<'_>]) -> Vec<Found> {
+    pub(super) fn judged(
+        &self,
+        set: &ObjectSet<'_>,
+        governed: &[FilePolicy<'_>],
+    ) -> Vec<RuleViolation> {
         let wants = |rule: usize, found: &Violation| self.wants(governed, set, rule, found);
         let mut found = self.engine.check(set, &wants);
         if !self.variants.is_empty() {
@@ -120,9 +124,9 @@ impl Linter<'_> {
     /// The variant of a rule that holds where the violation is.
     fn varying(
         &self,
-        governed: &[Governed<'_>],
+        governed: &[FilePolicy<'_>],
         set: &ObjectSet<'_>,
-        found: &Found,
+        found: &RuleViolation,
     ) -> Option<usize> {
         let (rule, violation) = found;
         let own = &governed[violation.location.source.0 as usize];

@@ -6,17 +6,17 @@ use std::sync::Arc;
 
 use rustc_hash::{FxHashMap, FxHashSet};
 
-use super::governed::Governed;
-use super::marks::{Judged, Used};
+use super::directives::{TrackedDirective, Used};
+use super::file_policy::FilePolicy;
 use super::mask::Masks;
 use super::{Input, Linter};
 use crate::finding::{
-    Concern, Confidence, Edit, Excerpt, Finding, Fix, ObjectName, Place, Position, Related, Server,
-    Severity, Suppression, SuppressionKind, Violation,
+    ApiServerAction, Confidence, Edit, Excerpt, Finding, Fix, ObjectName, Position, ProblemKind,
+    Related, ResolvedLocation, Severity, Suppression, SuppressionKind, Violation,
 };
 use crate::manifest::{Object, ObjectSet, pointer_to, push_field};
 use crate::report;
-use crate::rule::{Found, Rule, embedded};
+use crate::rule::{Rule, RuleViolation, embedded};
 use crate::source::{Lines, line_hashes};
 use crate::span::{Location, SourceId};
 use crate::suppress;
@@ -26,11 +26,11 @@ use crate::yaml::{Kind, Tree};
 const CONTEXT: usize = 1;
 
 /// What is known of a set while its violations become findings.
-pub(super) struct Concluder<'a, 'r> {
+pub(super) struct FindingBuilder<'a, 'r> {
     linter: &'a Linter<'r>,
-    governed: &'a [Governed<'a>],
+    governed: &'a [FilePolicy<'a>],
     texts: Vec<Text<'a>>,
-    marks: RefCell<Vec<Judged>>,
+    marks: RefCell<Vec<TrackedDirective>>,
     /// Words of the configuration that have silenced something.
     accepting: RefCell<Vec<Used>>,
     /// By text and node of the object: its findings share its name.
@@ -49,13 +49,13 @@ struct Text<'a> {
     masks: Masks,
 }
 
-impl<'a, 'r> Concluder<'a, 'r> {
+impl<'a, 'r> FindingBuilder<'a, 'r> {
     pub(super) fn new(
         linter: &'a Linter<'r>,
         inputs: &'a [Input],
         trees: &'a [Tree],
         set: &'a ObjectSet<'a>,
-        governed: &'a [Governed<'a>],
+        governed: &'a [FilePolicy<'a>],
     ) -> Self {
         let mut masks = Masks::of(set, inputs.len()).into_iter();
         let text = |input: &'a Input| {
@@ -77,7 +77,7 @@ impl<'a, 'r> Concluder<'a, 'r> {
             linter,
             governed,
             texts: inputs.iter().map(text).collect(),
-            marks: RefCell::new(marks.map(Judged::new).collect()),
+            marks: RefCell::new(marks.map(TrackedDirective::new).collect()),
             accepting: RefCell::default(),
             names: RefCell::default(),
             common: RefCell::default(),
@@ -86,7 +86,11 @@ impl<'a, 'r> Concluder<'a, 'r> {
     }
 
     /// The finding that a violation makes.
-    pub(super) fn finding(&self, set: &ObjectSet<'_>, (index, violation): Found) -> Finding {
+    pub(super) fn finding(
+        &self,
+        set: &ObjectSet<'_>,
+        (index, violation): RuleViolation,
+    ) -> Finding {
         let rule = &self.linter.rules[index];
         let object = violation.object.map(|index| &set.objects[index]);
         let related = violation.labels.iter().map(|label| Related {
@@ -134,7 +138,7 @@ impl<'a, 'r> Concluder<'a, 'r> {
         let error = input.text.as_ref().err()?;
         let finding = unread(self.linter.rules, &input.path, error);
         Some(Finding {
-            severity: input.usage.severity(finding.severity, Concern::Syntax),
+            severity: input.usage.severity(finding.severity, ProblemKind::Syntax),
             ..finding
         })
     }
@@ -225,7 +229,7 @@ impl<'a, 'r> Concluder<'a, 'r> {
     }
 
     /// The marks of the set, and which of their words have silenced something.
-    pub(super) fn marks(&self) -> Vec<Judged> {
+    pub(super) fn marks(&self) -> Vec<TrackedDirective> {
         self.marks.borrow().clone()
     }
 
@@ -242,7 +246,7 @@ impl<'a, 'r> Concluder<'a, 'r> {
     }
 
     /// The fix with the lines its edits stand in.
-    fn placed(&self, fix: &Fix) -> Fix<Place> {
+    fn placed(&self, fix: &Fix) -> Fix<ResolvedLocation> {
         let edits = fix.edits.iter().map(|edit| Edit {
             location: self.place(edit.location),
             text: edit.text.clone(),
@@ -255,7 +259,7 @@ impl<'a, 'r> Concluder<'a, 'r> {
     }
 
     /// The place of a finding; what a rule about secrets points at is one, wherever it is written.
-    fn hidden_place(&self, rule: &Rule, location: Location) -> Place {
+    fn hidden_place(&self, rule: &Rule, location: Location) -> ResolvedLocation {
         let mut place = self.place(location);
         let text = &self.texts[location.source.0 as usize];
         let is_key = text.lines.is_followed_by(location.span, ':');
@@ -280,12 +284,12 @@ impl<'a, 'r> Concluder<'a, 'r> {
     }
 
     /// Where a location is, with its lines.
-    pub(super) fn place(&self, location: Location) -> Place {
+    pub(super) fn place(&self, location: Location) -> ResolvedLocation {
         let text = &self.texts[location.source.0 as usize];
         let (start, end) = text.lines.positions(location.span);
         let mut excerpt = text.lines.excerpt(location.span, CONTEXT);
         text.masks.apply(&mut excerpt);
-        Place {
+        ResolvedLocation {
             path: text.path.clone(),
             start,
             end,
@@ -325,7 +329,7 @@ fn pointer(set: &ObjectSet<'_>, violation: &Violation) -> String {
 }
 
 /// What the API server does about it. It refuses nothing that a rule calls milder than an error.
-fn server(rule: &Rule, violation: &Violation) -> Option<Server> {
+fn server(rule: &Rule, violation: &Violation) -> Option<ApiServerAction> {
     let mut cases = rule.file.cases.0.iter();
     let case = cases.find(|(name, _)| violation.case.as_deref() == Some(name));
     let case = case.map(|(_, case)| case);
@@ -336,7 +340,7 @@ fn server(rule: &Rule, violation: &Violation) -> Option<Server> {
     let is_mild = severity.is_some_and(|severity| severity < rule.file.severity);
     rule.file
         .server
-        .filter(|server| *server != Server::Refuses || !is_mild)
+        .filter(|server| *server != ApiServerAction::Refuses || !is_mild)
 }
 
 /// The finding of a rule, with what the violation itself says; without its case, help and topic, which many have in common.
@@ -345,7 +349,7 @@ pub(super) fn of_rule(
     index: usize,
     violation: Violation,
     severity: Severity,
-    place: Place,
+    place: ResolvedLocation,
 ) -> Finding {
     let rule = &linter.rules[index];
     Finding {
@@ -410,10 +414,10 @@ pub(super) fn unread(rules: &[Rule], path: &Arc<str>, error: &crate::source::Rea
         url: report::rule_url(UNREAD.0).into(),
         severity: Severity::Error,
         confidence: Confidence::Certain,
-        server: Some(Server::Refuses),
+        server: Some(ApiServerAction::Refuses),
         message: error.message.clone(),
         help: error.help.as_deref().map(Arc::from),
-        place: Place {
+        place: ResolvedLocation {
             path: path.clone(),
             start: spot.map_or(first, |spot| spot.start),
             end: spot.map_or(first, |spot| spot.end),

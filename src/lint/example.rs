@@ -8,10 +8,10 @@ use std::sync::Arc;
 use super::{Input, Linter};
 use crate::checks;
 use crate::config::{Configuration, Policy, Selection};
-use crate::finding::{Place, Report, Severity};
+use crate::finding::{Report, ResolvedLocation, Severity};
 use crate::manifest::Cluster;
 use crate::rule::{Example, Rule, Target, example, for_each_subject};
-use crate::source::{SourceKind, Usage, syntax_of};
+use crate::source::{FilePurpose, SourceKind, syntax_of};
 use crate::span::Span;
 use crate::value::version;
 use crate::yaml::Tree;
@@ -27,7 +27,7 @@ const CONTEXT: usize = 3;
 /// # Errors
 /// Why it is no example, or the lines in which it differs: `-` before a mark that nothing is found for, `+` before what is
 /// found and not marked.
-pub fn try_example(rule: &Rule, is_bad: bool, example: &Example) -> Result<(), String> {
+pub fn run_example(rule: &Rule, is_bad: bool, example: &Example) -> Result<(), String> {
     let files = files_of(example);
     let mut expected: Vec<_> = files.iter().flat_map(|file| marked(file, rule)).collect();
     if expected.is_empty() == is_bad {
@@ -105,7 +105,7 @@ fn input(file: &File) -> Input {
     Input {
         path: file.path.clone(),
         kind: SourceKind::Manifest,
-        usage: Usage::default(),
+        usage: FilePurpose::default(),
         syntax: syntax_of(&file.path),
         text: Ok(file.text.clone()),
     }
@@ -176,7 +176,7 @@ fn marked(file: &File, rule: &Rule) -> Vec<Marked> {
 /// What the findings say.
 fn found(report: &Report) -> Vec<Marked> {
     let of_rule = report.rules.first().map(|rule| rule.severity);
-    let marked = |place: &Place, message: &str, severity, is_label| Marked {
+    let marked = |place: &ResolvedLocation, message: &str, severity, is_label| Marked {
         path: place.path.clone(),
         span: place.span(),
         is_label,

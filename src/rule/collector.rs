@@ -4,27 +4,27 @@ use std::mem;
 
 use rustc_hash::FxHashMap;
 
-use super::{Mark, Rule, Subject, Target, of_case, violation_in};
+use super::{Anchor, Rule, Subject, Target, of_case, violation_in};
 use crate::finding::{Label, Violation};
 use crate::manifest::ObjectSet;
 use crate::manifest::access::{self, Access};
 
 /// A violation and the rule, by its place among the rules, that found it.
-pub type Found = (usize, Violation);
+pub type RuleViolation = (usize, Violation);
 
 /// Whether somebody wants to hear what a rule, by its place, has found.
-pub type Wants<'w> = dyn Fn(usize, &Violation) -> bool + 'w;
+pub type ViolationFilter<'w> = dyn Fn(usize, &Violation) -> bool + 'w;
 
 /// What was found in a set so far.
-pub(super) struct Heard<'a> {
+pub(super) struct ViolationCollector<'a> {
     pub(super) rules: &'a [Rule],
-    wants: &'a Wants<'a>,
-    found: Vec<Found>,
+    wants: &'a ViolationFilter<'a>,
+    found: Vec<RuleViolation>,
 }
 
-impl<'a> Heard<'a> {
+impl<'a> ViolationCollector<'a> {
     /// Nothing so far.
-    pub(super) fn new(rules: &'a [Rule], wants: &'a Wants<'a>) -> Self {
+    pub(super) fn new(rules: &'a [Rule], wants: &'a ViolationFilter<'a>) -> Self {
         Self {
             rules,
             wants,
@@ -51,7 +51,7 @@ impl<'a> Heard<'a> {
     }
 
     /// All of it, when every rule was asked about the set.
-    pub(super) fn all(mut self, set: &ObjectSet<'_>) -> Vec<Found> {
+    pub(super) fn all(mut self, set: &ObjectSet<'_>) -> Vec<RuleViolation> {
         self.tell_bindings(set);
         let is_managed = |violation: &Violation| {
             let role = violation.object.and_then(|role| set.objects.get(role));
@@ -117,6 +117,9 @@ fn at_binding(set: &ObjectSet<'_>, index: usize, found: &Violation) -> Violation
     };
     Violation {
         labels: vec![granted],
-        ..of_case(BOUND, violation_in(set, index, Mark::Value(name), message))
+        ..of_case(
+            BOUND,
+            violation_in(set, index, Anchor::Value(name), message),
+        )
     }
 }

@@ -11,13 +11,13 @@ use crate::rule::embedded::Embedded;
 
 /// Every rule, with the parameters of the run's configuration; what each configuration wants of them, the run's first; and the
 /// rules that have other parameters in places.
-pub(super) struct Ruling {
+pub(super) struct ResolvedRules {
     pub(super) rules: &'static [Rule],
     pub(super) policies: Vec<Policy>,
     pub(super) variants: Vec<Variant>,
 }
 
-impl Ruling {
+impl ResolvedRules {
     /// Of the run's configuration and those of sub-trees. The error is an exit code; what it is about has been said.
     pub(super) fn new(
         configuration: &Configuration,

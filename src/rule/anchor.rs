@@ -6,7 +6,7 @@ use crate::yaml::{Kind, Node};
 
 /// What a rule points at.
 #[derive(Clone, Copy, Debug)]
-pub enum Mark<'f, 't> {
+pub enum Anchor<'f, 't> {
     /// The key that leads to the node: the field is not wanted, or wrong as a whole.
     Key(Node<'t>),
     /// The value: a scalar itself, the key of a mapping or sequence.
@@ -27,7 +27,7 @@ pub enum Mark<'f, 't> {
     },
 }
 
-impl<'f, 't> Mark<'f, 't> {
+impl<'f, 't> Anchor<'f, 't> {
     /// A value, or the field that a mapping lacks.
     #[must_use]
     pub fn of(node: Node<'t>, missing: Option<&'f str>) -> Self {

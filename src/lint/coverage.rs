@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::set::is_ytt_template;
-use super::{Input, Linter, Outcome, conclude};
-use crate::finding::{Entry, Outcome as Fate};
+use super::{Input, Linter, SetResult, finding_builder};
+use crate::finding::{Entry, Outcome};
 use crate::manifest::{
     Inventory, ObjectSet, Release, has_kubespray_variables, is_node_configuration, is_template,
     objects,
@@ -22,7 +22,7 @@ pub(super) fn of_set(
     not_judged: &[SourceId],
     why: &Arc<str>,
 ) -> Vec<Entry> {
-    let mut tallies = vec![Tally::default(); inputs.len()];
+    let mut tallies = vec![FileStats::default(); inputs.len()];
     for source in not_judged {
         tallies[source.0 as usize].not_judged += 1;
     }
@@ -60,7 +60,7 @@ pub(super) fn of_set(
 }
 
 /// Entries for what discovery found and nobody read; a folder that could not be listed is a finding, too.
-pub(super) fn of_unread(linter: &Linter<'_>, discovery: &Discovery) -> Outcome {
+pub(super) fn of_unread(linter: &Linter<'_>, discovery: &Discovery) -> SetResult {
     let entry = |skipped: &crate::source::Skipped| Entry {
         path: skipped.path.clone(),
         outcome: skipped.outcome,
@@ -70,7 +70,7 @@ pub(super) fn of_unread(linter: &Linter<'_>, discovery: &Discovery) -> Outcome {
     };
     let unlisted = discovery.unlisted.iter().map(|unlisted| Entry {
         path: unlisted.path.clone(),
-        outcome: Fate::NotUnderstood,
+        outcome: Outcome::NotUnderstood,
         reason: unlisted.error.message.clone(),
         objects: 0,
         set: Arc::default(),
@@ -78,8 +78,8 @@ pub(super) fn of_unread(linter: &Linter<'_>, discovery: &Discovery) -> Outcome {
     let findings = discovery
         .unlisted
         .iter()
-        .map(|unlisted| conclude::unread(linter.rules, &unlisted.path, &unlisted.error));
-    Outcome {
+        .map(|unlisted| finding_builder::unread(linter.rules, &unlisted.path, &unlisted.error));
+    SetResult {
         line_hashes: BTreeMap::new(),
         findings: findings.collect(),
         entries: discovery
@@ -88,13 +88,13 @@ pub(super) fn of_unread(linter: &Linter<'_>, discovery: &Discovery) -> Outcome {
             .map(entry)
             .chain(unlisted)
             .collect(),
-        ..Outcome::default()
+        ..SetResult::default()
     }
 }
 
 /// What a text holds.
 #[derive(Clone, Debug, Default)]
-struct Tally {
+struct FileStats {
     documents: usize,
     /// Documents that are no objects and tell nodes something.
     settings: usize,
@@ -113,20 +113,20 @@ struct Tally {
     releases: usize,
 }
 
-fn entry(input: &Input, tree: &Tree, tally: &Tally, why: &Arc<str>) -> Entry {
+fn entry(input: &Input, tree: &Tree, tally: &FileStats, why: &Arc<str>) -> Entry {
     let (outcome, reason) = match &input.text {
-        Err(error) => (Fate::NotUnderstood, error.message.clone()),
+        Err(error) => (Outcome::NotUnderstood, error.message.clone()),
         Ok(text) if is_ytt_template(text, tree) => (
-            Fate::NotUnderstood,
+            Outcome::NotUnderstood,
             "a template of ytt: `ytt -f PATH | seaworthy check -`".to_owned(),
         ),
         Ok(text) if is_helmfile(&input.path, text) => (
-            Fate::NotUnderstood,
+            Outcome::NotUnderstood,
             "a helmfile: `helmfile template | seaworthy check -`".to_owned(),
         ),
         Ok(text) => fate(input.kind, tally, text),
     };
-    let reason = match input.usage.words().filter(|_| outcome == Fate::Linted) {
+    let reason = match input.usage.words().filter(|_| outcome == Outcome::Linted) {
         Some(words) if reason.is_empty() => words.to_owned(),
         Some(words) => format!("{reason}; {words}"),
         None => reason,
@@ -140,12 +140,12 @@ fn entry(input: &Input, tree: &Tree, tally: &Tally, why: &Arc<str>) -> Entry {
     }
 }
 
-fn fate(kind: SourceKind, tally: &Tally, text: &str) -> (Fate, String) {
-    let nothing = |reason: &str| (Fate::Nothing, reason.to_owned());
+fn fate(kind: SourceKind, tally: &FileStats, text: &str) -> (Outcome, String) {
+    let nothing = |reason: &str| (Outcome::Nothing, reason.to_owned());
     match (kind, tally) {
         (
             _,
-            Tally {
+            FileStats {
                 objects: 0,
                 broken: broken @ 1..,
                 templates,
@@ -156,25 +156,25 @@ fn fate(kind: SourceKind, tally: &Tally, text: &str) -> (Fate, String) {
                 true => "a template: lint what the program that fills it in writes",
                 false => "it does not parse",
             };
-            (Fate::NotUnderstood, reason.to_owned())
+            (Outcome::NotUnderstood, reason.to_owned())
         }
         (SourceKind::Chart, _) => nothing("the description of a chart"),
         (SourceKind::Values, _) => nothing("values of a chart"),
         (SourceKind::Kustomization, _) => nothing("a kustomization"),
         (SourceKind::Configuration, _) => nothing("the configuration of seaworthy"),
         (SourceKind::Patch, _) => nothing("a patch: only its syntax is checked"),
-        (SourceKind::Manifest, Tally { objects: 1.., .. }) => (Fate::Linted, remarks(tally)),
-        (SourceKind::Manifest, Tally { settings: 1.., .. }) => (
-            Fate::Linted,
+        (SourceKind::Manifest, FileStats { objects: 1.., .. }) => (Outcome::Linted, remarks(tally)),
+        (SourceKind::Manifest, FileStats { settings: 1.., .. }) => (
+            Outcome::Linted,
             "settings of nodes, no Kubernetes object".to_owned(),
         ),
-        (SourceKind::Manifest, Tally { patches: 1.., .. }) => {
+        (SourceKind::Manifest, FileStats { patches: 1.., .. }) => {
             nothing("a patch: it changes an object that stands elsewhere")
         }
-        (SourceKind::Manifest, Tally { documents: 0, .. }) if text.trim().is_empty() => {
+        (SourceKind::Manifest, FileStats { documents: 0, .. }) if text.trim().is_empty() => {
             nothing("empty")
         }
-        (SourceKind::Manifest, Tally { documents: 0, .. }) => nothing("nothing but comments"),
+        (SourceKind::Manifest, FileStats { documents: 0, .. }) => nothing("nothing but comments"),
         (SourceKind::Manifest, _) => {
             nothing("no Kubernetes object: `apiVersion` and `kind` are missing")
         }
@@ -192,7 +192,7 @@ fn is_helmfile(path: &str, text: &str) -> bool {
 }
 
 /// What is to be said of a text with objects.
-fn remarks(tally: &Tally) -> String {
+fn remarks(tally: &FileStats) -> String {
     let mut remarks = Vec::new();
     match tally.broken {
         0 => {}

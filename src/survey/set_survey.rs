@@ -8,8 +8,8 @@ use super::area::{Area, Question};
 
 /// A line of a file.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Spot {
-    /// As in [`crate::finding::Place::path`].
+pub struct SourceLine {
+    /// As in [`crate::finding::ResolvedLocation::path`].
     pub path: Arc<str>,
     /// From 1.
     pub line: u32,
@@ -23,7 +23,7 @@ pub struct Answer {
     /// The answer, names in backticks.
     pub text: String,
     /// Where they say so; empty where only the configuration does.
-    pub spots: Vec<Spot>,
+    pub spots: Vec<SourceLine>,
 }
 
 /// What a set answers that needs no class of storage; nothing where another set has one.
@@ -37,7 +37,7 @@ pub struct Gap {
     /// What, and why, in words a person can act on.
     pub text: String,
     /// Where it is named.
-    pub spot: Spot,
+    pub spot: SourceLine,
 }
 
 /// Something that runs, or that others need: a node of the graph.
@@ -50,7 +50,7 @@ pub struct Part {
     /// What it is for, where that is known.
     pub role: Option<&'static str>,
     /// Where it is written, or first named.
-    pub spot: Spot,
+    pub spot: SourceLine,
 }
 
 /// Why one part needs another.
@@ -102,12 +102,12 @@ pub struct Need {
     /// Why.
     pub reason: Reason,
     /// Where it says so.
-    pub spot: Spot,
+    pub spot: SourceLine,
 }
 
 /// What was seen of one set.
 #[derive(Clone, Debug, Default)]
-pub struct Sighting {
+pub struct SetSurvey {
     /// What holds the set together, in words.
     pub set: String,
     /// Whether the set is known to hold everything that its cluster holds.

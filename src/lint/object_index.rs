@@ -9,9 +9,9 @@ use crate::manifest::ObjectSet;
 
 /// The objects of the sets by a hash of what they are called; sorted when somebody misses one.
 #[derive(Debug, Default)]
-pub(super) struct Existing(Vec<u64>);
+pub(super) struct ObjectIndex(Vec<u64>);
 
-impl Existing {
+impl ObjectIndex {
     /// The objects of a set, and what they say they make.
     pub(super) fn of(set: &ObjectSet<'_>) -> Self {
         let mut hashes = Vec::with_capacity(2 * set.objects.len());

@@ -5,12 +5,12 @@ use std::sync::Arc;
 use rustc_hash::FxHashSet;
 
 use super::Linter;
-use super::governed::Governed;
+use super::file_policy::FilePolicy;
 use crate::config::Policy;
 use crate::finding::{Finding, Violation};
-use crate::rule::{Found, Rule, violation_at};
+use crate::rule::{Rule, RuleViolation, violation_at};
 use crate::span::Location;
-use crate::suppress::{self, Mark, Word};
+use crate::suppress::{self, Directive, RuleSelector};
 use crate::value::{Date, near::nearest};
 
 /// The rule about them.
@@ -23,13 +23,13 @@ pub(super) type Used = (Arc<str>, u32);
 
 /// A mark, and which of its words have silenced something.
 #[derive(Clone, Debug)]
-pub(super) struct Judged {
-    pub(super) mark: Mark,
+pub(super) struct TrackedDirective {
+    pub(super) mark: Directive,
     used: Vec<bool>,
 }
 
-impl Judged {
-    pub(super) fn new(mark: Mark) -> Self {
+impl TrackedDirective {
+    pub(super) fn new(mark: Directive) -> Self {
         let used = vec![false; mark.words.len()];
         Self { mark, used }
     }
@@ -47,7 +47,7 @@ impl Judged {
         silences
     }
 
-    pub(super) fn used_words(&self) -> impl Iterator<Item = &Word> {
+    pub(super) fn used_words(&self) -> impl Iterator<Item = &RuleSelector> {
         let words = self.mark.words.iter().zip(&self.used);
         words.filter(|(_, used)| **used).map(|(word, _)| word)
     }
@@ -62,9 +62,9 @@ pub(super) fn is_used_elsewhere(finding: &Finding, used: &FxHashSet<Used>) -> bo
 /// What is wrong with our own marks; those of other linters are theirs to judge.
 pub(super) fn violations(
     linter: &Linter<'_>,
-    governed: &[Governed<'_>],
-    marks: Vec<Judged>,
-) -> Vec<Found> {
+    governed: &[FilePolicy<'_>],
+    marks: Vec<TrackedDirective>,
+) -> Vec<RuleViolation> {
     let Some(rule) = rule(linter) else {
         return Vec::new();
     };
@@ -81,7 +81,7 @@ pub(super) fn rule(linter: &Linter<'_>) -> Option<usize> {
     linter.rules.iter().position(|rule| *rule.id == *ID)
 }
 
-fn of_mark(linter: &Linter<'_>, policy: &Policy, judged: &Judged) -> Vec<Violation> {
+fn of_mark(linter: &Linter<'_>, policy: &Policy, judged: &TrackedDirective) -> Vec<Violation> {
     let mark = &judged.mark;
     let until = mark
         .until
@@ -116,7 +116,7 @@ fn of_mark(linter: &Linter<'_>, policy: &Policy, judged: &Judged) -> Vec<Violati
 fn of_word(
     linter: &Linter<'_>,
     policy: &Policy,
-    (mark, word): (&Mark, &Word),
+    (mark, word): (&Directive, &RuleSelector),
     used: bool,
 ) -> Option<Violation> {
     let at = Location {

@@ -5,24 +5,24 @@ use std::sync::Arc;
 
 use rustc_hash::FxHashSet;
 
-use super::applied::{Applied, Gathered, Part};
+use super::applied::{Applied, AppliedFiles, Part};
 use super::{Input, kinds};
 use crate::config::DeclaredCluster;
 use crate::manifest::{Cluster, Delivery, ValuesFiles};
-use crate::source::{Discovery, SourceKind, Treatment};
+use crate::source::{Discovery, SourceKind, Transform};
 use crate::span::{Location, SourceId};
 use crate::yaml::Tree;
 
 /// A set before its texts are read: which sources, why they belong together, and what is known of their cluster.
 #[derive(Clone, Debug)]
-pub(super) struct Frame {
-    pub(super) why: Why,
+pub(super) struct FileSet {
+    pub(super) why: GroupedBy,
     /// What holds them together: a folder, or the name of a cluster.
     name: Arc<str>,
     /// In the order of their paths.
     pub(super) sources: Vec<SourceId>,
     /// What becomes of the objects of each source, and the path in an object that has it applied.
-    pub(super) ways: Vec<(Treatment, Option<Location>)>,
+    pub(super) ways: Vec<(Transform, Option<Location>)>,
     /// The sources that hold values of charts.
     pub(super) values: ValuesFiles,
     /// Paths in the sources that lead nowhere.
@@ -34,7 +34,7 @@ pub(super) struct Frame {
 
 /// Why sources are one set.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Why {
+pub(super) enum GroupedBy {
     /// Somebody rendered or read them as one stream.
     Stream,
     /// They stand in one folder.
@@ -49,7 +49,7 @@ pub(super) enum Why {
     Cluster,
 }
 
-impl Frame {
+impl FileSet {
     /// The sets of a run: what the configuration calls a cluster; of the rest what GitOps controllers apply to one; of the rest what a
     /// kustomization lists, a file in every one that lists it; of the rest each folder.
     pub(super) fn all(
@@ -59,11 +59,11 @@ impl Frame {
         undeclared: impl Fn(&str) -> Cluster,
     ) -> Vec<Self> {
         let mut free = vec![true; discovery.sources.len()];
-        let mut frames: Vec<_> = clusters
+        let mut file_sets: Vec<_> = clusters
             .iter()
             .map(|declared| Self::declared(discovery, declared))
             .collect();
-        take(&frames, &mut free);
+        take(&file_sets, &mut free);
         let applied = applied(discovery, deliveries, &free);
         let is_free = |id: &SourceId| free[id.0 as usize];
         let known = |name: &Arc<str>, first: Option<&SourceId>| {
@@ -73,11 +73,11 @@ impl Frame {
         let lists = lists.filter(|(_, list)| list.is_root);
         let mut others: Vec<_> = lists
             .map(|(index, list)| {
-                let start = (Part::Listing(index), Treatment::default());
+                let start = (Part::Listing(index), Transform::default());
                 let mut gathered = applied.gather([start].into_iter(), false);
                 gathered.files.retain(|id, _| is_free(id));
                 let cluster = known(&list.path, gathered.files.keys().next());
-                Self::gathered(Why::Kustomization, &list.path, gathered, cluster)
+                Self::gathered(GroupedBy::Kustomization, &list.path, gathered, cluster)
             })
             .collect();
         take(&others, &mut free);
@@ -85,17 +85,21 @@ impl Frame {
             let sources = folder.sources.iter().copied();
             let sources = sources.filter(|id| free[id.0 as usize]);
             let is_stream = matches!(folder.sources[..], [id] if discovery[id].is_stdin());
-            let why = if is_stream { Why::Stream } else { Why::Folder };
+            let why = if is_stream {
+                GroupedBy::Stream
+            } else {
+                GroupedBy::Folder
+            };
             let cluster = known(&folder.path, folder.sources.first());
             Self::new(why, &folder.path, sources, cluster)
         }));
-        frames.extend(delivered(&applied, &mut others, known));
-        frames.extend(others);
-        frames.retain(|frame| !frame.sources.is_empty());
-        for frame in &mut frames {
-            frame.may_hold_patches = !discovery.kustomizations.is_empty();
+        file_sets.extend(delivered(&applied, &mut others, known));
+        file_sets.extend(others);
+        file_sets.retain(|file_set| !file_set.sources.is_empty());
+        for file_set in &mut file_sets {
+            file_set.may_hold_patches = !discovery.kustomizations.is_empty();
         }
-        frames
+        file_sets
     }
 
     fn declared(discovery: &Discovery, declared: &DeclaredCluster) -> Self {
@@ -106,15 +110,15 @@ impl Frame {
             namespace: namespace.map(|namespace| namespace.0.clone()),
             ..declared.cluster.clone()
         };
-        Self::new(Why::Cluster, &cluster.name.clone(), sources, cluster)
+        Self::new(GroupedBy::Cluster, &cluster.name.clone(), sources, cluster)
     }
 
     /// A set of texts that are handed over together.
     pub(super) fn of_texts(inputs: &[Input], trees: &[Tree], cluster: Cluster) -> Self {
         let ids = || (0..inputs.len() as u32).map(SourceId);
-        let frame = Self::new(Why::Stream, &Arc::from(""), ids(), cluster);
+        let file_set = Self::new(GroupedBy::Stream, &Arc::from(""), ids(), cluster);
         if inputs.len() < 2 {
-            return frame;
+            return file_set;
         }
         let texts = ids().zip(inputs.iter().zip(trees));
         let deliveries = texts.flat_map(|(id, (input, tree))| {
@@ -125,20 +129,20 @@ impl Frame {
         let files = ids().zip(inputs);
         let files = files.map(|(id, input)| (Path::new(&*input.path), id));
         let applied = Applied::new(&[], files, deliveries.collect(), |_| false);
-        let parts = ids().map(|id| (Part::File(id), Treatment::default()));
+        let parts = ids().map(|id| (Part::File(id), Transform::default()));
         Self {
             nowhere: applied.nowhere.clone(),
             ..Self::gathered(
-                Why::Stream,
-                &frame.name,
+                GroupedBy::Stream,
+                &file_set.name,
                 applied.gather(parts, true),
-                frame.cluster,
+                file_set.cluster,
             )
         }
     }
 
     fn new(
-        why: Why,
+        why: GroupedBy,
         name: &Arc<str>,
         sources: impl Iterator<Item = SourceId>,
         cluster: Cluster,
@@ -155,8 +159,8 @@ impl Frame {
         }
     }
 
-    fn gathered(why: Why, name: &Arc<str>, gathered: Gathered, cluster: Cluster) -> Self {
-        let Gathered {
+    fn gathered(why: GroupedBy, name: &Arc<str>, gathered: AppliedFiles, cluster: Cluster) -> Self {
+        let AppliedFiles {
             files,
             bringers,
             values,
@@ -177,17 +181,17 @@ impl Frame {
     }
 
     /// What holds the set together, in words.
-    pub(super) fn words(&self, why: Why) -> Arc<str> {
+    pub(super) fn words(&self, why: GroupedBy) -> Arc<str> {
         let name = &self.name;
         match why {
-            Why::Stream => "one stream".into(),
-            Why::Folder => format!("folder {name}").into(),
-            Why::Alternative => {
+            GroupedBy::Stream => "one stream".into(),
+            GroupedBy::Folder => format!("folder {name}").into(),
+            GroupedBy::Alternative => {
                 format!("each file of folder {name} alone, since some hold the same object").into()
             }
-            Why::Kustomization => format!("kustomization {name}").into(),
-            Why::Delivery => format!("what GitOps applies from {name}").into(),
-            Why::Cluster => format!("cluster {name}").into(),
+            GroupedBy::Kustomization => format!("kustomization {name}").into(),
+            GroupedBy::Delivery => format!("what GitOps applies from {name}").into(),
+            GroupedBy::Cluster => format!("cluster {name}").into(),
         }
     }
 
@@ -198,19 +202,19 @@ impl Frame {
                 "{} stands in `{}` and in `{}`: such files are alternatives, and nobody applies them together",
                 twice.object, twice.files[0], twice.files[1]
             ),
-            (Why::Stream, _) => "they came as one stream".to_owned(),
-            (Why::Folder | Why::Alternative, _) => {
+            (GroupedBy::Stream, _) => "they came as one stream".to_owned(),
+            (GroupedBy::Folder | GroupedBy::Alternative, _) => {
                 "the files of a folder are applied together, where no cluster is declared, no kustomization lists them, and no object \
                  stands in two of them"
                     .to_owned()
             }
-            (Why::Kustomization, _) => {
+            (GroupedBy::Kustomization, _) => {
                 "the kustomization is built from them, and no other one includes it".to_owned()
             }
-            (Why::Delivery, _) => {
+            (GroupedBy::Delivery, _) => {
                 "Kustomizations of Flux or Applications of Argo CD have their folders applied to one cluster".to_owned()
             }
-            (Why::Cluster, _) => "`paths` of the cluster in `clusters` match them".to_owned(),
+            (GroupedBy::Cluster, _) => "`paths` of the cluster in `clusters` match them".to_owned(),
         }
     }
 }
@@ -224,8 +228,8 @@ pub(super) struct Twice {
     pub(super) files: [Arc<str>; 2],
 }
 
-fn take(frames: &[Frame], free: &mut [bool]) {
-    for id in frames.iter().flat_map(|frame| &frame.sources) {
+fn take(file_sets: &[FileSet], free: &mut [bool]) {
+    for id in file_sets.iter().flat_map(|file_set| &file_set.sources) {
         free[id.0 as usize] = false;
     }
 }
@@ -251,41 +255,50 @@ fn applied<'d>(
 /// One set for each cluster that GitOps controllers build; what is in one is taken from the other sets.
 fn delivered(
     applied: &Applied<'_>,
-    others: &mut Vec<Frame>,
+    others: &mut Vec<FileSet>,
     known: impl Fn(&Arc<str>, Option<&SourceId>) -> Cluster,
-) -> Vec<Frame> {
-    let groups: Vec<_> = others.iter().map(|frame| frame.sources.clone()).collect();
-    let mut frames = Vec::new();
+) -> Vec<FileSet> {
+    let groups: Vec<_> = others
+        .iter()
+        .map(|file_set| file_set.sources.clone())
+        .collect();
+    let mut file_sets = Vec::new();
     for first in applied.first_ones(&groups) {
         let first = &others[first];
         let ways = first.ways.iter().map(|(treatment, _)| treatment.clone());
-        let ways = ways.chain(std::iter::repeat_with(Treatment::default));
+        let ways = ways.chain(std::iter::repeat_with(Transform::default));
         let files = first.sources.iter().copied().map(Part::File);
         let gathered = applied.gather(files.zip(ways), true);
         // Where Flux puts its own: <https://fluxcd.io/flux/installation/bootstrap/>.
         let name = first.name.strip_suffix("/flux-system").map(Arc::from);
         let name = name.unwrap_or_else(|| first.name.clone());
-        let mut frame = Frame::gathered(Why::Delivery, &name, gathered, first.cluster.clone());
+        let mut file_set =
+            FileSet::gathered(GroupedBy::Delivery, &name, gathered, first.cluster.clone());
         let generated = first.values.generated.iter().cloned();
-        frame.values.generated.extend(generated);
-        frames.push(frame);
+        file_set.values.generated.extend(generated);
+        file_sets.push(file_set);
     }
     for (name, parts) in applied.elsewhere() {
         let gathered = applied.gather(parts.into_iter(), true);
         let cluster = known(&name, gathered.files.keys().next());
-        frames.push(Frame::gathered(Why::Delivery, &name, gathered, cluster));
+        file_sets.push(FileSet::gathered(
+            GroupedBy::Delivery,
+            &name,
+            gathered,
+            cluster,
+        ));
     }
-    let taken: FxHashSet<_> = frames
+    let taken: FxHashSet<_> = file_sets
         .iter()
-        .flat_map(|frame| &frame.sources)
+        .flat_map(|file_set| &file_set.sources)
         .copied()
         .collect();
-    for frame in &mut frames {
-        let own = |location: &&Location| frame.sources.binary_search(&location.source).is_ok();
-        frame.nowhere = applied.nowhere.iter().filter(own).copied().collect();
+    for file_set in &mut file_sets {
+        let own = |location: &&Location| file_set.sources.binary_search(&location.source).is_ok();
+        file_set.nowhere = applied.nowhere.iter().filter(own).copied().collect();
     }
-    for frame in others {
-        frame.drop_sources(&taken);
+    for file_set in others {
+        file_set.drop_sources(&taken);
     }
-    frames
+    file_sets
 }
