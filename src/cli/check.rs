@@ -9,7 +9,7 @@ use crate::config;
 use crate::finding::Severity;
 use crate::report::Format;
 use crate::schema::Location;
-use crate::source::Since;
+use crate::source::{Buffers, Since};
 use crate::value::version;
 
 /// What `check --help` ends with.
@@ -182,6 +182,7 @@ impl Check {
         let since = self.since.map(Since::Revision);
         config::Options {
             paths: self.paths,
+            buffers: Buffers::default(),
             outputs: config::Output::read(&self.output, format),
             profile: self.profile,
             select: self.select,

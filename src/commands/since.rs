@@ -36,8 +36,14 @@ pub(super) fn discover(
     let (paths, stdin) = (&options.paths, options.stdin_filename.as_deref());
     let is_hook = env::var_os(HOOK).is_some_and(|value| value == "1");
     let discovery = match past.filter(|_| is_hook) {
-        Some(past) => source::discover_tracked(projects, paths, excludes, past),
-        None => source::discover_in(projects, paths, excludes, stdin.map(Path::new)),
+        Some(past) => source::discover_tracked(projects, paths, excludes, past, &options.buffers),
+        None => source::discover_in(
+            projects,
+            paths,
+            excludes,
+            stdin.map(Path::new),
+            &options.buffers,
+        ),
     };
     discovery.map_err(fail)
 }

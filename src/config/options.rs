@@ -6,13 +6,15 @@ use std::path::PathBuf;
 use super::values::{FailOn, Versions};
 use crate::report::Format;
 use crate::schema::Location;
-use crate::source::Since;
+use crate::source::{Buffers, Since};
 
 /// Everything `check` can be told.
 #[derive(Clone, Debug, Default)]
 pub struct Options {
     /// What to lint; `-` is standard input.
     pub paths: Vec<PathBuf>,
+    /// Unsaved texts, which are checked instead of their files.
+    pub buffers: Buffers,
     /// Where to write what; at least one.
     pub outputs: Vec<Output>,
     /// Profiles that replace the default selection.

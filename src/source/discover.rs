@@ -8,7 +8,8 @@ use std::{
 };
 
 use super::{
-    CONFIGURATION, Discovery, Folder, Medium, STDIN, Skipped, Source, SourceKind, Unlisted,
+    Buffers, CONFIGURATION, Discovery, Folder, Medium, STDIN, Skipped, Source, SourceKind,
+    Unlisted,
     chart::Charts,
     exclude::Excludes,
     files::Files,
@@ -71,8 +72,13 @@ pub fn discover_in(
     paths: &[PathBuf],
     excludes: &Excludes,
     stdin_filename: Option<&Path>,
+    buffers: &Buffers,
 ) -> Result<Discovery, DiscoveryError> {
-    SearchContext::now(excludes).around(projects, paths, stdin_filename)
+    let context = SearchContext {
+        files: Files::Disk(buffers.clone()),
+        ..SearchContext::now(excludes)
+    };
+    context.around(projects, paths, stdin_filename)
 }
 
 /// The same, without files that git does not know: what would be left behind if somebody committed now.
@@ -85,10 +91,12 @@ pub fn discover_tracked(
     paths: &[PathBuf],
     excludes: &Excludes,
     past: &GitSnapshot,
+    buffers: &Buffers,
 ) -> Result<Discovery, DiscoveryError> {
     let world = SearchContext {
+        files: Files::Disk(buffers.clone()),
         tracked: Some(past),
-        ..SearchContext::now(excludes)
+        excludes,
     };
     world.around(projects, paths, None)
 }
@@ -125,7 +133,7 @@ impl<'a> SearchContext<'a> {
     /// All that is on disk.
     fn now(excludes: &'a Excludes) -> Self {
         Self {
-            files: Files::Disk,
+            files: Files::default(),
             tracked: None,
             excludes,
         }

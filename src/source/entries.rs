@@ -10,9 +10,11 @@ use std::{
 use walkdir::WalkDir;
 
 use super::{
+    Buffers,
     files::Files,
     past::{self, GitSnapshot, Target},
     read::ReadError,
+    resolved,
 };
 
 /// Something that a folder holds.
@@ -43,14 +45,14 @@ impl Entry {
 
 /// The entries below a folder.
 pub(super) enum Entries {
-    Disk(walkdir::IntoIter),
+    Disk(DiskEntries),
     GitSnapshot(PastEntries),
 }
 
 impl Entries {
     pub(super) fn below(folder: &Path, files: &Files) -> Self {
         match files {
-            Files::Disk => Self::Disk(WalkDir::new(folder).min_depth(1).into_iter()),
+            Files::Disk(buffers) => Self::Disk(DiskEntries::below(folder, buffers)),
             Files::GitSnapshot(past) => Self::GitSnapshot(PastEntries::below(folder, past)),
         }
     }
@@ -58,7 +60,10 @@ impl Entries {
     /// Passes over what is in the folder that came last.
     pub(super) fn skip_folder(&mut self) {
         match self {
-            Self::Disk(entries) => entries.skip_current_dir(),
+            Self::Disk(entries) => {
+                entries.walk.skip_current_dir();
+                entries.unsaved.clear();
+            }
             Self::GitSnapshot(entries) => entries.entered = None,
         }
     }
@@ -69,12 +74,54 @@ impl Iterator for Entries {
 
     fn next(&mut self) -> Option<Self::Item> {
         match self {
-            Self::Disk(entries) => Some(entries.next()?.map_or_else(
-                |error| Err(Unlistable::new(&error)),
-                |entry| Ok(on_disk(entry)),
-            )),
+            Self::Disk(entries) => entries.next(),
             Self::GitSnapshot(entries) => entries.next().map(Ok),
         }
+    }
+}
+
+/// The entries below a directory on disk, including files that exist only as buffers.
+pub(super) struct DiskEntries {
+    walk: walkdir::IntoIter,
+    new_files: Vec<PathBuf>,
+    /// The new files of the directory that came last.
+    unsaved: Vec<Entry>,
+}
+
+impl DiskEntries {
+    fn below(folder: &Path, buffers: &Buffers) -> Self {
+        let mut entries = Self {
+            walk: WalkDir::new(folder).min_depth(1).into_iter(),
+            new_files: buffers.new_files(),
+            unsaved: Vec::new(),
+        };
+        entries.enter(folder, 0);
+        entries
+    }
+
+    fn enter(&mut self, folder: &Path, depth: usize) {
+        let files = self.new_files.iter();
+        let inside = files.filter(|file| file.parent() == Some(&resolved(folder)));
+        let names = inside.filter_map(|file| file.file_name());
+        self.unsaved.extend(names.map(|name| Entry {
+            path: folder.join(name),
+            depth: depth + 1,
+            kind: Kind::File,
+        }));
+    }
+
+    fn next(&mut self) -> Option<Result<Entry, Unlistable>> {
+        if let Some(entry) = self.unsaved.pop() {
+            return Some(Ok(entry));
+        }
+        let entry = match self.walk.next()? {
+            Ok(entry) => on_disk(entry),
+            Err(error) => return Some(Err(Unlistable::new(&error))),
+        };
+        if entry.kind == Kind::Folder {
+            self.enter(&entry.path, entry.depth);
+        }
+        Some(Ok(entry))
     }
 }
 

@@ -7,27 +7,37 @@ use std::{
 };
 
 use super::{
-    Medium,
+    Buffers, Medium,
     decode::decode,
     past::{Entry, GitSnapshot, Target},
     read::{MAX_BYTES, MAX_SMALL, ReadError, read_file, read_small, too_large},
 };
 
 /// Where the files of a run are.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug)]
 pub(super) enum Files {
-    /// On disk.
-    #[default]
-    Disk,
+    /// On disk, except for unsaved texts.
+    Disk(Buffers),
     /// In a commit.
     GitSnapshot(Arc<GitSnapshot>),
+}
+
+impl Default for Files {
+    fn default() -> Self {
+        Self::Disk(Buffers::default())
+    }
 }
 
 impl Files {
     /// The path with its links resolved.
     pub(super) fn canonicalize(&self, path: &Path) -> io::Result<PathBuf> {
         match self {
-            Self::Disk => fs::canonicalize(path),
+            Self::Disk(buffers) => fs::canonicalize(path).or_else(|error| {
+                buffers
+                    .get(path)
+                    .map(|_| super::resolved(path))
+                    .ok_or(error)
+            }),
             Self::GitSnapshot(past) => match past.find(path)? {
                 Target::Held(path, _) | Target::Outside(path) => Ok(path),
             },
@@ -37,10 +47,12 @@ impl Files {
     /// Whether the path leads to a folder.
     pub(super) fn is_folder(&self, path: &Path) -> io::Result<bool> {
         match self {
-            Self::Disk => fs::metadata(path).map(|metadata| metadata.is_dir()),
+            Self::Disk(buffers) => fs::metadata(path)
+                .map(|metadata| metadata.is_dir())
+                .or_else(|error| buffers.get(path).map(|_| false).ok_or(error)),
             Self::GitSnapshot(past) => match past.find(path)? {
                 Target::Held(_, entry) => Ok(matches!(entry, Entry::Folder(_))),
-                Target::Outside(path) => Self::Disk.is_folder(&path),
+                Target::Outside(path) => Self::default().is_folder(&path),
             },
         }
     }
@@ -48,7 +60,7 @@ impl Files {
     /// Whether the path leads to a file.
     pub(super) fn is_file(&self, path: &Path) -> bool {
         match self {
-            Self::Disk => path.is_file(),
+            Self::Disk(buffers) => path.is_file() || buffers.get(path).is_some(),
             Self::GitSnapshot(past) => match past.find(path) {
                 Ok(Target::Held(_, entry)) => matches!(entry, Entry::File(..)),
                 Ok(Target::Outside(path)) => path.is_file(),
@@ -60,7 +72,9 @@ impl Files {
     /// Whether something stands at the path itself, be it a link that leads nowhere.
     pub(super) fn is_there(&self, path: &Path) -> bool {
         match self {
-            Self::Disk => fs::symlink_metadata(path).is_ok(),
+            Self::Disk(buffers) => {
+                fs::symlink_metadata(path).is_ok() || buffers.get(path).is_some()
+            }
             Self::GitSnapshot(past) => past.entry(path).is_some() || past.find(path).is_ok(),
         }
     }
@@ -78,7 +92,7 @@ impl Files {
     /// The text of a file, decoded.
     pub(super) fn read(&self, path: &Path) -> Result<String, ReadError> {
         match self {
-            Self::Disk => read_file(path),
+            Self::Disk(buffers) => buffers.read(path),
             Self::GitSnapshot(past) => read_past(past, path),
         }
     }
@@ -86,7 +100,10 @@ impl Files {
     /// The bytes of a file that only helps to find others; nothing when it cannot be read or is no such file.
     pub(super) fn read_small(&self, path: &Path) -> Option<Vec<u8>> {
         match self {
-            Self::Disk => read_small(path),
+            Self::Disk(buffers) => buffers
+                .get(path)
+                .map(Vec::from)
+                .or_else(|| read_small(path)),
             Self::GitSnapshot(past) => match past.find(path).ok()? {
                 Target::Held(path, Entry::File(repository, id)) => {
                     let bytes = past.content(*repository, *id, &path).ok()?;
@@ -101,7 +118,7 @@ impl Files {
     /// How a file is read later.
     pub(super) fn medium(&self, path: PathBuf) -> Medium {
         match self {
-            Self::Disk => Medium::Disk(path),
+            Self::Disk(buffers) => Medium::Disk(buffers.clone(), path),
             Self::GitSnapshot(past) => Medium::GitSnapshot(past.clone(), path),
         }
     }

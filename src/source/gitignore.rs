@@ -53,7 +53,7 @@ impl Rules {
         let git = root.join(GIT);
         if git.exists() {
             let file = common_folder(&git).join("info/exclude");
-            self.add(root, &file, &Files::Disk);
+            self.add(root, &file, &Files::default());
         }
     }
 

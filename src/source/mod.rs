@@ -1,6 +1,7 @@
 //! The only room that touches the disk: which files there are, what they are by name and place, their text, and where
 //! a byte of it stands.
 
+mod buffers;
 mod change;
 mod chart;
 mod decode;
@@ -35,6 +36,7 @@ use crate::{finding::Outcome, span::SourceId, yaml::Syntax};
 
 use files::Files;
 
+pub use buffers::Buffers;
 pub use change::{Change, Way};
 pub use discover::{DiscoveryError, discover, discover_in, discover_past, discover_tracked};
 pub use exclude::{ExcludeError, Excludes};
@@ -109,7 +111,7 @@ pub struct Source {
 /// Where the bytes of a source come from.
 #[derive(Clone, Debug)]
 enum Medium {
-    Disk(PathBuf),
+    Disk(Buffers, PathBuf),
     GitSnapshot(Arc<GitSnapshot>, PathBuf),
     /// What it held, once it has been read.
     Stdin(Arc<OnceLock<Result<String, ReadError>>>),
@@ -157,7 +159,7 @@ impl Source {
     /// When there is no text: not a regular file, too large, not readable, not text.
     pub fn read(&self) -> Result<String, ReadError> {
         match &self.medium {
-            Medium::Disk(file) => read::read_file(file),
+            Medium::Disk(buffers, file) => buffers.read(file),
             Medium::GitSnapshot(past, file) => files::read_past(past, file),
             Medium::Stdin(held) => held
                 .get_or_init(|| read_text(std::io::stdin().lock()))

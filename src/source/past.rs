@@ -213,7 +213,7 @@ impl GitSnapshot {
     #[must_use]
     pub fn differs(&self, now: &Discovery) -> bool {
         let is_new = |medium: &Medium| match medium {
-            Medium::Disk(path) => {
+            Medium::Disk(_, path) => {
                 !matches!(self.find(path), Ok(Target::Held(..) | Target::Outside(_)))
             }
             Medium::GitSnapshot(..) | Medium::Stdin(_) => true,
