@@ -1,18 +1,23 @@
-summary: Only the cluster knows the password of its own backups
+summary: Backup password is stored only in the cluster
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  restic and kopia encrypt what they write. Who has lost the cluster and with it the password has a bucket full of noise.
+  restic and kopia encrypt their backups. If you lose the password together with the cluster, you cannot restore them.
 
-  A password is taken for lost with the cluster when it stands in a SealedSecret, which a key of the same cluster opens (case `sealed`;
-  nothing is said where the key itself is among the files), in a vault that the cluster runs itself (`vault`), or when a generator made it up
-  (`generated`). One that a person wrote down elsewhere cannot be seen: say so in a comment that silences the finding.
+  The rule reports these passwords:
+
+  - `sealed`: in a SealedSecret, which needs a key from the same cluster. It is not reported if that key is in the
+    checked files.
+  - `vault`: in a vault that runs in the cluster.
+  - `generated`: created by a generator.
+
+  If you keep a copy of the password elsewhere, suppress the finding and give that as the reason.
 links:
   - https://restic.readthedocs.io/en/stable/070_encryption.html
   - https://github.com/bitnami-labs/sealed-secrets#how-can-i-do-a-backup-of-my-sealedsecrets
   - https://volsync.readthedocs.io/en/stable/usage/restic/index.html
-help: keep the password where it can be read without the cluster, in a password manager or a cloud's secret store, and take it from there
+help: read the password from an external password manager or secret store
 cases:
   sealed: {}
   vault: {}
@@ -75,7 +80,7 @@ examples:
       spec: {dataFrom: [{sourceRef: {generatorRef: {apiVersion: generators.external-secrets.io/v1alpha1, kind: Password, name: any}}}]}
   good:
     - |
-      # A store outside.
+      # An external store.
       apiVersion: volsync.backube/v1alpha1
       kind: ReplicationSource
       metadata: {name: uploads, namespace: shop}
@@ -91,7 +96,7 @@ examples:
       metadata: {name: onepassword}
       spec: {provider: {onepassword: {connectHost: "https://op.example.net"}}}
     - |
-      # The sealing key is kept, encrypted by other means; and a Secret that is not among the files.
+      # The sealing key is stored, encrypted by another tool. The other Secret is not in the files.
       apiVersion: k8up.io/v1
       kind: Schedule
       metadata: {name: all, namespace: shop}

@@ -1,19 +1,20 @@
-summary: A backup is deleted before the next one is made
+summary: Backup expires before the next one is created
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  A backup that is kept for less time than lies between two runs leaves days without any. One that is kept for less than two such times
-  leaves none after a single failed run, a warning.
+  If the retention is shorter than the interval between two runs, there are times without any backup. If it is shorter
+  than two intervals, one failed run has the same effect (a warning).
 
-  Velero keeps a backup for 30 days unless it is told otherwise: a schedule that runs once a month has none on the 31st. The times between
-  runs are counted with the calendar, the longest counts.
+  Velero keeps a backup for 30 days by default, so a monthly schedule has no backup on the 31st. The rule uses the
+  longest interval in the calendar.
 
-  Programs that keep a number of copies (restic, K8up, VolSync, Longhorn, CloudNativePG, k3s) always keep the last one, and are not meant.
+  Tools that keep a number of copies always keep the latest and are not checked: restic, K8up, VolSync, Longhorn,
+  CloudNativePG and k3s.
 links:
   - https://velero.io/docs/main/api-types/schedule/
   - https://backube.github.io/snapscheduler/usage.html#retention-policies
-help: keep a backup for several times as long as until the next one, so that a mistake may be noticed late
+help: set the retention to several times the backup interval
 target: object
 kinds: [velero.io/Schedule, snapscheduler.backube/SnapshotSchedule, kops.k8s.io/Cluster]
 cases:
@@ -31,7 +32,7 @@ examples:
           ttl: 72h0m0s
           #    ^^^^^^^ a backup is kept for 3 days, and the next one is up to 7 days away: part of the time there is none
       ---
-      # Nothing is said, and thirty days are shorter than January.
+      # The default of 30 days is shorter than January.
       apiVersion: velero.io/v1
       kind: Schedule
       metadata: {name: monthly, namespace: velero}

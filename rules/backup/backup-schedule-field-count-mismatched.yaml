@@ -1,13 +1,13 @@
-summary: A backup schedule has more or fewer fields than its product reads
+summary: Backup schedule has the wrong number of fields
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  CloudNativePG reads schedules that begin with seconds. A classic expression of five fields is taken all the same, shifted by one:
-  `0 3 * * *` is not "at three" but "at minute 3 of every hour". The nightly base backup runs 24 times a day, and the bucket fills up.
+  CloudNativePG schedules start with a seconds field. A five-field cron expression is accepted but shifted: `0 3 * * *`
+  means minute 3 of every hour, not 03:00. The nightly base backup then runs 24 times a day and fills the bucket.
 
-  Velero, VolSync, K8up and snapscheduler read the five fields of cron. With seconds in front they refuse the schedule, in the status of the
-  object, where nobody looks, and never make a backup.
+  Velero, VolSync, K8up and snapscheduler expect five fields. They reject a schedule with seconds and never create a
+  backup. The error appears only in the object's status.
 links:
   - https://cloudnative-pg.io/documentation/current/backup/#scheduled-backups
   - https://pkg.go.dev/github.com/robfig/cron#hdr-CRON_Expression_Format
@@ -18,7 +18,7 @@ cases:
   seconds-missing:
     kinds: [postgresql.cnpg.io/ScheduledBackup]
     message: "`{value}` has five fields, and the first of them is read as seconds"
-    help: begin with the seconds, usually `0`
+    help: add a leading seconds field, usually `0`
     assert:
       properties:
         spec:
@@ -29,7 +29,7 @@ cases:
     kinds: [postgresql.cnpg.io/ScheduledBackup]
     severity: info
     message: "`{value}` asks for a backup every second, or more than one a minute"
-    help: name one second, usually `0`
+    help: set the seconds field to a single value, usually `0`
     assert:
       properties:
         spec:
@@ -39,7 +39,7 @@ cases:
   seconds-unknown:
     kinds: [velero.io/Schedule, snapscheduler.backube/SnapshotSchedule]
     message: "`{value}` has six fields, and no seconds are read here: no backup is made"
-    help: leave the seconds out
+    help: remove the seconds field
     assert:
       properties:
         spec:
@@ -49,7 +49,7 @@ cases:
   seconds-unknown-trigger:
     kinds: [volsync.backube/ReplicationSource]
     message: "`{value}` has six fields, and no seconds are read here: no backup is made"
-    help: leave the seconds out
+    help: remove the seconds field
     assert:
       properties:
         spec:
@@ -60,7 +60,7 @@ cases:
   seconds-unknown-job:
     kinds: [k8up.io/Schedule]
     message: "`{value}` has six fields, and no seconds are read here: the job never runs"
-    help: leave the seconds out
+    help: remove the seconds field
     assert:
       properties:
         spec:

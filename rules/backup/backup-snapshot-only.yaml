@@ -1,19 +1,23 @@
-summary: The only backups are snapshots inside the storage that they are for
+summary: Only backups are snapshots in the same storage
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  A snapshot of Ceph, Longhorn, ZFS, LVM and their like lives in the pool of its volume. It undoes a bad deployment. It does not survive a
-  lost pool, a lost array, a lost cluster, or the namespace being deleted where the snapshot class says `deletionPolicy: Delete`.
+  Ceph, Longhorn, ZFS, LVM and similar systems store a snapshot in the same pool as its volume. The snapshot can undo a
+  bad deployment, but it is lost with the pool, array or cluster. With `deletionPolicy: Delete` in the snapshot class,
+  it is also deleted with the namespace.
 
-  Snapshots of clouds (EBS, Persistent Disk, Azure Disk) are kept elsewhere and are not meant; nor are pools of Ceph that are mirrored to
-  another site, nor sets in which something takes the same data elsewhere: VolSync, K8up, Stash, a dump, Velero with `snapshotMoveData` or
-  copies of files, a Longhorn job with task `backup`.
+  Not reported:
+
+  - Cloud snapshots (EBS, Persistent Disk, Azure Disk), which are stored separately.
+  - Ceph pools that are mirrored to another site.
+  - Data that is also copied elsewhere: by VolSync, K8up, Stash, a dump, a Longhorn `backup` job, or Velero with
+    `snapshotMoveData` or file system backup.
 links:
   - https://velero.io/docs/main/csi-snapshot-data-movement/
   - https://longhorn.io/docs/latest/snapshots-and-backups/scheduling-backups-and-snapshots/
   - https://backube.github.io/snapscheduler/
-help: take the data elsewhere, with `snapshotMoveData` in Velero, VolSync, or a Longhorn job with `task` `backup`
+help: copy the data elsewhere with Velero's `snapshotMoveData`, VolSync or Longhorn backups
 cases:
   schedule: {}
   longhorn: {}
@@ -80,7 +84,7 @@ examples:
       driver: rook-ceph.rbd.csi.ceph.com
       deletionPolicy: Delete
     - |
-      # A cloud keeps snapshots elsewhere.
+      # Cloud snapshots are stored separately.
       apiVersion: snapscheduler.backube/v1
       kind: SnapshotSchedule
       metadata: {name: hourly, namespace: shop}

@@ -1,19 +1,20 @@
-summary: A backup schedule is switched off
+summary: Backup schedule is suspended
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  Schedules are paused for an afternoon, for a migration or a restore, and nobody switches them on again. Nothing fails, nothing is red;
-  the newest backup just grows older. It is noticed on the day it is needed.
+  A schedule that is paused for a migration or a restore is easy to forget. Nothing fails and no alert fires, but the
+  latest backup keeps getting older.
 
-  Seen are the switches of Velero, VolSync, CloudNativePG, snapscheduler, the MariaDB operator, Kasten, Stash and KubeStash, and CronJobs
-  with `suspend: true` that run a program or an image known to make backups. A ReplicationSource with a manual trigger alone is advice:
-  people use them for migrations.
+  The rule checks Velero, VolSync, CloudNativePG, snapscheduler, the MariaDB operator, Kasten, Stash and KubeStash. It
+  also checks CronJobs with `suspend: true` that run a known backup command or image.
+
+  A ReplicationSource with only a manual trigger has severity `info`, because this is common in migrations.
 links:
   - https://velero.io/docs/main/api-types/schedule/
   - https://volsync.readthedocs.io/en/stable/usage/triggers.html
   - https://cloudnative-pg.io/documentation/current/cloudnative-pg.v1/
-help: switch it on again, or delete it; write beside a pause that is meant until when it lasts
+help: resume or delete the schedule, or document when the pause ends
 target: object
 cases:
   product: {}
@@ -32,7 +33,7 @@ examples:
         #       ^^^^ Schedule `nightly` is switched off: no backup is made
         template: {includedNamespaces: ["*"]}
     - |
-      # What saves a database is a CronJob.
+      # A CronJob that backs up a database.
       apiVersion: batch/v1
       kind: CronJob
       metadata: {name: orders-dump, namespace: shop}
@@ -79,7 +80,7 @@ examples:
       metadata: {name: hourly}
       spec: {schedule: "0 * * * *", disabled: "${PAUSED}"}
     - |
-      # Suspended, and none of ours: it sends mail.
+      # This suspended job sends mail and is not a backup.
       apiVersion: batch/v1
       kind: CronJob
       metadata: {name: newsletter}

@@ -1,23 +1,24 @@
-summary: Backups go to an object store in the cluster that they are for
+summary: Backups are stored in the cluster that they protect
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  A backup that is written to an object store of the same cluster, on the same disks, is lost together with what it was to save. Velero's
-  quick start deploys MinIO beside it, "for evaluation", and many clusters stay there.
+  A backup in an object store on the cluster's own disks is lost together with the original. Velero's quick start
+  deploys MinIO this way for evaluation, and many clusters never change it.
 
-  Read are the endpoints of Velero, K8up, VolSync and restic (in Secrets and variables), CloudNativePG, Percona, Crunchy, MariaDB, Longhorn,
-  Kasten, Stash, KubeStash and Rancher. A host is in the cluster when a workload, a route or a Service of the set has it (error), or when it
-  is a name of the cluster's DNS (`*.svc`) that nothing in the set explains (a warning). A Service that stands for something outside
-  (`ExternalName`, or no selector) is not.
+  The rule reads the endpoints of Velero, K8up, VolSync, restic (in Secrets and variables), CloudNativePG, Percona,
+  Crunchy, MariaDB, Longhorn, Kasten, Stash, KubeStash and Rancher.
 
-  An object store whose own data are outside, on NFS or in a storage array, survives the nodes: advice, for it must be started again before
-  anything can be restored from it.
+  - A host that belongs to a workload, route or Service in the file set is an error.
+  - Any other cluster DNS name (`*.svc`) is a warning.
+  - A store that keeps its data on NFS or a storage array has severity `info`. The data survives, but you must start the
+    store before you can restore.
+  - A Service that points outside the cluster (`ExternalName`, or no selector) is not reported.
 links:
   - https://velero.io/docs/main/contributions/minio/
   - https://velero.io/docs/main/locations/
   - https://cloudnative-pg.io/documentation/current/appendixes/object_stores/
-help: write to storage that survives the cluster, another account or another site; a store in the cluster can be a first stop, replicated from there
+help: write or replicate backups to another account or site
 cases:
   store: {}
   ephemeral: {}
@@ -54,7 +55,7 @@ examples:
       metadata: {name: minio, namespace: velero}
       spec: {selector: {component: minio}, ports: [{port: 9000}]}
     - |
-      # By its hostname; and a repository that is base64.
+      # A match by hostname, and a base64-encoded repository.
       apiVersion: k8up.io/v1
       kind: Schedule
       metadata: {name: all, namespace: shop}
@@ -97,7 +98,7 @@ examples:
           - host: s3.example.net
             http: {paths: [{path: /, pathType: Prefix, backend: {service: {name: garage, port: {number: 3900}}}}]}
     - |
-      # What it is stands nowhere; that it is in the cluster, its name says. And a gateway to an NFS server.
+      # An undefined store with a cluster DNS name, and a gateway to an NFS server.
       apiVersion: postgresql.cnpg.io/v1
       kind: Cluster
       metadata: {name: orders, namespace: shop}
@@ -136,7 +137,7 @@ examples:
                 nfs: {server: nas.example, path: /backups}
       #         --- its data are outside
     - |
-      # Values of charts that nobody rendered say where backups go, too.
+      # The values of unrendered charts are also checked.
       apiVersion: helm.toolkit.fluxcd.io/v2
       kind: HelmRelease
       metadata: {name: velero, namespace: velero}
@@ -175,7 +176,7 @@ examples:
       metadata: {name: uploads-restic}
       stringData: {RESTIC_REPOSITORY: "${REPOSITORY}", RESTIC_PASSWORD: "${PASSWORD}"}
     - |
-      # A Service that stands for a machine outside.
+      # A Service that points to an external machine.
       apiVersion: k8up.io/v1
       kind: Schedule
       metadata: {name: all, namespace: shop}
@@ -186,7 +187,7 @@ examples:
       metadata: {name: nas, namespace: infra}
       spec: {type: ExternalName, externalName: nas.example.net}
     - |
-      # What is saved is in the cluster; where it goes is not.
+      # The source is in the cluster, but the target is not.
       apiVersion: batch/v1
       kind: CronJob
       metadata: {name: etcd-backup, namespace: kube-system}
@@ -203,7 +204,7 @@ examples:
                     command: [/bin/sh, -c, "etcdctl snapshot save /data/etcd.db && rclone copy /data/etcd.db elsewhere:etcd"]
                     env: [{name: ETCDCTL_ENDPOINTS, value: "https://etcd.kube-system.svc:2379"}]
     - |
-      # Where a notebook finds its models: nobody saves anything there.
+      # The store holds a notebook's models, not backups.
       apiVersion: v1
       kind: Secret
       metadata: {name: models, namespace: notebooks, labels: {opendatahub.io/dashboard: "true"}}

@@ -1,20 +1,25 @@
-summary: Nobody has ever read the backups
+summary: Backups are never verified
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  A backup is what has been restored. Repositories rot while the jobs that write to them are green: a key is lost, a prune breaks off, a part of the write-ahead log is missing. It shows on
-  the day on which the backup is wanted, unless something reads it before.
+  A backup repository can become unusable while its jobs still succeed. A key gets lost, a prune is interrupted, or part
+  of the write-ahead log is missing. Without verification, you find out when you need to restore.
 
-  Let checks run on a schedule, and restore one workload to a namespace of its own now and then. Drills by hand, or from CI, cannot be seen from here.
+  Schedule integrity checks, and regularly restore one workload to a separate namespace. The rule cannot see restore
+  tests that you run manually or from CI.
 
-  Told of schedules of K8up without `check`; of VolSync's sources whose repository no destination reads; of CloudNativePG where no cluster of the set begins with a backup; of
-  jobs with restic, Borg or Kopia where no job checks.
+  It reports:
+
+  - K8up schedules without `check`.
+  - VolSync sources whose repository no destination reads.
+  - CloudNativePG backups, if no cluster in the file set bootstraps from a backup.
+  - restic, Borg and Kopia jobs, if no job runs a check.
 links:
   - https://restic.readthedocs.io/en/stable/045_working_with_repos.html#checking-integrity-and-consistency
   - https://cloudnative-pg.io/documentation/current/recovery/
 formerly: [backup-never-verified]
-help: let something check or restore the backup on a schedule
+help: schedule an integrity check or a test restore
 cases:
   k8up:
     help: |

@@ -1,29 +1,32 @@
-summary: A database has no backup, or none that is made again
+summary: Database has no scheduled backup
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  Operators make replication so easy that it is taken for a backup. A replica repeats a dropped table within milliseconds.
+  Replication is not a backup: a dropped table disappears from the replicas within milliseconds.
 
-  A database without a section for backups has none (case `section`), nor has one where they are switched off (`disabled`). A place for
-  backups alone makes none: without a schedule (case `schedule`) nothing is written, and an archive of write-ahead logs without a base backup
-  from time to time cannot be restored.
+  The rule checks CloudNativePG, Zalando, Crunchy, Percona, Scylla and the MySQL and MariaDB operators. It skips replica
+  clusters.
 
-  Known are the databases of CloudNativePG, Zalando, Crunchy, Percona, the MySQL and the MariaDB operator, and Scylla. Replica clusters are
-  their source's matter. Where schedules are objects of their own, their absence is reported as far as it is known: in a cluster that
-  `seaworthy.yaml` declares complete, or where another database has one. A CronJob of the namespace that dumps counts as a backup, also
-  one of a release whose values list its containers; a copy of the files by K8up makes this advice.
+  - `section`: the database has no backup configuration.
+  - `disabled`: backups are turned off.
+  - `schedule`: there is a backup target but no schedule. Archived write-ahead logs cannot be restored without a base
+    backup.
 
-  Backups that are made in a way that is not seen: annotate the database with `seaworthy.dev/backup: external`.
+  If schedules are separate objects, a missing one is reported only when another database has one or `seaworthy.yaml`
+  declares the cluster complete. A dump CronJob in the namespace counts as a backup, including one in a release's
+  values. A K8up file backup lowers the severity to `info`.
+
+  If you back up the database another way, annotate it with `seaworthy.dev/backup: external`.
 links:
   - https://cloudnative-pg.io/documentation/current/backup/
   - https://docs.percona.com/percona-operators/
   - https://access.crunchydata.com/documentation/postgres-operator/latest/tutorials/backups-disaster-recovery
-help: let the operator write backups to an object store outside the cluster, on a schedule
+help: configure scheduled backups to an object store outside the cluster
 cases:
   section: {}
   disabled: {}
-  schedule: {help: "let the operator make backups on a schedule, and restore one of them now and then"}
+  schedule: {help: "add a backup schedule and test a restore regularly"}
 silences: [volume-backup-missing]
 examples:
   bad:
@@ -56,7 +59,7 @@ examples:
           enabled: false
           #        ^^^^^ the backups of database `users` are switched off
     - |
-      # Write-ahead logs go out, and the base backup of one of two databases was forgotten.
+      # Write-ahead logs are archived, but one of the two databases has no base backup.
       apiVersion: postgresql.cnpg.io/v1
       kind: Cluster
       metadata: {name: orders, namespace: shop}
@@ -77,7 +80,7 @@ examples:
       #                ----- this backs up another database
       spec: {schedule: "0 30 1 * * *", cluster: {name: users}}
     - |
-      # Files of a running database are better than nothing.
+      # A file backup of a running database lowers the severity.
       apiVersion: mysql.oracle.com/v2
       kind: InnoDBCluster
       metadata: {name: users, namespace: shop}
@@ -104,13 +107,13 @@ examples:
       metadata: {name: orders-daily, namespace: shop}
       spec: {schedule: "0 30 1 * * *", cluster: {name: orders}, method: plugin, pluginConfiguration: {name: barman-cloud.cloudnative-pg.io}}
       ---
-      # Copies another cluster.
+      # A replica of another cluster.
       apiVersion: postgresql.cnpg.io/v1
       kind: Cluster
       metadata: {name: orders-replica, namespace: elsewhere}
       spec: {instances: 1, replica: {enabled: true, source: orders}, storage: {size: 50Gi}}
       ---
-      # The same API group of another operator's `Cluster` is none of ours.
+      # Another operator's `Cluster` is not checked.
       apiVersion: cluster.x-k8s.io/v1beta1
       kind: Cluster
       metadata: {name: prod}

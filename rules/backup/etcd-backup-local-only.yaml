@@ -1,29 +1,33 @@
-summary: Snapshots of etcd stay on the machines that they are of
+summary: etcd snapshots are stored only on the etcd nodes
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  k3s and RKE2 write snapshots of etcd to the server's own disk. They help against a bad upgrade, and not against the loss of the machines that
-  they lie on. The same goes for a job that writes to a `hostPath`.
+  k3s and RKE2 write etcd snapshots to the server's own disk. They protect against a bad upgrade, but they are lost with
+  the machines. The same applies to a job that writes to a `hostPath`. Each server's file is checked separately, because
+  its settings apply only to that server.
 
-  An external datastore is not meant, nor a snapshot directory that is called like a mount of another machine (`nfs`, `backup`, below `/mnt`),
-  nor a file that only sets what a node needs. Every server's file is looked at, for what one is told does not hold for the others.
+  Not reported:
+
+  - Servers with an external datastore.
+  - Snapshot directories that look like remote mounts (`nfs`, `backup`, below `/mnt`).
+  - Files that contain only node settings.
 links:
   - https://docs.k3s.io/cli/etcd-snapshot#s3-compatible-object-store-support
   - https://docs.rke2.io/datastore/backup_restore
 help: |
-  send them to a bucket outside the cluster:
+  upload snapshots to a bucket outside the cluster:
   etcd-s3: true
   etcd-s3-bucket: prod-etcd
 cases:
   server: {}
   rancher:
     help: |
-      send them to a bucket outside the cluster:
+      upload snapshots to a bucket outside the cluster:
       s3:
         bucket: prod-etcd
         cloudCredentialName: cattle-global-data:s3
-  job: {help: "send what it writes to storage outside the cluster"}
+  job: {help: "upload the snapshots to storage outside the cluster"}
 examples:
   bad:
     - |

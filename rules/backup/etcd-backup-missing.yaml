@@ -1,23 +1,27 @@
-summary: Nobody saves the cluster's etcd
+summary: etcd is not backed up
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  etcd is the cluster. When its quorum is lost without a snapshot, every object must be built anew from Git, and what is not in Git is gone.
+  etcd stores every object of the cluster. If it loses quorum and has no snapshot, you must rebuild everything from Git.
+  Objects that are not in Git are lost.
 
-  k3s, RKE2, Rancher, RKE and kops make snapshots unless somebody switches them off (case `disabled`). kubeadm, Talos and the Cluster API make
-  none by themselves: a job must (case `absent`, a warning, where the set saves other things or `seaworthy.yaml` declares it complete). An
-  external etcd is saved elsewhere, the one of a managed control plane by its provider.
+  - `disabled`: snapshots are turned off in k3s, RKE2, Rancher, RKE or kops, which take them by default.
+  - `rare` (warning): kops backs up less than once a day.
+  - `absent` (warning): a kubeadm, Talos or Cluster API cluster has no backup job. This is reported if the file set
+    backs up other data or `seaworthy.yaml` declares it complete.
+
+  External etcd and managed control planes are not reported.
 links:
   - https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/#backing-up-an-etcd-cluster
   - https://docs.k3s.io/cli/etcd-snapshot
   - https://docs.rke2.io/datastore/backup_restore
   - https://kops.sigs.k8s.io/operations/etcd_backup_restore_encryption/
   - https://www.talos.dev/latest/advanced/disaster-recovery/
-help: leave the installer's snapshots on, and send them off the machines; with kubeadm or Talos, let a CronJob save and ship them
+help: enable snapshots or add a backup CronJob, and store them externally
 cases:
   disabled: {}
-  rare: {severity: warning, help: "save etcd at least once a day"}
+  rare: {severity: warning, help: "back up etcd at least once a day"}
   absent: {severity: warning}
 examples:
   bad:
@@ -52,7 +56,7 @@ examples:
             manager: {backupInterval: 72h}
             #                         ^^^ warning: etcd is saved every `72h` only
     - |
-      # Talos saves nothing by itself, and this cluster saves other things.
+      # Talos takes no snapshots by default, and this cluster backs up other data.
       version: v1alpha1
       machine:
         type: controlplane
@@ -77,13 +81,13 @@ examples:
             snapshotRetention: 42
             s3: {bucket: prod-etcd, endpoint: s3.eu-central-1.amazonaws.com, folder: prod}
       ---
-      # kops saves to its state store by itself.
+      # kops backs up to its state store by default.
       apiVersion: kops.k8s.io/v1alpha2
       kind: Cluster
       metadata: {name: prod.example.com}
       spec: {etcdClusters: [{name: main, etcdMembers: [{name: a}]}]}
     - |
-      # Saved by a job; and an etcd that stands elsewhere.
+      # A job backs up etcd.
       version: v1alpha1
       machine: {type: controlplane}
       cluster: {clusterName: prod}

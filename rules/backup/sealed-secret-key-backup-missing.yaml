@@ -1,19 +1,23 @@
-summary: Nothing keeps the key that opens sealed Secrets
+summary: Sealed Secrets private key is not backed up
 severity: warning
 default: opt-in
 since: 0.1.0
 docs: |
-  A SealedSecret in Git is opened with a private key that the controller makes in the cluster, and a new one every month. A repository full of them looks like a complete plan for the
-  day after the disaster. Without the key it is a list of names.
+  The Sealed Secrets controller generates its private key in the cluster and adds a new one every month. If you lose
+  these keys, you cannot decrypt any SealedSecret in Git.
 
-  Keep a copy outside the cluster, and another after each renewal; or bring a key of one's own. What counts: a Secret with the controller's label (encrypted), a schedule of Velero that
-  takes the Secrets of its namespace, a job or a `PushSecret` that copies the key. A key in somebody's password manager cannot be seen: say so with a comment that silences this.
+  Copy the keys out of the cluster after each renewal, or supply your own key. These count as a backup:
 
-  A warning only for clusters that the configuration declares complete, advice otherwise.
+  - An encrypted Secret with the controller's label.
+  - A Velero schedule that includes the Secrets in the controller's namespace.
+  - A job or `PushSecret` that copies the key.
+
+  If the key is in a password manager, suppress the finding. The severity is `info` unless the configuration declares
+  the cluster complete.
 links:
   - https://github.com/bitnami-labs/sealed-secrets#how-can-i-do-a-backup-of-my-sealedsecrets
 formerly: [sealed-secrets-key-not-backed-up]
-help: "copy the Secrets with the label `sealedsecrets.bitnami.com/sealed-secrets-key` to a safe place outside the cluster, after each renewal"
+help: back up the Secrets labeled `sealedsecrets.bitnami.com/sealed-secrets-key` after each renewal
 examples:
   bad:
     - |
@@ -26,7 +30,7 @@ examples:
         clusters:
           - {name: main, paths: [.], complete: true}
       text: |
-        # A schedule that takes other namespaces.
+        # The schedule covers only other namespaces.
         apiVersion: velero.io/v1
         kind: Schedule
         metadata: {name: shop, namespace: velero}

@@ -1,29 +1,29 @@
-summary: A Velero schedule has no location to send its backups to
+summary: Velero schedule has no backup storage location
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  A Velero backup goes to a BackupStorageLocation: the one that it names, or the default one. Where the named one does not exist, or none is
-  named and none is the default, every backup ends `FailedValidation`. The schedule itself looks well.
+  Velero writes a backup to the BackupStorageLocation that the schedule names, or to the default location. If that
+  location does not exist, every backup ends in `FailedValidation` while the schedule looks healthy.
 
-  The default is the location with `default: true`, else the one that the server's `--default-backup-storage-location` names (`default`, if
-  it says nothing).
+  The default is the location with `default: true`. Otherwise it is the value of the server's
+  `--default-backup-storage-location` flag (`default` if unset).
 
-  Not everything that exists stands in the files. A named location that is in none of them is reported where that is certain (a cluster that
-  `seaworthy.yaml` declares complete; a name one letter away from one that is there) and, as a warning, where another location stands in
-  the files, too.
+  A location might be defined outside the checked files. A missing one is an error if `seaworthy.yaml` declares the
+  cluster complete, or if its name is one letter from an existing name. It is a warning if the files define other
+  locations.
 links:
   - https://velero.io/docs/main/api-types/backupstoragelocation/
   - https://velero.io/docs/main/locations/
 help: |
-  name a location that exists:
+  refer to an existing location:
   spec:
     template:
       storageLocation: offsite
 cases:
   near-miss: {}
   object: {}
-  default: {help: "name a location, or set `default: true` in one"}
+  default: {help: "set `storageLocation`, or mark one location with `default: true`"}
 examples:
   bad:
     - |
@@ -42,7 +42,7 @@ examples:
           storageLocation: ofsite
           #                ^^^^^^ BackupStorageLocation `ofsite` does not exist; did you mean `offsite`?
     - |
-      # A location is there, and nobody says that it is the default.
+      # A location exists but is not the default.
       apiVersion: velero.io/v1
       kind: BackupStorageLocation
       metadata: {name: offsite, namespace: velero}
@@ -79,7 +79,7 @@ examples:
       metadata: {name: weekly, namespace: velero}
       spec: {schedule: "0 2 * * 0", template: {storageLocation: offsite}}
     - |
-      # The server knows the name.
+      # The server sets the default location.
       apiVersion: velero.io/v1
       kind: BackupStorageLocation
       metadata: {name: offsite, namespace: velero}
@@ -99,7 +99,7 @@ examples:
           metadata: {labels: {app: velero}}
           spec: {containers: [{name: velero, image: "velero/velero:v1.16.2", args: [server, --default-backup-storage-location=offsite]}]}
     - |
-      # A schedule alone: its locations stand elsewhere.
+      # The schedule's locations are defined elsewhere.
       apiVersion: velero.io/v1
       kind: Schedule
       metadata: {name: nightly, namespace: velero}

@@ -1,17 +1,16 @@
-summary: A Velero schedule saves manifests and not what is in the volumes
+summary: Velero schedule does not back up volume data
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  Velero always saves the YAML. Whether it saves the bytes inside the volumes depends on switches: snapshots (`snapshotVolumes`), or copies
-  of the files (`defaultVolumesToFsBackup`, or an annotation of the pod). Without either, and without another backup of the same claims, a
-  restore brings every application back with empty disks. The backups are green all the time.
+  Velero always backs up manifests. It backs up volume data only with snapshots (`snapshotVolumes`) or file system
+  backup (`defaultVolumesToFsBackup` or a pod annotation). Without these or another backup of the claims, backups
+  succeed but restore empty volumes.
 
-  The same happens when the claims are not among the resources (cases `resource-excluded`, `resource-not-included`). Who lists Secrets alone
-  means it, and nothing is said.
-
-  Copies of files and `snapshotMoveData` are made by the node agent, a DaemonSet beside the server (case `node-agent-missing`, where the set
-  holds the server).
+  - `resource-excluded`, `resource-not-included`: the schedule's resource filter omits the claims. A schedule that lists
+    only Secrets is not reported.
+  - `node-agent-missing`: the file set contains the server but not the node agent DaemonSet. File system backup and
+    `snapshotMoveData` need it.
 links:
   - https://velero.io/docs/main/file-system-backup/
   - https://velero.io/docs/main/csi-snapshot-data-movement/
@@ -27,7 +26,7 @@ cases:
   resource-excluded: {}
   resource-not-included: {}
   node-agent-missing:
-    help: run the `node-agent` DaemonSet in the namespace of the server (`deployNodeAgent` in the chart, `velero install --use-node-agent`)
+    help: deploy `node-agent` with the chart's `deployNodeAgent` or `velero install --use-node-agent`
 examples:
   bad:
     - |
@@ -131,7 +130,7 @@ examples:
         selector: {matchLabels: {app: velero}}
         template: {metadata: {labels: {app: velero}}, spec: {containers: [{name: velero, image: "velero/velero:v1.16.2", args: [server]}]}}
     - |
-      # Manifests alone, and meant: VolSync saves the claim, an annotation another one, and a second schedule takes Secrets only.
+      # Intentional: VolSync covers one claim, an annotation covers the other, and the second schedule is for Secrets only.
       apiVersion: velero.io/v1
       kind: Schedule
       metadata: {name: manifests, namespace: velero}

@@ -1,25 +1,30 @@
-summary: No backup saves the data of a claim
+summary: PersistentVolumeClaim is not backed up
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  A claim that no backup takes holds data that exist once. Where other claims are saved, that is nearly always forgotten: the backup was set up
-  first, the workload came later.
+  A claim without a backup holds the only copy of its data. If other claims are backed up, this is usually an oversight.
+  The rule applies only if the file set contains backups or `seaworthy.yaml` declares it complete.
 
-  It is said only of sets in which something makes backups, or that `seaworthy.yaml` declares complete. Known are schedules of Velero, K8up,
-  VolSync, snapscheduler, Longhorn, Kasten, Stash, KubeStash and Gemini, policies of Kyverno that make a backup for each claim, CronJobs that run a
-  program such as `pg_dump` or `restic` in the namespace, and any resource whose kind speaks of backups or snapshots and which names the claim or
-  its workload. A claim that is filled from a backup (`dataSourceRef`) has one. Claims called cache, scratch or the like, those of CI runners,
-  registry mirrors and Prometheus, and shares of a file server are not meant.
+  These count as a backup:
 
-  Backups that the storage makes by itself cannot be seen: annotate such a claim with `seaworthy.dev/backup: external`, and data that may be
-  lost with `seaworthy.dev/backup: none`.
+  - Schedules of Velero, K8up, VolSync, snapscheduler, Longhorn, Kasten, Stash, KubeStash and Gemini.
+  - Kyverno policies that generate a backup for each claim.
+  - CronJobs in the namespace that run a tool such as `pg_dump` or `restic`.
+  - Any backup or snapshot kind that refers to the claim or its workload.
+  - A `dataSourceRef` that restores the claim from a backup.
+
+  The rule skips cache and scratch claims, file server shares, and claims of CI runners, registry mirrors and
+  Prometheus.
+
+  If the storage system makes its own backups, annotate the claim with `seaworthy.dev/backup: external`. For disposable
+  data, use `seaworthy.dev/backup: none`.
 links:
   - https://velero.io/docs/main/api-types/schedule/
   - https://volsync.readthedocs.io/en/stable/usage/restic/index.html
   - https://docs.k8up.io/k8up/how-tos/backup.html
   - https://longhorn.io/docs/latest/snapshots-and-backups/scheduling-backups-and-snapshots/
-help: take its namespace into a schedule, or make it one of its own; annotate it with `seaworthy.dev/backup` where neither is wanted
+help: add the claim to a backup schedule, or annotate it with `seaworthy.dev/backup`
 examples:
   bad:
     - |
@@ -37,7 +42,7 @@ examples:
       #                ------- this backs up other data
       spec: {schedule: "0 2 * * *", template: {includedNamespaces: [billing], snapshotVolumes: true}}
     - |
-      # One claim of two is saved; the templates of a StatefulSet count.
+      # Only one of two claims is backed up. StatefulSet claim templates are also checked.
       apiVersion: volsync.backube/v1alpha1
       kind: ReplicationSource
       metadata: {name: uploads, namespace: shop}
@@ -63,7 +68,7 @@ examples:
               #     ^^^^ nothing backs up the claims of template `data`
             spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 5Gi}}}
     - text: |
-        # Nothing is saved in a cluster of which everything is known.
+        # A complete cluster without any backups.
         apiVersion: v1
         kind: PersistentVolumeClaim
         metadata: {name: uploads, namespace: shop}
@@ -83,7 +88,7 @@ examples:
       metadata: {name: "${APP}", namespace: shop}
       spec: {sources: [{pvc: {name: "${APP}"}}]}
       ---
-      # Filled from a backup; saved by whoever fills it.
+      # A claim that is restored from a backup has one.
       apiVersion: v1
       kind: PersistentVolumeClaim
       metadata: {name: wiki, namespace: shop}
@@ -92,7 +97,7 @@ examples:
         resources: {requests: {storage: 1Gi}}
         dataSourceRef: {apiGroup: volsync.backube, kind: ReplicationDestination, name: wiki}
     - |
-      # The file server stands outside, and so do its backups.
+      # The file server is external and has its own backups.
       apiVersion: volsync.backube/v1alpha1
       kind: ReplicationSource
       metadata: {name: uploads, namespace: shop}
@@ -111,7 +116,7 @@ examples:
       metadata: {name: films, namespace: shop}
       spec: {volumeName: films, storageClassName: smb, accessModes: [ReadWriteMany], resources: {requests: {storage: 20Ti}}}
     - |
-      # A claim alone says nothing of backups.
+      # The file set contains no backups at all.
       apiVersion: v1
       kind: PersistentVolumeClaim
       metadata: {name: uploads, namespace: shop}
@@ -149,7 +154,7 @@ examples:
         schedule: "0 3 * * *"
         jobTemplate: {spec: {template: {spec: {restartPolicy: Never, containers: [{name: dump, image: "postgres:17", args: [pg_dump, orders]}]}}}}
     - |
-      # Kyverno makes a CronJob for each claim with the label; another one saves something else.
+      # Kyverno generates a CronJob for each labeled claim. Another job backs up other data.
       apiVersion: kyverno.io/v1
       kind: ClusterPolicy
       metadata: {name: snapshots}

@@ -1,34 +1,30 @@
-summary: Parts of a platform wait for each other
+summary: Platform components form a dependency cycle
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  The secret operator reads from a Vault that waits for a Secret of the secret operator; the driver of the volumes is pulled from a
-  registry that keeps its images on such a volume; a database operator's webhook must answer before its own certificate can be
-  issued. Each of these is reasonable alone. Together nobody can be the first: the platform runs for months, because everything
-  is there already, and cannot be built again after an outage in which everything stopped at once, nor on a new cluster.
+  Components that depend on each other work as long as they are already running. After a full outage or on a new
+  cluster, none of them can start first. For example, a storage driver is pulled from a registry that needs a volume
+  from that driver.
 
-  The finding goes round the circle, place by place, and begins with the dependency that is the easiest to do without. What counts:
+  The finding shows one cycle per group of components, starting with the dependency that is easiest to remove. These
+  count as dependencies:
 
-  - an image from a registry of the set, unless `imagePullPolicy: Never` says that it is on the node
-  - a Secret or certificate that External Secrets, cert-manager, Sealed Secrets, Vault's or another operator makes, unless it is
-    optional; the store and the server that it is read from
-  - a volume of a class whose driver is in the set
-  - a custom resource whose operator is in the set
-  - a release of Flux or Argo CD whose source is served by the set
-  - an admission webhook without whose answer pods are refused
-  - one, and no more, host in a pod's arguments, variables or ConfigMaps: such a circle is a warning, because a pod may start
-    without an answer
+  - An image from a registry in the file set, unless `imagePullPolicy` is `Never`.
+  - A required Secret or certificate from External Secrets, cert-manager, Sealed Secrets, Vault or another operator,
+    including its store and server.
+  - A volume whose driver, or a custom resource whose operator, is in the file set.
+  - A Flux or Argo CD release whose source is served from the file set.
+  - An admission webhook that must respond before pods are created.
+  - At most one host in a pod's arguments, variables or ConfigMaps. Such a cycle is a warning, because the pod might
+    start without that host.
 
-  A warning, too, is a circle of Secrets and stores alone, in which nothing runs: somebody must bring the first Secret by hand, and
-  should know it before the day on which it matters.
-
-  Of one group of parts that wait for each other one circle is shown.
+  A cycle of only Secrets and stores is also a warning: you must create the first Secret manually.
 links:
   - https://external-secrets.io/latest/provider/hashicorp-vault/
   - https://developer.hashicorp.com/vault/docs/concepts/seal
   - https://fluxcd.io/flux/components/kustomize/kustomizations/#dependencies
-help: take one Secret, certificate or image of the circle from outside the cluster
+help: supply one Secret, certificate or image in the cycle from outside
 examples:
   bad:
     - |
@@ -144,7 +140,7 @@ examples:
             #     -------------------- Ingress `infra/registry` routes this host
             http: {paths: [{path: /, pathType: Prefix, backend: {service: {name: registry, port: {number: 5000}}}}]}
     - |
-      # A chart that is kept in the registry which it installs.
+      # The chart that installs the registry is stored in that registry.
       apiVersion: source.toolkit.fluxcd.io/v1
       kind: HelmRepository
       metadata: {name: harbor, namespace: flux-system}
@@ -170,7 +166,7 @@ examples:
           externalURL: https://registry.example.com
           #            ---------------------------- HelmRelease `harbor/harbor` is told that this is its address
     - |
-      # The store's own token is a Secret that the store is to fill; and a database waits for its operator, which waits for a password in it.
+      # The store supplies its own token. The database needs its operator, which needs a password from the database.
       apiVersion: external-secrets.io/v1
       kind: SecretStore
       metadata: {name: connect, namespace: tools}
@@ -222,7 +218,7 @@ examples:
         namespace: databases
       spec: {instances: 3, storage: {size: 10Gi}}
     - |
-      # One soft link: the proxy of the secret operator is told to ask a server that waits for a Secret of the operator.
+      # One soft dependency: the secret operator's proxy connects to a server that needs a Secret from the operator.
       apiVersion: apps/v1
       kind: Deployment
       metadata: {name: external-secrets, namespace: external-secrets}
@@ -352,7 +348,7 @@ examples:
                 image: hashicorp/vault:1.20
                 envFrom: [{secretRef: {name: vault-unseal}}]
     - |
-      # Monitoring loops are soft all round, an optional Secret is waited for by nobody, and one that the set holds is there.
+      # Monitoring has only soft dependencies. Optional Secrets and Secrets in the file set block nothing.
       apiVersion: apps/v1
       kind: Deployment
       metadata: {name: grafana, namespace: monitoring}
@@ -420,7 +416,7 @@ examples:
       metadata: {name: token, namespace: tools}
       stringData: {token: "${TOKEN}"}
     - |
-      # The image is on every node, the volume of another class, the webhook does not look at the namespace.
+      # The image is on every node, the volume uses another class, and the webhook excludes the namespace.
       apiVersion: apps/v1
       kind: Deployment
       metadata: {name: csi-controller, namespace: storage}

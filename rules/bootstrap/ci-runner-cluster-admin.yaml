@@ -1,20 +1,21 @@
-summary: Builds run under an account that rules the cluster
+summary: CI runner has cluster administrator permissions
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  A build is changed by whoever may open a merge request, and by every script that a dependency runs when it is installed. When its pod
-  carries the token of a cluster administrator, each of them is one, and whatever else keeps builds and production apart is worth nothing.
+  Anyone who can open a merge request can change a build, and so can a dependency's install script. If the build pod has
+  a cluster administrator's token, they all control the cluster.
 
-  Give runners a Role in the namespaces that they deploy to; better, let a GitOps controller deploy, and give runners no rights in the
-  cluster at all (`automountServiceAccountToken: false`).
+  Give runners a Role in the namespaces that they deploy to. Better, deploy with a GitOps controller and set
+  `automountServiceAccountToken: false` on the runners.
 
-  Roles from which one becomes a cluster administrator are a case of their own, a warning (`takeover`): reading every Secret, starting pods
-  anywhere, handing out rights. So is a GitLab runner that is given the whole cluster (`cluster-wide`).
+  - `takeover` (warning): the role allows escalation to administrator by reading all Secrets, creating pods anywhere or
+    granting permissions.
+  - `cluster-wide` (warning): a GitLab runner has cluster-wide access.
 links:
   - https://kubernetes.io/docs/concepts/security/rbac-good-practices/
   - https://docs.gitlab.com/runner/install/kubernetes/
-help: "bind a Role in the namespaces that builds deploy to, or take the token away with `automountServiceAccountToken: false`"
+help: "bind a Role in the target namespaces, or set `automountServiceAccountToken: false`"
 silences: [rbac-cluster-admin-bound]
 cases:
   cluster-admin: {}
@@ -42,7 +43,7 @@ examples:
       #                                                                       ^^^^^^^^^^^^^ builds of Deployment `ci/runner` may do everything in the cluster
       subjects: [{kind: ServiceAccount, name: runner, namespace: ci}]
     - |
-      # A role of the set from which one becomes an administrator; and a release that is given the whole cluster.
+      # A role that allows escalation to administrator, and a release with cluster-wide access.
       apiVersion: apps/v1
       kind: StatefulSet
       metadata: {name: jenkins, namespace: jenkins}
@@ -95,7 +96,7 @@ examples:
       roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: deployer}
       subjects: [{kind: ServiceAccount, name: runner, namespace: ci}]
     - |
-      # Another account of the name, and an operator that is no build.
+      # A different ServiceAccount with the same name, and an operator that runs no builds.
       apiVersion: apps/v1
       kind: Deployment
       metadata: {name: runner, namespace: ci}

@@ -1,23 +1,23 @@
-summary: Builds reach the container runtime of their node
+summary: CI runner mounts the container runtime socket
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  A build that talks to the socket of its node's container runtime owns the node: it starts privileged containers, reads every Secret
-  that is mounted there and stops the pods of production. What it starts is seen by no scheduler, no quota and no network policy. And a
-  build is changed by whoever may open a merge request.
+  A build with access to the runtime socket controls the node. It can start privileged containers, read every mounted
+  Secret and stop production pods. Its containers bypass the scheduler, quotas and network policies. Anyone who can open
+  a merge request can change a build.
 
-  Let jobs run as pods of their own (the Kubernetes executor of GitLab, runner scale sets of GitHub), and build images with a tool that
-  needs no runtime: rootless BuildKit, Buildah.
+  Run jobs as separate pods, with GitLab's Kubernetes executor or GitHub's runner scale sets. Build images with rootless
+  BuildKit or Buildah.
 
-  Told of runners, CI servers and builders, and of pods in namespaces that are called after builds. Agents of the node are another
-  rule's, `runtime-socket-mounted`.
+  The rule checks runners, CI servers, builders and pods in namespaces named for builds. `runtime-socket-mounted` covers
+  node agents.
 links:
   - https://docs.gitlab.com/runner/executors/kubernetes/
   - https://docs.gitlab.com/ci/docker/using_docker_build/
   - https://kubernetes.io/docs/concepts/security/pod-security-standards/
 target: pod
-help: run jobs as pods of their own, build images with rootless BuildKit or Buildah, and take the volume out
+help: remove the volume and build images with rootless BuildKit or Buildah
 silences: [runtime-socket-mounted]
 topic: node-access
 examples:
@@ -42,7 +42,7 @@ examples:
                 hostPath: {path: /var/run/docker.sock, type: Socket}
                 #                ^^^^^^^^^^^^^^^^^^^^ volume `sock` gives builds the container runtime of their node: whoever changes a build owns the node
     - |
-      # What runs in a namespace for builds runs builds.
+      # Pods in a build namespace count as builds.
       apiVersion: batch/v1
       kind: Job
       metadata: {name: images, namespace: ci-jobs}
@@ -62,7 +62,7 @@ examples:
                 #                ^^^^^^^^^^^^^^^ volume `run` gives builds the container runtime of their node: whoever changes a build owns the node
   good:
     - |
-      # Jobs are pods of their own.
+      # Jobs run as separate pods.
       apiVersion: apps/v1
       kind: Deployment
       metadata: {name: gitlab-runner, namespace: ci}
@@ -77,7 +77,7 @@ examples:
                 volumeMounts: [{name: cache, mountPath: /cache}]
             volumes: [{name: cache, emptyDir: {}}]
     - |
-      # An agent of the node, there by design, even beside builds; and a provider that makes machines of containers.
+      # A node agent needs the socket, and so does a provider that runs machines as containers.
       apiVersion: apps/v1
       kind: DaemonSet
       metadata: {name: scanner, namespace: ci}

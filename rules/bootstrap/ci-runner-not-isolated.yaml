@@ -1,25 +1,24 @@
-summary: Builds share nodes or a namespace with what serves users
+summary: CI runner shares nodes or a namespace with applications
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  Builds come in bursts, carry credentials, and run code that nobody has reviewed yet. On the nodes of production they share its CPU, its
-  page cache, its disk for images and its kernel; the usual outage is a build that fills the disk of the node, and the kubelet
-  that evicts the API with it. In the namespace of production they can read its Secrets as soon as one role is a little too wide.
+  Builds come in bursts, hold credentials and run unreviewed code. On production nodes they share the CPU, page cache,
+  disk and kernel. A build that fills the disk gets applications evicted. In a production namespace, one broad role
+  exposes its Secrets to builds.
 
-  Give builds a node pool with a taint, let every runner choose and tolerate it, and keep runners in a namespace of their own with a
-  ResourceQuota. A toleration alone lets them go anywhere; a selector alone lets others come to them; spreading them
-  (`podAntiAffinity`) isolates nothing.
+  Give builds a tainted node pool and a separate namespace with a ResourceQuota. Runners must both select and tolerate
+  these nodes. `podAntiAffinity` does not isolate them.
 
-  Told where an application that a Service leads to stands in the runner's own namespace (case `namespace`), and, for clusters that
-  the configuration calls `production` or complete, where runners have no nodes of their own (`nodes`). Where the definition of the cluster
-  (kops, Cluster API, Karpenter, eksctl, k3s, Talos and others) has nodes with a taint for builds, and no runner tolerates it, that is the
-  finding (`taint`): the nodes stand idle, and builds run beside everything else.
+  - `namespace`: an application behind a Service is in the runner's namespace.
+  - `nodes`: runners have no dedicated nodes, and the configuration declares the cluster `production` or complete.
+  - `taint`: the cluster definition (kops, Cluster API, Karpenter, eksctl, k3s, Talos and others) has tainted build
+    nodes that no runner tolerates.
 links:
   - https://kubernetes.io/docs/concepts/scheduling-eviction/taint-and-toleration/
   - https://kubernetes.io/docs/concepts/security/multi-tenancy/#node-isolation
 help: |
-  give builds a namespace and nodes of their own, and let runners choose and tolerate these:
+  run builds in a separate namespace and on dedicated nodes:
   nodeSelector:
     pool: ci
   tolerations:
@@ -64,7 +63,7 @@ examples:
         clusters:
           - {name: main, paths: [.], complete: true, role: production}
       text: |
-        # Only a toleration: builds may go anywhere.
+        # With only a toleration, builds can run on any node.
         apiVersion: apps/v1
         kind: Deployment
         metadata: {name: runner, namespace: ci}
@@ -94,7 +93,7 @@ examples:
         metadata: {name: api, namespace: prod}
         spec: {selector: {app: api}, ports: [{port: 80}]}
     - |
-      # The definition of the cluster keeps nodes for builds, which no runner can use.
+      # The cluster has build nodes that no runner tolerates.
       apiVersion: kops.k8s.io/v1alpha2
       kind: InstanceGroup
       metadata: {name: builds, labels: {kops.k8s.io/cluster: prod.example.com}}
@@ -165,7 +164,7 @@ examples:
         clusters:
           - {name: tools, paths: [.], complete: true, role: tools}
       text: |
-        # A cluster for builds; the registry beside the runner is no application, nor is the cache that the runner brings.
+        # A build cluster: the registry and the runner's cache are not applications.
         apiVersion: apps/v1
         kind: Deployment
         metadata: {name: runner, namespace: ci, labels: {app.kubernetes.io/instance: runner}}

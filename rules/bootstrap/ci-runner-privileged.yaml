@@ -3,24 +3,27 @@ severity: warning
 default: on
 since: 0.1.0
 docs: |
-  Docker in Docker needs a privileged container, and a privileged container is the node with another prompt. Whoever may change a build,
-  by a merge request or by a dependency that runs a script when it is installed, leaves the container, and has what else runs on the node.
+  Docker in Docker needs a privileged container, which has full access to the node. A merge request or a dependency's
+  install script can then escape the container and reach every pod on the node.
 
-  Build images with rootless BuildKit or Buildah, let jobs run as pods of their own, or give builds a runtime class with a kernel of
-  its own (Kata Containers, gVisor, Sysbox) and nodes on which nothing else runs.
+  Build images with rootless BuildKit or Buildah, and run jobs as separate pods. Alternatively, use a sandboxed runtime
+  (Kata Containers, gVisor, Sysbox) on dedicated nodes.
 
-  Told of the containers of runners and builders; of runner resources and releases that bring a Docker daemon (case `daemon`), the
-  configuration of a GitLab runner (`gitlab-runner`), steps of Tekton (`step`).
+  The rule checks runner and builder containers, and these cases:
+
+  - `daemon`: runner resources and releases that start a Docker daemon.
+  - `gitlab-runner`: GitLab runner configuration.
+  - `step`: Tekton steps.
 links:
   - https://docs.github.com/en/actions/tutorials/use-actions-runner-controller/deploy-runner-scale-sets
   - https://docs.gitlab.com/ci/docker/using_docker_build/
   - https://rootlesscontaine.rs/
-help: build with rootless BuildKit or Buildah, or give builds a runtime class of their own such as `kata`
+help: use rootless BuildKit, Buildah or a sandboxed runtime class such as `kata`
 silences: [privileged-container]
 topic: node-access
 cases:
   daemon:
-    help: let jobs run as pods of their own (`containerMode.type` `kubernetes`), and build images without a Docker daemon
+    help: "set `containerMode.type: kubernetes` and build images without a Docker daemon"
   gitlab-runner: {}
   step: {}
 examples:
@@ -42,7 +45,7 @@ examples:
                 #                             ^^^^ container `dind` runs builds and is privileged: whoever changes a build owns the node
             containers: [{name: runner, image: "ghcr.io/actions/actions-runner:2.327.1"}]
     - |
-      # Releases and resources of which a privileged container is made.
+      # Releases and custom resources that create a privileged container.
       apiVersion: helm.toolkit.fluxcd.io/v2
       kind: HelmRelease
       metadata: {name: runners, namespace: ci}
@@ -107,7 +110,7 @@ examples:
             securityContext: {privileged: true}
             #                             ^^^^ this step is privileged: whoever changes the build owns the node
     - |
-      # Containers that the values of a release list.
+      # Containers listed in a release's values.
       apiVersion: helm.toolkit.fluxcd.io/v2
       kind: HelmRelease
       metadata: {name: forgejo-runner, namespace: ci}
@@ -140,7 +143,7 @@ examples:
             tolerations: [{key: pool, value: ci, effect: NoSchedule}]
             containers: [{name: runner, image: "ghcr.io/actions/actions-runner:2.327.1"}]
     - |
-      # A daemon without root, a kernel of its own, a driver that builds nothing, a runner that is told not to.
+      # A rootless daemon, a sandboxed runtime, a driver that runs no builds, and an unprivileged runner.
       apiVersion: apps/v1
       kind: Deployment
       metadata: {name: buildkit, namespace: ci}

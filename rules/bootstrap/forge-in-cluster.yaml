@@ -1,21 +1,21 @@
-summary: Source code or CI runs in the cluster that is repaired with it
+summary: Git server or CI runs in the production cluster
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  Git and CI are the tools with which production is repaired. Beside production they share its control plane, its nodes, its storage and
-  its ingress: one incident takes the patient and the surgeon. And a build that runs away takes CPU from customers.
+  You need Git and CI to fix production. If they share its control plane, nodes, storage and ingress, one incident takes
+  down both. A runaway build also takes CPU from applications.
 
-  Keep them in a cluster of their own, on machines of their own, or with a service; where that cannot be, pin them to nodes of their own and
-  copy repositories and images to a place outside.
+  Use a separate cluster, separate machines or a hosted service. Otherwise, use dedicated nodes and mirror repositories
+  and images outside the cluster.
 
-  Told where the same set holds applications that serve requests in other namespaces. Keep clusters apart in the configuration
-  (`clusters:`), and give one that is there for tools the role `tools`: nothing is told of it. Those who run everything in one cluster on purpose
-  turn the rule off; the rules that tell of a real deadlock (`gitops-source-in-cluster`, `registry-bootstrap-deadlock`) stay.
+  The rule applies if the file set also has applications that serve requests in other namespaces. It skips clusters with
+  the role `tools` under `clusters:` in the configuration. If you run a single cluster on purpose, disable this rule.
+  `gitops-source-in-cluster` and `registry-bootstrap-deadlock` still report real deadlocks.
 links:
   - https://sre.google/workbook/managing-load/
   - https://kubernetes.io/docs/concepts/security/multi-tenancy/
-help: move it to a cluster or service of its own, or pin it to nodes of its own and copy repositories and images outside
+help: move it to another cluster, or use dedicated nodes and external mirrors
 formerly: [forge-in-production-cluster]
 examples:
   bad:
@@ -46,7 +46,7 @@ examples:
       metadata: {name: checkout, namespace: prod}
       spec: {selector: {app: checkout}, ports: [{port: 80}]}
     - |
-      # A release that nobody rendered counts; pinned to nodes of its own it is advice.
+      # Unrendered releases are checked. Dedicated nodes lower the severity to `info`.
       apiVersion: helm.toolkit.fluxcd.io/v2
       kind: HelmRelease
       metadata: {name: gitea, namespace: git}
@@ -126,7 +126,7 @@ examples:
         clusters:
           - {name: tools, paths: [.], role: tools}
       text: |
-        # The configuration says what the cluster is for.
+        # The configuration sets the cluster's role.
         apiVersion: apps/v1
         kind: Deployment
         metadata: {name: gitea, namespace: git}

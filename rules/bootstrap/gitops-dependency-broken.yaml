@@ -1,42 +1,40 @@
-summary: A GitOps object waits for what never comes
+summary: GitOps dependency can never be satisfied
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  `dependsOn` is the order in which Flux builds a cluster. What waits for an object that does not exist waits for ever; what waits for itself, over
-  however many others, never starts. On the running cluster nobody notices, because everything is there already. It shows on the new one,
-  which is the day on which there is no time for it.
+  `dependsOn` sets the order in which Flux builds a cluster. An object with a missing or circular dependency never
+  starts. You might not notice until you rebuild the cluster.
 
-  A Kustomization waits for Kustomizations only, a HelmRelease for HelmReleases only. What is suspended is a warning (`suspended`): it counts as
-  ready only if it was ready when it was suspended. The namespace of a `dependsOn` is the object's own unless it says another one.
+  A Kustomization can depend only on Kustomizations, and a HelmRelease only on HelmReleases. The namespace defaults to
+  the object's own.
 
-  So does what has a folder applied that the repository does not have (`path`): nothing of it is ever there.
+  - `suspended` (warning): a suspended dependency is ready only if it was ready when it was suspended.
+  - `path`: the directory to apply does not exist in the repository.
+  - `one-step` (info): a custom resource is applied together with the release that installs its CRD. Flux and Argo CD
+    validate all objects first, so neither is applied unless a bootstrap script has installed the CRD.
 
-  The same day is that of `one-step`: Flux tries every object of a Kustomization before it applies the first one, and Argo CD those of an
-  Application. A custom resource beside the release that brings its definition fails that test, and the release is not installed either. Put
-  them into two, the second of which waits for the first. It is advice only: many clusters are begun by a script that installs the definitions.
-
-  Not everything that exists stands in the files: what is in none of them is named where its name is one letter away from one that is there,
-  where the configuration declares the cluster complete, and, as likely, where others of its kind and namespace stand in the set. Otherwise it
-  is shown with `--show possible` only.
+  A missing dependency is reported if its name is one letter from an existing name or the cluster is declared complete.
+  It is likely if the file set has other objects of that kind and namespace. Otherwise it appears only with
+  `--show possible`.
 links:
   - https://fluxcd.io/flux/components/kustomize/kustomizations/#dependencies
   - https://fluxcd.io/flux/components/helm/helmreleases/#depends-on
   - https://argo-cd.readthedocs.io/en/stable/user-guide/sync-options/#skip-dry-run-for-new-custom-resources-types
-help: name what is there, and let no two wait for each other
+help: refer to an existing object in `dependsOn`
 cases:
   missing: {}
   near-miss: {}
   circle:
-    help: take one `dependsOn` out of the circle, or move what both need into one that they wait for
+    help: remove one `dependsOn`, or move the shared part to a common dependency
   suspended:
     severity: warning
-    help: let it be reconciled again, or wait for something else
+    help: resume the dependency, or remove it from `dependsOn`
   path:
-    help: name a folder of the repository, from its root
+    help: set `path` to an existing directory, relative to the repository root
   one-step:
     severity: info
-    help: move it into a Kustomization or Application of its own, which waits for the one with the release
+    help: move it to a separate Kustomization or Application applied after the release
 examples:
   bad:
     - |
@@ -95,7 +93,7 @@ examples:
         clusters:
           - {name: main, paths: [.], complete: true}
       text: |
-        # Everything of the cluster is there, but for one.
+        # The cluster is complete, and one dependency is missing.
         apiVersion: helm.toolkit.fluxcd.io/v2
         kind: HelmRelease
         metadata: {name: shop, namespace: shop}
@@ -122,7 +120,7 @@ examples:
         spec: {interval: 1h, path: ./apps/tools, prune: true, sourceRef: {kind: GitRepository, name: flux-system}}
         #                          ^^^^^^^^^^^^ Kustomization `tools` has `./apps/tools` applied, which this repository does not have
         ---
-        # Whoever makes a repository of this one fills it in.
+        # A placeholder in a template repository.
         apiVersion: kustomize.toolkit.fluxcd.io/v1
         kind: Kustomization
         metadata: {name: own, namespace: flux-system}
@@ -176,7 +174,7 @@ examples:
   good:
     - path: argocd/root.yaml
       text: |
-        # Argo CD is told to apply what it does not know yet; the path of a repository of others is not here.
+        # Argo CD skips the dry run for unknown kinds. Paths in other repositories are not checked.
         apiVersion: argoproj.io/v1alpha1
         kind: Application
         metadata: {name: system, namespace: argocd}
@@ -218,7 +216,7 @@ examples:
       metadata: {name: databases, namespace: flux-system}
       spec: {interval: 1h, path: ./databases, prune: true, sourceRef: {kind: GitRepository, name: flux-system}, dependsOn: [{name: storage}]}
     - |
-      # What is waited for is not known yet, or is what a Kustomization of its name brings; two that wait for a third are no circle.
+      # The dependency is a variable, or comes from a Kustomization of the same name. A shared dependency is not a cycle.
       apiVersion: helm.toolkit.fluxcd.io/v2
       kind: HelmRelease
       metadata: {name: shop, namespace: shop}

@@ -1,20 +1,19 @@
-summary: What stands in Git is not applied
+summary: GitOps reconciliation is suspended
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  A reconciliation that was suspended by hand, for an hour, ends when somebody remembers. One that is suspended in Git stays so on every cluster that is
-  built from it. Commits to what lies below are merged, reviewed and never applied, and nothing tells: everybody believes that Git is the
-  truth, and the cluster drifts away from it.
+  A suspension that is committed to Git applies to every cluster built from the repository. Changes are reviewed and
+  merged but never applied, and the cluster silently drifts from Git.
 
-  Take the setting out when the work is done. What is not to be there any more is better deleted; what is only to be left alone can say so
-  with a comment that silences this.
+  Remove the setting when the maintenance is done, or delete the object if you no longer need it. If the suspension is
+  permanent, suppress the finding and give the reason.
 links:
   - https://fluxcd.io/flux/components/kustomize/kustomizations/#suspend
   - https://argo-cd.readthedocs.io/en/stable/user-guide/skip_reconcile/
 target: object
 message: "{kind} `{object}` is suspended: what stands in Git is not applied"
-help: take `suspend` out, or delete what is no longer wanted
+help: remove `suspend`, or delete the object if it is unused
 cases:
   flux:
     kinds:
@@ -30,7 +29,7 @@ cases:
   argo-cd:
     kinds: [argoproj.io/Application]
     message: Application `{object}` is not reconciled, so that what stands in Git is not applied
-    help: take the annotation out, or delete what is no longer wanted
+    help: remove the annotation, or delete the Application if it is unused
     assert:
       properties:
         metadata:
@@ -76,7 +75,7 @@ examples:
         suspend: false
         chart: {spec: {chart: shop, version: 1.4.2, sourceRef: {kind: HelmRepository, name: shop}}}
     - |
-      # A job that is run by hand, an Application that is applied by hand, and a value that is not known.
+      # A manually started job, a manually synced Application, and an unknown value.
       apiVersion: batch/v1
       kind: CronJob
       metadata: {name: report, namespace: shop}

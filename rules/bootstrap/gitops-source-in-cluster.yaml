@@ -1,23 +1,22 @@
-summary: A cluster is built from a repository that it keeps itself
+summary: GitOps source is hosted in the cluster that it deploys
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  A GitOps controller builds the cluster again from its repository. When the server of that repository is deployed from it, into the same
-  cluster, the plan of the house burns with the house: a new cluster has nothing to read, and an ingress or storage class that is broken
-  can no longer be repaired by a commit.
+  A GitOps controller rebuilds the cluster from its repository. If the Git server runs in that cluster, a new cluster
+  has nothing to read. You also cannot fix a broken ingress or storage class with a commit.
 
-  Read the root from a place outside: a service, another cluster, a machine of its own. A forge in the cluster can push a copy there, and
-  go on being where people work.
+  Read the root source from outside the cluster. You can keep working on the internal Git server and push a mirror from
+  there.
 
-  Looked at are the sources of Flux, its instance, Argo CD's Applications, ApplicationSets and repositories, Fleet and Config Sync. The finding shows the
-  way from the URL to what serves it; a name of the cluster's own DNS (`*.svc`) counts without. Charts and images that single parts are installed
-  from are a warning (case `part`). A forge of the same name in another cluster is none: hosts must be equal, and clusters are told apart by
-  `clusters:` in the configuration.
+  The rule checks Flux sources and instances, Fleet, Config Sync, and Argo CD Applications, ApplicationSets and
+  repositories. It traces the URL to the workload that serves exactly that host. A cluster DNS name (`*.svc`) is always
+  internal. Charts and images for individual components are a warning (case `part`). Use `clusters:` in the
+  configuration to separate clusters.
 links:
   - https://fluxcd.io/flux/installation/bootstrap/
   - https://argo-cd.readthedocs.io/en/stable/operator-manual/disaster_recovery/
-help: read it from a repository outside the cluster, to which the one inside pushes a copy
+help: use a mirror of the repository outside the cluster
 silences: [bootstrap-cycle]
 cases:
   root: {}
@@ -52,7 +51,7 @@ examples:
           metadata: {labels: {app: gitea}}
           spec: {containers: [{name: gitea, image: "docker.gitea.com/gitea:1.24.2"}]}
     - |
-      # Argo CD, by the host that an Ingress routes; and a chart from a Service that the set does not hold.
+      # Argo CD uses the host of an Ingress. The chart comes from a Service outside the file set.
       apiVersion: argoproj.io/v1alpha1
       kind: Application
       metadata: {name: platform, namespace: argocd}
@@ -103,7 +102,7 @@ examples:
           metadata: {labels: {app: forgejo}}
           spec: {containers: [{name: forgejo, image: "code.forgejo.org/forgejo/forgejo:12.0.0"}]}
     - |
-      # Charts from a registry of which only the release is there.
+      # Charts from a registry that is defined only by a release.
       apiVersion: source.toolkit.fluxcd.io/v1
       kind: HelmRepository
       metadata: {name: charts, namespace: flux-system}
@@ -122,7 +121,7 @@ examples:
           externalURL: https://registry.example.com
           #            ---------------------------- HelmRelease `harbor/harbor` is told that this is its address
     - |
-      # A forge of which only the values are there, with its containers and its routes.
+      # A Git server that is defined only by values with containers and routes.
       apiVersion: source.toolkit.fluxcd.io/v1
       kind: GitRepository
       metadata: {name: flux-system, namespace: flux-system}
@@ -153,7 +152,7 @@ examples:
       metadata: {name: flux-system, namespace: flux-system}
       spec: {interval: 1m, url: "https://github.com/example/cluster", ref: {branch: main}}
     - |
-      # A forge that nothing is read from; a host that is not known; a Service that is a name for one outside.
+      # An unused Git server, an unknown host, and a Service that points outside.
       apiVersion: apps/v1
       kind: Deployment
       metadata: {name: gitea, namespace: gitea}

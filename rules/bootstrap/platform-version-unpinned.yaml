@@ -1,29 +1,28 @@
-summary: A part of the platform is another version tomorrow
+summary: Platform component has no pinned version
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  To install the same twice is what an automated installation is for. A chart without a version, a base that is read from the branch `main`, the
-  newest release of a manifest: the cluster that is built after the disaster runs other software than the one that it replaces. And a release
-  upstream becomes a change of production at night that nobody has seen.
+  A chart without a version or a base on the `main` branch changes over time. A rebuilt cluster runs different software
+  than the original, and upstream releases reach production without review.
 
-  Write versions, tags or digests, and let a bot raise them (Renovate, Dependabot): the pull request is where they are tested.
+  Pin versions, tags or digests. Use Renovate or Dependabot to update them through pull requests.
 
-  Looked at are the charts of Flux, Argo CD and the Helm controller of k3s, images of manifests (`OCIRepository`), the URLs of kustomizations, and the version of
-  Kubernetes of a kops cluster. A range within one major version (`~1.4`, `1.x`) is advice. Manifests that Flux or Argo CD read from Git are not looked at:
-  one's own repository follows a branch.
+  The rule checks charts in Flux, Argo CD and the k3s Helm controller, `OCIRepository` sources, kustomization URLs and
+  the Kubernetes version in kops. A range within one major version (`~1.4`, `1.x`) has severity `info`. Git sources of
+  Flux and Argo CD are not checked, because your own repository normally follows a branch.
 links:
   - https://fluxcd.io/flux/components/helm/helmreleases/#chart-template
   - https://argo-cd.readthedocs.io/en/stable/user-guide/tracking_strategies/
   - https://github.com/kubernetes-sigs/kustomize/blob/master/examples/remoteBuild.md
-help: write an exact version, tag or digest, and let an update bot raise it
+help: pin an exact version, tag or digest
 cases:
   chart: {}
   remote:
-    help: name a tag or a commit (`?ref=v1.4.2`, `/v1.4.2/`), and let an update bot raise it
+    help: pin a tag or commit, such as `?ref=v1.4.2` or `/v1.4.2/`
   kubernetes:
     help: |
-      say which version of Kubernetes the cluster runs:
+      pin the Kubernetes version:
       spec:
         kubernetesVersion: 1.34.1
 examples:
@@ -98,7 +97,7 @@ examples:
         - https://raw.githubusercontent.com/rancher/local-path-provisioner/v0.0.32/deploy/local-path-storage.yaml
         - github.com/kubernetes-sigs/metrics-server/manifests/base?ref=v0.8.0
     - |
-      # A chart that lies in the repository has no version of its own, nor has what a branch of one's own is read from.
+      # Charts in the repository and Git sources need no version.
       apiVersion: helm.toolkit.fluxcd.io/v2
       kind: HelmRelease
       metadata: {name: shop, namespace: shop}

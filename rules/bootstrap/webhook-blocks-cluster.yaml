@@ -1,24 +1,25 @@
-summary: No pod is made while an admission webhook does not answer, not even its own
+summary: Admission webhook outage blocks pod creation
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  A webhook that fails closed is asked before a pod is made, and no answer is a refusal. One that is asked about its own pods cannot come back: once the
-  last of them is gone, the API server refuses to make the pod that would answer. One that is asked about `kube-system` refuses the pods of DNS and of the
-  network, which it needs to be reached. The way out is to delete the configuration by hand, if somebody finds out in time that this is what it is.
+  If a fail-closed webhook does not respond, the API server rejects new pods. A webhook that intercepts its own pods
+  cannot recover once they are all gone. A webhook that intercepts `kube-system` blocks the DNS and network pods that it
+  depends on. You must then delete its configuration manually.
 
-  Take the webhook's own namespace and `kube-system` out with a `namespaceSelector` on `kubernetes.io/metadata.name`, which every namespace has; run two
-  replicas with a PodDisruptionBudget; and let webhooks that are not there for security fail open (`failurePolicy: Ignore`).
+  Exclude both namespaces with a `namespaceSelector` on `kubernetes.io/metadata.name`. Run two replicas with a
+  PodDisruptionBudget. If the webhook is not a security control, set `failurePolicy: Ignore`.
 
-  A webhook that is asked about `kube-system` is a warning: `single-replica` where one pod answers it, so that every drain of its node stops the
-  cluster, `kube-system` otherwise. Nothing is told of webhooks that are reached by a URL, of those with `matchConditions`, of those whose `objectSelector` asks for labels
-  that pods must have to be looked at, and where labels of a namespace decide that is not in the set.
+  Intercepting `kube-system` is a warning: case `single-replica` if one pod serves the webhook, otherwise `kube-system`.
+
+  The rule skips webhooks with a URL, `matchConditions` or an opt-in `objectSelector`. It also skips webhooks that
+  depend on the labels of a namespace outside the file set.
 links:
   - https://kubernetes.io/docs/concepts/cluster-administration/admission-webhooks-good-practices/
   - https://open-policy-agent.github.io/gatekeeper/website/docs/failing-closed/
   - https://book.kubebuilder.io/reference/webhook-bootstrap-problem
 help: |
-  take its own namespace and `kube-system` out:
+  exclude the webhook's namespace and `kube-system`:
   namespaceSelector:
     matchExpressions:
       - key: kubernetes.io/metadata.name
@@ -43,7 +44,7 @@ examples:
           clientConfig: {service: {name: image-policy, namespace: image-policy, path: /validate}}
           rules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [pods]}]
     - |
-      # It leaves its own pods alone by their label, and `kube-system` not; one pod answers.
+      # The webhook excludes its own pods by label, but not `kube-system`. It has one replica.
       apiVersion: admissionregistration.k8s.io/v1
       kind: MutatingWebhookConfiguration
       metadata: {name: defaults}
@@ -71,7 +72,7 @@ examples:
           metadata: {labels: {app: defaults}}
           spec: {containers: [{name: webhook, image: "ghcr.io/example/defaults:1.4.2"}]}
     - |
-      # Labels of its namespace that are in the set choose it; two pods that need the network choose `kube-system`.
+      # One selector matches the webhook's own namespace. The other matches `kube-system`, with two replicas.
       apiVersion: v1
       kind: Namespace
       metadata: {name: policy, labels: {policy: enforced}}
@@ -126,7 +127,7 @@ examples:
             matchExpressions: [{key: kubernetes.io/metadata.name, operator: NotIn, values: [image-policy, kube-system]}]
           rules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [pods]}]
     - |
-      # It fails open; it is asked about other things; pods choose it; it is outside; labels that are not known decide; a condition does.
+      # Fail-open, other resources, opt-in pods, an external URL, unknown labels, and a match condition.
       apiVersion: admissionregistration.k8s.io/v1
       kind: ValidatingWebhookConfiguration
       metadata: {name: policy}

@@ -1,17 +1,19 @@
-summary: The password of the Ceph dashboard travels in clear text
+summary: Ceph dashboard is served without TLS
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  Whoever is logged in to the dashboard can delete pools. Without `ssl`, and reached through a NodePort, a LoadBalancer or an Ingress without TLS, its password can be read on the way.
+  A dashboard user can delete pools. Without `ssl`, the password crosses a NodePort, a LoadBalancer or an Ingress
+  without TLS in plain text.
 
-  Switch `ssl` on, or end TLS at the Ingress or Gateway. Where nothing in the files leads to it from outside, it is advice (case `inside`).
+  Enable `ssl`, or terminate TLS at the Ingress or Gateway. If the checked files do not expose the dashboard, the
+  severity is `info` (case `inside`).
 formerly: [ceph-dashboard-plaintext]
 links:
   - https://rook.io/docs/rook/latest/Storage-Configuration/Monitoring/ceph-dashboard/
 
 help: |
-  encrypt it:
+  enable TLS:
   dashboard:
     ssl: true
 cases:

@@ -1,25 +1,27 @@
-summary: Monitors of Ceph lose what they know, or share it
+summary: Ceph data directory is missing, temporary or shared
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  Monitors keep the map of the cluster, and daemons their keys, in `dataDirHostPath` of their node. Without it they start anew with nothing (case `unset`), unless monitors have claims. A directory
-  that is emptied when the node boots loses everything (`temporary`), one of those that Rook mounts itself is covered (`forbidden`), and two clusters in the same directory
-  destroy each other (`shared`).
+  Ceph stores the monitors' cluster map and the daemons' keys in `dataDirHostPath` on each node. Use `/var/lib/rook`,
+  and a different directory for each additional cluster.
 
-  Use `/var/lib/rook`, and another one for each cluster.
+  - `unset`: monitors without claims lose their data when they restart.
+  - `temporary`: the directory is emptied when the node boots.
+  - `forbidden`: Rook mounts another volume over the directory.
+  - `shared`: two clusters overwrite each other's data.
 links:
   - https://rook.io/docs/rook/latest/CRDs/Cluster/ceph-cluster-crd/#cluster-settings
 
 help: |
-  keep it in a directory that stays:
+  use a persistent directory:
   spec:
     dataDirHostPath: /var/lib/rook
 cases:
   unset: {}
   temporary: {}
   forbidden: {}
-  shared: { help: give each cluster a directory of its own }
+  shared: { help: "give each cluster its own `dataDirHostPath`" }
 
 examples:
   bad:
@@ -72,7 +74,7 @@ examples:
       metadata: { name: second, namespace: second }
       spec: { dataDirHostPath: /var/lib/rook-second }
     - |
-      # Monitors with claims, a chart that fills it in, a cluster that runs elsewhere, and a place that is not known.
+      # Monitors with claims, a chart default, an external cluster, and an unknown path.
       apiVersion: ceph.rook.io/v1
       kind: CephCluster
       metadata: { name: rook-ceph, namespace: rook-ceph }

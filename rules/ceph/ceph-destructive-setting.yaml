@@ -1,21 +1,24 @@
-summary: Ceph is set up to be torn down
+summary: Ceph setting allows data to be destroyed
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  Some fields are for the end of a cluster. `cleanupPolicy.confirmation` stops the operator from looking after the cluster, and wipes all disks as soon as its object is gone (case `armed`).
-  The annotation `rook.io/force-deletion` deletes what others still use (`force-deletion`). A file system without `preserveFilesystemOnDelete` goes with its object, by a pruned commit or an
-  uninstalled chart (`filesystem`, a warning); an object store without `preservePoolsOnDelete` is advice (`object-store`). Volumes in use (`volumes`) and a migration that was once asked for
-  (`migration`) are warnings.
+  Some settings are meant only for tearing down a cluster. If they stay in Git, a pruned object or an uninstalled chart
+  can destroy data. Expect this finding during a real teardown.
 
-  While a cluster is really being torn down, the finding is right, and wanted.
+  - `armed`: `cleanupPolicy.confirmation` stops reconciliation and wipes all disks when the object is deleted.
+  - `force-deletion`: the `rook.io/force-deletion` annotation deletes resources that are still in use.
+  - `filesystem` (warning): without `preserveFilesystemOnDelete`, a file system is deleted with its object.
+  - `volumes` (warning): the cluster can be uninstalled while volumes are in use.
+  - `migration` (warning): a migration is still confirmed.
+  - `object-store` (info): an object store does not set `preservePoolsOnDelete`.
 links:
   - https://rook.io/docs/rook/latest/Storage-Configuration/ceph-teardown/
   - https://rook.io/docs/rook/latest/CRDs/Cluster/ceph-cluster-crd/#cleanup-policy
 
 target: object
 kinds: [ceph.rook.io/*, helm.toolkit.fluxcd.io/HelmRelease, argoproj.io/Application]
-help: take the setting out
+help: remove the setting
 cases:
   armed: {}
   force-deletion: {}
@@ -24,13 +27,13 @@ cases:
   filesystem:
     severity: warning
     help: |
-      keep the data when the object goes:
+      keep the data when the object is deleted:
       spec:
         preserveFilesystemOnDelete: true
   object-store:
     severity: info
     help: |
-      keep the data when the object goes:
+      keep the data when the object is deleted:
       spec:
         preservePoolsOnDelete: true
 
@@ -85,7 +88,7 @@ examples:
       metadata: { name: files, namespace: rook-ceph }
       spec: { preserveFilesystemOnDelete: true }
     - |
-      # Its pools are not its own.
+      # The store does not own its pools.
       apiVersion: ceph.rook.io/v1
       kind: CephObjectStore
       metadata: { name: s3, namespace: rook-ceph }

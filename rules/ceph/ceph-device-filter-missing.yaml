@@ -1,16 +1,19 @@
-summary: Ceph takes every disk it finds
+summary: Ceph uses every empty disk on the nodes
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  With `useAllNodes` and `useAllDevices`, the operator formats any empty disk that appears on any node, one that was plugged in for something else, too; a label or a taint of a node changes
-  where the data is.
+  With `useAllNodes` and `useAllDevices`, the operator formats every empty disk on every node, even one that you added
+  for another purpose. Changing a node label or taint also moves data.
 
-  List nodes and disks, disks by `/dev/disk/by-id`, or use a strict `devicePathFilter`. A filter alone (case `all-nodes`), nodes that are chosen by affinity (`chosen-nodes`) and disks by names
-  that the kernel gives out anew at each boot (`unstable-name`) are advice. A list of nodes beside `useAllNodes: true` is not read (`list-ignored`), and
-  `wipeDevicesFromOtherClusters` wipes disks that hold another cluster's data (`wipe`).
+  List the nodes and their disks by `/dev/disk/by-id`, or use a strict `devicePathFilter`. Clusters on claims do not use
+  these fields.
 
-  Clusters with disks from claims do not use these fields.
+  - `list-ignored`: `useAllNodes: true` overrides the node list.
+  - `wipe`: `wipeDevicesFromOtherClusters` erases another cluster's data.
+  - `all-nodes` (info): only a device filter limits the disks.
+  - `chosen-nodes` (info): only affinity limits the nodes.
+  - `unstable-name` (info): the device name can change at each boot.
 formerly: [ceph-consumes-every-disk]
 links:
   - https://rook.io/docs/rook/latest/CRDs/Cluster/ceph-cluster-crd/#storage-selection-settings
@@ -31,8 +34,8 @@ cases:
   chosen-nodes: { severity: info }
   all-nodes: { severity: info }
   list-ignored: {}
-  wipe: { help: wipe such disks by hand }
-  unstable-name: { severity: info, help: "name it by `/dev/disk/by-id`" }
+  wipe: { help: "remove `wipeDevicesFromOtherClusters` and wipe such disks manually" }
+  unstable-name: { severity: info, help: "use the disk's path in `/dev/disk/by-id`" }
 
 examples:
   bad:

@@ -1,11 +1,13 @@
-summary: Ceph sends and stores in clear text
+summary: Ceph traffic or disks are not encrypted
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  Every byte of every volume is sent between daemons, several times. On a network that others share, and on disks that somebody will throw away one day, it can be read.
+  Ceph daemons send all volume data to each other several times. Without encryption, it can be read on a shared network
+  and from discarded disks.
 
-  Switch encryption of connections on (it needs a kernel of 5.11 or newer), and of disks. A network of its own, or a network plugin that encrypts, is as good, which the files do not show.
+  Enable encryption for connections (kernel 5.11 or later) and for disks. A dedicated network or an encrypting network
+  plugin also protects the traffic, but the rule cannot detect them.
 formerly: [ceph-traffic-unencrypted]
 links:
   - https://rook.io/docs/rook/latest/CRDs/Cluster/ceph-cluster-crd/#network-configuration-settings
@@ -15,7 +17,7 @@ target: object
 kinds: [ceph.rook.io/CephCluster, helm.toolkit.fluxcd.io/HelmRelease, argoproj.io/Application]
 
 help: |
-  encrypt what is sent:
+  encrypt connections:
   network:
     connections:
       encryption: { enabled: true }

@@ -1,28 +1,33 @@
-summary: Erasure coding leaves nothing to spare, or stands where it cannot
+summary: Ceph erasure coding is unsafe or unsupported
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  With one coding chunk, a pool stands the loss of one host. Ceph goes on writing to it with nothing to spare, and what is written until the repair is done is lost with the next host. Rook's
-  documentation calls it extremely risky. It needs two data chunks and two coding chunks (case `chunks`).
+  With one coding chunk, a pool has no redundancy left after one host fails. Ceph keeps accepting writes, and a second
+  failure during recovery loses them. Rook's documentation calls this extremely risky. Use at least two data chunks and
+  two coding chunks (case `chunks`).
 
-  Ceph cannot keep what tells where data is in an erasure coded pool: the metadata of a file system or an object store (case `metadata`), the first data pool of a file system (`first-data`), and
-  the images of block devices, whose class names the coded pool as `dataPool` and another as `pool` (`class`). A cluster over two sites keeps copies only (`stretched`).
+  These pools must be replicated instead:
+
+  - `metadata`: the metadata pool of a file system or object store.
+  - `first-data`: the first data pool of a file system.
+  - `class`: the `pool` of a block StorageClass. Use `dataPool` for the erasure-coded pool.
+  - `stretched`: every pool of a stretch cluster.
 links:
   - https://rook.io/docs/rook/latest/CRDs/Block-Storage/ceph-block-pool-crd/#erasure-coded
   - https://docs.ceph.com/en/latest/rados/operations/erasure-code/
 
 help: |
-  cut into four, and add two:
+  use four data chunks and two coding chunks:
   erasureCoded:
     dataChunks: 4
     codingChunks: 2
 cases:
   chunks: {}
-  metadata: { help: "keep copies of the metadata: `replicated: { size: 3 }`" }
-  first-data: { help: "let the first pool keep copies, and the coded one come second" }
-  class: { help: "name the coded pool as `dataPool`, and one with copies as `pool`" }
-  stretched: { help: "keep four copies: `replicated: { size: 4 }`" }
+  metadata: { help: "replicate the metadata pool: `replicated: { size: 3 }`" }
+  first-data: { help: "list a replicated pool first and the erasure-coded pool second" }
+  class: { help: "set `dataPool` to the erasure-coded pool and `pool` to a replicated pool" }
+  stretched: { help: "use four replicas: `replicated: { size: 4 }`" }
 
 examples:
   bad:
@@ -76,7 +81,7 @@ examples:
         metadataPool: { replicated: { size: 3 } }
         dataPool: { erasureCoded: { dataChunks: 2, codingChunks: '${CODING}' } }
     - |
-      # The cluster over two sites is another one.
+      # The stretch cluster is a different cluster.
       apiVersion: ceph.rook.io/v1
       kind: CephCluster
       metadata: { name: sites, namespace: sites }

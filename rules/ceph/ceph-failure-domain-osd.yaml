@@ -1,19 +1,23 @@
-summary: All copies of a pool may be on one machine
+summary: All replicas of a Ceph pool can be on one host
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  With `failureDomain: osd`, Ceph keeps the copies on different disks, which may all be in one machine. When it boots, the data is away; when it is lost, so is the data.
+  With `failureDomain: osd`, Ceph puts replicas on different disks, which can all be in one host. The data is then
+  unavailable when that host reboots, and lost when it fails.
 
-  Use `host`, which is what holds without the field, or `rack` or `zone`, and have that many of them. Erasure coding with three coding chunks or more is a warning (case `spare-chunks`); in a
-  cluster that is declared to have one node it is advice (case `only-node`). A pool with one copy has nothing to keep apart, and is passed over.
+  Use `host` (the default), `rack` or `zone`, and provide one of them per replica. Pools with a single replica are
+  skipped.
+
+  - `spare-chunks` (warning): the pool uses erasure coding with at least three coding chunks.
+  - `only-node` (info): the configuration declares a single-node cluster.
 links:
   - https://rook.io/docs/rook/latest/CRDs/Block-Storage/ceph-block-pool-crd/#spec
 
 target: object
 kinds: [ceph.rook.io/*, helm.toolkit.fluxcd.io/HelmRelease, argoproj.io/Application]
 help: |
-  keep copies on different hosts:
+  put replicas on different hosts:
   failureDomain: host
 cases:
   disks: {}
@@ -56,14 +60,14 @@ examples:
       metadata: { name: s3, namespace: rook-ceph }
       spec: { metadataPool: { failureDomain: zone, replicated: { size: 3 } }, dataPool: { replicated: { size: 3 } } }
     - |
-      # What is below the sites of a stretched cluster is another field.
+      # A stretch cluster uses a different field for the domain within a site.
       apiVersion: ceph.rook.io/v1
       kind: CephCluster
       metadata: { name: rook-ceph, namespace: rook-ceph }
       spec:
         mon: { count: 5, stretchCluster: { subFailureDomain: osd } }
       ---
-      # One copy is a fault of another kind.
+      # Another rule reports single replicas.
       apiVersion: ceph.rook.io/v1
       kind: CephBlockPool
       metadata: { name: scratch, namespace: rook-ceph }

@@ -1,21 +1,23 @@
-summary: A pool of Ceph needs more hosts than have disks
+summary: Ceph pool needs more hosts than are available
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  Neither Rook nor Ceph refuses a pool that cannot be placed. When copies or chunks exceed the hosts that have disks, what is written is never complete, and writes hang as soon as too few of
-  them are left, sometimes only after the first host fails.
+  Rook and Ceph accept a pool with more replicas or chunks than there are storage hosts. The data is then never fully
+  redundant. Writes hang when too few replicas remain, sometimes only after the first host fails.
 
-  Add hosts, or keep fewer copies. A pool that needs all hosts there are is repaired nowhere when one is lost (case `no-spare`): a warning for erasure coding, advice for copies.
+  Add hosts or use fewer replicas. A pool that needs every host cannot recover from losing one (case `no-spare`). This
+  is a warning for erasure coding and `info` for replication.
 
-  Hosts are counted when the CephCluster lists its nodes, or when its disks come from claims that are kept on different hosts; with `useAllNodes`, which Rook's chart has on, they are the `nodes` that the cluster is declared
-  with in the configuration. So are `zones` for a pool that keeps its copies in different ones. Where neither is said, the number is not known.
+  The rule counts the nodes listed in the CephCluster, or claims that are spread across hosts. With `useAllNodes` (the
+  chart's default), it uses the cluster's `nodes` from the configuration. For zone-level pools it uses `zones`. If the
+  number is unknown, it reports nothing.
 formerly: [ceph-pool-needs-more-hosts]
 links:
   - https://rook.io/docs/rook/latest/CRDs/Block-Storage/ceph-block-pool-crd/
   - https://rook.io/docs/rook/latest/CRDs/Block-Storage/ceph-block-pool-crd/#erasure-coded
 
-help: let more hosts give disks, or keep fewer copies
+help: add storage hosts, or use fewer replicas
 cases:
   too-few: {}
   no-spare: {}
@@ -26,7 +28,7 @@ examples:
         clusters:
           - {name: edge, paths: [.], nodes: 2, zones: 2}
       text: |
-        # The configuration says how many there are.
+        # The configuration declares the number.
         apiVersion: ceph.rook.io/v1
         kind: CephCluster
         metadata: { name: rook-ceph, namespace: rook-ceph }
@@ -60,7 +62,7 @@ examples:
       spec: { failureDomain: host, replicated: { size: 3 } }
       #                                                ^ pool `replicapool` needs 3 hosts, and 2 have disks: what it keeps is never complete
     - |
-      # Disks from claims, one a host.
+      # Disks from claims, one per host.
       apiVersion: ceph.rook.io/v1
       kind: CephCluster
       metadata: { name: rook-ceph, namespace: rook-ceph }
@@ -99,7 +101,7 @@ examples:
       metadata: { name: two-each, namespace: rook-ceph }
       spec: { replicated: { size: 6, replicasPerFailureDomain: 2 } }
     - |
-      # Nobody knows how many nodes there are; and disks are not hosts.
+      # The number of nodes is unknown, and disks do not count as hosts.
       apiVersion: ceph.rook.io/v1
       kind: CephCluster
       metadata: { name: rook-ceph, namespace: rook-ceph }
@@ -116,7 +118,7 @@ examples:
       metadata: { name: other, namespace: elsewhere }
       spec: { failureDomain: osd, replicated: { size: 9 } }
     - |
-      # The chart uses all nodes where its values do not say that it does not.
+      # The chart uses all nodes by default.
       apiVersion: helm.toolkit.fluxcd.io/v2
       kind: HelmRelease
       metadata: { name: storage, namespace: rook-ceph }

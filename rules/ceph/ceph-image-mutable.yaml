@@ -1,11 +1,14 @@
-summary: The version of Ceph changes by itself
+summary: Ceph image version is not pinned
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  A tag such as `v20` or `v20.2` moves on. A node that pulls later runs a newer Ceph than its neighbours, and a daemon that starts anew is an upgrade nobody has planned.
+  A tag such as `v20` or `v20.2` moves to newer releases. Nodes that pull at different times run different versions, and
+  a daemon restart becomes an unplanned upgrade.
 
-  Write the full version, or a digest. `allowUnsupported` lets Ceph be of a version that Rook has never been tested with (case `unsupported`). Where a chart fills the image in, nothing is said.
+  Pin the full version or a digest. An image that comes from the chart's defaults is not reported.
+
+  Case `unsupported` reports `allowUnsupported`, which permits Ceph versions that Rook was not tested with.
 formerly: [ceph-version-floating]
 links:
   - https://rook.io/docs/rook/latest/Upgrade/ceph-upgrade/#ceph-images
@@ -15,12 +18,12 @@ target: object
 kinds: [ceph.rook.io/CephCluster, helm.toolkit.fluxcd.io/HelmRelease, argoproj.io/Application]
 
 help: |
-  write the full version:
+  pin the full version:
   cephVersion:
     image: quay.io/ceph/ceph:v20.2.4
 cases:
   moving-tag: {}
-  unsupported: { help: "take `allowUnsupported` out" }
+  unsupported: { help: "remove `allowUnsupported`" }
 
 examples:
   bad:

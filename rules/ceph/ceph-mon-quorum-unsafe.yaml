@@ -1,14 +1,17 @@
-summary: Storage stops with one monitor of Ceph, or with one node
+summary: Ceph monitor quorum is not fault tolerant
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  The monitors of Ceph hold the map of the cluster, and without a majority of them nothing is read or written. With one or two, the loss of any one stops everything (case
-  `too-few`). Several on one node go down with it together (case `same-node`). An even number stands no more than the odd one below it (case `even`, a warning). A cluster over two
-  sites has three or five, better five (cases `stretched`, `stretched-three`).
+  Ceph stops all reads and writes without a majority of its monitors. Run three monitors on three nodes.
 
-  Run three, on three nodes. Values of Rook's chart `rook-ceph-cluster` are read, too; clusters that run elsewhere are not judged. In a cluster that is declared to have one node,
-  it is advice.
+  - `too-few`: with one or two monitors, any failure stops storage.
+  - `same-node`: monitors on one node fail together.
+  - `even` (warning): an even count tolerates only as many failures as the odd count below it.
+  - `stretched`, `stretched-three`: a stretch cluster needs three or, preferably, five monitors.
+
+  The rule also reads values of the `rook-ceph-cluster` chart and skips external clusters. In a declared single-node
+  cluster, the severity is `info`.
 links:
   - https://rook.io/docs/rook/latest/CRDs/Cluster/ceph-cluster-crd/#mon-settings
   - https://rook.io/docs/rook/latest/Storage-Configuration/Advanced/ceph-mon-health/
@@ -72,7 +75,7 @@ examples:
         dataDirHostPath: /var/lib/rook
         mon: { count: 3, allowMultiplePerNode: false }
     - |
-      # It runs elsewhere; and the chart of something else.
+      # An external cluster, and an unrelated chart.
       apiVersion: ceph.rook.io/v1
       kind: CephCluster
       metadata: { name: rook-ceph, namespace: rook-ceph }

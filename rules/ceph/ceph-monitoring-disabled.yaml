@@ -1,24 +1,25 @@
-summary: Nobody watches the state of Ceph
+summary: Ceph is not monitored
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  Ceph fails quietly: a disk that died, an OSD that is nearly full, a monitor that is gone are a line in a status that nobody reads. Rook makes monitors and alerts for Prometheus only when
-  `monitoring.enabled` is true, and that is not so by itself.
+  A failed disk, a nearly full OSD or a missing monitor appears only in Ceph's status output. Rook sets up Prometheus
+  monitoring and alerts only if `monitoring.enabled` is true. The default is false.
 
-  Where the files hold nothing of Prometheus it is advice (case `no-prometheus`). A monitor of your own for `rook-ceph-mgr` is as good.
+  Your own monitor for `rook-ceph-mgr` also satisfies the rule. If the checked files do not use Prometheus, the severity
+  is `info` (case `no-prometheus`).
 formerly: [ceph-not-monitored]
 links:
   - https://rook.io/docs/rook/latest/Storage-Configuration/Monitoring/ceph-monitoring/
 
 help: |
-  have Rook make monitors and alerts:
+  enable monitoring in Rook:
   monitoring:
     enabled: true
 cases:
   unwatched: {}
   no-prometheus: { severity: info }
-  metrics: { help: "take `metricsDisabled` out" }
+  metrics: { help: "remove `metricsDisabled`" }
 
 examples:
   bad:
@@ -71,7 +72,7 @@ examples:
         chartRef: { kind: OCIRepository, name: rook-ceph-cluster }
         values: { monitoring: { enabled: true }, cephClusterSpec: { mon: { count: 3 } } }
     - |
-      # A monitor of one's own.
+      # A custom monitor.
       apiVersion: ceph.rook.io/v1
       kind: CephCluster
       metadata: { name: rook-ceph, namespace: rook-ceph }

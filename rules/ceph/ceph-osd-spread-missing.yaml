@@ -1,12 +1,16 @@
-summary: Disks of Ceph may all be used on one node
+summary: Ceph OSDs can all be scheduled on one node
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  OSDs with disks from claims are ordinary pods. Without rules of placement the scheduler may put several on one node, and Ceph believes in hosts that are the same one.
+  OSDs on claims are ordinary pods. Without placement rules, several can run on one node while Ceph treats them as
+  separate hosts.
 
-  Give each set of disks a `topologySpreadConstraints` in `placement`. `ScheduleAnyway` alone is advice (case `preferred`). Where the class makes parts of nodes, disks are spread as the nodes
-  are, but cannot move (`portable`). Ceph takes block devices (`file-system`).
+  Add `topologySpreadConstraints` to the `placement` of each device set.
+
+  - `preferred` (info): the constraints use only `ScheduleAnyway`.
+  - `portable`: the set is marked portable, but its node-local volumes cannot move.
+  - `file-system`: the claim requests a file system, but Ceph needs a block device.
 formerly: [ceph-osds-not-spread]
 links:
   - https://rook.io/docs/rook/latest/CRDs/Cluster/pvc-cluster/
@@ -15,7 +19,7 @@ target: object
 kinds: [ceph.rook.io/CephCluster, helm.toolkit.fluxcd.io/HelmRelease, argoproj.io/Application]
 
 help: |
-  keep the disks on different nodes:
+  spread the OSDs across nodes:
   placement:
     topologySpreadConstraints:
       - maxSkew: 1
@@ -25,8 +29,8 @@ help: |
 cases:
   together: {}
   preferred: { severity: info }
-  portable: { help: "say that they cannot: `portable: false`" }
-  file-system: { help: "ask for a block device: `volumeMode: Block`" }
+  portable: { help: "set `portable: false`" }
+  file-system: { help: "set `volumeMode: Block`" }
 
 examples:
   bad:
@@ -75,7 +79,7 @@ examples:
                 topologySpreadConstraints: [{ maxSkew: 1, topologyKey: topology.kubernetes.io/zone, whenUnsatisfiable: DoNotSchedule }]
               volumeClaimTemplates: [{ spec: { storageClassName: gp3, volumeMode: Block, accessModes: [ReadWriteOnce] } }]
     - |
-      # A rule for all OSDs; local disks that stay; and one disk.
+      # Placement for all OSDs, non-portable local disks, and a single disk.
       apiVersion: ceph.rook.io/v1
       kind: CephCluster
       metadata: { name: rook-ceph, namespace: rook-ceph }

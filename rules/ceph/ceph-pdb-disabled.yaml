@@ -1,20 +1,20 @@
-summary: Nodes of Ceph may be drained one right after the other
+summary: Ceph has no disruption budgets
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  An upgrade of nodes drains one after the other as fast as it is let. Without the disruption budgets that Rook manages, it takes the next storage node while the data of the one before is still
-  being repaired: two hosts down, and data is away.
+  A node upgrade drains nodes as fast as it can. Without Rook's disruption budgets, it drains the next storage node
+  while Ceph is still recovering. With two hosts down, data is unavailable.
 
-  Switch `managePodBudgets` on; without the field it is off. Rook's chart has it on, and a PodDisruptionBudget of your own for `rook-ceph-osd` is as good. In a cluster that is declared to have
-  one node, it is advice (case `only-node`).
+  Enable `managePodBudgets`. It is off by default, but on in Rook's chart. Your own PodDisruptionBudget for
+  `rook-ceph-osd` also satisfies the rule. In a declared single-node cluster, the severity is `info` (case `only-node`).
 formerly: [ceph-disruption-budgets-off]
 links:
   - https://rook.io/docs/rook/latest/CRDs/Cluster/ceph-cluster-crd/#cluster-settings
   - https://github.com/rook/rook/blob/master/design/ceph/ceph-managed-disruptionbudgets.md
 
 help: |
-  have Rook manage budgets:
+  enable Rook's disruption budgets:
   spec:
     disruptionManagement:
       managePodBudgets: true
@@ -63,7 +63,7 @@ examples:
         values:
           cephClusterSpec: { mon: { count: 3 } }
     - |
-      # Budgets of one's own.
+      # Custom budgets.
       apiVersion: ceph.rook.io/v1
       kind: CephCluster
       metadata: { name: rook-ceph, namespace: rook-ceph }

@@ -1,20 +1,23 @@
-summary: A pool of Ceph keeps too few copies
+summary: Ceph pool has too few replicas
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  With one copy, the first disk that dies takes data along (case `one-copy`). With two, nobody knows which is right when they differ, and while one is being made anew
-  what is written is on one disk only (case `two-copies`, a warning). `requireSafeReplicaSize: false` takes away what guards against one copy (case `unsafe-allowed`, a warning).
+  A Ceph pool needs three replicas to survive a disk failure safely. The rule checks pool objects and the values of
+  Rook's chart.
 
-  Keep three copies. A cluster over two sites keeps four, and the operator refuses other numbers (case `stretched`).
-
-  The settings that a CephCluster or the ConfigMap `rook-config-override` makes for all pools are read, too (case `default`), and so are the pools in the values of Rook's chart.
+  - `one-copy`: the first disk failure loses data.
+  - `two-copies` (warning): Ceph cannot tell which of two differing replicas is correct. During recovery, new data is on
+    one disk only.
+  - `unsafe-allowed` (warning): `requireSafeReplicaSize: false` disables the guard against a single replica.
+  - `stretched`: the operator requires exactly four replicas in a stretch cluster.
+  - `default`: a CephCluster or the `rook-config-override` ConfigMap sets an unsafe default for all pools.
 links:
   - https://rook.io/docs/rook/latest/CRDs/Block-Storage/ceph-block-pool-crd/#spec
   - https://docs.ceph.com/en/latest/rados/operations/pools/#setting-the-number-of-rados-object-replicas
 
 help: |
-  keep three copies:
+  use three replicas:
   replicated:
     size: 3
     requireSafeReplicaSize: true
@@ -25,7 +28,7 @@ cases:
   stretched: {}
   unsaid: {}
   default:
-    help: take the setting out; Ceph keeps three copies and wants two of them
+    help: remove the setting to get three replicas with a minimum of two
 
 examples:
   bad:
@@ -83,7 +86,7 @@ examples:
           mon warn on pool no redundancy = false
         # ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ `mon_warn_on_pool_no_redundancy` is `false` for every pool: nobody is told of those that keep one copy
     - |
-      # Over two sites.
+      # A stretch cluster.
       apiVersion: ceph.rook.io/v1
       kind: CephCluster
       metadata: { name: rook-ceph, namespace: rook-ceph }
@@ -110,7 +113,7 @@ examples:
       metadata: { name: coded, namespace: rook-ceph }
       spec: { erasureCoded: { dataChunks: 4, codingChunks: 2 } }
     - |
-      # Pools that belong to somebody else, a number that is not known, and a ConfigMap of another name.
+      # Pools that are managed elsewhere, an unknown size, and an unrelated ConfigMap.
       apiVersion: ceph.rook.io/v1
       kind: CephObjectStore
       metadata: { name: s3, namespace: rook-ceph }
@@ -126,7 +129,7 @@ examples:
       metadata: { name: notes }
       data: { config: 'osd_pool_default_size = 1' }
     - |
-      # The cluster over two sites is another one.
+      # The stretch cluster is a different cluster.
       apiVersion: ceph.rook.io/v1
       kind: CephCluster
       metadata: { name: sites, namespace: sites }

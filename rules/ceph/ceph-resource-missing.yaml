@@ -1,15 +1,18 @@
-summary: Daemons of Ceph ask for nothing
+summary: Ceph daemons have no resource requests
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  Daemons without requests go first when their node runs out of memory, just when the node needs its storage; without a priority, any pod that has one pushes them off. OSDs also size their
-  cache by their memory.
+  Daemons without requests are killed first when their node runs out of memory. Without a priority class, any
+  higher-priority pod can preempt them. OSDs also size their cache from their memory settings.
 
-  Say what monitors, managers and OSDs need (OSDs also by the class of their disks, or with their claims), not less than Rook accepts: 1Gi, 512Mi and 2Gi (case `too-little`); below 4Gi an OSD is
-  tight, which is advice. The job that prepares disks is better left without a memory limit (`prepare-limit`). Metadata servers and gateways are advice (`other-daemon`).
+  Set resources for monitors, managers and OSDs. For OSDs, you can set them per device class or device set. A LimitRange
+  supplies requests, and Rook's chart supplies both requests and priorities.
 
-  A LimitRange of the namespace gives requests, and Rook's chart fills in both.
+  - `too-little`: memory is below Rook's minimum of 1Gi for monitors, 512Mi for managers or 2Gi for OSDs.
+  - `prepare-limit`: the job that prepares disks should have no memory limit.
+  - `tight` (info): an OSD has less than 4Gi.
+  - `other-daemon` (info): a metadata server or gateway has no requests.
 formerly: [ceph-daemons-without-resources]
 links:
   - https://rook.io/docs/rook/latest/CRDs/Cluster/ceph-cluster-crd/#cluster-wide-resources-configuration-settings
@@ -18,7 +21,7 @@ links:
 target: object
 kinds: [ceph.rook.io/*, helm.toolkit.fluxcd.io/HelmRelease, argoproj.io/Application]
 help: |
-  say what they need:
+  set resources for the daemons:
   spec:
     resources:
       mon: { requests: { cpu: 500m, memory: 1Gi }, limits: { memory: 2Gi } }
@@ -28,10 +31,10 @@ cases:
   resources: {}
   too-little: {}
   tight: { severity: info }
-  prepare-limit: { help: take the limit out }
+  prepare-limit: { help: "remove the memory limit" }
   priority:
     help: |
-      give them a priority:
+      set priority classes:
       spec:
         priorityClassNames: { mon: system-node-critical, osd: system-node-critical, mgr: system-cluster-critical }
   other-daemon: { severity: info }
@@ -80,7 +83,7 @@ examples:
           mgr: { requests: { cpu: 500m, memory: 512Mi }, limits: { memory: 1Gi } }
           osd: { requests: { cpu: "1", memory: 4Gi }, limits: { memory: 5Gi } }
     - |
-      # By the class of the disks, and one priority for all; and a namespace that gives requests.
+      # Resources per device class with one priority for all, and a namespace with default requests.
       apiVersion: ceph.rook.io/v1
       kind: CephCluster
       metadata: { name: rook-ceph, namespace: rook-ceph }

@@ -1,12 +1,15 @@
-summary: Rook is told to go on while data is at risk
+summary: Rook safety check is disabled
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  `skipUpgradeChecks` and `continueUpgradeAfterChecksEvenIfNotHealthy` let an upgrade go on while daemons are down and copies are missing (case `upgrade`). They help for five minutes of an
-  emergency, stay in Git, and make the next upgrade the one that loses data.
+  `skipUpgradeChecks` and `continueUpgradeAfterChecksEvenIfNotHealthy` let an upgrade continue while daemons are down
+  and replicas are missing (case `upgrade`). They are meant for emergencies. If they stay in Git, the next upgrade might
+  lose data.
 
-  Health checks that are switched off leave monitors and daemons that hang as they are (case `health`, a warning). Muted warnings (`muted`) and traces that are not kept (`traces`) are advice.
+  - `health` (warning): without health checks, hanging monitors and daemons are not replaced.
+  - `muted` (info): health warnings are muted.
+  - `traces` (info): diagnostic data is not collected.
 formerly: [ceph-safety-checks-skipped]
 links:
   - https://rook.io/docs/rook/latest/CRDs/Cluster/ceph-cluster-crd/#cluster-settings
@@ -15,7 +18,7 @@ links:
 target: object
 kinds: [ceph.rook.io/CephCluster, helm.toolkit.fluxcd.io/HelmRelease, argoproj.io/Application]
 
-help: take the setting out
+help: remove the setting
 cases:
   upgrade: {}
   health: { severity: warning }

@@ -1,15 +1,17 @@
-summary: A daemon of Ceph has nobody to take over
+summary: Ceph daemon has no standby
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  Kubernetes starts a manager, a gateway or a metadata server anew when it fails. Until then, dashboards and new volumes of CephFS (manager), all requests (gateway) or all files (metadata server)
-  stand still.
+  A daemon without a standby is unavailable until Kubernetes restarts it. A failed manager stops the dashboard and new
+  CephFS volumes. A failed gateway stops all requests, and a failed metadata server stops all file access.
 
-  Run two managers and two gateways on different nodes, and keep the standby of a metadata server warm with `activeStandby` (case `cold-standby`, advice). One server of NFS is advice
-  (case `nfs`). In a cluster that is declared complete, a pool that is to be mirrored needs a CephRBDMirror (case `mirror`).
+  Run two managers and two gateways on different nodes. A manager without a count is not reported. A gateway without
+  `instances` has one instance.
 
-  A manager whose count is not written is not asked about; a gateway without `instances` is one.
+  - `cold-standby` (info): a metadata server does not set `activeStandby`.
+  - `nfs` (info): there is only one NFS server.
+  - `mirror`: a mirrored pool has no CephRBDMirror in a cluster that is declared complete.
 links:
   - https://rook.io/docs/rook/latest/CRDs/Cluster/ceph-cluster-crd/#mgr-settings
   - https://rook.io/docs/rook/latest/CRDs/Object-Storage/ceph-object-store-crd/
@@ -17,14 +19,14 @@ links:
 
 target: object
 kinds: [ceph.rook.io/*, helm.toolkit.fluxcd.io/HelmRelease, argoproj.io/Application]
-help: run two of them, on different nodes
+help: run two instances on different nodes
 cases:
   manager: {}
   gateway: {}
-  no-metadata-server: { help: "let one metadata server be active: `activeCount: 1`" }
-  cold-standby: { severity: info, help: "keep the standby warm: `activeStandby: true`" }
+  no-metadata-server: { help: "set `activeCount: 1`" }
+  cold-standby: { severity: info, help: "set `activeStandby: true`" }
   nfs: { severity: info }
-  mirror: { help: "make a CephRBDMirror beside the pool" }
+  mirror: { help: "add a CephRBDMirror in the pool's namespace" }
 
 examples:
   bad:
@@ -93,7 +95,7 @@ examples:
       metadata: { name: files, namespace: rook-ceph }
       spec: { metadataServer: { activeCount: 1, activeStandby: true } }
     - |
-      # A store that runs elsewhere, and a manager of whose number nothing is said.
+      # An external store, and a manager without a count.
       apiVersion: ceph.rook.io/v1
       kind: CephObjectStore
       metadata: { name: remote, namespace: rook-ceph }
@@ -105,7 +107,7 @@ examples:
       spec:
         mgr: { modules: [{ name: rook, enabled: true }] }
       ---
-      # Nothing but its image is read of a cluster that runs elsewhere.
+      # An external cluster uses only the image setting.
       apiVersion: ceph.rook.io/v1
       kind: CephCluster
       metadata: { name: elsewhere, namespace: elsewhere }

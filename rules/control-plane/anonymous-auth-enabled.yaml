@@ -1,13 +1,15 @@
-summary: The API server or the kubelet answers requests without a login
+summary: API server or kubelet accepts anonymous requests
 severity: error
 default: opt-in
 since: 0.1.0
 docs: |
-  A kubelet with `anonymous.enabled: true` takes requests from everybody as the user `system:anonymous`; with the mode `AlwaysAllow`, or a binding
-  for that user, they run commands in the node's containers. That is why the configuration file's default is false.
+  A kubelet with `anonymous.enabled: true` accepts unauthenticated requests as the user `system:anonymous`. With
+  `AlwaysAllow` or a binding for that user, anyone can run commands in the node's containers. The default in the
+  configuration file is false.
 
-  The API server's default is true, and kubeadm needs it for its health checks and for `kubeadm join`. RBAC gives `system:anonymous` almost nothing,
-  so this case is opt-in. Since Kubernetes 1.32 an `AuthenticationConfiguration` limits it to paths such as `/livez`.
+  The API server's default is true, and kubeadm needs it for health checks and `kubeadm join`. RBAC grants
+  `system:anonymous` almost nothing, so this case is opt-in. Since Kubernetes 1.32, an `AuthenticationConfiguration` can
+  limit anonymous access to paths such as `/livez`.
 links:
   - https://kubernetes.io/docs/reference/access-authn-authz/authentication/#anonymous-requests
   - https://kubernetes.io/docs/reference/access-authn-authz/kubelet-authn-authz/
@@ -17,7 +19,7 @@ cases:
   kubelet:
     default: on
     help: |
-      refuse them:
+      disable anonymous requests:
       authentication:
         anonymous:
           enabled: false
@@ -50,7 +52,7 @@ examples:
             image: registry.k8s.io/kube-apiserver:v1.34.2
             command: [kube-apiserver, --secure-port=6443]
     - |
-      # A machine configuration of Talos.
+      # A Talos machine configuration.
       machine:
         type: worker
         kubelet:
@@ -68,7 +70,7 @@ examples:
             image: registry.k8s.io/kube-apiserver:v1.34.2
             command: [kube-apiserver, --anonymous-auth=false]
     - |
-      # The file says which paths, and it cannot be read here.
+      # The allowed paths are in a file that seaworthy cannot read.
       apiVersion: v1
       kind: Pod
       metadata: { name: kube-apiserver, namespace: kube-system }

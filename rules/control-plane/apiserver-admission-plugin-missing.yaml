@@ -1,13 +1,18 @@
-summary: An admission plugin that hardens a cluster is not enabled
+summary: Hardening admission plugin is not enabled
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  Some admission plugins are off unless they are named. `NodeRestriction` keeps a kubelet from changing other nodes and pods that are not its own;
-  kubeadm enables it, other installers may not. Which others a cluster wants is a choice: `AlwaysPullImages` where tenants share nodes and
-  images are private, `EventRateLimit` against floods, `DenyServiceExternalIPs` against Services that take over an address. Name them in `required`. Case `event-rate-limit`: a file that configures admission plugins, without that one.
+  Some admission plugins are off by default. `NodeRestriction` stops a kubelet from changing other nodes and their pods.
+  kubeadm enables it, but other installers might not.
 
-  It is opt-in: the API server of a virtual cluster or of a test has no kubelets to restrict.
+  List the plugins that you need in the `required` parameter, for example:
+
+  - `AlwaysPullImages` if tenants with private images share nodes.
+  - `EventRateLimit` against event floods. Case `event-rate-limit` reports an admission configuration file without it.
+  - `DenyServiceExternalIPs` against Services that hijack an address.
+
+  The rule is opt-in, because virtual and test clusters have no kubelets to restrict.
 links:
   - https://kubernetes.io/docs/reference/access-authn-authz/admission-controllers/
 params:
@@ -82,7 +87,7 @@ examples:
             image: registry.k8s.io/kube-apiserver:v1.34.2
             command: [kube-apiserver, --enable-admission-plugins=NodeRestriction]
     - |
-      # Rancher adds its own.
+      # Rancher adds its own plugins.
       apiVersion: provisioning.cattle.io/v1
       kind: Cluster
       metadata: { name: prod }

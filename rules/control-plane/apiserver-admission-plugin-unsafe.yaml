@@ -1,24 +1,28 @@
-summary: The API server admits everything, has a protective admission plugin switched off, or names one that there is none of
+summary: Admission plugin setting is unsafe or invalid
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  Admission plugins are the last to see a request. `AlwaysAdmit` says yes to all of them and is deprecated. Some plugins that are on by default keep
-  promises that the rest of Kubernetes builds on: without `ServiceAccount` pods have no identity, without `NamespaceLifecycle` a namespace that is
-  being deleted fills up again, without `PodSecurity` the labels of a namespace are only labels, and without the webhook plugins no policy engine is asked.
+  `AlwaysAdmit` accepts every request and is deprecated. Disabling a default plugin breaks guarantees that Kubernetes
+  relies on:
 
-  A name that no plugin has keeps the API server from starting (case `unknown`). That happens with an upgrade: `PodSecurityPolicy` went with Kubernetes 1.25,
-  `SecurityContextDeny` with 1.30.
+  - Without `ServiceAccount`, pods have no identity.
+  - Without `NamespaceLifecycle`, objects can be created in a terminating namespace.
+  - Without `PodSecurity`, the namespace labels are not enforced.
+  - Without the webhook plugins, policy engines are not called.
+
+  An unknown plugin name stops the API server from starting (case `unknown`). This can happen after an upgrade:
+  Kubernetes 1.25 removed `PodSecurityPolicy`, and 1.30 removed `SecurityContextDeny`.
 links:
   - https://kubernetes.io/docs/reference/access-authn-authz/admission-controllers/
-help: delete the plugin from the list; those that are on by default need not be named
+help: remove the plugin from the list to restore the default
 cases:
   always-admit: {}
   service-account: {}
   namespace-lifecycle: {}
   pod-security: {}
   other: {}
-  unknown: { help: take the name out of the list }
+  unknown: { help: "remove the name from the list" }
 peers:
   trivy: [KCV-0011, KCV-0014, KCV-0015]
   checkov: [CKV_K8S_79, CKV_K8S_82, CKV_K8S_83]
@@ -72,7 +76,7 @@ examples:
       #                                                           ^^^^^^^^^^^^^^^^ no admission plugin is called `NodeRestrictions` but `NodeRestriction`, so the API server does not start
   good:
     - |
-      # It was there still; and one of a distribution.
+      # A plugin that still exists in this version, and a distribution's plugin.
       apiVersion: v1
       kind: Pod
       metadata: { name: kube-apiserver, namespace: kube-system }
@@ -91,7 +95,7 @@ examples:
             image: registry.k8s.io/kube-apiserver:v1.34.2
             command: [kube-apiserver, "--enable-admission-plugins=NodeRestriction,EventRateLimit"]
     - |
-      # Not on by default, and no protection.
+      # This plugin is off by default and is not a protection.
       apiVersion: kubeadm.k8s.io/v1beta3
       kind: ClusterConfiguration
       controlPlaneEndpoint: api.example.com:6443

@@ -1,17 +1,17 @@
-summary: The API server writes no audit log, or has no audit policy
+summary: API server has no audit log or audit policy
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  Who deleted the namespace, which token read that Secret: only the audit log of the API server answers it, and it cannot be switched on afterwards.
-  It takes two things, a place to write to (`--audit-log-path` or `--audit-webhook-config-file`) and a policy that says what (`--audit-policy-file`).
-  With the first alone nothing is written, which many find out on the day they need it.
+  Only the audit log shows which user deleted a namespace or read a Secret, and you cannot enable it retroactively. It
+  needs a destination (`--audit-log-path` or `--audit-webhook-config-file`) and a policy (`--audit-policy-file`).
+  Without a policy, nothing is logged.
 
-  kubeadm, Cluster API and kops write no audit log unless they are told; Talos has one, and of k3s, RKE2 and managed control planes a manifest says
-  nothing, so that nothing is said of them here.
+  kubeadm, Cluster API and kops have no audit log by default. Talos has one. The defaults of k3s, RKE2 and managed
+  control planes are not visible in manifests and are not reported.
 links:
   - https://kubernetes.io/docs/tasks/debug/debug-cluster/audit/
-help: set `--audit-policy-file` to a policy (the level `Metadata` is enough) and `--audit-log-path` to a file that is shipped off the node
+help: set `--audit-policy-file` and `--audit-log-path`, and ship the log off the node
 cases:
   log-path: {}
   policy-file: {}
@@ -70,7 +70,7 @@ examples:
           - { name: audit-log-path, value: /var/log/audit.log }
           - { name: audit-policy-file, value: /etc/kubernetes/audit.yaml }
     - |
-      # An excerpt, which shows where the log goes.
+      # An excerpt that shows the log destination.
       apiVersion: v1
       kind: Pod
       metadata: { name: kube-apiserver, namespace: kube-system }
@@ -80,17 +80,17 @@ examples:
             image: registry.k8s.io/kube-apiserver:v1.34.2
             command: [kube-apiserver, --audit-log-path=/var/log/audit.log]
     - |
-      # What k3s does by itself is not known.
+      # The defaults of k3s are unknown.
       kube-apiserver-arg: [audit-log-path=/var/log/audit.log]
       cluster-init: true
     - |
-      # A patch of a control plane: what is whole says its version.
+      # A control plane without a version is a patch.
       apiVersion: controlplane.cluster.x-k8s.io/v1beta1
       kind: KubeadmControlPlane
       metadata: { name: prod }
       spec: { kubeadmConfigSpec: { clusterConfiguration: { kubernetesVersion: v1.33.4 } } }
     - |
-      # ClusterClass patches may add what is not here.
+      # ClusterClass patches can add the missing flags.
       apiVersion: controlplane.cluster.x-k8s.io/v1beta1
       kind: KubeadmControlPlaneTemplate
       metadata: { name: prod }

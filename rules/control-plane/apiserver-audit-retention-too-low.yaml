@@ -1,12 +1,14 @@
-summary: The API server throws audit logs away early
+summary: Audit log retention is too short
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  Who deleted the namespace is asked weeks later. The API server rotates the audit log by size and deletes what is older than `--audit-log-maxage` days,
-  or more than `--audit-log-maxbackup` files: with a small value, a busy hour overwrites the day before. Zero keeps everything.
+  Incidents are often investigated weeks later. The API server rotates the audit log by size. It deletes files older
+  than `--audit-log-maxage` days and keeps at most `--audit-log-maxbackup` files. With low values, one busy hour
+  overwrites the previous day. Zero keeps everything.
 
-  An API server that is told nothing of audit logs keeps none: case `no-log`, where `apiserver-audit-disabled` has not said so. Where the log is shipped off the node at once, less is enough; the three parameters say how much.
+  If you ship the log off the node immediately, lower the rule's three parameters. Case `no-log` reports an API server
+  without audit settings, unless `apiserver-audit-disabled` already does.
 links:
   - https://kubernetes.io/docs/tasks/debug/debug-cluster/audit/
 params:
@@ -18,7 +20,7 @@ cases:
   max-age: {}
   max-backup: {}
   max-size: {}
-  no-log: { help: "set `--audit-log-path` and `--audit-policy-file`, and how long to keep what is written" }
+  no-log: { help: "set `--audit-log-path`, `--audit-policy-file` and the retention flags" }
 yields-to: [apiserver-audit-disabled]
 peers:
   trivy: [KCV-0020, KCV-0021, KCV-0022]

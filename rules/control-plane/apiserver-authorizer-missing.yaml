@@ -1,12 +1,12 @@
-summary: The API server does not ask RBAC, or does not hold kubelets to their own node
+summary: API server lacks the RBAC or Node authorizer
 severity: warning
 default: opt-in
 since: 0.1.0
 docs: |
-  Without `RBAC` in `--authorization-mode` no role or binding says anything. Without `Node` a kubelet needs a role to read Secrets, which then holds for
-  the Secrets of all nodes: one node that was broken into is all of them.
+  Without `RBAC` in `--authorization-mode`, roles and bindings have no effect. Without `Node`, kubelets need a role that
+  can read the Secrets of all nodes. One compromised node then exposes them all.
 
-  Where the flag is absent, and no `--authorization-config` either, the API server allows everything.
+  If neither this flag nor `--authorization-config` is set, the API server allows every request.
 links:
   - https://kubernetes.io/docs/reference/access-authn-authz/node/
 help: set `--authorization-mode=Node,RBAC`

@@ -1,12 +1,13 @@
-summary: The API server writes Secrets into etcd as they are
+summary: Secrets are not encrypted at rest
 severity: warning
 default: opt-in
 since: 0.1.0
 docs: |
-  Without `--encryption-provider-config` a Secret in etcd is its text in base64. Whoever gets a snapshot of etcd, a disk of a control-plane node, or
-  a backup of either, has every password of the cluster.
+  Without `--encryption-provider-config`, etcd stores Secrets unencrypted. Anyone with an etcd snapshot, a control-plane
+  disk or a backup of either can read every password in the cluster.
 
-  Encrypt at rest, best with a key management service, and write the existing Secrets once more afterwards.
+  Enable encryption at rest, preferably with a key management service. Then rewrite the existing Secrets so that they
+  are encrypted.
 links:
   - https://kubernetes.io/docs/tasks/administer-cluster/encrypt-data/
 help: set `--encryption-provider-config` to a file with an `EncryptionConfiguration`
@@ -62,7 +63,7 @@ examples:
             image: registry.k8s.io/kube-apiserver:v1.34.2
             command: [kube-apiserver, --encryption-provider-config=/etc/kubernetes/encryption.yaml]
     - |
-      # What a variable adds is not known.
+      # The variable might add the flag.
       apiVersion: v1
       kind: Pod
       metadata: { name: kube-apiserver, namespace: kube-system }

@@ -1,15 +1,16 @@
-summary: The API server answers without TLS, or does not serve its secure port
+summary: API server serves without TLS
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  Requests to the insecure port are neither encrypted nor asked who they come from: whoever reaches it owns the cluster. Kubernetes 1.20 took the
-  port away and 1.24 its flags, so that a newer API server refuses to start with anything but `--insecure-port=0`, and later with that too.
+  Requests to the insecure port are neither encrypted nor authenticated, so anyone who can reach it controls the
+  cluster. Since Kubernetes 1.20, the API server accepts only `--insecure-port=0`. Since 1.24, it does not start with
+  the flag at all.
 
-  `--secure-port=0` turns off the port that everybody is meant to use.
+  The rule also reports `--secure-port=0`, which disables the TLS port.
 links:
   - https://kubernetes.io/docs/concepts/security/controlling-access/
-help: delete the flag
+help: remove the flag
 cases:
   insecure-port: {}
   insecure-bind-address: {}

@@ -1,15 +1,16 @@
-summary: Users of the cluster log in at a service that runs on the same cluster
+summary: Cluster's identity provider runs in the same cluster
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  When the cluster is broken, people log in to repair it. If the identity provider, or the ingress in front of it, runs on that cluster, nobody can: the tokens that
-  are left expire within the hour.
+  Operators must log in to fix a broken cluster. If the identity provider or its ingress runs in that cluster, login
+  fails, and existing tokens soon expire.
 
-  Let the identity provider run elsewhere, or keep a client certificate for emergencies that somebody has tried, and ignore the rule with that reason.
+  Run the identity provider elsewhere. Alternatively, keep a tested client certificate for emergencies and suppress the
+  finding with that reason.
 links:
   - https://kubernetes.io/docs/reference/access-authn-authz/authentication/#openid-connect-tokens
-help: host the identity provider outside the cluster that it guards, or keep a tested client certificate for emergencies
+help: host the identity provider elsewhere, or keep a tested emergency client certificate
 formerly: [apiserver-login-depends-on-cluster]
 
 examples:
@@ -61,7 +62,7 @@ examples:
       metadata: { name: prod.example.com }
       spec: { kubeAPIServer: { oidcIssuerURL: "https://login.example-idp.com/ops" } }
     - |
-      # Its name is not one of the login's.
+      # The host does not match the issuer.
       apiVersion: kubeadm.k8s.io/v1beta3
       kind: ClusterConfiguration
       controlPlaneEndpoint: api.example.com:6443

@@ -1,18 +1,19 @@
-summary: The API server, SSH or the ports of the nodes are open to the whole internet
+summary: API server, SSH or NodePorts are exposed to the internet
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  An address in `0.0.0.0/0` is found by scanners within minutes, and from then on every hole in the API server or sshd, and every token that leaked, is one
-  request away. Most clusters are only talked to from an office, a VPN and a CI.
+  Scanners find an endpoint that is open to `0.0.0.0/0` within minutes. Anyone can then exploit a vulnerability in the
+  API server or sshd, or use a leaked token. Most clusters need access only from an office, a VPN and CI.
 
-  A definition that lists no addresses gets its provider's default, which is everybody; since a firewall elsewhere may say otherwise, that is advice.
+  Without an address list, providers allow all addresses. This has severity `info`, because a separate firewall might
+  restrict access.
 links:
   - https://kops.sigs.k8s.io/cluster_spec/#api
   - https://eksctl.io/usage/vpc-cluster-access/
 target: object
 message: "{key} lets everybody in"
-help: list the addresses of offices, VPN and CI, or use a private endpoint
+help: allow only office, VPN and CI addresses, or use a private endpoint
 cases:
   kops-api:
     kinds: [kops.k8s.io/Cluster]

@@ -1,17 +1,19 @@
-summary: The API server lets requests run long, or takes tokens longer than it has to
+summary: API server timeout or token setting is unsafe
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  A request that may run for an hour holds memory and a connection for an hour; a few of them are an attack. With
-  `--service-account-lookup=false` the token of a deleted service account stays valid until it expires. With
-  `--service-account-extend-token-expiration` the API server makes the hourly tokens of pods valid for a year, for old clients that do not read them
-  again. That is the default, so that an absent flag is only reported when the parameter `strict` is true.
+  The rule checks three API server flags:
+
+  - A long `--request-timeout` lets a few slow requests hold memory and connections.
+  - With `--service-account-lookup=false`, the token of a deleted ServiceAccount stays valid until it expires.
+  - `--service-account-extend-token-expiration` makes hourly pod tokens valid for a year, for old clients that do not
+    reload them. This is the default, so a missing flag is reported only if the `strict` parameter is true.
 links:
   - https://kubernetes.io/docs/reference/command-line-tools-reference/kube-apiserver/
 params:
   strict: false
-help: leave `--request-timeout` at a minute, delete `--service-account-lookup`, and set `--service-account-extend-token-expiration=false`
+help: keep `--request-timeout` at `1m`, remove `--service-account-lookup`, and set `--service-account-extend-token-expiration=false`
 cases:
   request-timeout: {}
   service-account-lookup: {}

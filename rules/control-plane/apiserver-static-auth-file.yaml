@@ -1,20 +1,20 @@
-summary: The API server takes passwords or tokens from a file
+summary: API server reads passwords or tokens from a file
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  `--token-auth-file` names a file with tokens in clear text. They never expire, everybody who reads the file on a control-plane node is
-  whoever it names, and the API server reads it once, at start: a token that leaked stays valid until the next restart. `--basic-auth-file`,
-  the same with passwords, was removed in Kubernetes 1.19; a newer API server does not start with it.
+  `--token-auth-file` refers to a file of plain-text tokens that never expire. Anyone who can read the file can
+  impersonate its users. The API server reads it only at startup, so revoking a token requires a restart. Kubernetes
+  1.19 removed `--basic-auth-file`, the equivalent for passwords, and does not start with it.
 
-  Let people log in through OpenID Connect or client certificates, and programs with tokens of service accounts.
+  Use OpenID Connect or client certificates for users, and ServiceAccount tokens for applications.
 links:
   - https://kubernetes.io/docs/reference/access-authn-authz/authentication/#static-token-file
 
 target: component
 when: { self: { properties: { program: { const: kube-apiserver } } } }
 message: "`{name}` knows its users from a file: `{key}` is `{value}`"
-help: delete the flag, and let users log in through OpenID Connect (`--oidc-issuer-url`, `--authentication-config`)
+help: remove the flag and use OpenID Connect (`--oidc-issuer-url`, `--authentication-config`)
 cases:
   basic:
     assert: { properties: { settings: { properties: { basic-auth-file: { const: "" } } } } }

@@ -1,21 +1,22 @@
-summary: An audit policy leaves out what matters, or writes down what must not be
+summary: Audit policy omits key requests or logs Secrets
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  A policy is read from the top, and the first rule that fits a request counts. A good one leaves a trace (`Metadata`) of everybody who reads Secrets,
-  changes workloads, or opens a shell in a pod, and never writes the body of a request for Secrets, since the log then holds them in clear text.
+  The first policy rule that matches a request sets its audit level. A policy should log at least `Metadata` for reading
+  Secrets, changing workloads and opening a shell in a pod. It must not log the bodies of Secret requests, because the
+  log would contain the Secrets in plain text.
 links:
   - https://kubernetes.io/docs/tasks/debug/debug-cluster/audit/
 target: object
 kinds: [audit.k8s.io/Policy]
-help: "end the policy with a rule that has nothing but `level: Metadata`"
+help: "end the policy with a catch-all rule: `level: Metadata`"
 cases:
   empty: {}
   secrets: {}
   workloads: {}
   exec: {}
-  secret-body: { help: let the level be `Metadata` }
+  secret-body: { help: "set `level: Metadata`" }
 peers:
   kics: ['1828a670-5957-4bc5-9974-47da228f75e2']
   kubescape: [C-0161]

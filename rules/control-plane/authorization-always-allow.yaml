@@ -1,14 +1,15 @@
-summary: The API server or the kubelet allows every request
+summary: API server or kubelet authorizes every request
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  With the mode `AlwaysAllow` nobody asks what somebody may do: at the API server every user is an administrator, at the kubelet everybody who has
-  logged in, anonymous users included, may run commands in every container of the node. The other modes in the list do not help: one yes is enough.
+  `AlwaysAllow` disables authorization. On the API server, every user is an administrator. On the kubelet, every
+  accepted user, including anonymous users, can run commands in all containers on the node. Other modes in the list do
+  not help, because one approval is enough.
 links:
   - https://kubernetes.io/docs/reference/access-authn-authz/authorization/
   - https://kubernetes.io/docs/reference/access-authn-authz/kubelet-authn-authz/
-help: let `--authorization-mode` be `Node,RBAC` at the API server, and `authorization.mode` be `Webhook` at the kubelet
+help: "set `--authorization-mode=Node,RBAC` (API server) or `authorization.mode: Webhook` (kubelet)"
 cases:
   apiserver: {}
   kubelet: {}

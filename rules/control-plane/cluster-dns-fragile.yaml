@@ -1,20 +1,20 @@
-summary: The DNS of the cluster stands on one pod, or on one node, or is evicted first
+summary: Cluster DNS is not highly available
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  Every connection begins with a name, so that without CoreDNS nothing finds anything, whatever the replicas of the application. One pod restarts with
-  every update and every drained node; several on one node go together; and without a priority class they are evicted like any batch job when the
-  node is full.
+  Almost every connection starts with a DNS lookup, so a CoreDNS outage affects all applications. A single pod is
+  interrupted by updates and node drains. Replicas on one node fail together. Without a priority class, they are evicted
+  like any other pod when the node is full.
 
-  Of a release of CoreDNS' chart that nobody rendered, the values are read (`replicaCount`, `priorityClassName`).
-
-  Only the DNS of the cluster is asked, known by the label `k8s-app: kube-dns` or its name in `kube-system`; a CoreDNS for other zones is an application.
+  The rule identifies cluster DNS by the label `k8s-app: kube-dns` or by its name in `kube-system`. It skips CoreDNS
+  servers for other zones. For an unrendered CoreDNS chart, it reads `replicaCount` and `priorityClassName` from the
+  values.
 links:
   - https://kubernetes.io/docs/tasks/administer-cluster/dns-custom-nameservers/
   - https://kubernetes.io/docs/tasks/administer-cluster/dns-horizontal-autoscaling/
 help: |
-  run at least two, on different nodes, and keep them:
+  run at least two replicas on different nodes, with a priority class:
   spec:
     replicas: 2
     template:
@@ -68,7 +68,7 @@ examples:
           #             ^ one pod answers every name of the cluster: while it restarts, nothing is found
   good:
     - |
-      # Values of the chart: two pods that stay; an autoscaler that decides; a server for zones outside; values that are elsewhere.
+      # Chart values: two replicas with a priority, an autoscaler, a server for external zones, and values defined elsewhere.
       apiVersion: helm.toolkit.fluxcd.io/v2
       kind: HelmRelease
       metadata: { name: coredns, namespace: kube-system }
@@ -112,7 +112,7 @@ examples:
               - { maxSkew: 1, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: DoNotSchedule, labelSelector: { matchLabels: { k8s-app: kube-dns } } }
             containers: [{ name: coredns, image: "registry.k8s.io/coredns/coredns:v1.12.1" }]
     - |
-      # A server for zones outside.
+      # A server for external zones.
       apiVersion: apps/v1
       kind: Deployment
       metadata: { name: public-zones, namespace: dns }

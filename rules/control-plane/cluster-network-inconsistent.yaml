@@ -1,17 +1,18 @@
-summary: Ranges of addresses of a cluster overlap, or do not fit each other
+summary: Cluster address ranges overlap or do not match
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  A cluster has ranges for pods, for Services and for nodes, and they are written in several places: the installer's definition, the network plugin, the
-  kubelet, kube-proxy, the pool of a load balancer. Where two overlap, some addresses lead to the wrong thing, now and then. Where the network plugin has another range
-  than the cluster, routes and policies miss. Where `clusterDNS` is no address of a Service, no pod resolves a name.
+  The pod, Service and node ranges are configured in the installer, network plugin, kubelet, kube-proxy and load
+  balancer pools. If two ranges overlap, some traffic reaches the wrong destination. If the network plugin uses a
+  different range than the cluster, routes and policies do not match. If `clusterDNS` is outside the Service range, pods
+  cannot resolve names.
 
-  Ranges are only compared within one set, and not at all where a set defines several clusters. NodeLocal DNSCache and the DNS of a Talos host
-  (`169.254.0.0/16`) are fine.
+  Ranges are compared within one file set, unless it defines several clusters. NodeLocal DNSCache and Talos host DNS
+  (`169.254.0.0/16`) are accepted.
 links:
   - https://kubernetes.io/docs/concepts/cluster-administration/networking/
-help: write the same ranges everywhere, and keep pods, Services and nodes apart
+help: use the same, non-overlapping pod, Service and node ranges everywhere
 cases:
   overlap: {}
   plugin: {}
@@ -43,7 +44,7 @@ examples:
       clusterDNS: [10.43.0.10]
       #^^^^^^^^^ pods ask a DNS server at an address that no Service can have: `10.43.0.10` and `10.96.0.0/12`
     - |
-      # A configuration of k3s.
+      # A k3s configuration.
       cluster-init: true
       cluster-cidr: 10.0.0.0/8
       #             ---------- the other range

@@ -1,12 +1,13 @@
-summary: A component of the control plane listens on every address of its node
+summary: Control-plane component listens on all addresses
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  The controller manager and the scheduler serve health and metrics; nobody outside the node needs them, except a Prometheus that scrapes them. The flag's
-  default is every address; kubeadm sets `127.0.0.1`. kube-proxy serves its metrics without TLS and without a login.
+  The controller manager and scheduler serve health and metrics endpoints. Outside the node, only Prometheus needs them.
+  They listen on all addresses by default, but kubeadm sets `127.0.0.1`. kube-proxy serves its metrics without TLS or
+  authentication.
 
-  Opt-in: clusters that scrape these metrics open them on purpose.
+  The rule is opt-in, because clusters that scrape these metrics expose them on purpose.
 links:
   - https://kubernetes.io/docs/reference/command-line-tools-reference/kube-controller-manager/
 help: set `--bind-address=127.0.0.1`; for kube-proxy, `metricsBindAddress`

@@ -1,10 +1,10 @@
-summary: A component of the control plane serves profiles of itself
+summary: Control-plane component has profiling enabled
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  Profiling is on by default: `/debug/pprof` shows the memory and the calls of the program to everybody who may read it, and taking a profile costs time.
-  The endpoints ask for a login, so this is hardening, not a hole; it is opt-in.
+  Profiling is on by default. `/debug/pprof` reveals the component's memory use and call stacks, and taking a profile
+  costs CPU time. The endpoints require authentication, so this is a hardening measure and the rule is opt-in.
 links:
   - https://kubernetes.io/docs/reference/command-line-tools-reference/kube-scheduler/
 help: set `--profiling=false`
@@ -54,7 +54,7 @@ examples:
             image: registry.k8s.io/kube-scheduler:v1.34.2
             command: [kube-scheduler, --profiling, "false"]
     - |
-      # Its file may say so.
+      # The configuration file might disable profiling.
       apiVersion: v1
       kind: Pod
       metadata: { name: kube-scheduler, namespace: kube-system }

@@ -1,16 +1,16 @@
-summary: A component offers a weak cipher suite, or an old version of TLS
+summary: Component allows a weak cipher suite or old TLS version
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  The suites without an ephemeral key exchange have no forward secrecy: who records the traffic today and gets the key tomorrow reads all of it. RC4, 3DES and
-  CBC with SHA256 have been broken in practice. TLS 1.0 and 1.1 are forbidden by RFC 8996.
+  Cipher suites without an ephemeral key exchange have no forward secrecy: an attacker who later obtains the key can
+  decrypt recorded traffic. RC4, 3DES and CBC with SHA256 have practical attacks. RFC 8996 forbids TLS 1.0 and 1.1.
 
-  Where nothing is said, Go offers good suites. The CIS Benchmark wants a list all the same: case `absent`.
+  Go's default suites are safe, but the CIS Benchmark requires an explicit list (case `absent`).
 links:
   - https://www.rfc-editor.org/rfc/rfc8996
   - https://kubernetes.io/docs/reference/command-line-tools-reference/kube-apiserver/
-help: keep suites with `ECDHE` and `GCM` or `CHACHA20_POLY1305`, and versions from `VersionTLS12`
+help: use `ECDHE` suites with `GCM` or `CHACHA20_POLY1305`, and `VersionTLS12` or later
 cases:
   cipher-suite: {}
   version: {}

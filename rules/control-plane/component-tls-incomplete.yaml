@@ -1,14 +1,15 @@
-summary: A component lacks a certificate, key or authority for one of its connections
+summary: Component lacks a TLS certificate, key or CA
 severity: warning
 default: opt-in
 since: 0.1.0
 docs: |
-  The API server speaks to etcd and to every kubelet, and is spoken to by everything else. A connection without a certificate authority is one that
-  does not know whom it talks to; one without a client certificate is one that the other side cannot tell from a stranger.
+  The API server connects to etcd and every kubelet, and all other components connect to it. Without a certificate
+  authority (CA), a component cannot verify its peer. Without a client certificate, the peer cannot verify the
+  component.
 
-  kubeadm and its like set most of these; `--kubelet-certificate-authority` they leave out, since kubelets sign their own serving certificates until
-  `serverTLSBootstrap` is on. That is why the rule is opt-in. In an excerpt, a command line of a few settings that shows one of these, the others
-  are not asked for.
+  Installers such as kubeadm set most of these flags. They omit `--kubelet-certificate-authority`, because kubelets use
+  self-signed serving certificates unless `serverTLSBootstrap` is on. The rule is therefore opt-in. A short command line
+  with one of these flags is treated as an excerpt, and the other flags are not required.
 links:
   - https://kubernetes.io/docs/setup/best-practices/certificates/
 help: set the flag to a file that the pod mounts
@@ -96,7 +97,7 @@ examples:
             image: registry.k8s.io/kube-controller-manager:v1.34.2
             command: [kube-controller-manager, --service-account-private-key-file=/pki/sa.key]
     - |
-      # kubeadm sets what is not here.
+      # kubeadm sets the remaining flags.
       apiVersion: kubeadm.k8s.io/v1beta4
       kind: ClusterConfiguration
       controlPlaneEndpoint: api.example.com:6443

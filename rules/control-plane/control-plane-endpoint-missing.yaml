@@ -1,20 +1,20 @@
-summary: kubeadm is given no address for the control plane as a whole
+summary: kubeadm configuration has no `controlPlaneEndpoint`
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  Without `controlPlaneEndpoint` kubeadm writes the address of the first machine into every kubeconfig, certificate and kubelet. A second control-plane node
-  cannot join then, and the first can never be replaced; the value cannot be changed afterwards.
+  Without `controlPlaneEndpoint`, kubeadm writes the first machine's address into every kubeconfig, certificate and
+  kubelet. You then cannot add a second control-plane node or replace the first. The value cannot be changed later.
 
-  Set it to a name even if there is one machine now. `--control-plane-endpoint` on the command line does the same and is not seen here; Cluster API
-  sets it by itself, so that its kinds are not asked.
+  Set it to a DNS name, even if you have only one machine. The rule cannot see `--control-plane-endpoint` on the command
+  line. It skips Cluster API, which sets the endpoint automatically.
 links:
   - https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/create-cluster-kubeadm/#considerations-about-apiserver-advertise-address-and-controlplaneendpoint
 target: object
 kinds: [kubeadm.k8s.io/ClusterConfiguration]
 message: no second control-plane node can ever join, for want of a `controlPlaneEndpoint`
 help: |
-  give the control plane a name:
+  set a DNS name for the control plane:
   controlPlaneEndpoint: k8s-api.example.com:6443
 assert: { required: [controlPlaneEndpoint] }
 formerly: [kubeadm-without-control-plane-endpoint]

@@ -1,17 +1,18 @@
-summary: The control plane has one, two, or an even number of members
+summary: Control plane has one member or an even number
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  etcd goes on as long as more than half of its members do, and runs beside the API servers unless the definition says otherwise. One member means that scheduling, scaling and recovery stop with one machine, and that every
-  upgrade is an outage. Two are worse than one: both are needed. Four survive no more failures than three, and have more machines that can fail.
+  etcd needs a majority of its members, and by default it runs on the control-plane nodes. With one member, each upgrade
+  or machine failure stops scheduling, scaling and recovery. Two members are worse, because both must be up. Four
+  tolerate only as many failures as three.
 
-  One member is a warning, since devices at the edge and clusters to try things out have no more on purpose, and an error where the definition has three
-  workers or more, or the configuration says that the cluster serves users (`role: production`).
+  A single member is a warning, because it is common in edge and test clusters. It is an error if the cluster has at
+  least three workers or the configuration sets `role: production`.
 links:
   - https://etcd.io/docs/v3.6/faq/#why-an-odd-number-of-cluster-members
   - https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/ha-topology/
-help: give the control plane three members, each in a zone of its own
+help: run three control-plane members in separate zones
 cases:
   single: {}
   two: {}
@@ -63,7 +64,7 @@ examples:
         kubeadmConfigSpec: {}
     - path: inventory/prod/inventory.ini
       text: |
-        # An inventory of kubespray; etcd runs beside the API servers.
+        # A kubespray inventory with etcd on the control-plane nodes.
         [all]
         node1 ansible_host=10.0.0.1 ip=10.0.0.1
         node2 ansible_host=10.0.0.2 ip=10.0.0.2
@@ -93,13 +94,13 @@ examples:
       metadata: { name: prod }
       spec: { replicas: 3, version: v1.33.4 }
     - |
-      # A substitution decides.
+      # The value is a variable.
       apiVersion: controlplane.cluster.x-k8s.io/v1beta1
       kind: RKE2ControlPlane
       metadata: { name: prod }
       spec: { replicas: "${CONTROL_PLANE_MACHINE_COUNT}" }
     - |
-      # A patch of a control plane: what is whole says its version.
+      # A control plane without a version is a patch.
       apiVersion: controlplane.cluster.x-k8s.io/v1beta1
       kind: KubeadmControlPlane
       metadata: { name: prod }

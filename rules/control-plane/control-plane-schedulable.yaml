@@ -1,18 +1,18 @@
-summary: Applications may run on the nodes of the control plane
+summary: Applications can run on control-plane nodes
 severity: warning
 default: opt-in
 since: 0.1.0
 docs: |
-  etcd is only as fast as the disk that it shares, and the API server only as safe as the memory of its node. An application beside them takes both away with its next
-  leak. The taint of control-plane nodes keeps applications off; this rule finds where a definition takes the taint away, and applications that tolerate it.
+  Applications on a control-plane node compete with etcd for disk and with the API server for memory. The control-plane
+  taint keeps them away. The rule reports cluster definitions that remove the taint, and applications that tolerate it.
 
-  What chooses nodes of the control plane by their label runs nowhere else (case `pinned`), unless it reads their files or network, as copies of etcd do.
-
-  Clusters of three machines run everything everywhere on purpose: where no worker is defined it is advice. Programs of the platform, known by their role,
-  namespace or name, belong there.
+  - Case `pinned` reports workloads that select control-plane nodes by label. It skips those that use the node's files
+    or network, such as etcd backups.
+  - If no workers are defined, the severity is `info`. Three-node clusters often run everything on every node.
+  - Platform components, identified by role, namespace or name, are not reported.
 links:
   - https://kubernetes.io/docs/concepts/scheduling-eviction/taint-and-toleration/
-help: keep the taint of the control plane, and delete the toleration
+help: keep the control-plane taint and remove the toleration
 cases:
   untainted: {}
   tolerated: {}
@@ -35,7 +35,7 @@ examples:
       #                   ^^^^^^ `shop` may run beside the control plane
             containers: [{ name: shop, image: "registry.example/shop:1.4.2" }]
     - |
-      # A machine configuration of Talos.
+      # A Talos machine configuration.
       machine: { type: controlplane }
       cluster:
         allowSchedulingOnControlPlanes: true
@@ -69,7 +69,7 @@ examples:
             containers: [{ name: shop, image: "registry.example/shop:1.4.2" }]
   good:
     - |
-      # Copies of etcd are made where etcd is.
+      # etcd backups must run on the etcd nodes.
       apiVersion: batch/v1
       kind: CronJob
       metadata: { name: etcd-backup, namespace: kube-system }
@@ -95,7 +95,7 @@ examples:
             tolerations: [{ key: gpu, operator: Exists, effect: NoSchedule }]
             containers: [{ name: shop, image: "registry.example/shop:1.4.2" }]
     - |
-      # A program of the platform.
+      # A platform component.
       apiVersion: apps/v1
       kind: Deployment
       metadata: { name: capi-controller-manager, namespace: capi-system }

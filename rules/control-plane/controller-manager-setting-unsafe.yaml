@@ -1,11 +1,14 @@
-summary: A setting of the controller manager is not what hardens a cluster
+summary: Controller manager setting is not hardened
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  `--use-service-account-credentials` gives every controller an account of its own, with the roles it needs, instead of one that may do everything.
-  `--root-ca-file` goes into every namespace as the ConfigMap that pods verify the API server with. `--terminated-pod-gc-threshold` is how many pods that have
-  ended are kept, 12500 by default; 0 keeps all.
+  The rule checks three controller manager flags:
+
+  - `--use-service-account-credentials` gives each controller its own ServiceAccount with minimal roles, instead of one
+    with full access.
+  - `--root-ca-file` is published as a ConfigMap in every namespace. Pods use it to verify the API server.
+  - `--terminated-pod-gc-threshold` limits how many terminated pods are kept. The default is 12500, and 0 keeps all.
 links:
   - https://kubernetes.io/docs/reference/command-line-tools-reference/kube-controller-manager/
 help: set `--use-service-account-credentials=true` and `--root-ca-file`, and a `--terminated-pod-gc-threshold` above 0

@@ -1,18 +1,23 @@
-summary: The cluster's DNS lacks a plugin, asks itself, or has one that is gone
+summary: Corefile has a missing, removed or looping plugin
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  A Corefile that works on the first day may still hurt later: without `ready` and `health` the probes of the Deployment have nothing to ask, without `errors`
-  nobody sees why names fail, without `cache` every lookup goes out, without `loop` a resolver that points back at the cluster takes the nodes down,
-  and without `reload` a change is only read at the next restart. A `forward` to the cluster's own DNS asks itself until memory runs out, and a plugin that
-  CoreDNS no longer has keeps it from starting.
+  The cluster's Corefile needs these plugins:
 
-  Only the block that serves the cluster is judged, not those of other zones, and nothing is called missing where another file is imported.
+  - `ready` and `health` answer the Deployment's probes.
+  - `errors` logs why lookups fail.
+  - `cache` avoids sending every lookup upstream.
+  - `loop` detects a resolver that points back at the cluster.
+  - `reload` applies changes without a restart.
+
+  A `forward` to the cluster's own DNS loops until memory runs out. A removed plugin stops CoreDNS from starting.
+
+  Only the server block for the cluster is checked. If it imports another file, missing plugins are not reported.
 links:
   - https://kubernetes.io/docs/tasks/administer-cluster/dns-custom-nameservers/
   - https://coredns.io/plugins/
-help: start from the Corefile of kubeadm, and add what is missing
+help: compare with kubeadm's default Corefile and add the missing plugins
 cases:
   missing: {}
   removed: {}
@@ -70,12 +75,12 @@ examples:
               loop
               reload
           }
-          # A zone of its own.
+          # A separate zone.
           corp.example:53 {
               forward . 10.1.1.1
           }
     - |
-      # What is imported is not known.
+      # The imported file is unknown.
       apiVersion: v1
       kind: ConfigMap
       metadata: { name: coredns, namespace: kube-system }
@@ -86,7 +91,7 @@ examples:
               kubernetes cluster.local
           }
     - |
-      # Not the cluster's.
+      # Not the cluster DNS.
       apiVersion: v1
       kind: ConfigMap
       metadata: { name: coredns, namespace: public-dns }

@@ -1,12 +1,13 @@
-summary: A server of k3s keeps its cluster in a file of SQLite
+summary: k3s server stores the cluster in SQLite
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  Without `cluster-init` or `datastore-endpoint` the first server of k3s writes the whole cluster into one SQLite file on its own disk. No second server
-  can join, snapshots of etcd do not exist, and a broken disk is a lost cluster. Changing later means building anew or stopping the server to convert.
+  Without `cluster-init` or `datastore-endpoint`, the first k3s server stores the cluster in a local SQLite file. No
+  second server can join, there are no etcd snapshots, and a disk failure loses the cluster. To change this later, you
+  must rebuild or stop the server to convert it.
 
-  A device at the edge that is alone on purpose may keep it: ignore the rule there.
+  For an intentionally standalone edge device, suppress the finding.
 links:
   - https://docs.k3s.io/datastore
 help: |
@@ -35,7 +36,7 @@ examples:
       tls-san: [rke2.example.com]
       disable: [rke2-ingress-nginx]
     - |
-      # An agent, which keeps nothing.
+      # An agent has no datastore.
       server: https://k3s.example.com:6443
       token: ${TOKEN}
       node-taint: ["gpu=true:NoSchedule"]

@@ -1,12 +1,13 @@
-summary: An EncryptionConfiguration leaves Secrets readable, or encrypts them weakly
+summary: EncryptionConfiguration is weak or omits Secrets
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  The first provider of a list encrypts what is written from now on; the others only read what was written before. With `identity` first nothing is
-  encrypted at all, which is right for one hour while encryption is being removed. A configuration that does not name `secrets` does not touch them.
+  The first provider in the list encrypts new data. The others only decrypt existing data. If `identity` is first,
+  nothing is encrypted, which is correct only while you remove encryption. A configuration that does not list `secrets`
+  leaves them unencrypted.
 
-  `aesgcm` is only safe while somebody rotates its key every 200,000 writes, and version 1 of the KMS protocol is off since Kubernetes 1.29.
+  `aesgcm` is safe only if you rotate its key every 200,000 writes. KMS v1 is disabled since Kubernetes 1.29.
 links:
   - https://kubernetes.io/docs/tasks/administer-cluster/encrypt-data/
 target: object

@@ -1,19 +1,19 @@
-summary: etcd signs its own certificates
+summary: etcd uses self-signed certificates
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  With `--auto-tls` or `--peer-auto-tls` etcd encrypts with a certificate that it makes up at start. Nobody can verify it, so that who can stand
-  between two members, or between etcd and the API server, reads and changes everything that the cluster knows, Secrets first.
+  With `--auto-tls` or `--peer-auto-tls`, etcd generates a certificate at startup that peers cannot verify. An attacker
+  between two members, or between etcd and the API server, can read and change all data, including Secrets.
 
-  Give it certificates of an authority of its own, as kubeadm does.
+  Use certificates from a dedicated certificate authority, as kubeadm does.
 links:
   - https://etcd.io/docs/v3.6/op-guide/security/
 
 target: component
 when: { self: { properties: { program: { const: etcd } } } }
 message: "`{name}` signs its own certificate: `{key}` is `{value}`"
-help: delete the flag, and set `--cert-file`, `--key-file` and `--trusted-ca-file`, or their `--peer-` forms
+help: replace the flag with `--cert-file`, `--key-file` and `--trusted-ca-file`, or their `--peer-` forms
 cases:
   client:
     assert: { properties: { settings: { properties: { auto-tls: { not: { enum: [true, 1, t, T] } } } } } }
@@ -71,7 +71,7 @@ examples:
             image: registry.k8s.io/etcd:3.6.5-0
             command: [etcd, --cert-file=/pki/server.crt, --key-file=/pki/server.key, --auto-tls=false]
     - |
-      # A flag counts more than its variable.
+      # A flag takes precedence over its variable.
       apiVersion: v1
       kind: Pod
       metadata: { name: etcd }

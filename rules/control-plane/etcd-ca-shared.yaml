@@ -1,15 +1,15 @@
-summary: etcd trusts the authority of the API server's clients
+summary: etcd trusts the API server's client CA
 severity: warning
 default: opt-in
 since: 0.1.0
 docs: |
-  etcd lets everybody in who shows a certificate of its `--trusted-ca-file`. If that is the authority which signs the certificates of users and kubelets,
-  every one of them is a key to the whole database, past all roles and bindings.
+  etcd accepts any certificate signed by its `--trusted-ca-file`. If that certificate authority (CA) also signs user and
+  kubelet certificates, each of them gives full database access and bypasses RBAC.
 
-  Give etcd an authority of its own, which signs for the API server and for members and nobody else.
+  Give etcd a dedicated CA that signs only for the API server and the etcd members.
 links:
   - https://kubernetes.io/docs/setup/best-practices/certificates/
-help: point `--trusted-ca-file` at an authority of etcd's own, and `--etcd-cafile` of the API server with it
+help: use a dedicated CA for `--trusted-ca-file` and the API server's `--etcd-cafile`
 peers:
   kics: [cb7e695d-6a85-495c-b15f-23aed2519303]
   kubescape: [C-0159]
@@ -74,7 +74,7 @@ examples:
             image: registry.k8s.io/kube-apiserver:v1.34.2
             command: [kube-apiserver, --client-ca-file=/pki/ca.crt]
     - |
-      # An etcd alone.
+      # etcd without an API server.
       apiVersion: v1
       kind: Pod
       metadata: { name: etcd }

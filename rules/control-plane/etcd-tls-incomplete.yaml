@@ -1,12 +1,13 @@
-summary: etcd serves clients or peers without certificates, or does not ask for theirs
+summary: etcd does not enforce mutual TLS
 severity: warning
 default: opt-in
 since: 0.1.0
 docs: |
-  etcd holds everything that the cluster knows, Secrets included, and asks nobody for a password: its only lock is mutual TLS. Without
-  `--client-cert-auth` everybody who reaches port 2379 reads and writes all of it; without the `--peer-` flags everybody who reaches 2380 joins.
+  etcd stores all cluster data, including Secrets, and mutual TLS is its only protection. Without `--client-cert-auth`,
+  anyone who reaches port 2379 can read and write everything. Without the `--peer-` flags, anyone who reaches port 2380
+  can join.
 
-  Opt-in: an etcd that some application keeps for itself inside a pod, on localhost, needs none of it.
+  The rule is opt-in, because an application's private etcd on localhost does not need TLS.
 links:
   - https://etcd.io/docs/v3.6/op-guide/security/
 help: set `--cert-file`, `--key-file`, `--trusted-ca-file`, `--client-cert-auth` and their `--peer-` forms
@@ -84,7 +85,7 @@ examples:
             image: quay.io/coreos/etcd:v3.6.5
             command: [etcd, "--listen-client-urls=http://127.0.0.1:2379", "--listen-peer-urls=http://localhost:2380"]
     - |
-      # It asks etcd, and is not etcd.
+      # An etcd client, not a server.
       apiVersion: v1
       kind: Pod
       metadata: { name: backup }

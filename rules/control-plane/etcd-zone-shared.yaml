@@ -1,15 +1,16 @@
-summary: Most members of etcd stand in one zone
+summary: Most etcd members are in one zone
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  Three members in one zone survive a broken machine, and not a broken zone; two of three in one zone neither: when the zone goes, so does the quorum, and
-  with it every API server, those in healthy zones included. An instance group with one zone for each member costs nothing more.
+  If a majority of members is in one zone, a zone outage breaks the quorum. All API servers then stop, including those
+  in healthy zones. Give each member an instance group in a different zone.
 
-  kops pins each member's volume to a zone, so that the definition says for certain where they stand. Where it has subnets in one zone only this is advice.
+  The rule checks kops, which pins each member's volume to a zone. If the cluster has subnets in only one zone, the
+  severity is `info`.
 links:
   - https://kops.sigs.k8s.io/operations/high_availability/
-help: let each member's instance group have a subnet in a zone of its own
+help: give each member's instance group a subnet in a different zone
 formerly: [etcd-members-share-zone]
 
 examples:
@@ -63,7 +64,7 @@ examples:
       spec: { role: ControlPlane, minSize: 3, subnets: [fsn] }
   good:
     - |
-      # Groups of a region: the cloud decides.
+      # For regional groups, the cloud provider picks the zone.
       apiVersion: kops.k8s.io/v1alpha2
       kind: Cluster
       metadata: { name: prod.example.com }

@@ -1,18 +1,18 @@
-summary: The certificates of a kubelet are not replaced before they expire
+summary: Kubelet certificate rotation is disabled
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  A kubelet's client certificate is valid for a year. With `rotateCertificates: false` nobody asks for the next one, and a year after the installation the
-  node stops being ready, often all nodes on one day. The flag's default is true.
+  A kubelet's client certificate is valid for one year. With `rotateCertificates: false`, it is not renewed. A year
+  after installation, nodes become NotReady, often all on the same day.
 links:
   - https://kubernetes.io/docs/tasks/tls/certificate-rotation/
 help: |
-  let it ask for the next one in time:
+  enable certificate rotation:
   rotateCertificates: true
 cases:
   client: {}
-  server: { help: delete the feature gate }
+  server: { help: "remove the feature gate" }
 peers:
   trivy: [KCV-0038, KCV-0090, KCV-0091]
   checkov: [CKV_K8S_112, CKV_K8S_149]
@@ -46,6 +46,6 @@ examples:
       rotateCertificates: true
       featureGates: { RotateKubeletServerCertificate: true }
     - |
-      # A configuration of RKE2, which rotates by itself.
+      # RKE2 rotates certificates automatically.
       token: ${TOKEN}
       kubelet-arg: [max-pods=200]

@@ -1,18 +1,18 @@
-summary: The kubelet evicts pods too late, or does not start for what it is told of evictions
+summary: Kubelet eviction thresholds are incomplete or invalid
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  The kubelet evicts pods before a node runs out of memory or disk. Its default has four thresholds, and `evictionHard` replaces all of them: who sets only
-  `memory.available` has switched off the eviction for a full disk, and finds a node that cannot even write logs. `mergeDefaultEvictionSettings: true` (Kubernetes
-  1.32) keeps the others; before, list all four.
+  The kubelet evicts pods before a node runs out of memory or disk. Setting `evictionHard` replaces all four default
+  thresholds. If you set only `memory.available`, a full disk no longer triggers eviction. List all four, or set
+  `mergeDefaultEvictionSettings: true` (Kubernetes 1.32).
 
-  A soft threshold needs a grace period, without which the kubelet refuses to start. And images are only deleted in time if `imageGCHighThresholdPercent` lies
-  below the point where evictions begin.
+  The kubelet does not start if a soft threshold has no grace period. Images are cleaned up in time only if
+  `imageGCHighThresholdPercent` is below the disk usage that triggers eviction.
 links:
   - https://kubernetes.io/docs/concepts/scheduling-eviction/node-pressure-eviction/
 help: |
-  list all four, or keep the defaults beside yours:
+  list all four thresholds, or merge yours with the defaults:
   mergeDefaultEvictionSettings: true
 cases:
   partial: {}

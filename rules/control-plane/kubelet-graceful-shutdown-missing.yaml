@@ -1,17 +1,18 @@
-summary: A reboot of a node kills its pods without a word
+summary: Graceful node shutdown is disabled or invalid
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  With `shutdownGracePeriod` the kubelet holds a shutdown of its machine back until pods have ended, critical ones last. Without it a reboot kills databases in
-  the middle of a write, and their pods look alive for minutes. The part for critical pods cannot be longer than the whole, and the two ways to say it,
-  with and without priorities, exclude each other: the kubelet then does not start.
+  With `shutdownGracePeriod`, the kubelet delays a shutdown until its pods have terminated, critical pods last. Without
+  it, a reboot kills databases during writes, and their pods appear to be running for minutes. The default is 0 (off).
+  kops and Talos enable it.
 
-  The default is 0, which is off. kops and Talos switch it on.
+  The kubelet does not start if the period for critical pods exceeds the total. It also rejects combining these fields
+  with priority-based periods.
 links:
   - https://kubernetes.io/docs/concepts/cluster-administration/node-shutdown/
 help: |
-  give pods time to end:
+  give pods time to terminate:
   shutdownGracePeriod: 90s
   shutdownGracePeriodCriticalPods: 30s
 cases:
@@ -39,7 +40,7 @@ examples:
       shutdownGracePeriod: 90s
       shutdownGracePeriodCriticalPods: 30s
     - |
-      # kops switches it on.
+      # kops enables it by default.
       apiVersion: kops.k8s.io/v1alpha2
       kind: Cluster
       metadata: { name: prod.example.com }

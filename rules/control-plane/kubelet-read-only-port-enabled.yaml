@@ -1,17 +1,17 @@
-summary: The kubelet serves its read-only port, which asks nobody who they are
+summary: Kubelet serves its unauthenticated read-only port
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  On port 10255 the kubelet tells everybody who reaches the node which pods run there, with their environment as written in the manifest, and what they
-  use. A pod that was broken into finds there what to attack next.
+  Port 10255 shows the node's pods, their declared environment variables and their resource usage without
+  authentication. An attacker in one pod can use it to find the next target.
 
-  The configuration file's default is 0, which is off; the flag's is 10255, so that a kubelet with neither a file nor the flag serves it. Since kubelets are
-  rarely started from a manifest, that case is opt-in.
+  The default is 0 (off) in the configuration file, but 10255 for the flag. A kubelet with neither therefore serves the
+  port. That case is opt-in, because kubelets are rarely started from a manifest.
 links:
   - https://kubernetes.io/docs/reference/config-api/kubelet-config.v1beta1/
 help: |
-  switch it off:
+  disable the port:
   readOnlyPort: 0
 cases:
   open: {}
@@ -34,7 +34,7 @@ examples:
       #             ^^^^^ `kubelet` lets anybody read its pods and metrics: `readOnlyPort` is `10255`
       systemReserved: { memory: 512Mi }
     - |
-      # A configuration of k3s.
+      # A k3s configuration.
       cluster-init: true
       kubelet-arg:
         - read-only-port=10255
@@ -50,7 +50,7 @@ examples:
             image: registry.example/kubelet:v1.34.2
             command: [kubelet, --kubeconfig=/etc/kubeconfig]
     - |
-      # A document of Talos.
+      # A Talos document.
       apiVersion: v1alpha1
       kind: KubeletConfig
       config:

@@ -1,25 +1,25 @@
-summary: The kubelet keeps no memory for the node's own programs
+summary: Kubelet reserves no memory for system daemons
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  Without `systemReserved` and `kubeReserved` the scheduler may give pods all of a node. When they take it, the kernel kills what it finds, and what it finds
-  may be the container runtime, sshd or the kubelet itself: the node goes, and its pods crowd the next one. Reservations, together with eviction
-  thresholds, make pods the first to go.
+  Without `systemReserved` and `kubeReserved`, pods can use all of a node's memory. The kernel might then kill the
+  container runtime, sshd or the kubelet. The node fails and its pods overload the next one. Reservations and eviction
+  thresholds ensure that pods are evicted first.
 
-  Fragments of a configuration are put together on the node, so that one fragment with reservations is enough for all. Where an installer adds its own
-  (k3s, kubeadm through Cluster API), this is advice.
+  Configuration fragments are merged on the node, so one fragment with reservations is enough. If the installer adds its
+  own settings (k3s, kubeadm through Cluster API), the severity is `info`.
 links:
   - https://kubernetes.io/docs/tasks/administer-cluster/reserve-compute-resources/
 help: |
-  keep something for the node:
+  reserve resources for the node:
   systemReserved:
     memory: 512Mi
   kubeReserved:
     memory: 1Gi
 cases:
   absent: {}
-  cgroup: { help: "name the cgroup, or take the item out of `enforceNodeAllocatable`" }
+  cgroup: { help: "set the cgroup, or remove the entry from `enforceNodeAllocatable`" }
 
 examples:
   bad:
@@ -43,7 +43,7 @@ examples:
       # ^^^^^^^ the kubelet keeps no memory for the node's own programs
           kubeReserved: { cpu: 200m }
     - |
-      # A configuration of k3s.
+      # A k3s configuration.
       cluster-init: true
       kubelet-arg:
       #^^^^^^^^^^ info: the kubelet keeps nothing for the node's own programs
@@ -55,7 +55,7 @@ examples:
       systemReserved: { cpu: 200m, memory: 512Mi }
       kubeReserved: { cpu: 200m, memory: 1Gi }
       ---
-      # A fragment beside it.
+      # Another fragment of the configuration.
       apiVersion: kubelet.config.k8s.io/v1beta1
       kind: KubeletConfiguration
       maxPods: 200
@@ -63,7 +63,7 @@ examples:
       kubelet-arg:
         - system-reserved=cpu=200m,memory=1Gi
     - |
-      # A file of the machine has them.
+      # A file on the machine sets the reservations.
       apiVersion: controlplane.cluster.x-k8s.io/v1beta1
       kind: KubeadmControlPlane
       metadata: { name: prod }

@@ -1,14 +1,18 @@
-summary: A setting of the kubelet is not what hardens a node
+summary: Kubelet setting is not hardened
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  Settings that the CIS Benchmark looks at: a streaming timeout of 0 keeps idle `kubectl exec` sessions forever; `protectKernelDefaults: false` lets the kubelet
-  change sysctls of the node instead of refusing to start; a hostname override breaks the match between node and certificate; with a negative `eventRecordQPS`
-  the kubelet does not start; `podPidsLimit: -1` lets a fork bomb in one pod take the node with it.
+  The rule checks kubelet settings from the CIS Benchmark:
+
+  - A streaming timeout of 0 keeps idle `kubectl exec` sessions open forever.
+  - `protectKernelDefaults: false` lets the kubelet change the node's sysctls instead of refusing to start.
+  - A hostname override breaks the match between the node and its certificate.
+  - A negative `eventRecordQPS` stops the kubelet from starting.
+  - `podPidsLimit: -1` lets a fork bomb in one pod take down the node.
 links:
   - https://kubernetes.io/docs/reference/config-api/kubelet-config.v1beta1/
-help: delete the setting, or give it the value that the kubelet has by default
+help: remove the setting, or use the value from the CIS Benchmark
 cases:
   streaming-timeout: {}
   kernel-defaults: {}

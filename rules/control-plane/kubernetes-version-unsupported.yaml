@@ -1,19 +1,20 @@
-summary: The cluster runs a version of Kubernetes that nobody repairs any more
+summary: Cluster runs an unsupported Kubernetes version
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  A minor version of Kubernetes is repaired for fourteen months. After that a hole in it stays open, and every month more of what runs in the cluster wants a
-  newer one. Versions cannot be skipped when a control plane is raised: who waits for five goes through five.
+  Each minor version of Kubernetes gets fixes for 14 months. After that, vulnerabilities stay unpatched and add-ons drop
+  support. A control plane cannot skip minor versions, so a delayed upgrade takes more steps.
 
-  The day on which support of each version ends is that of <https://kubernetes.io/releases/>; today is the day of the run. To see what will be told on another day, set the
-  parameter `today` to it: `2027-03-01`. Providers who repair longer than that (EKS, GKE, AKS, enterprise distributions) are not looked at.
+  The rule compares today's date with the dates at <https://kubernetes.io/releases/>. To check another date, set the
+  `today` parameter, for example to `2027-03-01`.
 
-  Looked at are kops, kubeadm, Cluster API with its providers for kubeadm, RKE2, k3s and Talos, Rancher, k0s, the upgrade plans of k3s and RKE2, and Talos' own configuration.
+  It checks kops, kubeadm, Talos, Rancher, k0s, k3s and RKE2 upgrade plans, and Cluster API (kubeadm, RKE2, k3s and
+  Talos providers). It skips providers with longer support: EKS, GKE, AKS and enterprise distributions.
 links:
   - https://kubernetes.io/releases/
   - https://kubernetes.io/releases/version-skew-policy/
-help: raise the cluster to a version that is supported, one minor version after the other
+help: upgrade to a supported version, one minor version at a time
 params:
   today: ''
 examples:
@@ -41,7 +42,7 @@ examples:
           #        ^^^^^^^^^^^^ the cluster runs Kubernetes 1.28, whose support ended on 2024-10-22
           upgrade: {image: rancher/k3s-upgrade}
         ---
-        # The configuration of a machine of Talos.
+        # A Talos machine configuration.
         version: v1alpha1
         machine:
           type: controlplane
@@ -65,7 +66,7 @@ examples:
         metadata: {name: workers, namespace: clusters}
         spec: {clusterName: main, template: {spec: {clusterName: main, version: "${KUBERNETES_VERSION}"}}}
         ---
-        # Something else that is upgraded, and a version that came after this program.
+        # An upgrade of other software, and a version newer than seaworthy.
         apiVersion: upgrade.cattle.io/v1
         kind: Plan
         metadata: {name: os, namespace: system-upgrade}
@@ -77,7 +78,7 @@ examples:
         spec: {kubernetesVersion: v1.99.1+rke2r1}
     - params: {today: 2023-07-28}
       text: |
-        # The last day.
+        # The last day of support.
         apiVersion: kops.k8s.io/v1alpha2
         kind: Cluster
         metadata: {name: main.example.com}

@@ -1,15 +1,16 @@
-summary: Nobody replaces a broken machine of a Cluster API cluster
+summary: Cluster API machines have no MachineHealthCheck
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  Cluster API replaces a machine when it is told what broken means. Without a MachineHealthCheck a node that is not ready stays so until a person looks.
+  Cluster API replaces an unhealthy machine only if a MachineHealthCheck selects it. Otherwise the node stays NotReady
+  until an operator intervenes.
 
-  Only machines whose cluster is in the set are asked, and not those of a topology, which has health checks of its own. Sites with real machines often do
-  without on purpose, so the rule is opt-in.
+  The rule checks machines whose cluster is in the file set. It skips managed topologies, which define their own health
+  checks. It is opt-in, because bare-metal sites often avoid automatic replacement.
 links:
   - https://cluster-api.sigs.k8s.io/tasks/automated-machine-management/healthchecking
-help: add a MachineHealthCheck that selects these machines, with a limit on how many it replaces at once
+help: add a MachineHealthCheck for these machines, with a limit on concurrent replacements
 
 examples:
   bad:
@@ -59,7 +60,7 @@ examples:
       metadata: { name: workers }
       spec: { clusterName: prod, selector: { matchLabels: { cluster.x-k8s.io/cluster-name: prod } } }
     - |
-      # The class of a topology has its own.
+      # The topology's class defines the health checks.
       apiVersion: cluster.x-k8s.io/v1beta1
       kind: Cluster
       metadata: { name: prod }

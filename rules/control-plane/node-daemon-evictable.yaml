@@ -1,15 +1,17 @@
-summary: A daemon that every node needs may be evicted, or does not run on every node
+summary: Critical node daemon can be evicted or misses nodes
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  Network plugins, kube-proxy, CSI drivers and the DNS cache of a node are what makes a machine a node. Without a priority class the scheduler takes them away
-  for any pod of higher priority, and the kubelet evicts them when memory is short: pods then start without a network or without their volumes. A daemon
-  that does not tolerate every `NoSchedule` taint leaves tainted nodes without it, and an update that takes most of them away at once is an outage.
+  Every node needs its network plugin, kube-proxy, CSI drivers and DNS cache. Without a priority class, these daemons
+  can be preempted, or evicted under memory pressure. Pods then have no network or volumes.
+
+  A daemon that does not tolerate every `NoSchedule` taint is missing from tainted nodes. An update that replaces most
+  of its pods at the same time causes an outage.
 links:
   - https://kubernetes.io/docs/tasks/administer-cluster/guaranteed-scheduling-critical-addon-pods/
 help: |
-  keep it on every node:
+  keep the daemon running on every node:
   spec:
     template:
       spec:
@@ -19,7 +21,7 @@ help: |
 cases:
   priority: {}
   toleration: {}
-  update: { help: "let one node at a time be updated, or at most 10%" }
+  update: { help: "set `maxUnavailable` to 1, or to at most 10%" }
 
 examples:
   bad:
@@ -52,7 +54,7 @@ examples:
             tolerations: [{ operator: Exists }]
             containers: [{ name: kube-proxy, image: "registry.k8s.io/kube-proxy:v1.34.2" }]
     - |
-      # The definition of the cluster has nodes that the network does not reach.
+      # The cluster defines tainted nodes that the network plugin does not tolerate.
       apiVersion: karpenter.sh/v1
       kind: NodePool
       metadata: { name: gpu }

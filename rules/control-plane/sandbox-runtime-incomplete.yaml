@@ -1,21 +1,22 @@
-summary: Pods of a sandboxed runtime land where it is not, or reach out of it
+summary: Sandboxed runtime is bypassed or has no node selector
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  A RuntimeClass only names a handler. Without `scheduling.nodeSelector` its pods are put onto any node, and fail to start where gVisor or Kata is not
-  installed. And a pod that asks for the host's network, a host path or privileges walks out of its sandbox, or does not start at all.
+  A RuntimeClass only names a handler. Without `scheduling.nodeSelector`, its pods can be scheduled on nodes without
+  gVisor or Kata, where they fail to start. A pod that uses the host network, a host path or privileged mode either
+  bypasses the sandbox or does not start.
 
-  Nothing is said of scheduling where a daemon of the set installs the runtime on every node, or GKE does.
+  The selector is not required if GKE or a DaemonSet in the file set installs the runtime.
 links:
   - https://kubernetes.io/docs/concepts/containers/runtime-class/
 help: |
-  say where the runtime is:
+  select the nodes that have the runtime:
   scheduling:
     nodeSelector: { runtime: gvisor }
 cases:
   scheduling: {}
-  defeated: { help: "delete the field, or run the pod without the sandbox" }
+  defeated: { help: "remove the field, or run the pod without the sandbox" }
 
 examples:
   bad:

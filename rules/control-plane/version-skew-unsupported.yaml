@@ -1,18 +1,19 @@
-summary: Nodes are newer than their control plane, or too much older
+summary: Node version is too new or too old for the control plane
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  A kubelet may be as old as three minor versions before its API server (two before 1.28), and never newer. A newer one speaks of fields and versions that the
-  API server has never heard of: pods do not start, or start without what was asked for. One that is too old may not understand what it is given.
+  A kubelet must not be newer than its API server, or more than three minor versions older (two before 1.28). Outside
+  this range, they disagree about fields and API versions. Pods then fail to start, or start without some of their
+  settings.
 
-  Raise the control plane first, then the nodes, and let no node pool stay behind.
+  Upgrade the control plane first, then every node pool.
 
-  Compared are the machines of Cluster API with the control plane of their cluster, the images in one machine's configuration of Talos, and the node groups of
-  eksctl with their cluster.
+  The rule compares Cluster API machines and eksctl node groups with their control plane. For Talos, it compares the
+  images within one machine configuration.
 links:
   - https://kubernetes.io/releases/version-skew-policy/
-help: raise the control plane first, then the nodes, and keep these within three minor versions
+help: upgrade the control plane first, and keep nodes within three minor versions
 cases:
   newer: {}
   older: {}

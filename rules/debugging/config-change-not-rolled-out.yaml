@@ -1,14 +1,15 @@
-summary: A change of a ConfigMap does not reach the pods that have read it
+summary: ConfigMap change does not restart the pods that use it
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  Variables that come from a ConfigMap are read once, when the container starts. A new value is applied, everything is green, and the pods go
-  on with the old one, until some of them are restarted for another reason and the two kinds disagree.
+  A container reads environment variables from a ConfigMap only at startup. After a change, running pods keep the old
+  value. Pods that restart later get the new value, so replicas disagree.
 
-  Let a change of the content change the pod's template: a checksum of the ConfigMap in its annotations (as charts do it), a ConfigMap with
-  a hash in its name (as kustomize makes them), or a reloader that watches. Files of a mounted ConfigMap are kept up to date and are not
-  asked about; those mounted by `subPath` are another rule's.
+  Make each change update the pod template. Use a checksum annotation (as Helm charts do), a hashed ConfigMap name (as
+  kustomize does) or a reloader.
+
+  Mounted ConfigMaps update automatically and are not reported. `sub-path-config-stale` covers `subPath` mounts.
 links:
   - https://kubernetes.io/docs/concepts/configuration/configmap/#mounted-configmaps-are-updated-automatically
   - https://helm.sh/docs/howto/charts_tips_and_tricks/#automatically-roll-deployments
@@ -16,7 +17,7 @@ links:
 
 target: workload
 help: |
-  write a checksum of the ConfigMap into the template:
+  add a checksum of the ConfigMap to the pod template:
   spec:
     template:
       metadata:
@@ -46,7 +47,7 @@ examples:
                 envFrom: [{ configMapRef: { name: api-env } }]
                 #                                 ^^^^^^^ a change of ConfigMap `api-env` does not reach the pods of `api` until somebody restarts them
     - text: |
-        # One variable of it, from another file; the second time it is not said again.
+        # A single variable from a ConfigMap in another file. Only the first use is reported.
         apiVersion: apps/v1
         kind: StatefulSet
         metadata: { name: db, namespace: shop }
@@ -89,7 +90,7 @@ examples:
           spec:
             containers: [{ name: api, image: "registry.example/api:1.4.2", envFrom: [{ configMapRef: { name: api-env } }] }]
     - |
-      # Somewhere else; mounted, and so kept up to date; never changed; read by a job.
+      # ConfigMaps that are defined elsewhere, mounted, immutable, or read by a Job.
       apiVersion: apps/v1
       kind: Deployment
       metadata: { name: api }

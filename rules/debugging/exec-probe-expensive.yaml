@@ -1,25 +1,25 @@
-summary: A probe starts a program every few seconds, and that costs more than the answer is worth
+summary: Exec probe is expensive
 severity: info
 default: on
 since: 0.1.0
 docs: |
-  An `exec` probe starts a process in the container for each question, on every replica, for ever. A virtual machine or an interpreter takes
-  half a second of a core for that, as much as the program itself may be allowed to have; throttled by the CPU limit it then does not answer
-  within the second that a probe has by default, and a healthy pod is restarted under load (case `heavy`). It is told where the period is
-  below 10 seconds or the timeout below 5.
+  An `exec` probe starts a process for every check on every replica. A JVM or interpreter can need half a second of CPU
+  just to start. Under a CPU limit, it misses the default one-second timeout, and a healthy pod is restarted under load.
 
-  `curl` or `wget` to the container itself is a request that the kubelet sends without any process (case `local-request`), unless the program
-  listens on `localhost` alone. And no program needs to be started more often than every 5 seconds (case `frequent`).
+  Use `httpGet`, `grpc` or `tcpSocket`, or increase the period and timeout. Small tools such as `pg_isready` and
+  `redis-cli ping` are fine.
 
-  Ask by `httpGet`, `grpc` or `tcpSocket`, or less often and with more patience. Small programs made for this (`pg_isready`,
-  `redis-cli ping`) are fine.
+  - `heavy`: a heavy runtime has a period below 10 seconds or a timeout below 5.
+  - `local-request`: `curl` or `wget` calls the container itself. The kubelet can send this request, unless the server
+    listens only on `localhost`.
+  - `frequent`: the period is below 5 seconds.
 links:
   - https://kubernetes.io/docs/concepts/configuration/liveness-readiness-startup-probes/
   - https://kubernetes.io/docs/tasks/configure-pod-container/configure-liveness-readiness-startup-probes/
 
 target: container
 help: |
-  ask less often and more patiently:
+  increase the period and the timeout:
   livenessProbe:
     periodSeconds: 30
     timeoutSeconds: 10
@@ -27,7 +27,7 @@ cases:
   heavy: {}
   local-request:
     help: |
-      let the kubelet ask:
+      use an HTTP probe:
       livenessProbe:
         httpGet: { path: /healthz, port: 8080 }
   frequent: {}
@@ -73,7 +73,7 @@ examples:
                   #              ^ `startupProbe` of container `api` starts a program every 1 second
   good:
     - |
-      # Small programs; a large one with time; a request that needs a password or looks into the answer.
+      # Small tools, a heavy command with enough time, and requests that need a password or inspect the response.
       apiVersion: v1
       kind: Pod
       metadata: { name: db }
@@ -90,7 +90,7 @@ examples:
             readinessProbe: { exec: { command: [sh, -c, 'curl -s -u "elastic:$PASSWORD" https://localhost:9200/_cluster/health | grep -v red'] } }
             startupProbe: { exec: { command: [curl, -f, --cacert, /ca.crt, "https://localhost:9200"] } }
     - |
-      # The kubelet asks; a helper of the program's own name; not known yet.
+      # A kubelet probe, the application's own helper, and an unknown value.
       apiVersion: v1
       kind: Pod
       metadata: { name: api }

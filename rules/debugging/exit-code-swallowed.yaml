@@ -1,26 +1,27 @@
-summary: A container goes on, or ends well, when what it runs has failed
+summary: Container hides the failure of its command
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  Kubernetes knows a container by one process: when it ends, the exit code says how, and the container is started again. A script that starts
-  a server in the background and then waits for ever (`sleep infinity`, `tail -f /dev/null`) is that process instead of the server: the
-  server may be dead for weeks, and the pod is running and ready (case `kept-alive`).
+  Kubernetes detects a failure from the exit code of the container's main process. A script can hide it in two ways:
 
-  A job whose only command ends in `|| true` has always succeeded: no retry, no failed job, no alert (case `ignored`).
+  - `kept-alive`: it starts a server in the background, then runs `sleep infinity` or `tail -f /dev/null`. The pod stays
+    ready after the server dies.
+  - `ignored`: a Job's only command ends in `|| true`. The Job always succeeds, so there is no retry and no alert.
 
-  Let the server be the process: start it in the foreground, with `exec` as the last command of a script. Let a job fail when it has failed.
+  Start the server in the foreground, with `exec` as the last command of the script. Let Jobs fail when their command
+  fails.
 links:
   - https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#container-restarts
   - https://docs.docker.com/engine/containers/multi-service_container/
 
 target: container
 only: [regular]
-help: start it in the foreground, with `exec` as the last command of the script
+help: start the server in the foreground with `exec`, as the last command
 cases:
   kept-alive: {}
   ignored:
-    help: leave `|| true` out, and let the run fail
+    help: remove `|| true` so that the Job can fail
 
 examples:
   bad:
@@ -61,7 +62,7 @@ examples:
                     #                 ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ a run of container `backup` counts as a success when `gzip` has failed
   good:
     - |
-      # In the foreground; a helper in the background; nothing but waiting, for somebody to log in; a wait that ends with the server.
+      # A foreground server, a background helper, an idle debug container, and a wait that ends with the server.
       apiVersion: apps/v1
       kind: Deployment
       metadata: { name: web }
@@ -77,7 +78,7 @@ examples:
               - { name: reload, image: "registry.example/reload:1.4.2", command: [bash, -c, "sleep 10 & exec /app/reload"] }
               - { name: idle, image: "registry.example/idle:1.4.2", command: [sleep, infinity] }
     - |
-      # What may fail, before what may not; a clean-up; the last of several commands.
+      # An optional step before a required step, a cleanup, and the last of several commands.
       apiVersion: batch/v1
       kind: Job
       metadata: { name: setup }

@@ -1,15 +1,15 @@
-summary: A failed run is removed before anybody can look at it
+summary: Failed Job is deleted before it can be debugged
 severity: info
 default: on
 since: 0.1.0
 docs: |
-  The nightly job failed three days ago, and there is nothing left of it: no pod, no log, no exit code. `failedJobsHistoryLimit: 0` removes
-  a failed run at once (case `history`), and `ttlSecondsAfterFinished` removes a finished one, failed or not, after so many seconds (case
-  `ttl`, told below an hour).
+  Deleting a failed Job also deletes its pods, logs and exit codes. Keep at least one failed run, and keep finished Jobs
+  for a day.
 
-  Keep at least one failed run, and finished jobs for a day.
+  - `history`: `failedJobsHistoryLimit: 0` deletes failed runs immediately.
+  - `ttl`: `ttlSecondsAfterFinished` is less than an hour. It also applies to failed Jobs.
 
-  The jobs of hooks are passed over: they are deleted on purpose, and whoever runs them is told how they ended.
+  Hooks are skipped, because the tool that runs them reports the result.
 links:
   - https://kubernetes.io/docs/concepts/workloads/controllers/cron-jobs/#jobs-history-limits
   - https://kubernetes.io/docs/concepts/workloads/controllers/ttlafterfinished/
@@ -30,7 +30,7 @@ cases:
   ttl:
     message: "`{name}` and its logs are deleted {value} seconds after it has finished, also when it has failed"
     help: |
-      keep them for a day:
+      keep finished Jobs for a day:
       ttlSecondsAfterFinished: 86400
     assert:
       properties:
@@ -83,7 +83,7 @@ examples:
             template:
               spec: { restartPolicy: Never, containers: [{ name: invoice, image: "registry.example/invoice:1.4.2" }] }
     - |
-      # A hook; and one whose time is not known.
+      # A hook, and a Job with an unknown TTL.
       apiVersion: batch/v1
       kind: Job
       metadata:

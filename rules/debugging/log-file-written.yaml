@@ -1,18 +1,17 @@
-summary: A program writes its log to a file, where nobody looks for it
+summary: Container writes its log to a file
 severity: warning
 default: on
 since: 0.1.0
 formerly: [logs-to-files]
 docs: |
-  What a container writes to its standard output is shown by `kubectl logs` and collected from every node. What it writes to a file in the
-  container is seen by nobody: `kubectl logs` stays empty, the collector finds nothing, the file grows until the node evicts the pod for its
-  disk, and it is gone with the container, which is when somebody wants to read it (case `file`). In a folder of the node it survives, on
-  whatever node the pod happened to run (case `node`).
+  `kubectl logs` and log collectors read only standard output and standard error. Most applications log there if you set
+  the path to `-` or `/dev/stdout`, or leave it unset. Otherwise, use `/proc/1/fd/1` or a sidecar.
 
-  Log to standard output or standard error; most programs take `-`, `/dev/stdout` or no file at all. A program that cannot do better may
-  log to `/proc/1/fd/1`, or have a container beside it that reads the file from a shared volume (case `read`, told as advice).
+  - `file`: the log is inside the container. It grows until the pod is evicted, and is lost with the container.
+  - `node`: the log stays on whichever node ran the pod.
+  - `read` (info): a sidecar reads the log from a shared volume.
 
-  DaemonSets, static pods and programs whose business logs are, are passed over.
+  DaemonSets, static pods and log processors are skipped.
 links:
   - https://kubernetes.io/docs/concepts/cluster-administration/logging/
   - https://12factor.net/logs
@@ -51,7 +50,7 @@ examples:
             volumes: [{ name: logs, hostPath: { path: /var/log/legacy, type: DirectoryOrCreate } }]
             #                                         --------------- a folder of the node
     - |
-      # Somebody beside it reads the file.
+      # A sidecar reads the file.
       apiVersion: apps/v1
       kind: StatefulSet
       metadata: { name: db }
@@ -75,7 +74,7 @@ examples:
             volumes: [{ name: logs, emptyDir: {} }]
   good:
     - |
-      # To a stream; to both; not known yet; a folder for a log that is not said to be written.
+      # A stream, both a file and a stream, an unknown value, and a log directory that might be unused.
       apiVersion: apps/v1
       kind: Deployment
       metadata: { name: billing }
@@ -100,7 +99,7 @@ examples:
                 volumeMounts: [{ name: logs, mountPath: /var/log/nginx }]
             volumes: [{ name: logs, emptyDir: {} }]
     - |
-      # Logs are its business; it belongs to the node; it reads what others have written.
+      # A log processor, a node agent, and a container that only reads logs.
       apiVersion: apps/v1
       kind: DaemonSet
       metadata: { name: node }

@@ -1,16 +1,14 @@
-summary: A container mounts a part of a ConfigMap or Secret, and never sees it change
+summary: ConfigMap or Secret mounted with `subPath` is never updated
 severity: info
 default: on
 since: 0.1.0
 formerly: [subpath-never-updates]
 docs: |
-  The kubelet keeps a mounted ConfigMap or Secret up to date, within a minute or so. With `subPath` it mounts a single file instead of the
-  folder, and that file stays as it was when the container started. A rotated certificate or a changed setting is correct in the cluster and
-  old in the container, which costs an afternoon to find.
+  The kubelet updates a mounted ConfigMap or Secret within about a minute. A file mounted with `subPath` is never
+  updated, so the container keeps using an old certificate or setting.
 
-  Mount the whole folder at a place of its own, or let a change of the content replace the pods: a checksum in the pod's annotations, as
-  charts write it, names with a hash, as kustomize makes them, or a reloader. Where one of those is in use, the rule keeps quiet, as it does
-  for objects that are `immutable`.
+  Mount the whole volume in a separate directory, or restart the pods on each change. The rule accepts a checksum
+  annotation, a hashed name from kustomize, a reloader, or an `immutable` object.
 links:
   - https://kubernetes.io/docs/concepts/configuration/configmap/#mounted-configmaps-are-updated-automatically
   - https://kubernetes.io/docs/concepts/storage/volumes/#using-subpath
@@ -18,7 +16,7 @@ peers:
   datree: [CONTAINER_CVE2021_25741_INCORRECT_SUBPATH_KEY]
 
 target: pod
-help: mount the whole ConfigMap or Secret at a folder of its own, without `subPath`, or replace the pods when it changes
+help: mount the volume without `subPath`, or restart the pods on each change
 
 examples:
   bad:
@@ -56,7 +54,7 @@ examples:
             #                                        --------- where it comes from
   good:
     - |
-      # The whole folder; a part of a disk; a job, whose pods are new each time.
+      # A whole directory, part of a disk, and a Job with new pods for each run.
       apiVersion: v1
       kind: Pod
       metadata: { name: proxy }

@@ -1,13 +1,13 @@
-summary: The last words of a container that has failed are not kept
+summary: Container failure leaves no termination message
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  "Why did it crash?" is the first question. The status of a pod answers with an exit code and, where the program has written one to
-  `/dev/termination-log`, a message; hardly any program does. `terminationMessagePolicy: FallbackToLogsOnError` takes the last lines of the
-  log instead, and `kubectl describe pod` shows them, also when the log itself is gone.
+  A pod's status shows a failure message only if the application writes it to `/dev/termination-log`, and few do.
+  `terminationMessagePolicy: FallbackToLogsOnError` uses the last log lines instead. `kubectl describe pod` shows them
+  even after the log is gone.
 
-  A container that has a `terminationMessagePath` of its own writes its message there, and is not asked.
+  Containers with a custom `terminationMessagePath` are not reported.
 links:
   - https://kubernetes.io/docs/tasks/debug/debug-application/determine-reason-pod-failure/
 
@@ -60,7 +60,7 @@ examples:
       spec:
         containers: [{ name: api, image: "registry.example/api:1.4.2", terminationMessagePolicy: FallbackToLogsOnError }]
     - |
-      # It writes its own; and one that runs before the others.
+      # A container that writes its own message, and an init container.
       apiVersion: v1
       kind: Pod
       metadata: { name: api }

@@ -1,15 +1,20 @@
-summary: An annotation or node label has been replaced
+summary: Annotation or node label is deprecated
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  Annotations are where Kubernetes tries things out; what stays becomes a field, and the annotation stops working some releases later without
-  a word. A seccomp profile in an annotation does nothing since 1.27: the pod runs without one. Labels of nodes are renamed in the same
-  way: nodes of kubeadm have no `node-role.kubernetes.io/master` since 1.24, and a pod that asks for it waits for ever. A label that nodes still
-  have beside the new one is advice.
+  When a field replaces an annotation, the annotation silently stops working a few releases later. For example, seccomp
+  annotations have no effect since 1.27.
 
-  It keeps quiet where the new field stands beside the annotation, where the oldest version that is named does not have the successor, and
-  about tolerations: one that nothing asks for does no harm. GKE's own ingress controller is chosen by the annotation alone.
+  Node labels also get renamed. kubeadm nodes lost `node-role.kubernetes.io/master` in 1.24, so a pod that selects it
+  stays Pending. If nodes still have the old label, the severity is `info`.
+
+  Not reported:
+
+  - Annotations whose replacement field is also set.
+  - Annotations whose replacement is missing from the oldest target version.
+  - Tolerations, which are harmless when unused.
+  - The class annotation for GKE's ingress controller, which requires it.
 links:
   - https://kubernetes.io/docs/reference/labels-annotations-taints/
   - https://kubernetes.io/docs/concepts/services-networking/ingress/#deprecated-annotation

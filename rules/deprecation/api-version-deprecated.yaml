@@ -1,17 +1,18 @@
-summary: The API version of an object is announced to go
+summary: API version is deprecated
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  The object still works, and one of the next releases of Kubernetes will refuse it: a beta API is served for some releases after its successor
-  came. To write the successor now costs one line; to find it out during the cluster's upgrade costs the upgrade.
+  The object still works, but a future Kubernetes release will reject it. Migrate now so that it does not block a
+  cluster upgrade.
 
-  It speaks where the newest version that is named warns and the oldest one serves the successor already, so that the change can be made today.
-  Where no version is named the newest one known counts, and a successor must be there in all versions that still get fixes. Where a version
-  has been deprecated without a date (`v1` Endpoints), it is advice (case `no-removal-date`); so it is where a CustomResourceDefinition in the run
-  says so of one of its versions.
+  The rule applies if the newest target version deprecates the API and the oldest already serves its replacement.
+  Without a target version, it uses the latest supported version, and the replacement must exist in all maintained
+  versions.
 
-  What the newest version does not serve any more is another rule's, `api-version-removed`, and case `removed` here for whoever runs this one alone.
+  - `no-removal-date` (info): the API has no removal date (`v1` Endpoints), or a checked CRD marks the version as
+    deprecated.
+  - `removed` (opt-in): the API is already removed. Use this case if you do not run `api-version-removed`.
 links:
   - https://kubernetes.io/docs/reference/using-api/deprecation-guide/
   - https://kubernetes.io/docs/reference/using-api/deprecation-policy/

@@ -1,22 +1,21 @@
-summary: The API version of an object is no longer served
+summary: API version is no longer served
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  Kubernetes drops beta versions of its APIs some releases after their successor. From then on `kubectl apply` fails with `no matches for kind`,
-  and a Helm release that holds such an object can be neither upgraded nor deleted without help (`helm mapkubeapis`). It hurts on the day of the
-  cluster's upgrade, in every repository at once.
+  Kubernetes removes beta APIs a few releases after their replacement. `kubectl apply` then fails with
+  `no matches for kind`. A Helm release with such an object needs `helm mapkubeapis` before you can upgrade or delete
+  it.
 
-  Judged for the newest version that `--kubernetes-version` or `kubernetes:` names, else for the newest one known. Where no version is named and
-  one that still gets fixes serves the API, or where it is an API of something else, whose version nobody knows, it is a warning (case
-  `version-unknown`). The message names the successor and the first version that serves it, the help what else changes.
+  The rule uses the newest target version (`--kubernetes-version` or `kubernetes:`), by default the latest supported
+  version. It also covers cert-manager, External Secrets, the Gateway API, Istio and Traefik. It skips APIs that the
+  file set defines.
 
-  The table also has APIs of cert-manager, External Secrets, the Gateway API, Istio and Traefik. It keeps quiet where the set itself defines
-  the API.
-
-  What a Helm template chooses by `.Capabilities` depends on what Helm thinks the cluster can do: without one it takes a list of its own, which
-  has no `policy/v1/PodDisruptionBudget` and no `apiregistration.k8s.io/v1`. Render with `--kube-version` and `--api-versions` as the cluster has
-  them. Old versions of these two in rendered charts are found on request (case `capabilities-guard`).
+  - `version-unknown` (warning): no target version is set and a maintained release still serves the API. This case also
+    applies to add-ons of unknown version.
+  - `capabilities-guard` (opt-in): a rendered chart uses an old PodDisruptionBudget or APIService version. Without a
+    cluster, Helm's `.Capabilities` lacks `policy/v1/PodDisruptionBudget` and `apiregistration.k8s.io/v1`. Render with
+    your cluster's `--kube-version` and `--api-versions`.
 links:
   - https://kubernetes.io/docs/reference/using-api/deprecation-guide/
   - https://kubernetes.io/docs/reference/using-api/deprecation-policy/

@@ -1,13 +1,13 @@
-summary: The API version of an object is newer than the cluster
+summary: API version is newer than the cluster
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  The oldest version that `--kubernetes-version` or `kubernetes:` names does not serve the API yet: `kubectl apply` fails there with
-  `no matches for kind`. It keeps quiet where no version is named.
+  The oldest target version (`--kubernetes-version` or `kubernetes:`) does not serve this API yet. On that version,
+  `kubectl apply` fails with `no matches for kind`. Without a target version, the rule reports nothing.
 
-  Alpha APIs, and beta APIs since 1.24, are served only by an API server that is told to (`--runtime-config`); managed clusters seldom let
-  one. That is advice (case `off-by-default`).
+  Alpha APIs, and new beta APIs since 1.24, must be enabled with `--runtime-config`. Managed clusters rarely allow this
+  (case `off-by-default`, severity `info`).
 links:
   - https://kubernetes.io/docs/reference/using-api/#api-versioning
   - https://github.com/kubernetes/enhancements/tree/master/keps/sig-architecture/3136-beta-apis-off-by-default

@@ -1,13 +1,14 @@
-summary: A field has been replaced by another
+summary: Field is deprecated
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  Fields of a stable API stay for ever, and some of them in name only. `serviceAccount` is an old name of `serviceAccountName`: alone it works, and
-  beside another name it is ignored, so that the pod runs with an account that half of the manifest does not mention. `loadBalancerIP` means
-  something else with each provider, and is nothing to many (case `load-balancer-ip`, advice).
+  Stable APIs keep their deprecated fields, but these might have no effect.
 
-  The API server writes `serviceAccount` into what it stores. Two equal names are therefore fine.
+  - `serviceAccount` is the old name of `serviceAccountName`. It works alone, but is ignored if the two differ. Equal
+    values are accepted, because the API server fills in both.
+  - `loadBalancerIP` behaves differently with each provider, and many ignore it (case `load-balancer-ip`, severity
+    `info`).
 links:
   - https://kubernetes.io/docs/reference/kubernetes-api/workload-resources/pod-v1/#PodSpec
   - https://kubernetes.io/docs/concepts/services-networking/service/#loadbalancer

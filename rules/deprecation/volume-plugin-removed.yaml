@@ -1,13 +1,13 @@
-summary: A volume needs a plugin that Kubernetes no longer has
+summary: Volume plugin was removed from Kubernetes
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  Storage has moved out of Kubernetes into CSI drivers. The old plugins went with it: a pod with a `glusterfs`, `cephfs` or `rbd` volume
-  is accepted with a warning, and never starts. `gitRepo`, which ran `git` as root on the node, is off since 1.33.
+  CSI drivers have replaced the built-in volume plugins. A pod with a `glusterfs`, `cephfs` or `rbd` volume is accepted
+  with a warning but never starts. `gitRepo`, which ran `git` as root on the node, is disabled since 1.33.
 
-  Volumes of the large providers (EBS, Azure disks, Cinder, persistent disks, vSphere, Portworx) are handed over to the driver of the provider: they work
-  where it is installed, and nowhere else. That is a warning (case `csi-migrated`).
+  EBS, Azure Disk, Cinder, GCE Persistent Disk, vSphere and Portworx volumes are redirected to their CSI driver. They
+  work only if that driver is installed (case `csi-migrated`, a warning).
 links:
   - https://kubernetes.io/docs/concepts/storage/volumes/
   - https://kubernetes.io/blog/2022/12/13/storage-in-tree-to-csi-migration-status-update-1.26/

@@ -1,13 +1,14 @@
-summary: An object of Argo CD lacks the label without which Argo CD does not read it
+summary: Argo CD ignores this object
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  Argo CD looks for its ConfigMaps by the label `app.kubernetes.io/part-of: argocd`. Without it `argocd-cm` and its like are there, look right, and
-  say nothing: logins, policies and known hosts are the defaults. `argocd-notifications-cm` is read by its name.
+  Argo CD finds its ConfigMaps by the label `app.kubernetes.io/part-of: argocd`. Without it, `argocd-cm` and similar
+  ConfigMaps are ignored, so logins, policies and known hosts keep their defaults. `argocd-notifications-cm` is read by
+  name and needs no label.
 
-  Applications and projects are read in Argo CD's own namespace, and in those of `--application-namespaces` since version 2.5. Which these are is not known,
-  so that the case `namespace` is opt-in and has a parameter.
+  Argo CD reads Applications and projects from its own namespace and, since 2.5, from `--application-namespaces`. To
+  check this, enable the opt-in case `namespace` and set the `namespaces` parameter.
 links:
   - https://argo-cd.readthedocs.io/en/stable/operator-manual/declarative-setup/
   - https://github.com/argoproj/argo-cd/blob/master/util/notification/k8s/informers.go
@@ -43,7 +44,7 @@ cases:
     default: opt-in
     kinds: [argoproj.io/Application, argoproj.io/AppProject, argoproj.io/ApplicationSet]
     message: Argo CD reads `{object}` in the namespace `{value}` only if it is told to
-    help: put it into the namespace of Argo CD, or set the parameter `namespaces`
+    help: move it to Argo CD's namespace, or set the `namespaces` parameter
     assert: { properties: { metadata: { properties: { namespace: { enum: { param: namespaces } } } } } }
 peers:
   datree: [ARGO_CONFIGMAP_MISSING_PART_OF_LABEL_VALUE_ARGOCD, ARGO_APP_PROJECT_INCORRECT_NAMESPACE_VALUE]

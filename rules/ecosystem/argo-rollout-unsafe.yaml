@@ -1,13 +1,16 @@
-summary: An Argo Rollout may hang, cannot be rolled back, or takes the old version away early
+summary: Argo Rollout has an unsafe setting
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  A `pause` without a duration waits for a person; a pipeline that nobody watches waits for ever. `revisionHistoryLimit: 0` keeps no version to go back
-  to. A `scaleDownDelaySeconds` under 30 takes the old version away while load balancers still send to it. A deadline without `progressDeadlineAbort` marks the
-  rollout as degraded and leaves it half done.
+  These settings can stall a rollout or make it hard to undo:
 
-  All of it can be meant; the rule is opt-in.
+  - A `pause` without a duration waits for manual promotion.
+  - `revisionHistoryLimit: 0` keeps no revision to roll back to.
+  - `scaleDownDelaySeconds` below 30 removes old pods while load balancers still send traffic to them.
+  - A deadline without `progressDeadlineAbort` leaves the rollout degraded and unfinished.
+
+  The rule is opt-in, because each setting can be intentional.
 links:
   - https://argo-rollouts.readthedocs.io/en/stable/features/specification/
 target: object
@@ -17,7 +20,7 @@ cases:
   pause-indefinite:
     message: "`{object}` waits here until somebody promotes it"
     help: |
-      say how long:
+      set a duration:
       duration: 10m
     assert:
       properties:
@@ -26,16 +29,16 @@ cases:
             strategy: { properties: { canary: { properties: { steps: { items: { properties: { pause: { required: [duration] } } } } } } } }
   history-missing:
     message: "`{object}` keeps no version to go back to"
-    help: "delete `revisionHistoryLimit`; the default is 10"
+    help: remove `revisionHistoryLimit`; the default is 10
     assert: { properties: { spec: { properties: { revisionHistoryLimit: { not: { const: 0 } } } } } }
   scale-down-delay:
     message: "`{object}` takes the old version away after {value} seconds"
-    help: "delete `scaleDownDelaySeconds`; the default is 30"
+    help: remove `scaleDownDelaySeconds`; the default is 30
     assert: { properties: { spec: { properties: { strategy: { properties: { blueGreen: { properties: { scaleDownDelaySeconds: { minimum: 30 } } } } } } } } }
   abort-disabled:
     message: "`{object}` is left half done after its deadline"
     help: |
-      go back by itself:
+      roll back automatically:
       progressDeadlineAbort: true
     when: { self: { properties: { spec: { required: [progressDeadlineSeconds] } }, required: [spec] } }
     assert: { properties: { spec: { required: [progressDeadlineAbort], properties: { progressDeadlineAbort: { const: true } } } } }

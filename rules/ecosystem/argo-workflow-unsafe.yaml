@@ -1,12 +1,13 @@
-summary: An Argo Workflow retries without bounds, or goes on after a failure
+summary: Argo Workflow retries forever or continues after a failure
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  An empty `retryStrategy` retries until somebody deletes the workflow. With `retryPolicy: Always` it also retries what can never succeed, unless an
-  `expression` says when to stop. `failFast: false` lets the other branches of a DAG run on, and cost, after one of them has failed.
+  An empty `retryStrategy` retries until the workflow is deleted. `retryPolicy: Always` also retries permanent failures,
+  unless an `expression` stops it. With `failFast: false`, the other branches of a DAG keep using resources after one
+  fails.
 
-  All three can be meant; the rule is opt-in.
+  The rule is opt-in, because each setting can be intentional.
 links:
   - https://argo-workflows.readthedocs.io/en/latest/retries/
 target: object
@@ -16,7 +17,7 @@ cases:
   retry-empty:
     message: a template of `{object}` retries for ever
     help: |
-      say how often:
+      limit the retries:
       limit: 3
     assert:
       properties:
@@ -38,7 +39,7 @@ cases:
             workflowSpec: { properties: { templates: { items: { properties: { retryStrategy: *reasoned } } } } }
   fail-fast:
     message: "`{object}` goes on after one of its branches has failed"
-    help: delete `failFast`
+    help: remove `failFast`
     assert:
       properties:
         spec:

@@ -1,23 +1,26 @@
-summary: A component is deployed, or given powers, that nobody mends any more
+summary: Component is no longer maintained
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  Tiller, the server of Helm 2, ended in November 2020 and asks nobody who they are: who reaches it installs what they like. The Kubernetes Dashboard is archived. ingress-nginx
-  is retired: after March 2026 no hole in it is mended, and it stands where everybody reaches it.
+  Unmaintained components get no security fixes. The rule reports where they are deployed or granted permissions.
 
-  Move to Helm 3, to Headlamp, and to an Ingress controller or a Gateway that somebody maintains.
+  - Tiller, the Helm 2 server, is unsupported since November 2020. It lets unauthenticated clients install anything.
+    Move to Helm 3.
+  - The Kubernetes Dashboard is archived. Move to Headlamp.
+  - ingress-nginx gets no fixes after March 2026 and is usually exposed to the internet. Move to a maintained Ingress
+    controller or Gateway.
 links:
   - https://helm.sh/blog/helm-v2-deprecation-timeline/
   - https://github.com/kubernetes-retired/dashboard
   - https://kubernetes.io/blog/2025/11/11/ingress-nginx-retirement/
-help: replace it with something that is maintained
+help: migrate to a maintained alternative
 cases:
   tiller: {}
   tiller-service: { help: delete the Service together with Tiller }
-  tiller-listener: { help: "let it listen on `--listen=localhost:44134`, and delete it soon" }
+  tiller-listener: { help: "set `--listen=localhost:44134` until you can remove Tiller" }
   dashboard: {}
-  dashboard-account: { help: give the pod or person an account of its own }
+  dashboard-account: { help: "use a separate ServiceAccount for this pod or user" }
   ingress-nginx: {}
 peers:
   trivy: [KSV-0102]
@@ -79,7 +82,7 @@ examples:
                 image: registry.k8s.io/ingress-nginx/controller:v1.13.3
       #                ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ ingress-nginx is retired: no holes are mended after March 2026
     - |
-      # From a registry of one's own; and one without a container yet, known by its label.
+      # An image from a private registry, and a workload without containers that is identified by its label.
       apiVersion: v1
       kind: Pod
       metadata: { name: installer }

@@ -1,15 +1,16 @@
-summary: A variable decides which program git-sync runs as git
+summary: git-sync runs a custom command as `git`
 severity: warning
 default: opt-in
 since: 0.1.0
 docs: |
-  git-sync runs what `GITSYNC_GIT`, or its flag `--git`, names. A person who may set variables of the pod, and not its image or command, runs any program of
-  the image with it, with the credentials of the repository at hand. Its hooks (`GITSYNC_EXECHOOK_COMMAND`) run a command on purpose.
+  git-sync runs the command in `GITSYNC_GIT` or `--git`. Anyone who can set the pod's variables can therefore run any
+  binary in the image with the repository's credentials. Hooks (`GITSYNC_EXECHOOK_COMMAND`) are meant to run commands
+  and are not reported.
 links:
   - https://github.com/kubernetes/git-sync
 target: container
 message: container `{name}` runs what `{value}` names
-help: delete the variable; the image has git where git-sync looks for it
+help: remove the override to use the image's own `git`
 cases:
   variable:
     message: container `{name}` runs what the variable `{value}` names

@@ -1,12 +1,13 @@
-summary: An OpenShift SecurityContextConstraints admits privileged containers
+summary: OpenShift SCC allows privileged containers
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  A SecurityContextConstraints says what pods of its users and groups may ask for. One with `allowPrivilegedContainer: true` makes everybody who may use
-  it root on every node. OpenShift's own `privileged` does so for its system; a copy of it for an application is a way around every other rule.
+  A SecurityContextConstraints (SCC) object limits the pods of its users and groups. With
+  `allowPrivilegedContainer: true`, anyone who can use it can become root on every node. OpenShift's built-in
+  `privileged` SCC is for system components. A copy for an application bypasses all other restrictions.
 
-  The other powers of the node (host namespaces, host paths, any user) are advice: some agents need one of them.
+  Allowing host namespaces, host paths or any user has severity `info`, because some agents need them.
 links:
   - https://docs.redhat.com/en/documentation/openshift_container_platform/4.17/html/authentication_and_authorization/managing-pod-security-policies
 target: object
@@ -20,7 +21,7 @@ cases:
   node-access:
     severity: info
     message: "`{object}` gives pods more of the node than they need: `{key}`"
-    help: set it to `false`
+    help: set the field to `false`
     assert:
       properties:
         allowHostDirVolumePlugin: &off { not: { const: true } }
@@ -64,7 +65,7 @@ examples:
       allowHostPorts: false
       runAsUser: { type: MustRunAsRange }
     - |
-      # What admits nothing by itself.
+      # These settings grant no access.
       apiVersion: rbac.authorization.k8s.io/v1
       kind: Role
       metadata: { name: scc, namespace: web }

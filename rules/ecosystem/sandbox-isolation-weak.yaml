@@ -1,11 +1,13 @@
-summary: A sandbox for agents has no hardened runtime, or may reach everything
+summary: Agent sandbox has weak runtime or network isolation
 severity: warning
 default: opt-in
 since: 0.1.0
 docs: |
-  A SandboxTemplate starts pods in which code runs that nobody has read. A container shares the kernel of its node; a runtime such as gVisor or Kata does not.
-  And code that may open connections everywhere reaches the metadata of the cloud, the API server and other tenants: the controller's network policy
-  only helps while `networkPolicyManagement` is not `Unmanaged` and its rules name where to.
+  A SandboxTemplate starts pods that run unreviewed code. An ordinary container shares the node's kernel, so use a
+  runtime such as gVisor or Kata.
+
+  With unrestricted egress, the code can reach cloud metadata, the API server and other tenants. The controller's
+  network policy prevents this only if `networkPolicyManagement` is not `Unmanaged` and the rules list destinations.
 links:
   - https://agent-sandbox.sigs.k8s.io/
   - https://kubernetes.io/docs/concepts/containers/runtime-class/
@@ -27,19 +29,19 @@ cases:
                 spec: { required: [runtimeClassName], properties: { runtimeClassName: { enum: { param: runtime-classes } } } }
   unmanaged:
     message: "`{object}` may reach everything: nobody manages its network policy"
-    help: delete `networkPolicyManagement`
+    help: remove `networkPolicyManagement`
     assert: { properties: { spec: { properties: { networkPolicyManagement: { const: Managed } } } } }
   policy-missing:
     message: "`{object}` has no network policy"
     help: |
-      say where it may go:
+      list the allowed destinations:
       networkPolicy:
         egress: []
     when: { self: { properties: { spec: { properties: { networkPolicyManagement: { const: Managed } } } } } }
     assert: { properties: { spec: { required: [networkPolicy] } } }
   egress:
     message: "`{object}` may reach everything"
-    help: name the pods or addresses in `to`
+    help: list the allowed pods or addresses in `to`
     assert:
       properties:
         spec:

@@ -1,15 +1,15 @@
-summary: A chart installs a definition together with the first object of its kind
+summary: Chart templates contain both a CRD and its resources
 severity: warning
 default: opt-in
 since: 0.1.0
 docs: |
-  Helm asks the API server for the kind of every object before it creates the first one. The kind of this object is defined by the same chart, among its templates, so on a cluster that has never seen it the
-  install fails: `no matches for kind`. Where the chart was tried, the definition was there already.
+  Helm looks up the kind of every object before it creates any of them. If the CRD is one of the chart's templates,
+  installing on a new cluster fails with `no matches for kind`. Tests miss this if their cluster already has the CRD.
 
-  Definitions belong into the folder `crds/` of the chart, which Helm installs first, or into a chart of their own that is installed before.
+  Move the CRD to the chart's `crds/` directory, which Helm installs first, or to a separate chart.
 links:
   - https://helm.sh/docs/chart_best_practices/custom_resource_definitions/
-help: put the definition into the folder `crds/` of the chart, or into a chart that is installed before
+help: move the CRD to `crds/`, or to a chart installed earlier
 examples:
   bad:
     - |
@@ -30,7 +30,7 @@ examples:
       metadata: { name: first }
       #                 ----- an object of the kind
     - |
-      # The definition stands in a chart below.
+      # The CRD is in a subchart.
       # Source: shop/templates/pool.yaml
       apiVersion: store.example/v1alpha1
       kind: Pool
@@ -70,7 +70,7 @@ examples:
       kind: Cart
       metadata: { name: first }
     - |
-      # The objects come as a hook, when the definition is there.
+      # A hook creates the objects after the CRD exists.
       # Source: shop/templates/crd.yaml
       apiVersion: apiextensions.k8s.io/v1
       kind: CustomResourceDefinition

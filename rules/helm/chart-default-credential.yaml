@@ -1,20 +1,20 @@
-summary: A chart gives a password that everybody knows
+summary: Chart uses a well-known default password
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  The values of the chart hold a password such as `changeme`, and nobody has set another one. It is in the chart's source, and the first that anybody tries on a login page; the Secret around it keeps
-  it from nobody.
+  A default password such as `changeme` is public in the chart's source, and attackers try it first. Storing it in a
+  Secret does not protect it.
 
-  Set the value for each installation, or name a Secret of your own: most charts take one (`existingSecret`). As the author of a chart, leave the default empty and let the template fail, or
-  make one up and keep it.
+  Set the value for each installation, or use your own Secret (`existingSecret` in most charts). If you maintain the
+  chart, require a value or generate a persistent one.
 
-  Judged is what Helm rendered: a default that reaches no Secret is nobody's password. The password itself is never shown.
+  The rule checks rendered Secrets, so unused defaults are not reported. The password is never printed.
 links:
   - https://helm.sh/docs/howto/charts_tips_and_tricks/
 target: object
 kinds: [core/Secret]
-help: set the value, or name a Secret of your own (`existingSecret` in most charts)
+help: set a unique password, or use your own Secret (often `existingSecret`)
 examples:
   bad:
     - |
@@ -35,7 +35,7 @@ examples:
       # ^^^^^^^^^^^^^^^^^^^ `MYSQL_ROOT_PASSWORD` of Secret `store` is a password that everybody tries first
   good:
     - |
-      # One of its own, a user's name, and one that is still to come.
+      # A unique password, a user name, and a placeholder.
       # Source: cloud/templates/secret.yaml
       apiVersion: v1
       kind: Secret
@@ -43,7 +43,7 @@ examples:
       data: { admin-user: YWRtaW4=, admin-password: b2s3Y2hlZW5nb2hTaG8= }
       stringData: { token: '${TOKEN}', namespace: default }
     - |
-      # Not of a chart: other rules read what people write themselves.
+      # Other rules check Secrets that do not come from a chart.
       apiVersion: v1
       kind: Secret
       metadata: { name: fixture }

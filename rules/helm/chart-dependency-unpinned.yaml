@@ -1,16 +1,17 @@
-summary: A chart takes whatever version of another chart is the newest
+summary: Chart dependency has no upper version bound
 severity: warning
 default: opt-in
 since: 0.1.0
 docs: |
-  `helm dependency update` fetches the newest version that fits. Where every version fits (`*`, `>=1.0.0`, or none at all), the next build of this chart may hold another major version of what it depends on, with
-  other values and other defaults, and nothing in your own repository has changed.
+  `helm dependency update` fetches the newest matching version. With `*`, `>=1.0.0` or no version, the next build might
+  include a new major version with different values and defaults.
 
-  Name a version, or a range that ends: `~1.2.0`, `^1.2.0`, `1.x.x`. A dependency in a folder beside the chart (`file://`) is versioned with it.
+  Use an exact version or a bounded range: `~1.2.0`, `^1.2.0`, `1.x.x`. Local dependencies (`file://`) are versioned
+  with the chart and are not reported.
 links:
   - https://helm.sh/docs/chart_best_practices/dependencies/
 target: document
-help: name a version, or a range that ends, `~1.2.0`
+help: set an exact version or a bounded range such as `~1.2.0`
 examples:
   bad:
     - |

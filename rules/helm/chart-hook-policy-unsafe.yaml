@@ -1,15 +1,14 @@
-summary: A hook of Helm never runs, is gone too soon, or stays
+summary: Helm hook has an invalid event or unsafe cleanup
 severity: error
 default: opt-in
 since: 0.1.0
 docs: |
-  An object with `helm.sh/hook` is no part of the release; Helm creates it at the events that the annotation names.
+  An object with `helm.sh/hook` is not part of the release. Helm creates it at the events that the annotation lists.
 
-  - `invalid-hook`: Helm leaves out an object with an event that it does not know, without an error. The migration never runs. (`crd-install`
-    of Helm 2 is passed over: charts keep it on purpose.)
-  - `ttl-zero`: Argo CD runs the hooks of Helm, too, and waits until it sees them finished. A Job that is deleted in the same moment is never seen so, and the
-    sync hangs.
-  - `delete-policy-missing`, opt-in: the Job or Pod stays until the next run replaces it.
+  - `invalid-hook`: Helm silently skips an object with an unknown event, so the hook never runs. Helm 2's `crd-install`
+    is accepted, because charts keep it on purpose.
+  - `ttl-zero`: Argo CD waits until it sees the hook finish. If the Job is deleted immediately, the sync hangs.
+  - `delete-policy-missing` (opt-in): the Job or Pod remains until the next run replaces it.
 links:
   - https://helm.sh/docs/topics/charts_hooks/
   - https://github.com/argoproj/argo-cd/issues/6880
@@ -18,19 +17,19 @@ cases:
   invalid-hook:
     severity: error
     default: on
-    help: name an event of Helm, for example `pre-upgrade`
+    help: use a Helm hook event such as `pre-upgrade`
   ttl-zero:
     severity: warning
     default: on
     help: |
-      let the hook's policy delete it:
+      use a hook deletion policy instead:
       metadata:
         annotations:
           helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
   delete-policy-missing:
     severity: info
     help: |
-      delete it when it has succeeded:
+      delete the hook after it succeeds:
       metadata:
         annotations:
           helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
@@ -64,13 +63,13 @@ examples:
       spec: { restartPolicy: Never, containers: [{ name: smoke, image: "ghcr.io/example/smoke:1.0.0" }] }
   good:
     - |
-      # Helm reads the events in any case, and with spaces; a ConfigMap needs no policy.
+      # Helm ignores case and spaces in events. A ConfigMap needs no policy.
       apiVersion: v1
       kind: ConfigMap
       metadata: { name: settings, annotations: { helm.sh/hook: "Pre-Install, pre-upgrade" } }
       data: { mode: quick }
     - |
-      # No hook; one that is filled in later; one of Helm 2.
+      # No hook, a placeholder, and a Helm 2 hook.
       apiVersion: batch/v1
       kind: Job
       metadata: { name: report }

@@ -1,20 +1,20 @@
-summary: Helm refuses or misreads the description of a chart
+summary: "`Chart.yaml` is invalid or outdated"
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  `Chart.yaml` needs a name and a semantic version, and knows two types, `application` and `library`; without them neither `helm install` nor `helm package` takes the chart.
+  `Chart.yaml` needs a name and a semantic version, and its type must be `application` or `library`. Otherwise
+  `helm install` and `helm package` reject the chart.
 
-  A version is text. `appVersion: 1.10` without quotes is the number 1.1, and that is what stands in the labels, and often in the tag of the image (case `number`).
-
-  Charts of `apiVersion: v1` are of Helm 2; later ones still read them (case `api-version-v1`, advice).
+  - `number`: an unquoted `appVersion: 1.10` is the number 1.1. That value ends up in labels and often in the image tag.
+  - `api-version-v1` (info): `apiVersion: v1` is the Helm 2 format. Later Helm versions still read it.
 links:
   - https://helm.sh/docs/topics/charts/#the-chartyaml-file
 target: document
-help: write what the message names, versions in quotes
+help: correct the field, and put versions in quotes
 cases:
   number: {}
-  api-version-v1: { severity: info, help: "write `apiVersion: v2`, and move what stands in `requirements.yaml` to `dependencies`" }
+  api-version-v1: { severity: info, help: "set `apiVersion: v2` and move `requirements.yaml` into `dependencies`" }
 examples:
   bad:
     - |
@@ -40,7 +40,7 @@ examples:
       version: v1.4.2-rc.1+build.5
       appVersion: "1.10"
     - |
-      # Numbers that stay what they are, and one that is filled in when the chart is packaged.
+      # Numbers that keep their spelling, and a placeholder that is set during packaging.
       apiVersion: v2
       name: shop
       version: ${VERSION}

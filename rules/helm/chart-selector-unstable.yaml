@@ -1,24 +1,27 @@
-summary: A label that changes with each version of the chart stands where nothing may change
+summary: Immutable field contains a chart version label
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  The chart installs, and its next version does not: `spec.selector: field is immutable`. The selector of a Deployment, StatefulSet,
-  DaemonSet or ReplicaSet, and the labels of a StatefulSet's claim templates (case `claim-template-label`), cannot be changed once the object is there. A label
-  with the version of the chart or of the application changes with each release; whoever upgrades has to delete the workload first.
+  A label with the chart or application version changes with each release. The selector of a Deployment, StatefulSet,
+  DaemonSet or ReplicaSet cannot change, so the next upgrade fails with `spec.selector: field is immutable`. The same
+  applies to labels in a StatefulSet's claim templates (case `claim-template-label`). You must then delete the workload
+  to upgrade.
 
-  Select by name and instance. Labels with versions belong to `metadata.labels` and to those of the pods. A label `version` counts only where it repeats
-  `app.kubernetes.io/version`: others keep two versions side by side on purpose.
+  Select by name and instance. Put version labels in `metadata.labels` and the pod template.
+
+  A `version` label is reported only if it equals `app.kubernetes.io/version`. Other values often separate two versions
+  on purpose.
 links:
   - https://helm.sh/docs/chart_best_practices/labels/
   - https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#label-selector-updates
 target: object
 kinds: [apps/Deployment, apps/StatefulSet, apps/DaemonSet, apps/ReplicaSet]
-help: select by labels that stay, `app.kubernetes.io/name` and `app.kubernetes.io/instance`
+help: "select by stable labels: `app.kubernetes.io/name` and `app.kubernetes.io/instance`"
 cases:
   claim-template-label:
     severity: error
-    help: take the label out of the claim template
+    help: remove the label from the claim template
 examples:
   bad:
     - |
@@ -62,7 +65,7 @@ examples:
             spec: { accessModes: [ReadWriteOnce], resources: { requests: { storage: 1Gi } } }
   good:
     - |
-      # The name of the chart alone stays; two versions side by side; the labels of the pods may change.
+      # A chart name without a version, two versions side by side, and pod labels, which can change.
       # Source: shop/templates/web.yaml
       apiVersion: apps/v1
       kind: Deployment
@@ -73,7 +76,7 @@ examples:
           metadata: { labels: { app: web, chart: shop-helm, version: v1, helm.sh/chart: shop-1.4.2 } }
           spec: { containers: [{ name: web, image: "ghcr.io/example/web:2.0.0" }] }
     - |
-      # No chart; nobody upgrades it in place.
+      # Not rendered from a chart.
       apiVersion: apps/v1
       kind: Deployment
       metadata: { name: web }

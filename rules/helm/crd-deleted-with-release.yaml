@@ -1,12 +1,13 @@
-summary: The definition of a custom kind is deleted with the release
+summary: CRD is deleted with the Helm release
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  A CustomResourceDefinition in `templates/` belongs to the release: `helm uninstall`, or an upgrade with the switch for it turned off, deletes it.
-  The server then deletes every object of the kind, in every namespace, also those that nobody made with this chart: all certificates, all databases.
+  A CustomResourceDefinition in `templates/` is part of the release. `helm uninstall` deletes it, and so does an upgrade
+  that disables it. Kubernetes then deletes every object of that kind in all namespaces, such as all certificates or
+  databases.
 
-  Helm never deletes what stands in `crds/`, nor upgrades it. A definition that is to be upgraded stays in `templates/` and is kept by
+  Helm never deletes or upgrades CRDs in `crds/`. If you need upgrades, leave the CRD in `templates/` and add the `keep`
   annotation.
 links:
   - https://helm.sh/docs/chart_best_practices/custom_resource_definitions/
@@ -14,7 +15,7 @@ links:
 target: object
 kinds: [apiextensions.k8s.io/CustomResourceDefinition]
 help: |
-  tell Helm to keep it:
+  annotate the CRD so that Helm keeps it:
   metadata:
     annotations:
       helm.sh/resource-policy: keep
@@ -33,7 +34,7 @@ examples:
         names: { kind: Book, plural: books, singular: book }
         versions: [{ name: v1, served: true, storage: true, schema: { openAPIV3Schema: { type: object } } }]
     - |
-      # The chart of another chart, with a policy of no effect.
+      # A subchart with an ineffective policy.
       # Source: shop/charts/ledger/templates/definitions/page.yaml
       apiVersion: apiextensions.k8s.io/v1
       kind: CustomResourceDefinition
@@ -56,7 +57,7 @@ examples:
         names: { kind: Book, plural: books }
         versions: [{ name: v1, served: true, storage: true, schema: { openAPIV3Schema: { type: object } } }]
     - |
-      # Helm leaves what stands in this folder alone.
+      # Helm never deletes CRDs in this directory.
       # Source: ledger/crds/book.yaml
       apiVersion: apiextensions.k8s.io/v1
       kind: CustomResourceDefinition

@@ -1,19 +1,24 @@
-summary: A Job of a chart changes with each version, and cannot be changed
+summary: Chart upgrade changes an immutable Job template
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  The chart installs, and its next version does not: `spec.template: field is immutable`. The pod template of a Job cannot be changed once the Job is there, and this one holds the version of the chart or of
-  the application, or a checksum of its configuration. The old Job stays after it has ended, so the upgrade meets it.
+  A Job's pod template cannot change, and a finished Job stays in the cluster. If the template contains a version or a
+  configuration checksum, the next upgrade fails with `spec.template: field is immutable`.
 
-  Make it a hook (`helm.sh/hook: post-install,post-upgrade` with `helm.sh/hook-delete-policy: before-hook-creation`), put the revision of the release into its name, or let it go by itself
-  (`ttlSecondsAfterFinished`). A Job that Argo CD replaces (`sync-options: Replace=true`) is left alone.
+  Use one of these fixes:
+
+  - Make the Job a hook: `helm.sh/hook: post-install,post-upgrade` with
+    `helm.sh/hook-delete-policy: before-hook-creation`.
+  - Add the release revision to its name.
+  - Set `ttlSecondsAfterFinished`.
+  - With Argo CD, set `sync-options: Replace=true`.
 links:
   - https://helm.sh/docs/topics/charts_hooks/
   - https://kubernetes.io/docs/concepts/workloads/controllers/job/
 target: object
 kinds: [batch/Job]
-help: make it a hook, or put the revision of the release into its name
+help: make the Job a hook, or add the revision to its name
 examples:
   bad:
     - |
@@ -42,7 +47,7 @@ examples:
           spec: { restartPolicy: Never, containers: [{ name: load, image: "ghcr.io/example/load:2.0.0" }] }
   good:
     - |
-      # A hook, one that is gone by then, and one whose name changes too.
+      # A hook, a Job with a TTL, and a Job whose name also changes.
       # Source: shop/templates/hook.yaml
       apiVersion: batch/v1
       kind: Job
@@ -71,7 +76,7 @@ examples:
           metadata: { labels: { helm.sh/chart: shop-1.4.2 } }
           spec: { restartPolicy: Never, containers: [{ name: index, image: "ghcr.io/example/index:2.0.0" }] }
     - |
-      # Written by hand: nobody upgrades it with a chart.
+      # Not rendered from a chart.
       apiVersion: batch/v1
       kind: Job
       metadata: { name: migrate }

@@ -1,12 +1,14 @@
-summary: An annotation that is forbidden is there
+summary: Object has a forbidden annotation
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  Annotations that your organisation does not want: those of a controller that is gone, switches that only the platform may use. `forbidden`
-  lists them, a key or a mapping: `{key: "nginx.ingress.kubernetes.io/*-snippet", kinds: [Ingress]}`, `{key: example.com/tier, value: gold}`.
-  Keys and values are globs, `kinds` are `Kind`, `group/Kind` or `group/version/Kind`; pod templates are asked, too. It is
-  empty, and the rule says nothing until it is set.
+  Use this rule to ban annotations, for example those of a retired controller or those reserved for the platform team.
+  It checks objects and pod templates, and reports nothing until you set the `forbidden` parameter.
+
+  Each entry is a key or a mapping, such as `{key: "nginx.ingress.kubernetes.io/*-snippet", kinds: [Ingress]}` or
+  `{key: example.com/tier, value: gold}`. Keys and values are globs. `kinds` accepts `Kind`, `group/Kind` and
+  `group/version/Kind`.
 links:
   - https://kubernetes.io/docs/concepts/overview/working-with-objects/annotations/
 target: object

@@ -1,14 +1,13 @@
-summary: An annotation is a letter or two away from one that would have done something
+summary: Annotation is probably misspelled
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  Kubernetes takes every annotation. One that is misspelled is nobody's: the redirect, the size limit, the certificate or the hook just never
-  happens, and nothing says so.
+  Kubernetes accepts any annotation, and controllers silently ignore misspelled ones. The redirect, size limit,
+  certificate or hook then never takes effect.
 
-  The rule knows the annotations of ingress-nginx, cert-manager, external-dns, Helm, Argo CD and Reloader, and those by which Prometheus finds what to
-  scrape, and speaks where a key is no known one and at most two letters from one (case `key`), or a value no known one and as near to one (case
-  `value`).
+  The rule reports an unknown key (case `key`) or value (case `value`) that is within two letters of a known one. It
+  covers ingress-nginx, cert-manager, external-dns, Helm, Argo CD, Reloader and the Prometheus scrape annotations.
 links:
   - https://kubernetes.github.io/ingress-nginx/user-guide/nginx-configuration/annotations/
   - https://cert-manager.io/docs/reference/annotations/
@@ -16,7 +15,7 @@ links:
   - https://argo-cd.readthedocs.io/en/stable/user-guide/annotations-and-labels/
 
 target: object
-help: write it in the letters that its controller knows
+help: use the spelling that the controller expects
 cases:
   key: {}
   value: {}
@@ -68,7 +67,7 @@ examples:
           helm.sh/resource-policy: Keep
       spec: { tls: [{ hosts: [web.example.com] }], rules: [{ host: web.example.com }] }
     - |
-      # Short words have near neighbours that mean something of their own.
+      # Short words can be similar and still mean different things.
       apiVersion: v1
       kind: Service
       metadata:
@@ -76,7 +75,7 @@ examples:
         annotations: { prometheus.io/host: a, prometheus.io/job: b, prometheus.io/probe: "true", prometheus.io/param_module: c }
       spec: { selector: { app: web }, ports: [{ port: 80 }] }
     - |
-      # So have the words of a longer name.
+      # The same applies to words within a longer name.
       apiVersion: v1
       kind: Service
       metadata:

@@ -1,13 +1,20 @@
-summary: An annotation that is asked for is missing
+summary: Required annotation is missing
 severity: info
 default: on
 since: 0.1.0
 docs: |
-  Contacts, links to documentation, costs: what your organisation wants to find on an object. `required` lists it, a key or a mapping:
-  `{key: example.com/contact, value: "*@example.com", kinds: [apps/*], on: template}`. Keys and values are globs, `kinds` are `Kind`,
-  `group/Kind` or `group/version/Kind`, `on: template` asks pod templates, too, `on: claim-template` those of a StatefulSet's claims
-  instead of the object. It is empty, and the rule says nothing until it is set, or asked for: then each workload needs an annotation
-  that says whom to write to (case `contact`): `email` or `contact`, with or without a domain before it.
+  Use this rule to require annotations such as contacts, documentation links or cost centers. List them in the
+  `required` parameter, which is empty by default.
+
+  Each entry is a key or a mapping, such as
+  `{key: example.com/contact, value: "*@example.com", kinds: [apps/*], on: template}`.
+
+  - Keys and values are globs. `kinds` accepts `Kind`, `group/Kind` and `group/version/Kind`.
+  - `on: template` also checks pod templates.
+  - `on: claim-template` checks a StatefulSet's claim templates instead of the object.
+
+  If the list is empty, the opt-in case `contact` requires an `email` or `contact` annotation on each workload, with any
+  prefix.
 links:
   - https://kubernetes.io/docs/concepts/overview/working-with-objects/annotations/
 peers:

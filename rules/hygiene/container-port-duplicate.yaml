@@ -1,14 +1,16 @@
-summary: Two containers of a pod want the same port or the same name
+summary: Pod has a duplicate port or container name
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  The containers of a pod share one network. Of two that listen on one port the second does not start (case `number`, a warning, as a port in
-  the list need not be one the program opens). Two containers of one name are refused (case `container-name`), and so are two ports of one name
-  in one container (case `name`). One name in two containers is allowed; but a Service that goes to the name goes to the first of them (case
-  `name-across`, a warning, where the set has such a Service).
+  The containers of a pod share one network, so only one can listen on each port. One container can list the same number
+  under two names.
 
-  One number under two names in one container is fine.
+  - `container-name`: the API server rejects two containers with the same name.
+  - `name`: it also rejects two ports with the same name in one container.
+  - `number` (warning): two containers declare the same port. The second fails if both listen on it.
+  - `name-across` (warning): two containers use the same port name, and a Service in the file set refers to it. Only the
+    first gets traffic.
 links:
   - https://kubernetes.io/docs/concepts/workloads/pods/#pod-networking
 peers:
@@ -16,7 +18,7 @@ peers:
 
 target: pod
 help: |
-  give each container a port and a name of its own:
+  use unique names and port numbers:
   containers:
     - name: app
       ports: [{ name: http, containerPort: 8080 }]
@@ -75,7 +77,7 @@ examples:
       metadata: { name: web }
       spec: { selector: { app: web }, ports: [{ port: 80, targetPort: http }] }
     - |
-      # A name twice in one container, however others call their ports; containers that run first are asked, too.
+      # A duplicate name within one container. Init containers are also checked.
       apiVersion: batch/v1
       kind: CronJob
       metadata: { name: report }
@@ -131,7 +133,7 @@ examples:
             image: registry.example/later:1.4.2
             ports: [{ containerPort: '${PORT}' }]
     - |
-      # The Service that asks for `http` goes to other pods.
+      # The Service that targets `http` selects other pods.
       apiVersion: apps/v1
       kind: StatefulSet
       metadata: { name: queue }

@@ -1,13 +1,13 @@
-summary: An environment variable is set twice, and only the last one counts
+summary: Environment variable is set twice
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  Of two entries of one name in `env` the container sees the last. The first is dead, and looks alive to whoever changes it. Server-side apply,
-  which Argo CD and Flux use, takes the name for a key: it may refuse the object, or drop one of the two later.
+  If `env` has two entries with the same name, the container gets the last one. Editing the first has no effect.
+  Server-side apply, which Argo CD and Flux use, might reject the object or drop one entry later.
 
-  An entry that takes up the earlier one (`PATH` with the value `$(PATH):/opt/bin`) needs both, and is passed over. What comes from `envFrom` may
-  be overridden by `env`; that is what it is for.
+  An entry that refers to the earlier one, such as `PATH` set to `$(PATH):/opt/bin`, is not reported. Overriding a
+  variable from `envFrom` is also fine.
 links:
   - https://kubernetes.io/docs/tasks/inject-data-application/define-environment-variable-container/
 peers:
@@ -17,7 +17,7 @@ peers:
 
 target: container
 server: warns
-help: keep one of the two
+help: remove one of the two entries
 
 examples:
   bad:
@@ -39,7 +39,7 @@ examples:
                 #     ^^^^^^^^^ container `api` sets `LOG_LEVEL` twice
                 value: info
     - |
-      # What stands between the two still sees the first.
+      # Entries between the two still see the first value.
       apiVersion: batch/v1
       kind: CronJob
       metadata: { name: dump }
@@ -81,7 +81,7 @@ examples:
               - { name: '${A}', value: a }
               - { name: '${A}', value: b }
     - |
-      # Programs differ in which of the two they read, and containers may share one list.
+      # Names that differ in case are distinct, and containers can share a list.
       apiVersion: apps/v1
       kind: Deployment
       metadata: { name: web }

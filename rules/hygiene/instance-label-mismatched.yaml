@@ -1,19 +1,19 @@
-summary: A workload is labelled as another release's
+summary: Instance label does not match the workload name
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  `app.kubernetes.io/instance` names the release that an object belongs to, and the names of its objects begin with it. One that does not was
-  mostly copied: it is counted, shown and deleted with the release it came from.
+  `app.kubernetes.io/instance` identifies an object's release, and object names normally start with it. A mismatch
+  usually comes from a copied manifest. Tools then list and delete the object with the wrong release.
 
-  With `equal: true` name and label must be the same.
+  Set the parameter `equal: true` to require that the name equals the label.
 links:
   - https://kubernetes.io/docs/concepts/overview/working-with-objects/common-labels/
 peers:
   polaris: [metadataAndInstanceMismatched]
 target: workload
 params: {equal: false}
-help: label it with the release it belongs to
+help: set `app.kubernetes.io/instance` to the workload's release
 examples:
   bad:
     - |
@@ -40,7 +40,7 @@ examples:
       metadata: {name: orders-web, labels: {app.kubernetes.io/instance: orders}}
       spec: {containers: [{name: web, image: "ghcr.io/example/web:1.0.0"}]}
     - |
-      # No label; one that is filled in later.
+      # No label, and a placeholder.
       apiVersion: v1
       kind: Pod
       metadata: {name: web, labels: {app: web}}

@@ -1,17 +1,17 @@
-summary: Keys do not stand in their order
+summary: Keys are not sorted
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  Manifests whose keys always stand in one order are easier to compare: `apiVersion`, `kind`, `metadata`, `spec`, and then by the alphabet.
-  Each mapping is named once, at the first key that stands too late.
+  A consistent key order makes manifests easier to compare. The rule expects `apiVersion`, `kind`, `metadata` and
+  `spec`, then alphabetical order. It reports the first misplaced key of each mapping.
 
-  With `alphabetical: true` all keys stand by the alphabet; with `shallow: true` only those of the object itself are asked about.
+  Set `alphabetical: true` to sort all keys alphabetically. Set `shallow: true` to check only top-level keys.
 peers:
   kube-linter: [sorted-keys]
 target: object
 params: {alphabetical: false, shallow: false}
-help: move the key to its place
+help: move the key to its sorted position
 examples:
   bad:
     - |

@@ -1,16 +1,17 @@
-summary: An object of a kind that is forbidden is there
+summary: Object has a forbidden kind
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  Kinds that your organisation does not allow: plain Secrets where secrets come from a vault, CronJobs, the custom resources of an operator that
-  goes. `forbidden` lists them: `Kind`, `group/Kind` or `group/version/Kind`, with globs; the core group is `core`. It is empty, and the
-  rule says nothing until it is set.
+  Use this rule to ban kinds, for example plain Secrets or the resources of an operator that you are retiring. It
+  reports nothing until you set the `forbidden` parameter.
+
+  Entries are `Kind`, `group/Kind` or `group/version/Kind`, and can contain globs. The core group is `core`.
 links:
   - https://kubernetes.io/docs/reference/using-api/#api-groups
 target: object
 params: {forbidden: []}
-help: use a kind that is allowed
+help: use an allowed kind
 examples:
   bad:
     - params: {forbidden: [core/Secret, "*.example.com/*"]}

@@ -1,18 +1,19 @@
-summary: A label that is asked for is missing
+summary: Required label is missing
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  In an incident one selects by label: which pods are of this application, whose are they, what version runs. Objects without the labels that
-  the others have are the ones that are not found.
+  Operators use labels to find an application's objects, owner and version. Unlabeled objects are easy to miss during an
+  incident.
 
-  `required` lists what your organisation asks for, a key or a mapping: `{key: owner, value: "team-*", kinds: [apps/*], on: template}`. Keys and
-  values are globs, `kinds` are `Kind`, `group/Kind` or `group/version/Kind`, `on: template` asks pod templates, too. It is empty, and
-  the case `custom` says nothing until it is set. Until then case `owner`, on request, asks each workload whose it is: for a label `owner` or
-  `team`, with or without a domain before it.
+  List your labels in the `required` parameter. Each entry is a key or a mapping, such as
+  `{key: owner, value: "team-*", kinds: [apps/*], on: template}`. Keys and values are globs. `kinds` accepts `Kind`,
+  `group/Kind` and `group/version/Kind`. `on: template` also checks pod templates.
 
-  Case `recommended`, on request: a workload has none of the labels that say which application it is; with `all: true`, it has not all that
-  Kubernetes recommends.
+  - `custom`: a label in `required` is missing. The list is empty by default.
+  - `owner` (opt-in): `required` is empty, and a workload has no `owner` or `team` label with any prefix.
+  - `recommended` (opt-in): a workload has no application label. With `all: true`, it needs all labels that Kubernetes
+    recommends.
 links:
   - https://kubernetes.io/docs/concepts/overview/working-with-objects/common-labels/
 peers:
@@ -78,7 +79,7 @@ examples:
         spec: {containers: [{name: web, image: "ghcr.io/example/web:1.0.0"}]}
   good:
     - |
-      # On the object, on its pods alone, and by the name from before.
+      # A label on the object, a label only on its pods, and the legacy label.
       apiVersion: v1
       kind: Pod
       metadata: {name: web, labels: {app.kubernetes.io/instance: web, example.com/owner: shop}}

@@ -1,13 +1,14 @@
-summary: An object is put into the default namespace
+summary: Object is in the `default` namespace
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  What is in `default` shares its quotas, its policies and its rights with everything else that nobody gave a place, and is deleted one by
-  one instead of with its namespace.
+  Objects in `default` share quotas, policies and permissions with everything else that has no namespace. You also
+  cannot remove an application by deleting its namespace.
 
-  `written`: the manifest says `default`. `absent`: it says nothing, so that whoever applies it decides; objects that a chart renders or a
-  kustomization lists are left alone.
+  - `written`: the manifest sets `namespace: default`.
+  - `absent`: the manifest sets no namespace, so it depends on how you apply it. Objects from a chart or kustomization
+    are skipped.
 links:
   - https://kubernetes.io/docs/concepts/overview/working-with-objects/namespaces/
 peers:
@@ -20,7 +21,7 @@ peers:
   cis: ["5.7.4"]
 target: object
 help: |
-  give it a namespace of its own:
+  use a dedicated namespace:
   metadata:
     namespace: shop
 cases:
@@ -49,7 +50,7 @@ examples:
       kind: ServiceAccount
       metadata: {name: default, namespace: default}
       ---
-      # The API server's own.
+      # The API server creates this object.
       apiVersion: v1
       kind: Endpoints
       metadata: {name: kubernetes, namespace: default}
@@ -58,7 +59,7 @@ examples:
       kind: Namespace
       metadata: {name: default}
     - |
-      # What a chart renders; a custom resource, which may stand in no namespace.
+      # A rendered chart, and a custom resource that might be cluster-scoped.
       # Source: web/templates/config.yaml
       apiVersion: v1
       kind: ConfigMap

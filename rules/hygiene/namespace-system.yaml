@@ -1,12 +1,12 @@
-summary: An object is put among the system's
+summary: Object is in a system namespace
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  Namespaces of the system are left out by quotas, policies and backups, and pods there may have the highest priority. An application there has
-  the same privileges without needing them.
+  Quotas, policies and backups often exclude system namespaces, and pods there can use the highest priority.
+  Applications do not need these exemptions.
 
-  Static pods of the control plane are left alone. `namespaces` lists which they are.
+  The `namespaces` parameter lists the system namespaces. Static control-plane pods are skipped.
 links:
   - https://kubernetes.io/docs/concepts/overview/working-with-objects/namespaces/#initial-namespaces
 peers:
@@ -17,7 +17,7 @@ target: object
 unless: [static-pod]
 message: "the object is put into the system's namespace `{value}`"
 help: |
-  give it a namespace of its own:
+  use a dedicated namespace:
   metadata:
     namespace: shop
 params:

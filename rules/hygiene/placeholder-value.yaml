@@ -1,21 +1,21 @@
-summary: A value was never filled in
+summary: Value is an unfilled placeholder
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  `CHANGEME`, `REPLACE_ME` and `TODO` stand where somebody meant to write something; `<no value>` and `%!s(<nil>)` where a template had nothing
-  to write. The API server takes them for the value.
+  The API server accepts placeholders such as `CHANGEME`, `REPLACE_ME` and `TODO` as real values.
 
-  Case `word`: the value is one of the parameter `words`, whatever its case; only `todo` in small letters is the name of a program. Case `template`: it holds what a Go template prints for a value that is
-  not there. Case `braces`: an image, a name, a namespace, a host or a path holds `{{ … }}`, which nothing has rendered.
+  - `word`: the value is in the `words` parameter, ignoring case. Lowercase `todo` is accepted as an application name.
+  - `template`: it contains Go template output for a missing value, such as `<no value>` or `%!s(<nil>)`.
+  - `braces`: an image, name, namespace, host or path contains an unrendered `{{ … }}`.
 
-  Not looked at are the data of ConfigMaps and Secrets, annotations, commands and arguments, custom resources and their definitions: what stands
-  there is often a template for a program. `${VAR}` and `<name>` are the marks of tools that fill in later.
+  The rule skips fields that often hold templates on purpose: ConfigMap and Secret data, annotations, commands,
+  arguments, custom resources and CRDs. It assumes that `${VAR}` and `<name>` are substituted later.
 links:
   - https://helm.sh/docs/chart_template_guide/values_files/
 
 target: object
-help: write the value, or let the tool that fills it in do so before this is applied
+help: set the real value, or render the template before applying it
 params:
   words: [changeme, change-me, change_me, fixme, replaceme, replace-me, replace_me, todo, tbd, your_value, your-value, xxx]
 cases:
@@ -83,7 +83,7 @@ examples:
       metadata: { name: rules }
       spec: { groups: [{ name: '{{ $labels.x }}', rules: [{ alert: A, expr: x, annotations: { summary: '<no value>' } }] }] }
     - |
-      # Other documents here are templates that are no YAML, so this is one, too.
+      # Other documents in this file are templates, so this one counts as a template.
       apiVersion: v1
       kind: Pod
       metadata: { name: web }
@@ -95,7 +95,7 @@ examples:
       metadata: { name: web }
       {{ end }}
     - |
-      # A program for lists of what is to do.
+      # A to-do list application.
       apiVersion: apps/v1
       kind: Deployment
       metadata: { name: backend, namespace: todo, labels: { app.kubernetes.io/part-of: todo } }

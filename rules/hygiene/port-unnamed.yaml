@@ -1,20 +1,22 @@
-summary: A port is called by its number
+summary: Port is used by number instead of by name
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  A number does not say what it is for, and stands in four places: container, probe, Service, Ingress. With a name all but the first survive
-  that the port changes.
+  A port number is often repeated in the container, probe, Service and Ingress. With a named port, you change it in one
+  place.
 
-  `container`: one of several ports has no name. `service`, `ingress`, `probe`: a number is given for a port that has a name. With
-  `strict: true`, single ports and numbers of ports without a name are named, too.
+  - `container`: one of several ports has no name.
+  - `service`, `ingress`, `probe`: a named port is referred to by number.
+
+  With `strict: true`, the rule also reports single ports and references to unnamed ports.
 links:
   - https://kubernetes.io/docs/concepts/services-networking/service/#field-spec-ports
 peers:
   popeye: ["105", "108", "1102", "1403"]
 target: object
 params: {strict: false}
-help: call the port by its name
+help: name the port and refer to it by that name
 cases:
   container: {}
   service: {}
@@ -64,7 +66,7 @@ examples:
               #                                  ^^^^ port `8080` is called by its number
   good:
     - |
-      # The only port; by name; a number that nothing has a name for.
+      # A single port, a reference by name, and a reference to an unnamed port.
       apiVersion: v1
       kind: Pod
       metadata: {name: web, labels: {app: web}}

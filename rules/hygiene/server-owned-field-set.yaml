@@ -1,17 +1,19 @@
-summary: The manifest holds what only the server or a controller may write
+summary: Manifest sets a field that the server manages
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  A manifest that was made with `kubectl get -o yaml` carries the server's own notes. `uid` and `resourceVersion` make it fail on any cluster but
-  the one it came from; `managedFields`, `last-applied-configuration` and `status` are ballast that hides changes, and `status` is thrown away
-  (cases `metadata`, `last-applied`, `status`); `generation` and `creationTimestamp` alone are advice. An owner is known by its `uid`: where that is not there, the garbage collector deletes the
-  object right after it was made (case `owner-references`). A Service with the addresses it had on another cluster is refused or, worse, works
-  (case `cluster-ip`). With the finalizers of a deletion that was under way, `foregroundDeletion` and `orphan`, the object is in the middle of
-  being deleted from the start (case `finalizer`).
+  Output of `kubectl get -o yaml` contains fields that belong to the source cluster. Remove them before you commit it.
 
-  What was read from a cluster and is linted as it is, with `uid` and `resourceVersion`, is not judged; nor is `creationTimestamp: null`, which
-  generators write, nor the status of a CustomResourceDefinition.
+  - `metadata`: `uid` and `resourceVersion` fail on other clusters, and `managedFields` clutters diffs. `generation` or
+    `creationTimestamp` alone has severity `info`.
+  - `last-applied`, `status`: these fields clutter diffs, and the server discards `status`.
+  - `owner-references`: if the owner's `uid` does not exist, the garbage collector deletes the object.
+  - `cluster-ip`: a Service address from another cluster might be rejected.
+  - `finalizer`: `foregroundDeletion` and `orphan` come from a deletion in progress.
+
+  The rule skips unedited exports that have both `uid` and `resourceVersion`. It also accepts `creationTimestamp: null`
+  and the status of a CRD.
 links:
   - https://kubernetes.io/docs/concepts/overview/working-with-objects/#object-spec-and-status
   - https://kubernetes.io/docs/concepts/architecture/garbage-collection/
@@ -19,7 +21,7 @@ peers:
   monokle: [LNK003]
 
 target: object
-help: keep `apiVersion`, `kind`, `metadata` with name, labels and annotations, and `spec`
+help: remove the fields that were copied from the cluster
 cases:
   metadata: {}
   last-applied: {}
@@ -64,7 +66,7 @@ examples:
       # ^^^^^^^^^^ info: the server writes `generation`
   good:
     - |
-      # What generators write.
+      # Output of a generator.
       apiVersion: v1
       kind: Service
       metadata:
@@ -78,7 +80,7 @@ examples:
       status:
         loadBalancer: {}
       ---
-      # A word of somebody's own.
+      # A user-defined value.
       apiVersion: internal.gateway.networking.k8s.io/v1alpha1
       kind: Proposal
       metadata: {name: routes}
@@ -95,7 +97,7 @@ examples:
       spec: {}
       status: { acceptedNames: { kind: Web, plural: webs }, conditions: [], storedVersions: [v1] }
     - |
-      # Read from the cluster, as a whole.
+      # An unedited export from a cluster.
       apiVersion: v1
       kind: ConfigMap
       metadata:

@@ -1,14 +1,15 @@
-summary: A comment, an annotation or an entry of the configuration that is to silence a finding silences nothing
+summary: Suppression is unused, expired or invalid
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  `# seaworthy: ignore[…]`, the annotation `seaworthy.dev/ignore` and `ignore` in `overrides` of seaworthy.yaml stay behind when the field
-  is mended, the rule gets another name or the day after `until` has come. Whoever reads them believes that something is wrong and known, and the next real finding at this
-  place is silenced by a reason that was given for another one. A misspelled id silences nothing from the first day.
+  A suppression stops working when the problem is fixed, the rule is renamed or its `until` date passes. A misspelled ID
+  never works. Stale suppressions mislead readers and can hide the next real finding at that location.
 
-  Remove what has no use any more, or write the id that is meant. Only rules that ran are judged: with `--select` the others are left out.
-  Marks that other linters read are theirs to judge.
+  Remove the suppression or correct the ID. The rule checks `# seaworthy: ignore[…]` comments, the
+  `seaworthy.dev/ignore` annotation, and `ignore` under `overrides` in `seaworthy.yaml`.
+
+  It skips suppressions for other linters, and for rules that did not run (for example with `--select`).
 cases:
   unknown: {}
   expired: {}
@@ -25,7 +26,7 @@ examples:
         a: b # seaworthy: ignore[host-pdi] the agent reads /proc
         #                        ^^^^^^^^ `host-pdi` is no rule, case or group
     - |
-      # Whole objects, and annotations too.
+      # Object-level comments and annotations.
       apiVersion: v1
       kind: ConfigMap
       metadata:
@@ -37,14 +38,14 @@ examples:
           #                     ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ silences nothing since `2020-02-28` is over
   good:
     - |
-      # The marks of other linters are theirs to judge.
+      # Suppressions for other linters are not checked.
       apiVersion: v1
       kind: ConfigMap
       metadata: { name: web }
       data:
         a: b # checkov:skip=CKV_K8S_17:the agent reads /proc
     - |
-      # Text that a program gets, and marks that hold.
+      # Text inside a value, and suppressions that are used.
       apiVersion: v1
       kind: ConfigMap
       metadata:

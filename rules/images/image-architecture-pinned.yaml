@@ -1,12 +1,12 @@
-summary: An image is for one architecture, and the pod may land on another
+summary: Single-architecture image can run on any node
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  A tag that ends in `amd64` or `arm64` names an image for that kind of processor only. On a node of the other kind the container ends with
-  `exec format error`. Without the ending the registry gives each node what fits it, where the image is published for both.
+  A tag that ends in `amd64` or `arm64` refers to an image for that architecture only. On other nodes, the container
+  fails with `exec format error`.
 
-  Keep the ending only together with a node selector, or a node affinity, for the architecture.
+  Use the multi-architecture tag if there is one. Otherwise, add a node selector or node affinity for the architecture.
 links:
   - https://kubernetes.io/docs/concepts/containers/images/#multi-architecture-images-with-image-indexes
   - https://kubernetes.io/docs/reference/labels-annotations-taints/#kubernetes-io-arch
@@ -14,7 +14,7 @@ links:
 target: container
 message: "image `{value}` is for one architecture, and nothing keeps the pod on nodes of it"
 help: |
-  take the image for all architectures:
+  use the multi-architecture image:
   image: registry.example/app:1.4.2
 when:
   pod:
@@ -60,7 +60,7 @@ examples:
             image: registry.example/api:1.4.2-amd64
             #      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ image `registry.example/api:1.4.2-amd64` is for one architecture, and nothing keeps the pod on nodes of it
     - |
-      # Labels of nodes that say nothing of their processor.
+      # These node labels do not select an architecture.
       apiVersion: batch/v1
       kind: CronJob
       metadata: { name: report }
@@ -101,7 +101,7 @@ examples:
           - name: web
             image: registry.example/web-amd64/app:1.4.2
     - |
-      # One DaemonSet for each kind of processor.
+      # One DaemonSet per architecture.
       apiVersion: apps/v1
       kind: DaemonSet
       metadata: { name: agent-arm64 }

@@ -1,13 +1,13 @@
-summary: An image is not pinned to a digest
+summary: Image is not pinned to a digest
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  A tag is a name that its owner may move; a digest is the content itself. With `app:1.4.2@sha256:…` what was tested is what runs, on every node
-  and after every restart, even when the tag is pushed again or the registry is broken into. The tag in front says for people which version it
-  is.
+  A tag can be moved, but a digest identifies the exact content. With `app:1.4.2@sha256:…`, every node runs the image
+  that you tested, even if the tag is overwritten or the registry is compromised. Keep the tag so that readers can see
+  the version.
 
-  Renovate and Dependabot write and update digests. Repositories that need none go into the parameter `exempt`.
+  Renovate and Dependabot can add and update digests. List repositories that need none in the `exempt` parameter.
 links:
   - https://kubernetes.io/docs/concepts/containers/images/#image-names
 peers:
@@ -19,7 +19,7 @@ peers:
 target: container
 message: "image `{value}` has no digest: its tag may be moved to something else"
 help: |
-  write the digest behind the tag:
+  add the digest after the tag:
   image: registry.example/app:1.4.2@sha256:<digest>
 params:
   exempt: []
@@ -27,7 +27,7 @@ assert:
   properties:
     image:
       anyOf:
-        # One that is no digest is no image either: `image-reference-invalid` says so.
+        # `image-reference-invalid` reports invalid digests.
         - pattern: '@'
         - maxLength: 0
         - { enum: { param: exempt } }
@@ -49,7 +49,7 @@ examples:
             #      ^^^^^^^^^^^^^^^^^^^^ image `registry.example/api` has no digest: its tag may be moved to something else
     - params: { exempt: [registry.example/base:1.4.2] }
       text: |
-        # What is exempt is so by its whole name.
+        # An exemption must match the whole name.
         apiVersion: batch/v1
         kind: CronJob
         metadata: { name: report }

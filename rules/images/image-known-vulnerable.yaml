@@ -1,18 +1,18 @@
-summary: An image is a version with a well-known hole that is used in attacks
+summary: Image version has a well-known vulnerability
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  This is no scanner of images: it knows a handful of versions of programs that hold the keys of a cluster and had a hole through which they
-  could be taken, from outside or by any user.
+  This rule does not replace an image scanner. It covers a few severe vulnerabilities in components that hold cluster
+  credentials:
 
-  - `argoproj/argocd` before 2.1.9, 2.2.4 and 2.3.0 (CVE-2022-24348): a chart reads the secrets of other applications.
-  - `grafana/grafana` 9.2.0 to 9.2.3 (CVE-2022-39328): a request gets the rights of another.
-  - `ingress-nginx/controller` before 1.11.5 and 1.12.1 (CVE-2025-1974): whoever reaches the pod network runs code in the controller, which
-    reads every Secret.
-  - `kyverno/kyverno` 1.8.3 and 1.8.4 (CVE-2022-47633): the check of image signatures can be passed by.
+  - `argoproj/argocd` before 2.1.9, 2.2.4 and 2.3.0 (CVE-2022-24348): a chart can read other applications' secrets.
+  - `grafana/grafana` 9.2.0 to 9.2.3 (CVE-2022-39328): a request can get another request's permissions.
+  - `ingress-nginx/controller` before 1.11.5 and 1.12.1 (CVE-2025-1974): anyone on the pod network can run code in the
+    controller, which can read every Secret.
+  - `kyverno/kyverno` 1.8.3 and 1.8.4 (CVE-2022-47633): image signature verification can be bypassed.
 
-  An image given by its digest alone says nothing about its version, and is not judged.
+  Images with only a digest are skipped, because their version is unknown.
 links:
   - https://nvd.nist.gov/vuln/detail/CVE-2022-24348
   - https://nvd.nist.gov/vuln/detail/CVE-2022-39328
@@ -24,7 +24,7 @@ peers:
 target: container
 concern: fitness
 help: |
-  take a version that is still looked after:
+  upgrade to a maintained version:
   image: registry.k8s.io/ingress-nginx/controller:v1.13.3
 
 examples:
@@ -55,7 +55,7 @@ examples:
                 image: registry.k8s.io/ingress-nginx/controller:v1.12.0
                 #                                               ^^^^^^^ `registry.k8s.io/ingress-nginx/controller` v1.12.0 has CVE-2025-1974, mended in 1.11.5 and 1.12.1
     - |
-      # Copies in a registry of one's own have the same hole.
+      # Copies in a private registry have the same vulnerability.
       apiVersion: apps/v1
       kind: DaemonSet
       metadata: { name: ingress }
@@ -98,7 +98,7 @@ examples:
               - name: image-renderer
                 image: grafana/grafana-image-renderer:9.2.0
     - |
-      # No version to be judged by.
+      # The version is unknown.
       apiVersion: v1
       kind: Pod
       metadata: { name: cd }

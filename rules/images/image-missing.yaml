@@ -1,12 +1,11 @@
-summary: A container has no image
+summary: Container has no image
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  The API server refuses a pod template without an image in a Pod; a Deployment is taken, and its pods are refused one by one. It mostly comes of a template whose
-  value was empty.
+  The API server rejects a pod that has a container without an image. The usual cause is an empty template value.
 
-  An image that is filled in by somebody else is none of this rule's: by OpenShift's image triggers, or by the operator of a custom resource.
+  The rule skips images that are set by an OpenShift image trigger or by a custom resource's operator.
 links:
   - https://kubernetes.io/docs/concepts/containers/images/#image-names
 peers:
@@ -17,7 +16,7 @@ peers:
 target: container
 server: refuses
 help: |
-  write the whole reference:
+  set a complete image reference:
   image: registry.example/app:1.4.2
 
 examples:

@@ -1,13 +1,13 @@
-summary: An image is never pulled, so the pod starts only where it happens to lie
+summary: Image pull policy is `Never`
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  With `imagePullPolicy: Never` the kubelet looks for the image on its own disk and nowhere else. On a node that never had it, or whose disk has
-  been cleaned up (the kubelet throws away images nobody uses), the pod stays in `ErrImageNeverPull`. It is mostly left over from a laptop, where
-  `kind load` or `minikube image load` put the image there.
+  With `imagePullPolicy: Never`, the kubelet uses only images that are already on the node. On a new node, or after
+  image garbage collection, the pod stays in `ErrImageNeverPull`. The setting is usually left over from `kind load` or
+  `minikube image load`.
 
-  Where the nodes bring their images with them, as with an image cache of Talos in the same set of files, nothing is said.
+  It is not reported if the file set preloads images on the nodes, for example with a Talos image cache.
 links:
   - https://kubernetes.io/docs/concepts/containers/images/#image-pull-policy
 peers:
@@ -16,7 +16,7 @@ peers:
 target: container
 unless: [helm-test]
 help: |
-  let the node pull what it does not have:
+  pull the image if it is missing:
   imagePullPolicy: IfNotPresent
 
 examples:
@@ -36,7 +36,7 @@ examples:
                 imagePullPolicy: Never
                 #                ^^^^^ container `api` starts only on nodes that have its image already
     - text: |
-        # Nodes that could bring images with them, and are told not to.
+        # The nodes' image cache is disabled.
         apiVersion: batch/v1
         kind: CronJob
         metadata: { name: report }
@@ -72,7 +72,7 @@ examples:
             image: registry.example/api:1.4.2
             imagePullPolicy: IfNotPresent
     - text: |
-        # The nodes bring it with them.
+        # The image is preloaded on the nodes.
         apiVersion: v1
         kind: Pod
         metadata: { name: api }

@@ -1,14 +1,16 @@
-summary: A node may start an image it already has without asking the registry
+summary: Image pull policy is not `Always`
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  `imagePullPolicy: Always` makes the kubelet ask the registry at every start: it learns of a tag that was moved, and of a pull secret that no
-  longer holds, so that no pod runs a private image because another tenant had pulled it before. Layers that are there are not fetched again.
+  With `imagePullPolicy: Always`, the kubelet contacts the registry at every start. It notices moved tags and checks
+  credentials, so a pod cannot use a private image that another tenant pulled. Cached layers are reused, but pods cannot
+  start during a registry outage.
 
-  The price is that no pod starts while the registry is away. This is for clusters that several tenants share; with an admission plugin
-  (`AlwaysPullImages`) it is settled once. Without the field it is `Always` for an image without a tag or with `latest`, else `IfNotPresent`. An
-  image with a digest passes: its content is known.
+  Use this rule in multi-tenant clusters, or enable the `AlwaysPullImages` admission plugin instead.
+
+  The default policy is `Always` for `latest` and untagged images, otherwise `IfNotPresent`. Images with a digest are
+  not reported.
 links:
   - https://kubernetes.io/docs/concepts/containers/images/#image-pull-policy
   - https://kubernetes.io/docs/reference/access-authn-authz/admission-controllers/#alwayspullimages
@@ -21,12 +23,12 @@ peers:
 target: container
 message: container `{name}` may start an image that the registry would not give it
 help: |
-  ask the registry at every start:
+  check the registry at every start:
   imagePullPolicy: Always
 assert:
   if:
     required: [image]
-    # Of a tag that is filled in nobody knows what is missing.
+    # The default policy is unknown if the tag is a variable.
     properties: { image: { not: { pattern: '@|:[^/]*(\$|\{\{)' } } }
   then:
     if:
@@ -91,7 +93,7 @@ examples:
             image: registry.example/api:1.4.2@sha256:0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef
             imagePullPolicy: IfNotPresent
     - |
-      # Not known yet.
+      # The value is a placeholder.
       apiVersion: batch/v1
       kind: Job
       metadata: { name: migrate }

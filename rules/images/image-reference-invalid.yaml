@@ -1,13 +1,13 @@
-summary: The text of an image can be no image reference
+summary: Image reference is invalid
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  An image reference is `[registry/]name[:tag][@digest]`, the name in lower case. The API server takes nearly anything; the kubelet then answers
-  `InvalidImageName`, and the pod never starts. It mostly comes of a template whose value was empty: `app:` without a tag, `:1.4.2` without a
-  name, `<no value>`.
+  An image reference has the form `[registry/]name[:tag][@digest]`, with a lowercase name. The API server accepts almost
+  any text, but the pod then fails with `InvalidImageName`. The usual cause is an empty template value, as in `app:`,
+  `:1.4.2` or `<no value>`.
 
-  What is filled in before it is applied is not judged.
+  Placeholders that are substituted before deployment are skipped.
 links:
   - https://kubernetes.io/docs/concepts/containers/images/#image-names
   - https://github.com/distribution/reference/blob/main/reference.go
@@ -16,7 +16,7 @@ peers:
 
 target: container
 help: |
-  write the whole reference:
+  set a complete image reference:
   image: registry.example/app:1.4.2
 
 examples:
@@ -56,7 +56,7 @@ examples:
                 image: registry.example/app:<no value>
                 #      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ `registry.example/app:<no value>` is no image reference: a template put `<no value>` in it
     - |
-      # What a version and an address hold, and a tag must not.
+      # Characters that are valid in a version or URL, but not in a tag.
       apiVersion: batch/v1
       kind: CronJob
       metadata: { name: report }

@@ -1,21 +1,19 @@
-summary: An image has no tag, or one that moves, so two nodes may run different code
+summary: Image has a mutable tag or no tag
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  `latest`, `main` or `stable` name a different image every few days. Two pods of one Deployment then run different code, because they were
-  pulled on different days; nobody can say what ran before the incident; and to roll back changes nothing, as the old revision has the same
-  words in it. An image without a tag means `latest`.
+  Tags such as `latest`, `main` and `stable` point to different images over time, and no tag means `latest`. Replicas
+  can run different code, you cannot tell what ran before an incident, and a rollback changes nothing. Nodes keep their
+  cached image unless the tag is `latest` or the pull policy is `Always`.
 
-  Write the version. With its digest behind it (`app:1.4.2@sha256:…`) not even a tag that is pushed again changes what runs; a digest passes
-  whatever the tag.
+  Pin the version, ideally with a digest (`app:1.4.2@sha256:…`). The `floating-tags` parameter lists the mutable tags.
 
-  Each node keeps what it pulled first, unless the tag is `latest` or `imagePullPolicy: Always` is set. What a tag is made of at deploy time
-  (`${TAG}`) is not judged, nor images of `helm test`, nor the streams that OpenShift fills itself, such as `openshift/cli` in the cluster's own
-  registry. An image that no registry has, such as `controller:latest`, is built on the spot or replaced by kustomize or Skaffold: that is advice,
-  as it is for a Job or a bare pod that runs once and pulls it anew. Which tags move is the parameter `floating-tags`. A bare major version
-  (`redis:8`) moves too, if slowly: case `major-only`, on request. `v3` counts as one for the official images of Docker Hub; elsewhere it is the
-  third that somebody built.
+  - Digests, variables (`${TAG}`), `helm test` images and OpenShift's own image streams are not reported.
+  - Local images such as `controller:latest`, which kustomize or Skaffold usually replaces, have severity `info`. So do
+    run-once Jobs and pods that always pull.
+  - `major-only` (opt-in) reports bare major versions such as `redis:8`. `v3` counts only for official Docker Hub
+    images, because elsewhere it is usually a build number.
 links:
   - https://kubernetes.io/docs/concepts/containers/images/#image-names
   - https://kubernetes.io/docs/concepts/configuration/overview/
@@ -34,7 +32,7 @@ peers:
 target: pod
 unless: [helm-test]
 help: |
-  write the version, and the digest with it:
+  pin the version and digest:
   image: registry.example/app:1.4.2@sha256:<digest>
 params:
   floating-tags: [latest, stable, edge, main, master, dev, develop, nightly, snapshot]
@@ -101,7 +99,7 @@ examples:
             image: traefik:v3
             #              ^^ info: tag `v3` of image `traefik` moves with every release of that major version
     - |
-      # What `make deploy` puts the built image in place of.
+      # `make deploy` replaces this image.
       apiVersion: v1
       kind: Pod
       metadata: { name: manager }
@@ -126,7 +124,7 @@ examples:
             #                              ^^^^ tag `main` of image `registry.example/report` moves: what runs depends on the day each node first pulled it
   good:
     - |
-      # What goes with the version of OpenShift.
+      # The image follows the OpenShift version.
       apiVersion: v1
       kind: Pod
       metadata: { name: setup }
@@ -167,7 +165,7 @@ examples:
           - name: none
             image: ''
     - |
-      # `helm test` runs it by hand.
+      # Runs only during `helm test`.
       apiVersion: v1
       kind: Pod
       metadata: { name: web-test, annotations: { helm.sh/hook: test-success } }

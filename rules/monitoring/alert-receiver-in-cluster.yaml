@@ -1,16 +1,16 @@
-summary: Every alert ends inside the cluster that it is about
+summary: All alert receivers run in the monitored cluster
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  Where every receiver is a pod of the monitored cluster (a chat, ntfy, a mail server that runs there), the alert about a broken ingress, DNS
-  or storage travels over the thing that broke.
+  If every receiver (chat, ntfy, mail server) runs in the monitored cluster, an ingress, DNS or storage outage also
+  blocks its own alert.
 
-  A relay that is told of a host outside, or that is called like one, hands alerts on and does not count; nor does a URL that is kept in a
-  Secret. One receiver outside is enough.
+  One external receiver satisfies the rule. A relay counts as external if it has an external host or a typical relay
+  name. So does a URL that is stored in a Secret.
 links:
   - https://prometheus.io/docs/alerting/latest/configuration/
-help: add a receiver outside the cluster for critical alerts, on a way that passes through none of its pods
+help: send critical alerts directly to a receiver outside the cluster
 examples:
   bad:
     - |
@@ -25,7 +25,7 @@ examples:
               - url: http://mattermost.chat.svc.cluster.local:8065/hooks/abc
       #              ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ every alert ends in the cluster that it is about: whatever breaks may take its message with it
     - |
-      # By its public name; the mail server runs here, too.
+      # A receiver addressed by its public name, and a mail server in the cluster.
       apiVersion: v1
       kind: Secret
       metadata: {name: alertmanager-main, namespace: monitoring}
@@ -79,7 +79,7 @@ examples:
           - name: page
             pagerdutyConfigs: [{routingKey: {name: pagerduty, key: key}}]
     - |
-      # A relay that is told of a place outside.
+      # A relay that forwards to an external host.
       apiVersion: v1
       kind: Secret
       metadata: {name: alertmanager-main, namespace: monitoring}

@@ -1,22 +1,24 @@
-summary: Alerts fire, and nobody is told
+summary: Alerts are not sent to anyone
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  Alertmanager runs, rules fire, and every notification goes to a receiver that has no integration. That is how both kube-prometheus
-  (receivers `Default`, `Watchdog`, `Critical`) and kube-prometheus-stack (receiver `null`) are shipped: an installation that nobody touched
-  looks monitored and never wakes anybody.
+  Alertmanager discards notifications for receivers without an integration. This is the default in kube-prometheus
+  (`Default`, `Watchdog`, `Critical`) and kube-prometheus-stack (`null`). The cluster looks monitored but never pages
+  anyone.
 
-  The configuration is read where it is: in a Secret (also in base64), a ConfigMap, an AlertmanagerConfig, a VMAlertmanager, or the values of
-  a kube-prometheus-stack release. One that is encrypted or stands elsewhere is not judged. A chart that was rendered with its own defaults
-  is a warning (case `chart-default`), for its user may say more; so are critical alerts that reach nobody where others do (case `critical`).
-  Where Prometheus is told of another Alertmanager, it is advice.
+  The rule reads the configuration from Secrets, ConfigMaps, AlertmanagerConfig, VMAlertmanager and
+  kube-prometheus-stack values. It skips encrypted and external configuration.
+
+  - `chart-default` (warning): the chart uses its defaults, which you might override at installation.
+  - `critical` (warning): other alerts are delivered, but critical alerts are not.
+  - If Prometheus also uses another Alertmanager, the severity is `info`.
 links:
   - https://prometheus.io/docs/alerting/latest/configuration/
   - https://prometheus-operator.dev/docs/developer/alerting/
   - https://github.com/prometheus-operator/kube-prometheus/blob/main/manifests/alertmanager-secret.yaml
 help: |
-  give a receiver an integration, and route at least critical alerts to it:
+  add an integration to a receiver and route critical alerts to it:
   receivers:
     - name: oncall
       pagerduty_configs:
@@ -53,7 +55,7 @@ examples:
         alertmanager.yaml: cm91dGU6IHtyZWNlaXZlcjogIm51bGwifQpyZWNlaXZlcnM6IFt7bmFtZTogIm51bGwifV0K
         #                  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ no alert reaches anybody: receiver `null` has no integration, nor has any other
     - |
-      # Rendered from a chart, and a release that leaves the chart as it is.
+      # A rendered chart, and a release with default values.
       # Source: prometheus/charts/alertmanager/templates/configmap.yaml
       apiVersion: v1
       kind: ConfigMap
@@ -104,7 +106,7 @@ examples:
             - name: heartbeat
               webhook_configs: [{url_file: /etc/alertmanager/secrets/hc/url}]
     - |
-      # The file drops what no team takes; a team takes its own. And one that is encrypted.
+      # A team's configuration receives its own alerts. Another configuration is encrypted.
       apiVersion: v1
       kind: Secret
       metadata: {name: alertmanager-main, namespace: monitoring}
@@ -126,7 +128,7 @@ examples:
       stringData:
         alertmanager.yaml: ENC[AES256_GCM,data:c29tZXRoaW5n,type:str]
     - |
-      # The values say where alerts go; Alertmanager is off, or told elsewhere.
+      # The values define receivers, disable Alertmanager, or refer to external configuration.
       apiVersion: helm.toolkit.fluxcd.io/v2
       kind: HelmRelease
       metadata: {name: told, namespace: monitoring}

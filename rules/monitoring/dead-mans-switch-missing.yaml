@@ -1,20 +1,23 @@
-summary: Nobody notices when monitoring itself is dead
+summary: Monitoring has no external heartbeat
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  Monitoring that lives in the cluster it watches cannot tell of its own death. That is what the alert `Watchdog` is for: it always fires,
-  and a service outside expects it every few minutes and raises the alarm when it stops. Where it is thrown away (case `dropped`), nobody
-  takes it in particular (`unrouted`), it ends inside the cluster (`in-cluster`) or comes too rarely (`rare`), silence cannot be told from
-  health.
+  Monitoring inside a cluster cannot report its own failure. The `Watchdog` alert solves this: it always fires, and an
+  external service pages you when it stops arriving.
 
-  Metrics that Prometheus writes to a system outside, and jobs that report to a heartbeat service, do the same work; then nothing is said. A
-  URL that is kept in a Secret is taken to lead outside. A chart's own default is advice.
+  - `dropped`: the alert is discarded.
+  - `unrouted`: it has no dedicated route.
+  - `in-cluster`: its receiver runs in the same cluster.
+  - `rare`: it repeats too rarely.
+
+  Remote write to an external system, or a job that calls a heartbeat service, also satisfies the rule. A URL in a
+  Secret is assumed to be external. Chart defaults have severity `info`.
 links:
   - https://runbooks.prometheus-operator.dev/runbooks/general/watchdog/
   - https://prometheus.io/docs/alerting/latest/configuration/#route
 help: |
-  route it to a heartbeat service outside, every few minutes:
+  send the alert to an external heartbeat service every few minutes:
   routes:
     - receiver: heartbeat
       matchers: ["alertname = Watchdog"]
@@ -43,7 +46,7 @@ examples:
           - name: slack
             slackConfigs: [{channel: "#ops", apiURL: {name: slack, key: url}}]
     - |
-      # Nobody takes it; in a chart's own defaults that is advice.
+      # The alert has no route. In chart defaults, the severity is `info`.
       apiVersion: v1
       kind: Secret
       metadata: {name: alertmanager-main, namespace: monitoring}
@@ -98,7 +101,7 @@ examples:
           - name: slack
             slackConfigs: [{channel: "#ops", apiURL: {name: slack, key: url}}]
     - |
-      # A system outside misses the metrics.
+      # An external system notices when the metrics stop.
       apiVersion: v1
       kind: Secret
       metadata: {name: alertmanager-main, namespace: monitoring}
@@ -112,7 +115,7 @@ examples:
       metadata: {name: k8s, namespace: monitoring}
       spec: {remoteWrite: [{url: "https://metrics.example.net/api/v1/push"}]}
     - |
-      # A team's routes see the alerts of its namespace alone.
+      # A team's routes match only alerts from its namespace.
       apiVersion: monitoring.coreos.com/v1alpha1
       kind: AlertmanagerConfig
       metadata: {name: team, namespace: shop}

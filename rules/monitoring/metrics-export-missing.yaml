@@ -1,19 +1,19 @@
-summary: The only copy of the metrics is in the cluster that they are about
+summary: Metrics are stored only in the monitored cluster
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  When the cluster is down, the question is what happened in its last minutes. A Prometheus that keeps its metrics to itself keeps the only evidence on the machine
-  that just died, and whoever is to be told of it by them is not told.
+  When a cluster is down, you need the metrics from its last minutes. If Prometheus stores them only locally, they are
+  unavailable and cannot trigger alerts.
 
-  Write the metrics that tell of the cluster's health to a system outside (`remoteWrite`), or upload its blocks with Thanos. A Prometheus elsewhere that takes
-  them from this one cannot be seen from here. Nothing is told of clusters that the configuration calls `tools` or `monitoring`, where others report to.
+  Send cluster health metrics to an external system with `remoteWrite`, or upload blocks with Thanos. The rule cannot
+  detect federation by an external Prometheus. It skips clusters with the role `tools` or `monitoring`.
 links:
   - https://prometheus-operator.dev/docs/api-reference/api/#monitoring.coreos.com/v1.RemoteWriteSpec
   - https://thanos.io/tip/components/sidecar.md/
 formerly: [metrics-never-leave-cluster]
 help: |
-  write them to a system outside:
+  send metrics to an external system:
   remoteWrite:
     - url: https://metrics.example.net/api/v1/push
 cases:
@@ -50,7 +50,7 @@ examples:
         clusters:
           - {name: watch, paths: [.], role: monitoring}
       text: |
-        # Where others report to; and a release of which the values are not all here.
+        # A monitoring cluster, and a release with incomplete values.
         apiVersion: monitoring.coreos.com/v1
         kind: Prometheus
         metadata: {name: k8s, namespace: monitoring}

@@ -1,19 +1,19 @@
-summary: A workload offers metrics and nobody takes them
+summary: Metrics port is not scraped
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  The program tells how it is, Prometheus runs, and nothing brings the two together: no ServiceMonitor, no PodMonitor chooses these pods. The graphs that somebody draws after the first
-  outage begin on that day.
+  The workload exposes metrics, but no ServiceMonitor or PodMonitor selects it. You will have no history when you
+  investigate its first outage. The Prometheus operator ignores the `prometheus.io/scrape` annotation (case
+  `annotation`).
 
-  An annotation (`prometheus.io/scrape`) is read by the jobs of plain Prometheus and by some agents; the Prometheus operator does not read it (case `annotation`).
-
-  Told where the set has a Prometheus of the operator or at least one monitor, and nothing that takes metrics by rules that are not read here: an agent (Alloy, Datadog,
-  OpenTelemetry), a plain Prometheus, additional scrape configurations.
+  The rule applies if the file set has an operator-managed Prometheus or at least one monitor. It reports nothing if
+  there are other scrapers: an agent (Alloy, Datadog, OpenTelemetry), a plain Prometheus or additional scrape
+  configurations.
 links:
   - https://prometheus-operator.dev/docs/developer/getting-started/
 help: |
-  let a PodMonitor or ServiceMonitor choose it:
+  add a PodMonitor or ServiceMonitor:
   apiVersion: monitoring.coreos.com/v1
   kind: PodMonitor
   spec:
@@ -46,7 +46,7 @@ examples:
       metadata: {name: k8s, namespace: monitoring}
       spec: {podMonitorSelector: {}, podMonitorNamespaceSelector: {}}
     - |
-      # A monitor of another workload; the annotation alone.
+      # The monitor selects another workload, and the annotation is not enough.
       apiVersion: apps/v1
       kind: Deployment
       metadata: {name: api, namespace: shop}
@@ -98,7 +98,7 @@ examples:
       metadata: {name: web, namespace: shop}
       spec: {selector: {matchLabels: {team: shop}}, endpoints: [{port: http-metrics}]}
     - |
-      # An agent takes what is annotated.
+      # An agent scrapes annotated pods.
       apiVersion: apps/v1
       kind: Deployment
       metadata: {name: api, namespace: shop}

@@ -1,20 +1,21 @@
-summary: A monitor or a rule is selected by no Prometheus
+summary: Monitor or rule is not selected by any Prometheus
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  A ServiceMonitor, PodMonitor, Probe, ScrapeConfig or PrometheusRule that lacks the label which Prometheus selects by is accepted by the API
-  server and ignored for ever. A team believes that it has alerts; they were never loaded.
+  Prometheus silently ignores a ServiceMonitor, PodMonitor, Probe, ScrapeConfig or PrometheusRule that does not match
+  its selectors. The targets are never scraped, and the alerts never fire.
 
-  An empty selector (`{}`) takes all, an absent one none; an absent namespace selector takes the namespace of Prometheus alone. The
-  kube-prometheus-stack chart asks for its own release's label unless `serviceMonitorSelectorNilUsesHelmValues: false`.
+  An empty selector (`{}`) matches everything, and a missing selector matches nothing. A missing namespace selector
+  matches only the Prometheus namespace. kube-prometheus-stack requires its release label unless you set
+  `serviceMonitorSelectorNilUsesHelmValues: false`.
 
-  Said only where a Prometheus (or PrometheusAgent, ThanosRuler) stands in the set, and none of them takes it. Agents of others that read
-  monitors keep the rule quiet.
+  The rule applies if the file set has a Prometheus, PrometheusAgent or ThanosRuler, and no other agent that reads
+  monitors.
 links:
   - https://prometheus-operator.dev/docs/platform/troubleshooting/#troubleshooting-servicemonitor-changes
   - https://prometheus-operator.dev/docs/api-reference/api/#monitoring.coreos.com/v1.PrometheusSpec
-help: give it the label that Prometheus selects by, or select all with `{}`
+help: add the label that Prometheus selects, or set its selector to `{}`
 examples:
   bad:
     - |
@@ -32,7 +33,7 @@ examples:
       #                ^^^^ no Prometheus selects ServiceMonitor `shop`: it is ignored
       spec: {selector: {matchLabels: {app: shop}}, endpoints: [{port: metrics}]}
     - |
-      # No selector is no rule; and the rules of another namespace.
+      # A missing selector matches no rules. Other namespaces are not selected.
       apiVersion: monitoring.coreos.com/v1
       kind: Prometheus
       metadata: {name: k8s, namespace: monitoring}
@@ -71,7 +72,7 @@ examples:
       metadata: {name: shop, namespace: shop, labels: {app: shop}}
       spec: {selector: {app: shop}, ports: [{name: metrics, port: 9090}]}
     - |
-      # One of two takes it, for nobody knows the labels of the namespace.
+      # One of the two might select it, because the namespace's labels are unknown.
       apiVersion: monitoring.coreos.com/v1
       kind: Prometheus
       metadata: {name: platform, namespace: monitoring}

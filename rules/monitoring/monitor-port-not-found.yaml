@@ -1,17 +1,17 @@
-summary: A monitor scrapes a port that nothing it selects has
+summary: Monitor refers to a port that does not exist
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  A ServiceMonitor names the port of a Service, a PodMonitor the port of a container, by its `name`. A name that is not there (the number, the
-  name of the container's port in place of the Service's, an older name) scrapes nothing. No error is shown anywhere; the target is just not
-  among Prometheus' targets.
+  A ServiceMonitor refers to a Service port by name. A PodMonitor, and any `targetPort`, refers to a container port.
+  With a wrong name, the target is silently missing from Prometheus. Common mistakes are the port number, an old name,
+  or the container's port name instead of the Service's.
 
-  Said only where something that the monitor selects is in the set. A `targetPort` is the name of a container's port.
+  The rule applies only if the monitor selects an object in the file set.
 links:
   - https://prometheus-operator.dev/docs/developer/getting-started/
   - https://prometheus-operator.dev/docs/platform/troubleshooting/
-help: name the port as the Service, or for a PodMonitor the container, calls it
+help: use the Service's port name, or the container's for a PodMonitor
 examples:
   bad:
     - |
@@ -87,7 +87,7 @@ examples:
           metadata: {labels: {app: shop}}
           spec: {containers: [{name: shop, image: "ghcr.io/example/shop:1.0.0", ports: [{name: admin, containerPort: 81}]}]}
     - |
-      # What it selects is elsewhere: another namespace, an operator's Service, a name that is filled in.
+      # The targets are unknown: another namespace, an operator's Service, and a placeholder.
       apiVersion: monitoring.coreos.com/v1
       kind: ServiceMonitor
       metadata: {name: shop, namespace: monitoring}

@@ -1,25 +1,24 @@
-summary: A monitor selects nothing
+summary: Monitor selector matches nothing
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  A ServiceMonitor selects Services by the labels that the Services themselves have (not by those that they select pods with), in its own
-  namespace unless it says otherwise. A PodMonitor does the same with the labels of pods. One that selects nothing is accepted, and nothing
-  is scraped.
+  A ServiceMonitor matches the labels in a Service's `metadata`, not its pod selector. A PodMonitor matches pod labels.
+  Both search their own namespace by default. If nothing matches, nothing is scraped.
 
-  Said where a label is one letter away from what is asked for, where Services (or pods) of the namespaces stand in the set and no operator
-  that could make others, and in a cluster that `seaworthy.yaml` declares complete. Monitors of the control plane are not meant: their
-  Services are made by the operator or the installer. `external:` names monitors whose targets are elsewhere.
+  The rule reports a monitor if a label is one letter off, or if `seaworthy.yaml` declares the cluster complete. It also
+  does so if the file set has other candidates in the namespace and no operator that could create more. It skips
+  control-plane monitors and those listed under `external:`.
 
-  Where the files hold nothing that it could select, or an operator makes it, it is shown with `--show possible` only (case `possible`). An
-  empty selector selects everything of the namespace, which is seldom meant. It is case `everything`, on request.
+  - `possible`: there are no candidates, or an operator might create them. Use `--show possible` to see these.
+  - `everything` (opt-in): an empty selector matches the whole namespace, which is rarely intended.
 links:
   - https://prometheus-operator.dev/docs/platform/troubleshooting/#troubleshooting-servicemonitor-changes
   - https://prometheus-operator.dev/docs/api-reference/api/#monitoring.coreos.com/v1.ServiceMonitorSpec
 peers:
   kube-linter: [dangling-servicemonitor]
   monokle: [LNK001]
-help: select the labels that the Service has under its own `metadata`, and name its namespace under `namespaceSelector`
+help: match the target's `metadata.labels`, and list its namespace in `namespaceSelector`
 params: {external: []}
 cases:
   near-miss: {}
@@ -29,7 +28,7 @@ cases:
     severity: info
     default: opt-in
     help: |
-      select the labels that the Service has under its own `metadata`:
+      match the target's `metadata.labels`:
       selector:
         matchLabels: {app: web}
 examples:
@@ -54,7 +53,7 @@ examples:
           #    -------- did you mean `checkout`?
       spec: {selector: {app: checkout}, ports: [{name: metrics, port: 9090}]}
     - |
-      # It selects what the Service selects, and the Service has no label of its own; and a Service of another namespace.
+      # The monitor repeats the pod selector of an unlabeled Service. Another Service is in a different namespace.
       apiVersion: monitoring.coreos.com/v1
       kind: ServiceMonitor
       metadata: {name: api, namespace: shop}
@@ -107,7 +106,7 @@ examples:
       metadata: {name: other, namespace: monitoring, labels: {app: other}}
       spec: {selector: {app: other}, ports: [{name: metrics, port: 9090}]}
     - |
-      # An operator makes them.
+      # An operator creates the Services.
       apiVersion: monitoring.coreos.com/v1
       kind: ServiceMonitor
       metadata: {name: logs, namespace: logs}
@@ -140,7 +139,7 @@ examples:
       metadata: {name: api, namespace: shop, labels: {app: api}}
       spec: {selector: {app: api}, ports: [{name: metrics, port: 9090}]}
     - |
-      # The control plane's own.
+      # A control-plane monitor.
       apiVersion: monitoring.coreos.com/v1
       kind: ServiceMonitor
       metadata: {name: kube-controller-manager, namespace: monitoring}

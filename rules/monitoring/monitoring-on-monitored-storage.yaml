@@ -1,16 +1,17 @@
-summary: Prometheus stands still together with the storage that it is to watch
+summary: Prometheus depends on the storage that it monitors
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  When the volumes of Ceph or Longhorn stop answering, so does a Prometheus that writes to one. The program that is to raise the alert waits for the disk that the alert is about,
-  and the page comes when the storage is well again.
+  If Ceph or Longhorn hangs, a Prometheus that writes to it also hangs. The storage alert then arrives only after the
+  storage has recovered.
 
-  Give Prometheus two replicas on volumes of their nodes, or let somebody outside miss its sign of life, or write its metrics to a system outside: with either of these nothing is told.
+  Run two replicas on node-local volumes. An external heartbeat, or remote write to an external system, also satisfies
+  the rule.
 links:
   - https://rook.io/docs/rook/latest/Storage-Configuration/Monitoring/ceph-monitoring/
   - https://prometheus.io/docs/practices/alerting/#metamonitoring
-help: keep it on volumes of the nodes with two replicas, or let somebody outside miss its sign of life
+help: run two replicas on node-local volumes, or add an external heartbeat
 examples:
   bad:
     - |
@@ -70,7 +71,7 @@ examples:
       metadata: {name: rook-ceph, namespace: rook-ceph}
       spec: {dataDirHostPath: /var/lib/rook, mon: {count: 3}}
     - |
-      # Somebody outside misses its sign of life; and volumes of another kind.
+      # An external heartbeat, and volumes from other storage.
       apiVersion: monitoring.coreos.com/v1
       kind: Prometheus
       metadata: {name: k8s, namespace: monitoring}

@@ -1,17 +1,17 @@
-summary: The node that fails takes the monitoring along
+summary: Monitoring does not survive a node failure
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  In the failure of a node of which one wants to be told, the one pod of Prometheus or Alertmanager may be among those that were on it. Nothing is told then until its volume is
-  free and the pod runs elsewhere.
+  If the node with the only Prometheus or Alertmanager pod fails, you get no alert. Monitoring resumes only after the
+  volume is released and the pod is rescheduled.
 
-  Run two of Prometheus, and two or three of Alertmanager, on different nodes: the operator spreads none by itself (case `spread`). A small cluster can do with one where
-  somebody outside misses its sign of life.
+  Run two Prometheus replicas and two or three Alertmanager replicas on different nodes. The operator does not spread
+  them by default (case `spread`). In a small cluster, one replica with an external heartbeat can be enough.
 links:
   - https://prometheus-operator.dev/docs/platform/high-availability/
 help: |
-  run more than one, on different nodes:
+  run at least two replicas on different nodes:
   replicas: 2
   topologySpreadConstraints:
     - maxSkew: 1
@@ -55,7 +55,7 @@ examples:
           metadata: {labels: {app: prometheus}}
           spec: {containers: [{name: prometheus, image: "prom/prometheus:v3.5.0"}]}
     - |
-      # What a chart makes of its values.
+      # Replicas from a chart's values.
       apiVersion: helm.toolkit.fluxcd.io/v2
       kind: HelmRelease
       metadata: {name: monitoring, namespace: monitoring}

@@ -1,18 +1,18 @@
-summary: Metrics are kept where they are gone when the pod moves
+summary: Metrics are stored on an ephemeral volume
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  Without a volume Prometheus forgets everything when its pod moves, the hours around the incident that moved it included. The operator makes
-  an `emptyDir` where nothing else is asked for, and so does the kube-prometheus-stack chart.
+  Without a persistent volume, Prometheus loses all metrics when its pod is rescheduled, including those of the incident
+  that caused it. The operator and kube-prometheus-stack use an `emptyDir` by default.
 
-  A Prometheus that sends its metrics on (`remoteWrite`, Thanos) keeps little: then it is advice. Agents keep nothing. Alertmanager, which
-  loses silences and sends every alert once more, is a case of its own that must be asked for (`alertmanager`).
+  With `remoteWrite` or Thanos, the severity is `info`. Agents are skipped. The opt-in case `alertmanager` covers
+  Alertmanager, which loses its silences and resends every alert.
 links:
   - https://prometheus-operator.dev/docs/platform/storage/
   - https://prometheus.io/docs/prometheus/latest/storage/
 help: |
-  keep them in a claim:
+  use a PersistentVolumeClaim:
   storage:
     volumeClaimTemplate:
       spec:
@@ -22,7 +22,7 @@ help: |
 cases:
   resource: {}
   alertmanager: {default: opt-in, severity: info}
-  workload: {help: "mount a claim at the directory"}
+  workload: {help: "mount a PersistentVolumeClaim at the data directory"}
   release: {help: "set `prometheus.prometheusSpec.storageSpec.volumeClaimTemplate`"}
 examples:
   bad:
@@ -71,7 +71,7 @@ examples:
             #^^^^^^^^^^^^^ Prometheus keeps its metrics in an `emptyDir`, which goes with the pod
               retention: 30d
     - |
-      # It keeps little: the metrics go elsewhere.
+      # The metrics are also sent elsewhere.
       apiVersion: monitoring.coreos.com/v1
       kind: Prometheus
       metadata: {name: k8s, namespace: monitoring}
@@ -160,7 +160,7 @@ examples:
         valuesFrom: [{kind: ConfigMap, name: storage}]
         values: {grafana: {enabled: false}}
     - |
-      # The second ConfigMap has the last word about the storage.
+      # The second ConfigMap overrides the storage.
       apiVersion: helm.toolkit.fluxcd.io/v2
       kind: HelmRelease
       metadata: {name: kube-prometheus-stack, namespace: monitoring}

@@ -1,22 +1,21 @@
-summary: Nothing in the cluster collects metrics, or logs
+summary: Cluster does not collect metrics or logs
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  A cluster without metrics and logs cannot be run: `kubectl logs` is gone with the pod, and nobody is told that a node has been away since
-  Friday.
+  Without log collection, logs are lost with their pod. Without metrics, a failed node can go unnoticed for days.
 
-  Said only of a cluster that `seaworthy.yaml` declares complete, once for metrics and once for logs, and, where something scales by CPU or
-  memory, once for the metrics server. Programs are known by their images, charts and resources. Where `managed:` says that a provider runs
-  the cluster, the provider is taken to collect both.
+  The rule applies only to clusters that `seaworthy.yaml` declares complete. It reports metrics and logs separately, and
+  a missing metrics server if anything scales on CPU or memory. It recognizes collectors by their images, charts and
+  custom resources. With `managed:`, it assumes that the provider collects metrics and logs.
 links:
   - https://kubernetes.io/docs/concepts/cluster-administration/logging/
   - https://kubernetes.io/docs/tasks/debug/debug-cluster/resource-usage-monitoring/
-help: run a pipeline for metrics and one for logs as part of the cluster, or say in `seaworthy.yaml` who does it
+help: deploy metrics and log collectors, or set `managed:` in `seaworthy.yaml`
 cases:
   metrics: {}
   logs: {}
-  metrics-server: {help: "run metrics-server, or scale by metrics that are there"}
+  metrics-server: {help: "deploy metrics-server, or scale on other metrics"}
 examples:
   bad:
     - text: |
@@ -74,7 +73,7 @@ examples:
       config: |
         clusters: [{name: prod, paths: ["**"], complete: true, managed: gke}]
     - |
-      # Nobody knows what else runs there.
+      # The cluster is not declared complete.
       apiVersion: apps/v1
       kind: Deployment
       metadata: {name: api, namespace: shop}

@@ -1,18 +1,19 @@
-summary: Prometheus may keep more than its volume holds
+summary: Prometheus retention exceeds its volume size
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  Prometheus deletes old metrics when they are too old or, with `retentionSize`, when there are too many. A size that is nearly the volume's or
-  more never comes to bear: the volume runs full, Prometheus can write no more and restarts for ever, and monitoring is away a few weeks
-  after it was installed.
+  Prometheus deletes metrics by age or when they reach `retentionSize`. If that size is close to the volume size, the
+  volume fills up first and Prometheus crash-loops. This typically happens weeks after installation.
 
-  `GB` of Prometheus is 1024 MB, the same as `Gi` of a claim. What is being written comes on top of what is counted, so that 95 hundredths of
-  the volume are too much already. Metrics that are kept for more than 15 days without any size are advice (case `time-alone`).
+  Prometheus needs extra space while it writes, so 95% of the volume is already too much. Its `GB` is the same as `Gi`
+  in a claim.
+
+  Retention of more than 15 days without a size limit has severity `info` (case `time-alone`).
 links:
   - https://prometheus.io/docs/prometheus/latest/storage/#right-sizing-retention-size
   - https://prometheus-operator.dev/docs/api-reference/api/#monitoring.coreos.com/v1.PrometheusSpec
-help: let `retentionSize` be 80 to 85 hundredths of the volume
+help: set `retentionSize` to 80–85% of the volume size
 cases:
   size: {}
   time-alone: {severity: info}
@@ -80,7 +81,7 @@ examples:
         retention: 7d
         storage: {volumeClaimTemplate: {spec: {resources: {requests: {storage: 10Gi}}}}}
     - |
-      # Nobody knows how large the volume is.
+      # The volume size is unknown.
       apiVersion: apps/v1
       kind: Deployment
       metadata: {name: prometheus}

@@ -1,19 +1,19 @@
-summary: An annotation for Prometheus leads to no metrics
+summary: Prometheus scrape annotation has no effect
 severity: warning
 default: opt-in
 since: 0.1.0
 docs: |
-  `prometheus.io/scrape` and its port are a convention of the jobs in Prometheus' own examples, which look at pods and at Services. On a Deployment they are read by nobody
-  (case `wrong-object`, on by default). A port that no container has, or that is no number, is asked and does not answer; the graph is empty, and an alert
-  on it never fires.
+  Scrape jobs read `prometheus.io/scrape` and `prometheus.io/port` only from pods and Services. On a Deployment they are
+  ignored (case `wrong-object`, enabled by default). A wrong or non-numeric port also yields no metrics, so alerts on
+  them never fire.
 
-  Put both annotations into the template's metadata, and name a port that the pod listens at. Where a pod lists no ports at all, a port that it does not
-  list is advice.
+  Put both annotations in the pod template, and use a port that the pod listens on. If the pod declares no ports at all,
+  an undeclared port has severity `info`.
 links:
   - https://github.com/prometheus/prometheus/blob/main/documentation/examples/prometheus-kubernetes.yml
 target: workload
 help: |
-  annotate the pods, with a port that they listen at:
+  annotate the pod template:
   spec:
     template:
       metadata:
@@ -22,8 +22,8 @@ help: |
           prometheus.io/port: "8080"
 cases:
   wrong-object: {default: on}
-  port: {help: name a port that a container of the pod lists}
-  value: {help: write the number of one port}
+  port: {help: "use a port that one of the containers declares"}
+  value: {help: "set a single port number"}
 examples:
   bad:
     - |
@@ -81,7 +81,7 @@ examples:
           metadata: {labels: {app: api}, annotations: {prometheus.io/scrape: "true", prometheus.io/port: "8080"}}
           spec: {containers: [{name: api, image: "ghcr.io/example/api:1", ports: [{containerPort: 8080}]}]}
     - |
-      # The Service says it; it is switched off; it is not known; a proxy that is put into the pod listens there.
+      # An annotated Service, disabled scraping, an unknown value, and the port of an injected proxy.
       apiVersion: apps/v1
       kind: Deployment
       metadata: {name: api, annotations: {prometheus.io/scrape: "true"}}

@@ -1,16 +1,16 @@
-summary: A host is served with a certificate for tests
+summary: Host uses a certificate from an ACME staging server
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  The staging server of an ACME issuer is for trying out: its certificates are signed by an authority that no browser knows. Left in by mistake
-  it shows as a warning to every visitor, while cert-manager says that all is well.
+  Browsers do not trust certificates from an ACME staging server. Every visitor sees a warning, while cert-manager
+  reports the certificate as ready.
 
-  Hosts, namespaces and objects whose names say that they are for tests (`dev`, `staging`, `qa`) are left alone, and so is a cluster that
-  `seaworthy.yaml` does not call a production one.
+  The rule skips hosts, namespaces and objects with test names (`dev`, `staging`, `qa`). It also skips clusters that
+  have a non-production role in `seaworthy.yaml`.
 links:
   - https://letsencrypt.org/docs/staging-environment/
-help: ask an issuer with the server `https://acme-v02.api.letsencrypt.org/directory`
+help: use an issuer with the server `https://acme-v02.api.letsencrypt.org/directory`
 examples:
   bad:
     - |
@@ -47,7 +47,7 @@ examples:
         #                                                                                    -------- it is served here
   good:
     - |
-      # The real one beside the one for tests, which test objects use.
+      # Only test objects use the staging issuer.
       apiVersion: cert-manager.io/v1
       kind: ClusterIssuer
       metadata: {name: letsencrypt-staging}
@@ -68,7 +68,7 @@ examples:
       metadata: {name: preview, annotations: {cert-manager.io/cluster-issuer: letsencrypt-staging}}
       spec: {tls: [{hosts: [shop.dev.example.com], secretName: preview-tls}], rules: [{host: shop.dev.example.com}]}
     - |
-      # A certificate that nobody serves.
+      # A certificate that is not served.
       apiVersion: cert-manager.io/v1
       kind: Issuer
       metadata: {name: acme}

@@ -1,21 +1,22 @@
-summary: A surface that rules the cluster is open to the outside
+summary: Admin interface is exposed outside the cluster
 severity: warning
 default: opt-in
 since: 0.1.0
 docs: |
-  Dashboards, workflow engines, notebooks, databases' consoles and model servers run code for whoever comes in, and many ask nobody who he is
-  until they are told to. They are what scanners look for first.
+  Dashboards, workflow engines, notebooks, database consoles and model servers let their users run code. Many have no
+  authentication by default, and scanners look for them.
 
-  A way in that asks first (an `auth-*` annotation of the Ingress, a middleware or filter of the route, `loadBalancerSourceRanges`, an OAuth
-  proxy beside it) is left alone, and so is a VirtualService, which Istio's policies stand before. More images, by the last part of their path,
-  go into the parameter `extra`.
+  The rule skips protected routes: an `auth-*` Ingress annotation, a middleware or filter, `loadBalancerSourceRanges`,
+  or an OAuth proxy. It also skips VirtualServices, which Istio policies can protect.
+
+  To check more images, add the last part of their path to the `extra` parameter.
 links:
   - https://microsoft.github.io/Threat-Matrix-for-Kubernetes/techniques/Exposed%20sensitive%20interfaces/
 peers:
   kubescape: [C-0021]
 target: workload
 params: {extra: []}
-help: let a proxy ask who comes in, or reach it with `kubectl port-forward`
+help: add an authenticating proxy, or use `kubectl port-forward` instead
 examples:
   bad:
     - |
@@ -53,7 +54,7 @@ examples:
         #                                          ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ this surface is open to the outside through Ingress `control`
   good:
     - |
-      # Asked at the door; and inside only.
+      # An authenticated route, and an internal Service.
       apiVersion: networking.k8s.io/v1
       kind: Ingress
       metadata: {name: grafana, annotations: {nginx.ingress.kubernetes.io/auth-url: "https://login.example.com/oauth2/auth"}}
@@ -75,7 +76,7 @@ examples:
       metadata: {name: jenkins, labels: {app: jenkins}}
       spec: {containers: [{name: jenkins, image: "docker.io/jenkins/jenkins:2.500"}]}
     - |
-      # A proxy beside it.
+      # An authenticating proxy.
       apiVersion: v1
       kind: Service
       metadata: {name: ollama}
@@ -86,7 +87,7 @@ examples:
       metadata: {name: ollama, labels: {app: ollama}}
       spec: {containers: [{name: ollama, image: "docker.io/ollama/ollama:0.5.0"}, {name: proxy, image: "quay.io/oauth2-proxy/oauth2-proxy:v7.8.0"}]}
     - |
-      # A middleware of Traefik asks; a filter of the Gateway does.
+      # A Traefik middleware and a Gateway filter authenticate requests.
       apiVersion: traefik.io/v1alpha1
       kind: IngressRoute
       metadata: {name: headlamp}

@@ -1,15 +1,15 @@
-summary: A certificate is served for a name that it does not hold
+summary: Certificate does not cover the host
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  An Ingress or a Gateway serves what is in the Secret, whatever names it holds. Where cert-manager is told to issue the certificate for other
-  names, every browser warns and every client refuses.
+  An Ingress or Gateway serves the certificate in its Secret without checking the names. If cert-manager issues it for
+  other names, browsers show a warning and clients refuse to connect.
 
-  A wildcard stands for one part of a name: `*.example.com` holds neither `example.com` nor `a.b.example.com`.
+  A wildcard matches exactly one label: `*.example.com` covers neither `example.com` nor `a.b.example.com`.
 links:
   - https://cert-manager.io/docs/usage/certificate/
-help: put the name into the certificate's `dnsNames`
+help: add the host to the Certificate's `dnsNames`
 examples:
   bad:
     - |
@@ -30,7 +30,7 @@ examples:
         #                                ^^^^^^^^^^^^^^^^^^^^ Certificate `shop` does not hold `www.shop.example.com`
         rules: [{host: shop.example.com}, {host: www.shop.example.com}]
     - |
-      # One part too many; and hosts that stand in the rules.
+      # One label too many, and hosts from the Ingress rules.
       apiVersion: cert-manager.io/v1
       kind: Certificate
       metadata: {name: wildcard, namespace: infra}

@@ -1,16 +1,16 @@
-summary: Two objects write one Secret
+summary: Two objects write the same Secret
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  Two Certificates with one `secretName` see each other's certificate as wrong and have it issued anew, for ever, until the issuer's rate limit
-  ends it. Two ExternalSecrets with one target overwrite each other at every refresh.
+  Two Certificates with the same `secretName` keep replacing each other's certificate until they hit the issuer's rate
+  limit. Two ExternalSecrets with the same target overwrite each other at every refresh.
 
-  ExternalSecrets that add to a Secret (`creationPolicy: Merge`) are left alone.
+  ExternalSecrets with `creationPolicy: Merge` are not reported.
 links:
   - https://cert-manager.io/docs/usage/certificate/
   - https://external-secrets.io/latest/api/externalsecret/
-help: give each its own Secret, or put the names into one Certificate
+help: use separate Secrets, or list all names in one Certificate
 examples:
   bad:
     - |
@@ -26,7 +26,7 @@ examples:
       spec: {secretName: shop-tls, dnsNames: [www.example.com], issuerRef: {name: letsencrypt, kind: ClusterIssuer}}
       #                  ^^^^^^^^ Secret `shop-tls` is written by Certificate `shop`, too
     - |
-      # One says the name, the other has it.
+      # One sets the target name, and the other defaults to it.
       apiVersion: external-secrets.io/v1
       kind: ExternalSecret
       metadata: {name: login}
@@ -50,7 +50,7 @@ examples:
       metadata: {name: shop-test, namespace: test}
       spec: {secretName: shop-tls, dnsNames: [shop.example.com], issuerRef: {name: ca}}
     - |
-      # One makes it, one adds to it; a name that is filled in later.
+      # One creates the Secret and one merges into it. Another name is a placeholder.
       apiVersion: external-secrets.io/v1
       kind: ExternalSecret
       metadata: {name: login}

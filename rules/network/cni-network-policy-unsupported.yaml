@@ -1,13 +1,13 @@
-summary: The network plugin keeps no NetworkPolicy
+summary: Network plugin does not enforce NetworkPolicies
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  The API server takes every NetworkPolicy, and whether it holds is the business of the network plugin. Flannel and the plain plugins connect
-  pods and restrict nothing: with them, policies are text.
+  The API server accepts every NetworkPolicy, but the network plugin must enforce it. Flannel and the basic CNI plugins
+  do not, so policies have no effect.
 
-  Asked about is the configuration that a ConfigMap brings to the nodes, where no program that keeps policies (Calico, Cilium, kube-router,
-  kube-network-policies, Weave's) stands beside it.
+  The rule checks CNI configuration in ConfigMaps. It reports nothing if the file set has a policy controller: Calico,
+  Cilium, kube-router, kube-network-policies or Weave.
 links:
   - https://kubernetes.io/docs/concepts/extend-kubernetes/compute-storage-net/network-plugins/
   - https://github.com/flannel-io/flannel/blob/master/Documentation/netpol.md
@@ -18,7 +18,7 @@ peers:
   cis: ["5.3.1"]
 target: object
 kinds: [core/ConfigMap]
-help: put a program that keeps policies beside it, or take a plugin that does
+help: add a policy controller, or use a plugin that enforces NetworkPolicies
 examples:
   bad:
     - |

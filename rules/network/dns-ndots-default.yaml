@@ -1,12 +1,13 @@
-summary: Every name outside is asked for several times
+summary: Default `ndots` causes extra DNS lookups
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  With the default `ndots: 5` a name with fewer than five dots is first tried in each of the cluster's search domains: `api.example.com` costs
-  four questions, and as many for IPv6, before the answer comes. Programs that mostly speak to names outside feel it.
+  With the default `ndots: 5`, a name with fewer than five dots is first tried in each search domain. Resolving
+  `api.example.com` takes four queries, and four more for IPv6. This slows down applications that mostly call external
+  hosts.
 
-  Pods that do not ask the cluster's DNS are left alone.
+  Pods that do not use the cluster DNS are skipped.
 links:
   - https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/#pod-dns-config
 peers:
@@ -20,7 +21,7 @@ when:
         - { required: [hostNetwork], properties: { hostNetwork: { const: true } } }
 message: the pod asks for every name outside several times
 help: |
-  ask for names with two dots as they are:
+  lower `ndots`:
   dnsConfig:
     options:
       - name: ndots

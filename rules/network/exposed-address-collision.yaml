@@ -1,18 +1,20 @@
-summary: Two objects claim one port or address
+summary: Two objects use the same port or address
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  Node ports, cluster addresses, addresses of load balancers and ports of a node belong to the whole cluster. The API server refuses the second
-  Service with a node port or cluster address that is taken; a load balancer serves one of two Services with one address and port; and of two
-  pods with one `hostPort` the second stays `Pending`.
+  Node ports, cluster IPs, load balancer addresses and host ports are shared across namespaces.
 
-  Services in different files of one folder may be alternatives, and are a warning. Ports of nodes are asked about where one of the two runs on
-  every node and both are for the same nodes.
+  - The API server rejects a Service whose node port or cluster IP is taken.
+  - A load balancer serves only one Service per address and port.
+  - A pod stays `Pending` if its `hostPort` is taken. This is reported if both workloads target the same nodes and one
+    runs on every node.
+
+  Services in different files of one directory might be alternatives, so they are a warning.
 links:
   - https://kubernetes.io/docs/concepts/services-networking/service/#avoid-nodeport-collisions
   - https://metallb.universe.tf/usage/#ip-address-sharing
-help: choose another port or address, or let the cluster choose
+help: use another port or address, or omit it to have one assigned
 cases:
   node-port: {}
   cluster-ip: {}

@@ -1,12 +1,12 @@
-summary: A Service stands for something that is no name
+summary: "`externalName` is not a DNS name"
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  `externalName` becomes a CNAME record, and a CNAME holds a name. An IP address is accepted by the API server, but what the cluster's DNS then
-  answers is a name that looks like an address and never resolves. A scheme, a port or a path is refused.
+  `externalName` becomes a CNAME record, so it must be a DNS name. The API server accepts an IP address, but clients
+  treat it as a name that never resolves. A value with a scheme, port or path is rejected.
 
-  For an address, make a Service without selector and an EndpointSlice that holds the address.
+  To point to an IP address, use a Service without a selector and an EndpointSlice.
 links:
   - https://kubernetes.io/docs/concepts/services-networking/service/#externalname
   - https://kubernetes.io/docs/concepts/services-networking/service/#services-without-selectors
@@ -22,7 +22,7 @@ when:
         properties: { type: { const: ExternalName } }
 message: "`{value}` is an address, and a CNAME of it never resolves"
 help: |
-  write the name alone:
+  use only a DNS name:
   spec:
     externalName: db.example.com
 cases:
@@ -75,7 +75,7 @@ examples:
         externalName: db.example.com:5432
         #             ^^^^^^^^^^^^^^^^^^^ `db.example.com:5432` is more than a name, and is refused
     - |
-      # As a cluster gives them out, with a port that stands for the one of the Service.
+      # An export from a cluster, with a port in the name.
       apiVersion: v1
       kind: List
       items:

@@ -1,12 +1,14 @@
-summary: The way of requests from outside does not fit the type of the Service
+summary: "`externalTrafficPolicy` does not suit the Service type"
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  `externalTrafficPolicy: Cluster`, which also holds without the field, lets every node hand a request on to any pod, and the pod sees the
-  node's address instead of the caller's (`load-balancer-cluster`). `Local` keeps the address and lets only nodes with a pod answer: a load
-  balancer knows which those are, whoever calls a node port does not (`node-port-local`). On a Service that is not reached from outside the API
-  server refuses the field (`ignored`).
+  `Cluster` (the default) lets any node forward traffic, but hides the client's address. `Local` preserves the address,
+  but only nodes with a pod respond.
+
+  - `load-balancer-cluster`: a load balancer can find the nodes with pods, so `Cluster` hides the address unnecessarily.
+  - `node-port-local`: NodePort clients cannot know which nodes have pods, so `Local` drops their traffic.
+  - `ignored`: the API server rejects the field on a Service that is not exposed.
 links:
   - https://kubernetes.io/docs/tutorials/services/source-ip/
 peers:
@@ -20,7 +22,7 @@ cases:
       self: { required: [spec], properties: { spec: { required: [type], properties: { type: { const: LoadBalancer } } } } }
     message: "pods of service `{name}` do not see who calls"
     help: |
-      send requests to nodes with a pod only:
+      route only to nodes that have a pod:
       spec:
         externalTrafficPolicy: Local
     assert:
@@ -30,7 +32,7 @@ cases:
       self: { required: [spec], properties: { spec: { required: [type], properties: { type: { const: NodePort } } } } }
     message: "nodes without a pod of service `{name}` drop requests"
     help: |
-      let every node answer:
+      accept traffic on every node:
       spec:
         externalTrafficPolicy: Cluster
     assert:

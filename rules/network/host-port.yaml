@@ -1,13 +1,16 @@
-summary: A container takes a port of the node
+summary: Container uses a host port
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  `hostPort` binds the port on the node the pod runs on. No second pod of the workload fits on that node, a rollout waits for the old pod to be
-  gone, and the port is open to whoever reaches the node, past most network policies.
+  `hostPort` binds a port on the node. Only one such pod fits on each node, so a rollout must wait for the old pod to
+  stop. Anyone who can reach the node can reach the port, bypassing most network policies.
 
-  Use a Service. On a DaemonSet, which has one pod a node and mostly means it, it is advice (case `daemon-set`). With `hostNetwork` all ports are
-  the node's anyway: whoever wants to know which, selects the case `host-network`. A port on the node's own loopback address is nobody else's business. Ports that are fine go into the parameter `allowed`.
+  Use a Service instead, or list accepted ports in the `allowed` parameter. Ports on the loopback address are not
+  reported.
+
+  - `daemon-set` (info): host ports are usually intentional in a DaemonSet.
+  - `host-network` (opt-in): with `hostNetwork`, every port is a host port.
 links:
   - https://kubernetes.io/docs/concepts/configuration/overview/#services
   - https://kubernetes.io/docs/concepts/security/pod-security-standards/
@@ -25,7 +28,7 @@ peers:
 target: container
 message: container `{name}` takes port `{value}` of the node, so only one such pod fits on each
 help: |
-  leave the port of the node alone, and reach the pods through a Service:
+  remove `hostPort` and use a Service:
   ports:
     - { name: http, containerPort: 8080 }
 params:
@@ -110,7 +113,7 @@ examples:
                 ports: [{ containerPort: 8080, hostPort: 0 }, { containerPort: 8081, hostPort: '${PORT}' }, { containerPort: 9, hostPort: 9, hostIP: 127.0.0.1 }]
     - params: { allowed: [9100] }
       text: |
-        # A port that is agreed on, and one that a cluster in containers opens on a laptop.
+        # An allowed port, and a port of a local test cluster.
         apiVersion: apps/v1
         kind: DaemonSet
         metadata: { name: node-exporter }

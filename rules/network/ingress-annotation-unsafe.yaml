@@ -1,16 +1,20 @@
-summary: An annotation writes into the configuration of the proxy
+summary: Ingress annotation injects NGINX configuration
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  Snippet annotations of the NGINX controllers put text into the configuration of the proxy that all tenants share. Whoever may write an Ingress
-  can then read the controller's token, which reads every Secret (CVE-2021-25742). ingress-nginx has refused snippets by default since 1.9.
+  Snippet annotations insert text into the NGINX configuration that all tenants share. Anyone who can write an Ingress
+  can then steal the controller's token and read every Secret (CVE-2021-25742). ingress-nginx rejects snippets by
+  default since 1.9.
 
-  Case `snippet`: there is such an annotation. Case `dangerous`: its text loads Lua, opens files (`alias`, `root`), or reads the service account's
-  token. Case `injection`: an annotation that takes a URL or a name holds quotes, braces, semicolons or a line break, as the attacks of 2025 do
-  (CVE-2025-1097, CVE-2025-1098, CVE-2025-24514). Case `refused`: ingress-nginx does not take such an address to ask for permission, and nobody gets in; or servers refuse mirrored requests for their `Host`.
+  Use the dedicated annotations for headers, redirects, limits and authentication.
 
-  There are annotations for most of what snippets do: headers, redirects, limits, authentication.
+  - `snippet`: the Ingress has a snippet annotation.
+  - `dangerous`: the snippet loads Lua, serves files (`alias`, `root`) or reads the ServiceAccount token.
+  - `injection`: a URL or name contains quotes, braces, semicolons or a line break (CVE-2025-1097, CVE-2025-1098,
+    CVE-2025-24514).
+  - `refused`: ingress-nginx rejects the authentication URL and denies all requests, or servers reject the `Host` of
+    mirrored requests.
 links:
   - https://kubernetes.github.io/ingress-nginx/user-guide/nginx-configuration/annotations/
   - https://github.com/kubernetes/kubernetes/issues/126811
@@ -22,7 +26,7 @@ peers:
 target: object
 kinds: [networking.k8s.io/Ingress, extensions/Ingress]
 help: |
-  use the annotation that does what the snippet does:
+  replace the snippet with a dedicated annotation:
   metadata:
     annotations:
       nginx.ingress.kubernetes.io/limit-rps: "20"
@@ -30,7 +34,7 @@ cases:
   snippet: {}
   dangerous: {}
   injection: {}
-  refused: { help: "write an address of letters, digits and `-._~/:,?&=$`" }
+  refused: { help: "use only letters, digits and `-._~/:,?&=$` in the address" }
 
 examples:
   bad:
@@ -73,7 +77,7 @@ examples:
           example.com/my-snippet: alias
       spec: { tls: [{ hosts: [shop.example.com] }], rules: [{ host: shop.example.com }] }
     - |
-      # Who may pass is asked elsewhere; other controllers take JSON.
+      # External authentication, and JSON for other controllers.
       apiVersion: networking.k8s.io/v1
       kind: Ingress
       metadata:

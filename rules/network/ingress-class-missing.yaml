@@ -1,13 +1,13 @@
-summary: An Ingress has no class in a cluster without a default one
+summary: Ingress has no class and there is no default
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  Which controller serves an Ingress is said by its class. Without one it is for the default class, and where there is none, for nobody: no
-  controller takes it, no address appears, and no error is written anywhere.
+  The class determines which controller serves an Ingress. If the Ingress has no class and the cluster has no default,
+  it silently gets no address.
 
-  It is asked about where a class stands in the files and none of them is the default. Classes of controllers that take what has no class
-  (Traefik, HAProxy), and controllers that are told to, are left alone.
+  The rule applies if the checked files define IngressClasses and none is the default. It skips controllers that serve
+  classless Ingresses, by default (Traefik, HAProxy) or by configuration.
 links:
   - https://kubernetes.io/docs/concepts/services-networking/ingress/#default-ingress-class
 target: object
@@ -47,7 +47,7 @@ examples:
         defaultBackend: {service: {name: shop, port: {number: 80}}}
   good:
     - |
-      # Of a class, in both ways; and the default one of two.
+      # A class set by field and by annotation, and a default class.
       apiVersion: networking.k8s.io/v1
       kind: Ingress
       metadata: {name: shop}
@@ -78,7 +78,7 @@ examples:
       metadata: {name: public, annotations: {ingressclass.kubernetes.io/is-default-class: "true"}}
       spec: {controller: k8s.io/ingress-nginx}
     - |
-      # Traefik takes what has no class.
+      # Traefik serves Ingresses without a class.
       apiVersion: networking.k8s.io/v1
       kind: Ingress
       metadata: {name: shop}

@@ -1,13 +1,14 @@
-summary: The NGINX controller takes snippets out of annotations
+summary: NGINX controller allows snippet annotations
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  With `allow-snippet-annotations: "true"` in its ConfigMap, ingress-nginx puts text that anybody with the right to write an Ingress wrote into
-  its own configuration. From there the controller's token can be read, and with it every Secret of the cluster (CVE-2021-25742). It is off since
-  version 1.9 (case `snippets`).
+  With `allow-snippet-annotations: "true"`, anyone who can write an Ingress can add text to the ingress-nginx
+  configuration. They can then steal the controller's token and read every Secret (CVE-2021-25742). Snippets are off by
+  default since 1.9 (case `snippets`).
 
-  `--enable-annotation-validation=false` lets annotations hold what breaks out of their place, the way of the attacks of 2025 (case `validation`).
+  `--enable-annotation-validation=false` allows injection through ordinary annotations, as in the vulnerabilities of
+  2025 (case `validation`).
 links:
   - https://kubernetes.github.io/ingress-nginx/user-guide/nginx-configuration/configmap/#allow-snippet-annotations
   - https://github.com/kubernetes/kubernetes/issues/126811
@@ -18,7 +19,7 @@ peers:
 target: object
 message: the controller puts snippets of anybody who writes an Ingress into its configuration
 help: |
-  refuse snippets:
+  disable snippets:
   data:
     allow-snippet-annotations: "false"
 cases:
@@ -32,7 +33,7 @@ cases:
   validation:
     kinds: [apps/Deployment, apps/DaemonSet]
     message: the controller does not look at what annotations hold before it puts them into its configuration
-    help: take the flag out; annotations are checked without it
+    help: remove the flag; validation is on by default
     assert:
       properties:
         spec:
@@ -73,7 +74,7 @@ examples:
                   - --enable-annotation-validation=false
                   # ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ the controller does not look at what annotations hold before it puts them into its configuration
     - |
-      # Other words for yes and no, in a chart's output.
+      # Other spellings of true and false, in a rendered chart.
       # Source: ingress-nginx/templates/controller-configmap.yaml
       apiVersion: v1
       kind: ConfigMap
@@ -115,7 +116,7 @@ examples:
                 image: registry.k8s.io/ingress-nginx/controller:v1.13.3
                 args: [/nginx-ingress-controller, --enable-annotation-validation=true]
     - |
-      # Off by itself; the words in a text are for readers.
+      # Off by default. A mention in free text is not a setting.
       apiVersion: v1
       kind: ConfigMap
       metadata: { name: ingress-nginx-controller, namespace: ingress-nginx }

@@ -1,12 +1,13 @@
-summary: An Ingress takes requests for every host
+summary: Ingress accepts requests for any host
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  A rule without a host takes what no other rule takes, for whatever name it comes: a name that somebody else points at the cluster, a typo, a
-  scanner that goes by addresses.
+  A rule without a host receives every request that no other rule matches. This includes typos, IP scanners and
+  third-party domains that point at your cluster.
 
-  A default backend alone is left alone. `pattern` says which hosts count: `'^\*'` is for `*.example.com`, too.
+  An Ingress with only a default backend is skipped. The `pattern` parameter defines wildcard hosts: set it to `'^\*'`
+  to also report `*.example.com`.
 links:
   - https://kubernetes.io/docs/concepts/services-networking/ingress/#ingress-rules
 peers:
@@ -15,7 +16,7 @@ target: object
 kinds: [networking.k8s.io/Ingress, extensions/Ingress]
 message: "a rule of ingress `{name}` takes requests for every host"
 help: |
-  name the host:
+  set the host:
   spec:
     rules:
       - host: shop.example.com

@@ -1,17 +1,17 @@
-summary: One host and path is routed to two places
+summary: Same host and path are routed to two Services
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  Two Ingresses of one class, or two HTTPRoutes of one Gateway, that claim the same host and path for different Services do not share it: the
-  controller takes the older one, or the one it read first, and the other never gets a request.
+  If two Ingresses of one class, or two HTTPRoutes of one Gateway, claim the same host and path, only one gets traffic.
+  The controller picks the oldest, or the first that it reads.
 
-  Canaries and mergeable Ingresses share a path on purpose. Objects in different files of one folder may be alternatives: they are shown with
-  `--show possible`.
+  Canaries and mergeable Ingresses are not reported. Objects in different files of one directory might be alternatives,
+  so they appear only with `--show possible`.
 links:
   - https://kubernetes.github.io/ingress-nginx/user-guide/basic-usage/
   - https://gateway-api.sigs.k8s.io/api-types/httproute/
-help: give one of the two another host or path, or make it a canary
+help: change one host or path, or mark one route as a canary
 examples:
   bad:
     - |
@@ -93,7 +93,7 @@ examples:
         ingressClassName: public
         rules: [{host: shop.example.com, http: {paths: [{path: /, pathType: Prefix, backend: {service: {name: next, port: {number: 80}}}}]}}]
     - |
-      # Requests are told apart by a header; a host that is filled in later.
+      # Routes that differ by header, and a placeholder host.
       apiVersion: gateway.networking.k8s.io/v1
       kind: HTTPRoute
       metadata: {name: one}

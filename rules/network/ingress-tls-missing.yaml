@@ -1,14 +1,18 @@
-summary: A host is served without TLS
+summary: Ingress host is served without TLS
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  Whatever goes to a host of an Ingress without `tls` for it goes in clear: passwords, session cookies, everything. An Ingress that names some of
-  its hosts in `tls` and forgets others is the harder one to see; `*.example.com` there stands for one label, not for `example.com` itself.
+  Without a `tls` entry, all traffic to a host is plain text, including passwords and session cookies. It is easy to
+  list some hosts and miss others. `*.example.com` covers one label, and not `example.com` itself.
 
-  Nothing is said where TLS ends in front of the Ingress: annotations with a certificate of AWS, Google or Azure, passthrough, Traefik's
-  `router.tls`, classes of cloud load balancers and tunnels (`alb`, `gce`, `cloudflare-tunnel`, `tailscale`); nor of a rule without a host, nor of
-  hosts that only exist inside (parameter `ignored-hosts`), nor of an Ingress that only answers challenges of ACME.
+  Not reported:
+
+  - TLS that is terminated elsewhere: AWS, Google or Azure certificate annotations, passthrough, or Traefik's
+    `router.tls`.
+  - Classes of cloud load balancers and tunnels: `alb`, `gce`, `cloudflare-tunnel`, `tailscale`.
+  - Rules without a host, and internal hosts (parameter `ignored-hosts`).
+  - Ingresses that only answer ACME challenges.
 links:
   - https://kubernetes.io/docs/concepts/services-networking/ingress/#tls
 peers:
@@ -18,7 +22,7 @@ peers:
 target: object
 kinds: [networking.k8s.io/Ingress, extensions/Ingress]
 help: |
-  give the host a certificate:
+  add a certificate for the host:
   spec:
     tls:
       - hosts: [shop.example.com]
@@ -68,7 +72,7 @@ examples:
         tls: [{}]
         rules: [{ host: shop.example.com }]
     - |
-      # TLS ends in front of it.
+      # TLS is terminated before the Ingress.
       apiVersion: networking.k8s.io/v1
       kind: Ingress
       metadata:
@@ -91,7 +95,7 @@ examples:
       metadata: { name: through, annotations: { nginx.ingress.kubernetes.io/ssl-passthrough: "true" } }
       spec: { rules: [{ host: shop.example.com }] }
     - |
-      # No host, an inner one, one that is not known yet, and one for the certificate itself.
+      # No host, an internal host, a placeholder, and an ACME challenge.
       apiVersion: networking.k8s.io/v1
       kind: Ingress
       metadata: { name: any }

@@ -1,18 +1,18 @@
-summary: A Service is answered on some nodes only
+summary: Service is reachable from only some nodes
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  With `internalTrafficPolicy: Local` a request from a pod goes to a pod of the Service on the same node, and to none at all where that node has
-  none: it is dropped. With a DaemonSet every node has one. With a Deployment it depends on where the scheduler put the pods.
+  With `internalTrafficPolicy: Local`, traffic goes only to pods on the client's node. If that node has none, the
+  traffic is dropped. This is safe for a DaemonSet, but a Deployment does not run on every node.
 
-  Pods that are wanted beside their clients (`podAffinity`), and single pods, are left alone.
+  The rule skips bare pods, and pods that use `podAffinity` to run next to their clients.
 links:
   - https://kubernetes.io/docs/concepts/services-networking/service-traffic-policy/
 target: object
 kinds: [core/Service]
 help: |
-  let every node reach every pod, and prefer those near by:
+  allow all endpoints and prefer the closest:
   spec:
     internalTrafficPolicy: Cluster
     trafficDistribution: PreferClose
@@ -85,7 +85,7 @@ examples:
           metadata: {labels: {app: web}}
           spec: {containers: [{name: web, image: "ghcr.io/example/web:1.0.0"}]}
     - |
-      # Pods that nobody knows; a cache that stands where its clients are.
+      # Unknown pods, and a cache that runs next to its clients.
       apiVersion: v1
       kind: Service
       metadata: {name: elsewhere}

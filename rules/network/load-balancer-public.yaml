@@ -1,12 +1,12 @@
-summary: A load balancer takes requests from everywhere
+summary: Load balancer accepts traffic from any address
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  A Service of type `LoadBalancer` gets an address on the internet with most providers, and takes requests from everywhere unless it is told
-  otherwise: by `loadBalancerSourceRanges`, or by the provider's word for an address inside the network.
+  With most providers, a `LoadBalancer` Service gets a public address and accepts traffic from anywhere. Restrict it
+  with `loadBalancerSourceRanges` or the provider's annotation for internal load balancers.
 
-  Classes of load balancers that are inside anyway go into the parameter `internal-classes`.
+  List load balancer classes that are always internal in the `internal-classes` parameter.
 links:
   - https://kubernetes.io/docs/concepts/services-networking/service/#internal-load-balancer
 peers:
@@ -19,7 +19,7 @@ target: object
 kinds: [core/Service]
 message: "service `{name}` takes requests from everywhere"
 help: |
-  say from where they may come:
+  restrict the source addresses:
   spec:
     loadBalancerSourceRanges: [198.51.100.0/24]
 params:

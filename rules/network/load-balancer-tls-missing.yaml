@@ -1,12 +1,12 @@
-summary: A load balancer of AWS has no certificate for port 443
+summary: AWS load balancer has no certificate for port 443
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  A load balancer of AWS serves TLS with the certificate that its annotation names. Without one it hands port 443 on as it comes: fine where the
-  pods have a certificate of their own, plain text where they have none.
+  An AWS load balancer terminates TLS only if an annotation sets a certificate. Otherwise it forwards port 443
+  unchanged, and traffic is encrypted only if the pods serve TLS.
 
-  It is asked about where annotations say that the load balancer is one of AWS. Where TLS is meant to pass through, leave the rule out.
+  The rule applies to Services with AWS load balancer annotations. If you use TLS passthrough, disable it.
 links:
   - https://kubernetes-sigs.github.io/aws-load-balancer-controller/latest/guide/service/annotations/#tls
 peers:
@@ -15,7 +15,7 @@ target: object
 kinds: [core/Service]
 message: "service `{name}` has a port 443, and its load balancer no certificate"
 help: |
-  name the certificate:
+  set the certificate:
   metadata:
     annotations:
       service.beta.kubernetes.io/aws-load-balancer-ssl-cert: arn:aws:acm:eu-central-1:111122223333:certificate/example

@@ -1,10 +1,10 @@
-summary: Pods may ask the cloud for the credentials of their node
+summary: NetworkPolicy allows access to cloud metadata
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  Machines of a cloud learn their credentials from an address that only they reach: `169.254.169.254`. A pod that may speak to the whole
-  internet reaches it, too, and with it whatever the node may do. Take the address out.
+  Cloud machines get their credentials from the metadata service at `169.254.169.254`. An egress rule for the whole
+  internet includes this address, so pods can obtain the node's cloud permissions. Exclude it with `except`.
 links:
   - https://kubernetes.io/docs/tasks/administer-cluster/securing-a-cluster/#restricting-cloud-metadata-api-access
 peers:
@@ -12,7 +12,7 @@ peers:
 target: object
 kinds: [networking.k8s.io/NetworkPolicy]
 help: |
-  take the address out:
+  exclude the metadata address:
   spec:
     egress:
       - to:
@@ -47,7 +47,7 @@ examples:
       metadata: {name: web}
       spec: {podSelector: {}, egress: [{to: [{ipBlock: {cidr: 0.0.0.0/0, except: [169.254.0.0/16]}}, {ipBlock: {cidr: 10.0.0.0/8}}]}]}
     - |
-      # Another port, and what comes in.
+      # Another port, and an ingress rule.
       apiVersion: networking.k8s.io/v1
       kind: NetworkPolicy
       metadata: {name: web}

@@ -1,13 +1,14 @@
-summary: A namespace has no NetworkPolicy
+summary: Namespace has no NetworkPolicy
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  Without a policy, pods of every namespace reach those of this one. The first policy to write closes all of them to what comes in; the others
-  open what is needed.
+  Without a policy, pods in any namespace can connect to this namespace. Start with a policy that denies all ingress,
+  then allow the traffic that you need.
 
-  Asked about are namespaces that stand in the files; with `default-deny: true` one of the policies must close all pods. Namespaces of the
-  system, and those with policies of Cilium or Calico, are left alone. A cluster-wide policy of Cilium counts where it is not for some pods alone.
+  The rule checks Namespaces in the checked files. With `default-deny: true`, one policy must isolate all pods. It skips
+  system namespaces and those with Cilium or Calico policies. A cluster-wide Cilium policy counts if it selects all
+  pods.
 links:
   - https://kubernetes.io/docs/concepts/services-networking/network-policies/#default-policies
 peers:
@@ -16,7 +17,7 @@ peers:
 target: object
 kinds: [core/Namespace]
 params: {default-deny: false}
-help: write a NetworkPolicy with an empty `podSelector` and without rules into the namespace
+help: add a NetworkPolicy with an empty `podSelector` and no rules
 examples:
   bad:
     - |

@@ -1,12 +1,13 @@
-summary: A NetworkPolicy lets everything through, or does not say for whom it is
+summary: NetworkPolicy allows all traffic or has no selector
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  A rule without peers and ports, one for the network `0.0.0.0/0`, or one for all pods of all namespaces opens the direction that the policy is
-  there to restrict, and no other policy can close it again: policies only add. Mostly a few ports, or pods, were meant.
+  A rule allows everything if it has no peers and no ports, covers `0.0.0.0/0`, or selects all pods in all namespaces.
+  Policies are additive, so no other policy can restrict that traffic again.
 
-  Case `unsaid`: a policy without `podSelector` and without rules closes all pods of its namespace. Where that is meant, `podSelector: {}` says so.
+  Case `unsaid` reports a policy with neither `podSelector` nor rules, which isolates every pod in its namespace. If you
+  intend that, set `podSelector: {}`.
 links:
   - https://kubernetes.io/docs/concepts/services-networking/network-policies/#allow-all-ingress-traffic
 peers:
@@ -15,11 +16,11 @@ peers:
   nsa: ["2.0"]
 target: object
 kinds: [networking.k8s.io/NetworkPolicy]
-help: name the pods, the namespaces or the ports that are meant
+help: limit the rule to specific pods, namespaces or ports
 cases:
   ingress: {}
   egress: {}
-  unsaid: {help: "name the pods, or write `podSelector: {}` for all of them"}
+  unsaid: {help: "select specific pods, or set `podSelector: {}` for all"}
 examples:
   bad:
     - |
@@ -50,7 +51,7 @@ examples:
         policyTypes: [Ingress]
   good:
     - |
-      # Nothing; by port; with an exception; pods of all namespaces by label; a direction it does not hold for.
+      # No rules, a port limit, an exception, a label selector, and a direction that the policy does not cover.
       apiVersion: networking.k8s.io/v1
       kind: NetworkPolicy
       metadata: {name: closed}

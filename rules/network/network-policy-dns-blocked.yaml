@@ -1,20 +1,23 @@
-summary: Pods may speak to others and not ask for their addresses
+summary: NetworkPolicy blocks DNS
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  A NetworkPolicy with rules for what goes out closes everything else, DNS included: the pods may open a connection to the database and fail to
-  find it, with timeouts of many seconds that look like a slow network. A rule for port 53 without `protocol` is for TCP, and names are asked
-  for over UDP.
+  A policy with egress rules blocks all other egress, including DNS. Lookups then time out, which looks like a slow
+  network. A rule for port 53 without `protocol` allows only TCP, but DNS mainly uses UDP.
 
-  Nothing is said where another policy lets the same pods ask, where a rule reaches everything, the system's namespace or a wide network, or
-  where other kinds of policies stand in the files. A policy that lets nothing out means it.
+  The rule reports nothing if:
+
+  - Another policy allows DNS for the same pods.
+  - A rule allows all destinations, the system namespace or a large address range.
+  - The files contain other kinds of network policies.
+  - The policy denies all egress.
 links:
   - https://kubernetes.io/docs/concepts/services-networking/network-policies/
 target: object
 kinds: [networking.k8s.io/NetworkPolicy]
 help: |
-  let the pods ask the cluster's DNS:
+  allow egress to the cluster DNS:
   spec:
     egress:
       - to:
@@ -38,7 +41,7 @@ examples:
             ports: [{port: 5432}]
           - to: [{ipBlock: {cidr: 203.0.113.0/24}}]
     - |
-      # Another policy lets other pods ask.
+      # Another policy allows DNS for different pods.
       apiVersion: networking.k8s.io/v1
       kind: NetworkPolicy
       metadata: {name: web, namespace: shop}
@@ -56,7 +59,7 @@ examples:
         egress: [{ports: [{port: 53, protocol: UDP}]}]
   good:
     - |
-      # By port, by namespace, to everywhere, nothing at all, only what comes in.
+      # Allowed by port, by namespace and to all destinations; then deny-all and ingress-only policies.
       apiVersion: networking.k8s.io/v1
       kind: NetworkPolicy
       metadata: {name: port, namespace: shop}
@@ -85,7 +88,7 @@ examples:
       metadata: {name: incoming, namespace: shop}
       spec: {podSelector: {matchLabels: {app: e}}, policyTypes: [Ingress], egress: [{ports: [{port: 443}]}]}
     - |
-      # What one policy does not allow, another does.
+      # Another policy allows DNS.
       apiVersion: networking.k8s.io/v1
       kind: NetworkPolicy
       metadata: {name: dns, namespace: shop}

@@ -1,13 +1,13 @@
-summary: No NetworkPolicy selects the pods of a workload
+summary: Workload is not selected by any NetworkPolicy
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  Pods that no policy selects take requests from every pod of the cluster: one container that is broken into reaches all of them. A policy that
-  selects them closes the direction it is for, and opens what its rules say.
+  Pods without a policy accept connections from every pod in the cluster, including compromised ones. Once a policy
+  selects them, only the traffic in its rules is allowed in that direction.
 
-  Case `ingress` is about what comes in, case `egress` about what goes out; `directions` lists which are asked about. Cilium's policies count like
-  Kubernetes' own. Pods in the node's network are left alone, and namespaces with policies of Calico.
+  The `directions` parameter selects the cases to check: `ingress` and `egress`. Cilium policies also count. The rule
+  skips pods on the host network and namespaces with Calico policies.
 links:
   - https://kubernetes.io/docs/concepts/services-networking/network-policies/
 peers:
@@ -20,7 +20,7 @@ peers:
   popeye: ["1204", "1205"]
 target: workload
 params: {directions: [ingress, egress]}
-help: write a NetworkPolicy whose `podSelector` chooses the pods
+help: add a NetworkPolicy whose `podSelector` matches the pods
 cases:
   ingress: {}
   egress: {default: opt-in}
@@ -54,7 +54,7 @@ examples:
       metadata: {name: all, namespace: shop}
       spec: {podSelector: {}, ingress: []}
     - |
-      # Cilium's, for others.
+      # A Cilium policy for other pods.
       apiVersion: v1
       kind: Pod
       metadata: {name: web, namespace: shop, labels: {app: web}}
@@ -78,7 +78,7 @@ examples:
       metadata: {name: web, namespace: shop}
       spec: {podSelector: {matchExpressions: [{key: app, operator: In, values: [web, api]}]}, egress: [{}]}
     - |
-      # In the node's network; chosen by policies of another kind.
+      # Pods on the host network, and pods that another kind of policy selects.
       apiVersion: v1
       kind: Pod
       metadata: {name: agent, namespace: agents}

@@ -1,13 +1,13 @@
-summary: A container listens on a port that only root may have
+summary: Container listens on a privileged port
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  Ports below 1024 belonged to root: a program that runs as another user could not listen there. Container runtimes let every user have them
-  nowadays (`net.ipv4.ip_unprivileged_port_start`), so that it hurts on older ones only; a higher port works everywhere, and the Service can
-  keep the number.
+  Traditionally, only root can listen on ports below 1024. Current container runtimes lift this limit with
+  `net.ipv4.ip_unprivileged_port_start`, but older ones do not. A higher port works everywhere, and the Service can keep
+  the original number.
 
-  Containers that run as root, keep `NET_BIND_SERVICE`, or whose pod sets the sysctl are left alone.
+  The rule skips containers that run as root or keep `NET_BIND_SERVICE`, and pods that set the sysctl.
 links:
   - https://kubernetes.io/docs/tasks/administer-cluster/sysctl-cluster/
 peers:
@@ -32,7 +32,7 @@ when:
           sysctls: { not: { contains: { required: [name], properties: { name: { const: net.ipv4.ip_unprivileged_port_start } } } } }
 message: container `{name}` listens on port `{value}`, which only root may have
 help: |
-  let it listen on a higher port, and keep the number in the Service:
+  listen on a higher port and map it in the Service:
   ports:
     - name: http
       containerPort: 8080

@@ -1,14 +1,13 @@
-summary: A Service takes over an address that the cluster does not own
+summary: Service uses `externalIPs`
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  `externalIPs` makes every node send traffic for that address to the Service, whoever the address belongs to: with it, whoever may write a
-  Service can catch the traffic of others (CVE-2020-8554), and nothing checks that the address leads to the cluster at all. Kubernetes deprecates
-  the field.
+  `externalIPs` makes every node route an address to the Service, without checking that the cluster owns it. Anyone who
+  can write a Service can use this to intercept traffic (CVE-2020-8554). The field is deprecated.
 
-  Let a load balancer give the address (`type: LoadBalancer`). Addresses that are known to be the cluster's own go into the parameter `allowed`.
-  Case `external-name`, advice on request: the Service stands for a name outside the cluster.
+  Use `type: LoadBalancer` instead, or list the cluster's own addresses in the `allowed` parameter. The opt-in case
+  `external-name` reports Services that point to an external DNS name.
 links:
   - https://kubernetes.io/docs/concepts/services-networking/service/#external-ips
   - https://github.com/kubernetes/kubernetes/issues/97076
@@ -19,7 +18,7 @@ target: object
 kinds: [core/Service]
 message: "service `{name}` takes over the address `{value}` on every node"
 help: |
-  let a load balancer give the address:
+  use a load balancer instead:
   spec:
     type: LoadBalancer
 params:
@@ -37,7 +36,7 @@ cases:
     default: opt-in
     message: "service `{name}` stands for `{value}`, a name outside the cluster"
     help: |
-      ask for the name itself, or give the Service pods:
+      connect to the external name directly, or select pods:
       spec:
         type: ClusterIP
     assert:
@@ -68,7 +67,7 @@ examples:
         #             ^^^^^^^^^^^^^^ info: service `db` stands for `db.example.com`, a name outside the cluster
     - params: { allowed: [203.0.113.7] }
       text: |
-        # One that is the cluster's own, and one more.
+        # One allowed address and one other.
         apiVersion: v1
         kind: List
         items:

@@ -1,12 +1,12 @@
-summary: A Service opens a port on every node
+summary: Service opens a port on every node
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  A Service of type `NodePort` is reached through every node of the cluster, past the load balancer, its certificates and its logs. Whoever
-  reaches a node reaches the Service.
+  A `NodePort` Service is open to anyone who can reach a node. This traffic bypasses the load balancer with its
+  certificates and logs.
 
-  Let an Ingress or a Gateway lead to it instead.
+  Expose the Service through an Ingress or Gateway instead.
 links:
   - https://kubernetes.io/docs/concepts/services-networking/service/#type-nodeport
 peers:
@@ -20,7 +20,7 @@ target: object
 kinds: [core/Service]
 message: "service `{name}` opens a port on every node"
 help: |
-  let it be reached inside the cluster only:
+  make the Service internal:
   spec:
     type: ClusterIP
 assert:

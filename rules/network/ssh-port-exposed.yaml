@@ -1,12 +1,12 @@
-summary: A container or a Service offers SSH
+summary: Container or Service exposes SSH
 severity: warning
 default: opt-in
 since: 0.1.0
 docs: |
-  Who logs in to a pod over SSH goes past the API server: no right is asked for, no audit line is written, and the keys are nobody's to change.
-  `kubectl exec` does the same with all of it.
+  SSH access to a pod bypasses RBAC and the audit log, and its keys are rarely rotated. Use `kubectl exec` instead.
 
-  Programs that serve source code or files over SSH are left alone. `ports` lists which numbers count: 22, and the 2222 of servers without root.
+  Git and file servers that use SSH are skipped. The `ports` parameter lists the ports to check: by default 22, and 2222
+  for rootless servers.
 links:
   - https://kubernetes.io/docs/tasks/debug/debug-application/get-shell-running-container/
 peers:
@@ -29,7 +29,7 @@ examples:
             ports: [{containerPort: 8080}, {containerPort: 22}]
             #                                              ^^ container `web` offers SSH
     - |
-      # The port that SSH servers without root take.
+      # The usual port of rootless SSH servers.
       apiVersion: v1
       kind: Service
       metadata: {name: shell}

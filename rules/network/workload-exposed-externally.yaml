@@ -1,10 +1,12 @@
-summary: A workload is reached from outside the cluster
+summary: Workload is exposed outside the cluster
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  An inventory, no defect: each workload that is reached from outside, with the way in, over a Service that opens itself or over an Ingress, a
-  Gateway's route, or a route of Traefik, Istio, Contour or OpenShift. Case `unseen`: a Service that is reached so, and whose pods stand in none of the files.
+  This rule lists exposed workloads for review. A finding is not a defect. It shows the entry point: a Service, an
+  Ingress, a Gateway route, or a Traefik, Istio, Contour or OpenShift route.
+
+  Case `unseen` lists exposed Services whose pods are not defined in the checked files.
 links:
   - https://kubernetes.io/docs/concepts/services-networking/
 peers:
@@ -64,7 +66,7 @@ examples:
       metadata: {name: db}
       spec: {selector: {cluster: db}, ports: [{port: 80}]}
     - |
-      # An operator makes the pods.
+      # An operator creates the pods.
       apiVersion: v1
       kind: Service
       metadata: {name: db}
@@ -82,7 +84,7 @@ examples:
       metadata: {name: web, labels: {app: web}}
       spec: {containers: [{name: web, image: "ghcr.io/example/web:1.0.0"}]}
     - |
-      # A job ends before anybody comes.
+      # Jobs do not serve traffic.
       apiVersion: v1
       kind: Service
       metadata: {name: web}

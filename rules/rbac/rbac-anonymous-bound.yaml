@@ -1,17 +1,18 @@
-summary: Rights are given to people nobody knows
+summary: Role is granted to unauthenticated or to all users
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  `system:anonymous` and `system:unauthenticated` are whoever reaches the API server, without any credentials. `system:authenticated` is
-  everybody with any: every user and every ServiceAccount, so every pod; on some clouds, everybody with an account of that cloud.
+  `system:anonymous` and `system:unauthenticated` include anyone who can reach the API server. `system:authenticated`
+  includes every user and ServiceAccount, and on some clouds every customer of that cloud. Bind specific subjects
+  instead.
 
-  Bind the users, groups and ServiceAccounts that are meant.
+  For `system:authenticated`, access to Secrets or nodes and write access to workloads are errors. Other read access has
+  severity `info`, and the rest is a warning. Roles that only read named objects, such as the Sealed Secrets
+  certificate, are not reported.
 
-  Case `built-in`, on request: the roles Kubernetes itself publishes this way (discovery), `kubeadm`'s bindings and the namespace `kube-public`, which are for
-  nodes that join. Without `--anonymous-auth`, or with it for health checks alone, nobody uses them. Silent: roles that name each object they let one read, as Sealed Secrets does for its certificate. To everybody with
-  credentials: a role that grants Secrets, nodes, or changes of workloads is an error, one that only reads other things advice, anything else a
-  warning.
+  The opt-in case `built-in` reports Kubernetes' discovery roles, kubeadm's bindings and `kube-public`. Anonymous users
+  cannot use these if `--anonymous-auth` is off or limited to health checks.
 links:
   - https://kubernetes.io/docs/concepts/security/rbac-good-practices/
   - https://kubernetes.io/docs/reference/access-authn-authz/rbac/#discovery-roles
@@ -21,7 +22,7 @@ peers:
   kubescape: [C-0262, C-0265]
 
 help: |
-  bind those who are meant:
+  bind specific subjects:
   subjects:
     - kind: Group
       apiGroup: rbac.authorization.k8s.io
@@ -34,7 +35,7 @@ cases:
   built-in:
     severity: info
     default: opt-in
-    help: "let the API server take requests without credentials for `/livez`, `/readyz` and `/healthz` alone: `anonymous.conditions` of its AuthenticationConfiguration"
+    help: limit `anonymous.conditions` in the AuthenticationConfiguration to `/livez`, `/readyz` and `/healthz`
 
 examples:
   bad:
@@ -76,7 +77,7 @@ examples:
       subjects: [{ kind: Group, name: system:authenticated }]
       #                               ^^^^^^^^^^^^^^^^^^^^ info: ClusterRoleBinding `class-reader` gives its rights to every user and every pod
     - |
-      # Kubernetes' own, and kubeadm's.
+      # Built-in bindings of Kubernetes and kubeadm.
       apiVersion: rbac.authorization.k8s.io/v1
       kind: ClusterRoleBinding
       metadata: { name: info }

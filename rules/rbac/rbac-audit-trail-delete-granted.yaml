@@ -1,12 +1,12 @@
-summary: A role erases traces
+summary: Role can delete events
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  Events tell what happened in the last hour: what was killed, what could not start, who pulled which image. Whoever deletes them hides what
-  he did, or what broke.
+  Events record the last hour of activity, such as killed containers, failed starts and image pulls. An attacker can
+  delete them to hide their actions.
 
-  No program needs it; events go by themselves.
+  Applications do not need this permission, because events expire automatically.
 links:
   - https://kubernetes.io/docs/reference/kubernetes-api/cluster-resources/event-v1/
 peers:
@@ -17,7 +17,7 @@ target: rbac-rule
 topic: granted-rights
 message: '{kind} `{object}` erases events'
 help: |
-  let it write and read them:
+  allow only reading and writing events:
   - apiGroups: [""]
     resources: [events]
     verbs: [create, patch, get, list, watch]
@@ -58,7 +58,7 @@ examples:
         - { apiGroups: [""], resources: [events], verbs: [create, patch] }
         - { apiGroups: [argoproj.io], resources: [events], verbs: [delete] }
     - |
-      # Kubernetes' own, and one that deletes something else than it reads.
+      # A built-in role, and a role that deletes a different resource.
       apiVersion: rbac.authorization.k8s.io/v1
       kind: ClusterRole
       metadata: { name: 'system:controller:namespace-controller' }

@@ -1,19 +1,19 @@
-summary: Somebody is made cluster-admin
+summary: Binding grants `cluster-admin`
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  Nothing holds `cluster-admin`: no namespace, no quota, no policy that looks at the verbs. If a program has it, a hole in the program is a hole
-  in the cluster, and the token that opens it lies in every one of its pods.
+  `cluster-admin` has no restrictions. If an application has it, the token in any of its pods controls the whole
+  cluster.
 
-  Write a role with what the program uses; for people who look after one namespace, bind `admin` there. A role of the same set that grants
-  everything counts as `cluster-admin`, whatever it is called.
+  Create a role with only the required permissions, or bind `admin` in one namespace. The rule also covers roles in the
+  file set that grant everything, and those in the `roles` parameter.
 
-  It is an error when the one who gets it is nobody in particular: the `default` ServiceAccount, which every pod has that names none, all
-  ServiceAccounts, all users. In one namespace (RoleBinding) it is advice, as it
-  is for people, and for the controllers of Flux, Argo CD and Fleet, which exist to apply whatever stands in git (case `operator`). More roles that count can be named in the parameter `roles`.
-  On request: a binding to a *Role* of such a name that no file holds (case `role-of-that-name`), and `admin` or `edit` in the whole cluster, which starts
-  pods in `kube-system` and is hardly less (`every-namespace`).
+  - Binding the `default` ServiceAccount, all ServiceAccounts or all users is an error.
+  - RoleBindings and bindings for people have severity `info`. So do Flux, Argo CD and Fleet controllers (case
+    `operator`).
+  - `role-of-that-name` (opt-in): the binding refers to an undefined Role with such a name.
+  - `every-namespace` (opt-in): `admin` or `edit` is bound cluster-wide, which allows creating pods in `kube-system`.
 links:
   - https://kubernetes.io/docs/concepts/security/rbac-good-practices/
   - https://kubernetes.io/docs/reference/access-authn-authz/rbac/#user-facing-roles
@@ -27,7 +27,7 @@ peers:
   cis: ['5.1.1']
 
 help: |
-  bind a role with what is used instead:
+  bind a role with only the required permissions:
   roleRef:
     apiGroup: rbac.authorization.k8s.io
     kind: ClusterRole
@@ -41,7 +41,7 @@ cases:
   namespace:
     severity: info
     help: |
-      for one namespace, `admin` is made:
+      use `admin` for a single namespace:
       roleRef:
         apiGroup: rbac.authorization.k8s.io
         kind: ClusterRole
@@ -57,7 +57,7 @@ cases:
     severity: info
     default: opt-in
     help: |
-      bind it in the namespaces that are theirs:
+      bind the role only in the subject's namespaces:
       apiVersion: rbac.authorization.k8s.io/v1
       kind: RoleBinding
 
@@ -88,7 +88,7 @@ examples:
         - { kind: Group, name: system:authenticated, apiGroup: rbac.authorization.k8s.io }
         #                      ^^^^^^^^^^^^^^^^^^^^ everybody of `system:authenticated` may do everything in the whole cluster
     - |
-      # A role of the set that is as much, put together from another.
+      # An aggregated role in the file set that grants everything.
       apiVersion: rbac.authorization.k8s.io/v1
       kind: ClusterRole
       metadata: { name: all, labels: { tools.example/part: "yes" } }
@@ -133,7 +133,7 @@ examples:
       #                                                                 ^^^^^^^^^^^^^ info: this binds a Role `cluster-admin` of the namespace, not the ClusterRole: it is missing, or grants as much
       subjects: [{ kind: User, name: jane, apiGroup: rbac.authorization.k8s.io }]
     - |
-      # The API server refuses the Role, by which its author means the ClusterRole.
+      # The binding refers to a Role, but its author meant the ClusterRole.
       apiVersion: rbac.authorization.k8s.io/v1
       kind: ClusterRoleBinding
       metadata: { name: ops }
@@ -163,7 +163,7 @@ examples:
       roleRef: { apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: cluster-admin }
       subjects: [{ kind: Group, name: 'system:masters', apiGroup: rbac.authorization.k8s.io }]
     - |
-      # A cloud's own, which it writes anew: nothing here is the user's to change.
+      # The cloud provider manages this binding and reverts changes.
       apiVersion: rbac.authorization.k8s.io/v1
       kind: ClusterRoleBinding
       metadata: { name: 'eks:addon-cluster-admin' }

@@ -1,16 +1,16 @@
-summary: A role grants everything on everything
+summary: Role grants all verbs on all resources
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  Every verb on every resource of every group is what `cluster-admin` is, under another name. Whoever gets the role may read all Secrets, start
-  pods on any node and change the rights of everybody else, and no review that looks for `cluster-admin` finds him.
+  A role with every verb on every resource is equivalent to `cluster-admin`. Its subjects can read all Secrets, run pods
+  on any node and change all permissions. Audits that search for `cluster-admin` miss it.
 
-  Write the groups, resources and verbs that are used. Where everything is really meant, as for a tool that deploys whatever it is given, bind
-  `cluster-admin` itself, so that one sees it.
+  List the required groups, resources and verbs. If a deployment tool really needs everything, bind `cluster-admin` so
+  that the access is visible.
 
-  A Role grants it in its own namespace only and is advice. A role that is bound in the same set is told at its binding
-  (`rbac-cluster-admin-bound`).
+  A namespaced Role has severity `info`. If the file set binds the role, `rbac-cluster-admin-bound` reports the binding
+  instead.
 links:
   - https://kubernetes.io/docs/concepts/security/rbac-good-practices/
   - https://kubernetes.io/docs/reference/access-authn-authz/rbac/#user-facing-roles
@@ -21,7 +21,7 @@ peers:
 
 topic: granted-rights
 help: |
-  write what is used:
+  list only the required permissions:
   rules:
     - apiGroups: [apps]
       resources: [deployments]
@@ -69,7 +69,7 @@ examples:
         - { apiGroups: ['*'], resources: ['*'], verbs: ['*'] }
         - { nonResourceURLs: ['*'], verbs: ['*'] }
     - |
-      # Told at its binding.
+      # The binding is reported instead.
       apiVersion: rbac.authorization.k8s.io/v1
       kind: ClusterRole
       metadata: { name: deployer }

@@ -1,13 +1,15 @@
-summary: A role changes ConfigMaps that steer the cluster
+summary: Role can modify cluster-critical ConfigMaps
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  A few ConfigMaps are more than settings of a program: `aws-auth` says who is cluster-admin on EKS, `coredns` where every name leads, and those of
-  `kube-system` what the cluster is. A ClusterRole that changes ConfigMaps changes them too.
+  Some ConfigMaps control the cluster. `aws-auth` defines the administrators on EKS, `coredns` controls name resolution,
+  and others in `kube-system` configure core components. A ClusterRole that can modify ConfigMaps includes them all.
 
-  Grant it in a Role of the program's own namespace. Case `any`, on request, tells every role that changes ConfigMaps; leader election does, too.
-  Case `impersonate`, on request: a right that nothing asks for, and that somebody wanted to give all the same.
+  Grant the permission in a Role in the application's namespace.
+
+  - `any` (opt-in): any role that modifies ConfigMaps, including for leader election.
+  - `impersonate` (opt-in): the role grants `impersonate` on ConfigMaps, which has no effect.
 links:
   - https://kubernetes.io/docs/concepts/security/rbac-good-practices/
   - https://docs.aws.amazon.com/eks/latest/userguide/auth-configmap.html
@@ -19,7 +21,7 @@ target: rbac-rule
 topic: granted-rights
 message: '{kind} `{object}` changes ConfigMaps that steer the cluster'
 help: |
-  grant it in a Role of its own namespace, by name:
+  use a Role in the application's namespace, with `resourceNames`:
   - apiGroups: [""]
     resources: [configmaps]
     resourceNames: [app]
@@ -38,7 +40,7 @@ cases:
       then: { properties: { verbs: { not: { contains: { enum: [create, update, patch, delete, deletecollection, '*'] } } } } }
   system-named:
     when:
-      # In another namespace they are a program's own.
+      # In other namespaces, these ConfigMaps belong to an application.
       object:
         anyOf:
           - properties: { kind: { const: ClusterRole } }
@@ -113,7 +115,7 @@ examples:
           verbs: [impersonate]
           #       ^^^^^^^^^^^ info: Role `app` grants `impersonate` on ConfigMaps: it does nothing, or was meant otherwise
     - |
-      # A DNS server of a program's own, for which the ConfigMap is nothing but a file.
+      # The ConfigMap of an application's own DNS server.
       apiVersion: rbac.authorization.k8s.io/v1
       kind: Role
       metadata: { name: dns, namespace: external-dns }
@@ -121,7 +123,7 @@ examples:
         - { apiGroups: [""], resources: [configmaps], resourceNames: [coredns], verbs: [update] }
         #                                                                       ^^^^^ Role `dns` changes ConfigMaps of its namespace
     - |
-      # The one of EKS that makes administrators, by its name; and every one, among all else.
+      # The EKS `aws-auth` ConfigMap by name, and all ConfigMaps by wildcard.
       apiVersion: rbac.authorization.k8s.io/v1
       kind: ClusterRole
       metadata: { name: node-groups }
@@ -147,7 +149,7 @@ examples:
         - { apiGroups: [""], resources: [configmaps], verbs: [get, list, watch] }
         - { apiGroups: [""], resources: [configmaps], resourceNames: [app], verbs: [update] }
     - |
-      # Kubernetes' own; one that reads what steers DNS; one about another kind of the same name.
+      # A built-in role, read-only access, and a different resource with the same name.
       apiVersion: rbac.authorization.k8s.io/v1
       kind: ClusterRole
       metadata: { name: 'system:controller:root-ca-cert-publisher' }

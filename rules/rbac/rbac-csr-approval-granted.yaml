@@ -1,12 +1,12 @@
-summary: A role signs new identities
+summary: Role can approve certificate signing requests
 severity: warning
 default: opt-in
 since: 0.1.0
 docs: |
-  Whoever approves certificate requests makes identities: any user, any node, `system:masters`. The API server asks for two things, `update` on
-  `certificatesigningrequests/approval` and `approve` on the signer; either in a role is a step that wants a reason.
+  Approving certificate signing requests can create credentials for any user or node. It requires `update` on
+  `certificatesigningrequests/approval` and `approve` on the signer. The rule reports each of these permissions.
 
-  Kubelet approvers and service meshes have one.
+  Kubelet certificate approvers and service meshes need them.
 links:
   - https://kubernetes.io/docs/reference/access-authn-authz/certificate-signing-requests/
   - https://kubernetes.io/docs/concepts/security/rbac-good-practices/#csrs-and-certificate-issuing
@@ -19,7 +19,7 @@ target: rbac-rule
 topic: granted-rights
 kinds: [rbac.authorization.k8s.io/ClusterRole]
 message: ClusterRole `{object}` signs new identities
-help: remove it, or name the one signer (`resourceNames`) it is there for
+help: remove the permission, or limit it to one signer with `resourceNames`
 cases:
   approval:
     assert:
@@ -58,7 +58,7 @@ examples:
           #           ^^^^^^^ ClusterRole `approver` signs for every signer there is
           verbs: [approve]
     - |
-      # The same in fewer words, and a list of signers that is empty: then it is all of them.
+      # A wildcard, and an empty list of signers, which means all signers.
       apiVersion: rbac.authorization.k8s.io/v1
       kind: ClusterRole
       metadata: { name: mesh }
@@ -68,7 +68,7 @@ examples:
         - { apiGroups: [certificates.k8s.io], resources: [signers], resourceNames: [], verbs: ['*'] }
         #                                                 ^^^^^^^ ClusterRole `mesh` signs for every signer there is
     - |
-      # All that the group has.
+      # All resources of the group.
       apiVersion: rbac.authorization.k8s.io/v1
       kind: ClusterRole
       metadata: { name: issuer }
@@ -84,7 +84,7 @@ examples:
         - { apiGroups: [certificates.k8s.io], resources: [certificatesigningrequests], verbs: [create, get, watch] }
         - { apiGroups: [certificates.k8s.io], resources: [signers], resourceNames: [example.com/app], verbs: [approve] }
     - |
-      # cert-manager asks the same of its own requests; Kubernetes' own approver.
+      # cert-manager's own requests, and the built-in approver.
       apiVersion: rbac.authorization.k8s.io/v1
       kind: ClusterRole
       metadata: { name: 'cert-manager-controller-approve:cert-manager-io' }

@@ -1,13 +1,13 @@
-summary: Rights are given to every pod that names no ServiceAccount
+summary: Role is bound to the `default` ServiceAccount
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  A pod that names no ServiceAccount runs as `default`. Rights given to `default` are therefore given to every such pod of the namespace: the
-  next tool, the next debugging shell, whatever a broken web application can start.
+  Every pod without `serviceAccountName` runs as `default`. A role that is bound to it applies to all such pods in the
+  namespace, including debug shells and future workloads. The group `system:serviceaccounts:<namespace>` is even
+  broader.
 
-  Make a ServiceAccount for the program that needs the rights, name it in its pod (`serviceAccountName`) and bind that. The group
-  `system:serviceaccounts:<namespace>` is the same thing, wider.
+  Create a ServiceAccount for the application, set it in the pod, and bind the role to it.
 links:
   - https://kubernetes.io/docs/concepts/security/service-accounts/
   - https://kubernetes.io/docs/concepts/security/rbac-good-practices/
@@ -22,7 +22,7 @@ target: object
 kinds: [rbac.authorization.k8s.io/RoleBinding, rbac.authorization.k8s.io/ClusterRoleBinding]
 message: '{kind} `{object}` gives its rights to every pod that names no ServiceAccount'
 help: |
-  bind a ServiceAccount of its own, and name it in the pod (`serviceAccountName`):
+  bind a dedicated ServiceAccount and set it as the pod's `serviceAccountName`:
   subjects:
     - kind: ServiceAccount
       name: app
@@ -37,7 +37,7 @@ assert:
           required: [kind, name]
           anyOf:
             - properties: { kind: { const: ServiceAccount }, name: { const: default } }
-            # The name by which the API server knows the account.
+            # The ServiceAccount's user name.
             - properties: { kind: { const: User }, name: { type: string, pattern: '^system:serviceaccount:[^:]+:default$' } }
 cases:
   namespace-group:
@@ -69,7 +69,7 @@ examples:
           name: system:serviceaccounts:tools
           #     ^^^^^^^^^^^^^^^^^^^^^^^^^^^^ RoleBinding `reader` gives its rights to every pod of a namespace
     - |
-      # To every pod of a namespace, and of the whole cluster what they ask for.
+      # A cluster-wide grant to every pod in a namespace.
       apiVersion: v1
       kind: List
       items:

@@ -1,20 +1,20 @@
-summary: A role lets its holder hand out rights it does not have
+summary: Role grants `bind` or `escalate`
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  The API server lets nobody grant what he does not hold himself. Two verbs lift that: `escalate` on roles (write any rule into them) and `bind`
-  (give any role to anybody). With either, a program is one request away from being cluster-admin.
+  Normally, you can grant only permissions that you already have. `escalate` lets you add any rule to a role, and `bind`
+  lets you bind any role. Either can lead to `cluster-admin`. The verb `*` on roles includes both.
 
-  An operator that writes roles does not need them as long as it holds what it grants. Where it does need to bind one certain role, name it in
-  `resourceNames`; that is advice.
+  An operator does not need these verbs if it has the permissions that it grants. Otherwise, list the roles in
+  `resourceNames`, which lowers the severity to `info`. Roles that are aggregated into another role are skipped.
 
-  `*` on roles includes both; it is told too, as its author rarely meant it. A Role hands out what its own namespace has, which is case `namespace`, on
-  request. What is aggregated into another role is not judged.
-  Case `bound`, on request, says it again at every binding that gives such a role to somebody.
+  Opt-in cases:
 
-  `bind` on bindings does nothing: the API server asks for it on roles. Its author meant to hand out the right to give roles away, which case `bindings` tells on request; `*` has it, too. A role that grants everything
-  is `rbac-cluster-admin-equivalent`, and here case `everything`.
+  - `namespace`: a Role grants the verbs in one namespace.
+  - `bindings`: `bind` or `*` is granted on bindings. `bind` has an effect only on roles.
+  - `everything`: the role grants everything. See `rbac-cluster-admin-equivalent`.
+  - `bound`: also reports each binding of such a role.
 links:
   - https://kubernetes.io/docs/reference/access-authn-authz/rbac/#privilege-escalation-prevention-and-bootstrapping
   - https://kubernetes.io/docs/concepts/security/rbac-good-practices/
@@ -30,7 +30,7 @@ target: rbac-rule
 topic: granted-rights
 message: ClusterRole `{object}` lets its holder hand out rights it does not have, cluster-admin included
 help: |
-  write the verbs that are used; name the role that is to be bound:
+  list only the required verbs, and the roles to bind:
   - apiGroups: [rbac.authorization.k8s.io]
     resources: [clusterroles]
     verbs: [bind]
@@ -41,7 +41,7 @@ when:
       metadata:
         properties:
           labels: { propertyNames: { not: { pattern: '^rbac\.authorization\.k8s\.io/aggregate-to-' } } }
-  # No role is called `*`, and names know no patterns.
+  # `resourceNames` does not support wildcards.
   self: { properties: { resourceNames: { not: { contains: { const: '*' } } } } }
 cases:
   any:
@@ -106,7 +106,7 @@ cases:
       self: { not: { required: [resourceNames], properties: { resourceNames: { minItems: 1 } } } }
     message: ClusterRole `{object}` grants `*` on roles, which includes `bind` and `escalate`, to hand out rights its holder does not have
     help: |
-      write the verbs that are used:
+      list only the required verbs:
       - apiGroups: [rbac.authorization.k8s.io]
         resources: [roles, rolebindings]
         verbs: [get, list, watch, create, update, patch, delete]
@@ -122,7 +122,7 @@ cases:
     severity: info
     default: opt-in
     kinds: [rbac.authorization.k8s.io/RoleBinding, rbac.authorization.k8s.io/ClusterRoleBinding]
-    help: bind a role that grants less, or bind this one for as long as it is needed
+    help: bind a narrower role, or bind this role only temporarily
 
 examples:
   bad:
@@ -198,7 +198,7 @@ examples:
         - { apiGroups: [rbac.authorization.k8s.io], resources: [roles, rolebindings], verbs: [get, list, watch, create, update, patch, delete] }
         - { apiGroups: [apps], resources: [deployments], verbs: ['*'] }
     - |
-      # What Kubernetes' own `admin` takes in, and what hands nothing out.
+      # A role that is aggregated into `admin`, and a role that cannot grant permissions.
       apiVersion: rbac.authorization.k8s.io/v1
       kind: ClusterRole
       metadata: { name: extra-admin, labels: { rbac.authorization.k8s.io/aggregate-to-admin: "true" } }

@@ -1,15 +1,16 @@
-summary: A role lets its holder act as somebody else
+summary: Role allows impersonation
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  `impersonate` on users, groups or ServiceAccounts lets a program say who it is with every request. Without a list of names it may say
-  `system:masters`, and is then above all rules.
+  `impersonate` on users, groups or ServiceAccounts lets a client act as any of them. Without `resourceNames`, this
+  includes `system:masters`, which bypasses RBAC.
 
-  Programs that act for their users need it. Name those users (`resourceNames`): then it is advice. In a Role it reaches the ServiceAccounts of
-  one namespace, advice too, and so is the verb `*` on ServiceAccounts, which includes it without saying so. On other resources the verb does
-  nothing; it is named on request (case `elsewhere`).
-  Case `bound`, on request, says it again at every binding that gives such a role to somebody.
+  If an application must act for its users, list them in `resourceNames`. The severity is then `info`. It is also `info`
+  in a Role, and for the verb `*` on ServiceAccounts.
+
+  - `elsewhere` (opt-in): the verb is granted on a resource where it has no effect.
+  - `bound` (opt-in): also reports each binding of such a role.
 links:
   - https://kubernetes.io/docs/reference/access-authn-authz/authentication/#user-impersonation
   - https://kubernetes.io/docs/concepts/security/rbac-good-practices/
@@ -25,7 +26,7 @@ target: rbac-rule
 topic: granted-rights
 message: '{kind} `{object}` lets its holder act as anybody, cluster administrators included'
 help: |
-  name those that may be acted as:
+  list the subjects to impersonate:
   - apiGroups: [""]
     resources: [serviceaccounts]
     verbs: [impersonate]
@@ -60,7 +61,7 @@ cases:
       self: { not: { required: [resourceNames], properties: { resourceNames: { minItems: 1 } } } }
     message: '{kind} `{object}` grants `*`, and with it `impersonate`, to act as the ServiceAccounts it reaches'
     help: |
-      write the verbs that are used:
+      list only the required verbs:
       - apiGroups: [""]
         resources: [serviceaccounts]
         verbs: [get, list, watch, create, update, delete]
@@ -80,7 +81,7 @@ cases:
       self: { not: { required: [resourceNames], properties: { resourceNames: { minItems: 1 } } } }
     message: '{kind} `{object}` grants `*` on all, and with it `impersonate`, to act as the ServiceAccounts it reaches'
     help: |
-      write the resources and verbs that are used:
+      list only the required resources and verbs:
       - apiGroups: [""]
         resources: [configmaps, services]
         verbs: [get, list, watch]
@@ -97,7 +98,7 @@ cases:
     default: opt-in
     message: '{kind} `{object}` grants `impersonate` on something that nobody can act as: it does nothing, or was meant otherwise'
     help: |
-      take it out, or name the resource that is meant:
+      remove the verb, or correct the resource:
       - apiGroups: [""]
         resources: [serviceaccounts]
         verbs: [impersonate]
@@ -113,7 +114,7 @@ cases:
     severity: info
     default: opt-in
     kinds: [rbac.authorization.k8s.io/RoleBinding, rbac.authorization.k8s.io/ClusterRoleBinding]
-    help: bind a role that grants less, or bind this one for as long as it is needed
+    help: bind a narrower role, or bind this role only temporarily
 
 examples:
   bad:
@@ -185,7 +186,7 @@ examples:
         - { apiGroups: [""], resources: [pods], verbs: ['*'] }
         - { apiGroups: [apps], resources: ['*'], verbs: ['*'] }
     - |
-      # A part of Kubernetes' own `edit`, which has it anyway.
+      # Aggregated into the built-in `edit` role, which already has this permission.
       apiVersion: rbac.authorization.k8s.io/v1
       kind: ClusterRole
       metadata: { name: extra-edit, labels: { rbac.authorization.k8s.io/aggregate-to-edit: "true" } }

@@ -1,14 +1,15 @@
-summary: A role changes networks or volumes of the whole cluster
+summary: Role can modify cluster-wide networking or volumes
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  Three powers over what others rely on. Services, endpoints, Ingresses and NetworkPolicies say where traffic goes: who writes them can have it.
-  `services/status` is enough to take over an address (CVE-2020-8554). And a PersistentVolume may be a directory of a node (`hostPath`), with all
-  its files.
+  Write access to Services, endpoints, Ingresses or NetworkPolicies can redirect traffic. `services/status` alone is
+  enough to hijack an address (CVE-2020-8554). A PersistentVolume with `hostPath` exposes any directory on a node.
 
-  Network plugins, load balancers and storage drivers need it. On request: a Role that redirects the traffic of its namespace (case `namespace`),
-  and rights that grant nothing as they are written, and that somebody wanted to give all the same (`persistent-volume-in-role`, `impersonate`).
+  Network plugins, load balancers and storage drivers need these permissions.
+
+  - `namespace` (opt-in): a Role can redirect traffic in its namespace.
+  - `persistent-volume-in-role`, `impersonate` (opt-in): the permission has no effect and is probably a mistake.
 links:
   - https://kubernetes.io/docs/concepts/security/rbac-good-practices/
   - https://github.com/kubernetes/kubernetes/issues/97076
@@ -24,7 +25,7 @@ when:
   self: { not: { required: [resourceNames], properties: { resourceNames: { minItems: 1 } } } }
 message: ClusterRole `{object}` changes where traffic of the whole cluster goes (`{value}`)
 help: |
-  grant it in the namespace where it is used (Role), or let it read only:
+  use a namespaced Role, or allow only reading:
   - apiGroups: [""]
     resources: [services]
     verbs: [get, list, watch]
@@ -123,7 +124,7 @@ examples:
         - { apiGroups: [""], resources: [services], verbs: [get] }
         - { apiGroups: [""], resources: [services/status], verbs: [create, update] }
     - |
-      # One Service, by its name; Istio's way to say where traffic goes; Kubernetes' own.
+      # A single named Service, an Istio resource, and a built-in role.
       apiVersion: rbac.authorization.k8s.io/v1
       kind: ClusterRole
       metadata: { name: rollout }

@@ -1,16 +1,15 @@
-summary: A role reaches the kubelet's own API
+summary: Role grants access to the kubelet API
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  `nodes/proxy` is not about reading numbers: it opens the kubelet's API, which runs commands in every container of the node. Already `get` is
-  enough, over a web socket, and neither the audit log nor any admission policy sees it.
+  `nodes/proxy` opens the kubelet API, which can run commands in every container on the node. Over a WebSocket, `get` is
+  enough, and it bypasses audit logs and admission control. `*/proxy` includes it, but `nodes/*` matches nothing.
 
-  Monitoring needs only parts of that API. `nodes/metrics`, `nodes/stats`, `nodes/log`, `nodes/healthz` and `nodes/pods` grant them one by one
-  (Kubernetes 1.33 and later look at the finer ones first; `metrics`, `stats` and `log` are older than that). `*/proxy` includes `nodes/proxy`; `nodes/*` is the name of
-  nothing, and grants nothing.
+  For monitoring, grant `nodes/metrics`, `nodes/stats` or `nodes/log` instead. Kubernetes 1.33 adds `nodes/healthz` and
+  `nodes/pods`.
 
-  A Role grants nothing of nodes. Case `in-role`, on request, tells of one that names them: somebody wanted to give the right all the same.
+  The opt-in case `in-role` reports the permission in a Role, where it has no effect.
 links:
   - https://kubernetes.io/docs/reference/access-authn-authz/kubelet-authn-authz/
   - https://kubernetes.io/docs/concepts/security/rbac-good-practices/#access-to-proxy-subresource-of-nodes
@@ -24,7 +23,7 @@ target: rbac-rule
 topic: granted-rights
 message: '{kind} `{object}` reaches the kubelet''s API, which runs commands in every container'
 help: |
-  to read metrics, this is enough:
+  grant only the subresources for metrics:
   - apiGroups: [""]
     resources: [nodes/metrics, nodes/stats]
     verbs: [get]
@@ -67,7 +66,7 @@ examples:
           #           ^^^^^^^^^^^ info: Role `scraper` names the kubelet's API, which stands in no namespace; as a ClusterRole it would run commands in every container
           verbs: [get]
     - |
-      # Two groups and a verb more do not change what is granted; neither does a proxy to everything.
+      # Additional groups and verbs, and a wildcard proxy, grant the same access.
       apiVersion: rbac.authorization.k8s.io/v1
       kind: ClusterRole
       metadata: { name: support }

@@ -1,15 +1,17 @@
-summary: A role reaches into running pods
+summary: Role grants access to running pods
 severity: warning
 default: opt-in
 since: 0.1.0
 docs: |
-  `pods/exec` runs commands in any pod of the reach, `pods/attach` listens in, `pods/portforward` tunnels past every NetworkPolicy, and
-  `pods/ephemeralcontainers` puts a new container beside the others. Each has what the pod has: its Secrets, its volumes, its token. `*` in the core group
-  includes all of them.
+  These subresources expose a pod's Secrets, volumes, token or network. `*` in the core group includes them all.
 
-  People who repair things need it, for the hour of the repair. A program hardly ever does. For `exec`, `get` is as good as `create`: that is how web
-  sockets ask.
-  Case `bound`, on request, says it again at every binding that gives such a role to somebody.
+  - `pods/exec` runs commands. Over a WebSocket, `get` works as well as `create`.
+  - `pods/attach` connects to the running process.
+  - `pods/portforward` bypasses NetworkPolicies.
+  - `pods/ephemeralcontainers` adds a container.
+
+  Grant them temporarily for debugging. Applications rarely need them. The opt-in case `bound` also reports each binding
+  of such a role.
 links:
   - https://kubernetes.io/docs/concepts/security/rbac-good-practices/
 peers:
@@ -26,7 +28,7 @@ peers:
 target: rbac-rule
 topic: granted-rights
 message: '{kind} `{object}` runs commands in the pods it reaches'
-help: remove it, and grant it to people for the time they need it
+help: remove the permission, and grant it only temporarily for debugging
 cases:
   exec:
     assert:
@@ -59,7 +61,7 @@ cases:
     severity: info
     default: opt-in
     kinds: [rbac.authorization.k8s.io/RoleBinding, rbac.authorization.k8s.io/ClusterRoleBinding]
-    help: bind a role that grants less, or bind this one for as long as it is needed
+    help: bind a narrower role, or bind this role only temporarily
 
 examples:
   bad:
@@ -79,7 +81,7 @@ examples:
           #           ^^^^^^^^^^^^^^^^^^^^^^^^ ClusterRole `support` puts containers into the pods it reaches
           verbs: [patch]
     - |
-      # Whoever may get every resource may open a shell in every pod.
+      # `get` on all resources allows a shell in every pod.
       apiVersion: rbac.authorization.k8s.io/v1
       kind: Role
       metadata: { name: reader, namespace: shop }
@@ -106,7 +108,7 @@ examples:
       #                                                                 ^^^^^ info: User `jane` gets it: Role `guest` runs commands in the pods it reaches
       subjects: [{ kind: User, name: jane, apiGroup: rbac.authorization.k8s.io }]
     - |
-      # The role is Kubernetes' own; to bind it was somebody's choice.
+      # The role is built in, but the binding is not.
       apiVersion: rbac.authorization.k8s.io/v1
       kind: ClusterRole
       metadata: { name: 'system:debugging' }
@@ -134,7 +136,7 @@ examples:
         - { apiGroups: [""], resources: ['*'], verbs: [list, watch] }
         - { apiGroups: [apps], resources: ['*'], verbs: ['*'] }
     - |
-      # Kubernetes' own, by its label and by its name; and a binding of it that is, too.
+      # Built-in roles, identified by label and by name, and a built-in binding.
       apiVersion: rbac.authorization.k8s.io/v1
       kind: ClusterRole
       metadata: { name: monitoring, labels: { kubernetes.io/bootstrapping: rbac-defaults } }

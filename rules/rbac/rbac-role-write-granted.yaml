@@ -1,12 +1,12 @@
-summary: A role changes roles or bindings
+summary: Role can modify roles or bindings
 severity: warning
 default: opt-in
 since: 0.1.0
 docs: |
-  The API server lets nobody grant what he does not hold, so this is not yet everything. But whoever changes bindings may give all he has to
-  anybody, and whoever deletes them may lock others out.
+  A subject that can modify bindings can pass its own permissions to anyone. By deleting roles or bindings, it can lock
+  others out. It cannot grant permissions that it does not have.
 
-  Operators that install roles of their own need it. In a Role, which reaches one namespace, it is advice.
+  Operators that install their own roles need this. In a namespaced Role, the severity is `info`.
 links:
   - https://kubernetes.io/docs/reference/access-authn-authz/rbac/#privilege-escalation-prevention-and-bootstrapping
 peers:
@@ -19,7 +19,7 @@ when:
   self: { not: { required: [resourceNames], properties: { resourceNames: { minItems: 1 } } } }
 message: '{kind} `{object}` changes roles or bindings of the whole cluster'
 help: |
-  let it read them only:
+  allow only reading:
   - apiGroups: [rbac.authorization.k8s.io]
     resources: [roles, rolebindings]
     verbs: [get, list, watch]
@@ -57,7 +57,7 @@ examples:
           verbs: [delete]
         # ^^^^^ info: Role `operator` changes roles or bindings of its namespace
     - |
-      # All that the group has.
+      # All resources of the group.
       apiVersion: rbac.authorization.k8s.io/v1
       kind: ClusterRole
       metadata: { name: installer }
@@ -73,7 +73,7 @@ examples:
         - { apiGroups: [rbac.authorization.k8s.io], resources: [roles, rolebindings], verbs: [get, list, watch] }
         - { apiGroups: [iam.example.com], resources: [roles], verbs: [create] }
     - |
-      # An operator that changes the one role it made; Kubernetes' own; roles of a database.
+      # An operator that updates its own role, a built-in role, and database roles.
       apiVersion: rbac.authorization.k8s.io/v1
       kind: ClusterRole
       metadata: { name: operator }

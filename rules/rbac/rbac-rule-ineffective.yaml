@@ -1,31 +1,27 @@
-summary: A rule of a role grants nothing
+summary: RBAC rule grants nothing
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  The API server takes any words in a role. A resource in a group that does not have it, a version where a group belongs, `pod` for `pods`: the
-  rule is accepted, shows up in every listing, and grants nothing. The program finds out at run time: `forbidden`.
+  The API server does not validate group and resource names in a role. A wrong rule is accepted, and the application
+  later gets `forbidden`. Typical mistakes:
 
-  A group is written without version, and the core group is the empty string:
+  - The resource is in the wrong group, or is singular (`pod` instead of `pods`).
+  - The group includes a version. Use `apiGroups: [apps]`, or `apiGroups: [""]` for the core group.
+  - `resourceNames` restricts `create`, although the name is unknown at that point. This is accepted together with
+    `patch`, for server-side apply.
+  - `resourceNames` contains `*`, which is a literal name there.
+  - A Role lists cluster-scoped resources. This has severity `info`, because charts often share rules between Roles and
+    ClusterRoles.
 
-      apiGroups: [""]         # pods, services, secrets …
-      apiGroups: [apps]       # deployments, statefulsets …
-
-  `create` cannot be restricted by `resourceNames`: when it is asked, the new object has no name yet. Where `patch` stands beside it, it is
-  taken for server-side apply, which has one. Nor does `resourceNames` know patterns: `*` is the name of an object there, and no object has it.
-
-  A Role reaches its own namespace, so that it grants nothing of what stands in none, such as nodes and persistent volumes. That is advice: a
-  chart may write the same rules into a Role or a ClusterRole.
-
-  Only Kubernetes' own groups are judged, and only what no other rule of the same role grants. Resources of custom groups and verbs of
-  other API servers are not known.
+  Only built-in API groups are checked. A permission that another rule of the role grants is not reported.
 links:
   - https://kubernetes.io/docs/reference/access-authn-authz/rbac/#referring-to-resources
   - https://kubernetes.io/docs/reference/kubectl/generated/kubectl_api-resources/
 
 target: rbac-rule
 help: |
-  `kubectl api-resources` shows groups and names:
+  use the group and name from `kubectl api-resources`:
   - apiGroups: [apps]
     resources: [deployments]
     verbs: [get, list, watch]
@@ -38,13 +34,13 @@ cases:
   cluster-scoped:
     severity: info
     help: |
-      grant it in a ClusterRole, and bind that with a ClusterRoleBinding:
+      use a ClusterRole with a ClusterRoleBinding:
       - apiGroups: [""]
         resources: [nodes]
         verbs: [get, list, watch]
   resource-name:
     help: |
-      grant it in a rule without names:
+      use a separate rule without `resourceNames`:
       - apiGroups: [coordination.k8s.io]
         resources: [leases]
         verbs: [create]
@@ -126,7 +122,7 @@ examples:
         - { apiGroups: [policy], resources: [podsecuritypolicies], verbs: [use] }
         - { nonResourceURLs: [/metrics], verbs: [get, post] }
     - |
-      # Left over beside the right one, and a name where it is known.
+      # A leftover next to the correct rule, and a valid use of `resourceNames`.
       apiVersion: rbac.authorization.k8s.io/v1
       kind: ClusterRole
       metadata: { name: operator }

@@ -1,15 +1,19 @@
-summary: A role reads every Secret in its reach
+summary: Role can read all Secrets
 severity: warning
 default: opt-in
 since: 0.1.0
 docs: |
-  Secrets hold the tokens of ServiceAccounts, the keys of certificates and the passwords of everything. Whoever reads all of them is, sooner or
-  later, everybody. `list` and `watch` show the contents just as `get` does.
+  Secrets contain ServiceAccount tokens, private keys and passwords. A subject that can read them all can act as any of
+  their owners. `list` and `watch` reveal the contents, just like `get`.
 
-  Name the Secrets that are needed (`resourceNames`), or mount them into the pod, which needs no role at all. In a Role, which reaches one
-  namespace, it is advice. Cases `write` and `write-namespace`, on request: Secrets that may be changed.
-  Case `impersonate`, on request: a right that nothing asks for, and that somebody wanted to give all the same.
-  Case `bound`, on request, says it again at every binding that gives such a role to somebody.
+  List the required Secrets in `resourceNames`, or mount them in the pod, which needs no role. In a namespaced Role, the
+  severity is `info`.
+
+  Opt-in cases:
+
+  - `write`, `write-namespace`: the role can modify Secrets.
+  - `impersonate`: the role grants `impersonate` on Secrets, which has no effect.
+  - `bound`: also reports each binding of such a role.
 links:
   - https://kubernetes.io/docs/concepts/security/rbac-good-practices/#listing-secrets
   - https://kubernetes.io/docs/concepts/security/secrets-good-practices/
@@ -28,7 +32,7 @@ when:
   self: { not: { required: [resourceNames], properties: { resourceNames: { minItems: 1 } } } }
 message: ClusterRole `{object}` reads every Secret of the cluster
 help: |
-  name those that are needed:
+  list the required Secrets:
   - apiGroups: [""]
     resources: [secrets]
     resourceNames: [app]
@@ -80,7 +84,7 @@ cases:
     severity: info
     default: opt-in
     kinds: [rbac.authorization.k8s.io/RoleBinding, rbac.authorization.k8s.io/ClusterRoleBinding]
-    help: bind a role that grants less, or bind this one for as long as it is needed
+    help: bind a narrower role, or bind this role only temporarily
 
 examples:
   bad:
@@ -141,7 +145,7 @@ examples:
         - { apiGroups: [""], resources: [configmaps], verbs: [get] }
         - { apiGroups: [secrets.example.com], resources: [secrets], verbs: [get] }
     - |
-      # A binding of a role that reads one Secret; and what makes Secrets of something else.
+      # A binding of a role that reads one Secret, and custom resources that generate Secrets.
       apiVersion: rbac.authorization.k8s.io/v1
       kind: Role
       metadata: { name: tls, namespace: shop }

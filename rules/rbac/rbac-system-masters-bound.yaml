@@ -1,12 +1,12 @@
-summary: A binding names the group that stands above all bindings
+summary: Binding refers to `system:masters`
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  Whoever is in `system:masters` passes every check of the API server before roles are even looked at. A binding for the group gives him
-  nothing, takes nothing away when it is deleted, and makes a reader believe that it does.
+  Members of `system:masters` bypass authorization entirely. A binding for this group is misleading: it grants nothing,
+  and deleting it revokes nothing.
 
-  Nobody belongs into that group but the key that is kept for emergencies. Give people a group of their own and bind that.
+  Reserve the group for emergency credentials. Put users in a separate group and bind that.
 links:
   - https://kubernetes.io/docs/concepts/security/rbac-good-practices/
   - https://kubernetes.io/docs/reference/access-authn-authz/rbac/#user-facing-roles
@@ -20,7 +20,7 @@ target: object
 kinds: [rbac.authorization.k8s.io/RoleBinding, rbac.authorization.k8s.io/ClusterRoleBinding]
 message: '`system:masters` may do everything with or without {kind} `{object}`'
 help: |
-  bind a group of your own:
+  bind a dedicated group:
   subjects:
     - kind: Group
       apiGroup: rbac.authorization.k8s.io
@@ -76,7 +76,7 @@ examples:
       roleRef: { apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: cluster-admin }
       subjects: [{ kind: Group, name: 'system:masters' }]
     - |
-      # Groups that bindings do count for, and an account that is only called so.
+      # Ordinary groups, and a ServiceAccount with a similar name.
       apiVersion: rbac.authorization.k8s.io/v1
       kind: ClusterRoleBinding
       metadata: { name: 'kubeadm:cluster-admins' }

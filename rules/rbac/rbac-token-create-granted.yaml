@@ -1,12 +1,12 @@
-summary: A role makes tokens for any ServiceAccount
+summary: Role can create tokens for any ServiceAccount
 severity: warning
 default: opt-in
 since: 0.1.0
 docs: |
-  `create` on `serviceaccounts/token` makes a token for any account in reach: the holder is whoever he likes, for as long as he likes, and no binding
-  shows it.
+  `create` on `serviceaccounts/token` issues long-lived tokens for any ServiceAccount in the role's scope. The subject
+  gains their permissions, and no binding shows it.
 
-  Name the accounts (`resourceNames`); it works for this one, as they exist when the token is asked for.
+  List the ServiceAccounts in `resourceNames`. This works with `create` here, because the ServiceAccount already exists.
 links:
   - https://kubernetes.io/docs/concepts/security/rbac-good-practices/#token-request
   - https://kubernetes.io/docs/reference/kubernetes-api/authentication-resources/token-request-v1/
@@ -20,7 +20,7 @@ when:
   self: { not: { required: [resourceNames], properties: { resourceNames: { minItems: 1 } } } }
 message: '{kind} `{object}` makes tokens for any ServiceAccount it reaches'
 help: |
-  name the account:
+  list the ServiceAccount:
   - apiGroups: [""]
     resources: [serviceaccounts/token]
     resourceNames: [app]
@@ -45,7 +45,7 @@ examples:
           #                            ^^^^^^^^^^^^^^^^^^^^^ ClusterRole `agent` makes tokens for any ServiceAccount it reaches
           verbs: [get, create]
     - |
-      # In one namespace, and in fewer words.
+      # A namespaced Role with a wildcard.
       apiVersion: rbac.authorization.k8s.io/v1
       kind: Role
       metadata: { name: vault, namespace: shop }
@@ -65,7 +65,7 @@ examples:
         - { apiGroups: [""], resources: [serviceaccounts/token], resourceNames: [app], verbs: [create] }
         - { apiGroups: [""], resources: [serviceaccounts], verbs: [create] }
     - |
-      # To ask whose a token is makes none; Kubernetes' own makes them for its controllers.
+      # Token reviews create no tokens. The other role is built in.
       apiVersion: rbac.authorization.k8s.io/v1
       kind: ClusterRole
       metadata: { name: gateway }

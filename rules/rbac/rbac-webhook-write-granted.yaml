@@ -1,13 +1,13 @@
-summary: A role changes what the API server asks before it stores
+summary: Role can modify admission webhooks or policies
 severity: warning
 default: opt-in
 since: 0.1.0
 docs: |
-  A webhook sees every object on its way into the cluster, Secrets included, and may change it. Whoever writes webhook configurations sends all of
-  that to himself; whoever deletes them switches the policies off.
+  Admission webhooks can read and change every object that is written, including Secrets. A subject that can modify
+  their configuration can intercept these objects or disable policies.
 
-  Operators with webhooks of their own need to write them. Name them (`resourceNames`): then it is advice.
-  Case `impersonate`, on request: a right that nothing asks for, and that somebody wanted to give all the same.
+  If an operator manages its own webhooks, list them in `resourceNames`. The severity is then `info`. The opt-in case
+  `impersonate` reports that verb, which has no effect on webhooks.
 links:
   - https://kubernetes.io/docs/concepts/security/rbac-good-practices/#control-admission-webhooks
 peers:
@@ -20,7 +20,7 @@ target: rbac-rule
 topic: granted-rights
 message: '{kind} `{object}` changes what the API server asks before it stores anything'
 help: |
-  name the one that it needs:
+  list the required configuration by name:
   - apiGroups: [admissionregistration.k8s.io]
     resources: [validatingwebhookconfigurations]
     resourceNames: [app]
@@ -71,7 +71,7 @@ examples:
           verbs: [impersonate]
           #       ^^^^^^^^^^^ info: ClusterRole `injector` grants `impersonate` on webhooks: it does nothing, or was meant otherwise
     - |
-      # Policies that the API server judges itself are asked in the same place.
+      # Admission policies have the same effect as webhooks.
       apiVersion: rbac.authorization.k8s.io/v1
       kind: ClusterRole
       metadata: { name: policies }

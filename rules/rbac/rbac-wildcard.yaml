@@ -1,14 +1,13 @@
-summary: A role grants more than it names
+summary: Role uses a wildcard
 severity: warning
 default: opt-in
 since: 0.1.0
 docs: |
-  `*` grants what is there today and whatever is added tomorrow: the next custom resource, the next verb, the next subresource such as `pods/exec`. Nobody
-  reviews that.
+  `*` also grants every resource, verb and subresource that is added later, without any review.
 
-  Write the verbs and resources that are used. Operators grant themselves `*` on their own group; list it in `own-groups`. Roles of
-  Kubernetes itself are left alone. Wildcards of groups and of paths
-  (`nonResourceURLs`) are cases on request.
+  List the required verbs and resources. If an operator needs `*` on its own API group, add the group to the
+  `own-groups` parameter. Built-in roles are skipped. The cases for wildcards in `apiGroups` and `nonResourceURLs` are
+  opt-in.
 links:
   - https://kubernetes.io/docs/concepts/security/rbac-good-practices/
 peers:
@@ -24,7 +23,7 @@ target: rbac-rule
 topic: granted-rights
 message: '{kind} `{object}` grants `{value}`'
 help: |
-  write what is used:
+  list only the required permissions:
   - apiGroups: [apps]
     resources: [deployments]
     verbs: [get, list, watch]
@@ -85,7 +84,7 @@ examples:
           verbs: [get]
     - params: { own-groups: [shop.example.com] }
       text: |
-        # What an operator may do with its own group, it may not with others beside it.
+        # `own-groups` does not cover the other groups in the same rule.
         apiVersion: rbac.authorization.k8s.io/v1
         kind: Role
         metadata: { name: operator, namespace: shop }

@@ -1,14 +1,18 @@
-summary: A role starts pods, and through them is any ServiceAccount of the namespace
+summary: Role can create pods or workloads
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  Whoever creates a pod chooses its ServiceAccount, its volumes and its node: he reads every Secret of the namespace and has the rights of every
-  account in it. A Deployment, a Job or a CronJob is a pod with a step between.
+  A subject that creates a pod chooses its ServiceAccount, volumes and node. It can therefore read every Secret in the
+  namespace and act as any ServiceAccount there. Creating a Deployment, Job or CronJob has the same effect.
 
-  Every operator and every deployment tool needs it; then the namespace is the wall, so give each its own. Cases `modify` and `delete` are on
-  request, and so is `impersonate`: a right that nothing asks for, and that somebody wanted to give all the same.
-  Case `bound`, on request, says it again at every binding that gives such a role to somebody.
+  Operators and deployment tools need this permission, so give each its own namespace.
+
+  Opt-in cases:
+
+  - `modify`, `delete`: the role can modify or delete workloads.
+  - `impersonate`: the role grants `impersonate` on workloads, which has no effect.
+  - `bound`: also reports each binding of such a role.
 links:
   - https://kubernetes.io/docs/concepts/security/rbac-good-practices/#workload-creation
 peers:
@@ -26,7 +30,7 @@ when:
   self: { not: { required: [resourceNames], properties: { resourceNames: { minItems: 1 } } } }
 message: '{kind} `{object}` starts pods, and through them is any ServiceAccount of the namespace'
 help: |
-  grant what is used, in the namespace where it is used:
+  grant only the required verbs, in a namespaced Role:
   - apiGroups: [apps]
     resources: [deployments]
     verbs: [get, list, watch]
@@ -62,7 +66,7 @@ cases:
     severity: info
     default: opt-in
     kinds: [rbac.authorization.k8s.io/RoleBinding, rbac.authorization.k8s.io/ClusterRoleBinding]
-    help: bind a role that grants less, or bind this one for as long as it is needed
+    help: bind a narrower role, or bind this role only temporarily
 
 examples:
   bad:
@@ -119,7 +123,7 @@ examples:
         - { apiGroups: [""], resources: [configmaps], verbs: [create] }
         - { apiGroups: [""], resources: ['*'], verbs: [get, list, watch] }
     - |
-      # To drain a node, to scale, to read; and an account that is bound to it.
+      # Permissions to drain, scale and read, and a binding for them.
       apiVersion: rbac.authorization.k8s.io/v1
       kind: ClusterRole
       metadata: { name: drain }

@@ -1,20 +1,21 @@
-summary: A workload runs under an account that can take over the cluster
+summary: Workload's ServiceAccount can take over the cluster
 severity: warning
 default: opt-in
 since: 0.1.0
 docs: |
-  A hole in this program is a hole in the cluster: its pod carries the token of an account that is cluster-admin, or that has one of the
-  powers from which one becomes it: reading every Secret, starting pods anywhere, running commands in them, handing out or taking on rights,
-  changing webhooks, reaching the kubelets.
+  If this workload is compromised, so is the cluster. Its token has `cluster-admin` or a permission that leads to it:
 
-  A power over one namespace is enough where a mightier account lives in it: who starts pods there starts one under that account (case
-  `escalation`).
+  - Reading all Secrets.
+  - Creating pods in any namespace, or running commands in them.
+  - Granting permissions or impersonating others.
+  - Modifying webhooks or accessing the kubelets.
+  - Controlling a namespace that contains a more privileged ServiceAccount (case `escalation`).
 
-  The labels show the way, hop by hop: each binding, and each rule. Take the power away, or the token (`automountServiceAccountToken: false`), or
-  put it into a program of its own that nobody reaches from outside.
+  The finding shows each binding and rule on the path. Remove the permission, set `automountServiceAccountToken: false`,
+  or move the privileged work to a workload that is not exposed.
 
-  Only what is in the same set is known, and what Kubernetes' own roles `cluster-admin`, `admin` and `edit` grant. Powers that end at the
-  namespace's edge are not told.
+  The rule uses the roles in the file set and the built-in `cluster-admin`, `admin` and `edit`. It does not report
+  access that stays within a namespace.
 links:
   - https://kubernetes.io/docs/concepts/security/rbac-good-practices/
   - https://kubernetes.io/docs/concepts/security/service-accounts/
@@ -22,7 +23,7 @@ peers:
   kubescape: [C-0267, C-0272, C-0053]
 
 help: |
-  grant what is used, or take the token away:
+  reduce the permissions, or do not mount the token:
   spec:
     automountServiceAccountToken: false
 cases:
@@ -76,7 +77,7 @@ examples:
       #                                                                        ---- bound here
       subjects: [{ kind: ServiceAccount, name: sync, namespace: shop }]
     - |
-      # Whoever starts pods in `ci` runs as `runner`; and whoever enters the pods of `web` has what they have.
+      # Creating pods in `ci` gives access to `runner`. Running commands in the `web` pods gives their permissions.
       apiVersion: v1
       kind: Pod
       metadata: { name: portal, namespace: web }
@@ -156,7 +157,7 @@ examples:
       roleRef: { apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: sync }
       subjects: [{ kind: ServiceAccount, name: other, namespace: shop }, { kind: ServiceAccount, name: sync, namespace: blog }]
     - |
-      # The account itself keeps its token; and an administrator of a namespace in which nobody is mightier.
+      # The ServiceAccount disables token mounting. The administered namespace has no more privileged ServiceAccount.
       apiVersion: v1
       kind: ServiceAccount
       metadata: { name: rook, namespace: storage }

@@ -1,17 +1,18 @@
-summary: A variable is used that the container does not have
+summary: "`$(NAME)` refers to an undefined variable"
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  In `command`, `args` and the values of `env`, Kubernetes puts the value of a container's variable in the place of `$(NAME)`; in `env`, of
-  those that stand before. What is not defined is left as it is: the program gets the letters `$(NAME)`. Variables of the image do not count.
+  Kubernetes expands `$(NAME)` in `command`, `args` and `env` values. In `env`, only earlier entries are available, and
+  variables from the image never are. An undefined reference reaches the application as literal text. To escape a
+  reference, write `$$(NAME)`.
 
-  `$$(NAME)` is text. Left alone are the arguments of shells, where `$(…)` runs a command, names in lower case, the variables that Kubernetes
-  makes of Services, and containers that take variables from a ConfigMap or Secret whose keys are not in the files.
+  The rule skips shell arguments, lowercase names and the variables that Kubernetes creates for Services. It also skips
+  containers that import a ConfigMap or Secret with unknown keys.
 links:
   - https://kubernetes.io/docs/tasks/inject-data-application/define-interdependent-environment-variables/
 target: container
-help: define the variable in `env`, before it is used, or write `$$(…)` for the text itself
+help: define the variable earlier in `env`, or escape it as `$$(…)`
 cases:
   undefined: {}
   later: {}
@@ -53,7 +54,7 @@ examples:
       data: {MODE: fast}
   good:
     - |
-      # The controller tells its pods who leads them.
+      # The controller injects the leader's address.
       apiVersion: leaderworkerset.x-k8s.io/v1
       kind: LeaderWorkerSet
       metadata: { name: model }
@@ -78,7 +79,7 @@ examples:
               - {name: POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
               - {name: URL, value: "http://$(POD_IP)/"}
     - |
-      # A shell's own, and what may come from a ConfigMap that is elsewhere.
+      # Shell substitution, and variables that might come from an unknown ConfigMap.
       apiVersion: v1
       kind: Pod
       metadata: {name: web}

@@ -1,16 +1,15 @@
-summary: A route hangs on a Gateway, or leads to a Service, that does not exist
+summary: Route refers to a missing Gateway or Service
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  A route of the Gateway API is served by the listeners that its `parentRefs` name, and sends requests to the Services that its `backendRefs`
-  name. A listener that the Gateway does not have, or that takes routes of its own namespace only, leaves the route unattached; a Service or a
-  port that is not there answers 500. Nothing but the route's status tells of it. Into another namespace a route may send requests only where a
-  ReferenceGrant of that namespace lets it.
+  A Gateway API route attaches to the listeners in `parentRefs` and forwards to the Services in `backendRefs`. It stays
+  unattached if the listener is missing or does not allow its namespace. A missing Service or port returns HTTP 500. A
+  backend in another namespace needs a ReferenceGrant there. These errors appear only in the route's status.
 
-  Not everything that exists stands in the files: Gateways mostly belong to somebody else. What is in none of them is named where it is certain
-  (a cluster that `seaworthy.yaml` declares complete; a name that is one letter away from one that is there), and as likely where another
-  object of its kind and namespace stands there, too. Otherwise it is shown with `--show possible` only.
+  The Gateway or Service might be defined outside the checked files. The finding is certain if `seaworthy.yaml` declares
+  the cluster complete or the name is one letter from an existing name. It is likely if the files define others of that
+  kind in the namespace. Otherwise it appears only with `--show possible`.
 links:
   - https://gateway-api.sigs.k8s.io/api-types/httproute/
   - https://gateway-api.sigs.k8s.io/api-types/referencegrant/
@@ -125,7 +124,7 @@ examples:
       metadata: {name: example}
       spec: {controllerName: example.com/gateway}
     - |
-      # Names and a port that are filled in later; a Service that is a name outside.
+      # Placeholder names and port, and an ExternalName Service.
       apiVersion: gateway.networking.k8s.io/v1
       kind: HTTPRoute
       metadata: {name: shop}

@@ -1,14 +1,16 @@
-summary: An autoscaler scales something that does not exist
+summary: Autoscaler refers to a missing workload
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  An autoscaler whose target is not there does nothing but report `FailedGetScale`: under load nobody adds a pod.
+  An autoscaler without its target reports `FailedGetScale` and never adds pods.
 
-  Not everything that exists stands in the files. A target that is in none of them is named where it is certain (a cluster that
-  `seaworthy.yaml` declares complete; a name that is one letter away from one that is there), and as likely where another object of its kind
-  and namespace stands there, too. Otherwise it is shown with `--show possible` only. Known are what other folders hold, and what
-  `external:` lists. A target of another API group may be made by an operator: advice.
+  The target might be defined outside the checked files. The finding is certain if `seaworthy.yaml` declares the cluster
+  complete or the name is one letter from an existing name. It is likely if the files define others of that kind in the
+  namespace. Otherwise it appears only with `--show possible`.
+
+  Targets in other directories or listed under `external:` count as defined. A missing custom resource has severity
+  `info`, because an operator might create it.
 links:
   - https://kubernetes.io/docs/tasks/run-application/horizontal-pod-autoscale/
 peers:
@@ -27,7 +29,7 @@ cases:
     severity: info
     default: opt-in
     help: |
-      say what it scales:
+      set the target:
       spec:
         scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}
 examples:
@@ -88,7 +90,7 @@ examples:
           metadata: {labels: {app: checkout}}
           spec: {containers: [{name: checkout, image: "ghcr.io/example/checkout:1.0.0"}]}
     - |
-      # Made by an operator, and filled in later.
+      # A target that an operator creates, and a placeholder.
       apiVersion: autoscaling/v2
       kind: HorizontalPodAutoscaler
       metadata: {name: collector}

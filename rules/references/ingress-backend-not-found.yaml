@@ -1,15 +1,17 @@
-summary: An Ingress sends requests to a Service, or a port of one, that does not exist
+summary: Ingress refers to a missing Service or port
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  Every object looks fine, and the hostname answers 503 or 404: the controller finds no Service of that name in the namespace of the Ingress,
-  or no such port of it. A backend names a port as the Service does, `port` or `name`, not as the pod does.
+  If the backend Service or port does not exist in the Ingress's namespace, the host returns 503 or 404. A backend must
+  use the Service's `port` or `name`, not the container's.
 
-  Not everything that exists stands in the files. A Service that is in none of them is named where it is certain (a cluster that
-  `seaworthy.yaml` declares complete; a name that is one letter away from one that is there), and as likely where another Service of the same
-  namespace stands there, too. Otherwise it is shown with `--show possible` only. Known are what other folders hold, and what `external:`
-  lists. Resource backends and those that a controller makes of an annotation are left alone.
+  The Service might be defined outside the checked files. The finding is certain if `seaworthy.yaml` declares the
+  cluster complete or the name is one letter from an existing name. It is likely if the files define others of that kind
+  in the namespace. Otherwise it appears only with `--show possible`.
+
+  Services in other directories or listed under `external:` count as defined. Resource backends and backends that are
+  defined by annotations are skipped.
 links:
   - https://kubernetes.io/docs/concepts/services-networking/ingress/
 peers:
@@ -106,7 +108,7 @@ examples:
       metadata: {name: outside, namespace: shop}
       spec: {type: ExternalName, externalName: shop.example.net}
     - |
-      # Backends that the controller of AWS makes of annotations.
+      # The AWS controller creates these backends from annotations.
       apiVersion: networking.k8s.io/v1
       kind: Ingress
       metadata:

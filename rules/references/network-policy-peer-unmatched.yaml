@@ -1,14 +1,17 @@
-summary: A NetworkPolicy opens a way for nobody
+summary: NetworkPolicy peer matches nothing
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  A peer whose labels nobody has opens nothing: the pods that it was written for are refused. `pod`: the labels are those of no pod of the
-  namespace. `namespace`: they are those of no namespace, where namespaces stand in the files; each has its name as the label
-  `kubernetes.io/metadata.name`.
+  If a peer's selector matches nothing, the traffic that it should allow stays blocked. The severity is `info`, because
+  other teams often define the peers.
 
-  Peers often belong to another team: it is advice. Where no workload of the namespace stands in the files, or an operator makes pods of its
-  own, it is shown with `--show possible` only.
+  - `pod`: no pod in the namespace has the labels.
+  - `namespace`: the files define Namespaces, but none has the labels. Every namespace has the label
+    `kubernetes.io/metadata.name`.
+
+  If the files have no workload in the namespace, or an operator creates pods there, the finding appears only with
+  `--show possible`.
 links:
   - https://kubernetes.io/docs/concepts/services-networking/network-policies/#behavior-of-to-and-from-selectors
 peers:
@@ -16,7 +19,7 @@ peers:
   popeye: ["1201", "1202", "1208"]
 target: object
 kinds: [networking.k8s.io/NetworkPolicy]
-help: ask for labels that the peer has
+help: select labels that the peer has
 cases:
   pod: {}
   namespace: {}
@@ -70,7 +73,7 @@ examples:
       metadata: {name: web, namespace: shop, labels: {app: web}}
       spec: {containers: [{name: web, image: "ghcr.io/example/web:1.0.0"}]}
     - |
-      # Labels that are filled in later, or that a controller adds; namespaces of which none stands in the files.
+      # Placeholder labels, labels that a controller adds, and no Namespaces in the files.
       apiVersion: networking.k8s.io/v1
       kind: NetworkPolicy
       metadata: {name: web}

@@ -1,13 +1,16 @@
-summary: A NetworkPolicy selects no pod
+summary: NetworkPolicy selects no pods
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  A NetworkPolicy that selects nothing protects nothing: the pods it was written for stay open, and every tool shows the policy as applied.
+  A NetworkPolicy that selects no pods is applied without error, but the intended pods stay unprotected. An empty
+  `podSelector` selects all pods in the namespace.
 
-  A label that is a letter away from that of a pod is named (`near-miss`), and a policy whose labels none of the namespace's workloads has
-  (`pods`). In a rendered chart, whose component may be switched off, it is advice. Where no workload of the namespace stands in the files, or
-  an operator makes pods of its own, it is shown with `--show possible` only. An empty `podSelector` is for every pod of the namespace.
+  - `near-miss`: a label is one letter from a pod's label.
+  - `pods`: no workload in the namespace has the labels.
+  - `component-off` (info): the policy comes from a chart whose component might be disabled.
+  - `possible`: the files have no workload in the namespace, or an operator creates pods there. Use `--show possible` to
+    see these.
 links:
   - https://kubernetes.io/docs/concepts/services-networking/network-policies/
 peers:
@@ -19,7 +22,7 @@ peers:
   monokle: [LNK001]
 target: object
 kinds: [networking.k8s.io/NetworkPolicy]
-help: ask for labels that the pod template has
+help: select labels that the pod template has
 cases:
   near-miss: {}
   pods: {}
@@ -42,7 +45,7 @@ examples:
       #                                                    ---------- the pods of Pod `api`
       spec: {containers: [{name: api, image: "ghcr.io/example/api:1.0.0"}]}
     - |
-      # No pod is both; and a policy for the pods of somebody else.
+      # No pod has both labels. The other policy selects pods that are defined elsewhere.
       apiVersion: networking.k8s.io/v1
       kind: NetworkPolicy
       metadata: {name: api, namespace: shop}
@@ -92,7 +95,7 @@ examples:
               metadata: {labels: {app: report}}
               spec: {restartPolicy: Never, containers: [{name: report, image: "ghcr.io/example/report:1.0.0"}]}
     - |
-      # What the server cannot read, and a label that is filled in later, beside pods.
+      # An invalid selector, and a placeholder label.
       apiVersion: networking.k8s.io/v1
       kind: NetworkPolicy
       metadata: {name: odd}

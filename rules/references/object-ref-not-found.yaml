@@ -1,19 +1,24 @@
-summary: An object is named that does not exist
+summary: Object refers to a missing object
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  Names of objects are strings that meet in the running cluster only: a webhook whose Service is not there lets no object pass or every one, a
-  certificate without its issuer is never issued, a claim without its class stays `Pending`. It shows when a cluster is built anew.
+  Kubernetes resolves references only at run time, so a broken one often surfaces when you rebuild a cluster. For
+  example, a Certificate without its issuer is never issued, and a claim without its class stays `Pending`.
 
-  Asked about are the Services of webhooks, API services and conversions; the policy of a binding; priority, runtime, ingress, storage and
-  snapshot classes; issuers of certificates, stores of ExternalSecrets, the authentication of KEDA's triggers; volumes and claims of each other;
-  the account of a token; the sources of Flux and the project of an Argo CD Application. `kind`: it is there, for the whole cluster instead of
-  one namespace or the other way round.
+  The rule checks references to:
 
-  Not everything that exists stands in the files. What is in none of them is named where it is certain (a cluster that `seaworthy.yaml`
-  declares complete; a name that is one letter away from one that is there), and as likely where another object of its kind and namespace
-  stands there, too. Otherwise it is shown with `--show possible` only.
+  - Services of webhooks, APIServices and CRD conversions, and policies of admission bindings.
+  - Priority, runtime, ingress, storage and snapshot classes.
+  - Certificate issuers, ExternalSecret stores and KEDA trigger authentication.
+  - Volumes, claims and the ServiceAccounts of tokens.
+  - Flux sources and Argo CD projects.
+
+  Case `kind` reports a mix-up between a namespaced kind and its cluster-scoped variant.
+
+  The object might be defined outside the checked files. The finding is certain if `seaworthy.yaml` declares the cluster
+  complete or the name is one letter from an existing name. It is likely if the files define others of that kind in the
+  namespace. Otherwise it appears only with `--show possible`.
 links:
   - https://kubernetes.io/docs/reference/access-authn-authz/extensible-admission-controllers/
   - https://cert-manager.io/docs/reference/api-docs/#meta.cert-manager.io/v1.ObjectReference
@@ -89,7 +94,7 @@ examples:
         #                                                     ^^^^^ info: TriggerAuthentication `queue` is in none of the files
   good:
     - |
-      # What every cluster has, and what is there.
+      # Built-in objects and defined objects.
       apiVersion: v1
       kind: Pod
       metadata: {name: agent, namespace: kube-system}
@@ -122,7 +127,7 @@ examples:
       metadata: {name: vault}
       spec: {provider: {}}
     - |
-      # Issuers of other programs, a webhook by address, the project that Argo CD makes, a name that is filled in later.
+      # External issuers, a webhook with a URL, Argo CD's default project, and a placeholder.
       apiVersion: cert-manager.io/v1
       kind: Certificate
       metadata: {name: shop}

@@ -1,21 +1,23 @@
-summary: A PodDisruptionBudget protects no pod
+summary: PodDisruptionBudget selects no pods
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  A budget that selects nothing keeps no pod from being evicted: the next node that is drained takes all replicas at once. A budget without a
-  selector selects nothing at all.
+  A budget that selects no pods prevents no evictions, so a node drain can stop all replicas at the same time. A budget
+  without a selector selects nothing.
 
-  A label that is a letter away from that of a pod is named (`near-miss`), and a budget whose labels none of the namespace's workloads has
-  (`pods`). In a rendered chart, whose component may be switched off, it is advice. Where no workload of the namespace stands in the files, or
-  an operator makes pods of its own, it is shown with `--show possible` only.
+  - `near-miss`: a label is one letter from a pod's label.
+  - `pods`: no workload in the namespace has the labels.
+  - `component-off` (info): the budget comes from a chart whose component might be disabled.
+  - `possible`: the files have no workload in the namespace, or an operator creates pods there. Use `--show possible` to
+    see these.
 links:
   - https://kubernetes.io/docs/tasks/run-application/configure-pdb/
 peers:
   popeye: ["900"]
 target: object
 kinds: [policy/PodDisruptionBudget]
-help: ask for labels that the pod template has
+help: select labels that the pod template has
 cases:
   near-miss: {}
   pods: {}

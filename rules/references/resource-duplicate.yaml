@@ -1,16 +1,16 @@
-summary: The same object is written twice
+summary: Object is defined twice
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  Two manifests of one object, by API group, kind, namespace and name, are not added to each other: `kubectl apply` puts the second over the
-  first, kustomize refuses both, and two GitOps owners overwrite each other for ever. Which of the two is live depends on the order.
+  Two manifests with the same API group, kind, namespace and name are not merged. `kubectl apply` keeps the last one,
+  kustomize fails, and two GitOps owners keep overwriting each other.
 
-  The same text twice changes nothing, and is a warning. A folder in which an object repeats across files holds alternatives, and each of its
-  files is judged alone. Hooks of Helm and Argo CD, of which one is deleted before the next comes, are left alone.
+  Identical copies are a warning. If an object repeats across the files of a directory, these files are treated as
+  alternatives and checked separately. Helm and Argo CD hooks are skipped, because each is deleted before the next runs.
 links:
   - https://kubernetes.io/docs/concepts/overview/working-with-objects/names/
-help: keep one of the two, or give one of them another name
+help: remove or rename one of the two objects
 cases:
   different: {}
   same: {severity: warning}
@@ -68,7 +68,7 @@ examples:
         FLAG: 'on'
   good:
     - |
-      # Config Sync puts each where its annotation says.
+      # Config Sync applies each to the target in its annotation.
       apiVersion: v1
       kind: ResourceQuota
       metadata: { name: quota, annotations: { configmanagement.gke.io/namespace-selector: production } }
@@ -100,7 +100,7 @@ examples:
       kind: Ingress
       metadata: {name: web, namespace: shop}
     - |
-      # Named by the server, by whoever fills in the name, and hooks of which one is there at a time.
+      # Generated names, placeholder names, and hooks that never exist at the same time.
       apiVersion: batch/v1
       kind: Job
       metadata: {generateName: load-}

@@ -1,28 +1,27 @@
-summary: An object that stands there for others is named by none
+summary: Object is not used
 severity: warning
 default: opt-in
 since: 0.1.0
 docs: |
-  A claim that no pod mounts is paid for, backed up and empty. Where it was meant for a pod of the same files, that pod keeps its data in memory
-  or in its own layer, and loses it.
+  An unmounted claim costs money and stays empty. If a pod was meant to mount it, that pod is writing its data to
+  ephemeral storage. Any mention of the name in another object counts as a use.
 
-  It is said where the claim stands with the other workloads of its namespace, in one file, one rendered chart, or a cluster that `seaworthy.yaml` declares
-  complete. Elsewhere, and where an operator makes pods of its own, it is shown with `--show possible` only. A claim whose name stands anywhere
-  in another object is used.
+  The rule reports a claim that shares a file, chart or complete cluster with the workloads of its namespace. Otherwise,
+  or if an operator creates pods, it appears only with `--show possible`.
 
-  On request, ConfigMaps, Secrets, ServiceAccounts and roles whose name stands nowhere else are named, too (case `object`): they are left over from something, or misspelled where they were meant. What is found by a label
-  (dashboards, aggregated roles) begins with a word of the parameter `found-by-label`. Where a role of the same files lets a program read every ConfigMap or every Secret, these are left alone: it knows
-  the names of its own.
+  The opt-in case `object` also reports unreferenced ConfigMaps, Secrets, ServiceAccounts and roles. The
+  `found-by-label` parameter lists label prefixes of objects that are discovered by label, such as dashboards.
+  ConfigMaps and Secrets are skipped if a role in the files can read them all.
 links:
   - https://kubernetes.io/docs/concepts/storage/persistent-volumes/#claims-as-volumes
 peers:
   popeye: ["400", "401"]
 params:
   found-by-label: [grafana_, grafana-, prometheus, sidecar, config.openshift.io/, rbac.authorization.k8s.io/aggregate-to-, argocd.argoproj.io/secret-type]
-help: mount it, or remove it
+help: mount the claim, or remove it
 cases:
   claim: {severity: warning, default: on}
-  object: {severity: info, help: "name it where it is meant, or remove it"}
+  object: {severity: info, help: "refer to the object where it is needed, or remove it"}
 examples:
   bad:
     - |
@@ -57,7 +56,7 @@ examples:
           #                ^^^^^^^ info: no pod mounts the claim `uploads`
           spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 8Gi}}}
     - |
-      # A Secret under an old name, and an account and a role that nobody binds.
+      # A Secret with an old name, and an unbound ServiceAccount and role.
       apiVersion: v1
       kind: Pod
       metadata: {name: web}
@@ -85,7 +84,7 @@ examples:
       rules: []
   good:
     - |
-      # Of the same name as what uses it; and a program that reads its configuration through the API.
+      # An object named like its consumer, and an application that reads its configuration through the API.
       apiVersion: apps/v1
       kind: Deployment
       metadata: {name: sync}
@@ -132,7 +131,7 @@ examples:
       metadata: {name: registry}
       type: kubernetes.io/dockerconfigjson
     - |
-      # Mounted; a StatefulSet's, made beforehand; the source of another; named in an argument.
+      # Claims that are mounted, pre-created for a StatefulSet, used as a data source, or named in an argument.
       apiVersion: v1
       kind: List
       items:
@@ -157,7 +156,7 @@ examples:
           spec: {containers: [{name: db, image: "ghcr.io/example/db:1.0.0"}]}
         volumeClaimTemplates: [{metadata: {name: data}, spec: {}}]
     - |
-      # No pods that are known.
+      # The files define no pods.
       apiVersion: v1
       kind: PersistentVolumeClaim
       metadata: {name: uploads, namespace: shop}

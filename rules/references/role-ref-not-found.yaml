@@ -1,16 +1,18 @@
-summary: A binding names a role or an account that does not exist
+summary: Binding refers to a missing role or ServiceAccount
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  A binding of a role that is not there grants nothing, and the API server accepts it: the program learns of it with the first `forbidden`. A
-  RoleBinding reaches Roles of its own namespace only. An account that does not exist keeps its binding waiting: whoever may create an account
-  of that name gets the rights.
+  The API server accepts a binding to a missing role, and the application later gets `forbidden`. A RoleBinding can
+  refer only to Roles in its own namespace. If the ServiceAccount is missing, anyone who can create it gains the
+  permissions.
 
-  Not everything that exists stands in the files. What is in none of them is named where it is certain (a cluster that `seaworthy.yaml`
-  declares complete; a name that is one letter away from one that is there), and as likely where another Role or account of its namespace
-  stands there, too (of a chart, one beside its own pods). Otherwise it is shown with `--show possible` only. Known are the roles that Kubernetes brings, what other folders hold,
-  and what `external:` lists.
+  The object might be defined outside the checked files. The finding is certain if `seaworthy.yaml` declares the cluster
+  complete or the name is one letter from an existing name. It is likely if the files define others of that kind in the
+  namespace. Otherwise it appears only with `--show possible`. For a chart, only namespaces with its own pods make a
+  finding likely.
+
+  Built-in roles, objects in other directories and those listed under `external:` count as defined.
 links:
   - https://kubernetes.io/docs/reference/access-authn-authz/rbac/
 peers:
@@ -67,7 +69,7 @@ examples:
       subjects: [{kind: ServiceAccount, name: scraper, namespace: monitoring}]
       #                                       ^^^^^^^ info: ServiceAccount `scraper` is in none of the files
     - |
-      # A chart is a guest in a namespace in which none of its pods run: the other Role of it there is no sign that this one is lacking.
+      # The chart has no pods in this namespace, so its other Role there does not suggest that this one is missing.
       # Source: viz/templates/web.yaml
       apiVersion: v1
       kind: Pod
@@ -87,7 +89,7 @@ examples:
       roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: extension-metadata}
       #                                                                ^^^^^^^^^^^^^^^^^^ info: Role `extension-metadata` is in none of the files
     - |
-      # Others bind a role that a program brings for the whole cluster.
+      # A ClusterRole that another application installs.
       apiVersion: rbac.authorization.k8s.io/v1
       kind: ClusterRole
       metadata: {name: discovery}
@@ -100,7 +102,7 @@ examples:
       #                                                                       ^^^^^^^^^^^^^^^^^^^^ info: ClusterRole `queue-metrics-reader` is in none of the files
       subjects: [{kind: User, name: jane, apiGroup: rbac.authorization.k8s.io}]
     - |
-      # Where its own pods run, it is.
+      # The chart has pods in this namespace, so the finding is likely.
       # Source: viz/templates/web.yaml
       apiVersion: v1
       kind: Pod
@@ -121,7 +123,7 @@ examples:
       roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: extension-metadata}
       #                                                                ^^^^^^^^^^^^^^^^^^ Role `extension-metadata` is in none of the files
     - |
-      # An installer binds a role to all that it may install; the control plane makes accounts of its own.
+      # An installer binds a role for optional components. The control plane creates its own ServiceAccounts.
       apiVersion: v1
       kind: ServiceAccount
       metadata: {name: source-controller, namespace: flux-system}
@@ -148,7 +150,7 @@ examples:
         #                              ^^^^^^^^^^^^^^^^^^^^^^^^^ info: ServiceAccount `horizontal-pod-autoscaler` is in none of the files
   good:
     - |
-      # What Kubernetes brings.
+      # Built-in objects.
       apiVersion: rbac.authorization.k8s.io/v1
       kind: RoleBinding
       metadata: {name: viewers, namespace: shop}
@@ -165,7 +167,7 @@ examples:
       metadata: {name: delegator}
       roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: "system:auth-delegator"}
     - |
-      # An account that names no namespace is that of whoever applies it; a name that is filled in later.
+      # A ServiceAccount without a namespace, and a placeholder name.
       apiVersion: rbac.authorization.k8s.io/v1
       kind: RoleBinding
       metadata: {name: web}

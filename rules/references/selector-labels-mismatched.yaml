@@ -1,16 +1,16 @@
-summary: A workload's selector does not choose its own pods
+summary: Workload selector does not match its pod template
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  The API server refuses a Deployment, StatefulSet, DaemonSet, ReplicaSet, ReplicationController or DeploymentConfig whose selector does not
-  match the labels of its pod template: `selector` does not match template `labels`. Change the template: the selector of what is already
-  applied cannot be changed.
+  The API server rejects a Deployment, StatefulSet, DaemonSet, ReplicaSet, ReplicationController or DeploymentConfig
+  whose selector does not match its template labels. Fix the template, because the selector of an existing workload
+  cannot change.
 
-  A Job needs no selector: the API server writes it, and refuses one that asks for something else. That of a CronJob's Jobs must be left out.
+  Omit the selector in Jobs and CronJobs. The API server generates it and rejects a conflicting one.
 
-  A label that something else fills in later is not asked about, and a selector that is absent on request only (case `absent`): a patch has
-  none, and `object-invalid` tells of it elsewhere.
+  Placeholder labels are skipped. Case `absent` reports a missing selector. It is opt-in, because patches have none and
+  `object-invalid` reports complete objects.
 links:
   - https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#selector
 peers:
@@ -30,9 +30,9 @@ kinds:
   - batch/Job
   - batch/CronJob
 server: refuses
-# Both say it where the server does; this one says which label.
+# The API server reports the same location. This rule also names the label.
 silences: [object-invalid]
-help: give the pod template the labels that the selector asks for
+help: add the selector's labels to the pod template
 cases:
   absent:
     default: opt-in
@@ -129,7 +129,7 @@ examples:
           metadata: {labels: {app: web, tier: front, version: "2"}}
           spec: {containers: [{name: web, image: "ghcr.io/example/web:1.0.0"}]}
     - |
-      # Nothing to compare: none, one that is filled in later, a job's own.
+      # Nothing to compare: no selector, a placeholder, and a Job's generated selector.
       apiVersion: v1
       kind: ReplicationController
       metadata: {name: old}

@@ -1,19 +1,21 @@
-summary: Two workloads choose each other's pods
+summary: Two workloads select each other's pods
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  Two controllers whose selectors fit each other's pods are told apart by the owner of each pod alone. Whatever else goes by labels takes both
-  for one: Services mix them, an autoscaler counts the other one's pods, a budget is kept by the wrong ones, `kubectl logs deploy/…` shows
-  somebody else's. It happens where a Deployment is copied and only its name is changed. Kubernetes' documentation calls the result undefined.
+  If two selectors overlap, everything that uses labels mixes up the pods: Services, autoscalers, disruption budgets and
+  `kubectl logs deploy/…`. Kubernetes documents the behavior as undefined. The usual cause is a copied Deployment with
+  only its name changed.
 
-  DaemonSets for different nodes are left alone. Workloads that stand in different files of one folder may be alternatives: they are shown with
-  `--show possible`. Case `service`, advice: a Service whose numeric port only one of two workloads
-  has; a name leads to those pods only that declare it.
+  DaemonSets for different nodes are skipped. Workloads in different files of one directory might be alternatives, so
+  they appear only with `--show possible`.
+
+  Case `service` (info) reports a Service that selects two workloads, although only one has its numeric target port. A
+  named port avoids this.
 links:
   - https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#selector
 target: object
-help: give selector and pod template a label that the other one does not have
+help: add a unique label to the selector and the pod template
 cases:
   workload: {}
   service: {severity: info}
@@ -92,7 +94,7 @@ examples:
           metadata: {labels: {app: worker, queue: a}}
           spec: {containers: [{name: worker, image: "ghcr.io/example/worker:1.0.0"}]}
       ---
-      # Wider than the other, which does not choose its pods.
+      # The overlap is in one direction only.
       apiVersion: apps/v1
       kind: Deployment
       metadata: {name: worker-b, namespace: shop}
@@ -112,7 +114,7 @@ examples:
           metadata: {labels: {app: worker, queue: a}}
           spec: {containers: [{name: worker, image: "ghcr.io/example/worker:1.0.0"}]}
     - |
-      # For the nodes of each system; a canary beside what it tries out.
+      # One DaemonSet per operating system, and a canary next to its stable version.
       apiVersion: apps/v1
       kind: DaemonSet
       metadata: {name: agent-linux}

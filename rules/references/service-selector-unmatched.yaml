@@ -1,18 +1,20 @@
-summary: A Service selects no pod
+summary: Service selects no pods
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  A Service finds its pods by their labels, and nothing complains when it finds none: whoever calls it is refused, and an Ingress in front of
-  it answers 503. The reason is mostly one label, two files away.
+  A Service whose selector matches no pods refuses connections, and an Ingress in front of it returns 503. Kubernetes
+  reports no error.
 
-  A label that is a letter away from that of a pod is an error (`near-miss`). Where other workloads of the namespace stand in the files and
-  none has the labels, it is a warning (`pods`), and advice in a rendered chart, where the component may just be switched off
-  (`component-off`). Where no workload stands in the files, or an operator makes pods of its own, it is shown with `--show possible` only.
+  - `near-miss`: a label is one letter from a pod's label.
+  - `pods` (warning): no workload in the namespace has the labels.
+  - `component-off` (info): the Service comes from a chart whose component might be disabled.
+  - `possible`: the files have no workload in the namespace, or an operator creates pods there. Use `--show possible` to
+    see these.
+  - `no-selector` (opt-in): the Service has no selector, and the files define no endpoints for it.
 
-  Services of type `ExternalName`, and labels that only a controller adds (`apps.kubernetes.io/pod-index`, `cnpg.io/instanceRole`,
-  `vault-active`) are not asked about. A Service without a selector has endpoints that somebody writes; where they are in none of the files,
-  it is case `no-selector`, on request.
+  The rule skips `ExternalName` Services and labels that controllers add (`apps.kubernetes.io/pod-index`,
+  `cnpg.io/instanceRole`, `vault-active`).
 links:
   - https://kubernetes.io/docs/concepts/services-networking/service/#defining-a-service
   - https://kubernetes.io/docs/tasks/debug/debug-application/debug-service/
@@ -25,7 +27,7 @@ peers:
   monokle: [LNK001]
 target: object
 kinds: [core/Service]
-help: ask for labels that the pod template has
+help: select labels that the pod template has
 cases:
   near-miss: {}
   pods: {severity: warning}
@@ -35,7 +37,7 @@ cases:
     severity: info
     default: opt-in
     help: |
-      select pods, or write its endpoints:
+      add a selector, or define the endpoints:
       spec:
         selector: {app: web}
 examples:
@@ -79,7 +81,7 @@ examples:
           metadata: {labels: {app: web}}
           spec: {containers: [{name: web, image: "ghcr.io/example/web:1.0.0"}]}
     - |
-      # A chart whose worker is switched off; a Service that stands alone.
+      # A chart with a disabled worker, and a Service without workloads.
       # Source: shop/templates/service.yaml
       apiVersion: v1
       kind: Service
@@ -107,7 +109,7 @@ examples:
       #^^^ info: Service has no selector, and its endpoints are in none of the files
   good:
     - |
-      # By one label of two, in any namespace, and by a name that the StatefulSet's controller gives.
+      # A match on one of two labels, without a namespace, and on a label that the StatefulSet controller adds.
       apiVersion: v1
       kind: Service
       metadata: {name: web}
@@ -128,7 +130,7 @@ examples:
           metadata: {labels: {app: web, tier: front}}
           spec: {containers: [{name: web, image: "ghcr.io/example/web:1.0.0"}]}
     - |
-      # Another name, nobody's, the leader that a controller labels, the cluster's own DNS, a value that is filled in later.
+      # An external name, no selector, a controller's leader label, the cluster DNS, and a placeholder.
       apiVersion: v1
       kind: Service
       metadata: {name: alias}

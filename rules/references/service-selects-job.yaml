@@ -1,18 +1,18 @@
-summary: A Service sends requests to the pods of a job
+summary: Service sends traffic to a Job's pods
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  The pods of a job or of a release's hook that carry the labels of the application are picked by its Service: as long as the migration runs, a
-  part of the requests goes to a pod in which nothing listens, and fails. It lasts a minute at each release and is found by nobody.
+  If a Job or hook has the application's labels, the Service also selects its pods. While a migration runs, some
+  requests go to a pod that is not listening, and fail. These brief errors at each release are hard to trace.
 
-  A numeric target port needs not be declared to be sent to; a named one leads only to pods that declare it, and then the rule gives advice.
-  So it does for the pods of `helm test`, which run when somebody asks.
+  A named target port reaches only pods that declare it. If the Job does not, the severity is `info`. It is also `info`
+  for `helm test` pods.
 links:
   - https://kubernetes.io/docs/concepts/services-networking/service/#defining-a-service
 target: object
 kinds: [core/Service]
-help: give the pods that serve a label of their own, such as `app.kubernetes.io/component`, and select by it, too
+help: add a label such as `app.kubernetes.io/component` to the server pods and selector
 cases:
   reached: {}
   selected: {severity: info}
@@ -98,7 +98,7 @@ examples:
       spec: {containers: [{name: seed, image: "ghcr.io/example/api:1.0.0", ports: [{name: http, containerPort: 8080}]}]}
   good:
     - |
-      # The job has a label more, which the Service does not ask for, but lacks the one that it does ask for.
+      # The Job lacks a label that the Service selects.
       apiVersion: v1
       kind: Service
       metadata: {name: web}
@@ -121,7 +121,7 @@ examples:
           metadata: {labels: {app: web, job: migrate}}
           spec: {restartPolicy: Never, containers: [{name: migrate, image: "ghcr.io/example/web:1.0.0"}]}
     - |
-      # A Service for a job alone: somebody wants it so.
+      # A Service that selects only a Job is intentional.
       apiVersion: v1
       kind: Service
       metadata: {name: workers}

@@ -1,12 +1,12 @@
-summary: A Service sends requests to a port that none of its pods has
+summary: Service targets a port that its pods do not declare
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  A Service finds a named `targetPort` in the ports that the containers of its pods declare. A name that nobody declares leads nowhere: the
-  Service has no endpoints for that port, and whoever calls it is refused. A headless Service only lacks the DNS record of that port.
+  A named `targetPort` must match a port name in the selected pods. Otherwise the Service has no endpoints for that port
+  and refuses connections. A headless Service only lacks the port's DNS record.
 
-  A number works undeclared: declaring a port tells people, not the kernel. Where the pods declare other ports, it is shown with
+  A numeric port works without being declared. If the pods declare only other ports, the finding appears with
   `--show possible`.
 links:
   - https://kubernetes.io/docs/concepts/services-networking/service/#field-spec-ports
@@ -91,7 +91,7 @@ examples:
           metadata: {labels: {app: api, track: canary}}
           spec: {containers: [{name: api, image: "ghcr.io/example/api:1.0.0", ports: [{name: canary, containerPort: 8081}]}]}
     - |
-      # No pods that are known, pods that declare nothing, a name that is filled in later, a job that happens to match.
+      # Unknown pods, pods without declared ports, a placeholder, and a Job that happens to match.
       apiVersion: v1
       kind: Service
       metadata: {name: elsewhere}

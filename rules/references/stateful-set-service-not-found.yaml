@@ -1,16 +1,17 @@
-summary: A StatefulSet names a Service that does not give its pods their names
+summary: StatefulSet has no matching headless Service
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  `serviceName` is the Service under which each pod of a StatefulSet has a DNS name: `db-0.db`. The API server does not ask whether it is
-  there. Where it is missing, or selects other pods, those names do not resolve, and members of a cluster that look for each other by them do
-  not find each other.
+  `serviceName` gives each pod of a StatefulSet a DNS name such as `db-0.db`. If that Service is missing or selects
+  other pods, the names do not resolve and members cannot find each other.
 
-  A Service that is missing is advice, unless something names a pod under it or its name is a slip; as for every name, it is shown where its
-  absence is known (a cluster declared complete, another Service of the namespace), else with `--show possible`. On request, as it hurts
-  only those who use the names: a Service with an address of its own gives the pods none (case `not-headless`), nor does no Service at all
-  (`unnamed`).
+  A missing Service has severity `info`, unless a manifest uses these DNS names or the name looks like a typo. It is
+  reported if the cluster is declared complete or the namespace has other Services. Otherwise it appears only with
+  `--show possible`.
+
+  - `not-headless` (opt-in): the Service has a cluster IP.
+  - `unnamed` (opt-in): `serviceName` is not set.
 links:
   - https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#stable-network-id
 peers:
@@ -18,7 +19,7 @@ peers:
   kics: [bb241e61-77c3-4b97-9575-c0f8a1e008d0]
 target: workload
 kinds: [apps/StatefulSet]
-help: name a Service with `clusterIP` `None` that selects the pods
+help: "set `serviceName` to a Service with `clusterIP: None` that selects the pods"
 cases:
   near-miss: {}
   object: {}
@@ -45,7 +46,7 @@ examples:
       #                -------------- Service `queue-headless` is here
       spec: {clusterIP: None, selector: {app: queue}, ports: [{port: 5672}]}
     - |
-      # Others are selected; an address of its own; members that look for each other under a name nobody gives.
+      # A Service for other pods, a Service with a cluster IP, and members that use the names of a missing Service.
       apiVersion: apps/v1
       kind: StatefulSet
       metadata: {name: db}
@@ -119,7 +120,7 @@ examples:
       metadata: {name: db}
       spec: {clusterIP: None, publishNotReadyAddresses: true, selector: {app: db}, ports: [{port: 5432}]}
     - |
-      # A name that is filled in later.
+      # The name is a placeholder.
       apiVersion: apps/v1
       kind: StatefulSet
       metadata: {name: later}

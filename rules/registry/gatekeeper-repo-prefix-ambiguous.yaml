@@ -1,12 +1,14 @@
-summary: An entry of Gatekeeper's allowed repositories also allows look-alikes
+summary: Gatekeeper repository prefix allows look-alike names
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  `K8sAllowedRepos` compares text: an image is allowed when its name begins with an entry. `registry.example` therefore also
-  allows `registry.example.evil.test/shop`, `docker.io/team` also `docker.io/team-of-somebody-else`, and `docker.io/` everything
-  that anybody puts on Docker Hub. An entry ends with `/` where a segment of the name ends, and names a part of Docker Hub. On
-  `ghcr.io` and `quay.io` anybody can have a name, too.
+  `K8sAllowedRepos` allows any image whose name starts with an entry. `registry.example` also allows
+  `registry.example.evil.test/shop`, and `docker.io/team` also allows `docker.io/team-evil`. `docker.io/` allows all of
+  Docker Hub.
+
+  End each entry with `/`. Include your organization for registries where anyone can publish, such as Docker Hub,
+  `ghcr.io` and `quay.io`.
 links:
   - https://open-policy-agent.github.io/gatekeeper-library/website/validation/allowedrepos/
 peers:
@@ -14,7 +16,7 @@ peers:
 target: object
 kinds: [constraints.gatekeeper.sh/K8sAllowedRepos]
 message: "`{value}` also allows names that merely begin so"
-help: end the entry with `/` after the registry, and name the part of Docker Hub that is meant
+help: end the entry with `/`, and include the organization for Docker Hub
 assert:
   properties:
     spec:
@@ -25,9 +27,9 @@ assert:
               items:
                 type: string
                 allOf:
-                  # A registry alone must end where its name does; a part of one has a slash.
+                  # A registry or path must end with a slash.
                   - pattern: "[/:]"
-                  # Anybody can have a name on Docker Hub: which one is meant must be said.
+                  # Anyone can publish on Docker Hub, so the organization is required.
                   - not: {pattern: "^((index\\.)?docker\\.io(/[^/]*)?|(ghcr|quay)\\.io/[^/]+)$"}
 examples:
   bad:
@@ -47,7 +49,7 @@ examples:
             # ^^^^^^^^^^^^^^ `docker.io/team` also allows names that merely begin so
             - registry.example/team/
     - |
-      # Names without a registry, and registries where anybody can have a name.
+      # Names without a registry, and registries where anyone can publish.
       apiVersion: v1
       kind: List
       items:

@@ -1,17 +1,16 @@
-summary: An image is on a host whose name only pods can resolve
+summary: Nodes cannot resolve the image's registry host
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  Images are pulled by the node, not by a pod. A node asks its own resolver, which has never heard of `registry.infra.svc.cluster.local`:
-  those names live in the cluster's DNS, for pods. The pull fails with "no such host", although a test pod resolves the name.
+  Nodes pull images with their own resolver, not the cluster DNS. A name such as `registry.infra.svc.cluster.local`
+  resolves in a pod, but the pull fails with "no such host".
 
-  Publish the registry under a host that nodes resolve and whose certificate they trust, or teach the nodes a mirror for it. Where such a
-  mirror is declared in the same files (k3s and RKE2 `registries.yaml`, Talos, kops, Rancher, containerd's `certs.d`) nothing is said; a
-  host that nodes learn elsewhere goes into the parameter `known-hosts`. OpenShift teaches its nodes the name of its own registry.
+  Use a host that nodes can resolve and trust, or configure a mirror for it. The rule recognizes mirrors in k3s and RKE2
+  `registries.yaml`, Talos, kops, Rancher and containerd's `certs.d`, and OpenShift's internal registry. List other
+  resolvable hosts in the `known-hosts` parameter.
 
-  A host that is called like a Service of the same files, with a port, is a warning (case `service-name`): the nodes may know that name from
-  elsewhere.
+  A bare Service name with a port is a warning, because nodes might resolve it another way (case `service-name`).
 links:
   - https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/
   - https://github.com/kubernetes/kubernetes/issues/61888

@@ -1,12 +1,12 @@
-summary: An image comes from a registry on the list of forbidden ones
+summary: Image comes from a forbidden registry
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  The rule says nothing until `forbidden` lists the beginnings of names that images must not have: a registry
-  (`registry.example.com`), a part of one (`docker.io/bitnami`), or all hosts below a domain (`*.example.com`). The word
-  `public` stands for the well-known public ones: Docker Hub, Quay, GitHub, Google, Amazon's public gallery and
-  `registry.k8s.io`.
+  The rule reports nothing until you set the `forbidden` parameter. Each entry is a registry (`registry.example.com`), a
+  path in one (`docker.io/bitnami`) or a domain wildcard (`*.example.com`).
+
+  The entry `public` covers Docker Hub, Quay, GitHub, Google, Amazon's public gallery and `registry.k8s.io`.
 links:
   - https://kubernetes.io/docs/concepts/containers/images/#image-names
 peers:
@@ -15,7 +15,7 @@ peers:
 target: container
 params:
   forbidden: []
-help: take the image from another registry
+help: pull the image from another registry
 examples:
   bad:
     - params: {forbidden: [public, registry.example.com/old]}
@@ -38,7 +38,7 @@ examples:
               image: registry.example.com/older/app:1
     - params: {forbidden: ["*.example.com", docker.io/bitnami/]}
       text: |
-        # All hosts of a domain, on whatever port; and Docker Hub, which nobody has to name.
+        # A domain wildcard matches any port. Docker Hub is the implicit registry.
         apiVersion: batch/v1
         kind: CronJob
         metadata: {name: report}

@@ -1,14 +1,14 @@
-summary: An image comes from a registry that is not on the list of allowed ones
+summary: Image does not come from an allowed registry
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  The rule says nothing until `allowed` lists the beginnings of names that images may have: a registry (`registry.example.com`),
-  a part of one (`docker.io/library`), or all hosts below a domain (`*.dkr.ecr.eu-west-1.amazonaws.com`). A beginning ends where
-  a segment of the name does, so that `registry.example.com.evil.example` is not allowed by `registry.example.com`.
+  The rule reports nothing until you set the `allowed` parameter. Each entry is a registry (`registry.example.com`), a
+  path in one (`docker.io/library`) or a domain wildcard (`*.dkr.ecr.eu-west-1.amazonaws.com`). Entries match whole
+  segments, so `registry.example.com` does not allow `registry.example.com.evil.example`.
 
-  An image without a registry is Docker Hub's: `nginx` is `docker.io/library/nginx`. With `allow-implicit-docker-hub: true`
-  such images are not asked about.
+  An image without a registry comes from Docker Hub: `nginx` means `docker.io/library/nginx`. To skip such images, set
+  `allow-implicit-docker-hub: true`.
 links:
   - https://kubernetes.io/docs/concepts/containers/images/#image-names
   - https://github.com/distribution/reference
@@ -20,7 +20,7 @@ target: container
 params:
   allowed: []
   allow-implicit-docker-hub: false
-help: take the image from an allowed registry, or add its registry to the parameter `allowed`
+help: use an allowed registry, or add this one to the `allowed` parameter
 examples:
   bad:
     - params: {allowed: [registry.example.com/shop/, docker.io/library]}

@@ -1,14 +1,13 @@
-summary: An image comes from a registry or namespace that has ended
+summary: Image comes from a retired registry or repository
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  Registries and the names in them end: a project moves, a company closes, a vendor takes its free images down. Where the
-  images are gone (an error), a pod starts only on a node that still has a copy: the next new node finds out. Where they are
-  merely frozen (a warning), no fix for a vulnerability ever arrives.
+  Projects move, and vendors withdraw free images. If the images were deleted, a pod starts only on nodes that still
+  have them cached (an error). If they are frozen, they get no security fixes (a warning).
 
-  What is known to have ended is in the parameter `retired`; names of your own go into `extra`. All images of a chart that
-  come from the same place are one finding.
+  The `retired` parameter lists the known locations. Add your own to `extra`. A chart gets one finding for all its
+  images from the same location.
 links:
   - https://kubernetes.io/blog/2023/03/10/image-registry-redirect/
   - https://github.com/bitnami/containers/issues/83267
@@ -100,7 +99,7 @@ examples:
                 image: bitnami/postgresql:17.6.0-debian-12-r4
                 #      ^^^^^^^ this image is from `docker.io/bitnami`, which has had no images with a version since September 2025
     - |
-      # Two charts: a finding each, whatever they depend on.
+      # One finding per chart, including its dependencies.
       # Source: shop/templates/web.yaml
       apiVersion: v1
       kind: Pod
@@ -142,7 +141,7 @@ examples:
               #      ^^^^^^^^^^^^^^^^^^^^^^^^ warning: this image is from `registry.example.com/old`, which is retired
   good:
     - |
-      # Copies elsewhere, names that only begin alike, and what is still there.
+      # Copies in other registries, similar names, and images that are still published.
       apiVersion: v1
       kind: Pod
       metadata: {name: fine}

@@ -1,26 +1,27 @@
-summary: A registry, or something it needs to start, is pulled from itself
+summary: Registry needs itself to start
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  A registry that must already serve in order to start itself, its database, the ingress controller in front of it, the
-  driver of its volume or the network of its pods cannot be brought up on an empty cluster. It works for months, because the
-  images are still on the nodes, and fails once: when all nodes are replaced or restored. There is no way out but to bring
-  the images onto the nodes by hand.
+  A registry cannot start on an empty cluster if it serves its own image or that of a dependency. Cached images hide
+  this until all nodes are replaced. You must then load the images manually.
 
-  The finding goes round the circle: from the image to the route that has its host, to the Service, to the registry, and to
-  the place that says why the registry needs what is being pulled. What counts as needed: the registry's own workloads; its
-  database and cache when they are of the same release; CNI plugin, kube-proxy and DNS of the cluster; the controller of its
-  Ingress; the load balancer that has its address; the driver of its volume; cert-manager where its Ingress asks for a
-  certificate; the operator of a Secret it waits for; an admission webhook that its pods cannot pass without.
+  The finding shows each step of the cycle. These count as dependencies:
 
-  Images that are on every node already do not count (`imagePullPolicy: Never`), and with Talos' `ImageCacheConfig` in the
-  set the finding is advice.
+  - The registry's workloads, and a database or cache in the same release.
+  - The CNI plugin, kube-proxy and cluster DNS.
+  - Its ingress controller, load balancer and volume driver.
+  - cert-manager, if its Ingress requests a certificate.
+  - The operator that creates a Secret that it needs.
+  - An admission webhook that must approve its pods.
+
+  Images with `imagePullPolicy: Never` are skipped. With a Talos `ImageCacheConfig` in the file set, the severity is
+  `info`.
 links:
   - https://kubernetes.io/docs/concepts/containers/images/
   - https://docs.rke2.io/install/airgap
   - https://www.talos.dev/latest/talos-guides/configuration/image-cache/
-help: pull the registry, and all it needs to start, from a registry outside the cluster, or bring the images onto every node beforehand
+help: pull the registry and its dependencies from outside, or preload the images
 silences: [registry-in-cluster, bootstrap-cycle]
 examples:
   bad:
@@ -109,7 +110,7 @@ examples:
                     image: registry.example.com/mirror/cilium/cilium:v1.18.0
                     #      -------------------- the network of every pod waits for it, too
     - |
-      # The driver of the registry's volume, on a NodePort that every node calls localhost.
+      # The registry's volume driver is pulled through a NodePort on localhost.
       apiVersion: storage.k8s.io/v1
       kind: StorageClass
       metadata: {name: fast}
@@ -164,7 +165,7 @@ examples:
                 image: localhost:30500/longhornio/longhorn-manager:v1.10.0
                 #      ^^^^^^^^^ the storage driver must run before `localhost:30500` can serve its image
     - |
-      # A webhook without whose answer no pod of the registry is taken; the images are cached on every node.
+      # A webhook must approve the registry's pods. The images are cached on every node.
       apiVersion: v1alpha1
       kind: ImageCacheConfig
       localEnabled: true
@@ -237,8 +238,8 @@ examples:
       metadata: {name: registry, namespace: infra}
       spec: {selector: {app: registry}, ports: [{port: 5000}]}
     - |
-      # What pulls from the registry is nothing it needs: an app, a DNS server of its own, a controller of another class,
-      # the driver of other volumes; and its own image is on the nodes already.
+      # The registry does not depend on its clients: an app, a separate DNS server, a controller for another class,
+      # and a driver for other volumes. Its own image is preloaded.
       apiVersion: apps/v1
       kind: Deployment
       metadata: {name: registry, namespace: infra}

@@ -1,32 +1,30 @@
-summary: Images come from a registry that runs in the same cluster
+summary: Images come from a registry in the same cluster
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  A node can start a container only after it has the image. When the image comes from a registry that is itself a workload
-  of the cluster, every cold start depends on the thing being started: a new node, an evicted image cache, a restore after a
-  disaster. On a calm day nobody notices. In the outage in which most pods must be placed anew, the registry is one of them,
-  and all of them wait in `ImagePullBackOff`.
+  Every cold start needs the registry: a new node, a cleared image cache or a restore. In a major outage, an in-cluster
+  registry is also down, and all pods wait in `ImagePullBackOff`.
 
-  The finding shows the way from the image to the registry: the route that has the image's host, the Service, the pods.
-  All images of one registry are one finding. Images that `imagePullPolicy: Never` keeps on the node do not count, and a
-  mirror that only hands on images of another registry is advice when an image names it.
+  Serve images from an external registry. An in-cluster mirror with a fallback is fine (Spegel, or the embedded registry
+  of k3s and RKE2).
 
-  Serve images from a registry outside the cluster, or copy them to one and use its name in manifests. A mirror inside the
-  cluster that nodes fall back from (Spegel, the embedded registry of k3s and RKE2) is no problem: images do not name it.
+  Each registry gets one finding, which traces the host through its route and Service to the pods.
 
-  An image on `localhost` with a port is the case `loopback`: every node must run a registry, or a way to one, on that port
-  before it can start the pod. Where nodes are known to have one, set `assume-node-mirror: true`.
+  - Images with `imagePullPolicy: Never` are skipped.
+  - Images that name a pull-through cache have severity `info`.
+  - Case `loopback` reports images on `localhost` with a port, which need a registry or proxy on every node. If you have
+    one, set `assume-node-mirror: true`.
 links:
   - https://kubernetes.io/docs/concepts/containers/images/
   - https://docs.rke2.io/install/registry_mirror
   - https://spegel.dev/docs/getting-started/
-help: name a registry outside the cluster, and keep the one inside as a mirror that nodes can do without
+help: use an external registry, and keep this one as an optional mirror
 params:
   assume-node-mirror: false
 cases:
   loopback:
-    help: name a registry by a host that every node can reach
+    help: use a registry host that every node can reach
 examples:
   bad:
     - |
@@ -138,7 +136,7 @@ examples:
                     image: ghcr.io/project-zot/zot:v2.1.18
                     #      ------------------------------- the registry is StatefulSet `zot/zot`
     - |
-      # A release that nobody rendered: its values say where the registry is.
+      # An unrendered release whose values contain the registry's host.
       apiVersion: helm.toolkit.fluxcd.io/v2
       kind: HelmRelease
       metadata:
@@ -160,7 +158,7 @@ examples:
             image: harbor.example.com/library/shop:1
             #      ^^^^^^^^^^^^^^^^^^ this image comes from `harbor.example.com`, a registry that runs in the same cluster
     - |
-      # A registry that hands on another one's images: advice.
+      # A pull-through cache has severity `info`.
       apiVersion: apps/v1
       kind: DaemonSet
       metadata: {name: cache, namespace: infra}
@@ -188,7 +186,7 @@ examples:
             image: localhost:5001/library/nginx:1.29
             #      ^^^^^^^^^ info: this image comes from `localhost:5001`, a registry that runs in the same cluster
     - |
-      # The same, said in its configuration file.
+      # The same, set in its configuration file.
       apiVersion: v1
       kind: ConfigMap
       metadata: {name: cache, namespace: infra}
@@ -232,7 +230,7 @@ examples:
             image: 192.0.2.7/library/nginx:1.29
             #      ^^^^^^^^^ info: this image comes from `192.0.2.7`, a registry that runs in the same cluster
     - |
-      # What will be put in is not known, but it is the same in both places.
+      # The variable's value is unknown, but it is the same in both places.
       apiVersion: gateway.networking.k8s.io/v1
       kind: HTTPRoute
       metadata: {name: zot, namespace: zot}
@@ -279,7 +277,7 @@ examples:
             image: localhost:32000/shop:1
             #      ^^^^^^^^^^^^^^^ this image comes from `localhost:32000`: every node must run a registry on that port
     - |
-      # Images that the values of a release name.
+      # Images in a release's values.
       apiVersion: v1
       kind: Service
       metadata: {name: zot, namespace: zot}
@@ -322,7 +320,7 @@ examples:
         metadata: {name: shop}
         spec: {containers: [{name: shop, image: "localhost:32000/shop:1"}]}
     - |
-      # Nodes take the port for a registry elsewhere, as a kind cluster does.
+      # Nodes redirect the port to an external registry, as in a kind cluster.
       apiVersion: v1alpha1
       kind: RegistryMirrorConfig
       name: localhost:5001
@@ -333,7 +331,7 @@ examples:
       metadata: {name: shop}
       spec: {containers: [{name: shop, image: "localhost:5001/shop:1"}]}
     - |
-      # The registry is elsewhere; in the cluster is a mirror that nodes can do without.
+      # An external registry with an optional in-cluster mirror.
       apiVersion: apps/v1
       kind: DaemonSet
       metadata: {name: spegel, namespace: kube-system}
@@ -357,7 +355,7 @@ examples:
             containers:
               - {name: shop, image: "ghcr.io/example/shop:1.4.2"}
     - |
-      # A registry that nothing of the set uses, and a host that only looks like its own.
+      # An unused registry, and a host that only looks similar.
       apiVersion: apps/v1
       kind: Deployment
       metadata: {name: registry, namespace: infra}

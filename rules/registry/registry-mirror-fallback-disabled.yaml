@@ -1,20 +1,24 @@
-summary: Nodes ask a mirror that runs in the cluster, and nobody else
+summary: In-cluster registry mirror has no fallback
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  A mirror in the cluster is harmless as long as nodes ask the registry itself when the mirror does not answer. With that
-  turned off the mirror is all there is: while it is away no node can pull an image, often not even the mirror's own.
+  An in-cluster mirror is safe if nodes fall back to the upstream registry. Without a fallback, a mirror outage blocks
+  all pulls, often including the mirror's own image.
 
-  Turned off is it by `skipFallback: true` (Talos), `disable-default-registry-endpoint: true` (k3s, RKE2), a `server` in
-  containerd's `hosts.toml` that is the mirror itself, and `spec.assets.containerRegistry` of kops. A site without a way out
-  needs that; there the mirror stands outside the cluster, or the images are on the nodes already (Talos'
-  `ImageCacheConfig`), and nothing is said.
+  These settings disable the fallback:
+
+  - Talos: `skipFallback: true`.
+  - k3s and RKE2: `disable-default-registry-endpoint: true`.
+  - containerd: a `server` in `hosts.toml` that points to the mirror.
+  - kops: `spec.assets.containerRegistry`.
+
+  Air-gapped sites are not reported if the mirror is external or the images are preloaded (Talos `ImageCacheConfig`).
 links:
   - https://docs.rke2.io/install/registry_mirror#default-endpoint-fallback
   - https://www.talos.dev/latest/reference/configuration/cri/registrymirrorconfig/
   - https://github.com/containerd/containerd/blob/main/docs/hosts.md
-help: leave the registry itself as the last to be asked, or add a second mirror outside the cluster
+help: enable fallback to the upstream registry, or add an external mirror
 examples:
   bad:
     - |
@@ -82,7 +86,7 @@ examples:
                         hostPort: 5001
                         #         ---- DaemonSet `infra/mirror` has this port of its node
     - |
-      # Nodes share what they have, and ask nobody else.
+      # Nodes share images only with each other.
       embedded-registry: true
       #                  ---- nodes ask each other
       disable-default-registry-endpoint: true
@@ -92,7 +96,7 @@ examples:
         docker.io:
         registry.k8s.io:
     - |
-      # The server that is asked last is the mirror itself.
+      # The fallback server is the mirror itself.
       apiVersion: v1
       kind: ConfigMap
       metadata: {name: hosts}
@@ -128,7 +132,7 @@ examples:
       endpoints: [{url: "http://127.0.0.1:30020"}]
       skipFallback: false
     - |
-      # A mirror outside the cluster, for a site without a way out.
+      # An external mirror for an air-gapped site.
       apiVersion: v1alpha1
       kind: RegistryMirrorConfig
       name: docker.io
@@ -151,7 +155,7 @@ examples:
       endpoints: [{url: "http://localhost:5001"}, {url: "https://mirror.example.com"}]
       skipFallback: true
       ---
-      # Without `server` the registry itself is asked last.
+      # Without `server`, nodes fall back to the upstream registry.
       apiVersion: v1
       kind: ConfigMap
       metadata: {name: hosts}

@@ -1,18 +1,18 @@
-summary: A build or a controller talks to a registry without verifying it
+summary: Build or controller skips registry TLS verification
 severity: warning
 default: opt-in
 since: 0.1.0
 docs: |
-  `--insecure-registry`, kaniko's `--skip-tls-verify`, `insecure: true` of a Flux source and their like let whoever stands
-  between the cluster and the registry answer in its place, and decide what is built from or deployed.
+  Settings such as `--insecure-registry`, kaniko's `--skip-tls-verify` and Flux's `insecure: true` let an attacker on
+  the network impersonate the registry. The attacker then controls what you build and deploy.
 
-  In a network of one's own that may be meant, which is why the rule is asked for by name. What nodes are told is the rule
-  `registry-unprotected`. A registry on the same machine (`localhost:5000`) needs no verifying.
+  The rule is opt-in, because this can be acceptable on a private network. Local registries (`localhost:5000`) are
+  skipped. `registry-unprotected` covers node configuration.
 links:
   - https://github.com/GoogleContainerTools/kaniko#flag---insecure
   - https://fluxcd.io/flux/components/source/ocirepositories/#insecure
   - https://github.com/moby/buildkit/blob/master/docs/buildkitd.toml.md
-help: give the build or the controller the certificate of the registry's authority
+help: configure the registry's CA certificate instead
 examples:
   bad:
     - |
@@ -53,7 +53,7 @@ examples:
             http = true
       #     ^^^^^^^^^^^ `buildkitd.toml` turns off the verification of a registry
     - |
-      # How Argo CD is told of a registry.
+      # A registry in the Argo CD configuration.
       apiVersion: v1
       kind: Secret
       metadata: {name: charts, labels: {argocd.argoproj.io/secret-type: repository}}
@@ -65,7 +65,7 @@ examples:
         #         ^^^^^^ the registry is not verified
   good:
     - |
-      # Other programs mean something else by the same words.
+      # Other tools use the same flags for other purposes.
       apiVersion: v1
       kind: Pod
       metadata: {name: others}
@@ -79,7 +79,7 @@ examples:
       metadata: {name: app}
       spec: {url: "oci://registry.example.com/app", insecure: false}
     - |
-      # A list of none, a line that is none, and a registry on the same machine.
+      # An empty list, a commented-out line, and a local registry.
       apiVersion: v1
       kind: ConfigMap
       metadata: {name: builder}

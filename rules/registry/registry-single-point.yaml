@@ -1,22 +1,22 @@
-summary: A registry stands on one node, or on one pod with a volume that one node mounts at a time
+summary: Registry depends on a single node
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  When the node of such a registry fails, the images are away until the node is back, or until its volume has been let go and
-  attached elsewhere, which takes minutes and sometimes a person. Until then no pod that needs an image can start anywhere.
+  If a registry is tied to one node or one `ReadWriteOnce` volume, a node failure stops all its image pulls. Reattaching
+  the volume elsewhere takes minutes and sometimes needs manual work.
 
-  Without an image of the set that comes from the registry this is advice: a registry for the scratch images of a CI system
-  may well stand on one pod.
+  If no image in the file set comes from the registry, the severity is `info`. One pod can be enough for temporary CI
+  images.
 links:
   - https://goharbor.io/docs/latest/install-config/harbor-ha-helm/
   - https://kubernetes.io/docs/concepts/storage/persistent-volumes/#access-modes
-help: run two pods over an object store outside the cluster, or over a volume that many nodes can mount (`ReadWriteMany`)
+help: run two replicas on an external object store or a `ReadWriteMany` volume
 cases:
   node-bound: {}
   one-pod: {}
   volume-not-shared:
-    help: use a volume that many nodes can mount (`ReadWriteMany`), or an object store
+    help: use a `ReadWriteMany` volume or an object store
 yields-to: [registry-storage-unsafe]
 examples:
   bad:

@@ -1,27 +1,23 @@
-summary: A registry keeps its images where they are gone when its pod moves
+summary: Registry stores images on ephemeral storage
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  A registry whose directory of images is an `emptyDir`, or the container's own file system, loses every image when its pod
-  is replaced: by a rollout, a drained node, an eviction. Running pods go on, because their images are on the nodes, so the
-  loss shows only when something must be placed anew and every pull answers "not found".
+  A registry on an `emptyDir` or the container's file system loses all images when its pod is replaced. Running pods are
+  unaffected, so you notice only when a pull fails with "not found".
 
-  A `hostPath` on whatever node the pod runs on is little better: after a move it begins with another node's directory, empty
-  or out of date (a warning). A pod that is bound to its node, by `nodeSelector` or affinity, is not meant.
+  A `hostPath` is a warning, because the directory on the next node is empty or outdated. It is accepted if
+  `nodeSelector` or affinity pins the pod.
 
-  The directory is the program's own unless it is told otherwise, in its variables or in a ConfigMap of the set. Where the
-  registry keeps images in an object store, only hands on another registry, or is told in a place that the set does not
-  hold, nothing is said.
-
-  Of a release that nobody rendered (Flux, Argo CD) the values are read, for the charts `docker-registry`, which keeps images
-  in an `emptyDir` unless it is told otherwise, and `harbor` (case `release`).
+  The rule reads the storage directory from variables and ConfigMaps, or uses the registry's default. It skips object
+  stores, pull-through caches and registries with unknown configuration. Case `release` checks Flux and Argo CD values
+  for the `harbor` and `docker-registry` charts. The latter uses an `emptyDir` by default.
 links:
   - https://distribution.github.io/distribution/about/configuration/#storage
   - https://zotregistry.dev/latest/articles/storage/
   - https://kubernetes.io/docs/concepts/storage/volumes/#emptydir
 help: |
-  keep images in an object store outside the cluster, or in a claim:
+  store images in an external object store or a claim:
   volumes:
     - name: data
       persistentVolumeClaim:
@@ -32,7 +28,7 @@ cases:
   host-path: {severity: warning}
   release:
     help: |
-      keep images in an object store outside the cluster, or in a claim:
+      store images in an external object store or a claim:
       persistence:
         enabled: true
 silences: [stateful-set-claim-missing]
@@ -59,7 +55,7 @@ examples:
                 emptyDir: {}
       #         ^^^^^^^^ registry `registry` keeps its images (`/var/lib/registry`) in an `emptyDir` volume, which goes with the pod
     - |
-      # What the chart of docker-registry makes without values: the file says nothing of another place.
+      # The docker-registry chart with default values and the default directory.
       apiVersion: v1
       kind: ConfigMap
       metadata: {name: settings}
@@ -107,7 +103,7 @@ examples:
                 hostPath: {path: /srv/zot}
       #         ^^^^^^^^ warning: registry `zot` keeps its images (`/var/lib/registry`) in a directory of whatever node it runs on
     - |
-      # What charts make of their values.
+      # Storage from chart values.
       apiVersion: helm.toolkit.fluxcd.io/v2
       kind: HelmRelease
       metadata: {name: registry, namespace: infra}
@@ -170,7 +166,7 @@ examples:
                   - {name: REGISTRY_STORAGE_S3_BUCKET, value: images}
                   - {name: REGISTRY_STORAGE_S3_REGION, value: eu-central-1}
     - |
-      # Settings that the set does not hold.
+      # The configuration is not in the file set.
       apiVersion: apps/v1
       kind: Deployment
       metadata: {name: docker-registry}

@@ -1,28 +1,26 @@
-summary: A registry is reached in plain text, takes images from anybody, or is not verified by the nodes
+summary: Registry lacks TLS, authentication or verification
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  Every node executes what the registry returns. A registry that is reached over plain HTTP, that lets anybody push, or whose
-  certificate nobody checks, lets one position on the network replace the images of production.
+  Nodes run whatever the registry returns. Without TLS, authentication and certificate verification, an attacker on the
+  network can replace production images.
 
-  - `no-tls`: a route without TLS, or a Service of type `LoadBalancer` or `NodePort`, leads to a registry that is not told to
-    encrypt. A service mesh or a load balancer outside the cluster may do it unseen.
-  - `no-auth`: CNCF Distribution or zot without any setting for authentication, behind a route or a load balancer that asks
-    for none either.
-  - `unverified`: nodes are told to skip the check of a certificate, or to ask a mirror over `http://`. Mirrors on the node
-    itself (`127.0.0.1`) never leave the machine and are not meant.
+  - `no-tls`: a route, `LoadBalancer` or `NodePort` exposes a registry without TLS. The rule cannot see TLS from a
+    service mesh or an external load balancer.
+  - `no-auth`: CNCF Distribution or zot is exposed, and neither it nor its route requires authentication.
+  - `unverified`: nodes skip certificate verification or use an `http://` mirror. Mirrors on `127.0.0.1` are accepted.
 
-  Where the settings of a registry are not in the set, nothing is said of it.
+  Registries whose configuration is not in the file set are skipped.
 links:
   - https://distribution.github.io/distribution/about/insecure/
   - https://docs.k3s.io/installation/private-registry
   - https://github.com/containerd/containerd/blob/main/docs/hosts.md
-help: encrypt with a certificate that the nodes trust, and ask who pushes
+help: enable TLS with a trusted certificate, and require authentication
 cases:
   no-tls: {help: terminate TLS with a certificate that the nodes trust}
-  no-auth: {help: "ask who pushes: `htpasswd` or a token service (distribution), `http.auth` and `accessControl` (zot)"}
-  unverified: {help: give the nodes the certificate of its authority instead of turning the check off}
+  no-auth: {help: "configure `htpasswd` or tokens (Distribution), or `http.auth` and `accessControl` (zot)"}
+  unverified: {help: "install the registry's CA certificate on the nodes and enable verification"}
 silences: [registry-mirror-insecure]
 examples:
   bad:
@@ -39,7 +37,7 @@ examples:
             registry.example.com: {tls: {insecure_skip_verify: true}}
             #                                                  ^^^^ nodes do not verify that `registry.example.com` is who answers
     - |
-      # Talos, and a file of k3s on its own.
+      # Talos, and a standalone k3s file.
       apiVersion: v1alpha1
       kind: RegistryTLSConfig
       name: registry.example.com
@@ -62,7 +60,7 @@ examples:
             skip_verify = true
       #     ^^^^^^^^^^^^^^^^^^ nodes do not verify that `https://mirror.example.com` is who answers
     - |
-      # Anybody may push, over plain HTTP.
+      # Anyone can push, over plain HTTP.
       apiVersion: networking.k8s.io/v1
       kind: Ingress
       metadata: {name: registry, namespace: infra}
@@ -132,7 +130,7 @@ examples:
           configs:
             registry.example.com: {tls: {ca_file: /etc/ssl/certs/corp-ca.pem}}
     - |
-      # Encrypted, with a password; inside the cluster only; a cache nobody can push to.
+      # TLS with a password, an internal registry, and a read-only cache.
       apiVersion: networking.k8s.io/v1
       kind: Ingress
       metadata: {name: registry, namespace: infra}
@@ -186,7 +184,7 @@ examples:
           metadata: {labels: {app: cache}}
           spec: {containers: [{name: registry, image: "registry:3.0.0", env: [{name: REGISTRY_PROXY_REMOTEURL, value: "https://registry-1.docker.io"}]}]}
     - |
-      # The password is the Ingress's; settings of which the set knows nothing.
+      # Authentication at the Ingress, and unknown configuration.
       apiVersion: networking.k8s.io/v1
       kind: Ingress
       metadata:

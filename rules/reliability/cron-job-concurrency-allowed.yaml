@@ -1,13 +1,12 @@
-summary: Runs of a CronJob may overlap
+summary: CronJob runs can overlap
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  Without `concurrencyPolicy` a run starts although the one before is still at work. Two backups write into one file, two reports go out; and
-  where a run hangs, every further one hangs beside it, until the namespace has no room left.
+  Without `concurrencyPolicy`, a new run starts even if the previous one is still active. Two backups might write to the
+  same file, and hanging runs pile up until the namespace is full.
 
-  `Forbid` leaves out a run that is due while another one is at work, `Replace` ends the older one. `Allow` may be right: write it down and
-  ignore the rule there.
+  `Forbid` skips the new run, and `Replace` stops the old one. If overlap is safe, set `Allow` and suppress the finding.
 links:
   - https://kubernetes.io/docs/concepts/workloads/controllers/cron-jobs/#concurrency-policy
 peers:
@@ -17,7 +16,7 @@ target: object
 kinds: [batch/CronJob]
 message: runs of `{name}` may overlap
 help: |
-  leave out a run while another one is at work:
+  skip a run while the previous one is active:
   spec:
     concurrencyPolicy: Forbid
 assert:

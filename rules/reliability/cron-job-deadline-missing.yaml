@@ -1,14 +1,13 @@
-summary: A CronJob has no deadline, or one that is too short, for starting late
+summary: CronJob starting deadline is missing or too short
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  `startingDeadlineSeconds` says how late a run may still start. The controller looks every ten seconds: with a deadline below that, runs are
-  missed although nothing is wrong (case `below-10s`, which needs not be asked for).
+  `startingDeadlineSeconds` limits how late a run can start.
 
-  Without the field, the controller counts all missed runs since the last one; after more than a hundred of them, as when the CronJob was
-  suspended or the control plane away for long, it starts one run and logs a warning. A deadline bounds what it looks back at (case
-  `missing`).
+  - `below-10s` (enabled by default): the controller checks every ten seconds, so a shorter deadline makes it miss runs.
+  - `missing`: without a deadline, the controller counts all missed runs, for example after a suspension or outage.
+    After more than 100, it starts one late run and logs a warning.
 links:
   - https://kubernetes.io/docs/concepts/workloads/controllers/cron-jobs/#starting-deadline
   - https://kubernetes.io/docs/reference/kubernetes-api/workload-resources/cron-job-v1/#CronJobSpec
@@ -21,7 +20,7 @@ target: object
 kinds: [batch/CronJob]
 message: a run of `{name}` may start any time after it was due
 help: |
-  say how late a run may start:
+  set how late a run can start:
   spec:
     startingDeadlineSeconds: 300
 cases:
@@ -58,7 +57,7 @@ examples:
         schedule: '0 4 * * *'
         jobTemplate: {}
     - |
-      # None is no deadline, and 0 one that nothing keeps.
+      # Null means no deadline, and 0 can never be met.
       apiVersion: v1
       kind: List
       items:
@@ -90,7 +89,7 @@ examples:
         startingDeadlineSeconds: '${DEADLINE}'
         jobTemplate: {}
     - |
-      # To Argo Workflows, 0 means that no run is made up for.
+      # In Argo Workflows, 0 means that missed runs are skipped.
       apiVersion: argoproj.io/v1alpha1
       kind: CronWorkflow
       metadata: { name: dump }

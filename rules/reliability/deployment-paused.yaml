@@ -1,13 +1,13 @@
-summary: A rollout is paused, so that what is applied never reaches a pod
+summary: Rollout is paused
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  `paused: true` stops a Deployment, a Rollout of Argo Rollouts or a DeploymentConfig of OpenShift from acting on a new pod template. The
-  manifest is applied without an error, and the old pods go on running; of one that is new, no pod is ever started. It is a switch for a
-  moment, set by `kubectl rollout pause`, and in a file it is mostly what was left of such a moment.
+  `paused: true` stops a Deployment, Argo Rollout or OpenShift DeploymentConfig from rolling out changes. The manifest
+  applies without error, but the old pods keep running and a new workload starts none. The field is usually left over
+  from `kubectl rollout pause`.
 
-  Take the line out. To run no pods, write `replicas: 0`.
+  Remove the field. To run no pods, set `replicas: 0`.
 links:
   - https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#pausing-and-resuming-a-deployment
 
@@ -15,7 +15,7 @@ target: object
 kinds: [apps/Deployment, argoproj.io/Rollout, apps.openshift.io/DeploymentConfig]
 message: "{kind} `{name}` is paused: what is applied does not reach its pods"
 help: |
-  let it roll out:
+  resume the rollout:
   spec:
     paused: false
 assert:
@@ -49,7 +49,7 @@ examples:
         #       ^^^ Rollout `shop` is paused: what is applied does not reach its pods
         workloadRef: { apiVersion: apps/v1, kind: Deployment, name: shop }
     - |
-      # As OpenShift writes them out.
+      # As exported from OpenShift.
       apiVersion: v1
       kind: List
       items:
@@ -74,7 +74,7 @@ examples:
               - name: api
                 image: registry.example/api:1.4.2
     - |
-      # Another kind's word, and one that is not known yet.
+      # The same field in another kind, and a placeholder.
       apiVersion: keda.sh/v1alpha1
       kind: ScaledObject
       metadata: { name: api }

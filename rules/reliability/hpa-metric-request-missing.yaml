@@ -1,24 +1,21 @@
-summary: An autoscaler scales by a share of what a container requests, and the container requests nothing
+summary: Autoscaler needs a resource request that is missing
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  `averageUtilization: 70` means 70 % of what the pods request. The autoscaler adds up the requests of all containers of a pod, sidecars
-  included; where one of them has none, it reports `missing request for cpu in container …`, computes nothing, and never scales by that
-  metric. It is found out at the first peak.
+  `averageUtilization: 70` means 70% of the pod's requests, including sidecars. If any container has no request, the
+  autoscaler reports `missing request for cpu in container …` and never scales on that metric. An autoscaler without
+  metrics targets 80% of the CPU request.
 
-  Give every container a request of that resource (a limit implies one), or measure only the container that counts, with a metric of type
-  `ContainerResource`.
-
-  An autoscaler without any metric scales by 80 % of the requested CPU. A LimitRange of the namespace that gives a default (`max` is
-  one, too) satisfies the rule, and so do the resources of the pod as a whole.
+  Set the request in every container, or measure one container with a `ContainerResource` metric. A limit, a LimitRange
+  default or `max`, or pod-level resources also satisfy the rule.
 links:
   - https://kubernetes.io/docs/tasks/run-application/horizontal-pod-autoscale/#support-for-resource-metrics
   - https://kubernetes.io/docs/tasks/run-application/horizontal-pod-autoscale/#container-resource-metrics
 
 target: object
 kinds: [autoscaling/HorizontalPodAutoscaler, keda.sh/ScaledObject]
-help: give every container of the workload a request of that resource, or measure one container with a metric of type `ContainerResource`
+help: set the request in every container, or use a `ContainerResource` metric
 
 examples:
   bad:
@@ -52,7 +49,7 @@ examples:
                 image: registry.example/proxy:1.4.2
                 resources: { requests: { cpu: 50m } }
     - |
-      # By default of the API; by a sidecar; through KEDA.
+      # The default metric, a sidecar, and KEDA.
       apiVersion: autoscaling/v2
       kind: HorizontalPodAutoscaler
       metadata: { name: web }
@@ -105,7 +102,7 @@ examples:
                 image: registry.example/worker:1.4.2
   good:
     - |
-      # A request, a limit, and a resource that nobody scales by.
+      # A request, a limit, and a resource that is not used for scaling.
       apiVersion: autoscaling/v2
       kind: HorizontalPodAutoscaler
       metadata: { name: api }
@@ -127,7 +124,7 @@ examples:
               - { name: api, image: "registry.example/api:1.4.2", resources: { requests: { cpu: 250m } } }
               - { name: proxy, image: "registry.example/proxy:1.4.2", resources: { limits: { cpu: 100m } } }
     - |
-      # An absolute value; one container only; a default of the namespace, and its greatest limit; resources of the pod as a whole; not known yet.
+      # An absolute value, a single container, a LimitRange default and maximum, pod-level resources, and a placeholder.
       apiVersion: autoscaling/v2
       kind: HorizontalPodAutoscaler
       metadata: { name: api, namespace: shop }

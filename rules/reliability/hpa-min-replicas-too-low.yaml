@@ -1,12 +1,12 @@
-summary: An autoscaler may go down to a single pod
+summary: Autoscaler minimum is too low
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  At night, an autoscaler takes the workload down to its lower bound: 1 where `minReplicas` is not written. One pod is none while its node is
-  drained or it is restarted, and all of the load at the next rise of it.
+  Under low load, an autoscaler scales down to `minReplicas`, which defaults to 1. A single pod is unavailable during a
+  drain or restart, and takes the whole next traffic spike.
 
-  The lower bound that is asked for is the parameter `min`. A ScaledObject of KEDA may go down to 0, which is what it is for.
+  The `min` parameter sets the required minimum. A KEDA ScaledObject can scale to 0, which is its purpose.
 links:
   - https://kubernetes.io/docs/tasks/run-application/horizontal-pod-autoscale/
 peers:
@@ -23,7 +23,7 @@ cases:
   autoscaler:
     kinds: [autoscaling/HorizontalPodAutoscaler]
     help: |
-      keep two:
+      keep at least two replicas:
       spec:
         minReplicas: 2
     assert:
@@ -35,7 +35,7 @@ cases:
   keda:
     kinds: [keda.sh/ScaledObject]
     help: |
-      keep two:
+      keep at least two replicas:
       spec:
         minReplicaCount: 2
     assert:
@@ -91,7 +91,7 @@ examples:
         minReplicas: '${MIN}'
         maxReplicas: 4
     - |
-      # To nothing and back, by a queue.
+      # Scales to zero based on a queue.
       apiVersion: keda.sh/v1alpha1
       kind: ScaledObject
       metadata: { name: worker }

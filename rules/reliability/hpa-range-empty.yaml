@@ -1,13 +1,14 @@
-summary: An autoscaler has no room to scale in
+summary: Autoscaler has no range to scale in
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  Between `minReplicas` (1 without the field) and `maxReplicas` there is nothing: the number of pods never changes, whatever the load. It
-  mostly happens when the lower bound was raised and the upper one forgotten (case `equal`). An upper bound below the lower one is refused
-  by the API server (case `inverted`), and so is none at all (`unbounded`, on request).
+  An autoscaler needs `maxReplicas` above `minReplicas` (default 1). Raise the maximum, or remove the autoscaler and set
+  `replicas` in the workload.
 
-  Raise `maxReplicas`, or leave the autoscaler out and write `replicas` into the workload.
+  - `equal`: the replica count never changes. This often happens when only the minimum is raised.
+  - `inverted`: the API server rejects a maximum below the minimum.
+  - `unbounded` (opt-in): it also rejects a missing maximum.
 links:
   - https://kubernetes.io/docs/tasks/run-application/horizontal-pod-autoscale/
 peers:
@@ -16,7 +17,7 @@ peers:
 target: object
 kinds: [autoscaling/HorizontalPodAutoscaler]
 help: |
-  leave room above the lower bound:
+  set the maximum above the minimum:
   spec:
     minReplicas: 2
     maxReplicas: 6
@@ -74,7 +75,7 @@ examples:
         minReplicas: 2
         maxReplicas: 6
     - |
-      # Not known yet; and one that may scale to nothing.
+      # A placeholder, and an autoscaler that can scale to zero.
       apiVersion: autoscaling/v2
       kind: HorizontalPodAutoscaler
       metadata: { name: api }

@@ -1,16 +1,15 @@
-summary: A workload says how many pods it has, although an autoscaler decides it
+summary: Autoscaled workload sets `replicas`
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  An autoscaler writes its decision into `spec.replicas`. Where the manifest has the field, too, every apply (each release, each round of
-  Argo CD or Flux) sets the number back: twelve pods that carry the load of the day become the three of the manifest, and have to be started
-  again one after the other.
+  An autoscaler manages `spec.replicas`. If the manifest also sets it, each release or GitOps sync resets the count.
+  Twelve busy pods can drop to three and must scale up again.
 
-  Leave the field out. When it is taken out of an object that exists, the next apply of `kubectl` or Helm sets it to 1 once, since the API
-  server fills in the default; server-side apply does not.
+  Remove the field. For an existing object, the next `kubectl apply` or Helm upgrade resets the count to 1 once.
+  Server-side apply does not.
 
-  With `replicas: 0`, a HorizontalPodAutoscaler does nothing until somebody writes another number (case `zero`).
+  `replicas: 0` disables a HorizontalPodAutoscaler until you change the count (case `zero`).
 links:
   - https://kubernetes.io/docs/tasks/run-application/horizontal-pod-autoscale/#migrating-deployments-and-statefulsets-to-horizontal-autoscaling
 peers:
@@ -19,7 +18,7 @@ peers:
 
 target: object
 kinds: [apps/Deployment, apps/StatefulSet, apps/ReplicaSet, extensions/Deployment, core/ReplicationController, argoproj.io/Rollout]
-help: take `replicas` out of the workload, and say in the autoscaler how many pods there are at least
+help: remove `replicas` and set the minimum in the autoscaler
 cases:
   number: {}
   zero: {}
@@ -47,7 +46,7 @@ examples:
         minReplicas: 3
         maxReplicas: 12
     - text: |
-        # The autoscaler stands in another file, and scales by a queue; the other one is switched off.
+        # A queue-based autoscaler in another file, and a disabled autoscaler.
         apiVersion: argoproj.io/v1alpha1
         kind: Rollout
         metadata: { name: worker }
@@ -106,7 +105,7 @@ examples:
         minReplicas: 3
         maxReplicas: 12
     - |
-      # Another namespace, another kind, the size of the pods only, and a number that is not known yet.
+      # Another namespace, another kind, vertical scaling only, and a placeholder.
       apiVersion: apps/v1
       kind: Deployment
       metadata: { name: api, namespace: shop }

@@ -3,15 +3,14 @@ severity: error
 default: on
 since: 0.1.0
 docs: |
-  Each of two HorizontalPodAutoscalers of one workload computes a number of pods of its own. Older versions write both, one after the other,
-  and pods are started and stopped every fifteen seconds; newer ones notice it, report `AmbiguousSelector`, and scale no more at all. A
-  ScaledObject of KEDA is a HorizontalPodAutoscaler, too: KEDA makes one for it (case `horizontal`).
+  Two HorizontalPodAutoscalers for one workload conflict (case `horizontal`). Older Kubernetes versions flap between
+  their results every 15 seconds. Newer versions report `AmbiguousSelector` and stop scaling. A KEDA ScaledObject
+  counts, because it creates a HorizontalPodAutoscaler. Put all metrics in one autoscaler, which uses the highest
+  result.
 
-  Put the metrics of both into one autoscaler: it takes the largest of the numbers.
-
-  A VerticalPodAutoscaler is another matter. It changes what pods request. Where a HorizontalPodAutoscaler scales by the share of that
-  request which is used, the one moves the ground the other stands on: more pods lower the usage, which lowers the request, which raises the
-  share (case `vertical`). Let one of them take care of CPU and the other of memory, or set `updateMode: "Off"` and read the recommendation.
+  A VerticalPodAutoscaler changes the requests that utilization is measured against (case `vertical`). More pods lower
+  the usage, which lowers the request and raises utilization again. Use the two autoscalers for different resources, or
+  set `updateMode: "Off"` to get only recommendations.
 links:
   - https://kubernetes.io/docs/tasks/run-application/horizontal-pod-autoscale/
   - https://github.com/kubernetes/autoscaler/blob/master/vertical-pod-autoscaler/docs/known-limitations.md
@@ -24,7 +23,7 @@ cases:
   vertical:
     severity: warning
     help: |
-      leave the resource that the other autoscaler looks at alone:
+      control only resources that the other autoscaler does not use:
       spec:
         resourcePolicy:
           containerPolicies:
@@ -108,7 +107,7 @@ examples:
         targetRef: { apiVersion: apps/v1, kind: Deployment, name: api }
         updatePolicy: { updateMode: "Off" }
     - |
-      # Of the same name in two namespaces; of two kinds; one that KEDA takes over; a metric that is no share of a request.
+      # Different namespaces, different kinds, an autoscaler that KEDA adopts, and a metric that is not utilization.
       apiVersion: autoscaling/v1
       kind: HorizontalPodAutoscaler
       metadata: { name: api, namespace: shop }

@@ -1,12 +1,13 @@
-summary: A Job or CronJob is suspended, and does not run
+summary: Job or CronJob is suspended
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  `suspend: true` stops a CronJob from starting runs, and a Job from starting pods. It is written for a night of maintenance, and remembered
-  when the backup that it was is needed.
+  `suspend: true` stops a CronJob from starting runs and a Job from starting pods. It is often set for maintenance and
+  then forgotten.
 
-  Take it out, or delete the object where nobody wants it any more. Some queues (Kueue) suspend jobs on purpose and start them themselves.
+  Remove the field, or delete the object if you no longer need it. Queue managers such as Kueue suspend Jobs on purpose
+  and resume them later.
 links:
   - https://kubernetes.io/docs/concepts/workloads/controllers/cron-jobs/#schedule-suspension
   - https://kubernetes.io/docs/concepts/workloads/controllers/job/#suspending-a-job
@@ -17,7 +18,7 @@ target: object
 kinds: [batch/Job, batch/CronJob]
 message: "`{name}` is suspended, and does not run"
 help: |
-  let it run:
+  resume the job:
   spec:
     suspend: false
 assert:

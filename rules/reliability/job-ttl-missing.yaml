@@ -1,15 +1,15 @@
-summary: Finished jobs pile up, or are kept otherwise than the CronJob says
+summary: Job TTL is missing or overrides the CronJob history
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  A Job stays after it has finished, with its pods, until somebody deletes it. A pipeline that creates one for each commit fills the
-  namespace in a month (case `standalone`). `ttlSecondsAfterFinished` deletes it after a while: a day leaves time to look.
+  A finished Job and its pods remain until they are deleted, so one Job per commit soon fills a namespace (case
+  `standalone`). Set `ttlSecondsAfterFinished`. One day leaves time for debugging.
 
-  The jobs of a CronJob are kept by number (`successfulJobsHistoryLimit`, `failedJobsHistoryLimit`). A TTL in its template deletes them
-  whatever these numbers say (case `under-cron-job`).
+  A CronJob keeps Jobs according to `successfulJobsHistoryLimit` and `failedJobsHistoryLimit`. A TTL in its template
+  overrides these limits (case `under-cron-job`).
 
-  Hooks of Helm and Argo CD are deleted by their own policy and are not asked: Argo CD waits for ever for a hook that has deleted itself.
+  Helm and Argo CD hooks are skipped. They have their own deletion policy, and Argo CD hangs if a hook deletes itself.
 links:
   - https://kubernetes.io/docs/concepts/workloads/controllers/ttlafterfinished/
 peers:
@@ -26,7 +26,7 @@ cases:
         properties:
           metadata: { properties: { ownerReferences: false } }
     help: |
-      delete it after a day:
+      delete the Job after a day:
       spec:
         ttlSecondsAfterFinished: 86400
     assert:
@@ -36,7 +36,7 @@ cases:
   under-cron-job:
     kinds: [batch/CronJob]
     message: runs of `{name}` are deleted after `{value}` seconds, whatever the limits of its history say
-    help: keep runs by `successfulJobsHistoryLimit` and `failedJobsHistoryLimit`, and leave the TTL out
+    help: remove the TTL and use `successfulJobsHistoryLimit` and `failedJobsHistoryLimit`
     assert:
       properties:
         spec:
@@ -90,7 +90,7 @@ examples:
             template:
               spec: { restartPolicy: Never, containers: [{ name: report, image: "registry.example/report:1.4.2" }] }
     - |
-      # A hook; and a job that a CronJob has made.
+      # A hook, and a Job that a CronJob created.
       apiVersion: batch/v1
       kind: Job
       metadata: { name: migrate, annotations: { argocd.argoproj.io/hook: PreSync } }

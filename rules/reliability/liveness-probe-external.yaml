@@ -1,18 +1,17 @@
-summary: A container is restarted when something else is down
+summary: Liveness probe depends on another service
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  A liveness probe that asks a database, another service, or the path that is meant for readiness, restarts every pod of the application as
-  soon as that other thing hiccups. A restart does not bring the database back; it adds a crowd of cold starts to the moment when it comes
-  back.
+  If a liveness probe checks a database or another service, a brief outage there restarts every pod. The restarts fix
+  nothing and add cold starts to the recovery.
 
-  Let liveness ask only whether this process still works, and put the rest into the readiness probe, which takes the pod out of its Service
-  for as long as needed. Readiness and startup probes may ask whatever they like.
+  Check only the process itself in the liveness probe. Readiness and startup probes can check dependencies.
 
-  Case `path`: the path is by its name one for dependencies (`/actuator/health`, `?deep=true`). Case `readiness`, which is advice: it is one
-  for readiness (`/ready`), where many programs answer as they do everywhere. Case `host`: the probe goes to another host. Case `command`: it
-  runs a client against another host, or `kubectl`.
+  - `path`: the path is known to check dependencies (`/actuator/health`, `?deep=true`).
+  - `host`: the probe connects to another host.
+  - `command`: the probe runs `kubectl` or a client for another host.
+  - `readiness` (info): the path is a readiness endpoint (`/ready`), which does not always check dependencies.
 links:
   - https://kubernetes.io/docs/concepts/configuration/liveness-readiness-startup-probes/
   - https://docs.spring.io/spring-boot/reference/actuator/endpoints.html#actuator.endpoints.kubernetes-probes
@@ -20,7 +19,7 @@ links:
 target: container
 only: [regular, sidecar]
 help: |
-  ask only whether this process still works:
+  check only the process itself:
   livenessProbe:
     httpGet: { path: /livez, port: http }
 cases:
@@ -91,7 +90,7 @@ examples:
             #                                 ^^^^^^ info: container `tunnel` is restarted when `/ready` fails, which by its name tells readiness
   good:
     - |
-      # Argo CD asks itself, all the way through its own port: https://github.com/argoproj/argo-cd/issues/5110.
+      # Argo CD checks itself through its own port: https://github.com/argoproj/argo-cd/issues/5110.
       apiVersion: v1
       kind: Pod
       metadata: { name: argocd-repo-server }
@@ -113,7 +112,7 @@ examples:
             readinessProbe: { httpGet: { path: /actuator/health/readiness, port: 8080 } }
             startupProbe: { exec: { command: [pg_isready, -h, orders-db] } }
     - |
-      # Itself, by any of its names.
+      # Different names for the pod itself.
       apiVersion: v1
       kind: Pod
       metadata: { name: db }
@@ -138,7 +137,7 @@ examples:
             image: registry.example/ip:1.4.2
             livenessProbe: { exec: { command: [sh, -c, 'wget -q -O- http://${POD_IP}:8080/health'] } }
     - |
-      # A word in a path is not the path's meaning: it is nobody's endpoint for readiness.
+      # The path contains the word but is not a readiness endpoint.
       apiVersion: v1
       kind: Pod
       metadata: { name: web }

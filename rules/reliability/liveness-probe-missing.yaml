@@ -1,15 +1,14 @@
-summary: A long-running container has no liveness probe
+summary: Long-running container has no liveness probe
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  A process that ends is restarted. One that hangs without ending is not, unless a liveness probe asks it now and then.
+  Kubernetes restarts a process that exits. It restarts a hanging process only if a liveness probe fails.
 
-  A wrong liveness probe does more harm than a missing one: under load it restarts exactly the pods that are needed. So this is a policy to
-  choose, not a defect. Ask for something cheap that only the process itself answers, never for the state of a database behind it, and let
-  it fail for a minute before anything happens.
+  A bad liveness probe is worse than none, because it restarts busy pods. Treat this rule as a policy choice. Use a
+  cheap check without dependencies, and allow it to fail for a minute.
 
-  Databases are passed over, because a restart makes a slow one slower; so are jobs, hooks and known helpers.
+  The rule skips Jobs, hooks, known helpers and databases, which a restart only slows down further.
 links:
   - https://kubernetes.io/docs/concepts/configuration/liveness-readiness-startup-probes/
 peers:
@@ -38,7 +37,7 @@ when:
           pattern: '(^|/)(postgres(ql)?|postgis|timescaledb|mysql|mariadb|percona-server|mongo(db)?|redis|valkey|etcd|cassandra|scylla|cockroach|elasticsearch|opensearch|clickhouse-server|influxdb|neo4j|couchdb|rabbitmq|kafka|zookeeper)(:|@|$)'
 message: nothing restarts container `{name}` when it hangs
 help: |
-  ask for something cheap that only the process itself answers, and be patient:
+  add a cheap probe without dependencies and with a generous threshold:
   livenessProbe:
     httpGet: { path: /alive, port: http }
     periodSeconds: 20

@@ -1,17 +1,15 @@
-summary: Liveness and readiness ask the same, so that overload turns into restarts
+summary: Liveness probe is the same as the readiness probe
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  A readiness probe that fails takes a pod out of its Service for a while. A liveness probe that fails kills it. Where both ask the same
-  question and give up as soon, every pod that is merely too busy is killed; the others get its requests, are too busy in turn, and an
-  overload becomes an outage.
+  A failed readiness probe stops traffic to a pod, but a failed liveness probe kills the container. If both fail at the
+  same point, busy pods are restarted. Their load moves to the remaining pods, and an overload becomes an outage.
 
-  An `exec` probe makes it worse: it starts a client, which under load takes longer than its timeout of one second (case `exec`). For a
-  network probe it is advice, because most ask for a page that costs nothing.
+  Use a cheaper liveness check, or let it fail at least twice as long as the readiness probe.
 
-  Give liveness a question of its own that only the process has to answer, or let it fail at least twice as long as readiness before
-  anything happens.
+  `exec` probes are a warning, because starting a client under load often exceeds the one-second timeout (case `exec`).
+  Network probes are usually cheap and have severity `info`.
 links:
   - https://kubernetes.io/docs/concepts/configuration/liveness-readiness-startup-probes/
 peers:
@@ -20,7 +18,7 @@ peers:
 target: container
 workloads: long-running
 help: |
-  ask something cheaper, or be more patient than the readiness probe:
+  use a cheaper check, or allow more failures than the readiness probe:
   livenessProbe:
     httpGet: { path: /alive, port: http }
     periodSeconds: 20
@@ -53,7 +51,7 @@ examples:
                   exec: { command: [mysql, -e, SELECT 1] }
                   periodSeconds: 5
     - |
-      # The port by name and by number, the path by default: it is the same all the same.
+      # The probes are equal after resolving the port name and the default path.
       apiVersion: v1
       kind: Pod
       metadata: { name: api }
@@ -103,7 +101,7 @@ examples:
             livenessProbe: { httpGet: { port: 80, httpHeaders: [{ name: Host, value: alive.example }] } }
             readinessProbe: { httpGet: { port: 80, httpHeaders: [{ name: Host, value: ready.example }] } }
     - |
-      # How patient it is will be known later; and a job is never ready for anybody.
+      # A placeholder threshold, and a Job, which serves no traffic.
       apiVersion: v1
       kind: Pod
       metadata: { name: api }

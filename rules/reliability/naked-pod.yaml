@@ -1,15 +1,15 @@
-summary: A pod is created by itself, and nobody starts it again
+summary: Pod is not managed by a controller
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  A Pod of its own runs on one node and belongs to nobody. When the node is drained, runs out of memory or dies, the pod is deleted, and
-  nothing makes another. An image cannot be rolled out either: most fields of a Pod cannot be changed.
+  A bare Pod is not recreated after a node drain, eviction or node failure. It also has no rollouts, and most of its
+  fields cannot change.
 
-  Let a Deployment, a StatefulSet, a DaemonSet or, for what ends by itself, a Job make the pod.
+  Use a Deployment, StatefulSet, DaemonSet or Job.
 
-  Hooks and tests of a chart are passed over, static pods of a node, pods that a controller owns, and pods that are not restarted
-  (`restartPolicy: Never` or `OnFailure`), which are there to be run once.
+  The rule skips chart hooks and tests, static pods, pods with an owner, and run-once pods (`restartPolicy: Never` or
+  `OnFailure`).
 links:
   - https://kubernetes.io/docs/concepts/workloads/pods/#working-with-pods
   - https://kubernetes.io/docs/concepts/workloads/controllers/
@@ -28,7 +28,7 @@ when:
       metadata: { properties: { ownerReferences: { maxItems: 0 } } }
 message: "pod `{name}` belongs to no controller: when its node goes, nothing starts it again"
 help: |
-  let a Deployment make it:
+  use a Deployment:
   kind: Deployment
 assert:
   properties:
@@ -46,7 +46,7 @@ examples:
           - name: proxy
             image: registry.example/proxy:1.4.2
     - |
-      # As it was taken from a cluster, beside the pods of the system.
+      # Exported from a cluster's system namespace.
       apiVersion: v1
       kind: List
       items:
@@ -80,7 +80,7 @@ examples:
           - name: wget
             image: registry.example/busybox:1.37
     - |
-      # The kubelet starts this one again itself; a controller does it for the other.
+      # A static pod, and a pod that a controller owns.
       apiVersion: v1
       kind: Pod
       metadata:

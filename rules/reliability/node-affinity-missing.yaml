@@ -1,12 +1,12 @@
-summary: A workload does not say which nodes it wants
+summary: Workload has no node selector or node affinity
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  Where nodes differ (in architecture, disks, price, or whose they are), a pod that says nothing lands on any of them. In a cluster of equal
-  nodes there is nothing to say, so this is for houses that want every workload to choose.
+  Without constraints, a pod can run on any node, regardless of architecture, disks, price or owner. Use this rule if
+  your nodes differ and every workload must choose.
 
-  A node selector or a node affinity, required or preferred, satisfies the rule. DaemonSets run on every node and are not asked.
+  A node selector or a required or preferred node affinity satisfies the rule. DaemonSets are skipped.
 links:
   - https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/
 peers:
@@ -16,7 +16,7 @@ target: pod
 kinds: ['!apps/DaemonSet']
 message: pods of `{name}` run on any node
 help: |
-  choose the nodes:
+  select the nodes:
   nodeSelector:
     kubernetes.io/arch: amd64
 assert:
@@ -42,7 +42,7 @@ examples:
         # ^^^^ pods of `api` run on any node
             containers: [{ name: api, image: "registry.example/api:1.4.2" }]
     - |
-      # Of pods, and of nothing.
+      # Pod affinity and empty values do not count.
       apiVersion: v1
       kind: Pod
       metadata: { name: api }

@@ -1,19 +1,17 @@
-summary: A disruption budget never lets a pod go, so no node can be drained
+summary: PodDisruptionBudget blocks all evictions
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  A PodDisruptionBudget says how many pods must stay while nodes are drained. Where that is as many as there are, `kubectl drain`, a
-  cluster's upgrade and the autoscaler of nodes ask, are refused, and ask again, without an end. In the middle of the night somebody deletes
-  the pods by force, all at once: the opposite of what the budget was for.
+  If a budget requires every pod to stay, `kubectl drain`, cluster upgrades and node autoscalers retry forever.
+  Operators then often force-delete all pods, which defeats the budget.
 
-  `maxUnavailable: 0` (or `0%`) and `minAvailable: 100%` never let any pod go (cases `zero-unavailable`, `all-available`).
-  A `minAvailable` that reaches the number of replicas does not, either (cases `single-replica`, `above-replicas`); a share is rounded up,
-  so that 51 % of one pod is one. Where an autoscaler decides, what counts is its lower bound: at night no node can be drained (case
-  `above-hpa-minimum`). A budget that selects several workloads counts their pods together.
+  Use `maxUnavailable: 1`, which works for any replica count. A single pod needs a second replica, not a budget.
 
-  `maxUnavailable: 1` lets one pod go at a time, whatever the number of replicas. A workload with one pod is away for a moment when its node
-  is drained: two replicas help, a budget does not.
+  - `zero-unavailable`, `all-available`: `maxUnavailable` is 0, or `minAvailable` is 100%.
+  - `single-replica`, `above-replicas` (warning): `minAvailable` is at least the replica count. Percentages round up,
+    and the pods of all selected workloads count.
+  - `above-hpa-minimum` (warning): drains are blocked while the autoscaler is at its minimum.
 links:
   - https://kubernetes.io/docs/tasks/run-application/configure-pdb/
   - https://kubernetes.io/docs/concepts/workloads/pods/disruptions/
@@ -26,7 +24,7 @@ target: object
 concern: fitness
 kinds: [policy/PodDisruptionBudget]
 help: |
-  let one pod be gone at a time:
+  allow one eviction at a time:
   spec:
     maxUnavailable: 1
 cases:
@@ -63,7 +61,7 @@ examples:
         #             ^^^^^^ budget `queue` wants all pods to stay, so no node with one can be drained
         selector: { matchLabels: { app: queue } }
     - |
-      # One of one; 67 % of three are three; the lower bound of an autoscaler.
+      # One of one, 67% of three (rounded up), and an autoscaler's minimum.
       apiVersion: policy/v1
       kind: PodDisruptionBudget
       metadata: { name: api }
@@ -128,7 +126,7 @@ examples:
         #            - 2 pods
         maxReplicas: 9
     - |
-      # Nobody calls, and KEDA lets it sleep; the first pod that wakes up is the only one.
+      # KEDA scales up from zero to a single pod.
       apiVersion: policy/v1
       kind: PodDisruptionBudget
       metadata: { name: import }
@@ -152,14 +150,14 @@ examples:
       #                 ------ 1 pod
       spec: { scaleTargetRef: { name: import }, triggers: [{ type: cron }] }
     - |
-      # Refused by the server, and meant like this.
+      # The API server rejects this, but the intent is clear.
       apiVersion: policy/v1
       kind: PodDisruptionBudget
       metadata: { name: web }
       spec: { maxUnavailable: "0", selector: { matchLabels: { app: web } } }
       #                       ^^^ budget `web` lets no pod be evicted, so no node with one can be drained
     - |
-      # The server refuses both; without the one, the other blocks.
+      # The API server rejects having both fields, and one of them would block evictions.
       apiVersion: policy/v1
       kind: PodDisruptionBudget
       metadata: { name: web }
@@ -167,7 +165,7 @@ examples:
       #                     ^^^^ budget `web` wants all pods to stay, so no node with one can be drained
   good:
     - |
-      # One at a time, whatever the number; a share that leaves one; a share of which at least one is taken.
+      # One at a time, and percentages that allow at least one eviction.
       apiVersion: policy/v1
       kind: PodDisruptionBudget
       metadata: { name: api }
@@ -204,7 +202,7 @@ examples:
       metadata: { name: web }
       spec: { maxUnavailable: 1%, selector: { matchLabels: { app: web } } }
     - |
-      # Two workloads together; one that is scaled to nothing; numbers that are not known; nothing that is selected.
+      # Two workloads together, zero replicas, unknown counts, and no selected pods.
       apiVersion: policy/v1
       kind: PodDisruptionBudget
       metadata: { name: both }

@@ -1,16 +1,16 @@
-summary: No disruption budget keeps some of the pods while nodes are drained
+summary: Workload has no PodDisruptionBudget
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  Replicas help against the failure of one pod. An upgrade of the cluster drains node after node, and evicts all pods of a node at once; where
-  several replicas stand there, or are not ready again yet on the next one, all of them are gone for a while. A PodDisruptionBudget lets the
-  drain wait.
+  A cluster upgrade drains one node after another. It can evict all replicas before their replacements are ready. A
+  PodDisruptionBudget makes the drain wait.
 
-  Asked are Deployments and StatefulSets with at least `min-replicas` pods, by themselves or by the lower bound of their autoscaler; case `open`
-  is a workload whose manifest leaves the number to an autoscaler or a hand of another place. A budget
-  may stand in another place: unless the files are all there is, or hold a budget of the same namespace, the finding is shown with
-  `--show possible` only.
+  The rule checks Deployments and StatefulSets whose `replicas` or autoscaler minimum is at least `min-replicas`. Case
+  `open` covers workloads whose replica count is set elsewhere.
+
+  The finding appears only with `--show possible`, unless the cluster is declared complete or the namespace has other
+  budgets in the files.
 links:
   - https://kubernetes.io/docs/tasks/run-application/configure-pdb/
 peers:
@@ -54,7 +54,7 @@ examples:
       metadata: { name: other }
       spec: { maxUnavailable: 1, selector: { matchLabels: { app: other } } }
     - |
-      # By the lower bound of its autoscaler.
+      # The autoscaler's minimum applies.
       apiVersion: apps/v1
       kind: StatefulSet
       metadata: { name: db, namespace: shop }
@@ -106,7 +106,7 @@ examples:
       metadata: { name: api }
       spec: { maxUnavailable: 1, selector: { matchExpressions: [{ key: app, operator: In, values: [api, web] }] } }
     - |
-      # A single one, and a number that is not known.
+      # A single replica, and an unknown count.
       apiVersion: apps/v1
       kind: Deployment
       metadata: { name: one }

@@ -1,13 +1,13 @@
-summary: Two disruption budgets select the same pods, which can then not be evicted at all
+summary: Two PodDisruptionBudgets select the same pods
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  The eviction API does not support a pod that is in two PodDisruptionBudgets. Every eviction of it is answered with an internal error,
-  however generous both budgets are: a drain of its node never ends, and neither does an upgrade of the cluster.
+  The eviction API fails for any pod that matches two budgets, however permissive they are. Node drains and cluster
+  upgrades then never finish.
 
-  It mostly happens when a budget for everything (`selector: {}`, which selects all pods of the namespace) is joined by one for a single
-  workload, or when the chart already brings one. Keep one budget for each pod, and make the selectors say more.
+  Common causes are a namespace-wide budget (`selector: {}`) and a chart that already includes a budget. Narrow the
+  selectors so that each pod matches only one.
 links:
   - https://kubernetes.io/docs/tasks/run-application/configure-pdb/#arbitrary-controllers-and-selectors
   - https://kubernetes.io/docs/concepts/scheduling-eviction/api-eviction/#how-api-initiated-eviction-works
@@ -46,7 +46,7 @@ examples:
           #           ------ these pods
           spec: { containers: [{ name: api, image: "registry.example/api:1.4.2" }] }
     - text: |
-        # By its name and by its part, from two files.
+        # One budget selects by name and one by component, in two files.
         apiVersion: policy/v1
         kind: PodDisruptionBudget
         metadata: { name: cache, namespace: shop }
@@ -98,7 +98,7 @@ examples:
           metadata: { labels: { app: api } }
           spec: { containers: [{ name: api, image: "registry.example/api:1.4.2" }] }
     - |
-      # Of two namespaces; and one that selects nothing, as an empty selector did in this version.
+      # Different namespaces, and an empty selector, which matches nothing in this API version.
       apiVersion: policy/v1
       kind: PodDisruptionBudget
       metadata: { name: api, namespace: shop }
@@ -124,7 +124,7 @@ examples:
           metadata: { labels: { app: api } }
           spec: { containers: [{ name: api, image: "registry.example/api:1.4.2" }] }
     - text: |
-        # A base and what an overlay makes of it: nobody applies both.
+        # A base and its overlay are not applied together.
         apiVersion: policy/v1
         kind: PodDisruptionBudget
         metadata: { name: api, namespace: shop }

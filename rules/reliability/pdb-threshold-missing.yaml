@@ -1,13 +1,12 @@
-summary: A disruption budget does not say how many pods may be gone
+summary: PodDisruptionBudget needs exactly one threshold
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  A PodDisruptionBudget is one number: how many pods must stay (`minAvailable`), or how many may be gone (`maxUnavailable`). With neither it
-  is accepted and looks harmless, but the controller then never finds a pod that may go: a drain of the node waits until somebody deletes the
-  budget (case `missing`). With both it is refused (case `both`).
+  A budget must set either `minAvailable` or `maxUnavailable`. With neither, it is accepted but allows no evictions, so
+  node drains hang (case `missing`). With both, the API server rejects it (case `both`).
 
-  `maxUnavailable: 1` suits nearly all, as it holds for any number of replicas.
+  `maxUnavailable: 1` suits most workloads, because it works for any replica count.
 links:
   - https://kubernetes.io/docs/tasks/run-application/configure-pdb/
 peers:
@@ -17,7 +16,7 @@ target: object
 kinds: [policy/PodDisruptionBudget]
 message: the budget says neither how many pods must stay nor how many may be gone, and lets none be evicted
 help: |
-  let one pod be gone at a time:
+  allow one eviction at a time:
   spec:
     maxUnavailable: 1
 cases:
@@ -80,7 +79,7 @@ examples:
         minAvailable: 50%
         selector: { matchLabels: { app: web } }
     - |
-      # A chart leaves the one that is not set empty, which is as good as away.
+      # An empty field from a chart counts as unset.
       apiVersion: policy/v1
       kind: PodDisruptionBudget
       metadata: { name: api }

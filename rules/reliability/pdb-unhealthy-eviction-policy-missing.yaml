@@ -1,14 +1,13 @@
-summary: A disruption budget also protects pods that are broken
+summary: PodDisruptionBudget blocks eviction of unhealthy pods
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  A pod that is running and not ready counts against the budget, and may not be evicted as long as too few others are ready. A deployment
-  that crashes on every node therefore blocks the drain of all of them, and with it the upgrade of the cluster, until somebody deletes the
-  pods by hand.
+  By default, an unready pod cannot be evicted while too few others are ready. A crash-looping Deployment then blocks
+  node drains and cluster upgrades until you delete its pods.
 
-  `unhealthyPodEvictionPolicy: AlwaysAllow` lets pods go that serve nobody. The field is there from Kubernetes 1.27 on. Leave it out where a
-  pod that is not ready is still at work, as is a member of a database that is catching up.
+  Set `unhealthyPodEvictionPolicy: AlwaysAllow` (Kubernetes 1.27 or later). Do not set it if unready pods do useful
+  work, like a database replica that is catching up.
 links:
   - https://kubernetes.io/docs/tasks/run-application/configure-pdb/#unhealthy-pod-eviction-policy
 peers:
@@ -18,7 +17,7 @@ target: object
 kinds: [policy/PodDisruptionBudget]
 message: budget `{name}` keeps pods on their node that are not ready
 help: |
-  let pods go that serve nobody:
+  allow evicting unhealthy pods:
   spec:
     unhealthyPodEvictionPolicy: AlwaysAllow
 assert:

@@ -1,17 +1,18 @@
-summary: The replicas of a workload may all stand on one node
+summary: All replicas can be scheduled on one node
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  Three replicas on one node are one replica when the node dies. The scheduler likes to spread pods of one owner, but weighs it against much
-  else, and moves nothing once it is placed.
+  Replicas on one node fail together. The scheduler prefers to spread them, but does not guarantee it and never moves
+  running pods.
 
-  A topology spread constraint or a pod anti-affinity, required or preferred, that chooses the pods themselves satisfies the rule, where its
-  topology is one of `topology-keys`; add the label of your racks there. An anti-affinity for other namespaces does not. Asked are workloads
-  with at least `min-replicas` pods, by themselves or by the lower bound of their autoscaler.
+  Add a topology spread constraint or a required or preferred pod anti-affinity. It must select the workload's own pods
+  in their namespace, with a key from the `topology-keys` parameter. Add your rack label there if needed.
 
-  A term without a topology is case `topology`, whatever the others say. Without `replicas` and an autoscaler in the files it is only possible
-  that there will be more than one pod (case `unscaled`).
+  The rule checks workloads whose `replicas` or autoscaler minimum is at least `min-replicas`.
+
+  - `topology`: a term has no topology key.
+  - `unscaled` (low confidence): the files have neither `replicas` nor an autoscaler.
 links:
   - https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/
   - https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/#inter-pod-affinity-and-anti-affinity
@@ -50,7 +51,7 @@ cases:
   unscaled: {}
   topology:
     help: |
-      say apart in what:
+      set a topology key:
       topologyKey: kubernetes.io/hostname
 
 examples:
@@ -69,7 +70,7 @@ examples:
         # ^^^^ nothing keeps the 3 pods of `web` on different nodes
             containers: [{ name: web, image: "registry.example/web:1.4.2" }]
     - |
-      # Kept apart from others only, and from each other by something else; as many as the autoscaler says.
+      # Anti-affinity to other pods, an unlisted topology key, and a replica count from an autoscaler.
       apiVersion: apps/v1
       kind: Deployment
       metadata: { name: web }
@@ -95,7 +96,7 @@ examples:
         #            - 2 pods
         maxReplicas: 4
     - |
-      # Apart from the pods of another namespace, and from its own in nothing.
+      # Anti-affinity for another namespace, and a term without a topology key.
       apiVersion: apps.openshift.io/v1
       kind: DeploymentConfig
       metadata: { name: web, namespace: shop }
@@ -115,7 +116,7 @@ examples:
                 #   ^^^^^^^^^^^^^ this term does not say apart in what, and keeps no pods apart
             containers: [{ name: web, image: "registry.example/web:1.4.2" }]
     - |
-      # An autoscaler may stand elsewhere.
+      # An autoscaler might be defined elsewhere.
       apiVersion: apps/v1
       kind: Deployment
       metadata: { name: web }
@@ -127,7 +128,7 @@ examples:
         # ^^^^ nothing keeps the pods of `web` on different nodes, once there are more
             containers: [{ name: web, image: "registry.example/web:1.4.2" }]
     - |
-      # The API server asks for a template; this is as certain without one.
+      # The finding also applies without a pod template.
       apiVersion: apps/v1
       kind: Deployment
       metadata: { name: web }
@@ -164,7 +165,7 @@ examples:
                   - { weight: 1, podAffinityTerm: { topologyKey: kubernetes.io/hostname, labelSelector: { matchExpressions: [{ key: app, operator: Exists }] } } }
             containers: [{ name: db, image: "registry.example/db:16.4" }]
     - |
-      # One, and what is filled in later.
+      # A single replica, and a placeholder.
       apiVersion: apps/v1
       kind: Deployment
       metadata: { name: one }

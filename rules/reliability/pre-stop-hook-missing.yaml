@@ -1,16 +1,15 @@
-summary: A container ends while requests are still sent to it
+summary: Container has no `preStop` hook
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  When a pod is to go, two things begin at once: it gets SIGTERM, and the news that it is no endpoint any more makes its way to every node and
-  load balancer. A program that ends within the first second refuses the requests that are still sent to it in the next few: a handful of
-  errors with every rollout.
+  A terminating pod gets SIGTERM while nodes and load balancers are still removing its endpoint. If it exits
+  immediately, some requests fail during every rollout.
 
-  A `preStop` hook that sleeps for some seconds lets the news arrive first. From Kubernetes 1.30 on it needs no program in the image. A
-  program that waits by itself after SIGTERM needs no hook.
+  Add a `preStop` hook that sleeps for a few seconds. Since Kubernetes 1.30, this needs no binary in the image. An
+  application that delays its own shutdown needs no hook.
 
-  Asked are containers of pods that a Service of the files selects, and, where the files hold no Service of the namespace, all of them (case
+  The rule checks pods that a Service selects. If the files have no Service in the namespace, it checks all pods (case
   `service-unknown`).
 links:
   - https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#pod-termination
@@ -23,7 +22,7 @@ only: [regular]
 workloads: long-running
 unless: [known-helper]
 help: |
-  wait until no more requests are sent:
+  delay the shutdown until traffic stops:
   lifecycle:
     preStop:
       sleep: { seconds: 5 }
@@ -72,7 +71,7 @@ examples:
       spec: { selector: { app: web }, ports: [{ port: 80 }] }
       #       -------- Service `web` sends requests to it
     - |
-      # The Services of the namespace stand elsewhere.
+      # The namespace's Services are defined elsewhere.
       apiVersion: apps/v1
       kind: Deployment
       metadata: { name: api }
@@ -102,7 +101,7 @@ examples:
       metadata: { name: api }
       spec: { selector: { app: api }, ports: [{ port: 80 }] }
     - |
-      # Nobody sends requests to it.
+      # No Service selects the pod.
       apiVersion: apps/v1
       kind: Deployment
       metadata: { name: worker }

@@ -1,20 +1,20 @@
-summary: A pod has no priority class
+summary: Pod has no priority class
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  When there is no room left, the scheduler throws out pods of a lower priority for those of a higher. Pods without a class have priority 0,
-  all of them: the shop is as important as the nightly report.
+  When the cluster is full, the scheduler preempts lower-priority pods. All pods without a class have priority 0, so a
+  web shop ranks the same as a nightly report.
 
-  Give each workload a class that the cluster has; a class that does not exist makes the pods be refused. A PriorityClass of the set with
-  `globalDefault: true` is everybody's, and satisfies the rule.
+  Assign an existing class, because pods with an unknown class are rejected. A PriorityClass with `globalDefault: true`
+  in the file set also satisfies the rule.
 links:
   - https://kubernetes.io/docs/concepts/scheduling-eviction/pod-priority-preemption/
 peers:
   polaris: [priorityClassNotSet]
 
 help: |
-  name a class that the cluster has:
+  use an existing PriorityClass:
   priorityClassName: high
 
 examples:
@@ -31,7 +31,7 @@ examples:
         # ^^^^ pods of `api` have no priority class
             containers: [{ name: api, image: "registry.example/api:1.4.2" }]
     - |
-      # A class that is nobody's default.
+      # The class is not the global default.
       apiVersion: scheduling.k8s.io/v1
       kind: PriorityClass
       metadata: { name: high }

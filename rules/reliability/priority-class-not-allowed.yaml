@@ -1,17 +1,15 @@
-summary: A pod has a priority class that it may not have
+summary: Pod uses a priority class that is not allowed
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  When a node is full, the scheduler throws out pods of a lower priority to make room for one of a higher. A team that gives its pods the
-  highest class is always served first, and the others wonder where their pods have gone.
+  When a node is full, higher-priority pods preempt others. A team that picks the highest class can displace every other
+  team's pods.
 
-  The rule says nothing until `allowed` lists the classes that may be used (case `list`), unless it is asked for. Without a list, case
-  `unlisted` then names every class that somebody made, so that each is looked at once.
-
-  `system-cluster-critical` and `system-node-critical` are for what the cluster does not work without: DNS, the network, storage. Case
-  `system` names their use outside of `kube-system` (`--select priority-class-not-allowed/system`): many storage and network add-ons rightly
-  use them.
+  - `list`: the class is not in the `allowed` parameter. Nothing is reported until you set it.
+  - `unlisted` (opt-in): without that list, every custom class is reported for review.
+  - `system` (opt-in): `system-cluster-critical` or `system-node-critical` is used outside `kube-system`. This is
+    correct for many storage and network add-ons. Enable it with `--select priority-class-not-allowed/system`.
 links:
   - https://kubernetes.io/docs/concepts/scheduling-eviction/pod-priority-preemption/
 peers:
@@ -20,7 +18,7 @@ peers:
 target: pod
 params:
   allowed: []
-help: use one of the allowed classes, or add this one to the parameter `allowed`
+help: use an allowed class, or add this one to the `allowed` parameter
 cases:
   list: {}
   unlisted:
@@ -29,7 +27,7 @@ cases:
   system:
     default: opt-in
     help: |
-      use a class of your own:
+      use a custom PriorityClass:
       priorityClassName: high
 
 examples:
@@ -86,7 +84,7 @@ examples:
           priorityClassName: '${CLASS}'
           containers: [{ name: web, image: "registry.example/web:1.4.2" }]
     - |
-      # No list: of the cluster itself; of a namespace that is not known.
+      # Without a list: a system pod, and a pod in an unknown namespace.
       apiVersion: v1
       kind: Pod
       metadata: { name: dns, namespace: kube-system }

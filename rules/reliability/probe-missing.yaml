@@ -1,17 +1,16 @@
-summary: A container is asked by no probe at all
+summary: Container has no probes
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  Kubernetes knows two things about a container by itself: whether its process runs, and nothing else. Without a probe a pod counts as ready
-  the moment its process starts, and gets requests it cannot answer yet; in a rollout the old pods go away while the new ones are still
-  loading. And a process that hangs, but does not end, hangs for ever.
+  Without probes, Kubernetes knows only whether the process is running. A pod gets traffic before it can respond,
+  rollouts remove old pods too early, and a hanging process is never restarted.
 
-  A readiness probe tells when to send requests. Ask for something that works without other services, or one slow dependency takes all pods
-  out at once. A liveness probe restarts the container; add one only if hanging has been seen, and make it patient.
+  Add a readiness probe that does not depend on other services. Otherwise one slow dependency makes all pods unready.
+  Add a liveness probe only if the application is known to hang, and give it a generous threshold.
 
-  The rule speaks of containers that say they serve, by a port in their `ports` that is not just for metrics. Known helpers beside the main
-  container are passed over. Case `any`, on request, speaks of the others too.
+  The rule checks containers that declare a port other than a metrics port, and skips known helper containers. The
+  opt-in case `any` covers containers without such a port.
 links:
   - https://kubernetes.io/docs/concepts/configuration/liveness-readiness-startup-probes/
   - https://kubernetes.io/docs/tasks/configure-pod-container/configure-liveness-readiness-startup-probes/
@@ -24,7 +23,7 @@ workloads: long-running
 unless: [known-helper]
 message: container `{name}` serves a port, and no probe asks whether it answers
 help: |
-  ask for something that works without other services:
+  add a readiness probe that does not depend on other services:
   readinessProbe:
     httpGet: { path: /ready, port: http }
     periodSeconds: 5
@@ -60,7 +59,7 @@ cases:
       self: { not: *serves }
     message: no probe asks whether container `{name}` still works
     help: |
-      ask for what tells that it still works:
+      add a probe that detects a hanging process:
       livenessProbe:
         exec: { command: [/bin/healthy] }
         periodSeconds: 30
@@ -131,7 +130,7 @@ examples:
                 ports: [{ containerPort: 9000 }]
                 startupProbe: { tcpSocket: { port: 9000 } }
     - |
-      # What ends by itself is not asked.
+      # Run-once pods are skipped.
       apiVersion: batch/v1
       kind: Job
       metadata: { name: import }
@@ -180,7 +179,7 @@ examples:
           - name: pause
             image: registry.example/pause:3.10
     - |
-      # Knative asks on its own.
+      # Knative adds its own probes.
       apiVersion: serving.knative.dev/v1
       kind: Service
       metadata: { name: hello }

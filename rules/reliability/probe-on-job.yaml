@@ -1,19 +1,19 @@
-summary: A container that runs to an end has a probe
+summary: Job container has a probe
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  A job is done when its process has ended. A liveness probe kills a long computation that is busy for a moment, and the run begins again from
-  the start (case `liveness`). Whether it is ready nobody asks, unless a Service sends requests to its pods (case `readiness`).
+  A liveness probe can kill a busy computation, which then starts over (case `liveness`). A readiness probe has no use
+  unless a Service selects the Job's pods (case `readiness`).
 
-  Take the probes out, and bound the run by `activeDeadlineSeconds`.
+  Remove the probes, and limit the run time with `activeDeadlineSeconds`.
 links:
   - https://kubernetes.io/docs/concepts/workloads/controllers/job/#job-termination-and-cleanup
 
 target: container
 kinds: [batch/Job, batch/CronJob]
 only: [regular]
-help: take the probe out, and bound the run by `activeDeadlineSeconds` of the job
+help: remove the probe and set the Job's `activeDeadlineSeconds`
 cases:
   liveness: {}
   readiness: {}
@@ -57,7 +57,7 @@ examples:
       spec: { selector: { app: other }, ports: [{ port: 80 }] }
   good:
     - |
-      # A sidecar is looked after; a Service asks the workers.
+      # A sidecar with a probe, and workers behind a Service.
       apiVersion: batch/v1
       kind: Job
       metadata: { name: train }

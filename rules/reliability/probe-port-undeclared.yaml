@@ -1,13 +1,13 @@
-summary: A probe goes to a port by a name that its container does not declare
+summary: Probe refers to an undeclared port
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  A probe or a hook may name its port instead of giving the number. The name is looked up in the `ports` of its own container, and nowhere
-  else: not in the Service, not in the container beside it. A name that is not there is never found, so the pod stays unready, or is killed
-  again and again, and `kubectl describe` says something cryptic.
+  A named port in a probe or hook must be in the `ports` of the same container. Names from the Service or other
+  containers do not count. With an unknown name, the probe never succeeds.
 
-  Give the port that name, or use the name it has. A port by number need not be declared, and is not judged here.
+  Declare the port under that name, or use its existing name. Numeric ports work without a declaration and are reported
+  only by the opt-in case `numeric`.
 links:
   - https://kubernetes.io/docs/tasks/configure-pod-container/configure-liveness-readiness-startup-probes/#use-a-named-port
 peers:
@@ -94,7 +94,7 @@ examples:
             livenessProbe: { httpGet: { path: /alive, port: 8080 } }
             startupProbe: { grpc: { port: '${PORT}' } }
     - |
-      # A name that is filled in later, and an exec probe.
+      # A placeholder name, and an exec probe.
       apiVersion: v1
       kind: Pod
       metadata: { name: api }

@@ -1,19 +1,19 @@
-summary: A probe speaks HTTP to a port of HTTPS
+summary: Probe uses HTTP on an HTTPS port
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  `httpGet` speaks plain HTTP unless `scheme: HTTPS` is written. A server that waits for TLS answers `400` or hangs up: the readiness probe
-  never passes and the pod gets no requests, or the liveness probe restarts it for ever.
+  `httpGet` uses plain HTTP by default, and a TLS server returns `400` or closes the connection. The pod then never
+  becomes ready, or keeps restarting.
 
-  The rule speaks where the probe goes to a port that is named `https` or like it, or that has no name and is 443 or 8443, and where no
-  scheme is written. Write the scheme, `HTTP` too where that is what is meant. The kubelet does not check the certificate.
+  The rule reports probes without `scheme` whose port has a name like `https`, or is an unnamed 443 or 8443. Set
+  `scheme: HTTPS`, or `HTTP` if that is correct. The kubelet does not verify the certificate.
 links:
   - https://kubernetes.io/docs/tasks/configure-pod-container/configure-liveness-readiness-startup-probes/#http-probes
 
 target: container
 help: |
-  speak TLS to it:
+  probe over HTTPS:
   readinessProbe:
     httpGet:
       scheme: HTTPS
@@ -46,7 +46,7 @@ examples:
                 port: 8443
                 #     ^^^^ the startup probe of container `web` speaks HTTP to port `8443`, which waits for HTTPS
     - |
-      # A sidecar that holds the certificate; its port is named after what stands behind it.
+      # A TLS sidecar whose port is named after its backend.
       apiVersion: apps/v1
       kind: StatefulSet
       metadata: { name: db }
@@ -80,7 +80,7 @@ examples:
             livenessProbe: { httpGet: { path: /live, port: metrics } }
             startupProbe: { tcpSocket: { port: https } }
     - |
-      # The author says that it is HTTP: by the scheme, or by the port's name.
+      # The scheme or the port name shows that it is HTTP.
       apiVersion: v1
       kind: Pod
       metadata: { name: api }

@@ -1,13 +1,13 @@
-summary: A probe leaves its timing to defaults
+summary: Probe relies on default timing
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  Without its fields, a probe asks every 10 seconds from the beginning, waits one second for the answer, and acts after the third failure. One
-  second is little for a program that is collecting garbage, and whoever reads the manifest does not see how long a hung pod stays in
-  service. Some houses want the numbers written down.
+  By default, a probe starts immediately, runs every 10 seconds, times out after one second and acts after three
+  failures. One second can be too short during garbage collection. Use this rule if your organization requires explicit
+  values.
 
-  There is a case for each of the fields. `initialDelaySeconds` is not wanted beside a startup probe, which takes its place.
+  Each field has its own case. `initialDelaySeconds` is not required if there is a startup probe.
 links:
   - https://kubernetes.io/docs/tasks/configure-pod-container/configure-liveness-readiness-startup-probes/#configure-probes
 peers:
@@ -22,7 +22,7 @@ target: container
 only: [regular, sidecar]
 message: "`{key}` of container `{name}` leaves a field to its default"
 help: |
-  write the numbers down:
+  set the values explicitly:
   livenessProbe:
     initialDelaySeconds: 0
     periodSeconds: 10
@@ -81,7 +81,7 @@ examples:
             readinessProbe: { httpGet: { path: /ready, port: 8080 }, timeoutSeconds: 2, periodSeconds: 5, successThreshold: 1, failureThreshold: 3 }
           # ^^^^^^^^^^^^^^ `readinessProbe` of container `api` begins at once, by default
     - |
-      # A null is no number.
+      # Null counts as unset.
       apiVersion: v1
       kind: Pod
       metadata: { name: api }

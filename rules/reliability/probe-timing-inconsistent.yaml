@@ -1,22 +1,24 @@
-summary: The numbers of a probe do not do what they look like
+summary: Probe timing is too strict or inconsistent
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  A liveness probe restarts the container when `failureThreshold` (3) attempts in a row have failed, one every `periodSeconds` (10). With a
-  threshold of 1, a single answer that comes late, as during a garbage collection or while the node is busy, kills a container that was fine
-  (case `single-failure`). Less than ten seconds in all are as little (case `impatient`).
+  A liveness probe restarts the container after `failureThreshold` (default 3) consecutive failures, `periodSeconds`
+  (default 10) apart.
 
-  A `timeoutSeconds` above the period is legal: the next attempt simply starts later, so that the container fails more slowly than the period
-  says (case `timeout-exceeds-period`, on request). Liveness that gives up before readiness does restarts a pod which would only have been
-  taken out of its Service for a while (case `liveness-before-readiness`, advice; not beside a startup probe).
+  - `single-failure`: with a threshold of 1, one slow response kills a healthy container.
+  - `impatient`: the probe allows less than ten seconds in total.
+  - `liveness-before-readiness` (info): the container restarts before it is marked unready. This is not reported if
+    there is a startup probe.
+  - `timeout-exceeds-period` (opt-in): a long timeout delays the next attempt, so failures take longer than the period
+    suggests.
 links:
   - https://kubernetes.io/docs/tasks/configure-pod-container/configure-liveness-readiness-startup-probes/#configure-probes
 
 target: container
 only: [regular, sidecar]
 help: |
-  give the container half a minute before it is restarted:
+  allow 30 seconds of failures before a restart:
   livenessProbe:
     periodSeconds: 10
     timeoutSeconds: 5
@@ -94,7 +96,7 @@ examples:
             livenessProbe: { httpGet: { path: /livez, port: 8081 } }
             readinessProbe: { httpGet: { path: /ready, port: 8081 }, failureThreshold: 30 }
     - |
-      # Not known yet, and a probe that is none.
+      # A placeholder, and an empty probe.
       apiVersion: v1
       kind: Pod
       metadata: { name: api }

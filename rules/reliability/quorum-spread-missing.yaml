@@ -1,21 +1,19 @@
-summary: Members of a voting system may all stand on one node, or are as many as help nobody
+summary: Quorum members are not spread or have an even count
 severity: warning
 default: on
 since: 0.1.0
 formerly: [quorum-without-spread]
 docs: |
-  etcd, ZooKeeper, Consul and their like go on as long as more than half of their members do. Three members on one node are one member: when
-  the node is drained or dies, all of them are gone at once. The scheduler likes to spread pods, but promises nothing, and after a few
-  drains two of three do stand together (case `together`).
+  Systems such as etcd, ZooKeeper and Consul need a majority of their members. Run three or five, and separate them with
+  a topology spread constraint or pod anti-affinity.
 
-  The members also have to be many enough to outvote a loss. With two, either loss stops both, which makes two worse than one (case `two`).
-  With four, three must be left, as with three two: the fourth is one more machine that can fail, and bears nothing (case `even`).
+  - `together`: members can share a node, so one drain or failure can break the quorum.
+  - `two`: losing either member stops both, which is worse than having one.
+  - `even`: four members tolerate only as many failures as three.
 
-  Run three or five, and keep them apart with a topology spread constraint or a pod anti-affinity.
-
-  The systems are told by their official images; of those with members that do not vote, only the numbers of etcd, ZooKeeper and Consul are
-  judged. A cluster that is declared to have one node has nothing to spread over. Where the scheduler's own configuration spreads pods over nodes
-  (`defaultConstraints`) it is advice, since that is a wish.
+  The rule recognizes official images. It checks the count only for etcd, ZooKeeper and Consul, because other systems
+  have non-voting members. Spreading is not required in a declared single-node cluster. If the scheduler has
+  `defaultConstraints`, the severity is `info`.
 links:
   - https://etcd.io/docs/latest/faq/#why-an-odd-number-of-cluster-members
   - https://zookeeper.apache.org/doc/current/zookeeperAdmin.html#sc_designing
@@ -36,12 +34,12 @@ cases:
   two:
     help: run one member, or three
   even:
-    help: run one member less, or one more
+    help: run an odd number of members
 
 examples:
   bad:
     - |
-      # The scheduler spreads what says nothing of it, if it can.
+      # The scheduler's default constraints spread pods if possible.
       apiVersion: kubescheduler.config.k8s.io/v1
       kind: KubeSchedulerConfiguration
       profiles:
@@ -137,7 +135,7 @@ examples:
               - { maxSkew: 1, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: DoNotSchedule, labelSelector: { matchLabels: { app: zk } } }
             containers: [{ name: zk, image: "zookeeper:3.9.3" }]
     - |
-      # One member; clients and routers, which have no vote; a system without votes; a number that is not known.
+      # One member, non-voting clients and routers, a system without a quorum, and an unknown count.
       apiVersion: apps/v1
       kind: StatefulSet
       metadata: { name: etcd }

@@ -1,19 +1,17 @@
-summary: A container that serves a Service has no readiness probe
+summary: Container behind a Service has no readiness probe
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  Without a readiness probe a container counts as ready the moment its process exists. A rolling update then sends requests
-  to pods that are still loading, and a broken release replaces every good pod before anybody notices.
+  Without a readiness probe, a container is ready as soon as its process starts. A rollout then sends traffic to pods
+  that are still loading, and a broken release replaces every healthy pod.
 
-  Asked are containers of long-running workloads to which a Service of the set sends requests: that declare the port it
-  sends them to, by name or number, or that are alone in their pod. Ports that are named for metrics do not count, nor do
-  Services that publish pods before they are ready, nor sidecars that are known to be helpers, nor exporters; and a
-  container with a startup probe is not ready before that succeeds.
+  The rule checks long-running containers that declare a Service's target port or are alone in their pod. It skips
+  metrics ports, exporters, known helpers, containers with a startup probe, and Services that publish unready pods. With
+  `strict: true`, it checks every regular container.
 
-  On request: a pod without a controller (case `bare-pod`), and a workload of a namespace whose Services stand elsewhere, so that
-  nobody knows who sends requests to it (`service-unknown`). With `strict: true` every regular container without a readiness
-  probe is named, whether a Service is in sight or not.
+  - `bare-pod` (opt-in): the pod has no controller.
+  - `service-unknown` (opt-in): the namespace's Services are not in the checked files.
 links:
   - https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#container-probes
   - https://kubernetes.io/docs/tasks/configure-pod-container/configure-liveness-readiness-startup-probes/
@@ -33,7 +31,7 @@ unless: [helm-test, hook, known-helper]
 params:
   strict: false
 help: |
-  add a probe that answers only when the container can serve:
+  add a probe that succeeds only when the container can serve:
   readinessProbe:
     httpGet:
       path: /ready
@@ -99,7 +97,7 @@ examples:
           - port: 5432
             #     ---- requests go to this port of it
     - |
-      # Nobody declares the port, but only one container is there.
+      # The port is undeclared, but the pod has only one container.
       apiVersion: apps/v1
       kind: DaemonSet
       metadata: {name: web}
@@ -139,7 +137,7 @@ examples:
       spec: {selector: {app: web}, ports: [{port: 8080}]}
       #                                           ---- requests go to this port of it
     - |
-      # No Service of the namespace is in sight.
+      # The files have no Service in the namespace.
       apiVersion: apps/v1
       kind: Deployment
       metadata: {name: api}
@@ -188,7 +186,7 @@ examples:
       metadata: {name: api}
       spec: {selector: {app: api}, ports: [{port: 80, targetPort: http}]}
     - |
-      # No Service: a worker. No traffic: metrics. Another namespace: another app. Before it is ready: as asked for.
+      # A worker without a Service, a metrics port, another namespace, and a Service that publishes unready pods.
       apiVersion: apps/v1
       kind: Deployment
       metadata: {name: worker, namespace: shop}
@@ -220,7 +218,7 @@ examples:
       metadata: {name: nothing, namespace: shop}
       spec: {ports: [{port: 80, targetPort: http}]}
     - |
-      # A helper is no app, a job no server; the port is the proxy's.
+      # A helper, a Job, and a port that belongs to the proxy.
       apiVersion: v1
       kind: Service
       metadata: {name: web}

@@ -1,15 +1,16 @@
-summary: A Deployment is away when one pod is
+summary: Deployment has too few replicas
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  A Deployment with one replica (or without `replicas`, which is the same) is gone for as long as it takes to start another one: when its
-  node is drained, when the pod is evicted, when it crashes. With two, nobody notices.
+  A Deployment with one replica (the default) is down during every node drain, eviction or crash. The `min` parameter
+  sets the required count.
 
-  `min` says how many there are to be. Asked are Deployments that a Service of the files selects; case `unserved`, on request, has the others,
-  and case `stateful-set` StatefulSets, whose program has to know how to be several.
-  Those that an autoscaler scales are another rule's (`hpa-min-replicas-too-low`), those scaled to nothing, too (`replicas-zero`). A
-  Deployment that mounts a volume which one node has at a time cannot have two, and is passed over.
+  The rule checks Deployments that a Service selects. The opt-in case `unserved` covers the others. The opt-in case
+  `stateful-set` covers StatefulSets, whose application must support replication.
+
+  Deployments with a single-node volume are skipped. `hpa-min-replicas-too-low` covers autoscaled workloads, and
+  `replicas-zero` covers those with no replicas.
 links:
   - https://kubernetes.io/docs/concepts/workloads/pods/disruptions/
 peers:
@@ -26,7 +27,7 @@ cases:
   unserved: { default: opt-in }
   stateful-set: { default: opt-in }
 help: |
-  run two:
+  run at least two replicas:
   spec:
     replicas: 2
 
@@ -74,7 +75,7 @@ examples:
           spec: { containers: [{ name: cache, image: "registry.example/cache:1.4.2" }] }
   good:
     - |
-      # Two; none; as many as an autoscaler says; one that has a disk.
+      # Two replicas, zero replicas, an autoscaler, and a single-node volume.
       apiVersion: apps/v1
       kind: Deployment
       metadata: { name: api }
@@ -140,7 +141,7 @@ examples:
       metadata: { name: off }
       spec: { selector: { app: off }, ports: [{ port: 80 }] }
     - |
-      # KEDA says how many there are, or a variable, or the nodes.
+      # The count comes from KEDA, a variable, or the number of nodes.
       apiVersion: apps/v1
       kind: Deployment
       metadata: { name: worker }

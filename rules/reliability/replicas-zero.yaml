@@ -1,11 +1,13 @@
-summary: A workload is scaled to nothing
+summary: Workload is scaled to zero
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  `replicas: 0` means that nothing runs: the Service has no endpoints, and whoever calls it is refused. It is often written for a night of
-  maintenance and then forgotten (case `workload`). A HorizontalPodAutoscaler may go down to 0 only where a metric from outside can bring it
-  back up: what does not run uses no CPU, and never will (case `autoscaler`).
+  With `replicas: 0`, no pods run and the Service refuses connections. This is often set for maintenance and then
+  forgotten (case `workload`).
+
+  A HorizontalPodAutoscaler can scale up from 0 only with an external metric, because there are no pods to measure (case
+  `autoscaler`).
 links:
   - https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#replicas
   - https://kubernetes.io/docs/tasks/run-application/horizontal-pod-autoscale/
@@ -15,7 +17,7 @@ peers:
 target: object
 message: nothing of `{name}` runs
 help: |
-  let it run, or delete it:
+  scale the workload up, or delete it:
   spec:
     replicas: 1
 cases:
@@ -83,7 +85,7 @@ examples:
           metadata: { labels: { app: later } }
           spec: { containers: [{ name: later, image: "registry.example/later:1.4.2" }] }
     - |
-      # A queue brings it back.
+      # A queue metric scales it up again.
       apiVersion: autoscaling/v2
       kind: HorizontalPodAutoscaler
       metadata: { name: worker }

@@ -1,13 +1,13 @@
-summary: No old revision is kept, so a bad rollout cannot be undone
+summary: Workload keeps no revisions to roll back to
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  `revisionHistoryLimit: 0` throws away the old ReplicaSets or revisions as soon as a rollout is over. `kubectl rollout undo`, the first thing
-  to try at three in the morning, then answers that there is no history, and whoever is on call has to find the old image by hand.
+  `revisionHistoryLimit: 0` deletes old revisions as soon as a rollout completes. `kubectl rollout undo` then fails, and
+  you must find the previous image during the incident.
 
-  Keep a few: they cost an object each and no pod. Without the field it is ten. Where Git is the only way back, two are still enough for the
-  time until the revert is through.
+  Keep a few revisions. Each costs one object and no pods, and the default is ten. Even with GitOps, two revisions let
+  you roll back while the revert is in review.
 links:
   - https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#rolling-back-a-deployment
   - https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#clean-up-policy
@@ -16,7 +16,7 @@ target: object
 kinds: [apps/Deployment, apps/StatefulSet, apps/DaemonSet, argoproj.io/Rollout, apps.openshift.io/DeploymentConfig]
 message: no old revision of `{name}` is kept, so a rollout cannot be undone
 help: |
-  keep a few:
+  keep a few revisions:
   spec:
     revisionHistoryLimit: 3
 assert:
@@ -42,7 +42,7 @@ examples:
               - name: api
                 image: registry.example/api:1.4.2
     - |
-      # What Argo Rollouts and OpenShift roll out is undone by the old revisions, too.
+      # Argo Rollouts and OpenShift also need old revisions to roll back.
       apiVersion: argoproj.io/v1alpha1
       kind: Rollout
       metadata: { name: shop }
@@ -70,7 +70,7 @@ examples:
               - name: db
                 image: registry.example/db:16.4
     - |
-      # Ten are kept without the field; a custom resource means something of its own by it.
+      # The default is ten. In another custom resource, the field has a different meaning.
       apiVersion: apps/v1
       kind: DaemonSet
       metadata: { name: agent }

@@ -1,23 +1,23 @@
-summary: The name of a Service makes a variable that the program beside it takes for its own
+summary: Service link variable conflicts with an application setting
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  For every Service of its namespace a pod gets variables, as in the days of Docker's links: Service `n8n` becomes `N8N_PORT=tcp://10.0.0.1:80`
-  and a handful of others. Some programs read a variable of just that name as the number of the port to listen on, or refuse to start with
-  it. It works at first, when the Service is created after the pod, and fails with the next restart.
+  Kubernetes injects variables for every Service in the namespace. A Service named `n8n` sets
+  `N8N_PORT=tcp://10.0.0.1:80`. Some applications expect a port number in that variable and fail to start. If the pod
+  was created before the Service, this happens only at its next restart.
 
-  Nobody needs these variables where there is DNS: set `enableServiceLinks: false`. To set the variable in the container works, too, and so
-  does another name of the Service.
+  Set `enableServiceLinks: false`, because DNS makes these variables unnecessary. You can also set the variable
+  explicitly or rename the Service.
 
-  The programs are told by their images. A headless Service has no variables.
+  The rule recognizes applications by their image. Headless Services create no variables.
 links:
   - https://kubernetes.io/docs/concepts/services-networking/service/#environment-variables
   - https://kubernetes.io/docs/tutorials/services/connect-applications-service/#accessing-the-service
 
 target: pod
 help: |
-  do without the variables:
+  disable service links:
   enableServiceLinks: false
 
 examples:
@@ -42,7 +42,7 @@ examples:
                 image: docker.n8n.io/n8nio/n8n:1.100.1
                 #      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ Service `n8n` puts its address into variable `N8N_PORT`, and container `n8n` does not start with an address for a port
     - |
-      # The Service of somebody else in the namespace, and the registry of the cluster.
+      # Another application's Service in the namespace, and the cluster's registry.
       apiVersion: v1
       kind: Service
       metadata: { name: registry-auth, namespace: images }
@@ -79,7 +79,7 @@ examples:
             enableServiceLinks: false
             containers: [{ name: n8n, image: "docker.n8n.io/n8nio/n8n:1.100.1" }]
     - |
-      # The container says what the port is; a Service without an address; one of another namespace or name.
+      # An explicit variable, a headless Service, and Services with another namespace or name.
       apiVersion: v1
       kind: Service
       metadata: { name: paperless, namespace: docs }

@@ -1,15 +1,14 @@
-summary: A long delay stands in for a startup probe
+summary: Long initial delay is used instead of a startup probe
 severity: info
 default: opt-in
 since: 0.1.0
 formerly: [liveness-delay-instead-of-startup-probe]
 docs: |
-  `initialDelaySeconds` of a liveness probe is a guess at the slowest start there will ever be. Too short, it kills a pod in the middle of a
-  slow start, again and again, on the day after a disaster when everything starts slowly. Too long, a pod that hangs after a fast start is not
-  noticed for minutes.
+  A liveness probe's `initialDelaySeconds` is a guess at the slowest startup. If it is too short, slow starts end in a
+  restart loop. If it is too long, an early hang goes unnoticed for minutes.
 
-  A startup probe asks from the beginning, waits as long as its budget allows (`failureThreshold` times `periodSeconds`), and hands over to
-  the liveness probe as soon as the program is up. The rule speaks from a delay of one minute on.
+  A startup probe waits up to `failureThreshold` times `periodSeconds`, and hands over to the liveness probe as soon as
+  it succeeds. The rule reports delays of one minute or more.
 links:
   - https://kubernetes.io/docs/concepts/configuration/liveness-readiness-startup-probes/#startup-probe
 
@@ -19,7 +18,7 @@ when:
   self: { not: { required: [startupProbe] } }
 message: "container `{name}` is not looked after for {value} seconds, however fast it starts"
 help: |
-  let a startup probe wait, up to the slowest start:
+  use a startup probe that allows for the slowest start:
   startupProbe:
     httpGet: { path: /alive, port: 8080 }
     periodSeconds: 5

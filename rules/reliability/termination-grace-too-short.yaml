@@ -1,14 +1,16 @@
-summary: A pod is killed before it could shut down
+summary: Termination grace period is too short
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  When a pod is to go, the kubelet runs its `preStop` hook, sends SIGTERM, and kills what is left after `terminationGracePeriodSeconds` (30
-  without the field). The hook's time counts. One that sleeps as long as the grace period leaves nothing: the process is killed in the
-  middle of its requests, at every rollout (case `hook`). A grace period of 0 kills at once, without SIGTERM, and for a StatefulSet without
-  any certainty that the process is gone before the next one starts (case `zero`).
+  To stop a pod, the kubelet runs the `preStop` hook and sends SIGTERM. It kills the pod after
+  `terminationGracePeriodSeconds` (default 30), which includes the hook. Allow enough time for the hook plus the longest
+  request.
 
-  Make the period longer than the hook and the longest request together. A pod whose only program is `pause` has nothing to finish.
+  - `hook`: the hook sleeps for the whole period, so every rollout aborts active requests.
+  - `zero`: the pod is killed immediately. A StatefulSet might start its replacement while the old process still runs.
+
+  Pods that run only `pause` are skipped.
 links:
   - https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#pod-termination
   - https://kubernetes.io/docs/concepts/containers/container-lifecycle-hooks/
@@ -90,10 +92,10 @@ examples:
                 lifecycle: { preStop: { sleep: { seconds: 15 } } }
               - name: proxy
                 image: registry.example/proxy:1.4.2
-                # Not known how long this takes.
+                # The hook's duration is unknown.
                 lifecycle: { preStop: { exec: { command: [sh, -c, 'while nginx -t; do sleep 60; done'] } } }
     - |
-      # Nothing to finish; and a job's pods, which nobody waits for.
+      # A pod with nothing to finish, and a Job.
       apiVersion: apps/v1
       kind: Deployment
       metadata: { name: room }

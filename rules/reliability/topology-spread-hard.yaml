@@ -1,13 +1,13 @@
-summary: A topology spread constraint leaves a pod pending rather than put it where it does not fit
+summary: Topology spread constraint can leave pods Pending
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  With `whenUnsatisfiable: DoNotSchedule` a pod is not placed at all where the spread would become uneven. In the middle of an outage of a
-  zone, or in a small cluster, the pods that are needed most stay pending.
+  With `whenUnsatisfiable: DoNotSchedule`, a pod is not scheduled if it would make the spread uneven. During a zone
+  outage or in a small cluster, replacement pods stay Pending.
 
-  `ScheduleAnyway` prefers the even spread, and takes another place when there is none. Members of a voting system are better pending than
-  together: ignore the rule there.
+  `ScheduleAnyway` prefers an even spread but does not require it. Quorum members should keep the hard constraint, so
+  suppress the finding for them.
 links:
   - https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/
 peers:
@@ -16,7 +16,7 @@ peers:
 target: pod
 message: pods of `{name}` stay pending when they cannot be spread
 help: |
-  prefer the spread:
+  make the spread a preference:
   topologySpreadConstraints:
     - whenUnsatisfiable: ScheduleAnyway
 assert:

@@ -1,17 +1,14 @@
-summary: A topology spread constraint does not count the pods that it is to spread
+summary: Topology spread constraint does not select its own pods
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  A topology spread constraint counts, node by node or zone by zone, the pods that its `labelSelector` chooses, and puts the next pod where
-  there are fewest. Without a selector it counts nothing (case `selector-missing`). With one that does not choose the very pods of this
-  template, as after a copy from another workload or a renamed label, it counts somebody else's (case `selector-mismatched`). Both are
-  accepted, and all replicas may land on one node.
+  A topology spread constraint balances the pods that its `labelSelector` matches. Without a selector, it counts no pods
+  (case `selector-missing`). With a copied or outdated selector, it counts the wrong pods (case `selector-mismatched`).
+  Both are accepted, and all replicas can end up on one node.
 
-  Copy the labels of the pod's own template that are the same for all its replicas.
-
-  Labels that a controller adds (`pod-template-hash` and the like) are not in the template and are not asked about. What the API server
-  refuses, such as a `maxSkew` of 0, is another rule's.
+  Select the labels of the workload's own pod template. Labels that controllers add, such as `pod-template-hash`, are
+  ignored. Values that the API server rejects, such as `maxSkew: 0`, are opt-in cases here.
 links:
   - https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/
 peers:
@@ -19,7 +16,7 @@ peers:
 
 target: pod
 help: |
-  let it count the pods of this template:
+  select the labels of this pod template:
   topologySpreadConstraints:
     - maxSkew: 1
       topologyKey: kubernetes.io/hostname
@@ -58,7 +55,7 @@ examples:
                   matchLabels: { app: api }
             containers: [{ name: web, image: "registry.example/web:1.4.2" }]
     - |
-      # Of pods without labels; and by an expression that leaves out the own pods.
+      # Pods without labels, and an expression that excludes the workload's pods.
       apiVersion: apps/v1
       kind: StatefulSet
       metadata: { name: db }
@@ -74,7 +71,7 @@ examples:
               #                                                                                      ^^^^^^^^^^^^^ constraint of `db` does not count the pods of `db` themselves, and does not spread them
             containers: [{ name: db, image: "registry.example/db:16.4" }]
     - |
-      # The API server refuses these.
+      # The API server rejects these.
       apiVersion: v1
       kind: Pod
       metadata: { name: web, labels: { app: web } }

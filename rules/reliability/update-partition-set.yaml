@@ -1,20 +1,20 @@
-summary: An update of a StatefulSet stops before it has reached all pods
+summary: StatefulSet partition holds back updates
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  With `partition: N` only the pods numbered N and above get a new pod template. It is meant for a canary, and lowered step by step. From the
-  number of replicas on, no pod is above it: the update is applied without an error, and never happens. Forgotten security fixes look like
-  this.
+  With `partition: N`, only pods with an index of N or higher are updated. If N is at least the replica count, changes
+  apply without error but reach no pod. This includes security fixes.
 
-  Take the field out when the canary is over. A partition below the number of replicas is told as advice (case `canary`).
+  Remove the field when the canary rollout is done. A partition below the replica count has severity `info` (case
+  `canary`).
 links:
   - https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#partitions
 
 target: object
 kinds: [apps/StatefulSet]
 help: |
-  let the update reach all pods:
+  update all pods:
   spec:
     updateStrategy:
       rollingUpdate: { partition: 0 }
@@ -75,7 +75,7 @@ examples:
         replicas: '${REPLICAS}'
         updateStrategy: { rollingUpdate: { partition: 3 } }
     - |
-      # Scaled away, and of another strategy, which ignores the field.
+      # Zero replicas, and a strategy that ignores the field.
       apiVersion: apps/v1
       kind: StatefulSet
       metadata: { name: db }

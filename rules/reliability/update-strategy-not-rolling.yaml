@@ -1,15 +1,16 @@
-summary: The pods of a workload are replaced all at once, or only by hand
+summary: Workload does not use rolling updates
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  A rolling update starts new pods before it ends the old ones, and stops when a new one does not become ready. `Recreate` ends them all
-  first: whoever calls in between is refused, and where the new version does not start, nobody is served at all (case `recreate`). So does
-  `maxUnavailable: 100%` (case `all-unavailable`). With `OnDelete`, a StatefulSet or DaemonSet keeps the old pods until somebody deletes each
-  of them, which is easily forgotten (case `on-delete`).
+  A rolling update replaces pods gradually and stops if a new pod does not become ready.
 
-  A Deployment that mounts a volume which one node has at a time needs `Recreate`, and is passed over. With `behind-service-only: true` only
-  workloads that a Service of the files selects are asked.
+  - `recreate`: `Recreate` stops all pods first. This causes downtime, which continues if the new version fails.
+  - `all-unavailable`: `maxUnavailable: 100%` has the same effect.
+  - `on-delete`: with `OnDelete`, old pods keep running until you delete each one.
+
+  Deployments with a single-node volume need `Recreate` and are skipped. Set `behind-service-only: true` to check only
+  workloads that a Service selects.
 links:
   - https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#strategy
   - https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#update-strategies
@@ -23,7 +24,7 @@ kinds: [apps/Deployment, extensions/Deployment, apps.openshift.io/DeploymentConf
 params:
   behind-service-only: false
 help: |
-  replace them one by one:
+  replace the pods one at a time:
   spec:
     strategy: { type: RollingUpdate } # `updateStrategy` in a StatefulSet or DaemonSet
 cases:
@@ -75,7 +76,7 @@ examples:
         spec: { clusterIP: None, selector: { app: db }, ports: [{ port: 5432 }] }
   good:
     - |
-      # Rolling, by default, too; a volume of one node, and one of many.
+      # Explicit and default rolling updates, a single-node volume, and a shared volume.
       apiVersion: apps/v1
       kind: Deployment
       metadata: { name: api }

@@ -1,19 +1,19 @@
-summary: A pod asks for a node label that no node has
+summary: Well-known node label is misspelled
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  Labels that Kubernetes gives to nodes are just words in a manifest. One that is misspelled is accepted: a node selector with it matches no node,
-  and the pod stays Pending for ever; a spread over it is no spread, and with `DoNotSchedule` the pod stays Pending too.
+  The API server accepts a misspelled node label, but no node matches it. In a node selector, the pod stays Pending. In
+  a spread constraint, pods are not spread, or stay Pending with `DoNotSchedule`.
 
-  The rule knows the labels of kubernetes.io and speaks of a key that is none of them and at most two letters away from one, or that has the name
-  of one under the prefix of another (`topology.kubernetes.io/hostname`).
+  The rule reports unknown keys within two letters of a `kubernetes.io` label. It also reports known names with the
+  wrong prefix, such as `topology.kubernetes.io/hostname`.
 links:
   - https://kubernetes.io/docs/reference/labels-annotations-taints/
 
 target: pod
 help: |
-  write the label that the nodes have:
+  correct the label:
   nodeSelector:
     topology.kubernetes.io/zone: eu-central-1a
 
@@ -55,7 +55,7 @@ examples:
               - name: web
                 image: registry.example/web:1.4.2
     - |
-      # The name is right, and stands behind the prefix of another label.
+      # The name is right, but the prefix belongs to another label.
       apiVersion: batch/v1
       kind: CronJob
       metadata: { name: render }

@@ -1,14 +1,13 @@
-summary: A container has no CPU limit
+summary: Container has no CPU limit
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  Whether containers have CPU limits is a policy, not a truth. Without one, a container uses what its neighbours leave over, and under
-  pressure gets its share by its request. With one, it is held back even on an idle node, and answers late. Clusters that many teams share,
-  or that are billed by the limit, want them all the same.
+  CPU limits are a policy choice. Without a limit, a container uses spare CPU and gets its requested share under load.
+  With a limit, it is throttled even on an idle node.
 
-  Select this rule where that is your policy. A LimitRange of the same namespace that gives containers a default, or a limit for the pod as
-  a whole, is as good.
+  Enable this rule if you require limits, for example for multi-tenancy or billing. A LimitRange default in the
+  namespace or a pod-level limit also satisfies it.
 links:
   - https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
   - https://kubernetes.io/docs/tasks/administer-cluster/manage-resources/cpu-default-namespace/
@@ -35,7 +34,7 @@ when:
       properties: { resources: { required: [limits], properties: { limits: { required: [cpu] } } } }
 message: container `{name}` has no CPU limit
 help: |
-  set the limit to the most the container may take:
+  set a CPU limit:
   resources:
     limits:
       cpu: 500m
@@ -110,7 +109,7 @@ examples:
           - name: app
             image: registry.example/app:1.4.2
     - |
-      # The greatest limit is also the default.
+      # The maximum is also the default limit.
       apiVersion: v1
       kind: LimitRange
       metadata: { name: bounds }

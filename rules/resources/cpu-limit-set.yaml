@@ -1,12 +1,12 @@
-summary: A container is slowed down although its node is idle
+summary: CPU limit throttles the container
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  A CPU limit is enforced in slices of a tenth of a second: a container that has used its share waits for the next one, however idle its node is. Requests share out a busy node fairly
-  without that. Some houses want limits all the same, where many tenants share nodes: for those there is `cpu-limit-missing`, which asks for the opposite.
+  A CPU limit is enforced every 100 ms. A container that has used its quota must wait, even on an idle node. Requests
+  alone already share a busy node fairly. If your organization requires limits, use `cpu-limit-missing` instead.
 
-  A limit that equals the request is let pass: it makes a Guaranteed pod, and gives whole cores to the static CPU manager.
+  A limit that equals the request is accepted. The Guaranteed QoS class and the static CPU manager need it.
 links:
   - https://kubernetes.io/docs/tasks/administer-cluster/cpu-management-policies/
   - https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
@@ -16,7 +16,7 @@ peers:
 target: container
 params:
   allow-guaranteed: true
-help: take the CPU limit out, and keep the request
+help: remove the CPU limit and keep the request
 
 examples:
   bad:
@@ -54,7 +54,7 @@ examples:
             image: registry.example/web:1.0.0
             resources: { requests: { cpu: 100m, memory: 128Mi }, limits: { memory: 128Mi } }
     - |
-      # As much as it requests: written differently, or implied by the limit.
+      # The request equals the limit, in another notation or by default.
       apiVersion: v1
       kind: Pod
       metadata: { name: web }

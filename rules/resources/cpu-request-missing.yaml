@@ -1,14 +1,13 @@
-summary: A container reserves no CPU
+summary: Container has no CPU request
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  The CPU request decides who gets time when a node is busy: each container in proportion to what it asked for. One that asked for nothing
-  gets next to nothing, typically during the incident, when everybody is busy at once. The scheduler cannot spread such pods either, and an
-  autoscaler that goes by CPU utilisation has no number to divide by.
+  A busy node shares CPU in proportion to requests, so a container without one gets almost none. The scheduler also
+  cannot balance such pods, and autoscalers cannot compute their utilization.
 
-  Request what the container uses on an ordinary day. A limit alone is enough, because the API server takes it for the request too; so is a
-  LimitRange of the same namespace, or a request for the pod as a whole. Of a Job or a bare pod that runs once it is advice.
+  Request the container's typical usage. A limit also satisfies the rule, because the request defaults to it. So does a
+  LimitRange in the namespace or a pod-level request. For Jobs and run-once pods, the severity is `info`.
 links:
   - https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
   - https://kubernetes.io/docs/tasks/configure-pod-container/assign-cpu-resource/
@@ -42,7 +41,7 @@ when:
               properties: { limits: { required: [cpu] } }
 message: container `{name}` requests no CPU
 help: |
-  request what the container uses on an ordinary day:
+  request the container's typical usage:
   resources:
     requests:
       cpu: 100m
@@ -127,7 +126,7 @@ examples:
             resources: { limits: { cpu: 1 } }
           # ^^^^^^^^^ info: container `implied` requests all the CPU it may use, because only the limit is written
     - |
-      # Somebody starts it by hand, on one node.
+      # A pod that is started manually on one node.
       apiVersion: v1
       kind: Pod
       metadata: { name: wipe }

@@ -1,13 +1,13 @@
-summary: A container may fill the disk of its node
+summary: Container has no ephemeral storage limit
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  Logs, what a container writes to its own file system, and `emptyDir` volumes share the disk of the node. One container that writes without end brings the node under disk pressure, and the
-  kubelet evicts others.
+  Logs, writable container layers and `emptyDir` volumes share the node's disk. One container can fill it and get other
+  pods evicted.
 
-  Set a limit, which is also the request, so that the scheduler knows. A container that cannot write, because its root is read-only and it mounts no `emptyDir` on disk, is not asked about, nor is one
-  that a LimitRange of its namespace gives a limit.
+  Set a limit, which also serves as the request. The rule skips containers with a LimitRange default, and those with a
+  read-only root and no disk-backed `emptyDir`.
 links:
   - https://kubernetes.io/docs/concepts/storage/ephemeral-storage/
 peers:
@@ -16,7 +16,7 @@ peers:
 target: container
 only: [regular, sidecar, init]
 help: |
-  say how much it may write:
+  limit the ephemeral storage:
   resources:
     requests:
       ephemeral-storage: 1Gi
@@ -72,7 +72,7 @@ examples:
             volumeMounts: [{ name: memory, mountPath: /tmp }]
         volumes: [{ name: memory, emptyDir: { medium: Memory } }]
     - |
-      # The namespace gives it one.
+      # A LimitRange sets a default.
       apiVersion: v1
       kind: LimitRange
       metadata: { name: defaults, namespace: shop }

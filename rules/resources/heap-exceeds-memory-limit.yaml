@@ -1,17 +1,18 @@
-summary: A program is told to use more memory than its container may have
+summary: Heap size does not fit in the memory limit
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  A heap as large as the memory limit leaves nothing for what is not heap: threads, code, buffers, the garbage collector. The kernel kills the container when it
-  gets there, without a heap dump and without a line in the log, often at the same hour every day.
+  A process needs memory beyond its heap for threads, code, buffers and garbage collection. If the heap fills the limit,
+  the kernel kills the container without a heap dump or log message.
 
-  Keep a heap at 50 to 75 % of the limit, or let Java find out with `-XX:MaxRAMPercentage=75`. A heap above 85 % is a warning (case `tight`); above 75 % for
-  Elasticsearch and Kafka, which live from the page cache, that counts too.
+  Set the heap to 50–75% of the limit. For Java, use `-XX:MaxRAMPercentage=75`.
 
-  Read are the flags of Java (`-Xmx`, in arguments and the usual variables), Node.js (`--max-old-space-size`), Go (`GOMEMLIMIT`, which may equal the limit), and the
-  buffers of PostgreSQL, MySQL, Redis and memcached. Of flags that repeat, the last counts. Java also does not start when it begins with more heap than it
-  may have (case `inverted`).
+  The rule reads Java's `-Xmx`, Node.js's `--max-old-space-size`, and the buffer sizes of PostgreSQL, MySQL, Redis and
+  memcached. It also reads `GOMEMLIMIT`, which can equal the limit. If a flag repeats, the last value applies.
+
+  - `tight` (warning): the heap exceeds 85%, or 75% for Elasticsearch and Kafka, which rely on the page cache.
+  - `inverted`: Java does not start if its initial heap exceeds the maximum.
 links:
   - https://www.elastic.co/docs/deploy-manage/deploy/self-managed/important-settings-configuration
   - https://docs.oracle.com/en/java/javase/21/docs/specs/man/java.html
@@ -20,7 +21,7 @@ links:
 
 target: container
 help: |
-  raise the limit, or lower what the program uses to 75 % of it:
+  raise the limit, or lower the heap to 75% of it:
   env:
     - name: JAVA_TOOL_OPTIONS
       value: -XX:MaxRAMPercentage=75
@@ -112,7 +113,7 @@ examples:
             env: [{ name: JAVA_OPTS, value: -Xmx4g -Xmx512m }]
             resources: { limits: { memory: 1Gi } }
     - |
-      # No limit, no number, and a Go program that may use all it has.
+      # No limit, an unknown size, and `GOMEMLIMIT` equal to the limit.
       apiVersion: v1
       kind: Pod
       metadata: { name: web }

@@ -1,12 +1,15 @@
-summary: A namespace gives containers no defaults
+summary: Namespace has no default requests and limits
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  A LimitRange gives requests and limits to containers that say nothing of them, so that a forgotten line does not become a container that takes all its node has.
+  A LimitRange sets default requests and limits, so a container that omits them cannot use up its node.
 
-  Make one for each namespace (case `missing`), with `default` and `defaultRequest` of CPU and memory (case `incomplete`). Asked about are the Namespaces in the files, except those of Kubernetes itself; with
-  `namespaces: used`, also those that only workloads name. With `strict: true`, it has to have `min` and `max`, too.
+  Create one in each namespace (case `missing`), with `default` and `defaultRequest` for CPU and memory (case
+  `incomplete`). With `strict: true`, it also needs `min` and `max`.
+
+  The rule checks the Namespaces in the files, except system namespaces. Set `namespaces: used` to include those that
+  workloads only refer to.
 links:
   - https://kubernetes.io/docs/concepts/policy/limit-range/
 peers:
@@ -18,7 +21,7 @@ params:
   namespaces: declared
   strict: false
 help: |
-  give containers defaults:
+  set container defaults in a LimitRange:
   apiVersion: v1
   kind: LimitRange
   metadata: { name: defaults }
@@ -78,7 +81,7 @@ examples:
       metadata: { name: defaults, namespace: shop }
       spec: { limits: [{ type: Container, default: { cpu: "1", memory: 256Mi }, defaultRequest: { cpu: 100m, memory: 128Mi } }] }
     - |
-      # Kubernetes' own, one for volumes alone, and a namespace that is only named.
+      # A system namespace, a LimitRange for volumes only, and a namespace that is only referred to.
       apiVersion: v1
       kind: Namespace
       metadata: { name: kube-system }

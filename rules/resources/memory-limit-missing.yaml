@@ -1,18 +1,17 @@
-summary: A container may use all the memory of its node
+summary: Container has no memory limit
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  Memory cannot be taken back from a program. Without a limit, one leaking container takes all that its node has, and the kernel then kills
-  something there: often a neighbour that did nothing wrong. With a limit it kills the one that leaks, and `kubectl describe` says
-  `OOMKilled`.
+  A container without a limit can use all memory of its node. The kernel then kills processes there, often in other
+  pods. With a limit, only the leaking container is killed (`OOMKilled`).
 
-  Set the limit to what the container needs at its peak. Where it equals the request, the pod is also among the last to be evicted when the
-  node runs short.
+  Set the limit above the container's peak usage. If it equals the request, the pod is among the last to be evicted.
 
-  A LimitRange of the same namespace that gives containers a default, or a limit for the pod as a whole, is as good. Init containers are not
-  judged, nor hooks and tests of a chart, which run for a moment. Of a Job or a bare pod that runs once it is advice; so it is in `kube-system`, where
-  upstream leaves limits out, so that the node is not left without its network.
+  - A LimitRange default in the namespace or a pod-level limit also satisfies the rule.
+  - Init containers and chart hooks and tests are skipped.
+  - Jobs and run-once pods have severity `info`.
+  - Pods in `kube-system` have severity `info`, because upstream omits limits to keep node networking running.
 links:
   - https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
   - https://kubernetes.io/docs/tasks/administer-cluster/manage-resources/memory-default-namespace/
@@ -40,7 +39,7 @@ when:
       properties: { resources: { required: [limits], properties: { limits: { required: [memory] } } } }
 message: container `{name}` has no memory limit
 help: |
-  set the limit to what the container needs at its peak:
+  set a limit above the container's peak usage:
   resources:
     limits:
       memory: 512Mi
@@ -130,7 +129,7 @@ examples:
               # ^^^^ info: container `kube-proxy` has no memory limit
                 image: registry.example/kube-proxy:v1.34.2
     - |
-      # A default for another namespace is none.
+      # A default in another namespace does not apply.
       apiVersion: v1
       kind: LimitRange
       metadata: { name: defaults, namespace: shop }
@@ -148,7 +147,7 @@ examples:
           # ^^^^ container `app` has no memory limit
             image: registry.example/app:1.4.2
     - |
-      # Somebody starts it by hand, on one node.
+      # A pod that is started manually on one node.
       apiVersion: v1
       kind: Pod
       metadata: { name: wipe }
@@ -180,7 +179,7 @@ examples:
             image: registry.example/later:1.4.2
             resources: { limits: { memory: '${MEMORY}' } }
     - |
-      # The namespace gives it one.
+      # A LimitRange sets a default.
       apiVersion: v1
       kind: LimitRange
       metadata: { name: defaults, namespace: shop }
@@ -197,7 +196,7 @@ examples:
           - name: app
             image: registry.example/app:1.4.2
     - |
-      # The pod as a whole has one.
+      # A pod-level limit.
       apiVersion: v1
       kind: Pod
       metadata: { name: web }
@@ -209,7 +208,7 @@ examples:
           - name: helper
             image: registry.example/helper:1.4.2
     - |
-      # `helm test` runs it for a moment, by hand.
+      # Runs briefly during `helm test`.
       apiVersion: v1
       kind: Pod
       metadata:

@@ -1,13 +1,13 @@
-summary: A container reserves no memory
+summary: Container has no memory request
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  Requests are what the scheduler believes. A pod that asks for no memory fits on every node, also on one that is full; and when a node runs
-  short, the kubelet evicts those first that use more than they asked for. Who asked for nothing always does.
+  The scheduler places pods by their requests, so a pod without one can land on a full node. Under memory pressure, the
+  kubelet first evicts pods that exceed their request. A pod without a request always does.
 
-  Request what the container uses on an ordinary day. A limit alone is enough, because the API server takes it for the request too; so is a
-  LimitRange of the same namespace, or a request for the pod as a whole. Of a Job or a bare pod that runs once it is advice.
+  Request the container's typical usage. A limit also satisfies the rule, because the request defaults to it. So does a
+  LimitRange in the namespace or a pod-level request. For Jobs and run-once pods, the severity is `info`.
 links:
   - https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
   - https://kubernetes.io/docs/concepts/scheduling-eviction/node-pressure-eviction/
@@ -40,7 +40,7 @@ when:
               properties: { limits: { required: [memory] } }
 message: container `{name}` requests no memory
 help: |
-  request what the container uses on an ordinary day:
+  request the container's typical usage:
   resources:
     requests:
       memory: 256Mi
@@ -103,7 +103,7 @@ examples:
                     cpu: 100m
                   limits: { cpu: 500m }
     - |
-      # The default of a LimitRange for whole pods is no container's.
+      # A LimitRange of type `Pod` sets no container defaults.
       apiVersion: v1
       kind: LimitRange
       metadata: { name: defaults }
@@ -138,7 +138,7 @@ examples:
             resources: { limits: { memory: 256Mi } }
           # ^^^^^^^^^ info: container `implied` requests all the memory it may use, because only the limit is written
     - |
-      # Somebody starts it by hand, on one node.
+      # A pod that is started manually on one node.
       apiVersion: v1
       kind: Pod
       metadata: { name: wipe }
@@ -181,7 +181,7 @@ examples:
           - name: app
             image: registry.example/app:1.4.2
     - |
-      # The pod as a whole asks for it; and a hook runs for a moment only.
+      # A pod-level request, and a short-lived hook.
       apiVersion: v1
       kind: Pod
       metadata: { name: web }

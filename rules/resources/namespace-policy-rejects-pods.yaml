@@ -1,35 +1,35 @@
-summary: A namespace refuses its own pods
+summary: Namespace policy rejects a workload's pods
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  Quotas, LimitRanges and Pod Security are enforced when a pod is made, not when its Deployment is. The Deployment is accepted, has no pods, and the reason stands in the events of a
-  ReplicaSet.
+  Quotas, LimitRanges and Pod Security apply to pods, not to their Deployment. The Deployment is accepted but gets no
+  pods, and the error appears only in the ReplicaSet's events.
 
-  - A quota of `requests.cpu`, `limits.memory` and the like refuses every pod with a container that does not say how much (case `quota-unset`), unless a LimitRange gives it a
-    default.
-  - Together, the pods want more than the quota has (`quota-sum`), or there are more objects than it lets be (`quota-count`).
-  - A container or a claim is above the most or below the least of a LimitRange (`limit-range`).
-  - The namespace enforces a level of the Pod Security Standards, and a pod has what the level forbids, or lacks what it wants (`pod-security`).
+  - `quota-unset`: a quota covers a request or limit that a container does not set, and no LimitRange supplies it.
+  - `quota-sum`: the pods together exceed the quota.
+  - `quota-count`: there are more objects than the quota allows.
+  - `limit-range`: a container or claim is outside the bounds of a LimitRange.
+  - `pod-security`: a pod violates the enforced Pod Security level.
 
-  Only what stands in the files is counted: what others put into the namespace makes a sum larger, never smaller. Quotas of some pods alone (`scopes`) are left out, and so are bounds
-  for pods as a whole.
+  Only objects in the checked files are counted, so real usage can be higher. Quotas with `scopes` and pod-level bounds
+  are skipped.
 links:
   - https://kubernetes.io/docs/concepts/policy/resource-quotas/
   - https://kubernetes.io/docs/concepts/policy/limit-range/
   - https://kubernetes.io/docs/concepts/security/pod-security-admission/
 
 help: |
-  give containers a default with a LimitRange, or say what the container needs:
+  add a LimitRange with defaults, or set the container's resources:
   resources:
     requests: { cpu: 100m, memory: 128Mi }
     limits: { memory: 256Mi }
 cases:
   quota-unset: {}
-  quota-sum: { help: "raise the quota, or ask for less" }
-  quota-count: { help: "raise the quota, or move something to another namespace" }
-  limit-range: { help: "stay within the bounds, or change them" }
-  pod-security: { help: "mend the pod (`seaworthy check --profile pss-restricted` shows each place), or move it to a namespace for such pods" }
+  quota-sum: { help: "raise the quota, or request less" }
+  quota-count: { help: "raise the quota, or move objects to another namespace" }
+  limit-range: { help: "change the value or the LimitRange" }
+  pod-security: { help: "fix the pod (see `seaworthy check --profile pss-restricted`), or use another namespace" }
 
 examples:
   bad:
@@ -58,7 +58,7 @@ examples:
                 resources: { requests: { cpu: 100m, memory: 128Mi } }
               # ^^^^^^^^^ pods of `api` are refused: container `api` says nothing of limits.memory, which quota `team` asks for
     - |
-      # More than there is; and a bound of a LimitRange.
+      # An exceeded quota, and an exceeded LimitRange bound.
       apiVersion: v1
       kind: ResourceQuota
       metadata: { name: team }
@@ -135,7 +135,7 @@ examples:
             securityContext: { capabilities: { drop: [ALL] } }
           # --------------- container `agent` may gain more rights than it started with
     - |
-      # Each port of a Service takes one of the nodes.
+      # Each Service port uses one node port.
       apiVersion: v1
       kind: ResourceQuota
       metadata: { name: ports }
@@ -162,7 +162,7 @@ examples:
       spec: { defaultBackend: { service: { name: both, port: { name: web } } } }
   good:
     - |
-      # All that `restricted` asks for; and what it asked for before 1.22, where the namespace says so.
+      # A pod that meets `restricted`, and one that meets the pre-1.22 version that its namespace pins.
       apiVersion: v1
       kind: Namespace
       metadata: { name: shop, labels: { pod-security.kubernetes.io/enforce: restricted } }
@@ -190,7 +190,7 @@ examples:
         securityContext: { runAsNonRoot: true, seccompProfile: { type: RuntimeDefault } }
         containers: [{ name: web, image: 'registry.example/web:1.0.0', securityContext: { allowPrivilegeEscalation: false } }]
     - |
-      # A load balancer that takes no ports of nodes, a Service inside, and a key that stands for another's objects.
+      # A load balancer without node ports, an internal Service, and a quota key for another resource.
       apiVersion: v1
       kind: ResourceQuota
       metadata: { name: ports }
@@ -211,7 +211,7 @@ examples:
       metadata: { name: web }
       spec: { secretName: web, dnsNames: [web.example], issuerRef: { name: ca } }
     - |
-      # The LimitRange gives what the quota asks for.
+      # The LimitRange supplies the values that the quota requires.
       apiVersion: v1
       kind: ResourceQuota
       metadata: { name: team, namespace: shop }
@@ -231,7 +231,7 @@ examples:
           metadata: { labels: { app: api } }
           spec: { containers: [{ name: api, image: 'registry.example/api:1.0.0' }] }
     - |
-      # Of another namespace, of some pods alone, and a level that is only warned about.
+      # Another namespace, a scoped quota, and a level in warn mode.
       apiVersion: v1
       kind: ResourceQuota
       metadata: { name: team, namespace: blog }

@@ -1,23 +1,26 @@
-summary: A pod on which all others rest goes first when its node runs short
+summary: Platform pod has no resource requests or priority
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  When a node runs out of memory, the kernel kills what asked for nothing first; when it is full, a pod with a higher priority pushes off one with a lower. If that is
-  the network plugin, DNS, the ingress controller or a storage driver, one leaking application takes the platform down.
+  Pods without requests are killed first when memory runs out, and low-priority pods can be preempted. If that hits the
+  network plugin, DNS, ingress controller or storage driver, one leaking application takes down the platform.
 
-  Give such pods requests, and network plugins, `kube-proxy`, DNS and drivers of storage a priority (case `priority`): `system-node-critical` where a node does not work
-  without it, else `system-cluster-critical`. For others a priority is advice on request (case `other-priority`).
+  Set requests on these pods. The rule identifies a pod by its first container. It accepts defaults from a LimitRange or
+  a PriorityClass with `globalDefault`.
 
-  A pod is judged by its first container. A LimitRange of the namespace gives requests, and a PriorityClass with `globalDefault` in the files a priority. A class that gives every pod a high priority gives none (case
-  `high-default`), and values above 1000000000 are refused (case `reserved`).
+  - `priority`: network plugins, `kube-proxy`, DNS and storage drivers need a priority. Use `system-node-critical` if
+    the node depends on the pod, otherwise `system-cluster-critical`.
+  - `other-priority` (opt-in): another platform pod has no priority.
+  - `high-default`: a high default priority for all pods protects none of them.
+  - `reserved`: the API server rejects priorities above 1000000000.
 links:
   - https://kubernetes.io/docs/concepts/workloads/pods/pod-qos/
   - https://kubernetes.io/docs/concepts/scheduling-eviction/pod-priority-preemption/
   - https://kubernetes.io/docs/tasks/administer-cluster/guaranteed-scheduling-critical-addon-pods/
 
 help: |
-  say what it needs:
+  set resource requests:
   resources:
     requests:
       cpu: 100m
@@ -27,18 +30,18 @@ cases:
   best-effort: {}
   priority:
     help: |
-      give it a priority:
+      set a priority class:
       priorityClassName: system-node-critical
   other-priority:
     severity: info
     default: opt-in
     help: |
-      give it a priority:
+      set a priority class:
       priorityClassName: system-cluster-critical
   high-default:
-    help: leave `globalDefault` to a class with the value 0, or to none
+    help: set `globalDefault` only on a class with the value 0
   reserved:
-    help: stay at or below 1000000000
+    help: use a value of at most 1000000000
 
 examples:
   bad:
@@ -85,7 +88,7 @@ examples:
       #      ^^^^^^^^^ every pod gets the priority `100000000` of class `everybody`: none comes before another
   good:
     - |
-      # The proxy is there for the program beside it.
+      # The proxy is a sidecar of the main container.
       apiVersion: apps/v1
       kind: Deployment
       metadata: { name: shop }
@@ -121,7 +124,7 @@ examples:
           metadata: { labels: { app: web } }
           spec: { containers: [{ name: web, image: 'registry.example/web:1.0.0' }] }
     - |
-      # The namespace gives requests, and the cluster a priority.
+      # Default requests from the namespace, and a default priority.
       apiVersion: v1
       kind: LimitRange
       metadata: { name: defaults, namespace: dns }

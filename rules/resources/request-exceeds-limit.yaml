@@ -1,18 +1,17 @@
-summary: A request is larger than its limit
+summary: Resource request exceeds its limit
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  A container cannot reserve more than it may use: the API server refuses such a pod, and everything that holds its template. Amounts are
-  compared exactly, so `1Gi` is more than `1G`, and a limit of zero is less than any request.
+  The API server rejects a pod or pod template with a request above its limit. Quantities are compared exactly: `1Gi` is
+  more than `1G`, and any positive request exceeds a limit of zero.
 
-  Devices (`nvidia.com/gpu`) and huge pages cannot be shared: there the request must equal the limit, and must not stand alone (case
-  `extended`). The request of a pod as a whole covers at least what its containers request together (case `pod-sum`), and no container has a
-  limit above that of its pod (case `pod-limit`).
-
-  A container without a limit gets the default of its namespace's LimitRange. When that is below the request (case `limit-range-default`),
-  the Deployment is accepted and its pods are not: the rollout hangs, and the reason stands in the events of its ReplicaSet. A LimitRange is
-  refused when its own bounds are out of order (case `range`).
+  - `extended`: for devices (`nvidia.com/gpu`) and huge pages, a request needs an equal limit.
+  - `pod-sum`: a pod-level request is below the sum of its containers' requests.
+  - `pod-limit`: a container's limit exceeds the pod-level limit.
+  - `limit-range-default`: the request exceeds the LimitRange's default limit. The Deployment is accepted, but its pods
+    are rejected and the rollout hangs.
+  - `range`: the bounds of a LimitRange are out of order.
 links:
   - https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
   - https://kubernetes.io/docs/concepts/policy/limit-range/
@@ -32,7 +31,7 @@ cases:
   pod-limit: {}
   limit-range-default: {}
   range:
-    help: put the bounds in order, lowest to highest `min`, `defaultRequest`, `default`, `max`
+    help: "order the values from lowest to highest: `min`, `defaultRequest`, `default`, `max`"
 
 examples:
   bad:

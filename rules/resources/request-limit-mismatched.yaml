@@ -1,13 +1,18 @@
-summary: A container requests less than it may use
+summary: Resource request differs from its limit
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  A pod whose containers request exactly what they are limited to is Guaranteed: among the last to be evicted, and its node has promised no one else what it may use. A memory request below the
-  limit is a promise that may not be kept: when several containers use what they may, the node runs out.
+  If requests equal limits, the pod is Guaranteed and among the last to be evicted. Lower memory requests overcommit the
+  node, which runs out when several containers reach their limits.
 
-  Set the request to the limit. Memory is what counts; cases `cpu` and `ephemeral-storage` are for those who want pods to be Guaranteed, or their disk to be theirs. The parameter `resources` has what is compared. Amounts are compared exactly: `1` is `1000m`. A limit
-  without a request is a request, too; a request without a limit differs, except of `ephemeral-storage`; with neither, nothing is said.
+  Memory matters most, so the cases `cpu` and `ephemeral-storage` are opt-in. The `resources` parameter lists the
+  resources to compare.
+
+  - Quantities are compared by value: `1` equals `1000m`.
+  - A missing request defaults to the limit.
+  - A request without a limit is reported, except for `ephemeral-storage`.
+  - A container with neither is not reported.
 links:
   - https://kubernetes.io/docs/concepts/workloads/pods/pod-qos/
 peers:
@@ -23,7 +28,7 @@ target: container
 params:
   resources: [memory, cpu, ephemeral-storage]
 help: |
-  request what it may use:
+  set the request equal to the limit:
   resources:
     requests:
       memory: 512Mi
@@ -88,7 +93,7 @@ examples:
             image: registry.example/web:1.0.0
     - params: { resources: [ephemeral-storage] }
       text: |
-        # Compared only where both are written, and known.
+        # Values are compared only if both are set and known.
         apiVersion: v1
         kind: Pod
         metadata: { name: web }

@@ -1,10 +1,10 @@
-summary: A request or limit is outside of what the platform allows
+summary: Request or limit is outside the allowed range
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  The rule says nothing until one of its parameters is set. `min` and `max` have the least and the most that a container may ask for or be limited to, by resource; `max-ratio` how many
-  times its request a limit may be:
+  The rule reports nothing until you set a parameter. `min` and `max` bound a container's requests and limits for each
+  resource. `max-ratio` bounds the limit divided by the request:
 
   ```yaml
   rules:
@@ -15,7 +15,7 @@ docs: |
         max-ratio: { cpu: 10 }
   ```
 
-  A resource without a bound, and a container that says nothing of it, are not asked about.
+  Resources without a bound, and resources that a container does not set, are skipped.
 links:
   - https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
 peers:
@@ -26,7 +26,7 @@ params:
   min: {}
   max: {}
   max-ratio: {}
-help: stay within what the platform allows, or have its owners raise the bound
+help: use a value in the allowed range, or change the rule's parameters
 cases:
   too-low: {}
   too-high: {}

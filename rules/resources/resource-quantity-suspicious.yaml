@@ -1,25 +1,25 @@
-summary: The unit of a resource quantity is almost certainly wrong
+summary: Resource quantity probably has the wrong unit
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  Quantities are strings with traps, and most wrong ones are accepted. `512m` of memory is half a byte, because `m` is a thousandth: the
-  container is killed as it starts (case `milli`). `512` of memory is 512 bytes (case `tiny`; as a mere request, or as the size of a claim,
-  which storage rounds up, it is a warning). `1GB` and `512mi` are no quantities at all, and refused (case `grammar`).
+  The API server accepts most unit mistakes. Use `Mi` and `Gi` (or the slightly smaller `M` and `G`) for memory and
+  storage. Use cores (`2`, `0.5`) or millicores (`500m`) for CPU.
 
-  Of CPU, `500` is five hundred whole cores, and the pod waits for ever (case `cpu-many`; a warning, since there are such machines). `500Mi`
-  is a unit of memory and far more cores than there are (case `cpu-unit`), and less than `1m` is less than anybody can have (case
-  `cpu-tiny`). More memory or storage than all but the largest machines have is told as advice (case `huge`).
-
-  Memory and storage are written in `Mi` and `Gi`, or `M` and `G`, which are a little less; CPU in cores (`2`, `0.5`) or thousandths of one
-  (`500m`).
+  - `milli`: `512m` of memory is half a byte, so the container is killed at startup.
+  - `tiny`: `512` of memory is 512 bytes. For a request or a claim size, this is a warning.
+  - `grammar`: `1GB` and `512mi` are invalid and are rejected.
+  - `cpu-many` (warning): `500` means 500 cores, so the pod stays Pending.
+  - `cpu-unit` (warning): `500Mi` uses a memory unit for CPU.
+  - `cpu-tiny` (warning): the smallest amount of CPU is `1m`.
+  - `huge` (info): only the largest machines have this much memory or storage.
 links:
   - https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/#meaning-of-memory
   - https://kubernetes.io/docs/reference/kubernetes-api/common-definitions/quantity/
 
 target: object
 help: |
-  write memory and storage in mebibytes or gibibytes, CPU in cores or thousandths:
+  use `Mi` or `Gi` for bytes, and cores or `m` for CPU:
   resources:
     requests:
       cpu: 500m
@@ -156,7 +156,7 @@ examples:
             image: registry.example/app:1.4.2
             resources: { limits: { memory: 107374182400m } }
     - |
-      # Sums over many pods, and the least that may be asked for.
+      # Totals for many pods, and lower bounds.
       apiVersion: v1
       kind: ResourceQuota
       metadata: { name: team }

@@ -1,27 +1,28 @@
-summary: A quota counts nothing
+summary: ResourceQuota key has no effect
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  The API server accepts every quota whose key has a slash, and counts only what it knows. `count/deployments` counts nothing, because Deployments are in the group `apps`; a
-  quota of `limits.nvidia.com/gpu` counts nothing, because devices are counted by `requests.`. The quota is there, `kubectl describe` shows zero used, and nobody is held
-  back.
+  The API server accepts any quota key with a slash, but enforces only keys that it knows. With a wrong key, usage stays
+  at zero and nothing is limited.
 
-  Case `object`: `count/` and the plural of what Kubernetes itself knows, with its group. Groups of custom resources are not judged. Case `device`: the key of a device. Case
-  `storage-class`: the key of one class of storage.
+  - `object`: `count/` needs the plural and the API group, so use `count/deployments.apps`, not `count/deployments`.
+    Custom resource groups are not checked.
+  - `device`: devices are counted only by request, so use `requests.nvidia.com/gpu`, not `limits.nvidia.com/gpu`.
+  - `storage-class`: the key for a StorageClass is malformed.
 links:
   - https://kubernetes.io/docs/concepts/policy/resource-quotas/
 
 target: object
 kinds: [core/ResourceQuota]
-help: write the plural and the group that `kubectl api-resources` shows
+help: use the plural and the group from `kubectl api-resources`
 cases:
   object: {}
   device:
-    help: write the key as `requests.` and the name of the device
+    help: use `requests.` followed by the device name
   storage-class:
     help: |
-      write what is counted of a class:
+      use a valid StorageClass quota key:
       spec:
         hard:
           fast.storageclass.storage.k8s.io/requests.storage: 500Gi
@@ -69,7 +70,7 @@ examples:
           requests.nvidia.com/gpu: "4"
           fast.storageclass.storage.k8s.io/persistentvolumeclaims: "5"
     - |
-      # What others count, and what is not known yet.
+      # Keys for other resources, and a placeholder.
       apiVersion: v1
       kind: ResourceQuota
       metadata: { name: team }

@@ -1,12 +1,16 @@
-summary: A namespace may take all a cluster has
+summary: Namespace has no ResourceQuota
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  A ResourceQuota bounds what all pods of a namespace request and are limited to together. Without one, a team, or a mistake of it, takes what the others need.
+  A ResourceQuota caps the total requests and limits in a namespace. Without one, a single team or mistake can use up
+  the cluster.
 
-  Make one for each namespace (case `missing`), with a bound for everything in the parameter `required` (case `incomplete`). Asked about are the Namespaces in the files, except those of Kubernetes itself;
-  with `namespaces: used`, also those that only workloads name.
+  Create one in each namespace (case `missing`). It must cover every resource in the `required` parameter (case
+  `incomplete`).
+
+  The rule checks the Namespaces in the files, except system namespaces. Set `namespaces: used` to include those that
+  workloads only refer to.
 links:
   - https://kubernetes.io/docs/concepts/policy/resource-quotas/
 peers:
@@ -18,7 +22,7 @@ params:
   namespaces: declared
   required: [requests.cpu, requests.memory, limits.cpu, limits.memory]
 help: |
-  bound what the namespace takes:
+  limit the namespace with a ResourceQuota:
   apiVersion: v1
   kind: ResourceQuota
   metadata: { name: quota }
@@ -76,7 +80,7 @@ examples:
       metadata: { name: quota, namespace: shop }
       spec: { hard: { cpu: "4", memory: 8Gi, limits.cpu: "8", limits.memory: 16Gi } }
     - |
-      # Two that bound together, and Kubernetes' own namespace.
+      # Two quotas that together cover everything, and a system namespace.
       apiVersion: v1
       kind: ResourceQuota
       metadata: { name: requests, namespace: shop }

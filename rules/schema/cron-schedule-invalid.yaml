@@ -1,13 +1,13 @@
-summary: A CronJob's schedule or time zone is none that Kubernetes knows, or names a day that there is not
+summary: CronJob schedule or time zone is invalid
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  A schedule has five fields: minute, hour, day of the month, month, day of the week. Days of the week run from 0 (Sunday) to 6, or `sun` to
-  `sat`: `7` is refused, and so are whole names, `L`, `W`, `#`, seconds and `@reboot`. A time zone stands in `timeZone`, as the IANA database
-  writes it, never in the schedule. The API server refuses the rest.
+  A schedule has five fields: minute, hour, day of month, month and day of week. Weekdays are 0 (Sunday) to 6, or `sun`
+  to `sat`. The API server rejects `7`, full names, `L`, `W`, `#`, seconds and `@reboot`. Put the IANA time zone in
+  `timeZone`, not in the schedule.
 
-  It takes the 30th of February, and the job never runs (case `never-fires`, a warning).
+  An impossible date such as February 30 is accepted, but the job never runs (case `never-fires`, a warning).
 links:
   - https://kubernetes.io/docs/concepts/workloads/controllers/cron-jobs/#schedule-syntax
 peers:

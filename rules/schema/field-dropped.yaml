@@ -1,16 +1,16 @@
-summary: The API server accepts a field and throws it away
+summary: API server silently drops a field
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  Some fields are read and then removed, without a word: those of a feature whose gate is off in the version of Kubernetes that the
-  object is for, and unknown ones below `items` and `additionalProperties` of a CustomResourceDefinition. The object is stored without them,
-  so what they ask for never happens: a container gets another signal than the one it was written for, a volume is empty.
+  The API server accepts some fields but does not store them, so they have no effect:
 
-  A claim keeps a `dataSource` only where it is another claim or a snapshot; with any other it is created empty.
+  - Fields whose feature gate is off in the target version.
+  - Unknown fields below `items` and `additionalProperties` in a CRD.
+  - A claim's `dataSource` that is neither a claim nor a snapshot. The volume is created empty.
 
-  Gates count as Kubernetes delivers them, in the newest version that the configuration names, else in the newest one known. Where somebody
-  turns the gate on, ignore the finding.
+  The rule assumes the default feature gates of the newest target version, or of the latest supported version. If your
+  cluster enables the gate, suppress the finding.
 links:
   - https://kubernetes.io/docs/reference/command-line-tools-reference/feature-gates/
 

@@ -1,12 +1,13 @@
-summary: A field does not exist, so what it says never takes effect
+summary: Field does not exist
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  A misspelled field, or one in the wrong place. `kubectl` refuses it; Helm and controllers apply the object without it, and nobody is told.
+  The field is misspelled or at the wrong level. `kubectl` rejects it, while Helm and controllers silently apply the
+  object without it.
 
-  Judged by the API of Kubernetes itself, in the newest version that the configuration names, else in the newest one known. Objects of
-  custom kinds are left alone.
+  The rule uses the Kubernetes API of the newest target version, or of the latest supported version. Custom resources
+  without a known schema are skipped.
 links:
   - https://kubernetes.io/docs/reference/using-api/api-concepts/#field-validation
 peers:
@@ -33,7 +34,7 @@ examples:
           spec:
             containers: [{ name: web, image: registry.example/web:1.4.2 }]
     - |
-      # Deep in a pod: another letter, another word, another place.
+      # Inside a pod: a typo, a wrong name, and a wrong level.
       apiVersion: batch/v1
       kind: CronJob
       metadata: { name: report }
@@ -71,7 +72,7 @@ examples:
       metadata: { name: web }
       spec: { anything: goes }
     - |
-      # As SOPS leaves it in the repository; whoever applies it decrypts it first.
+      # A SOPS file is decrypted before it is applied.
       apiVersion: v1
       kind: Secret
       metadata: { name: door, namespace: web }

@@ -1,11 +1,13 @@
-summary: A label, an annotation's key or a selector is not written as Kubernetes wants it
+summary: Label, annotation key or selector is invalid
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  A label's value has at most 63 letters, digits, `-`, `_` and `.`, and begins and ends with a letter or digit; it may be empty. A key is such
-  a name, with a DNS subdomain and `/` before it if one wants. Keys of annotations follow the same rule, their values are free. A version with a
-  `+`, an image with a `:` or a text with spaces are no label values, and the API server refuses the object.
+  A label value has at most 63 characters: letters, digits, `-`, `_` and `.`. It must start and end with a letter or
+  digit, or be empty. Label and annotation keys use the same characters, with an optional DNS subdomain and `/` in
+  front. Annotation values are unrestricted.
+
+  The API server rejects anything else. Typical causes are a version with `+`, an image with `:`, and text with spaces.
 links:
   - https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/#syntax-and-character-set
 peers:

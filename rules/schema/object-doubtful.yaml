@@ -1,18 +1,18 @@
-summary: The API server takes the object with a warning
+summary: API server accepts the object with a warning
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  `kubectl apply` prints a warning and goes on, and in a pipeline nobody reads it. The object is there, and does something else than is
-  written in it:
+  `kubectl apply` prints a warning and continues, which is easy to miss in a pipeline. The object might not behave as
+  intended.
 
-  - `10.0.0.5/8` in a network policy opens the whole of `10.0.0.0/8`, and `010.0.0.1` is another address to programs that take a zero in front
-    for octal (case `address`). Later versions of Kubernetes will refuse both.
-  - Two keys of a volume go to one path, and one of them is lost (case `path`).
-  - A Service has a field that its type does nothing with (case `ignored`).
-  - A name with a dot, or one of more than 63 characters, is no name of a host, and the pods are called so (case `host-name`, advice).
+  - `address`: `10.0.0.5/8` in a NetworkPolicy allows all of `10.0.0.0/8`, and some software reads `010.0.0.1` as octal.
+    Future Kubernetes versions will reject both.
+  - `path`: two keys of a volume use the same path, so one is lost.
+  - `ignored`: a Service sets a field that its type ignores.
+  - `host-name` (info): a name with a dot or more than 63 characters is not a valid pod hostname.
 
-  Warnings about things that are deprecated, about variables and ports that stand there twice, and about fractions of a byte have rules of their own.
+  Other rules cover deprecations, duplicate variables and ports, and fractional bytes.
 links:
   - https://kubernetes.io/blog/2020/09/03/warnings/
   - https://kubernetes.io/docs/concepts/overview/working-with-objects/names/

@@ -1,19 +1,19 @@
-summary: The API server can read the object, and refuses it
+summary: API server rejects the object
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  Schemas say which fields there are and of what type. The API server then checks much more: a port number lies between 1 and 65535, a
-  volume mount names a volume of its pod, a Deployment's selector matches the labels of its own template, a Service of type `ClusterIP` has
-  no `nodePort`, a request is not above its limit. What breaks one of these rules is refused when it is applied, and nothing of it runs.
+  The API server validates much more than the schema. For example, ports must be between 1 and 65535, mounts must refer
+  to a volume, and a `ClusterIP` Service cannot have a `nodePort`. It rejects an object that fails any check.
 
-  The rules are those of Kubernetes itself (`pkg/apis/*/validation`), with its defaults applied and in its words. Values that something else
-  fills in before the server sees them (`${VAR}`, `{{ … }}`) are not judged.
+  The rule follows Kubernetes' own validation (`pkg/apis/*/validation`), including its defaults and messages. It skips
+  placeholders (`${VAR}`, `{{ … }}`).
 
-  A feature gate counts as the version has it. So `minReplicas: 0` of an autoscaler is refused below 1.37, which turned `HPAScaleToZero` on;
-  where a cluster has turned on such a gate itself, a comment or the configuration silences the finding.
-  One mistake may have the server complain in several places: without its `selector` a Deployment does not match its own labels, and a volume with
-  a fault is none to its mounts. What only follows is advice (case `consequence`), so that the list is the server's with `--show info`.
+  Feature gates have the defaults of the target version. For example, `minReplicas: 0` is rejected before 1.37, which
+  enabled `HPAScaleToZero`. If your cluster enables such a gate, suppress the finding.
+
+  One mistake can cause several errors. The follow-up errors have severity `info` (case `consequence`). Use
+  `--show info` to see the server's full list.
 links:
   - https://kubernetes.io/docs/reference/using-api/api-concepts/#dry-run
 peers:
@@ -141,7 +141,7 @@ examples:
         # ^^^^^^^^^^^ `spec.minReplicas` is forbidden: must specify at least one Object or External metric to support scaling to zero replicas
           maxReplicas: 10
     - |
-      # Expressions that do not compile, or evaluate to another type than is asked for.
+      # Expressions that do not compile or have the wrong type.
       apiVersion: admissionregistration.k8s.io/v1
       kind: ValidatingAdmissionPolicy
       metadata: { name: few-replicas }
@@ -257,7 +257,7 @@ examples:
   good:
     - kubernetes: "1.34"
       text: |
-        # What the server throws away it does not judge, and the name of a pod is the controller's.
+        # The server does not validate dropped fields, and the controller sets the pod's name.
         apiVersion: apps/v1
         kind: StatefulSet
         metadata: { name: db }
@@ -331,7 +331,7 @@ examples:
       metadata: { name: web }
       spec: { replicas: -1 }
     - text: |
-        # A patch brings the selector.
+        # A patch adds the selector.
         apiVersion: apps/v1
         kind: Deployment
         metadata: { name: web }

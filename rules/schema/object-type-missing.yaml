@@ -1,14 +1,13 @@
-summary: A manifest does not say what it is
+summary: Manifest has no valid `apiVersion` or `kind`
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  An object names its `apiVersion` and its `kind`; with one of them missing or misspelled every cluster refuses it, with `Object 'Kind' is missing`
-  or `no matches for kind`. Tools that look for Kubernetes objects pass over such a file without a word, and everything else in it
-  goes unchecked.
+  If `apiVersion` or `kind` is missing or misspelled, applying the object fails with `Object 'Kind' is missing` or
+  `no matches for kind`. Many tools silently skip such a file, so the rest of it is never checked.
 
-  A document is taken for a manifest where it has the other of the two, as Kubernetes knows it, and a name in its
-  `metadata` (`name`, `generateName`).
+  A document counts as a manifest if one of the two fields has a known Kubernetes value and `metadata` has `name` or
+  `generateName`.
 links:
   - https://kubernetes.io/docs/concepts/overview/working-with-objects/#required-fields
 
@@ -34,7 +33,7 @@ examples:
       kind:
       metadata: { name: settings }
     - |
-      # Words that are nearly it, and a name that the server makes.
+      # Misspelled keys, and a generated name.
       api_version: apps/v1
       kind: Deployment
       #     ^^^^^^^^^^ `Deployment` without `apiVersion`: no cluster takes it

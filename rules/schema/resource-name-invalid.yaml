@@ -1,12 +1,15 @@
-summary: No object of the kind can have this name
+summary: Object name is invalid
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  Names end up in URLs, DNS names and labels. Most are a DNS subdomain: lower-case letters, digits, `-` and `.`, at most 253 characters.
-  A Service's name is one DNS label that starts with a letter, a Namespace's one label; a CronJob's has at most 52 characters, because its
-  jobs append eleven; a role's may hold nearly anything, `:` included. The API server refuses what breaks the rule of its kind, and an object
-  without any name.
+  The API server rejects an object with a missing or invalid name. Most names must be a DNS subdomain: at most 253
+  lowercase letters, digits, `-` and `.`. Some kinds differ:
+
+  - A Namespace name is a single DNS label.
+  - A Service name is a single DNS label that starts with a letter.
+  - A CronJob name has at most 52 characters, because its Jobs append 11.
+  - A role name can contain almost anything, including `:`.
 links:
   - https://kubernetes.io/docs/concepts/overview/working-with-objects/names/
 peers:
@@ -66,7 +69,7 @@ examples:
       kind: Kustomization
       resources: []
     - |
-      # A server of its own answers for this kind, and names hold versions.
+      # An aggregated API server handles this kind, and its names contain versions.
       apiVersion: data.packaging.carvel.dev/v1alpha1
       kind: Package
       metadata: { name: web.shop.example.1.2.0+build.7 }

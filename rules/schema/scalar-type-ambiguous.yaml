@@ -1,15 +1,15 @@
-summary: A value without quotes is read as another type than it looks like
+summary: Unquoted value has an unintended type
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  YAML decides what a value is by how it looks. `true`, `no` and `on` are booleans, `8080` and `1.10` are numbers. Where Kubernetes wants a string (the
-  value of an environment variable, an argument, a label, an annotation, an entry of a ConfigMap), the API server refuses the whole object.
-  Put such values in quotes.
+  YAML reads unquoted `true`, `no` and `on` as booleans, and `8080` and `1.10` as numbers. Environment variables,
+  arguments, labels, annotations and ConfigMap entries must be strings, so the API server rejects the object. Put such
+  values in quotes.
 
-  With the mode of a file it is the other way round (case `file-mode`): `defaultMode: 400` is a decimal number, and stands for the mode 0620, with
-  which `ssh` and databases refuse their keys. Octal numbers begin with a zero: `0400`. JSON has none, and says 256. What is above 0777 the
-  API server refuses; the rest it takes, and the finding is a warning.
+  Case `file-mode` reports decimal file modes. `defaultMode: 400` means 0620, and `ssh` and databases reject keys with
+  that mode. Write `0400` in YAML or `256` in JSON. The API server rejects modes above 0777. Other suspicious modes are
+  a warning.
 links:
   - https://kubernetes.io/docs/concepts/configuration/configmap/#configmap-object
   - https://kubernetes.io/docs/concepts/configuration/secret/#secret-files-permissions
@@ -52,7 +52,7 @@ examples:
               items: [{ key: run, path: run, mode: 755 }]
               #                                    ^^^ `spec.volumes[1].configMap.items[0].mode` is decimal: 755 is the mode 01363
     - |
-      # By the definition of its kind.
+      # The type comes from the CRD.
       apiVersion: apiextensions.k8s.io/v1
       kind: CustomResourceDefinition
       metadata: { name: boats.shop.example }

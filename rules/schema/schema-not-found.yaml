@@ -1,15 +1,18 @@
-summary: Nobody knows what the fields of a kind are
+summary: No schema found for this kind
 severity: error
 default: opt-in
 since: 0.1.0
 docs: |
-  A group of Kubernetes' own does not have the kind, in no version: a slip of the pen, which every cluster refuses with `no matches for kind`,
-  and which a linter that merely skips what it does not know calls good (case `near-miss`, on by default). So does a kind that is a letter
-  away from one that a CustomResourceDefinition in the run defines, or that the definition does not serve in this version.
+  Without a schema, seaworthy cannot check an object's fields. If the kind is a typo, the cluster rejects it with
+  `no matches for kind`.
 
-  On request also every object of a kind that is described nowhere: not by Kubernetes, not by a CustomResourceDefinition in the same set,
-  not by a schema in a `--schema-location`. Its fields were not looked at; say where its schema lies, or name the kind in the parameter `ignore` (`Kind`, `group/Kind` or `group/*`).
-  A schema that is none is said in any case (case `broken`). `--show coverage` counts such objects for each file.
+  - `near-miss` (enabled by default): a built-in API group has no such kind. This case also covers kinds that are one
+    letter from a checked CRD, and versions that the CRD does not serve.
+  - `broken` (enabled by default): the schema is invalid.
+  - `unknown` (opt-in): neither Kubernetes, a CRD in the file set nor a `--schema-location` describes the kind.
+
+  Provide the schema, or list the kind in the `ignore` parameter (`Kind`, `group/Kind` or `group/*`). `--show coverage`
+  counts objects without a schema in each file.
 links:
   - https://kubernetes.io/docs/reference/kubernetes-api/
 peers:
@@ -67,7 +70,7 @@ examples:
       kind: Widget
       metadata: { name: web }
     - |
-      # Talos, beside Kubernetes.
+      # A Talos document next to Kubernetes objects.
       apiVersion: v1alpha1
       kind: RegistryMirrorConfig
       #     ^^^^^^^^^^^^^^^^^^^^ info: the fields of `v1alpha1` RegistryMirrorConfig are not known, and were not looked at

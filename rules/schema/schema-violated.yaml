@@ -1,14 +1,16 @@
-summary: A field holds what the API server cannot read, or a custom resource breaks the schema of its kind
+summary: Value does not match the schema
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  The API server decodes every field as its type: a port is an integer, an environment variable a string, an amount of memory a quantity.
-  What cannot be decoded refuses the whole object.
+  Every field has a type: a port is an integer, an environment variable is a string, and memory is a quantity. If one
+  value cannot be decoded, the API server rejects the whole object.
 
-  Judged by the API of Kubernetes itself, in the newest version that the configuration names, else in the newest one known. Custom
-  resources are judged by the definitions of their kinds, required fields included, where the run holds them, and by the rules (CEL) that stand in
-  those: a rule that compares with an older object says nothing, nor one that cannot be evaluated here. What the server reads and then refuses is `object-invalid`.
+  The rule uses the Kubernetes API of the newest target version, or of the latest supported version. It checks custom
+  resources against their CRD, including required fields and CEL rules. It skips CEL rules that need the previous object
+  or cannot be evaluated.
+
+  `object-invalid` covers the validation that follows decoding.
 links:
   - https://kubernetes.io/docs/reference/using-api/api-concepts/#field-validation
 peers:
@@ -39,7 +41,7 @@ examples:
             resources: { limits: { memory: 128MB } }
             #                              ^^^^^ `spec.containers[0].resources.limits.memory` is a quantity such as `500m` or `1Gi`, and this is not
     - |
-      # What a definition says of its kind counts for every object of that kind in the run.
+      # A CRD applies to every checked object of its kind.
       apiVersion: apiextensions.k8s.io/v1
       kind: CustomResourceDefinition
       metadata: { name: boats.shop.example }
@@ -63,7 +65,7 @@ examples:
       spec: {}
       #^^^ `spec` needs the field `sails`
     - |
-      # Rules of the definition, with the words that it has for them.
+      # Validation rules of the CRD, with their own messages.
       apiVersion: apiextensions.k8s.io/v1
       kind: CustomResourceDefinition
       metadata: { name: ferries.shop.example }
@@ -115,7 +117,7 @@ examples:
       metadata: { name: web }
       spec: { replicas: many }
     - |
-      # A webhook of the operator completes its objects before they are judged.
+      # The operator's webhook sets defaults before validation.
       apiVersion: apiextensions.k8s.io/v1
       kind: CustomResourceDefinition
       metadata: { name: boats.shop.example }
@@ -145,7 +147,7 @@ examples:
       metadata: { name: gull }
       spec: {}
     - |
-      # The server fills in `kind: IPAddress` before it asks what fits.
+      # The server sets the default `kind: IPAddress` before validation.
       apiVersion: apiextensions.k8s.io/v1
       kind: CustomResourceDefinition
       metadata: { name: buoys.shop.example }
@@ -173,7 +175,7 @@ examples:
       metadata: { name: red }
       spec: { depth: 3 }
     - |
-      # The server fills in an empty default, and then the defaults of the fields that this one needs.
+      # The server applies an empty default, then the defaults of its required fields.
       apiVersion: apiextensions.k8s.io/v1
       kind: CustomResourceDefinition
       metadata: { name: boats.shop.example }

@@ -1,16 +1,15 @@
-summary: A key has no value, and means something all the same
+summary: Key without a value has an unexpected effect
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  To Kubernetes a field without a value is not there, and mostly that is what is meant. Mostly it also comes of a template or a variable that was
-  empty, and in some places it does harm.
+  Kubernetes usually treats a null field as unset. A null often comes from an empty template value, and in some fields
+  it changes behavior:
 
-  Under `limits`, `requests` and `hard` the key stays, and its amount is 0: a limit of 0 is none at all, and a quota of 0 lets nothing in. A selector
-  that is not there is the opposite of an empty one: `{}` selects everything, nothing selects nothing, or the own namespace alone.
-
-  An environment variable, an entry of a ConfigMap or of a selector without a value is an empty text. Where that is meant, write `""` (case
-  `text`, advice).
+  - In `limits`, `requests` and `hard`, null means 0. A limit of 0 is unlimited, and a quota of 0 allows nothing.
+  - A null selector matches nothing, or only the object's namespace. An empty selector (`{}`) matches everything.
+  - A null environment variable, ConfigMap entry or selector value is an empty string. If you intend that, write `""`
+    (case `text`, severity `info`).
 links:
   - https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
   - https://kubernetes.io/docs/concepts/services-networking/network-policies/#behavior-of-to-and-from-selectors
@@ -20,7 +19,7 @@ cases:
   amount: {}
   selector: {}
   text: { severity: info }
-help: write the value, or take the key out
+help: set a value, or remove the key
 
 examples:
   bad:
@@ -90,7 +89,7 @@ examples:
             volumes: [{ name: cache, emptyDir: }]
       status:
     - |
-      # A selector that is empty selects all, and says so; an operator's nulls are its own.
+      # An explicit empty selector, and nulls in a custom resource.
       apiVersion: policy/v1
       kind: PodDisruptionBudget
       metadata: { name: all }

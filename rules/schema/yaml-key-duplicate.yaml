@@ -1,15 +1,15 @@
-summary: A key is written twice in one mapping
+summary: Mapping has a duplicate key
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  YAML allows a key once. `kubectl` and Helm say nothing and use the last one, so what the first one said is lost: the second `env` of a
-  container silently replaces the first. kustomize, and Flux with it, refuse the file.
+  YAML keys must be unique. `kubectl` and Helm silently use the last value, so a second `env` replaces the first.
+  kustomize and Flux reject the file.
 
-  Put both into one, or delete the one that is not wanted. Where both say the same nothing is lost, and it is one warning a document (case
+  Merge the two values, or remove one. If they are equal, nothing is lost and the document gets one warning (case
   `same-value`).
 
-  What a merge (`<<: *defaults`) brings in may be written again: that is what merging is for.
+  Overriding a key from a merge (`<<: *defaults`) is valid and is not reported.
 links:
   - https://yaml.org/spec/1.2.2/#3213-node-comparison
 peers:
@@ -17,7 +17,7 @@ peers:
 
 target: document
 concern: syntax
-help: keep one of the two, with everything that both are meant to say
+help: merge the two values under one key
 cases:
   other-value: {}
   same-value: { severity: warning }
@@ -55,7 +55,7 @@ examples:
       spec:
         ports: [{ port: 80 }]
     - |
-      # Not Kubernetes, and yet wrong.
+      # Documents that are not Kubernetes objects are also checked.
       image: { tag: 1.4.2, pullPolicy: Always,
       #        --- this value is dropped
         tag: 1.4.3 }
@@ -74,7 +74,7 @@ examples:
       metadata: { name: web2 }
       data: { a.conf: one }
     - |
-      # To write again what a merge brings in is what merging is for.
+      # Overriding a merged key is valid.
       defaults: &defaults
         cpu: 100m
         memory: 128Mi

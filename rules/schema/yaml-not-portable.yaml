@@ -1,20 +1,21 @@
-summary: A document is YAML to Kubernetes, and to strict readers it is not
+summary: Strict YAML parsers reject the document
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  `kubectl`, Helm and the API server read YAML with go-yaml, which is more generous than YAML 1.2: it takes a closing bracket in the column
-  of its key, text in quotes that continues there, a comment without a space before it. The manifest is applied as it was meant.
+  `kubectl`, Helm and the API server use go-yaml, which is more lenient than YAML 1.2. It accepts unindented closing
+  brackets, unindented continuation lines in quotes, and comments without a leading space. The manifest applies
+  correctly.
 
-  Other tools may read the same file with a parser that keeps to the specification, and refuse it: editors, formatters, policy engines,
-  anything in Rust, Java or JavaScript. Select this rule where manifests go through more than Kubernetes itself.
+  Editors, formatters and policy engines with a strict parser might reject it. Enable this rule if such tools read your
+  manifests.
 
-  What go-yaml refuses is another matter: `yaml-syntax-error`, whatever the specification says.
+  `yaml-syntax-error` covers documents that go-yaml rejects.
 links:
   - https://yaml.org/spec/1.2.2/
   - https://pkg.go.dev/sigs.k8s.io/yaml
 
-help: indent the lines of a value deeper than its key, and put a space before `#`
+help: indent values deeper than their key, and put a space before `#`
 
 examples:
   bad:
@@ -68,7 +69,7 @@ examples:
             - "echo one;
               echo two"
     - |
-      # JSON, in which every column is as good as any other.
+      # Indentation does not matter in JSON.
       {
       "apiVersion": "v1",
       "kind": "ConfigMap",

@@ -1,20 +1,21 @@
-summary: A document is not YAML, so nothing in it is applied or judged
+summary: Document is not valid YAML
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  Nothing can read this document: not `kubectl`, not Helm, not a GitOps controller. The words of the message are those that the usual
-  readers print, so that you find them again in their logs; the place is the first character that cannot be understood, and where a quote or
-  a bracket is left open, the place it was opened.
+  `kubectl`, Helm and GitOps controllers cannot read this document. The message uses their wording, so you can match it
+  with their logs. It points to the first invalid character, or to the unclosed quote or bracket. Other documents in the
+  file are still checked.
 
-  The usual causes are a tab or one space too many, a value with `: ` or a leading `*`, `&` or `@` that wants quotes, and a merge conflict
-  that was left behind. A template of a chart is no YAML before Helm has rendered it: lint the output of `helm template`.
+  Common causes are tabs, wrong indentation and merge conflict markers. Values that contain `: ` or start with `*`, `&`
+  or `@` need quotes.
 
-  The other documents of the same file are judged all the same. A file that is no text at all is the case `unreadable`.
+  - `unreadable`: the file is not text.
+  - `template` (info): the document is a template (`{{ if … }}`, `{% for … %}`) and could not be checked. Render it
+    first.
+  - `template-applied` (warning): the template is next to plain manifests, so applying the directory includes it.
 
-  A document that waits for a template engine (`{{ if … }}`, `name: {{ name }}`, `{% for … %}`) is advice (case `template`) and counted as not
-  understood; beside manifests that are no templates it is a warning (case `template-applied`), since whoever applies the folder applies it, too.
-  What a kustomization or a GitOps controller applies as it stands is an error.
+  A template that a kustomization or GitOps controller applies unrendered is an error.
 links:
   - https://yaml.org/spec/1.2.2/
   - https://helm.sh/docs/chart_template_guide/yaml_techniques/
@@ -27,15 +28,15 @@ cases:
   unreadable: {}
   template:
     severity: info
-    help: lint what the program that fills it in writes
+    help: render the template first, then check the output
   template-applied:
     severity: warning
-    help: keep templates in a folder of their own, and lint what the program that fills them in writes
+    help: move templates to a separate directory, and check their rendered output
 
 examples:
   bad:
     - |
-      # No variable makes this YAML.
+      # This is invalid for any value of the variable.
       hosts: [web.example, "${DOMAIN}]
       #                    ^^^^^^^^^^^ found unexpected end of stream
     - |
@@ -55,7 +56,7 @@ examples:
         #      ^ did not find expected ',' or ']'
         selector: { app: web }
     - |
-      # The other document is judged all the same, and is fine.
+      # The other document is still checked, and is valid.
       apiVersion: v1
       kind: ConfigMap
       metadata: { name: one }
@@ -65,7 +66,7 @@ examples:
       metadata: { name: two }
        labels: { app: web }
        #^^^^^^ did not find expected key
-    # A playbook or a generator fills it in.
+    # A playbook or generator renders this template.
     - |
       apiVersion: v1
       kind: Service
@@ -95,7 +96,7 @@ examples:
       ---
       {{ toYaml .Values.service }}
       #^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning: a template stands among manifests, and is no YAML before it is filled in
-    # JSON that ends early, whatever it is for.
+    # Truncated JSON is always reported.
     - |
       { "a": [{}
       #      - opened here
@@ -144,7 +145,7 @@ examples:
     - |
       # Only a comment.
       ---
-      # Nor is an empty document an error.
+      # An empty document is valid.
       ---
       apiVersion: v1
       kind: ConfigMap

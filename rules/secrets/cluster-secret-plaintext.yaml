@@ -1,21 +1,20 @@
-summary: The root keys of a cluster are written in plain text
+summary: Cluster root credentials are stored in plain text
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  A machine configuration of Talos, the configuration of k3s or RKE2, a kubeadm configuration with a token, a kubeconfig with a key: whoever
-  has such a file has the cluster, with all rights and no trace. Keys of a certificate authority cannot be revoked; one builds the
-  cluster anew.
+  Talos, k3s, RKE2 and kubeadm configurations and kubeconfigs can contain keys or tokens that give full control of the
+  cluster. Certificate authority keys cannot be revoked, so a leak can force you to rebuild it.
 
-  Encrypt the file (SOPS knows all of them) or leave the values out and put them in when the node is set up. If it was ever pushed, take the
-  keys for known.
+  Encrypt the file with SOPS, or inject the values when you provision the node. If the file was ever pushed, treat the
+  keys as compromised.
 links:
   - https://www.talos.dev/latest/talos-guides/configuration/editing-machine-configuration/
   - https://docs.k3s.io/cli/token
   - https://kubernetes.io/docs/reference/setup-tools/kubeadm/kubeadm-token/
 
 target: document
-help: encrypt the file (`sops encrypt --in-place`), or put the values in when the node is set up; if it was pushed, replace the keys
+help: encrypt the file (`sops encrypt --in-place`), and rotate keys that were pushed
 cases:
   talos: {}
   kubeconfig: {}
@@ -70,7 +69,7 @@ examples:
         token: vault://infra/talos/MACHINE_TOKEN
         ca: { crt: 'vault://infra/talos/MACHINE_CA_CRT', key: 'vault://infra/talos/MACHINE_CA_KEY' }
     - |
-      # A patch without a key, one that is filled in later, and what `kubectl config view` shows.
+      # A patch without a key, a placeholder, and the redacted output of `kubectl config view`.
       machine: { install: { disk: /dev/sda } }
       ---
       version: v1alpha1

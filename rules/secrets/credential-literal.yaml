@@ -1,20 +1,20 @@
-summary: A manifest holds a credential of a known provider
+summary: Manifest contains a known type of credential
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  Providers give their credentials a beginning of their own (`ghp_`, `AKIA`, `glpat-`), so that they can be found; others search for them too,
-  within minutes of a push. What has that shape is a credential, whatever field it is in.
+  Many credentials have a recognizable prefix (`ghp_`, `AKIA`, `glpat-`), and attackers find them within minutes of a
+  push. Revoke the credential first, because it stays in the Git history. Then read the new one from a Secret.
 
-  Revoke it, then take it out; to delete it from the newest version leaves it in the history. What needs it gets it from a Secret.
+  The rule searches all fields, including decoded Secret data. It also finds unencrypted PEM private keys and JWTs. It
+  skips dummy values and Secrets in rendered charts, which often generate keys. List public credentials in the `allowed`
+  parameter.
 
-  All fields of all objects are searched, the data of a Secret decoded, private keys in PEM (not encrypted ones) and signed tokens (JWT)
-  too. Values that repeat themselves or call themselves an example are none. A chart's own Secret is not searched in its output, because charts
-  make keys when they are rendered. A credential that may be public can be listed in `allowed`.
+  Opt-in cases:
 
-  Some providers' credentials look like any other text of their length. On request they are found by what stands before them (case `by-name`):
-  `HEROKU_API_KEY`, `datadog.key=`. So is the name of a Twilio API key (`twilio`), which is no secret and seldom far from one. And so are examples
-  (case `example`): nothing works with them, and what is put in their place may be committed as they were.
+  - `by-name`: credentials without a prefix, recognized by a name such as `HEROKU_API_KEY` or `datadog.key=`.
+  - `twilio`: Twilio API key IDs, which are usually stored next to their secret.
+  - `example`: example credentials, which might later be replaced with real ones.
 links:
   - https://kubernetes.io/docs/concepts/security/secrets-good-practices/
   - https://docs.github.com/en/code-security/secret-scanning/introduction/supported-secret-scanning-patterns
@@ -30,7 +30,7 @@ peers:
 
 target: object
 concern: disclosure
-help: revoke it, then read it from a Secret that is not in this repository, or is encrypted there
+help: revoke the credential, then use an external or encrypted Secret
 params:
   allowed: []
 silences: [secret-literal-in-env, secret-in-config-map]
@@ -79,7 +79,7 @@ examples:
         token: Z2xwYXQtYUIzZEU1Zkc3aEk5aksxbE0ybk8=
         #      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ a GitLab token is written here in plain text
     - |
-      # What stands before it says whose it is.
+      # The preceding name identifies the provider.
       apiVersion: v1
       kind: Pod
       metadata: { name: ci }
@@ -107,7 +107,7 @@ examples:
         #         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ info: what has the shape of a GitHub token is an example
   good:
     - |
-      # The name of a service, and something else behind it.
+      # A provider's name followed by an unrelated value.
       apiVersion: v1
       kind: ConfigMap
       metadata: { name: metrics }
@@ -119,7 +119,7 @@ examples:
         revision: c864956de7d465edbb79f938ff6167a9
         task: SKIPPED
     - |
-      # The beginning alone, certificates, encrypted keys, encrypted values.
+      # A bare prefix, certificates, encrypted keys and encrypted values.
       apiVersion: v1
       kind: ConfigMap
       metadata: { name: ci }
@@ -131,7 +131,7 @@ examples:
         empty: "-----BEGIN PRIVATE KEY-----\n...\n-----END PRIVATE KEY-----"
         sops: ENC[AES256_GCM,data:Q3EGRZ5J7T2VWXYB,iv:x,tag:y,type:str]
     - |
-      # The key's name, where an API asks for it beside a reference to the key.
+      # A key ID next to a reference to the key.
       apiVersion: cert-manager.io/v1
       kind: Issuer
       metadata: { name: public }
@@ -144,7 +144,7 @@ examples:
                   accessKeyID: AKIAQ3EGRZ5J7T2VWXYB
                   secretAccessKeySecretRef: { name: route53, key: secret }
     - |
-      # Made by a chart when it was rendered.
+      # Generated when the chart was rendered.
       ---
       # Source: webhook/templates/certificate.yaml
       apiVersion: v1

@@ -1,15 +1,15 @@
-summary: A ConfigMap holds data about people
+summary: ConfigMap contains personal data
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  What is in a ConfigMap is in Git, in backups and on every dashboard, for years. Addresses of people, their bank accounts and telephone numbers
-  are under laws that ask who may read them and when they are deleted.
+  ConfigMap data stays in Git and backups for years and is visible on dashboards. Privacy laws require access control
+  and deletion for personal data.
 
-  Keep them in the application's own store; where a program must know one, in a Secret, or as the address of a role (`ops@…`).
+  Keep it in the application's database or a Secret, or use a role address such as `ops@…`.
 
-  Found are e-mail addresses (not those of examples, roles and programs), account numbers (IBAN, by their check digits) and telephone numbers under a
-  key that says so.
+  The rule finds personal email addresses, IBANs with valid check digits, and phone numbers under a matching key. It
+  skips example, role and service addresses.
 links:
   - https://kubernetes.io/docs/concepts/configuration/configmap/
 peers:
@@ -17,7 +17,7 @@ peers:
 
 target: object
 kinds: [core/ConfigMap]
-help: keep it in the application's own store or in a Secret, or name a role instead of a person
+help: move the data to a Secret, or use a role address
 
 examples:
   bad:
@@ -34,7 +34,7 @@ examples:
         account: DE89370400440532013000
         #        ^^^^^^^^^^^^^^^^^^^^^^ `account` of ConfigMap `alerts` holds a bank account
     - |
-      # As people write them: in groups, and in a file.
+      # Numbers written in groups, and data in an embedded file.
       apiVersion: v1
       kind: ConfigMap
       metadata: { name: staff }
@@ -61,7 +61,7 @@ examples:
         remote: git@github.com:shop/shop.git
         image: registry.example/shop@sha256
     - |
-      # Addresses of roles, and what only looks like a person's.
+      # Role addresses, and values that only resemble personal data.
       apiVersion: v1
       kind: ConfigMap
       metadata: { name: settings }

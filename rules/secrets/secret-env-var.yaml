@@ -1,15 +1,14 @@
-summary: A Secret is handed over as an environment variable
+summary: Secret is passed as an environment variable
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  An environment is easily shown: to every child process, in crash reports, in the logs of a program that prints its settings, and to whoever
-  may run a command in the container. And it is read once: a rotated Secret reaches the program with its next start.
+  Environment variables leak into child processes, crash reports and logs. Anyone who can run a command in the container
+  can read them. They also keep the old value after a rotation until the container restarts.
 
-  A file that is mounted from the Secret is read by those who open it, and follows the Secret. Many programs take the name of a file
-  (`…_PASSWORD_FILE`).
+  Mount the Secret as a file, which updates automatically. Many applications accept a path (`…_PASSWORD_FILE`).
 
-  This is strict advice; nearly every chart uses variables.
+  This is a strict rule: nearly every chart uses variables.
 links:
   - https://kubernetes.io/docs/concepts/configuration/secret/#using-secrets-as-files-from-a-pod
 peers:
@@ -25,7 +24,7 @@ peers:
 target: container
 message: container `{name}` has a Secret in its environment
 help: |
-  mount it as a file:
+  mount the Secret as a file:
   volumeMounts:
     - { name: credentials, mountPath: /etc/credentials, readOnly: true }
 cases:
@@ -58,7 +57,7 @@ examples:
                   secretKeyRef: { name: web, key: token }
                 # ^^^^^^^^^^^^ container `app` has a Secret in its environment
     - |
-      # One key or all of them, for a moment or for long.
+      # Single keys and whole Secrets, in short-lived and long-running containers.
       apiVersion: batch/v1
       kind: Job
       metadata: { name: migrate }

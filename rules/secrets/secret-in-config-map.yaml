@@ -1,17 +1,19 @@
-summary: A ConfigMap holds a password, token or key
+summary: ConfigMap contains a password, token or key
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  A ConfigMap is for everybody: most roles let one read it, it is shown by every dashboard, and nothing encrypts it at rest. A Secret is kept
-  apart for exactly this.
+  Most roles can read ConfigMaps, dashboards display them, and they are usually not encrypted at rest. Move the value or
+  the whole file to a Secret.
 
-  Move the value, or the whole file, into a Secret and mount that; many programs also read a password from a file or a variable.
+  The rule checks keys, and `name = value` and `name: value` lines in embedded files, by the last words of the name. It
+  skips paths, addresses, options, numbers, references, types (`password: string`), computed values and placeholders.
+  List harmless names in `allowed-names`.
 
-  Judged are keys, and the lines `name = value` and `name: value` of files, by the last words of the name. A path, an address, a choice, a
-  number, a reference, a type (`password: string`), a computed value and what is still to be filled in are no secrets. Names that are all right
-  can be listed in `allowed-names`. Case `to-come`, which is only possible: a key, or a private key in PEM, whose value
-  somebody is to replace by hand (`xxxxx`). Case `any-value`, which is only possible either, takes the name of a key at its word, whatever its value.
+  Two opt-in cases have low confidence:
+
+  - `to-come`: a key or PEM private key has a dummy value (`xxxxx`) that is meant to be replaced.
+  - `any-value`: the name suggests a secret, regardless of the value.
 links:
   - https://kubernetes.io/docs/concepts/configuration/secret/
   - https://kubernetes.io/docs/concepts/configuration/configmap/
@@ -23,7 +25,7 @@ peers:
 target: object
 kinds: [core/ConfigMap]
 help: |
-  keep it in a Secret:
+  move the value to a Secret:
   kind: Secret
   stringData:
     password: <the value>
@@ -94,7 +96,7 @@ examples:
           passwd: files
           group: compat
     - |
-      # A program gives on what it has read.
+      # Code that passes on a value that it has read.
       apiVersion: v1
       kind: ConfigMap
       metadata: { name: rotation }
@@ -104,7 +106,7 @@ examples:
               "private_key": wg_key,
           }
     - |
-      # Names that say where one is, and values that are none.
+      # Names that refer to a secret's location, and values that are not secrets.
       apiVersion: v1
       kind: ConfigMap
       metadata: { name: operator }

@@ -1,20 +1,20 @@
-summary: An environment variable holds a password or token in plain text
+summary: Environment variable contains a plain-text secret
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  A password in a manifest is read by everybody who may read the repository, every pipeline that renders it, and everybody in the cluster who
-  may look at pods, which is far more than may look at Secrets. And it stays: in the history of Git, in every ReplicaSet of the last months.
+  Anyone who can read the repository or view pods can read a literal password. It also stays in the Git history and in
+  old ReplicaSets. Move it to a Secret, and change the password.
 
-  Put it into a Secret, and let the variable refer to it. Then change the password, as this one is known.
+  The rule checks names such as `…_PASSWORD`, `…_TOKEN` and `…_SECRET_KEY`. It skips paths, addresses, options (`true`,
+  `required`), numbers, durations, variables, Secret names, placeholders and chart tests. List exceptions in
+  `allowed-names` or `allowed-values`.
 
-  Variables are judged by the last words of their names (`…_PASSWORD`, `…_TOKEN`, `…_SECRET_KEY`), and only where the value can be the secret
-  itself: a path, an address, a choice (`true`, `required`), a number, a duration, another variable, the name of a Secret, or what is still to
-  be filled in is none. Names and values that are all right can be listed (`allowed-names`, `allowed-values`). Tests of a chart are not judged.
+  Three opt-in cases have low confidence:
 
-  On request, and only possible: a value that somebody is to replace by hand (`your-password`, case `to-come`), and a name that speaks of a
-  secret without saying what of it (`SECRET_SHOP`), or that may be about the name of a Secret (`TLS_SECRET`; case `mentioned`). Case `any-value` takes the
-  name at its word, and tells of a value that looks like no secret, too: a number, a sentence, the word `password`.
+  - `to-come`: a dummy value (`your-password`) is meant to be replaced.
+  - `mentioned`: the name is ambiguous (`SECRET_SHOP`, `TLS_SECRET`).
+  - `any-value`: the name suggests a secret, but the value does not look like one.
 links:
   - https://kubernetes.io/docs/concepts/configuration/secret/
   - https://kubernetes.io/docs/tasks/inject-data-application/distribute-credentials-secure/
@@ -27,7 +27,7 @@ peers:
 target: container
 unless: [helm-test]
 help: |
-  put it into a Secret and refer to it:
+  move the value to a Secret and refer to it:
   env:
     - name: DB_PASSWORD
       valueFrom:
@@ -99,7 +99,7 @@ examples:
               - { name: OPENAI_API_KEY, value: unused }
               - { name: NGC_API_KEY, value: nvapi-NVKEY }
     - |
-      # Where it is, how it is, or whether there is one.
+      # Variables for a secret's location, format or presence.
       apiVersion: v1
       kind: Pod
       metadata: { name: shop }

@@ -1,15 +1,15 @@
-summary: A Secret lies open in a place where others are encrypted
+summary: Secret is unencrypted although others are encrypted
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  Base64 is no encryption: whoever reads the file reads the password. Where the other secrets of a repository are encrypted (SOPS, Sealed
-  Secrets) or come from a store (External Secrets, Vault), an open one is nearly always one that was forgotten.
+  Base64 is not encryption: anyone who can read the file can read the password. If other Secrets use SOPS, Sealed
+  Secrets, External Secrets or Vault, a plain one is almost always an oversight.
 
-  Change the password, as this one is known, and keep the new one as the others are kept.
+  Change the password, and store the new one like the others.
 
-  It speaks only where such a neighbour exists, and only about values that are secrets: a key like `password` or `token` with something in it,
-  or a credential of a known shape. Output of charts and of clusters is not judged.
+  The rule applies only if such protected Secrets exist. It reports values under keys like `password` or `token`, and
+  known credential formats. Rendered charts and cluster exports are skipped.
 links:
   - https://kubernetes.io/docs/concepts/security/secrets-good-practices/
   - https://github.com/getsops/sops
@@ -19,7 +19,7 @@ peers:
   cis: ['5.4.2']
 
 kinds: [core/Secret]
-help: change the password, and keep the new one as the others are kept (SOPS, Sealed Secrets, External Secrets)
+help: rotate the secret, then use SOPS, Sealed Secrets or External Secrets
 
 examples:
   bad:
@@ -53,13 +53,13 @@ examples:
         #         ^^^^^^^^^^^^^^^^^^^^^^^^ Secret `db` holds `db-token` for all to read, while others here are kept safe
   good:
     - |
-      # Nobody here keeps secrets elsewhere.
+      # No other Secret is encrypted or external.
       apiVersion: v1
       kind: Secret
       metadata: { name: db }
       stringData: { password: hunter2 }
     - |
-      # No secret is in them.
+      # These values are not secret.
       apiVersion: bitnami.com/v1alpha1
       kind: SealedSecret
       metadata: { name: shop }

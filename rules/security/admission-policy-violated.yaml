@@ -1,14 +1,14 @@
-summary: A ValidatingAdmissionPolicy of the same set denies an object
+summary: ValidatingAdmissionPolicy denies the object
 severity: error
 default: opt-in
 since: 0.1.0
 docs: |
-  A cluster with this policy and its binding refuses the object when it is created: the deployment stops half-way, with the policy's own words for
-  it. Here they come before.
+  A cluster with this policy and binding rejects the object, which stops the deployment partway. The finding shows the
+  policy's own message.
 
-  Every policy with a binding that denies is evaluated on the objects beside it: constraints, selectors, conditions, variables and parameters.
-  What only the cluster knows (who asks, what an authorizer says, fields that the API server fills in, a namespace whose labels are in no file)
-  decides nothing: a policy that asks for it is silent. A policy that does not compile is `object-invalid`.
+  The rule evaluates each policy with a `Deny` binding against the file set, including constraints, selectors,
+  conditions, variables and parameters. It reports nothing if the result depends on the requesting user, an authorizer,
+  server defaults or unknown namespace labels. `object-invalid` reports policies that do not compile.
 links:
   - https://kubernetes.io/docs/reference/access-authn-authz/validating-admission-policy/
   - https://kubernetes.io/docs/reference/using-api/cel/
@@ -61,7 +61,7 @@ examples:
           metadata: { labels: { app: big } }
           spec: { containers: [{ name: web, image: registry.example/web:1.4.2 }] }
     - |
-      # Parameters stand in an object of their own, and the binding chooses namespaces by their labels.
+      # The parameters are in a separate object, and the binding selects namespaces by label.
       apiVersion: admissionregistration.k8s.io/v1
       kind: ValidatingAdmissionPolicy
       metadata: { name: registries }
@@ -129,7 +129,7 @@ examples:
       kind: ConfigMap
       metadata: { name: settings }
     - |
-      # Who asks, and what the API server fills in, is not known here.
+      # The requesting user and the server's defaults are unknown.
       apiVersion: admissionregistration.k8s.io/v1
       kind: ValidatingAdmissionPolicy
       metadata: { name: careful }

@@ -1,12 +1,12 @@
-summary: A container asks for no AppArmor profile
+summary: Container has no AppArmor profile
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  Where nodes have AppArmor, the runtime's default profile applies by itself, so this is no hole. To write it down lets the kubelet refuse
-  the pod on a node that cannot keep the promise. On nodes with SELinux it means nothing.
+  On nodes with AppArmor, the runtime applies its default profile automatically. An explicit profile makes the kubelet
+  reject the pod on a node that cannot enforce it. This does not apply to clusters that use SELinux instead.
 
-  The annotation `container.apparmor.security.beta.kubernetes.io/<container>` counts too.
+  The annotation `container.apparmor.security.beta.kubernetes.io/<container>` also satisfies the rule.
 links:
   - https://kubernetes.io/docs/tutorials/security/apparmor/
 peers:
@@ -18,7 +18,7 @@ target: container
 unless: [windows-pod]
 yields-to: [apparmor-unconfined]
 help: |
-  say it here, or once in the pod's own security context:
+  set it in the container's or the pod's security context:
   securityContext:
     appArmorProfile: { type: RuntimeDefault }
 

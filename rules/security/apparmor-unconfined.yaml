@@ -1,16 +1,14 @@
-summary: A pod or container switches its AppArmor profile off
+summary: Pod or container disables AppArmor
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  On nodes with AppArmor the runtime puts every container under its default profile: no mounting, no writing to `/proc/sys`, no reaching into
-  other processes. `Unconfined` takes it off, and one of the two walls behind a broken container is gone.
+  The runtime's default AppArmor profile blocks mounts, writes to `/proc/sys` and access to other processes.
+  `Unconfined` removes this protection. If the application needs more access, use a custom `Localhost` profile.
 
-  A program that needs more gets a profile of its own (`Localhost`).
-
-  Both spellings count: `appArmorProfile` of a security context, and the annotation
-  `container.apparmor.security.beta.kubernetes.io/<container>`, which the API server still copies into the field. Advice only in a DaemonSet
-  and in pods with `hostUsers: false`; silent for a privileged container, which no profile holds.
+  The rule checks `appArmorProfile` and the annotation `container.apparmor.security.beta.kubernetes.io/<container>`. The
+  severity is `info` for DaemonSets, storage drivers and pods with `hostUsers: false`. Privileged containers are
+  skipped, because profiles do not apply to them.
 links:
   - https://kubernetes.io/docs/tutorials/security/apparmor/
   - https://kubernetes.io/docs/concepts/security/pod-security-standards/
@@ -23,7 +21,7 @@ peers:
 target: pod
 unless: [windows-pod]
 help: |
-  use the profile of the runtime:
+  use the runtime's default profile:
   securityContext:
     appArmorProfile: { type: RuntimeDefault }
 topic: node-access
@@ -102,7 +100,7 @@ examples:
                 image: registry.example/mounter:1.4.2
                 securityContext: { privileged: true }
     - |
-      # What the pod says holds for none of its containers: each has its own, or is on Windows.
+      # The pod's profile is unused: each container overrides it or runs on Windows.
       apiVersion: apps/v1
       kind: StatefulSet
       metadata: { name: db }

@@ -1,15 +1,16 @@
-summary: A container adds a capability outside the allowed ones
+summary: Container adds a capability that is not allowed
 severity: warning
 default: opt-in
 since: 0.1.0
 docs: |
-  Which capabilities a container may add is the parameter `allowed`: by default what the `baseline` level of Pod Security allows, the runtime's
-  own set. For the `restricted` level set it to `[NET_BIND_SERVICE]`, for none at all to `[]`.
+  The `allowed` parameter lists the capabilities that containers can add. The default matches the `baseline` Pod
+  Security level. Use `[NET_BIND_SERVICE]` for `restricted`, or `[]` to allow none.
 
-  Case `redundant`, on request: the container adds what every runtime gives it anyway, and drops nothing. Its author meant to drop all the others. Case `restricted`, on request, too: it drops all,
-  and adds what the level `restricted` does not let it have.
+  - `redundant` (opt-in): the container adds a default capability and drops nothing. It was probably meant to drop all
+    others.
+  - `restricted` (opt-in): it drops all, then adds a capability that `restricted` forbids.
 
-  The ones that are close to root are also `capability-dangerous-added`, which is on by itself; where it speaks, this one does not.
+  Capabilities that `capability-dangerous-added` reports are not reported again.
 links:
   - https://kubernetes.io/docs/concepts/security/pod-security-standards/
   - https://man7.org/linux/man-pages/man7/capabilities.7.html
@@ -26,7 +27,7 @@ target: container
 yields-to: [capability-unknown, capability-dangerous-added]
 message: container `{name}` adds `{value}`, which is not among the allowed capabilities
 help: |
-  add only what is allowed and needed:
+  add only allowed capabilities that the application needs:
   securityContext:
     capabilities:
       drop: [ALL]
@@ -74,7 +75,7 @@ cases:
               properties:
                 add:
                   items:
-                    # What the level `baseline` does not allow either is the rule's own.
+                    # Capabilities that `baseline` also forbids are reported without a case.
                     not: { enum: [AUDIT_WRITE, CHOWN, DAC_OVERRIDE, FOWNER, FSETID, KILL, MKNOD, SETFCAP, SETGID, SETPCAP, SETUID, SYS_CHROOT] }
   redundant:
     severity: info
@@ -91,7 +92,7 @@ cases:
               properties:
                 add:
                   items:
-                    # What Docker, containerd and CRI-O all give.
+                    # The defaults that Docker, containerd and CRI-O share.
                     not: { enum: [CHOWN, DAC_OVERRIDE, FOWNER, FSETID, KILL, NET_BIND_SERVICE, SETGID, SETPCAP, SETUID] }
 
 examples:
@@ -119,7 +120,7 @@ examples:
             #                                                     ^^^^^ info: container `files` drops all capabilities and adds `CHOWN`, where the level `restricted` lets it have `NET_BIND_SERVICE` alone
     - params: { allowed: [] }
       text: |
-        # Where none is allowed, not even what the level `restricted` lets pass.
+        # An empty list also forbids the capability that `restricted` allows.
         apiVersion: apps/v1
         kind: DaemonSet
         metadata: { name: proxy }

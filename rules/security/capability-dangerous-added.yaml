@@ -1,17 +1,17 @@
-summary: A container adds a capability that is close to root on the node
+summary: Container adds a dangerous capability
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  Linux cuts the power of root into capabilities. A few of them are root in all but name: `SYS_ADMIN` mounts file systems, `SYS_MODULE`
-  loads code into the kernel, `DAC_READ_SEARCH` reads any file of the node, `BPF` watches and changes what the kernel does, and `ALL` is the
-  lot.
+  Some capabilities are almost equivalent to root on the node. `SYS_ADMIN` mounts file systems, `SYS_MODULE` loads
+  kernel code, `DAC_READ_SEARCH` reads any file, and `BPF` observes and changes the kernel. `ALL` includes them all.
 
-  Others give less, yet more than a program that serves requests ever needs: `NET_ADMIN` changes routes and firewall rules, `NET_RAW` forges
-  packets, `SYS_PTRACE` reads the memory of other processes it can see, `SETPCAP` hands capabilities on. Packet tools need them, so these
-  are a warning; for known VPN clients and network plugins, and for an init container, which has ended before the others begin, advice.
+  Others are a warning. `NET_ADMIN` changes routes and firewalls, `NET_RAW` forges packets, `SYS_PTRACE` reads process
+  memory, and `SETPCAP` passes on capabilities. They have severity `info` in known VPN clients, network plugins and init
+  containers.
 
-  Drop everything and add back what the program fails without. To bind a port below 1024, `NET_BIND_SERVICE` is enough.
+  Drop all capabilities, then add only those that the application needs. For ports below 1024, `NET_BIND_SERVICE` is
+  enough.
 links:
   - https://kubernetes.io/docs/concepts/security/pod-security-standards/
   - https://man7.org/linux/man-pages/man7/capabilities.7.html
@@ -29,7 +29,7 @@ peers:
 target: container
 message: container `{name}` adds `{value}`, which is close to root on the node
 help: |
-  add only what the program fails without:
+  add only the capabilities that the application needs:
   securityContext:
     capabilities:
       drop: [ALL]
@@ -217,7 +217,7 @@ examples:
                 drop: [ALL]
                 add: [NET_BIND_SERVICE, CHOWN, SETUID, SETGID]
     - |
-      # To drop a dangerous one is what one does.
+      # Dropping a dangerous capability is fine.
       apiVersion: v1
       kind: Pod
       metadata: { name: web }

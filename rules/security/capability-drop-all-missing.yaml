@@ -1,12 +1,12 @@
-summary: A container keeps capabilities it may not need
+summary: Container does not drop all capabilities
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  A container starts with some fourteen capabilities of root: to change owners, to bind low ports, to make device files, to forge packets. Most
-  programs use none. Drop all, and add back what the program fails without; usually that is nothing, or `NET_BIND_SERVICE`.
+  By default, a container has about 14 capabilities, such as changing file owners, creating devices and forging packets.
+  Most applications need none, or only `NET_BIND_SERVICE`. Drop all, then add the required ones.
 
-  The `restricted` level of Pod Security asks for it in every container.
+  The `restricted` Pod Security level requires this in every container.
 links:
   - https://kubernetes.io/docs/tasks/configure-pod-container/security-context/#set-capabilities-for-a-container
   - https://kubernetes.io/docs/concepts/security/pod-security-standards/
@@ -24,7 +24,7 @@ target: container
 unless: [windows-pod]
 message: container `{name}` keeps the capabilities that the runtime gives by default
 help: |
-  drop all:
+  drop all capabilities:
   securityContext:
     capabilities:
       drop: [ALL]
@@ -37,7 +37,7 @@ assert:
         capabilities:
           required: [drop]
           properties:
-            # One by one is as good: what containerd and CRI-O give by default.
+            # Dropping each default of containerd and CRI-O is equivalent.
             drop:
               anyOf:
                 - { contains: { type: string, pattern: '^(?i:(CAP_)?ALL)$' } }
@@ -73,7 +73,7 @@ examples:
               capabilities: { drop: [NET_RAW, CHOWN] }
               #               ^^^^ container `helper` keeps the capabilities that the runtime gives by default
     - |
-      # A pod's security context has no capabilities: what is written there is dropped itself.
+      # Capabilities in the pod's security context have no effect.
       apiVersion: batch/v1
       kind: CronJob
       metadata: { name: report }
@@ -113,7 +113,7 @@ examples:
               capabilities:
                 drop: [CHOWN, DAC_OVERRIDE, FOWNER, FSETID, KILL, MKNOD, NET_BIND_SERVICE, net_raw, SETFCAP, SETGID, SETPCAP, SETUID, SYS_CHROOT]
     - |
-      # Containers that share one security context, and a pod of Windows, which has no capabilities.
+      # Containers that share one security context, and a Windows pod, which has no capabilities.
       apiVersion: apps/v1
       kind: Deployment
       metadata: { name: web }

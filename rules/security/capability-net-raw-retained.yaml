@@ -1,12 +1,12 @@
-summary: A container may forge packets
+summary: Container keeps the `NET_RAW` capability
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  `NET_RAW` is one of the capabilities every container has unless it says otherwise. With it, one can answer for other pods (ARP, DNS) and read
-  what was meant for them. `ping` was the reason to have it, and has not needed it since Linux 5.
+  Containers have `NET_RAW` by default. It lets an attacker spoof ARP and DNS replies and intercept other pods' traffic.
+  On current Linux systems, `ping` no longer needs it.
 
-  To drop all capabilities drops this one too, and is better (`capability-drop-all-missing`).
+  Drop `NET_RAW`, or preferably all capabilities (see `capability-drop-all-missing`).
 links:
   - https://kubernetes.io/docs/tasks/configure-pod-container/security-context/#set-capabilities-for-a-container
 peers:
@@ -22,7 +22,7 @@ unless: [windows-pod]
 yields-to: [capability-drop-all-missing, capability-dangerous-added]
 message: container `{name}` keeps `NET_RAW` and may forge packets
 help: |
-  drop it, or better all:
+  drop `NET_RAW`, or preferably all capabilities:
   securityContext:
     capabilities:
       drop: [ALL]
@@ -55,7 +55,7 @@ examples:
               capabilities: { drop: [ALL], add: [NET_RAW] }
               #                                  ^^^^^^^ container `tool` keeps `NET_RAW` and may forge packets
     - |
-      # Others are dropped, and for the pod as a whole none can be.
+      # Only other capabilities are dropped. Dropping at pod level has no effect.
       apiVersion: apps/v1
       kind: StatefulSet
       metadata: { name: db }
@@ -89,7 +89,7 @@ examples:
             image: registry.example/helper:1.4.2
             securityContext: { capabilities: { drop: [ALL] } }
     - |
-      # In small letters, in a list of many, and on Windows.
+      # In lowercase, in a long list, and on Windows.
       apiVersion: apps/v1
       kind: Deployment
       metadata: { name: web }

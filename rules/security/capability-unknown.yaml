@@ -1,14 +1,13 @@
-summary: A container adds or drops a capability that does not exist
+summary: Container adds or drops an unknown capability
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  The API server takes any word for a capability. The container runtime does not: CRI-O and crun refuse to start the container, and
-  containerd with runc leaves the word out and says so in a log of the node that nobody reads. A capability that was to be dropped is then
-  still there, and one that was to be added is not.
+  The API server accepts any capability name. CRI-O and crun then refuse to start the container. containerd with runc
+  only logs the name on the node, so the intended capability is not added or dropped.
 
-  `CAP_NET_ADMIN` is the kernel's name, `NET_ADMIN` Kubernetes': containerd puts `CAP_` in front of whatever is written, and knows no
-  `CAP_CAP_NET_ADMIN`. CRI-O accepts both, so this is a warning.
+  Kubernetes names have no `CAP_` prefix: use `NET_ADMIN`, not `CAP_NET_ADMIN`. containerd adds the prefix again and
+  ignores the result. CRI-O accepts both forms, so this case is a warning.
 links:
   - https://kubernetes.io/docs/tasks/configure-pod-container/security-context/#set-capabilities-for-a-container
   - https://man7.org/linux/man-pages/man7/capabilities.7.html
@@ -16,7 +15,7 @@ links:
 target: container
 message: 'no capability is called `{value}`: the runtime leaves it out or does not start container `{name}`'
 help: |
-  write a name of capabilities(7), without `CAP_`:
+  use a name from capabilities(7), without `CAP_`:
   securityContext:
     capabilities:
       drop: [ALL]
@@ -37,7 +36,7 @@ cases:
     severity: warning
     message: '`{value}` is the kernel''s name: containerd finds no capability of that name for container `{name}`'
     help: |
-      leave `CAP_` out:
+      remove the `CAP_` prefix:
       securityContext:
         capabilities:
           add: [NET_BIND_SERVICE]
@@ -70,7 +69,7 @@ examples:
                   - CAP_CHOWN
                   # ^^^^^^^^^ warning: `CAP_CHOWN` is the kernel's name: containerd finds no capability of that name for container `app`
     - |
-      # Several in one word, one too many letters, a permission of something else.
+      # Several names in one string, a typo, and an unrelated permission.
       apiVersion: apps/v1
       kind: DaemonSet
       metadata: { name: agent }
@@ -105,7 +104,7 @@ examples:
                 drop: [all]
                 add: [NET_BIND_SERVICE, sys_nice, CHECKPOINT_RESTORE, SYSLOG, '${EXTRA}']
     - |
-      # The newest of the kernel's; and what an operator calls capabilities.
+      # The newest kernel capabilities, and an unrelated field of a custom resource.
       apiVersion: apps/v1
       kind: DaemonSet
       metadata: { name: tracer }

@@ -1,13 +1,13 @@
-summary: A pod runs under the account of everybody
+summary: Pod uses the `default` ServiceAccount
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  A pod that names no ServiceAccount runs as `default`, together with every other pod of the namespace that names none. What one of them is
-  given, all are given, and the audit log cannot tell them apart.
+  All pods without `serviceAccountName` share the namespace's `default` ServiceAccount. They get the same permissions,
+  and the audit log cannot tell them apart.
 
-  Make it an account of its own. A pod that takes no token (`automountServiceAccountToken: false`) is nobody to the API server, and left
-  alone.
+  Create a dedicated ServiceAccount. Pods with `automountServiceAccountToken: false` have no API credentials and are
+  skipped.
 links:
   - https://kubernetes.io/docs/concepts/security/service-accounts/
 peers:
@@ -26,7 +26,7 @@ when:
     properties: { automountServiceAccountToken: { not: { const: false } } }
 message: '{kind} `{name}` runs under the `default` ServiceAccount'
 help: |
-  give it an account of its own, or no token:
+  use a dedicated ServiceAccount, or do not mount the token:
   serviceAccountName: app
 assert:
   anyOf:

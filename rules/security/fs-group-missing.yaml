@@ -1,13 +1,13 @@
-summary: A pod without root may be unable to write to its volume
+summary: Non-root pod has a writable volume but no `fsGroup`
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  A new volume belongs to root. A container that runs as somebody else cannot write to it, unless the pod names a group (`fsGroup`) that the
-  kubelet gives the volume to. It works on the machine of the author, whose storage driver is generous, and fails elsewhere.
+  A new volume is owned by root, so a non-root container might be unable to write to it. Permissive storage drivers
+  often hide this during development.
 
-  Set `fsGroup` to the group the program runs in. An init container that runs as root, to change the owner, does the same. Some storage
-  drivers take no notice of `fsGroup` (NFS, hostPath): there the owner is set on the server.
+  Set `fsGroup` to the application's group, and the kubelet assigns the volume to it. A root init container that changes
+  the owner also works. NFS and `hostPath` ignore `fsGroup`, so set the owner on the server instead.
 links:
   - https://kubernetes.io/docs/tasks/configure-pod-container/security-context/#set-the-security-context-for-a-pod
   - https://kubernetes.io/docs/tasks/configure-pod-container/security-context/#configure-volume-permission-and-ownership-change-policy-for-pods
@@ -17,7 +17,7 @@ peers:
 target: pod
 unless: [windows-pod]
 help: |
-  let the kubelet hand the volume over:
+  set the group that owns the volume:
   securityContext:
     fsGroup: 10001
     fsGroupChangePolicy: OnRootMismatch
@@ -74,7 +74,7 @@ examples:
         volumes:
           - { name: files, persistentVolumeClaim: { claimName: web } }
     - |
-      # It only reads, it writes elsewhere, or root has handed it over.
+      # A read-only mount, another volume type, and an init container that changes the owner.
       apiVersion: v1
       kind: Pod
       metadata: { name: web }

@@ -1,12 +1,12 @@
-summary: A pod has names of its own for addresses
+summary: Pod overrides DNS with `hostAliases`
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  `hostAliases` are written into `/etc/hosts` of every container, before any DNS. They send a name to an address that nobody looks up again: when
-  the server moves, this pod stays behind, and whoever may write pods may point a known name at himself.
+  `hostAliases` adds fixed entries to `/etc/hosts`, which take precedence over DNS. If the server moves, the pod keeps
+  using the old address. Anyone who can edit the pod can also redirect a trusted name.
 
-  Put the name into DNS, or into a Service of type `ExternalName` or one without a selector.
+  Use a DNS record, an `ExternalName` Service or a Service without a selector.
 links:
   - https://kubernetes.io/docs/tasks/network/customize-hosts-file-for-pods/
 peers:
@@ -15,7 +15,7 @@ peers:
 
 target: pod
 message: '{kind} `{name}` has names of its own for addresses, which stay when the servers move'
-help: put the name into DNS, or into a Service without a selector
+help: use a DNS record or a Service without a selector
 assert:
   properties:
     hostAliases: { maxItems: 0 }
@@ -35,7 +35,7 @@ examples:
           - name: app
             image: registry.example/web:1.4.2
     - |
-      # Pods that are started later are asked by their template.
+      # Pod templates are also checked.
       apiVersion: batch/v1
       kind: CronJob
       metadata: { name: report }
@@ -62,7 +62,7 @@ examples:
           - name: app
             image: registry.example/web:1.4.2
     - |
-      # The same name and address, where everybody finds them.
+      # The same name and address, defined as a Service.
       apiVersion: v1
       kind: Service
       metadata: { name: db }

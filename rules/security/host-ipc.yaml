@@ -1,12 +1,13 @@
-summary: A pod shares the shared memory and message queues of its node
+summary: Pod shares the host IPC namespace
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  With `hostIPC` a pod reads and writes the shared memory, semaphores and message queues of its node, and those of every other pod that does
-  the same. A database keeps its cache there; another program can read it, or spoil it.
+  With `hostIPC`, a pod can access the shared memory, semaphores and message queues of the node and of other such pods.
+  It could read or corrupt a database's cache.
 
-  Nearly nobody needs it. For large shared memory inside one pod, mount an `emptyDir` of `medium: Memory` under `/dev/shm`.
+  Very few workloads need this. For more shared memory within a pod, mount an `emptyDir` with `medium: Memory` at
+  `/dev/shm`.
 links:
   - https://kubernetes.io/docs/concepts/security/pod-security-standards/
   - https://kubernetes.io/docs/concepts/storage/volumes/#emptydir
@@ -28,7 +29,7 @@ target: pod
 unless: [static-pod]
 message: '{kind} `{name}` shares the shared memory of its node'
 help: |
-  remove it, and give the pod shared memory of its own, mounted at `/dev/shm`:
+  remove `hostIPC` and mount a memory volume at `/dev/shm`:
   hostIPC: false
   volumes:
     - name: shm

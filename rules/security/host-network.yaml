@@ -1,17 +1,14 @@
-summary: A pod shares the network of its node
+summary: Pod uses the host network
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  With `hostNetwork` a pod has no network of its own. Its ports are the node's ports, so two pods that want the same one never share a node;
-  it reaches whatever listens on the node's loopback (the kubelet, the cloud's metadata service); and no NetworkPolicy holds it back,
-  because to the network it *is* the node.
+  With `hostNetwork`, a pod bypasses NetworkPolicies and can reach node-local services such as the kubelet and cloud
+  metadata. Its ports conflict with others on the node. It also cannot resolve Services unless you set
+  `dnsPolicy: ClusterFirstWithHostNet`.
 
-  It also loses the cluster's DNS unless it says `dnsPolicy: ClusterFirstWithHostNet`: with the default policy it asks the node's resolver,
-  which has never heard of any Service.
-
-  Publish the pod with a Service, or a single port with `hostPort`. Network plugins and node agents need it, and run as DaemonSets: those,
-  and what is known to belong to a network plugin or a load balancer, are advice only.
+  Expose the pod with a Service, or a single port with `hostPort`. DaemonSets and known network plugins and load
+  balancers often need the host network and have severity `info`.
 links:
   - https://kubernetes.io/docs/concepts/security/pod-security-standards/
   - https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/#pod-s-dns-policy
@@ -33,7 +30,7 @@ target: pod
 unless: [static-pod, windows-pod]
 message: '{kind} `{name}` shares the network of its node: its ports, its loopback, no NetworkPolicy'
 help: |
-  remove it, and publish the pod with a Service:
+  remove `hostNetwork` and expose the pod with a Service:
   hostNetwork: false
 topic: node-access
 assert:
@@ -53,7 +50,7 @@ cases:
       pod: { properties: { dnsPolicy: { const: ClusterFirst } } }
     message: '{kind} `{name}` shares the network of its node, and asks its resolver, which knows no Service'
     help: |
-      remove it, or where it has to be, keep the cluster's DNS:
+      remove `hostNetwork`, or keep using the cluster DNS:
       hostNetwork: true
       dnsPolicy: ClusterFirstWithHostNet
 

@@ -1,13 +1,13 @@
-summary: A pod sees and can signal all processes of its node
+summary: Pod shares the host PID namespace
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  With `hostPID` the processes of the node are the pod's own: it lists them, reads their environment under `/proc` (where passwords often
-  are) and, as the same user, kills them or attaches to them. As root with a debugger's capability that is the node itself.
+  With `hostPID`, a pod sees all processes on the node. As the same user, it can kill them, attach to them and read
+  passwords from their environment. As root with `SYS_PTRACE`, it controls the node.
 
-  Programs that watch the node need it and run as DaemonSets: those are advice only, and a job that looks at a node once is a warning. To
-  look into a pod from a container beside it, `shareProcessNamespace` is enough.
+  To see processes within the same pod, use `shareProcessNamespace`. Node monitoring agents need `hostPID`, so
+  DaemonSets have severity `info`. Jobs are a warning.
 links:
   - https://kubernetes.io/docs/concepts/security/pod-security-standards/
   - https://kubernetes.io/docs/tasks/configure-pod-container/share-process-namespace/
@@ -29,7 +29,7 @@ target: pod
 unless: [static-pod]
 message: '{kind} `{name}` sees and can signal all processes of its node'
 help: |
-  remove it; containers of one pod see each other's processes with:
+  remove `hostPID`; to share processes within the pod, set:
   hostPID: false
   shareProcessNamespace: true
 topic: node-access

@@ -1,13 +1,13 @@
-summary: None of the kernel's walls stands around a container
+summary: Container uses no Linux hardening
 severity: warning
 default: opt-in
 since: 0.1.0
 docs: |
-  Linux has four: a filter of system calls (seccomp), two ways to label programs (AppArmor, SELinux), and capabilities that one gives up. This
-  container asks for none of them.
+  The container has no seccomp or AppArmor profile, no SELinux options and no dropped capabilities. Each of these limits
+  the damage that a compromised process can do.
 
-  Each has a rule of its own that asks for that one; this is the mild one, content with any. Where one of the others speaks at the same place, it
-  keeps quiet.
+  Any one of them satisfies this rule. If a stricter rule for a specific mechanism reports the same location, this
+  finding is omitted.
 links:
   - https://kubernetes.io/docs/concepts/security/linux-kernel-security-constraints/
   - https://kubernetes.io/docs/tasks/configure-pod-container/security-context/
@@ -19,7 +19,7 @@ target: container
 unless: [windows-pod]
 yields-to: [capability-drop-all-missing, seccomp-profile-missing, apparmor-profile-missing]
 help: |
-  begin with the filter of system calls:
+  start with the default seccomp profile:
   securityContext:
     seccompProfile: { type: RuntimeDefault }
 
@@ -41,7 +41,7 @@ examples:
               runAsNonRoot: true
               seccompProfile: { type: Unconfined }
     - |
-      # A pod has no capabilities that it could drop, and a wall that is off is none.
+      # Capabilities cannot be dropped at pod level, and an unconfined profile does not count.
       apiVersion: batch/v1
       kind: CronJob
       metadata: { name: report }
@@ -82,7 +82,7 @@ examples:
             image: registry.example/labelled:1.4.2
             securityContext: { seLinuxOptions: { level: 's0:c1,c2' } }
     - |
-      # The pod says it once for all of its containers; Windows has other walls.
+      # A pod-level setting applies to all containers. Windows pods are skipped.
       apiVersion: apps/v1
       kind: StatefulSet
       metadata: { name: db }

@@ -1,13 +1,13 @@
-summary: A namespace admits pods of any kind
+summary: Namespace does not enforce Pod Security
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  Pod Security admission is part of every API server and does nothing until a namespace asks for it. `baseline` keeps out what gives a node away
-  (privileged pods, directories of the node), `restricted` asks for the rest.
+  Pod Security Admission is built in, but by default it enforces nothing until you label a namespace. `baseline` blocks
+  node access such as privileged pods and host paths. `restricted` also requires hardening.
 
-  Which levels are enough is the parameter `levels`. Namespaces of Kubernetes itself (`kube-…`) are left alone. Where a policy engine guards
-  the cluster, turn the rule off.
+  The `levels` parameter lists the accepted levels. `kube-…` namespaces are skipped. If you use a policy engine instead,
+  disable this rule.
 links:
   - https://kubernetes.io/docs/concepts/security/pod-security-admission/
   - https://kubernetes.io/docs/concepts/security/pod-security-standards/
@@ -21,7 +21,7 @@ when:
   self: { properties: { metadata: { properties: { name: { not: { pattern: '^kube-' } } } } } }
 message: namespace `{name}` admits pods that own their node
 help: |
-  let the API server refuse them:
+  enforce a Pod Security level:
   metadata:
     labels:
       pod-security.kubernetes.io/enforce: baseline
@@ -54,7 +54,7 @@ examples:
         #                                             ^^^^^^^^^^ namespace `blog` admits pods that own their node
     - params: { levels: [restricted] }
       text: |
-        # To warn or to write it down keeps nothing out; and `baseline` is not what is asked for here.
+        # The warn and audit modes block nothing, and `baseline` is not accepted here.
         apiVersion: v1
         kind: Namespace
         metadata:
@@ -83,7 +83,7 @@ examples:
       kind: Namespace
       metadata: { name: later, labels: { pod-security.kubernetes.io/enforce: '${LEVEL}' } }
     - |
-      # Kubernetes' own, and what a cloud calls a namespace.
+      # A system namespace, and a cloud resource that is also called Namespace.
       apiVersion: v1
       kind: List
       items:

@@ -1,21 +1,23 @@
-summary: Pod Security Admission refuses the pod at the level `baseline`
+summary: Pod violates the `baseline` Pod Security level
 severity: error
 default: opt-in
 since: 0.1.0
 docs: |
-  A namespace with the label `pod-security.kubernetes.io/enforce: baseline` takes no pod that reaches for its node. The Deployment is accepted all the same, has no pods, and the reason stands
-  in the events of a ReplicaSet.
+  A namespace with `pod-security.kubernetes.io/enforce: baseline` rejects pods that access their node. The Deployment is
+  accepted but gets no pods, and the error appears only in the ReplicaSet's events.
 
-  This rule answers as the admission does, control by control, at the version that `--kubernetes-version` names; each control is a case. It says nothing of whether the pod needs what it has: other
-  rules do, such as `privileged-container` and `host-network`. The profile `pss-baseline` runs it alone. Where the files hold the Namespace and its label, `namespace-policy-rejects-pods`
-  says it without being asked.
+  The rule applies the same controls as Pod Security Admission for `--kubernetes-version`. Each control is a case.
+  Unlike `privileged-container` or `host-network`, it does not consider whether the pod needs the access.
+
+  The `pss-baseline` profile runs only this rule. If the labeled Namespace is in the files,
+  `namespace-policy-rejects-pods` reports violations by default.
 links:
   - https://kubernetes.io/docs/concepts/security/pod-security-standards/
   - https://kubernetes.io/docs/concepts/security/pod-security-admission/
 profiles: [pss-baseline]
 
 target: pod
-help: do without it, or run the pod in a namespace for such pods
+help: remove the setting, or use a namespace that allows it
 cases:
   host-process: {}
   host-namespaces: {}
@@ -57,7 +59,7 @@ examples:
               # ^^^^^^^^ volume `logs` is a directory of the node, which the level `baseline` forbids
     - kubernetes: "1.18"
       text: |
-        # Before 1.19 the profile of system calls was an annotation.
+        # Before 1.19, the seccomp profile was an annotation.
         apiVersion: v1
         kind: Pod
         metadata:
@@ -71,7 +73,7 @@ examples:
           containers: [{ name: web, image: 'registry.example/web:1.0.0' }]
   good:
     - |
-      # Root, with all that runtimes give: not beautiful, and allowed.
+      # Root with the default capabilities is allowed.
       apiVersion: v1
       kind: Pod
       metadata: { name: web }
@@ -84,7 +86,7 @@ examples:
         volumes: [{ name: data, nfs: { server: files.example, path: / } }]
     - kubernetes: "1.33"
       text: |
-        # Nobody looked at the hosts of probes before 1.34.
+        # Probe hosts were not checked before 1.34.
         apiVersion: v1
         kind: Pod
         metadata: { name: web }

@@ -1,12 +1,13 @@
-summary: A PodSecurityPolicy admits what a pod may do to its node
+summary: PodSecurityPolicy is too permissive
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  PodSecurityPolicies are gone since Kubernetes 1.25; on older clusters they decide what a pod may ask for. This one lets through what
-  the rules of this group warn about.
+  Before Kubernetes 1.25, PodSecurityPolicies control which settings pods can use. This policy allows settings that give
+  a pod access to its node.
 
-  Move to Pod Security admission (`pod-security.kubernetes.io/enforce` on the namespace) before the upgrade.
+  Kubernetes 1.25 removed them. Before you upgrade, migrate to Pod Security Admission with the namespace label
+  `pod-security.kubernetes.io/enforce`.
 links:
   - https://kubernetes.io/docs/tasks/configure-pod-container/migrate-from-psp/
   - https://kubernetes.io/docs/concepts/security/pod-security-standards/
@@ -23,7 +24,7 @@ target: object
 kinds: [policy/PodSecurityPolicy, extensions/PodSecurityPolicy]
 message: PodSecurityPolicy `{name}` admits `{key}`
 help: |
-  admit what is needed:
+  allow only the required settings:
   spec:
     privileged: false
     allowPrivilegeEscalation: false
@@ -108,7 +109,7 @@ examples:
         runAsUser: { rule: MustRunAs, ranges: [{ min: 1000, max: 65535 }, { min: 0, max: 10 }] }
         #                                                                        ^ PodSecurityPolicy `from-zero` admits root
     - |
-      # What is not written is allowed, too; and all below `/` is everything.
+      # Unset fields are permissive, and the prefix `/` matches every path.
       apiVersion: policy/v1beta1
       kind: PodSecurityPolicy
       metadata: { name: agents }

@@ -1,15 +1,16 @@
-summary: Pod Security Admission refuses the pod at the level `restricted`
+summary: Pod violates the `restricted` Pod Security level
 severity: error
 default: opt-in
 since: 0.1.0
 docs: |
-  A namespace with the label `pod-security.kubernetes.io/enforce: restricted` takes only pods that say of themselves that they do without root, without more rights than they started with, without
-  capabilities, and with a filter for their system calls. A pod that says nothing is refused, too.
+  A namespace with `pod-security.kubernetes.io/enforce: restricted` accepts only explicitly hardened pods. They must run
+  as non-root, forbid privilege escalation, drop all capabilities and set a seccomp profile.
 
-  This rule answers as the admission does, control by control, at the version that `--kubernetes-version` names; each control is a case, those of `baseline` among them. The profile
-  `pss-restricted` runs it alone. Where the files hold the Namespace and its label, `namespace-policy-rejects-pods` says it without being asked.
+  The rule applies the same controls as Pod Security Admission for `--kubernetes-version`, including those of
+  `baseline`. Each control is a case. The `pss-restricted` profile runs only this rule. If the labeled Namespace is in
+  the files, `namespace-policy-rejects-pods` reports violations by default.
 
-  This is all that most pods need:
+  Most pods need only these settings:
 
   ```yaml
   spec:
@@ -29,23 +30,23 @@ profiles: [pss-restricted]
 
 target: pod
 silences: [pod-security-baseline-violated]
-help: do without it, or run the pod in a namespace for such pods
+help: remove the setting, or use a namespace that allows it
 cases:
   host-process: {}
   host-namespaces: {}
   privileged: {}
-  capabilities: { help: "drop them in the container's `securityContext`: `capabilities: { drop: [ALL] }`; only `NET_BIND_SERVICE` may be added" }
+  capabilities: { help: "set `capabilities: { drop: [ALL] }` in the container's `securityContext`, and add only `NET_BIND_SERVICE`" }
   host-ports: {}
   host-probes: {}
   apparmor: {}
   selinux: {}
   proc-mount: {}
-  seccomp: { help: "say once, in the pod's `securityContext`: `seccompProfile: { type: RuntimeDefault }`" }
+  seccomp: { help: "set `seccompProfile: { type: RuntimeDefault }` in the pod's `securityContext`" }
   sysctls: {}
-  volume-types: { help: "ask for the storage with a claim: `persistentVolumeClaim`" }
-  privilege-escalation: { help: "say in the container's `securityContext`: `allowPrivilegeEscalation: false`" }
-  run-as-non-root: { help: "say once, in the pod's `securityContext`: `runAsNonRoot: true`" }
-  run-as-user: { help: "leave `runAsUser` to the image, or name a user above zero" }
+  volume-types: { help: "use a `persistentVolumeClaim` volume" }
+  privilege-escalation: { help: "set `allowPrivilegeEscalation: false` in the container's `securityContext`" }
+  run-as-non-root: { help: "set `runAsNonRoot: true` in the pod's `securityContext`" }
+  run-as-user: { help: "remove `runAsUser`, or set it to a non-zero ID" }
 
 examples:
   bad:
@@ -77,7 +78,7 @@ examples:
           # ^^^ volume `data` is of the kind `nfs`, which the level `restricted` forbids
     - kubernetes: "1.21"
       text: |
-        # What was asked for before capabilities were (1.22).
+        # Dropping capabilities was not required before 1.22.
         apiVersion: batch/v1
         kind: Job
         metadata: { name: report }
@@ -102,7 +103,7 @@ examples:
             image: registry.example/web:1.0.0
             securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ALL] } }
     - |
-      # Windows knows none of it, and says so itself.
+      # Pods that declare Windows are exempt from these controls.
       apiVersion: v1
       kind: Pod
       metadata: { name: web }

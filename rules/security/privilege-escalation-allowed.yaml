@@ -1,13 +1,13 @@
-summary: A process of the container may gain more rights than it started with
+summary: Container allows privilege escalation
 severity: warning
 default: opt-in
 since: 0.1.0
 docs: |
-  A program whose file belongs to root and carries the setuid bit (`sudo`, `ping`, `mount`) runs as root, whoever starts it. With
-  `allowPrivilegeEscalation: false` the kernel takes no notice of the bit, and a container that does not start as root stays that way.
+  Setuid binaries such as `sudo`, `ping` and `mount` run as root for any user. With `allowPrivilegeEscalation: false`,
+  the kernel ignores the setuid bit, so a non-root container stays non-root.
 
-  Without the line it is allowed. The `restricted` level of Pod Security asks for it in every container. A privileged container, and one that
-  adds `SYS_ADMIN`, escalates whatever it says; those are other rules' business.
+  Escalation is allowed by default. The `restricted` Pod Security level requires disabling it in every container.
+  Containers that are privileged or add `SYS_ADMIN` can always escalate, and other rules report them.
 links:
   - https://kubernetes.io/docs/tasks/configure-pod-container/security-context/
   - https://kubernetes.io/docs/concepts/security/pod-security-standards/
@@ -43,7 +43,7 @@ when:
                   properties: { add: { contains: { type: string, pattern: '^(?i:(CAP_)?(SYS_ADMIN|ALL))$' } } }
 message: a process of container `{name}` may gain more rights than it started with
 help: |
-  forbid it:
+  disable privilege escalation:
   securityContext:
     allowPrivilegeEscalation: false
 assert:
@@ -86,7 +86,7 @@ examples:
             securityContext: { readOnlyRootFilesystem: true }
           # ^^^^^^^^^^^^^^^ info: a process of container `helper` may gain more rights than it started with
     - |
-      # It is said for each container; in the pod's own security context nobody reads it.
+      # The field has no effect in the pod's security context.
       apiVersion: batch/v1
       kind: CronJob
       metadata: { name: report }
@@ -123,7 +123,7 @@ examples:
             image: registry.example/other:1.4.2
             securityContext: { capabilities: { add: [SYS_ADMIN] } }
     - |
-      # Windows knows nothing of it.
+      # The field does not apply to Windows.
       apiVersion: v1
       kind: Pod
       metadata: { name: iis }

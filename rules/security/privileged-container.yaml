@@ -1,17 +1,16 @@
-summary: A container runs privileged and so owns its node
+summary: Container is privileged
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  A privileged container has every capability and every device of its node, and none of the walls that usually stand around a container.
-  Whoever breaks into it, or into its image, has the node: its disks, its other containers and the credentials of all of them.
+  A privileged container has all capabilities and devices, and no seccomp or AppArmor restrictions. An attacker who
+  compromises it or its image controls the node, with all its disks, containers and credentials.
 
-  Most containers that are privileged need one thing of it: one capability, one device, one kernel setting. Grant that. Programs for which
-  it is the point of their existence (storage drivers, network plugins, node agents) belong into a DaemonSet of their own, in a namespace of
-  their own; there it is told as a warning only.
+  Most such containers need only one capability, device or sysctl, so grant only that. Set node-wide sysctls such as
+  `vm.max_map_count` when you provision the node, not in a privileged init container.
 
-  A kernel setting that a database wants (`vm.max_map_count`) is better made once, when the node is set up, than by a privileged init
-  container of every pod.
+  Storage drivers, network plugins and node agents do need privileges. Run them as DaemonSets in a separate namespace.
+  For DaemonSets and storage drivers, the severity is `info`.
 links:
   - https://kubernetes.io/docs/concepts/security/pod-security-standards/
   - https://kubernetes.io/docs/tasks/configure-pod-container/security-context/
@@ -33,7 +32,7 @@ peers:
 target: container
 message: container `{name}` is privileged and so owns the node it runs on
 help: |
-  drop it, and grant the one capability or device that is needed:
+  disable `privileged` and grant only the required capability or device:
   securityContext:
     privileged: false
     allowPrivilegeEscalation: false
@@ -66,7 +65,7 @@ cases:
             properties: { args: { contains: { pattern: 'sysctl|\b(chown|chmod|ulimit|modprobe|swapoff)\b' } } }
     message: init container `{name}` is privileged only to set up the node
     help: |
-      make the setting where nodes are set up; for a safe kernel setting, let the pod ask for it:
+      configure the node during provisioning, or set safe sysctls in the pod:
       securityContext:
         privileged: false
   user-namespace:
@@ -187,7 +186,7 @@ examples:
           - name: sidecar
             image: registry.example/sidecar:2.0.0
     - |
-      # A pod has no field of that name: here it means nothing.
+      # The field has no effect at pod level.
       apiVersion: v1
       kind: Pod
       metadata: { name: web }

@@ -1,16 +1,16 @@
-summary: A probe or hook asks another host than the pod itself
+summary: Probe or hook connects to another host
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  The kubelet sends a probe to the pod's own address. With `host` it sends it somewhere else: then the container is restarted, or taken out of
-  its Service, because of something that is not it. And whoever may write pods sends the kubelet's requests wherever he likes, so the
-  `baseline` level of Pod Security refuses the field (Kubernetes 1.34 and later).
+  With `host`, the kubelet probes that address instead of the pod. The container is then restarted or marked unready
+  because of another system. The field also lets pod authors send requests from the kubelet, so the `baseline` Pod
+  Security level forbids it since Kubernetes 1.34.
 
-  Usually one of two things was meant. A virtual host: send it as a header. Or the container's own loopback: `localhost` here is the *node's*,
-  where something else answers, or nothing. Let the program listen on all its addresses, or ask by `exec` from the inside.
+  For a virtual host, set a `Host` header instead. `localhost` means the node, not the container. To probe the
+  container, listen on all addresses or use an `exec` probe.
 
-  A pod of the node's network (`hostNetwork`) has the node's loopback for its own, and is left alone with it.
+  Loopback addresses are accepted in pods with `hostNetwork`.
 links:
   - https://kubernetes.io/docs/tasks/configure-pod-container/configure-liveness-readiness-startup-probes/#http-probes
   - https://kubernetes.io/docs/concepts/security/pod-security-standards/
@@ -20,7 +20,7 @@ peers:
 target: container
 message: the kubelet asks `{value}` instead of container `{name}`
 help: |
-  remove `host`; for a virtual host, send it as a header:
+  remove `host`; for a virtual host, use a header:
   httpGet:
     path: /healthz
     port: 8080
@@ -77,7 +77,7 @@ examples:
                 httpGet: { host: 10.0.0.5, path: /leave, port: 80 }
                 #                ^^^^^^^^ the kubelet asks `10.0.0.5` instead of container `app`
     - |
-      # Nobody fills in a variable here; and the node's own network excuses its loopback alone.
+      # Variables are not expanded here. The host network allows only loopback addresses.
       apiVersion: apps/v1
       kind: DaemonSet
       metadata: { name: agent }
@@ -101,7 +101,7 @@ examples:
                 livenessProbe: { httpGet: { host: 127.0.0.1, path: /healthz, port: 9879 } }
   good:
     - |
-      # The node's loopback is its own.
+      # The pod shares the node's loopback interface.
       apiVersion: apps/v1
       kind: DaemonSet
       metadata: { name: agent }

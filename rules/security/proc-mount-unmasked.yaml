@@ -1,13 +1,13 @@
-summary: A container sees all of /proc
+summary: Container has an unmasked `/proc`
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  The runtime hides the parts of `/proc` that show and steer the whole kernel: `/proc/kcore`, `/proc/sysrq-trigger`, `/proc/sys` for writing.
-  `procMount: Unmasked` shows them.
+  The runtime hides or write-protects the parts of `/proc` that control the kernel, such as `/proc/kcore`,
+  `/proc/sysrq-trigger` and `/proc/sys`. `procMount: Unmasked` exposes them.
 
-  It was made for containers inside containers, and only together with a user namespace: newer API servers refuse it without
-  `hostUsers: false`. With it, this is advice.
+  The setting is meant for nested containers in a user namespace. Newer API servers reject it without
+  `hostUsers: false`. With that field, the severity is `info`.
 links:
   - https://kubernetes.io/docs/concepts/workloads/pods/user-namespaces/
   - https://kubernetes.io/docs/concepts/security/pod-security-standards/
@@ -23,7 +23,7 @@ peers:
 target: container
 message: container `{name}` sees the kernel's own files in `/proc` and may change them
 help: |
-  remove it; for containers inside containers, add `hostUsers: false` to the pod:
+  remove `procMount`; for nested containers, set `hostUsers: false` in the pod:
   securityContext:
     procMount: Default
 topic: node-access
@@ -79,7 +79,7 @@ examples:
           - name: other
             image: registry.example/web:1.4.2
     - |
-      # Users of its own, and the usual `/proc`; and a policy's list of what it would admit.
+      # A user namespace with the default `/proc`, and a policy's list of allowed values.
       apiVersion: apps/v1
       kind: Deployment
       metadata: { name: builder }

@@ -1,12 +1,12 @@
-summary: A container may write to its own image's files
+summary: Container has a writable root file system
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  Whoever breaks into a container first writes a file: a tool, a changed program, a cron entry. With `readOnlyRootFilesystem: true` there is
-  nowhere to put it, and a program that writes where nobody expects it is found on its first day.
+  Attackers usually start by writing a tool or changing a binary. `readOnlyRootFilesystem: true` prevents this, and also
+  reveals unexpected writes early.
 
-  Give it an `emptyDir` where it does need to write, `/tmp` as a rule. Windows has no such setting.
+  Mount an `emptyDir` where the application must write, usually `/tmp`. Windows does not support the setting.
 links:
   - https://kubernetes.io/docs/tasks/configure-pod-container/security-context/
   - https://kubernetes.io/docs/concepts/storage/volumes/#emptydir
@@ -28,7 +28,7 @@ only: [regular, sidecar, init]
 unless: [windows-pod]
 message: container `{name}` may write to its root file system
 help: |
-  make it read-only, and give it a place for temporary files:
+  make it read-only, and mount a volume for temporary files:
   securityContext:
     readOnlyRootFilesystem: true
   volumeMounts:
@@ -58,7 +58,7 @@ examples:
             securityContext: { readOnlyRootFilesystem: false }
             #                                          ^^^^^ container `helper` may write to its root file system
     - |
-      # It is said for each container, those that run first and beside it too; the pod has no such field.
+      # Every container needs the field, including init containers and sidecars. It has no effect at pod level.
       apiVersion: apps/v1
       kind: StatefulSet
       metadata: { name: db }

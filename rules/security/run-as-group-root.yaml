@@ -1,13 +1,12 @@
-summary: A pod or container belongs to root's group
+summary: Pod or container uses the root group
 severity: warning
 default: opt-in
 since: 0.1.0
 docs: |
-  Group 0 reads, and often writes, what root left for its group: files of the image, of mounted directories of the node, of volumes. As the
-  primary group (`runAsGroup`), as an additional one (`supplementalGroups`) or as the group of volumes (`fsGroup`) it widens what a
-  container without root can reach.
+  Group 0 can read, and often write, root's files in the image, host paths and volumes. Using it in `runAsGroup`,
+  `supplementalGroups` or `fsGroup` widens a non-root container's access.
 
-  Name a group above zero. Images for OpenShift are made for group 0 and an arbitrary user; there this is by design.
+  Use a non-zero group. OpenShift is an exception: its images are designed for group 0 with an arbitrary user.
 links:
   - https://kubernetes.io/docs/tasks/configure-pod-container/security-context/
 peers:
@@ -21,7 +20,7 @@ target: pod
 unless: [windows-pod]
 message: '{kind} `{name}` belongs to root''s group'
 help: |
-  name another group:
+  use a non-zero group:
   securityContext:
     runAsGroup: 10001
     fsGroup: 10001
@@ -35,7 +34,7 @@ cases:
         ephemeralContainers: *containers
   pod-group:
     message: '{kind} `{name}` runs in root''s group'
-    # Where every container has a group of its own, the pod's is nobody's.
+    # The pod's group is unused if every container overrides it.
     when:
       pod:
         not:
@@ -81,7 +80,7 @@ examples:
           - name: helper
             image: registry.example/helper:1.4.2
     - |
-      # Only the volumes, or only what runs first.
+      # Only the volumes, or only an init container.
       apiVersion: batch/v1
       kind: CronJob
       metadata: { name: report }

@@ -1,13 +1,13 @@
-summary: A container runs under an id that the node may use too
+summary: Container runs with a low user or group ID
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  Ids below some thousand are accounts of the node: services, and its first users. A container with the same id, once out of its walls, has
-  their files. The parameter `min` says from which id on none of them is expected.
+  Low IDs belong to the node's services and first users. A container that escapes with such an ID can access their
+  files. The `min` parameter sets the lowest accepted ID.
 
-  Most images use 1000, 999 or 65532, so this is loud, and strict advice. Without any id the image decides; that counts as low unless
-  `absent-is-failure` is off. Pods with `hostUsers: false` are left alone: their ids are others on the node.
+  This is a strict rule, because many images use 999 or 1000. A missing ID counts as low unless you disable
+  `absent-is-failure`. Pods with `hostUsers: false` are skipped, because their IDs are remapped.
 links:
   - https://kubernetes.io/docs/tasks/configure-pod-container/security-context/
 peers:
@@ -25,7 +25,7 @@ when:
   pod: { properties: { hostUsers: { not: { const: false } } } }
 message: container `{name}` may run under an id that the node uses too
 help: |
-  choose an id of its own:
+  use a high ID:
   securityContext:
     runAsUser: 10001
     runAsGroup: 10001
@@ -73,7 +73,7 @@ examples:
             image: registry.example/helper:1.4.2
     - params: { min: 1000, absent-is-failure: false }
       text: |
-        # The pod's own id counts for whoever has none.
+        # Containers without an ID inherit the pod's.
         apiVersion: apps/v1
         kind: StatefulSet
         metadata: { name: db }
@@ -103,7 +103,7 @@ examples:
           - name: app
             image: registry.example/web:1.4.2
     - |
-      # Who has chosen one id knows of them.
+      # One explicit high ID is enough.
       apiVersion: v1
       kind: Pod
       metadata: { name: web }

@@ -1,14 +1,14 @@
-summary: Nothing keeps the container from running as root
+summary: Container is not prevented from running as root
 severity: warning
 default: opt-in
 since: 0.1.0
 docs: |
-  Without a word about it, a container runs as whoever its image says, and most images say root. `runAsNonRoot: true` lets the kubelet refuse
-  the container when it would be root; `runAsUser` above zero makes it somebody else.
+  By default, a container runs as the image's user, which is often root. `runAsNonRoot: true` makes the kubelet refuse
+  to start it as root. A non-zero `runAsUser` overrides the user. Containers inherit both from the pod.
 
-  Say it once for the pod: containers inherit it. Images with a numeric user of their own are safe without, which a manifest does not show,
-  so this rule is asked for. With `strict` only `runAsNonRoot: true` counts, as the `restricted` level of Pod Security has it. Pods with
-  `hostUsers: false` are left alone: their root is nobody outside.
+  The rule is opt-in, because a manifest does not show the image's user. With `strict`, only `runAsNonRoot: true` is
+  accepted, as in the `restricted` Pod Security level. Pods with `hostUsers: false` are skipped, because their root is
+  unprivileged on the node.
 links:
   - https://kubernetes.io/docs/tasks/configure-pod-container/security-context/
   - https://kubernetes.io/docs/concepts/security/pod-security-standards/
@@ -33,7 +33,7 @@ when:
   pod: { properties: { hostUsers: { not: { const: false } } } }
 message: nothing keeps container `{name}` from running as root
 help: |
-  say it here, or once in the pod's own security context:
+  set it in the container's or the pod's security context:
   securityContext:
     runAsNonRoot: true
 params:
@@ -109,7 +109,7 @@ examples:
             image: registry.example/web:1.4.2
             securityContext: { runAsUser: 1000 }
     - |
-      # Its root is nobody outside.
+      # Root in a user namespace is unprivileged on the node.
       apiVersion: v1
       kind: Pod
       metadata: { name: web }

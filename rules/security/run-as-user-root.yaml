@@ -1,20 +1,16 @@
-summary: A pod or container asks to run as root
+summary: Pod or container explicitly runs as root
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  Root inside a container is root on the node for everything the kernel does not wall off: a file of the node that is mounted, a device, a
-  hole in the runtime. `runAsUser: 0` asks for it whatever user the image was built for, so it undoes the work of whoever wrote
-  `USER 1000` into it.
+  Root in a container is also root for mounted host files, for devices, and after a container escape. `runAsUser: 0`
+  overrides even an image's `USER 1000`. Combined with `runAsNonRoot: true`, it stops the container from starting.
 
-  Leave the line out and let the image say who it is, or name an id above zero. Where it stands to make a volume writable, `fsGroup` of the
-  pod does the same without root.
+  Remove the field, or set a non-zero ID. To make a volume writable, use `fsGroup` instead.
 
-  Together with `runAsNonRoot: true` it cannot start: the kubelet refuses a container that must not be root and is told to be.
-
-  Advice only: a DaemonSet and a storage driver, which are there for their node; init containers; pods with `hostUsers: false`, whose root is
-  nobody outside. Silent: an init container that changes owners or kernel settings, which takes root; tests of a chart; and a privileged
-  container, as `privileged-container` says the greater thing.
+  The severity is `info` for DaemonSets, storage drivers, init containers and pods with `hostUsers: false`. The rule
+  skips chart tests and init containers that change file owners or sysctls. `privileged-container` covers privileged
+  containers.
 links:
   - https://kubernetes.io/docs/tasks/configure-pod-container/security-context/
   - https://kubernetes.io/docs/concepts/security/pod-security-standards/
@@ -30,7 +26,7 @@ peers:
 target: pod
 unless: [helm-test]
 help: |
-  let the image's own user run, or name one:
+  remove `runAsUser`, or set a non-root user:
   securityContext:
     runAsNonRoot: true
     runAsUser: 10001
@@ -38,7 +34,7 @@ topic: node-access
 cases:
   contradiction:
     help: |
-      say one thing:
+      make the two settings agree:
       securityContext:
         runAsNonRoot: true
         runAsUser: 10001
@@ -74,7 +70,7 @@ examples:
                 image: registry.example/helper:2.0.1
                 securityContext: { runAsUser: 1000 }
     - |
-      # What only one container asks for is said of that one.
+      # A container-level setting is reported for that container.
       apiVersion: v1
       kind: Pod
       metadata: { name: web }
@@ -151,7 +147,7 @@ examples:
             image: registry.example/later:1.4.2
             securityContext: { runAsUser: '${UID}' }
     - |
-      # To hand a volume over takes root, for a moment.
+      # Changing a volume's owner requires root.
       apiVersion: apps/v1
       kind: StatefulSet
       metadata: { name: db }
@@ -170,7 +166,7 @@ examples:
               - name: db
                 image: registry.example/db:16.4
     - |
-      # A privileged container is told the greater thing.
+      # `privileged-container` reports this container instead.
       apiVersion: v1
       kind: Pod
       metadata: { name: mounter }
@@ -180,7 +176,7 @@ examples:
             image: registry.example/mounter:1.4.2
             securityContext: { privileged: true, runAsUser: 0 }
     - |
-      # What the pod says counts for nobody.
+      # Every container overrides the pod's user.
       apiVersion: v1
       kind: Pod
       metadata: { name: web }

@@ -1,15 +1,14 @@
-summary: A container makes any system call it likes
+summary: Container has no seccomp profile
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  The runtime has a filter for system calls that no ordinary program makes, and does not use it unless it is asked, by the pod or by a kubelet
-  with `seccompDefault`. Say it once for the pod: containers inherit it.
+  The runtime's default seccomp profile blocks system calls that ordinary applications do not need. It applies only if
+  the pod requests it or the kubelet sets `seccompDefault`. Set it in the pod, and all containers inherit it. The
+  `restricted` Pod Security level requires `RuntimeDefault` or `Localhost`.
 
-  A profile in an annotation counts until Kubernetes 1.26; that it does not any more is told by `annotation-deprecated`.
-
-  The `restricted` level of Pod Security asks for `RuntimeDefault` or `Localhost`. A filter that is switched off in so many words is
-  `seccomp-unconfined`.
+  Seccomp annotations work only up to Kubernetes 1.26 (see `annotation-deprecated`). `seccomp-unconfined` reports
+  profiles that are explicitly disabled.
 links:
   - https://kubernetes.io/docs/tutorials/security/seccomp/
   - https://kubernetes.io/docs/concepts/security/pod-security-standards/
@@ -31,7 +30,7 @@ unless: [windows-pod, seccomp-annotation]
 yields-to: [seccomp-unconfined]
 message: no filter holds the system calls of container `{name}`
 help: |
-  say it here, or once in the pod's own security context:
+  set it in the container's or the pod's security context:
   securityContext:
     seccompProfile: { type: RuntimeDefault }
 assert:
@@ -42,7 +41,7 @@ assert:
       properties:
         seccompProfile:
           required: [type]
-          # What is misspelled is refused, which `object-invalid` says.
+          # `object-invalid` reports misspelled types.
           properties: { type: { pattern: '^(?i:RuntimeDefault|Localhost)$' } }
           if: { properties: { type: { const: Localhost } } }
           then: { required: [localhostProfile] }

@@ -1,17 +1,17 @@
-summary: A pod or container switches its system call filter off
+summary: Pod or container disables seccomp
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  The runtime's default seccomp profile refuses some sixty system calls that no ordinary program makes and many kernel exploits begin with.
-  `Unconfined` switches it off.
+  The runtime's default seccomp profile blocks about 60 system calls that kernel exploits use and ordinary applications
+  do not. `Unconfined` disables it.
 
-  A program that really needs a refused call gets a profile of its own (`Localhost`), with that call in it. A debugger or a browser's sandbox
-  is the usual reason; most other lines of this kind are left over from a test.
+  If an application such as a debugger or browser sandbox needs a blocked call, allow it in a custom `Localhost`
+  profile.
 
-  Advice only in a DaemonSet, which is there for its node, and in pods with `hostUsers: false`. Silent for a privileged container: it has no
-  filter whatever it says. The annotations of old (`seccomp.security.alpha.kubernetes.io/pod`) are not looked at: since Kubernetes 1.27
-  nobody reads them.
+  The severity is `info` for DaemonSets, storage drivers and pods with `hostUsers: false`. Privileged containers are
+  skipped, because profiles do not apply to them. The `seccomp.security.alpha.kubernetes.io/pod` annotation has no
+  effect since Kubernetes 1.27 and is not checked.
 links:
   - https://kubernetes.io/docs/tutorials/security/seccomp/
   - https://kubernetes.io/docs/concepts/security/pod-security-standards/
@@ -24,7 +24,7 @@ peers:
 target: pod
 unless: [windows-pod]
 help: |
-  filter as the runtime does by default:
+  use the runtime's default profile:
   securityContext:
     seccompProfile: { type: RuntimeDefault }
 topic: node-access
@@ -97,7 +97,7 @@ examples:
             image: registry.example/mounter:1.4.2
             securityContext: { privileged: true, seccompProfile: { type: Unconfined } }
     - |
-      # Every container says something else.
+      # Every container overrides the pod's profile.
       apiVersion: v1
       kind: Pod
       metadata: { name: web, annotations: { seccomp.security.alpha.kubernetes.io/pod: unconfined } }

@@ -1,15 +1,13 @@
-summary: Nothing is said about the rights of a container
+summary: Container has no security context
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  Neither the container nor its pod has a security context: it runs as whoever the image says, with all the rights the runtime gives. Nobody
-  has thought about it yet, or nobody has written it down.
+  Without a security context in the container or pod, the container runs as the image's user with the runtime's default
+  privileges. Start with the settings of the `restricted` Pod Security level.
 
-  Case `pod`: the containers have contexts of their own, and the pod has none. A sidecar that is injected, or a container that is added later, then runs without any.
-
-  The block below is what the `restricted` level of Pod Security asks for. A pod for Windows is asked for the user it runs as
-  (`windowsOptions.runAsUserName`), case `windows-user`.
+  - `pod`: only the containers have a security context. Injected sidecars and new containers get none.
+  - `windows-user`: a Windows pod does not set `windowsOptions.runAsUserName`.
 links:
   - https://kubernetes.io/docs/tasks/configure-pod-container/security-context/
   - https://kubernetes.io/docs/concepts/security/pod-security-standards/
@@ -24,7 +22,7 @@ peers:
 target: container
 message: neither container `{name}` nor its pod says what it may do
 help: |
-  begin with the strictest that works:
+  start with the strictest settings that work:
   securityContext:
     allowPrivilegeEscalation: false
     runAsNonRoot: true
@@ -50,7 +48,7 @@ cases:
           properties: { securityContext: { minProperties: 1 } }
     message: only container `{name}` itself says what it may do, not its pod
     help: |
-      say what holds for all its containers in the pod's own context:
+      put shared settings in the pod's security context:
       securityContext:
         runAsNonRoot: true
         seccompProfile: { type: RuntimeDefault }
@@ -60,7 +58,7 @@ cases:
     when: { facts: [windows-pod] }
     message: container `{name}` does not say as which user of Windows it runs
     help: |
-      name one that is no administrator:
+      use a non-administrator account:
       securityContext:
         windowsOptions: { runAsUserName: ContainerUser }
     assert:
@@ -106,7 +104,7 @@ examples:
             securityContext: { runAsUser: 1001 }
           # ^^^^^^^^^^^^^^^ only container `app` itself says what it may do, not its pod
     - |
-      # As charts print it whose value is empty.
+      # Charts render an empty value like this.
       apiVersion: v1
       kind: Pod
       metadata: { name: web }

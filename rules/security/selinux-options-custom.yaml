@@ -1,13 +1,13 @@
-summary: A pod asks for an SELinux label of its own
+summary: Pod sets a custom SELinux user, role or type
 severity: warning
 default: opt-in
 since: 0.1.0
 docs: |
-  SELinux gives every container a label of its own, which keeps it from the files of the node and of others. A user, a role or a type outside
-  the few made for containers leaves that: `spc_t` is a container with no walls at all.
+  SELinux labels isolate each container from the node and from other containers. A custom user, role or type can remove
+  this isolation. For example, `spc_t` is completely unconfined.
 
-  The types that count as made for containers are those of the `baseline` level of Pod Security. To set only the level, so that pods share a
-  volume, is what the field is for.
+  The rule accepts the types that the `baseline` Pod Security level allows. Setting only `level`, so that pods can share
+  a volume, is also fine.
 links:
   - https://kubernetes.io/docs/tasks/configure-pod-container/security-context/#assign-selinux-labels-to-a-container
   - https://kubernetes.io/docs/concepts/security/pod-security-standards/
@@ -21,7 +21,7 @@ peers:
 target: pod
 message: '{kind} `{name}` asks for the SELinux {key} `{value}`'
 help: |
-  leave it to the runtime; to share a volume, set the level only:
+  remove the option; to share a volume, set only the level:
   securityContext:
     seLinuxOptions: { level: 's0:c123,c456' }
 cases:
@@ -68,7 +68,7 @@ examples:
               #                       ^^^^^ Pod `backup` asks for the SELinux type `spc_t`
               #                                    ^^^^^^^^ Pod `backup` asks for the SELinux role `system_r`
     - |
-      # The container with no walls at all, as backups and storage drivers ask for it.
+      # The unconfined type, which backup tools and storage drivers use.
       apiVersion: apps/v1
       kind: DaemonSet
       metadata: { name: backup }
@@ -98,7 +98,7 @@ examples:
             image: registry.example/web:1.4.2
             securityContext: { seLinuxOptions: { type: container_init_t, user: '' } }
     - |
-      # Types that are made for containers of some kind, and a level that two pods share.
+      # Standard container types, and a level that two pods share.
       apiVersion: apps/v1
       kind: StatefulSet
       metadata: { name: vm }

@@ -1,19 +1,20 @@
-summary: Workloads share a ServiceAccount, and each has the rights of all
+summary: Workloads share a ServiceAccount
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  One account for several programs means that each may do what any of them needs: the web server reads the Secrets that were meant for the
-  backup. And the audit log names one account for all.
+  Workloads that share a ServiceAccount get each other's permissions. For example, the web server can read the backup
+  job's Secrets. The audit log also cannot tell them apart.
 
-  Give each its own. It is told only where the account is bound to a role in the same set, at the second workload and those after it.
+  Give each workload its own ServiceAccount. The rule applies only if the file set binds the account to a role. It
+  reports every workload after the first.
 links:
   - https://kubernetes.io/docs/concepts/security/service-accounts/
 peers:
   kics: [c1032cf7-3628-44e2-bd53-38c17cf31b6b]
 
 help: |
-  give each workload an account of its own:
+  give each workload its own ServiceAccount:
   spec:
     serviceAccountName: worker
 
@@ -50,7 +51,7 @@ examples:
       roleRef: { apiGroup: rbac.authorization.k8s.io, kind: Role, name: shop }
       subjects: [{ kind: ServiceAccount, name: shop, namespace: shop }]
     - |
-      # One account of the whole cluster for everything, under either name of the field.
+      # A cluster-wide binding, with the current and the deprecated field name.
       apiVersion: apps/v1
       kind: DaemonSet
       metadata: { name: agent, namespace: tools }
@@ -92,7 +93,7 @@ examples:
       subjects: [{ kind: ServiceAccount, name: tools, namespace: tools }]
   good:
     - |
-      # Nothing is bound to it, or it is another one.
+      # An unbound ServiceAccount, and different ServiceAccounts.
       apiVersion: apps/v1
       kind: Deployment
       metadata: { name: api, namespace: shop }

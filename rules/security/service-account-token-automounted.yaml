@@ -1,14 +1,17 @@
-summary: A pod carries a token of the API server that it may not need
+summary: Pod mounts a ServiceAccount token that it might not need
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  Every pod gets a token of its ServiceAccount, in a file, unless somebody says no. Most programs never ask the API server anything; for them it
-  is only a thing to be stolen.
+  Every pod mounts a ServiceAccount token by default. Most applications never call the API server, so the token is
+  useful only to an attacker.
 
-  `automountServiceAccountToken: false`, in the pod or in its ServiceAccount, takes it away. A pod whose account is bound to a role in the same set
-  is left alone: it seems to need it. On request: case `bound` tells those (a token that is worth stealing), case `service-account` each
-  `default` account that does not say no, and others that say yes.
+  Set `automountServiceAccountToken: false` in the pod or its ServiceAccount. If the file set binds the account to a
+  role, the rule assumes that the pod needs the token.
+
+  - `bound` (opt-in): also reports pods with a bound ServiceAccount.
+  - `service-account` (opt-in): reports `default` ServiceAccounts that do not disable mounting, and others that enable
+    it.
 links:
   - https://kubernetes.io/docs/tasks/configure-pod-container/configure-service-account/#opt-out-of-api-credential-automounting
 peers:
@@ -25,7 +28,7 @@ peers:
   cis: ['5.1.5', '5.1.6']
 
 help: |
-  take it away:
+  disable the token mount:
   spec:
     automountServiceAccountToken: false
 cases:
@@ -87,7 +90,7 @@ examples:
       subjects: [{ kind: ServiceAccount, name: operator, namespace: shop }]
   good:
     - |
-      # One of them says no.
+      # Either the pod or the ServiceAccount disables the mount.
       apiVersion: v1
       kind: Pod
       metadata: { name: web, namespace: shop }
@@ -111,7 +114,7 @@ examples:
           - name: app
             image: registry.example/api:1.4.2
     - |
-      # One asks for a token of its own, for another service; the other's account says no for all who name none.
+      # One pod projects a token for another service. The other uses a `default` ServiceAccount that disables the mount.
       apiVersion: apps/v1
       kind: Deployment
       metadata: { name: web, namespace: shop }

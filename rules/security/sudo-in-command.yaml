@@ -1,13 +1,13 @@
-summary: A container's command calls sudo
+summary: Container command calls `sudo`
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  `sudo` in a container means two things, and neither is wanted: the image holds a program that turns anybody into root, and the container has
-  to allow it (`allowPrivilegeEscalation`). Where that is forbidden, as the `restricted` level of Pod Security does, the command fails.
+  `sudo` requires a setuid binary in the image and `allowPrivilegeEscalation`, and both help an attacker become root.
+  Under the `restricted` Pod Security level, the command fails.
 
-  Run as the user the work needs, by `runAsUser` or in the image, and remove `sudo` from both. Commands, arguments, hooks and probes are
-  looked at, inside a shell's script too; `apt-get install sudo` and a word in a text are no calls.
+  Set the required user with `runAsUser` or in the image, and remove `sudo`. The rule checks commands, arguments, hooks,
+  probes and their shell scripts. It ignores mentions such as `apt-get install sudo`.
 links:
   - https://kubernetes.io/docs/concepts/security/pod-security-standards/
   - https://kubernetes.io/docs/tasks/configure-pod-container/security-context/
@@ -16,7 +16,7 @@ peers:
 
 target: container
 help: |
-  run as the user that the work needs:
+  remove `sudo` and run as the required user:
   securityContext:
     runAsUser: 10001
 
@@ -51,7 +51,7 @@ examples:
             command: ["sudo printenv"]
             #         ^^^^^^^^^^^^^^^ container `other` calls `sudo`
     - |
-      # Behind what starts it, and as arguments of the image's own entrypoint.
+      # After a wrapper command, and as arguments to the image's entrypoint.
       apiVersion: apps/v1
       kind: StatefulSet
       metadata: { name: db }

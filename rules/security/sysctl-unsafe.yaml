@@ -1,17 +1,21 @@
-summary: A pod sets a kernel setting that nodes do not allow by themselves
+summary: Pod sets an unsafe sysctl
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  A few kernel settings are safe: they count for the pod alone. All others the kubelet refuses, and the pod stays at `SysctlForbidden`, unless
-  the node was started with `--allowed-unsafe-sysctls` and the name. Then one pod changes what others feel, or what the node can bear.
+  Unsafe sysctls can affect other pods or the node. The kubelet rejects them with `SysctlForbidden` unless they are in
+  `--allowed-unsafe-sysctls`.
 
-  The safe ones are `kernel.shm_rmid_forced`, `net.ipv4.ip_local_port_range`, `net.ipv4.ip_unprivileged_port_start`, `net.ipv4.ping_group_range`
-  and `net.ipv4.tcp_syncookies`; since Kubernetes 1.27 `net.ipv4.ip_local_reserved_ports`; since 1.29 `net.ipv4.tcp_fin_timeout` and
-  `net.ipv4.tcp_keepalive_*`; since 1.32 `net.ipv4.tcp_rmem` and `net.ipv4.tcp_wmem`; since 1.37 `net.ipv4.tcp_notsent_lowat` and
-  `net.ipv4.tcp_slow_start_after_idle`. Where the objects are for an older version, its list counts.
+  Set them when you provision the node. If your kubelets allow a sysctl, add its dotted name to the `allowed` parameter.
 
-  Make the setting where nodes are set up. Where your nodes allow a name, list it in the parameter `allowed`, written with dots.
+  The safe sysctls depend on the target version:
+
+  - All versions: `kernel.shm_rmid_forced`, `net.ipv4.ip_local_port_range`, `net.ipv4.ip_unprivileged_port_start`,
+    `net.ipv4.ping_group_range`, `net.ipv4.tcp_syncookies`.
+  - Since 1.27: `net.ipv4.ip_local_reserved_ports`.
+  - Since 1.29: `net.ipv4.tcp_fin_timeout`, `net.ipv4.tcp_keepalive_*`.
+  - Since 1.32: `net.ipv4.tcp_rmem`, `net.ipv4.tcp_wmem`.
+  - Since 1.37: `net.ipv4.tcp_notsent_lowat`, `net.ipv4.tcp_slow_start_after_idle`.
 links:
   - https://kubernetes.io/docs/tasks/administer-cluster/sysctl-cluster/
   - https://kubernetes.io/docs/concepts/security/pod-security-standards/
@@ -25,7 +29,7 @@ peers:
 
 target: pod
 message: '{kind} `{name}` sets `{value}`, which the kubelet refuses unless the node allows it by name'
-help: make the setting where nodes are set up, or let the kubelet allow it (`--allowed-unsafe-sysctls`) and list it in the parameter `allowed`
+help: configure the node instead, or list it in `--allowed-unsafe-sysctls` and `allowed`
 params:
   allowed: []
 assert:

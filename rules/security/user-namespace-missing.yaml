@@ -1,13 +1,13 @@
-summary: Root in the pod is root on the node
+summary: Pod does not use a user namespace
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  With `hostUsers: false` a pod has user ids of its own: its root is nobody on the node, and what it holds over the kernel ends at the pod. It
-  turns many holes in the runtime into nothing.
+  With `hostUsers: false`, root in the pod maps to an unprivileged user on the node, and its capabilities apply only
+  inside the pod. This mitigates many runtime vulnerabilities.
 
-  It needs Kubernetes 1.33 (or the feature gate), Linux 6.3 and a runtime that knows it, and does not go together with the node's network,
-  processes or shared memory; pods that have those are left alone.
+  It requires Kubernetes 1.33 (or the feature gate), Linux 6.3 and runtime support. Pods with `hostNetwork`, `hostPID`
+  or `hostIPC` cannot use it and are skipped.
 links:
   - https://kubernetes.io/docs/concepts/workloads/pods/user-namespaces/
 peers:
@@ -23,7 +23,7 @@ when:
       hostIPC: { not: { const: true } }
 message: root in {kind} `{name}` is root on its node
 help: |
-  give the pod users of its own:
+  enable a user namespace:
   hostUsers: false
 assert:
   required: [hostUsers]
@@ -61,7 +61,7 @@ examples:
           - name: app
             image: registry.example/web:1.4.2
     - |
-      # It cannot have both.
+      # Host namespaces cannot be combined with a user namespace.
       apiVersion: v1
       kind: Pod
       metadata: { name: gateway }

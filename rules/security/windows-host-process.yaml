@@ -1,13 +1,12 @@
-summary: A container of a Windows pod is a process of the node
+summary: Windows pod runs a HostProcess container
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  A HostProcess container is no container at all: it is a process of the Windows node with access to all of it, as a privileged container is
-  on Linux.
+  A HostProcess container runs directly on the Windows node with full access, like a privileged container on Linux.
 
-  It was made for what sets nodes up (network plugins, `kube-proxy`, storage drivers), and those run as DaemonSets: there it is advice only.
-  Anything else belongs into an ordinary container.
+  It is meant for network plugins, `kube-proxy` and storage drivers, so DaemonSets have severity `info`. Use ordinary
+  containers for everything else.
 links:
   - https://kubernetes.io/docs/tasks/configure-pod-container/create-hostprocess-pod/
   - https://kubernetes.io/docs/concepts/security/pod-security-standards/
@@ -22,7 +21,7 @@ peers:
 
 target: pod
 help: |
-  remove it, and `hostNetwork` with it, which it demands:
+  remove `hostProcess` and the `hostNetwork` that it requires:
   securityContext:
     windowsOptions:
       hostProcess: false
@@ -78,7 +77,7 @@ examples:
           - name: iis
             image: registry.example/iis:2022.4
     - |
-      # A container of Windows with an account of the domain, and a network plugin of Linux.
+      # A Windows container with a domain account, and a Linux network plugin.
       apiVersion: apps/v1
       kind: Deployment
       metadata: { name: iis }

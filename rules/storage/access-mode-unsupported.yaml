@@ -1,16 +1,15 @@
-summary: A claim asks for what the driver of its class does not make
+summary: Storage driver does not support the claim's mode
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  Drivers of block devices (EBS, GCE disks, Azure disks, Ceph RBD and the like) attach a volume to one node. A claim with `ReadWriteMany` of
-  such a class stays Pending, or is bound and cannot be attached to the second node: often it shows only when a second replica is scheduled elsewhere.
+  Block storage such as EBS, GCE and Azure disks or Ceph RBD attaches to one node. A `ReadWriteMany` claim stays
+  Pending, or fails when a second node needs it. Conversely, file storage cannot provide block devices (case `block`).
 
-  Use a class of files for it (EFS, Azure Files, CephFS, NFS), or ask for `ReadWriteOnce`. The other way round, drivers of file systems make no block
-  devices (case `block`).
+  Use `ReadWriteOnce`, or a file storage class (EFS, Azure Files, CephFS, NFS).
 
-  Only drivers are known that say so themselves. A raw block volume may be attached to many nodes, and local-path with a shared directory makes volumes
-  for many. Where the class is not in the files and known by its usual name only, it is a warning.
+  The rule covers drivers with documented limits. It accepts shared raw block volumes and local-path with a shared
+  directory. If the class is recognized only by its conventional name, the finding is a warning.
 links:
   - https://kubernetes.io/docs/concepts/storage/persistent-volumes/#access-modes
   - https://kubernetes-csi.github.io/docs/drivers.html
@@ -18,12 +17,12 @@ links:
 target: object
 kinds: [core/PersistentVolumeClaim, apps/StatefulSet]
 help: |
-  ask for a volume of one node, or name a class that makes file systems for many:
+  use a single-node access mode, or a class with shared file storage:
   accessModes: [ReadWriteOnce]
 cases:
   many-nodes: {}
   block:
-    help: name a class that makes block devices, or leave `volumeMode` out
+    help: use a block storage class, or remove `volumeMode`
 
 examples:
   bad:
@@ -44,7 +43,7 @@ examples:
           # ^^^^^^^^^^^^^ `ebs.csi.aws.com` makes no volume that several nodes write to
         resources: { requests: { storage: 10Gi } }
     - |
-      # A template, a class by its usual name, and a block device of files.
+      # A claim template, a class with a conventional name, and a block device on file storage.
       apiVersion: apps/v1
       kind: StatefulSet
       metadata: { name: web }
@@ -88,7 +87,7 @@ examples:
       metadata: { name: media }
       spec: { storageClassName: efs, accessModes: [ReadWriteMany], resources: { requests: { storage: 10Gi } } }
     - |
-      # Raw blocks for a virtual machine that moves; a driver nobody knows; a volume that somebody wrote.
+      # A raw block volume for live migration, an unknown driver, and a static volume.
       apiVersion: storage.k8s.io/v1
       kind: StorageClass
       metadata: { name: rbd }

@@ -1,17 +1,17 @@
-summary: Claims with data are deleted together with what made them
+summary: Data claims are deleted with their workload
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  A StatefulSet leaves its claims behind, so that nobody loses data by scaling down or by mistake. `persistentVolumeClaimRetentionPolicy`
-  switches that off: with `whenScaled: Delete`, a database that is scaled to zero for a repair comes back empty; with `whenDeleted: Delete`, a
-  renamed or pruned StatefulSet takes its data along.
+  By default, a StatefulSet keeps its claims. `persistentVolumeClaimRetentionPolicy` changes that. With
+  `whenScaled: Delete`, a database that you scale to zero comes back empty. With `whenDeleted: Delete`, renaming or
+  pruning the StatefulSet deletes its data.
 
-  Operators have the same switch: `deleteClaim` of Strimzi and `reclaimStorage` of MinIO (case `operator`), and Elasticsearch, whose default is to
-  delete (case `elasticsearch`, advice).
+  The rule checks StatefulSets that run a database, registry, Git server, object store or queue. `Delete` is fine for
+  caches and build workers.
 
-  For StatefulSets, only those are meant that run a database, a registry, a Git server, an object store or a queue: for caches and build
-  workers, `Delete` is right.
+  - `operator`: Strimzi's `deleteClaim` and MinIO's `reclaimStorage` have the same effect.
+  - `elasticsearch` (info): Elasticsearch deletes claims by default.
 formerly: [claim-retention-deletes-data]
 links:
   - https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#persistentvolumeclaim-retention
@@ -19,7 +19,7 @@ links:
 
 target: object
 kinds: [apps/StatefulSet, elasticsearch.k8s.elastic.co/Elasticsearch, kafka.strimzi.io/Kafka, kafka.strimzi.io/KafkaNodePool, minio.min.io/Tenant]
-help: keep the claims, and delete them by hand when nobody needs the data any more
+help: retain the claims, and delete them manually when the data is obsolete
 cases:
   stateful-set:
     help: |
@@ -109,7 +109,7 @@ examples:
       metadata: { name: logs }
       spec: { version: 9.1.2, volumeClaimDeletePolicy: DeleteOnScaledownOnly, nodeSets: [{ name: default, count: 3 }] }
     - |
-      # What a build worker leaves behind is of no use to anybody.
+      # A build worker's data is disposable.
       apiVersion: apps/v1
       kind: StatefulSet
       metadata: { name: runner }

@@ -1,23 +1,23 @@
-summary: A database keeps its files on a file server
+summary: Database stores its data on a network file system
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  Databases trust `fsync` and locks, and NFS, SMB, EFS and Azure Files keep that trust only in part. What comes of it: SQLite files that are corrupt after
-  a restart, InnoDB that cannot lock its files after a failover, commits that take a hundred times as long. Prometheus says outright that NFS is
-  not supported.
+  Databases rely on `fsync` and file locks, which NFS, SMB, EFS and Azure Files do not fully guarantee. The results
+  include corrupt SQLite files, InnoDB lock failures after a failover, and very slow commits. Prometheus does not
+  support NFS.
 
-  Give databases block storage, and keep file servers for what people share and for backups.
+  Use block storage. If your database is certified for your file server, suppress the finding with that reason.
 
-  Looked at are the data directories of databases from their official images, Prometheus, and files of SQLite that a container's environment names. CephFS
-  has proper locks and is not meant. Some products are certified for a certain server: ignore the finding there, with the reason.
+  The rule checks official database images, Prometheus, and SQLite files in environment variables. CephFS has reliable
+  locks and is not reported.
 links:
   - https://prometheus.io/docs/prometheus/latest/storage/#operational-aspects
   - https://www.sqlite.org/howtocorrupt.html#_filesystems_with_broken_or_missing_lock_implementations
   - https://dev.mysql.com/doc/refman/8.4/en/disk-issues.html
 
 target: pod
-help: keep the files on block storage, in a claim of a class that makes disks
+help: store the data in a claim with a block storage class
 
 examples:
   bad:
@@ -151,7 +151,7 @@ examples:
           - metadata: { name: data }
             spec: { storageClassName: ceph-block, accessModes: [ReadWriteOnce], resources: { requests: { storage: 20Gi } } }
     - |
-      # CephFS has locks; and backups, documents and a mail address that ends like a file may be anywhere.
+      # CephFS has reliable locks. Backups, documents and an email address are not database files.
       apiVersion: storage.k8s.io/v1
       kind: StorageClass
       metadata: { name: cephfs }

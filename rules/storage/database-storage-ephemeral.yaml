@@ -1,17 +1,16 @@
-summary: A database keeps its data where it is gone with the pod
+summary: Database stores its data on ephemeral storage
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  A database from its official image keeps its data in one directory. Where no volume is mounted there, or one that lives as long as the pod
-  (`emptyDir`, `ephemeral`), everything is lost at the next restart, eviction or upgrade of the node. It survives demos, which is why it gets to
-  production.
+  If the data directory has no volume, or only an `emptyDir` or `ephemeral` volume, all data is lost when the pod is
+  replaced. Any eviction or node upgrade causes this.
 
-  Mount a claim at that directory; in a StatefulSet, from a claim template.
+  Mount a claim at that directory. In a StatefulSet, use a claim template.
 
-  Only official images are known, and only a container that runs the server: not a client, not a job, nor what is by its name for tests or a cache.
-  Redis that is told not to save, that is given a configuration file, or that throws away old keys is a cache. Redis and RabbitMQ otherwise are a warning
-  (case `loseable`), as there are uses where nothing is missed.
+  The rule checks servers from official images. It skips clients, Jobs, and workloads named as tests or caches. Redis
+  counts as a cache if it disables saving, evicts keys or has a configuration file. Other Redis and RabbitMQ servers are
+  a warning, because their data is sometimes disposable (case `loseable`).
 links:
   - https://kubernetes.io/docs/concepts/storage/volumes/#emptydir
   - https://kubernetes.io/docs/tasks/run-application/run-replicated-stateful-application/
@@ -19,7 +18,7 @@ links:
 target: pod
 concern: fitness
 help: |
-  mount a claim where the data is:
+  mount a claim at the data directory:
   volumes:
     - name: data
       persistentVolumeClaim: { claimName: db }
@@ -102,7 +101,7 @@ examples:
           - metadata: { name: data }
             spec: { accessModes: [ReadWriteOnce], resources: { requests: { storage: 20Gi } } }
     - |
-      # Clients, a job, and one whose place is not known.
+      # Clients, a Job, and an unknown data directory.
       apiVersion: apps/v1
       kind: Deployment
       metadata: { name: tools }

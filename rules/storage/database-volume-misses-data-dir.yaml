@@ -1,25 +1,24 @@
-summary: A database has a lasting volume, and its data is not in it
+summary: Database volume does not cover the data directory
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  There is a claim, it is mounted, and it stays empty: the database writes to another directory, which is gone with the container.
+  The claim is mounted but stays empty. The database writes to another directory, which is lost with the container.
 
-  Case `beside`: the volume is not mounted where the data is. PostgreSQL up to 17 uses `/var/lib/postgresql/data`, from 18 on
-  `/var/lib/postgresql/<version>/docker`, unless `PGDATA` says otherwise; images of Bitnami use `/bitnami/<name>`.
+  - `beside`: the mount path is wrong. PostgreSQL uses `/var/lib/postgresql/data` up to version 17 and
+    `/var/lib/postgresql/<version>/docker` from 18, unless you set `PGDATA`. Bitnami images use `/bitnami/<name>`.
+  - `hidden`: the claim is mounted above a directory that the image declares as a volume. The runtime covers that
+    directory with a temporary volume. Mount the claim at the directory itself, or set `PGDATA` to another path below
+    the mount.
 
-  Case `hidden`: the volume is mounted above that directory, and the image declares the directory a volume of its own. The container runtime then makes a
-  fresh one there for every container, which lies over the mounted one. Mount the claim at the directory itself, or set `PGDATA` to another one below
-  the mount.
-
-  Only official images are known, and of PostgreSQL only tags that name the version.
+  The rule checks official images. For PostgreSQL, the tag must include the version.
 links:
   - https://github.com/docker-library/docs/blob/master/postgres/README.md#pgdata
   - https://github.com/docker-library/postgres/pull/1259
 
 target: pod
 help: |
-  mount the claim where the data is:
+  mount the claim at the data directory:
   containers:
     - name: db
       volumeMounts:
@@ -89,7 +88,7 @@ examples:
             spec: { accessModes: [ReadWriteOnce], resources: { requests: { storage: 20Gi } } }
   good:
     - |
-      # A file of settings may say where the data is.
+      # A configuration file might set the data directory.
       apiVersion: apps/v1
       kind: StatefulSet
       metadata: { name: db }

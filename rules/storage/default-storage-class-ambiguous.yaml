@@ -1,16 +1,16 @@
-summary: It is not clear which class a claim gets that names none
+summary: Default StorageClass is missing or ambiguous
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  A claim without `storageClassName` gets the class that the cluster calls its default. With two of them, Kubernetes takes the one that was made last: the
-  same manifest gets local disks in one cluster and replicated storage in the next (case `two-defaults`). With none, the claim stays Pending (case
-  `no-default`).
+  A claim without `storageClassName` gets the default class. Mark exactly one class as the default, and set the class
+  explicitly for important data.
 
-  Mark exactly one class, and name the class of everything that matters.
+  - `two-defaults`: Kubernetes uses the most recently created default, so the result can differ between clusters.
+  - `no-default`: the claim stays Pending. This is reported only if the cluster is declared complete and its classes are
+    in the files.
 
-  That there is none is said only of a cluster that is declared complete, and whose files hold its classes. A claim with `storageClassName: ""` asks for a
-  volume that somebody makes by hand.
+  A claim with `storageClassName: ""` requests a static volume and is not reported.
 links:
   - https://kubernetes.io/docs/concepts/storage/storage-classes/#default-storageclass
   - https://kubernetes.io/docs/tasks/administer-cluster/change-default-storage-class/
@@ -18,13 +18,13 @@ links:
 cases:
   two-defaults:
     help: |
-      leave one default, and take the mark off the others:
+      mark only one class as the default:
       metadata:
         annotations:
           storageclass.kubernetes.io/is-default-class: "false"
   no-default:
     help: |
-      name a class:
+      set a class:
       spec:
         storageClassName: fast
 
@@ -49,7 +49,7 @@ examples:
           #                                            ^^^^^^ `local-path` and `ceph-block` are both the default class: the newer one is used
       provisioner: rook-ceph.rbd.csi.ceph.com
     - |
-      # The name that the annotation had before counts, too.
+      # The beta annotation also counts.
       apiVersion: storage.k8s.io/v1
       kind: StorageClass
       metadata:
@@ -77,7 +77,7 @@ examples:
       metadata: { name: ceph-block, annotations: { storageclass.kubernetes.io/is-default-class: "true" } }
       provisioner: rook-ceph.rbd.csi.ceph.com
     - |
-      # The class may stand in other files.
+      # The class might be defined elsewhere.
       apiVersion: storage.k8s.io/v1
       kind: StorageClass
       metadata: { name: ceph-block }

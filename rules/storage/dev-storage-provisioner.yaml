@@ -1,14 +1,14 @@
-summary: A StorageClass makes volumes with a provisioner for tests
+summary: StorageClass uses a development provisioner
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  The provisioners of minikube, microk8s and Docker Desktop, and the sample driver `hostpath.csi.k8s.io`, make a directory on whichever node they
-  run on. They are made for one node, a laptop or a test: on a cluster, the data is on a node where the pod is not, and gone with it. The same
-  goes for local volumes below `/tmp` and `/var/tmp`, which the node empties by itself.
+  The provisioners of minikube, microk8s and Docker Desktop, and the sample driver `hostpath.csi.k8s.io`, create a
+  directory on a single node. In a multi-node cluster, a pod can start on a node without its data. Volumes below `/tmp`
+  and `/var/tmp` are also unsafe, because nodes clean these directories.
 
-  Use the CSI driver of the platform the cluster runs on. Where the cluster has one node, as the configuration says or since kind or k3d makes it,
-  these provisioners are right.
+  Use your platform's CSI driver. These provisioners are accepted in a single-node cluster that is declared in the
+  configuration or defined by kind or k3d.
 links:
   - https://minikube.sigs.k8s.io/docs/handbook/persistent_volumes/
   - https://microk8s.io/docs/addon-hostpath-storage
@@ -18,7 +18,7 @@ target: object
 kinds: [storage.k8s.io/StorageClass]
 unless: [one-node]
 help: |
-  name the driver of the platform:
+  use your platform's CSI driver:
   provisioner: ebs.csi.aws.com
 message: "class `{name}` makes its volumes with `{value}`, which is for tests on one node"
 cases:
@@ -36,7 +36,7 @@ cases:
   temporary:
     message: "class `{name}` keeps its volumes in `{value}`, which the node empties by itself"
     help: |
-      keep them in a directory that stays:
+      use a persistent directory:
       parameters:
         nodePath: /var/lib/local-path
     when:
@@ -66,7 +66,7 @@ examples:
         nodePath: /tmp/volumes
         #         ^^^^^^^^^^^^ class `local` keeps its volumes in `/tmp/volumes`, which the node empties by itself
     - |
-      # As a sample has it, for all who name no class; and a directory that is cleaned as `/tmp` is.
+      # A sample driver as the default class, and a directory that is cleaned like `/tmp`.
       apiVersion: v1
       kind: List
       items:
@@ -84,7 +84,7 @@ examples:
           #                       ^^^^^^^^ class `local` keeps its volumes in `/var/tmp`, which the node empties by itself
   good:
     - |
-      # A cluster to try things out, on a laptop.
+      # A local test cluster.
       apiVersion: kind.x-k8s.io/v1alpha4
       kind: Cluster
       nodes: [{ role: control-plane }, { role: worker }]

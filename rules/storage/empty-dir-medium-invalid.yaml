@@ -1,17 +1,17 @@
-summary: An empty directory is to live in a medium that does not exist
+summary: "`emptyDir.medium` is invalid"
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  `medium` of an `emptyDir` is the empty string, `Memory`, `HugePages` or `HugePages-<size>`, in exactly these letters. The API server accepts
-  anything; the kubelet does not, and the pod hangs in `ContainerCreating` with `unknown storage medium`.
+  `medium` must be empty, `Memory`, `HugePages` or `HugePages-<size>`, and is case-sensitive. The API server accepts any
+  value, but the pod then stays in `ContainerCreating` with `unknown storage medium`.
 links:
   - https://kubernetes.io/docs/concepts/storage/volumes/#emptydir
 
 target: pod
 message: "there is no medium `{value}`: the pod never gets beyond `ContainerCreating`"
 help: |
-  write the medium in the kubelet's letters:
+  use a valid, case-sensitive medium:
   volumes:
     - name: cache
       emptyDir: { medium: Memory, sizeLimit: 64Mi }
@@ -39,7 +39,7 @@ examples:
             emptyDir: { medium: memory, sizeLimit: 64Mi }
             #                   ^^^^^^ there is no medium `memory`: the pod never gets beyond `ContainerCreating`
     - |
-      # What the kernel calls it, and huge pages in other letters.
+      # The kernel's name for it, and huge pages with the wrong case.
       apiVersion: batch/v1
       kind: CronJob
       metadata: { name: report }
@@ -76,7 +76,7 @@ examples:
           - name: later
             emptyDir: { medium: '${MEDIUM}' }
     - |
-      # Nothing said; pages of whatever size; and a custom resource, whose controller knows its own words.
+      # No medium, huge pages of any size, and a custom resource with its own values.
       apiVersion: apps/v1
       kind: StatefulSet
       metadata: { name: db }

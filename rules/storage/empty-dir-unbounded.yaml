@@ -1,22 +1,22 @@
-summary: An empty directory may fill the memory or the disk of the node
+summary: "`emptyDir` has no effective size limit"
 severity: warning
 default: opt-in
 since: 0.1.0
 docs: |
-  An `emptyDir` with `medium: Memory` is a part of the node's memory. What is written there counts as memory of the container that wrote it:
-  with a memory limit that container is killed, without one it takes the node's memory until something else is killed (case `memory`, which
-  needs not be asked for). A `sizeLimit` above the memory limit is never reached, because the container is killed before (case
-  `above-limit`, likewise).
+  An `emptyDir` without `sizeLimit` can fill the node's memory or disk. With `medium: Memory`, its files count toward
+  the memory of the container that writes them.
 
-  On disk, an `emptyDir` without `sizeLimit` may fill the disk of the node, which then evicts pods (case `disk`, advice, on request). A limit
-  for `ephemeral-storage` on every container that mounts it is as good.
+  - `memory` (enabled by default): a memory volume can grow until a container is killed.
+  - `above-limit` (enabled by default): `sizeLimit` exceeds the memory limit, so the container is killed first.
+  - `disk` (opt-in, info): a disk volume can fill the node and cause evictions. An `ephemeral-storage` limit on every
+    container that mounts it also satisfies the rule.
 links:
   - https://kubernetes.io/docs/concepts/storage/volumes/#emptydir
   - https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/#memory-backed-emptydir
 
 target: pod
 help: |
-  say how large it may become:
+  set a size limit:
   volumes:
     - name: cache
       emptyDir: { medium: Memory, sizeLimit: 64Mi }
@@ -26,7 +26,7 @@ cases:
   disk:
     severity: info
     help: |
-      say how large it may become:
+      set a size limit:
       volumes:
         - name: cache
           emptyDir: { sizeLimit: 1Gi }
@@ -93,7 +93,7 @@ examples:
           - name: run
             emptyDir: { sizeLimit: 1Mi }
     - |
-      # The pod as a whole has a limit, and nobody mounts the other.
+      # A pod-level limit, and an unmounted volume.
       apiVersion: v1
       kind: Pod
       metadata: { name: render }

@@ -1,19 +1,19 @@
-summary: A pod opens a part of its node's own system
+summary: Pod mounts a sensitive host path
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  Some directories of a node are worth more than the pod that mounts them. Who writes to `/etc`, `/usr` or `/root` starts programs on the
-  node; who reads `/var/lib/kubelet` or `/var/lib/etcd` has the secrets of every pod, or of the whole cluster; `/` is all of it. A break-in
-  into that one pod is then a break-in into the node.
+  Writing to `/etc`, `/usr` or `/root` lets a pod run code on the node. Reading `/var/lib/kubelet` or `/var/lib/etcd`
+  reveals the Secrets of other pods or of the whole cluster. `/` includes them all.
 
-  Mount the one file that is needed, read-only, instead of the directory around it. Data belongs into a volume of its own, and a single
-  device is better asked for through a device plugin.
+  Mount only the required file, read-only. Use a volume for data and a device plugin for devices.
 
-  Only to read it is a warning (case `read-only`), as is the driver of a kind of storage (`storage-driver`). Agents of the node run as
-  DaemonSets and exist for this: advice (`daemon-set`), as is a single harmless device (`device`) and a volume that no container mounts
-  (`unmounted`). Where cloud credentials lie, reading is enough (`cloud-credentials`). Time zone, machine id, certificates of authorities
-  and the like give nothing away and are passed over; what else is fine in your cluster goes into the parameter `allowed-paths`.
+  - `read-only`, `cloud-credentials` (warning): the pod can read a sensitive path or cloud credentials.
+  - `daemon-set`, `storage-driver` (info): node agents and storage drivers often need this access.
+  - `device`, `unmounted` (info): the path is a harmless device, or no container mounts it.
+
+  Harmless paths such as the time zone, machine ID and CA certificates are skipped. Add others to the `allowed-paths`
+  parameter.
 links:
   - https://kubernetes.io/docs/concepts/storage/volumes/#hostpath
   - https://kubernetes.io/docs/concepts/security/pod-security-standards/
@@ -27,7 +27,7 @@ peers:
 target: pod
 unless: [static-pod]
 help: |
-  mount the one file that is needed, and only to read it:
+  mount only the required file, read-only:
   volumeMounts:
     - name: host
       mountPath: /host/etc/os-release
@@ -163,7 +163,7 @@ examples:
           - name: data
             hostPath: { path: /home/admin/data }
     - |
-      # Names that only begin alike, and one that is not known.
+      # Paths with a similar prefix, and an unknown path.
       apiVersion: v1
       kind: Pod
       metadata: { name: web }

@@ -1,20 +1,19 @@
-summary: A pod keeps its data in a directory of one node
+summary: Pod stores data in a `hostPath` volume
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  A `hostPath` volume is a directory of the node the pod happens to run on. When the pod moves, it finds an empty directory, or somebody
-  else's; what it has written stays behind, and after a few moves the data lies in pieces on several nodes. No backup knows of it. Unless
-  `type` says otherwise, a directory that is missing is made on the spot, empty and owned by root, so nothing tells you.
+  A `hostPath` volume stays on its node, and backups do not include it. When the pod moves, it finds an empty or
+  unrelated directory. Unless `type` prevents it, a missing directory is silently created.
 
-  Ask for a volume with a PersistentVolumeClaim. Software that replicates its data itself may use a `local` volume, which is tied to its
-  node and says so; scratch space is an `emptyDir`.
+  Use a PersistentVolumeClaim. Use a `local` volume for software that replicates its own data, and an `emptyDir` for
+  scratch space. List directories that all nodes share in the `shared-paths` parameter.
 
-  Directories of the node's own system are another matter, see `host-path-sensitive`. A volume that is only read is advice (case
-  `read-only`), and so is a DaemonSet, which may want data of each node (`daemon-set`), a single pod that is tied to a node (`pinned`), the
-  driver of a kind of storage (`storage-driver`), and what a job writes (`job`). A directory that is a shared file system on all nodes goes
-  into the parameter `shared-paths`. On request, `writable` names every other `hostPath` that a container may write to, and `any` all the
-  rest.
+  - `read-only`, `daemon-set`, `storage-driver`, `job` (info): these uses are often intentional.
+  - `pinned` (info): a single pod is tied to its node.
+  - `writable`, `any` (opt-in): all other writable host paths, and all remaining host paths.
+
+  `host-path-sensitive` covers system directories.
 links:
   - https://kubernetes.io/docs/concepts/storage/volumes/#hostpath
   - https://kubernetes.io/docs/concepts/storage/volumes/#local
@@ -33,7 +32,7 @@ peers:
 target: pod
 unless: [static-pod, helm-test]
 help: |
-  ask for storage that follows the pod:
+  use a PersistentVolumeClaim:
   volumes:
     - name: data
       persistentVolumeClaim: { claimName: data }
@@ -187,7 +186,7 @@ examples:
           - name: tmp
             emptyDir: { sizeLimit: 1Gi }
     - |
-      # Not known before it is applied.
+      # The path is a placeholder.
       apiVersion: v1
       kind: Pod
       metadata: { name: wiki }

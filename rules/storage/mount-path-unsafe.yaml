@@ -1,18 +1,20 @@
-summary: A volume is mounted where nobody expects it
+summary: Mount path is relative or duplicated
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  A `mountPath` without a slash at its beginning is accepted and means a directory at the root of the container, whatever its working directory
-  is: `data` is `/data` (case `relative`). Two mounts whose paths differ only in a slash are two to the API server and one to the kernel: the
-  second hides the first, and what is written goes to one of the two (case `same-path`).
+  A relative `mountPath` is resolved from the container's root, not its working directory: `data` means `/data` (case
+  `relative`).
+
+  The API server accepts two paths that differ only by a slash, but they are the same directory. The second mount hides
+  the first (case `same-path`).
 links:
   - https://kubernetes.io/docs/concepts/storage/volumes/
 
 target: container
 unless: [windows-pod]
 help: |
-  write the whole path, once:
+  use a unique absolute path:
   volumeMounts:
     - { name: data, mountPath: /data }
 cases:
@@ -38,7 +40,7 @@ examples:
               - { name: more, mountPath: /etc/web/ }
               #                          ^^^^^^^^^ container `web` mounts two volumes at `/etc/web`
     - |
-      # No shell is there to know a home, or where it stands.
+      # No shell expands the home or working directory.
       apiVersion: batch/v1
       kind: Job
       metadata: { name: build }
@@ -75,7 +77,7 @@ examples:
               - { name: later, mountPath: '${DIR}' }
               - { name: user, mountPath: $(HOME)/.cache }
     - |
-      # A path of Windows.
+      # A Windows path.
       apiVersion: v1
       kind: Pod
       metadata: { name: win }

@@ -1,14 +1,14 @@
-summary: What a container mounts appears on its node
+summary: Container uses bidirectional mount propagation
 severity: warning
 default: opt-in
 since: 0.1.0
 docs: |
-  With `mountPropagation: Bidirectional`, a mount that the container makes appears on the node, and in every other container that has the same volume. What it leaves
-  behind when it is killed stays there, and whoever takes over the container can cover directories of the node. The API server allows it to privileged
-  containers only, and refuses others (case `unprivileged`).
+  With `mountPropagation: Bidirectional`, a container's mounts appear on the node and in other containers with the same
+  volume. They remain after the container is killed, and an attacker can use them to replace node directories. The API
+  server rejects the setting in unprivileged containers (case `unprivileged`).
 
-  `HostToContainer` lets the container see mounts of the node, which is what most want. Drivers of storage need the other direction: there it is advice (case
-  `storage-driver`).
+  To only see the node's mounts, use `HostToContainer`. Storage drivers need both directions and have severity `info`
+  (case `storage-driver`).
 links:
   - https://kubernetes.io/docs/concepts/storage/volumes/#mount-propagation
 peers:
@@ -17,7 +17,7 @@ peers:
 target: container
 message: "what container `{name}` mounts appears on its node"
 help: |
-  let it see the mounts of the node, and not the other way round:
+  propagate mounts only from the node to the container:
   mountPropagation: HostToContainer
 cases:
   storage-driver:

@@ -1,23 +1,22 @@
-summary: The only copy of precious data is on one node
+summary: Important data is stored on only one node
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  Volumes of local-path (the default of k3s), OpenEBS hostpath, LVM or TopoLVM are directories and disks of one node. The pod can run there and
-  nowhere else: while the node is being updated it is down, and when the node is lost, so is the data. The same goes for replicated storage that is
-  told to keep one copy.
+  Volumes from local-path (the k3s default), OpenEBS hostpath, LVM and TopoLVM exist on one node. The pod is down while
+  that node is updated, and the data is lost if it fails. The same applies to replicated storage with one replica.
 
-  That is what such storage is for when a database keeps copies itself, on several nodes. Give a database, a registry, a Git server, an object store or
-  a queue with one member replicated storage, or several members.
+  For a database, registry, Git server, object store or queue, use replicated storage or several members that replicate
+  the data.
 
-  It is said once for a class. In a cluster that is declared to have one node it is advice: there is nowhere else. What is by its name for tests or a
-  cache is left out.
+  Each class gets one finding. Workloads named as tests or caches are skipped. In a declared single-node cluster, the
+  severity is `info`.
 links:
   - https://kubernetes.io/docs/concepts/storage/volumes/#local
   - https://docs.k3s.io/storage
   - https://cloudnative-pg.io/documentation/current/storage/
 
-help: use replicated storage for it, or run several members that copy the data to each other
+help: use replicated storage, or run several members that replicate the data
 cases:
   one-of-many: {}
   only-node: { severity: info }
@@ -57,7 +56,7 @@ examples:
         storage: { storageClass: fast-disks, size: 20Gi }
         #                        ---------- `orders` keeps its data there
     - |
-      # A class that only k3s brings, and one of replicated storage with one copy.
+      # The built-in class of k3s, and replicated storage with one replica.
       apiVersion: v1
       kind: PersistentVolumeClaim
       metadata: { name: git }
@@ -97,7 +96,7 @@ examples:
       #                                    ^^^^^^^^^^^^^^^ the only copy of the data of `shop` is on one node: so are volumes of class `longhorn-single`
   good:
     - |
-      # The database keeps copies itself.
+      # The database replicates its own data.
       apiVersion: storage.k8s.io/v1
       kind: StorageClass
       metadata: { name: local-path }
@@ -114,7 +113,7 @@ examples:
       metadata: { name: carts }
       spec: { instances: '${INSTANCES}', storage: { storageClass: local-path, size: 20Gi } }
     - |
-      # A cache, and something that is no database.
+      # A cache, and a workload that is not a database.
       apiVersion: apps/v1
       kind: StatefulSet
       metadata: { name: page-cache }

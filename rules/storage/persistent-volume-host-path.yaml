@@ -1,16 +1,17 @@
-summary: A PersistentVolume keeps its data in a directory of whichever node the pod runs on
+summary: PersistentVolume is not tied to the node with its data
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  A PersistentVolume of `hostPath` looks like real storage to everybody who only sees the claim. But it names a directory and no node: the
-  scheduler may start the pod anywhere, and there it finds an empty directory. Kubernetes calls it fit for tests with a single node.
+  A `hostPath` PersistentVolume names a directory but no node. The pod can be scheduled on another node, where the
+  directory is empty. Kubernetes recommends it only for single-node testing.
 
-  Use a `local` volume with `nodeAffinity`, so that pods follow their data, or storage over the network. A directory that is the same file
-  system on all nodes works; say so with the parameter `shared-paths`, or use an `nfs` volume.
+  Use a `local` volume with `nodeAffinity`, or network storage. If all nodes share the directory, add it to the
+  `shared-paths` parameter or use an `nfs` volume.
 
-  A `hostPath` with `nodeAffinity` is advice (case `affinity`). A `local` volume must say on which node it lies, or the API server refuses
-  it (`local`); where it goes by a label that several nodes may carry, that is advice (`node-label`).
+  - `local`: the API server rejects a `local` volume without `nodeAffinity`.
+  - `affinity` (info): the `hostPath` volume has `nodeAffinity`.
+  - `node-label` (info): the affinity uses a label that several nodes can have.
 links:
   - https://kubernetes.io/docs/concepts/storage/persistent-volumes/#types-of-persistent-volumes
   - https://kubernetes.io/docs/concepts/storage/volumes/#local
@@ -18,7 +19,7 @@ links:
 target: object
 kinds: [core/PersistentVolume]
 help: |
-  tie the volume to the node its directory lies on:
+  tie the volume to the node that has the directory:
   spec:
     local: { path: /mnt/disks/data }
     nodeAffinity:

@@ -1,21 +1,21 @@
-summary: Data that somebody would miss is deleted with its claim
+summary: Important data is deleted with its claim
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  A class with `reclaimPolicy: Delete`, which is also what holds without the field, removes the disk together with the claim. A pruned
-  commit, an uninstalled chart or a deleted namespace then erases the data before anybody has read the diff.
+  With `reclaimPolicy: Delete` (the default), deleting a claim also deletes its disk. Pruning an object, uninstalling a
+  chart or deleting a namespace then erases the data.
 
-  Keep databases, repositories, registries and object stores on a class with `Retain`, or make sure that a backup outside the cluster exists.
+  Use a class with `Retain` for databases, repositories, registries and object stores, or keep an external backup.
 
-  A class is named only when such a workload, or a claim of 100Gi and more, uses it. Where the files hold something that makes backups, it is advice
-  (case `backed-up`): `Retain` leaves disks behind that somebody has to delete.
+  A class is reported only if such a workload, or a claim of at least 100Gi, uses it. If the files define backups, the
+  severity is `info` (case `backed-up`), because retained disks need manual cleanup.
 links:
   - https://kubernetes.io/docs/concepts/storage/persistent-volumes/#reclaiming
   - https://kubernetes.io/docs/concepts/storage/storage-classes/#reclaim-policy
 
 help: |
-  keep the volume when its claim goes:
+  keep the volume when its claim is deleted:
   reclaimPolicy: Retain
 cases:
   kept-data: {}
@@ -39,7 +39,7 @@ examples:
         storage: { storageClass: fast, size: 20Gi }
         #                        ---- `orders` keeps its data there
     - |
-      # By the size of the claim; the default class, which a claim does not name; and there are backups.
+      # A large claim that uses the default class, in a cluster with backups.
       apiVersion: storage.k8s.io/v1
       kind: StorageClass
       metadata:
@@ -97,7 +97,7 @@ examples:
       metadata: { name: orders }
       spec: { instances: 3, storage: { storageClass: fast-retain, size: 100Gi } }
     - |
-      # Nothing that somebody would miss.
+      # No important data.
       apiVersion: storage.k8s.io/v1
       kind: StorageClass
       metadata: { name: fast }
@@ -120,7 +120,7 @@ examples:
             containers: [{ name: resizer, image: 'registry.example/resizer:1.0.0' }]
             volumes: [{ name: work, persistentVolumeClaim: { claimName: work } }]
     - |
-      # Volumes that somebody wrote have a policy of their own.
+      # Static volumes have their own reclaim policy.
       apiVersion: storage.k8s.io/v1
       kind: StorageClass
       metadata: { name: manual }

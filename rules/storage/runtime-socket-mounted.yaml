@@ -1,18 +1,18 @@
-summary: A pod mounts the socket of its node's container runtime
+summary: Pod mounts the container runtime socket
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  The container runtime does what its socket is told, without asking who speaks: it starts a privileged container with the node's disk in
-  it, if that is wanted. Whoever reaches the socket is root on the node. To mount it read-only changes nothing, because a socket is spoken
-  to, not written.
+  The runtime socket has no authentication and can start privileged containers. Access to it, or to a parent directory,
+  is root access to the node. A read-only mount does not restrict a socket.
 
-  To build images, use a builder that needs no runtime (`buildkit` without root, `buildah`). To read logs and metrics, ask the
-  kubelet.
+  Build images with rootless `buildkit` or `buildah`, and get logs and metrics from the kubelet. Add non-standard paths
+  to the `sockets` parameter.
 
-  A directory above the socket counts too. Agents of the node run as DaemonSets: a warning for the socket itself (case `daemon-set`), advice
-  for a directory above it (`daemon-set-directory`) and for a volume that no container mounts (`unmounted`). Sockets in other places go into
-  the parameter `sockets`. A mount at the place of a socket that names no volume is case `nameless`, on request: the API server refuses it.
+  - `daemon-set` (warning): a node agent mounts the socket.
+  - `daemon-set-directory` (info): a node agent mounts a parent directory.
+  - `unmounted` (info): no container mounts the volume.
+  - `nameless` (opt-in): a mount at a socket path names no volume, which the API server rejects.
 links:
   - https://kubernetes.io/docs/concepts/security/pod-security-standards/
   - https://docs.docker.com/engine/security/protect-access/
@@ -27,7 +27,7 @@ peers:
   monokle: [KBP101, OPA-KSV006]
 
 target: pod
-help: build with a tool that needs no runtime, and take the volume and its mounts out
+help: remove the volume and its mounts, and use a daemonless image builder
 params:
   sockets: []
 silences: [host-path-sensitive, host-path-volume]
@@ -117,7 +117,7 @@ examples:
           - name: own
             emptyDir: {}
     - |
-      # Not known before it is applied.
+      # The path is a placeholder.
       apiVersion: v1
       kind: Pod
       metadata: { name: web }

@@ -1,22 +1,21 @@
-summary: Several pods share a claim that one node mounts at a time
+summary: Several pods share a `ReadWriteOnce` claim
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  A volume with the access mode `ReadWriteOnce` is attached to one node. The pods of a Deployment that all mount it run only as long as the scheduler
-  happens to put them on that node. The next drain, or the next node, and one of them stays in `ContainerCreating` with `Multi-Attach error for
-  volume`. With `ReadWriteOncePod` the second pod never starts at all.
+  A `ReadWriteOnce` volume attaches to one node. A replica on another node stays in `ContainerCreating` with
+  `Multi-Attach error for volume`. With `ReadWriteOncePod`, the second pod never starts.
 
-  Use a class for many nodes with `ReadWriteMany`, a StatefulSet whose claim template gives each pod a volume of its own, or one replica.
+  Use `ReadWriteMany`, a StatefulSet with a claim template, or a single replica.
 
-  A claim that is not in the files is not judged. Pods that are held together on one node (by name, by required affinity, or because the volume is
-  a part of that node) do run: a warning, as they all go down with it. Two workloads with one pod each that mount the same claim (case
-  `two-workloads`) are advice.
+  - Pods that are tied to one node by name, affinity or a local volume are a warning. They run, but fail together.
+  - Two single-replica workloads that share a claim have severity `info` (case `two-workloads`).
+  - Claims that are not in the checked files are skipped.
 links:
   - https://kubernetes.io/docs/concepts/storage/persistent-volumes/#access-modes
 
 help: |
-  ask for a volume that many nodes mount, of a class that has them:
+  use a shared access mode and a class that supports it:
   accessModes: [ReadWriteMany]
 cases:
   replicas: {}
@@ -54,7 +53,7 @@ examples:
                 persistentVolumeClaim: { claimName: media }
                 #                                   ----- the claim
     - |
-      # An autoscaler makes the pods, and a DaemonSet one a node.
+      # Replicas from an autoscaler, and a DaemonSet with one pod per node.
       apiVersion: v1
       kind: PersistentVolumeClaim
       metadata: { name: spool, namespace: print }
@@ -100,7 +99,7 @@ examples:
                 persistentVolumeClaim: { claimName: spool }
                 #                                   ^^^^^ the pods of `printer` on all nodes share claim `spool`, which one pod mounts at a time
     - |
-      # The volume is a part of a node, so that all pods run there; and two workloads may meet.
+      # A local volume keeps all pods on one node. Two workloads share another claim.
       apiVersion: v1
       kind: PersistentVolumeClaim
       metadata: { name: files }
@@ -186,7 +185,7 @@ examples:
           - metadata: { name: data }
             spec: { accessModes: [ReadWriteOnce], resources: { requests: { storage: 10Gi } } }
     - |
-      # A job that runs for a moment, a claim of another namespace, and one that is in none of the files.
+      # A short-lived Job, a claim in another namespace, and an undefined claim.
       apiVersion: v1
       kind: PersistentVolumeClaim
       metadata: { name: data, namespace: shop }

@@ -1,17 +1,16 @@
-summary: A rollout starts the new pod while the old one still has the volume
+summary: Rolling update conflicts with a `ReadWriteOnce` volume
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  By default a Deployment starts the new pod before it stops the old one (`maxSurge: 25%` is one pod of one). When both want the same
-  `ReadWriteOnce` volume and the new pod lands on another node, the volume is still attached to the old one: the new pod stays in
-  `ContainerCreating`, and the old one is not stopped before the new one is ready. The rollout hangs until somebody deletes a pod by hand. When it
-  lands on the same node, two processes write to the same directory, which databases do not survive (case `two-writers`).
+  By default, a Deployment starts the new pod before it stops the old one. On another node, the new pod cannot attach
+  the `ReadWriteOnce` volume, and the rollout hangs in `ContainerCreating`. On the same node, both pods write to it,
+  which corrupts databases (case `two-writers`).
 
-  `Recreate` stops the old pod first. So does `maxSurge: 0`, and a StatefulSet.
+  To stop the old pod first, use `Recreate`, `maxSurge: 0` or a StatefulSet.
 
-  Only claims in the files are judged. Where the pods are held on one node, or the volume is a part of it, nothing hangs: advice, but for
-  databases.
+  The rule checks only claims in the checked files. If the pods or the volume are tied to one node, the severity is
+  `info`, except for databases.
 links:
   - https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#strategy
   - https://kubernetes.io/docs/concepts/storage/persistent-volumes/#access-modes
@@ -50,7 +49,7 @@ examples:
             volumes: [{ name: data, persistentVolumeClaim: { claimName: grafana } }]
             #                                                           ------- the claim
     - |
-      # Both pods run on the node of the volume: a database is broken by it, and for others it is worth a word.
+      # Both pods run on the volume's node. This corrupts a database, and has severity `info` for other workloads.
       apiVersion: v1
       kind: PersistentVolumeClaim
       metadata: { name: db }
@@ -90,7 +89,7 @@ examples:
             volumes: [{ name: data, persistentVolumeClaim: { claimName: db } }]
             #                                                           -- the claim
     - |
-      # A folder of a node is mounted by whoever asks.
+      # A host directory does not need to be attached.
       apiVersion: v1
       kind: PersistentVolume
       metadata: { name: notes }
@@ -138,7 +137,7 @@ examples:
             containers: [{ name: grafana, image: 'grafana/grafana:12.1.0' }]
             volumes: [{ name: data, persistentVolumeClaim: { claimName: grafana } }]
     - |
-      # The old pod goes first, as with Recreate; nobody knows how it will be; and many nodes mount the volume.
+      # The old pod stops first, the strategy is unknown, or the volume is shared.
       apiVersion: v1
       kind: PersistentVolumeClaim
       metadata: { name: data }

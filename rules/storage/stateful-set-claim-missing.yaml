@@ -1,13 +1,15 @@
-summary: A StatefulSet keeps nothing
+summary: StatefulSet has no persistent storage
 severity: warning
 default: opt-in
 since: 0.1.0
 docs: |
-  A StatefulSet gives its pods names that last and an order in which they start. It keeps no data by itself: that is what claim templates are for. Without any, it is
-  a database that forgets (case `keeper`), a directory for data that goes with the pod (case `data-directory`), or a Deployment under another name (case
-  `no-volumes`, advice: some controllers want the names).
+  A StatefulSet provides stable names and ordered startup. To keep data, it needs claim templates.
 
-  Where the data of a database would be is looked at more closely by `database-storage-ephemeral`, which speaks in place of this rule.
+  - `keeper`: a data store has no claim.
+  - `data-directory`: a data directory is lost with the pod.
+  - `no-volumes` (info): the workload could be a Deployment, unless it needs stable names.
+
+  For known databases, `database-storage-ephemeral` reports the problem instead.
 formerly: [statefulset-without-claims]
 links:
   - https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/
@@ -81,7 +83,7 @@ examples:
           - metadata: { name: data }
             spec: { accessModes: [ReadWriteOnce], resources: { requests: { storage: 10Gi } } }
     - |
-      # A controller that wants a name that lasts, and a home directory to write to; and a cache.
+      # A controller with a stable name and a writable home directory, and a cache.
       apiVersion: apps/v1
       kind: StatefulSet
       metadata: { name: controller }

@@ -1,13 +1,13 @@
-summary: Volumes of a class are not encrypted
+summary: StorageClass does not encrypt its volumes
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  EBS, Longhorn and Ceph write to their disks as they are told, in clear text unless the class asks for encryption. Whoever gets hold of a disk, a snapshot
-  or a copy of it can read it.
+  EBS, Longhorn and Ceph store data unencrypted unless the class enables encryption. Anyone with a disk or snapshot can
+  then read it.
 
-  Set the parameter, and for Longhorn and Ceph also where the key is. An account of AWS can encrypt by default, which the files do not show. Disks of Azure
-  and Google are always encrypted, and of other drivers nothing is known: nothing is said of those.
+  Set the encryption parameter. Longhorn and Ceph also need the key's location. The rule cannot see whether an AWS
+  account encrypts by default. It skips Azure and Google disks, which are always encrypted, and unknown drivers.
 links:
   - https://github.com/kubernetes-sigs/aws-ebs-csi-driver/blob/master/docs/parameters.md
   - https://longhorn.io/docs/latest/advanced-resources/security/volume-encryption/
@@ -17,7 +17,7 @@ peers:
 target: object
 kinds: [storage.k8s.io/StorageClass]
 help: |
-  have the volumes encrypted:
+  enable encryption:
   parameters:
     encrypted: "true"
 
@@ -52,7 +52,7 @@ examples:
       provisioner: ebs.csi.aws.com
       parameters: { type: gp3, encrypted: "true" }
     - |
-      # Encrypted always, and a driver of which nothing is known.
+      # A driver that always encrypts, and an unknown driver.
       apiVersion: storage.k8s.io/v1
       kind: StorageClass
       metadata: { name: disk }

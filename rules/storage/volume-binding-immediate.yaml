@@ -1,17 +1,18 @@
-summary: Volumes are placed before it is known where their pods can run
+summary: StorageClass binds volumes before pods are scheduled
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  With `volumeBindingMode: Immediate`, which is also what holds without the field, a volume is made as soon as it is claimed: on any node, in any
-  zone. The pod has to follow it there. Where its other wishes (resources, anti-affinity, taints) do not let it, it stays Pending with `volume node
-  affinity conflict`, and no rescheduling helps.
+  With `volumeBindingMode: Immediate` (the default), a volume is created on an arbitrary node or in an arbitrary zone.
+  If the pod cannot run there, it stays Pending with `volume node affinity conflict`.
 
-  `WaitForFirstConsumer` lets the scheduler choose for both. Case `node`: the storage is a node's own. Case `zone`: it is a disk in one zone of a
-  cloud; a class whose `allowedTopologies` names the zones is passed over. There is nothing to choose in a cluster that is declared with
-  `nodes: 1` or `zones: 1`, nor where every node reaches the volumes.
+  Set `WaitForFirstConsumer` so that the scheduler places both. The field is immutable, so delete and recreate the
+  class. Existing volumes are not affected.
 
-  The field of a class that exists cannot be changed: delete the class and make it again; volumes are not touched by that.
+  - `node`: the storage is node-local. Clusters declared with `nodes: 1` are skipped.
+  - `zone`: the storage is zonal. Classes with `allowedTopologies` and clusters declared with `zones: 1` are skipped.
+
+  Storage that every node can reach is not reported.
 links:
   - https://kubernetes.io/docs/concepts/storage/storage-classes/#volume-binding-mode
 
@@ -19,7 +20,7 @@ target: object
 kinds: [storage.k8s.io/StorageClass]
 message: "class `{name}` makes volumes on a node before it is known whether their pods can run there"
 help: |
-  let the scheduler choose for both:
+  delay binding until the pod is scheduled:
   volumeBindingMode: WaitForFirstConsumer
 cases:
   node:
@@ -84,7 +85,7 @@ examples:
         clusters:
           - {name: edge, paths: [.], nodes: 3, zones: 1}
       text: |
-        # In one zone a disk is near every node, and a part of a node's own disk is not.
+        # In a single zone, every node can reach a zonal disk, but not a node-local volume.
         apiVersion: storage.k8s.io/v1
         kind: StorageClass
         metadata: { name: lvm, annotations: { storageclass.kubernetes.io/is-default-class: "true" } }
@@ -119,7 +120,7 @@ examples:
       provisioner: ebs.csi.aws.com
       allowedTopologies: [{ matchLabelExpressions: [{ key: topology.kubernetes.io/zone, values: [eu-central-1a] }] }]
     - |
-      # Volumes that somebody made on a file server.
+      # Static volumes on a file server.
       apiVersion: storage.k8s.io/v1
       kind: StorageClass
       metadata: { name: nfs-static }
@@ -134,7 +135,7 @@ examples:
         storageClassName: nfs-static
         nfs: { server: nas.example, path: /data }
     - |
-      # Storage that all nodes reach, and disks that stand in two zones.
+      # Storage that all nodes can reach, and regional disks.
       apiVersion: storage.k8s.io/v1
       kind: StorageClass
       metadata: { name: ceph }

@@ -1,12 +1,12 @@
-summary: A claim that one pod uses asks for a volume of many nodes
+summary: Per-pod claim requests `ReadWriteMany`
 severity: info
 default: opt-in
 since: 0.1.0
 docs: |
-  A StatefulSet gives each of its pods a claim of its own. With `ReadWriteMany` alone, the volume must come from a file server that many nodes mount at once:
-  slower, without the locks that databases want, and nothing keeps a second pod from writing to it.
+  A StatefulSet gives each pod its own claim. `ReadWriteMany` forces it onto shared file storage, which is slower, has
+  weaker locking, and allows a second writer.
 
-  `ReadWriteOnce` is enough, and `ReadWriteOncePod` says even more. A claim without access modes is refused.
+  Use `ReadWriteOnce`, or the stricter `ReadWriteOncePod`. The API server rejects a claim without access modes.
 links:
   - https://kubernetes.io/docs/concepts/storage/persistent-volumes/#access-modes
 peers:
@@ -17,7 +17,7 @@ target: object
 kinds: [apps/StatefulSet]
 message: "a claim of `{name}` is for many nodes, although one pod uses it"
 help: |
-  ask for a volume of one node:
+  use a single-node access mode:
   accessModes: [ReadWriteOnce]
 assert:
   properties:
@@ -85,7 +85,7 @@ examples:
           - metadata: { name: later }
             spec: { accessModes: ['${MODE}'], resources: { requests: { storage: 1Gi } } }
     - |
-      # A claim that stands alone may be for many.
+      # A standalone claim can be shared.
       apiVersion: v1
       kind: PersistentVolumeClaim
       metadata: { name: media }

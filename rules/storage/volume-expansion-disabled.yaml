@@ -1,18 +1,17 @@
-summary: Volumes that fill up cannot be made larger
+summary: StorageClass does not allow volume expansion
 severity: warning
 default: on
 since: 0.1.0
 docs: |
-  A database, a registry or a Prometheus grows until its disk is full, and then it stops, mostly at night. With `allowVolumeExpansion: true` the answer is one
-  changed number in the claim, while the pod runs. Without it, the answer is a new volume and a copy of everything.
+  A database, registry or Prometheus stops when its disk is full. With `allowVolumeExpansion: true`, you can increase
+  the claim's size while the pod runs. Without it, you must copy the data to a new volume.
 
-  The field can be set on a class that exists. It does nothing for drivers that cannot make a volume larger, so that only classes of those are named
-  that can.
+  You can set the field on an existing class. The rule reports only drivers that support expansion.
 links:
   - https://kubernetes.io/docs/concepts/storage/persistent-volumes/#expanding-persistent-volumes-claims
 
 help: |
-  let volumes grow:
+  allow volume expansion:
   allowVolumeExpansion: true
 
 examples:
@@ -81,7 +80,7 @@ examples:
       metadata: { name: orders }
       spec: { instances: 3, storage: { storageClass: fast, size: 20Gi } }
     - |
-      # A driver that cannot make volumes larger, and a class that nobody fills.
+      # A driver without expansion support, and a class without growing data.
       apiVersion: storage.k8s.io/v1
       kind: StorageClass
       metadata: { name: local-path }

@@ -1,15 +1,17 @@
-summary: A container mounts a volume that the pod does not have, or two at one path
+summary: Volume mount is undefined or duplicated
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  What a container mounts must be a volume of the pod; in a StatefulSet also a claim template. A name that is neither is refused (case
-  `undefined`), as are two mounts at one path (case `duplicate-path`) and two volumes of one name (case `duplicate-volume`). The schema of the
-  API cannot say so, and in a Deployment nobody sees it until the server does.
+  Each mount must refer to a pod volume or a StatefulSet claim template. Schema validation does not catch these
+  mistakes, but the API server rejects them:
 
-  A volume that no container mounts is harmless, and told on request (case `unused`).
+  - `undefined`: the volume does not exist.
+  - `duplicate-path`: two mounts have the same path.
+  - `duplicate-volume`: two volumes have the same name.
 
-  Custom resources are not judged: their operators add volumes of their own.
+  The opt-in case `unused` reports volumes that no container mounts. Custom resources are skipped, because their
+  operators add volumes.
 links:
   - https://kubernetes.io/docs/concepts/storage/volumes/
 
@@ -24,19 +26,19 @@ cases:
   undefined: {}
   duplicate-path:
     help: |
-      give each mount a path of its own:
+      give each mount a unique path:
       volumeMounts:
         - { name: data, mountPath: /data }
         - { name: cache, mountPath: /cache }
   duplicate-volume:
     help: |
-      give each volume a name of its own:
+      give each volume a unique name:
       volumes:
         - name: data
           persistentVolumeClaim: { claimName: data }
         - name: cache
           emptyDir: { sizeLimit: 1Gi }
-  unused: { severity: info, default: opt-in, help: mount the volume or take it out }
+  unused: { severity: info, default: opt-in, help: "mount the volume, or remove it" }
 
 examples:
   bad:
@@ -120,7 +122,7 @@ examples:
           - metadata: { name: data }
             spec: { accessModes: [ReadWriteOnce], resources: { requests: { storage: 8Gi } } }
     - |
-      # Names that are not known yet; and an operator's resource.
+      # Placeholder names, and a custom resource.
       apiVersion: v1
       kind: Pod
       metadata: { name: later }

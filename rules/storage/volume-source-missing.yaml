@@ -1,15 +1,15 @@
-summary: A volume has a name and nothing else, so it is an empty directory
+summary: Volume has no source
 severity: error
 default: on
 since: 0.1.0
 docs: |
-  A volume without a source is accepted: the API server makes an `emptyDir` of it. It mostly comes of one wrong indent, or of a template that
-  rendered to nothing. The pod starts and writes its data, and with the pod the data is gone.
+  The API server turns a volume without a source into an `emptyDir`. The pod starts, but its data is lost with it. The
+  usual cause is wrong indentation or an empty template.
 
-  A source in the list of a `projected` volume that names nothing, or only fields that the API server throws away because their feature is off,
-  brings no files (case `projected`, a warning, as the server gives one).
+  Add the source next to `name`. If you want an empty directory, set `emptyDir: {}`.
 
-  Write the source below the name. Where an empty directory is meant, say so: `emptyDir: {}`, or with nothing behind the colon.
+  Case `projected` (a warning) reports a projected source that provides no files, because it is empty or its feature
+  gate is off.
 links:
   - https://kubernetes.io/docs/concepts/storage/volumes/
   - https://kubernetes.io/docs/concepts/storage/volumes/#emptydir
@@ -18,7 +18,7 @@ target: pod
 cases:
   projected: { severity: warning, server: warns }
 help: |
-  name what the volume is:
+  add a volume source:
   volumes:
     - name: data
       persistentVolumeClaim: { claimName: data }
@@ -96,7 +96,7 @@ examples:
           - name: conf
             '${SOURCE}':
     - |
-      # A StatefulSet puts the claim of its template in the place of a volume of the same name.
+      # A claim template replaces the volume with the same name.
       apiVersion: apps/v1
       kind: StatefulSet
       metadata: { name: search }

@@ -1,13 +1,13 @@
-summary: A pod uses a kind of volume that is not allowed
+summary: Pod uses a volume type that is not allowed
 severity: warning
 default: opt-in
 since: 0.1.0
 docs: |
-  Volumes of NFS, iSCSI, Fibre Channel and the old drivers of clouds are mounted by the node, with addresses and credentials that stand in the pod. The profile
-  `restricted` of the Pod Security Standards allows configuration, empty directories, claims and CSI drivers, and nothing else: then an administrator, not the
-  author of a pod, decides what is mounted.
+  With NFS, iSCSI, Fibre Channel and legacy cloud volumes, the pod's author chooses which storage the node mounts. The
+  `restricted` Pod Security level allows only configuration volumes, `emptyDir`, claims and CSI volumes. This leaves the
+  choice to administrators.
 
-  Ask for the same storage with a claim. The parameter `allowed` has the kinds that are allowed.
+  Use a claim for the same storage. The `allowed` parameter lists the accepted types.
 links:
   - https://kubernetes.io/docs/concepts/security/pod-security-standards/
 peers:
@@ -18,7 +18,7 @@ peers:
 target: pod
 yields-to: [host-path-volume]
 help: |
-  ask for it with a claim:
+  use a PersistentVolumeClaim:
   volumes:
     - name: data
       persistentVolumeClaim: { claimName: data }
@@ -68,7 +68,7 @@ examples:
           - { name: scratch, emptyDir: {} }
           - { name: keys, csi: { driver: secrets-store.csi.k8s.io } }
     - |
-      # A null is nothing.
+      # Null counts as unset.
       apiVersion: v1
       kind: Pod
       metadata: { name: player }
