@@ -4,7 +4,7 @@
   entry: seaworthy check
   args: [--since, HEAD, --format, full, --no-progress, --quiet]
   language: rust
-  # Warnings let the commit pass, and are shown all the same.
+  # Shows warnings even if `fail-on: error` lets the commit pass.
   verbose: true
   # What is right in one file depends on its neighbours, those that are deleted too, so the whole project is linted, once; where no
   # manifest has changed, that ends at once.

@@ -16,8 +16,8 @@ inputs:
     description: The configuration to read. Without it, the nearest `seaworthy.yaml` upwards.
     default: ""
   fail-on:
-    description: The severity from which on the job fails, `error`, `warning` or `info`; or `never`.
-    default: error
+    description: The severity from which on the job fails, `error`, `warning` or `info`; or `never`. By default errors fail, and with `--diff-base` or `--since` also warnings.
+    default: ""
   annotations:
     description: Whether to annotate the changed lines of a pull request.
     default: "true"

@@ -12,10 +12,11 @@ summary=$RUNNER_TEMP/seaworthy.md
 format=concise
 if [[ $SEAWORTHY_ANNOTATIONS == true ]]; then format=github; fi
 if [[ -n $SEAWORTHY_CONFIG ]]; then args+=(--config "$SEAWORTHY_CONFIG"); fi
+if [[ -n $SEAWORTHY_FAIL_ON ]]; then args+=(--fail-on "$SEAWORTHY_FAIL_ON"); fi
 
 code=0
 # The longer form of an empty list is for the bash 3.2 of macOS.
-seaworthy check --no-progress --fail-on "$SEAWORTHY_FAIL_ON" \
+seaworthy check --no-progress \
   --output "$format=-" --output "sarif=$sarif" --output "json-lines=$json" --output "markdown=$summary" \
   ${args[@]+"${args[@]}"} -- ${paths[@]+"${paths[@]}"} || code=$?
 if ((code > 1)); then

@@ -307,6 +307,8 @@ pub struct Entry {
     pub reason: String,
     /// Objects linted in it.
     pub objects: usize,
+    /// How many of them have no schema, so that their fields were not checked.
+    pub without_schema: usize,
     /// What it was linted together with, and why: `folder deploy`; empty for what was not read.
     pub set: Arc<str>,
 }

@@ -302,6 +302,13 @@ impl<'r> Linter<'r> {
             .clone()
     }
 
+    /// The severity that the rule with this ID has without a configuration.
+    #[must_use]
+    pub fn default_severity(&self, id: &str) -> Option<crate::finding::Severity> {
+        let rule = self.rules.iter().find(|rule| *rule.id == *id)?;
+        Some(rule.file.severity)
+    }
+
     /// Whether everything was asked for, everywhere.
     fn says_all(&self) -> bool {
         let mut policies = self.policies.iter();

@@ -5,7 +5,7 @@
 //! | class | what it is | what has to happen |
 //! |---|---|---|
 //! | odd | legal, only unusual | the defects of the Pod are found, in every file |
-//! | nothing | no object in it | the run says that it linted nothing, and fails |
+//! | nothing | no object in it | the run says that it checked nothing, and fails |
 //! | broken | not YAML, not text, no file | the run fails and names the file |
 //! | bomb | legal or not, but enormous | found or refused, within 4 GB and before somebody loses patience |
 //! | neighbour | broken beside sound | the defects of the sound one are found, and the broken one is named |
@@ -235,11 +235,11 @@ mod linux {
     }
 
     fn is_said(ran: &Ran, found: &Found) -> Result<(), String> {
-        let said = ran.stderr.contains("nothing was linted");
+        let said = ran.stderr.contains("nothing was checked");
         if found.objects == 0 && said {
             Ok(())
         } else {
-            Err("it does not say that nothing was linted".to_owned())
+            Err("it does not say that nothing was checked".to_owned())
         }
     }
 

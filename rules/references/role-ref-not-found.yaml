@@ -113,7 +113,6 @@ examples:
       apiVersion: rbac.authorization.k8s.io/v1
       kind: Role
       metadata: {name: web, namespace: viz}
-      #                --- another Role of the namespace is here
       rules: []
       ---
       # Source: viz/templates/rbac.yaml
@@ -121,7 +120,7 @@ examples:
       kind: RoleBinding
       metadata: {name: metadata, namespace: viz}
       roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: extension-metadata}
-      #                                                                ^^^^^^^^^^^^^^^^^^ Role `extension-metadata` is in none of the files
+      #                                                                ^^^^^^^^^^^^^^^^^^ info: Role `extension-metadata` is in none of the files
     - |
       # An installer binds a role for optional components. The control plane creates its own ServiceAccounts.
       apiVersion: v1

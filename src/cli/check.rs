@@ -18,8 +18,8 @@ was linted, 2 when seaworthy could not do its work.";
 
 #[derive(Args, Debug)]
 pub(super) struct Check {
-    /// Files and folders; `-` is standard input.
-    #[arg(value_name = "PATH", default_value = ".")]
+    /// Files and folders; `-` is standard input [default: .].
+    #[arg(value_name = "PATH")]
     paths: Vec<PathBuf>,
 
     /// How to write the report [default: full on a terminal, github in GitHub Actions, else concise].
@@ -62,7 +62,7 @@ pub(super) struct Check {
     #[arg(long, value_name = "GLOB")]
     exclude: Vec<String>,
 
-    /// The severity from which on the exit code is 1 [default: error].
+    /// The severity from which on the exit code is 1 [default: error; warning with `--since` or `--diff-base`].
     #[arg(long, value_enum, value_name = "SEVERITY")]
     fail_on: Option<FailOn>,
 
@@ -164,6 +164,14 @@ fn output(text: &str) -> Result<String, String> {
             "`{text}` is a format: write `--format {text}`, `--output {text}=FILE`, or `./{text}` for a file of that name"
         ));
     }
+    if let Some((name, _)) = text.split_once('=')
+        && !name.contains(['/', '\\', '.'])
+        && let Err(unknown) = format(name)
+    {
+        return Err(format!(
+            "{unknown}; for a file with this name, write `./{text}`"
+        ));
+    }
     Ok(text.to_owned())
 }
 
@@ -181,8 +189,13 @@ impl Check {
         let format = self.format.unwrap_or_else(config::format_for_here);
         let since = self.since.map(Since::Revision);
         config::Options {
-            paths: self.paths,
             buffers: Buffers::default(),
+            is_default_path: self.paths.is_empty(),
+            paths: if self.paths.is_empty() {
+                vec![".".into()]
+            } else {
+                self.paths
+            },
             outputs: config::Output::read(&self.output, format),
             profile: self.profile,
             select: self.select,

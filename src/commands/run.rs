@@ -161,27 +161,22 @@ fn tell_of_unknown(configuration: &Configuration, nested: &[Configuration]) {
     }
 }
 
-/// A folder or a stream without a single object is a mistake; a file named one by one is not.
+/// Explains why nothing was checked, and returns the exit code.
+///
+/// A path or a stream without objects is usually a typo or a failed command. A project without manifests is not a mistake.
 pub(super) fn nothing_linted(options: &Options, discovery: &Discovery, report: &Report) -> u8 {
-    let entries = report.coverage.entries.iter();
-    let mut not_understood = entries.filter(|entry| entry.outcome == Outcome::NotUnderstood);
-    let first = not_understood.next();
-    let mut words = "nothing was linted: no Kubernetes object was found".to_owned();
-    if let Some(first) = first {
-        let _ = write!(words, "; {}: {}", first.path, first.reason);
-        let more = not_understood.count();
-        if more > 0 {
-            let _ = write!(
-                words,
-                "; `--show coverage` says what else was not understood ({more})"
-            );
-        }
+    let mut entries = report.coverage.entries.iter();
+    let unread = entries.find(|entry| entry.outcome == Outcome::NotUnderstood);
+    let mut message = "nothing was checked: no Kubernetes object was found".to_owned();
+    if let Some(entry) = unread {
+        let _ = write!(message, "; {}: {}", entry.path, entry.reason);
     } else if discovery.ignored > 0 {
-        words.push_str("; some files are ignored by `.gitignore` or `--exclude`");
+        message.push_str("; some files are ignored by `.gitignore` or `--exclude`");
     }
-    terminal::say(words);
-    let only_files = options.paths.iter().all(|path| path.is_file());
-    if only_files && first.is_none() {
+    terminal::say(message);
+    // A hook passes every changed file, whatever it contains.
+    let are_hook_files = since::is_hook() && options.paths.iter().all(|path| path.is_file());
+    if unread.is_none() && (options.is_default_path || are_hook_files) {
         CLEAN
     } else {
         FOUND

@@ -9,13 +9,18 @@ use super::check::write;
 use super::run::Run;
 use super::{CLEAN, fail, terminal};
 use crate::config::{self, Options};
-use crate::finding::{Confidence, Finding, Report};
+use crate::finding::{Confidence, Finding, Report, RuleInfo, Severity};
 use crate::lint::Linter;
 use crate::report::View;
 use crate::source::{self, Discovery, Excludes, GitSnapshot, Since};
 
 /// Set by pre-commit and prek while they run hooks: what is not staged is out of the way, files that git does not know are not.
 const HOOK: &str = "PRE_COMMIT";
+
+/// Whether pre-commit or prek started this run.
+pub(super) fn is_hook() -> bool {
+    env::var_os(HOOK).is_some_and(|value| value == "1")
+}
 
 /// The project as it was, if it is to be compared.
 pub(super) fn past(options: &Options) -> Result<Option<Arc<GitSnapshot>>, u8> {
@@ -34,8 +39,7 @@ pub(super) fn discover(
     past: Option<&GitSnapshot>,
 ) -> Result<Discovery, u8> {
     let (paths, stdin) = (&options.paths, options.stdin_filename.as_deref());
-    let is_hook = env::var_os(HOOK).is_some_and(|value| value == "1");
-    let discovery = match past.filter(|_| is_hook) {
+    let discovery = match past.filter(|_| is_hook()) {
         Some(past) => source::discover_tracked(projects, paths, excludes, past, &options.buffers),
         None => source::discover_in(
             projects,
@@ -84,7 +88,7 @@ pub(super) fn keep_new(
         return Err(fail(trouble));
     }
     let count = config::keep_new(report, &before);
-    judge_broken(report, &before, past);
+    judge_broken(report, &before, past, linter);
     if count > 0 && !options.quiet {
         let findings = if count == 1 {
             "finding is"
@@ -101,7 +105,7 @@ pub(super) fn keep_new(
 
 /// Takes the doubt from what a change has broken elsewhere. What names something that is in none of the files may find it in the cluster; what
 /// found it here before, and has not changed, finds it no more.
-fn judge_broken(report: &mut Report, before: &Report, past: &GitSnapshot) {
+fn judge_broken(report: &mut Report, before: &Report, past: &GitSnapshot, linter: &Linter<'_>) {
     let key = |finding: &Finding| {
         let Finding { rule, pointer, .. } = finding;
         (rule.clone(), finding.object.clone(), pointer.clone())
@@ -110,10 +114,12 @@ fn judge_broken(report: &mut Report, before: &Report, past: &GitSnapshot) {
     let severities: HashMap<_, _> = report
         .rules
         .iter()
-        .map(|rule| (&rule.id, rule.severity))
+        .map(|rule| (&rule.id, severity_when_broken(rule, linter)))
         .collect();
     let in_doubt = report.findings.iter_mut().filter(|finding| {
-        finding.suppressed.is_none() && finding.confidence != Confidence::Certain
+        let is_reference =
+            finding.rule.ends_with("-not-found") && finding.severity > Severity::Info;
+        finding.suppressed.is_none() && (is_reference || finding.confidence != Confidence::Certain)
     });
     for finding in in_doubt {
         let place = &finding.place;
@@ -132,5 +138,14 @@ fn name(options: &Options) -> String {
         Some(Since::Revision(word)) => format!("`{word}`"),
         Some(Since::MergeBase(word)) => format!("what `{word}` and `HEAD` have in common"),
         None => String::new(),
+    }
+}
+
+/// A reference that the change broke is an error, unless the configuration sets another severity for its rule.
+fn severity_when_broken(rule: &RuleInfo, linter: &Linter<'_>) -> Severity {
+    let is_default = linter.default_severity(&rule.id) == Some(rule.severity);
+    match rule.severity {
+        Severity::Warning if is_default && rule.id.ends_with("-not-found") => Severity::Error,
+        severity => severity,
     }
 }

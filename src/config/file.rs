@@ -259,6 +259,8 @@ impl Configuration {
         let mut chain = self.chain().into_iter().rev();
         let own = || chain.find_map(|file| file.fail_on);
         match options.fail_on.or_else(own) {
+            // A comparison shows only new findings, so a warning is the change's own.
+            None if options.since.is_some() => Some(Severity::Warning),
             None => Some(Severity::Error),
             Some(FailOn::At(severity)) => Some(severity),
             Some(FailOn::Never) => None,

@@ -15,6 +15,8 @@ pub struct Options {
     pub paths: Vec<PathBuf>,
     /// Unsaved texts, which are checked instead of their files.
     pub buffers: Buffers,
+    /// Whether the command line has no path, so that `paths` is the current directory.
+    pub is_default_path: bool,
     /// Where to write what; at least one.
     pub outputs: Vec<Output>,
     /// Profiles that replace the default selection.

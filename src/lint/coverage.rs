@@ -1,8 +1,8 @@
 //! What became of every input.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use super::object_index::ObjectIndex;
 use super::set::is_ytt_template;
 use super::{Input, Linter, SetResult, finding_builder};
 use crate::finding::{Entry, Outcome};
@@ -66,6 +66,7 @@ pub(super) fn of_unread(linter: &Linter<'_>, discovery: &Discovery) -> SetResult
         outcome: skipped.outcome,
         reason: skipped.reason.clone(),
         objects: 0,
+        without_schema: 0,
         set: Arc::default(),
     };
     let unlisted = discovery.unlisted.iter().map(|unlisted| Entry {
@@ -73,6 +74,7 @@ pub(super) fn of_unread(linter: &Linter<'_>, discovery: &Discovery) -> SetResult
         outcome: Outcome::NotUnderstood,
         reason: unlisted.error.message.clone(),
         objects: 0,
+        without_schema: 0,
         set: Arc::default(),
     });
     let findings = discovery
@@ -80,7 +82,7 @@ pub(super) fn of_unread(linter: &Linter<'_>, discovery: &Discovery) -> SetResult
         .iter()
         .map(|unlisted| finding_builder::unread(linter.rules, &unlisted.path, &unlisted.error));
     SetResult {
-        line_hashes: BTreeMap::new(),
+        existing: ObjectIndex::of_scripts(discovery.scripts.clone()),
         findings: findings.collect(),
         entries: discovery
             .skipped
@@ -124,6 +126,17 @@ fn entry(input: &Input, tree: &Tree, tally: &FileStats, why: &Arc<str>) -> Entry
             Outcome::NotUnderstood,
             "a helmfile: `helmfile template | seaworthy check -`".to_owned(),
         ),
+        // Settings of editors and compilers have comments, and never were manifests.
+        Ok(text)
+            if tally.broken > 0
+                && input.path.ends_with(".json")
+                && !text.contains("apiVersion") =>
+        {
+            (
+                Outcome::Nothing,
+                "not valid JSON, and not a manifest".to_owned(),
+            )
+        }
         Ok(text) => fate(input.kind, tally, text),
     };
     let reason = match input.usage.words().filter(|_| outcome == Outcome::Linted) {
@@ -136,6 +149,7 @@ fn entry(input: &Input, tree: &Tree, tally: &FileStats, why: &Arc<str>) -> Entry
         outcome,
         reason,
         objects: tally.objects,
+        without_schema: tally.undescribed,
         set: why.clone(),
     }
 }
@@ -153,7 +167,7 @@ fn fate(kind: SourceKind, tally: &FileStats, text: &str) -> (Outcome, String) {
             },
         ) => {
             let reason = match templates == broken {
-                true => "a template: lint what the program that fills it in writes",
+                true => "template: render it first, then check the output",
                 false => "it does not parse",
             };
             (Outcome::NotUnderstood, reason.to_owned())

@@ -104,7 +104,7 @@ fn of_mark(linter: &Linter<'_>, policy: &Policy, judged: &TrackedDirective) -> V
         return vec![violation(mark.location, case, message)];
     }
     if mark.words.is_empty() {
-        let message = "names no rule, so it silences nothing";
+        let message = "suppression names no rule; write `# seaworthy: ignore[rule-id] reason`";
         return vec![violation(mark.location, "unknown", message.to_owned())];
     }
     let words = mark.words.iter().zip(&judged.used);

@@ -1,72 +1,150 @@
-//! What exists in the project: an object that one set misses may stand in another.
+//! Checks "not found" findings against the whole project: another set, an operator or a script can create the object.
 
-use std::hash::BuildHasher;
+use rustc_hash::{FxHashMap, FxHashSet};
 
-use rustc_hash::FxBuildHasher;
-
-use crate::finding::{Finding, ObjectName};
+use crate::finding::{Confidence, Finding, ObjectName, Severity};
 use crate::manifest::ObjectSet;
+use crate::source::Scripts;
+use crate::value::near;
 
-/// The objects of the sets by a hash of what they are called; sorted when somebody misses one.
+/// Upper limit of the names that are compared with one missing name, to bound the work on hostile input.
+const MAX_COMPARED: usize = 1024;
+
+/// The objects of all sets, and what else can create objects.
 #[derive(Debug, Default)]
-pub(super) struct ObjectIndex(Vec<u64>);
+pub(super) struct ObjectIndex {
+    /// Group, kind, namespace and name of each object, each followed by NUL. Most runs never look anything up.
+    objects: String,
+    /// Namespaces in which operators and releases create objects. The empty name is for those without a namespace.
+    open_namespaces: FxHashSet<String>,
+    scripts: Scripts,
+}
+
+/// The indexed objects, prepared for lookups.
+#[derive(Default)]
+struct Lookup<'i> {
+    /// Group, kind, namespace and name. Each object is also listed with `None` as its namespace.
+    names: FxHashSet<(&'i str, &'i str, Option<&'i str>, &'i str)>,
+    /// Names by group, kind and namespace.
+    neighbors: FxHashMap<[&'i str; 3], Vec<&'i str>>,
+}
 
 impl ObjectIndex {
-    /// The objects of a set, and what they say they make.
+    /// Indexes the objects of a set, including those that they create.
     pub(super) fn of(set: &ObjectSet<'_>) -> Self {
-        let mut hashes = Vec::with_capacity(2 * set.objects.len());
+        let mut index = Self::default();
         set.graph().existing(|object| {
-            let key = (object.group, object.kind, object.name);
-            hashes.push(hash(
-                object.namespace.map_or(Shelf::Unnamed, Shelf::Own),
-                key,
-            ));
-            hashes.push(hash(Shelf::All, key));
+            let namespace = object.namespace.unwrap_or_default();
+            for field in [object.group, object.kind, namespace, object.name] {
+                index.objects.extend(field.split('\0').chain(["\0"]));
+            }
         });
-        Self(hashes)
-    }
-
-    /// Puts another set's objects beside these.
-    pub(super) fn add(&mut self, other: Self) {
-        self.0.extend(other.0);
-    }
-
-    /// The findings whose object is in no set.
-    pub(super) fn still_missing(
-        mut self,
-        missing: Vec<(Finding, ObjectName)>,
-    ) -> impl Iterator<Item = Finding> {
-        if !missing.is_empty() {
-            self.0.sort_unstable();
+        let open = set.graph().open_namespaces();
+        index.open_namespaces = open
+            .map(|name| name.unwrap_or_default().into_owned())
+            .collect();
+        for (_, root) in set.plain_documents() {
+            index.scripts.add_text(root.raw());
         }
-        let missing = missing
-            .into_iter()
-            .filter(move |(_, object)| !self.holds(object));
-        missing.map(|(finding, _)| finding)
+        index
     }
 
-    /// An object that names no namespace is in any.
-    fn holds(&self, object: &ObjectName) -> bool {
-        let group = object.api_version.split_once('/');
-        let group = group.map_or("", |(group, _)| group);
-        let key = (group, &*object.kind, &*object.name);
-        let shelves = match &*object.namespace {
-            "" => [Shelf::All, Shelf::All],
-            own => [Shelf::Own(own), Shelf::Unnamed],
+    /// An index of scripts, without objects.
+    pub(super) fn of_scripts(scripts: Scripts) -> Self {
+        Self {
+            scripts,
+            ..Self::default()
+        }
+    }
+
+    /// Adds the contents of another index.
+    pub(super) fn add(&mut self, other: Self) {
+        self.objects.push_str(&other.objects);
+        self.open_namespaces.extend(other.open_namespaces);
+        self.scripts.add(other.scripts);
+    }
+
+    /// Drops the findings whose object exists, and sets the confidence of the others.
+    pub(super) fn still_missing(self, mut missing: Vec<(Finding, ObjectName)>) -> Vec<Finding> {
+        if missing.is_empty() {
+            return Vec::new();
+        }
+        let lookup = Lookup::of(&self.objects);
+        missing.retain(|(_, object)| !lookup.contains(object));
+        for (finding, object) in &mut missing {
+            self.weigh(finding, object, &lookup);
+        }
+        let shown = missing
+            .iter()
+            .filter(|(finding, _)| finding.confidence > Confidence::Possible);
+        let scripted = self.scripts.created(shown.map(|(_, object)| object));
+        let finish = |(mut finding, object): (Finding, ObjectName)| {
+            if finding.confidence == Confidence::Possible || scripted.contains(&object) {
+                finding.confidence = Confidence::Possible;
+                finding.severity = Severity::Info;
+            }
+            finding
         };
-        let mut hashes = shelves.into_iter().map(|shelf| hash(shelf, key));
-        hashes.any(|hash| self.0.binary_search(&hash).is_ok())
+        missing.into_iter().map(finish).collect()
+    }
+
+    /// An operator in another set makes a finding doubtful. A near miss in another set makes it likely.
+    fn weigh(&self, finding: &mut Finding, object: &ObjectName, lookup: &Lookup<'_>) {
+        if finding.confidence == Confidence::Certain || finding.severity == Severity::Info {
+            return;
+        }
+        if self.open_namespaces.contains(&object.namespace) {
+            finding.confidence = Confidence::Possible;
+        } else if let Some(name) = lookup.near_miss(object) {
+            finding.confidence = Confidence::Likely;
+            finding.message = format!("{}; did you mean `{name}`?", finding.message);
+        }
     }
 }
 
-/// Under which namespace an object is filed: its own, none, or, a second time, all.
-#[derive(Hash)]
-enum Shelf<'n> {
-    Own(&'n str),
-    Unnamed,
-    All,
+impl<'i> Lookup<'i> {
+    fn of(objects: &'i str) -> Self {
+        let mut lookup = Self::default();
+        let mut fields = objects.split('\0');
+        while let [Some(group), Some(kind), Some(namespace), Some(name)] =
+            std::array::from_fn(|_| fields.next())
+        {
+            if lookup.names.insert((group, kind, Some(namespace), name)) {
+                lookup.names.insert((group, kind, None, name));
+                lookup
+                    .neighbors
+                    .entry([group, kind, namespace])
+                    .or_default()
+                    .push(name);
+            }
+        }
+        lookup
+    }
+
+    /// An object without a namespace can be in any.
+    fn contains(&self, object: &ObjectName) -> bool {
+        let is_in = |namespace| {
+            self.names
+                .contains(&(group(object), &*object.kind, namespace, &*object.name))
+        };
+        match &*object.namespace {
+            "" => is_in(None),
+            namespace => is_in(Some(namespace)) || is_in(Some("")),
+        }
+    }
+
+    fn near_miss(&self, object: &ObjectName) -> Option<String> {
+        let names = self
+            .neighbors
+            .get(&[group(object), &object.kind, &object.namespace])?;
+        let mut names = names.iter().take(MAX_COMPARED);
+        names
+            .find(|name| near::is_slip(&object.name, name))
+            .map(|name| (*name).to_owned())
+    }
 }
 
-fn hash(shelf: Shelf<'_>, (group, kind, name): (&str, &str, &str)) -> u64 {
-    FxBuildHasher.hash_one((shelf, group, kind, name))
+fn group(object: &ObjectName) -> &str {
+    let group = object.api_version.split_once('/');
+    group.map_or("", |(group, _)| group)
 }

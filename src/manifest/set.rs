@@ -33,6 +33,8 @@ pub struct ObjectSet<'t> {
     pub bringers: FxHashMap<SourceId, usize>,
     /// Paths of a repository that objects have applied and that it does not have.
     pub nowhere: Vec<Location>,
+    /// Whether a part of the set could not be read or rendered, such as a remote base. Nothing is then provably absent.
+    pub has_gap: bool,
     /// The kinds that the whole run defines, other sets too.
     pub custom: Arc<CustomKinds>,
     /// What declared rules see of the components.

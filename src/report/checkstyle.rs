@@ -4,7 +4,7 @@
 
 use std::io;
 
-use super::{View, by_file, severity_word, title, xml};
+use super::{View, by_file, message_with_template, severity_word, title, xml};
 use crate::finding::{Finding, Report};
 
 /// The version of Checkstyle whose shape it is.
@@ -36,7 +36,7 @@ fn write_error(finding: &Finding, out: &mut dyn io::Write) -> io::Result<()> {
         start.line,
         start.column,
         severity_word(finding.severity),
-        xml::line(&finding.message),
+        xml::line(&message_with_template(finding)),
         xml::line(&title(finding)),
     )
 }

@@ -11,11 +11,12 @@ use crate::finding::Report;
 pub(super) fn write(report: &Report, view: &View, out: &mut dyn io::Write) -> io::Result<()> {
     let paint = Paint::new(view.color);
     let findings: Vec<_> = shown(report, view).collect();
-    for topic in topics(&findings, view) {
-        write_topic(&topic, paint, out)?;
+    let topics = topics(&findings, view);
+    for topic in &topics {
+        write_topic(topic, paint, out)?;
     }
     ending::write_tables(report, view, out)?;
-    ending::write_ending(report, view, out)
+    ending::write_ending_of_topics(report, &topics, view, out)
 }
 
 fn write_topic(topic: &Topic<'_>, paint: Paint, out: &mut dyn io::Write) -> io::Result<()> {
@@ -38,6 +39,9 @@ fn write_topic(topic: &Topic<'_>, paint: Paint, out: &mut dyn io::Write) -> io::
     let also = also(topic);
     if !also.is_empty() {
         write!(out, " {}", paint.dim(&format!("(also {also})")))?;
+    }
+    if let Some(note) = topic.copies_note() {
+        write!(out, " {}", paint.dim(&format!("({note})")))?;
     }
     if let Some(suppression) = &finding.suppressed {
         let note = ending::suppression_note(suppression);

@@ -1,4 +1,4 @@
-//! What stands below the findings in the formats for people: tables, counts, and what was covered.
+//! The end of a report for people: tables, counts, coverage and the next step.
 
 use std::{cmp::Reverse, collections::BTreeMap, io};
 
@@ -7,6 +7,7 @@ use super::{
     paint::Paint,
     severity_word, shown,
     summary::{NotShown, Summary},
+    topic::Topic,
     visible,
 };
 use crate::finding::{
@@ -14,7 +15,13 @@ use crate::finding::{
     Suppression, SuppressionKind,
 };
 
-/// Writes the tables that were asked for: findings by rule, and every input.
+/// A baseline is suggested above this number of entries.
+const MANY: usize = 20;
+
+/// How many inputs that could not be checked are named without `--show coverage`.
+const MAX_NAMED: usize = 5;
+
+/// Writes the requested tables: findings by rule, and every input.
 pub(super) fn write_tables(
     report: &Report,
     view: &View,
@@ -32,36 +39,38 @@ pub(super) fn write_tables(
     Ok(())
 }
 
-/// Names the commands that matter, below a run that is long.
-pub(super) fn write_hints(
-    findings: &[&Finding],
-    has_baseline: bool,
+/// Writes the ending of a list that groups findings. It counts the printed entries, and its last line is the next step.
+pub(super) fn write_ending_of_topics(
+    report: &Report,
+    topics: &[Topic<'_>],
+    view: &View,
     out: &mut dyn io::Write,
 ) -> io::Result<()> {
-    const LONG: usize = 20;
-    if findings.len() <= LONG {
+    if view.quiet {
         return Ok(());
     }
-    let counts = by_rule(findings.iter().copied());
-    if let Some((rule, _)) = counts.first() {
-        let rule = visible::line(rule);
-        writeln!(out, "explain a rule:       seaworthy explain {rule}")?;
+    let leads = || topics.iter().map(|topic| topic.lead);
+    write_summary(report, Summary::count(leads(), view), view, out)?;
+    let open = leads().filter(|finding| finding.suppressed.is_none());
+    let Some(worst) = open.min_by_key(|finding| Reverse(finding.severity)) else {
+        return Ok(());
+    };
+    let next = Paint::new(view.color).word("next:");
+    let rule = visible::line(&worst.rule);
+    if topics.len() > MANY && known(report).next().is_none() {
         writeln!(
             out,
-            "silence a finding:    # seaworthy: ignore[{rule}] reason"
-        )?;
-        if !has_baseline {
-            writeln!(
-                out,
-                "count only new ones:  seaworthy check --write-baseline"
-            )?;
-        }
-        writeln!(out)?;
+            "{next} run `seaworthy explain {rule}`, or accept existing findings with `--write-baseline`"
+        )
+    } else {
+        writeln!(
+            out,
+            "{next} run `seaworthy explain {rule}` to see how to fix it"
+        )
     }
-    Ok(())
 }
 
-/// Writes what was found, how to see what is not shown, and, in the last line, what was and was not linted.
+/// Writes the ending of a list that has one entry for each finding.
 pub(super) fn write_ending(
     report: &Report,
     view: &View,
@@ -70,40 +79,61 @@ pub(super) fn write_ending(
     if view.quiet {
         return Ok(());
     }
+    write_summary(report, Summary::of(report, view), view, out)
+}
+
+/// Writes the counts of printed and hidden findings, and what was and was not checked.
+fn write_summary(
+    report: &Report,
+    printed: Summary,
+    view: &View,
+    out: &mut dyn io::Write,
+) -> io::Result<()> {
     let paint = Paint::new(view.color);
-    let summary = Summary::of(report, view);
-    let found = found(&summary, paint);
-    let known = known(report).filter(|_| !view.show_suppressed).count();
-    let mut not_shown = not_shown(summary.not_shown, known);
-    if !not_shown.is_empty() {
-        not_shown = format!(" {}", paint.dim(&format!("({not_shown})")));
-    }
     let coverage = &report.coverage;
+    let unread = coverage
+        .entries
+        .iter()
+        .filter(|entry| entry.outcome == Outcome::NotUnderstood && !view.show_coverage);
+    for entry in unread.take(MAX_NAMED) {
+        let head = paint.severity(Severity::Warning, "not understood:");
+        writeln!(
+            out,
+            "{head} {}: {}",
+            visible::line(&entry.path),
+            visible::line(&entry.reason)
+        )?;
+    }
+    let known = known(report).filter(|_| !view.show_suppressed).count();
+    let mut hidden = not_shown(Summary::of(report, view).not_shown, known);
+    if !hidden.is_empty() {
+        hidden = format!(" {}", paint.dim(&format!("({hidden})")));
+    }
     let covered = covered(coverage);
     let is_covered = coverage.objects() > 0 && coverage.count(Outcome::NotUnderstood) == 0;
-    match found.as_str() {
-        "" if is_covered => writeln!(out, "{} {covered}{not_shown}", paint.good("all good:")),
-        "" if coverage.objects() == 0 && not_shown.is_empty() => writeln!(out, "{covered}"),
-        "" => writeln!(out, "no findings{not_shown}\n{covered}"),
-        found => writeln!(out, "{found}{not_shown}\n{covered}"),
+    match found(&printed, paint).as_str() {
+        "" if is_covered => writeln!(out, "{} {covered}{hidden}", paint.good("no findings:")),
+        "" if coverage.objects() == 0 && hidden.is_empty() => writeln!(out, "{covered}"),
+        "" => writeln!(out, "no findings{hidden}\n{covered}"),
+        found => writeln!(out, "{found}{hidden}\n{covered}"),
     }
 }
 
-/// What silences a finding, and why.
+/// Where and why a finding is suppressed.
 pub(super) fn suppression_note(suppression: &Suppression) -> String {
     let ResolvedLocation { path, start, .. } = &suppression.place;
     let line = start.line;
     let place = match suppression.kind {
-        SuppressionKind::InSource => format!("line {line}"),
+        SuppressionKind::InSource => format!("on line {line}"),
         SuppressionKind::Baseline | SuppressionKind::Configuration => {
-            format!("{}:{line}", visible::line(path))
+            format!("in {}:{line}", visible::line(path))
         }
     };
     let mark = suppression.peer;
-    let mark = mark.map_or_else(String::new, |peer| format!(" by a mark of {peer}"));
+    let mark = mark.map_or_else(String::new, |peer| format!(" ({peer})"));
     match suppression.reason.as_str() {
-        "" => format!("suppressed in {place}{mark}"),
-        reason => format!("suppressed in {place}{mark}: {}", visible::line(reason)),
+        "" => format!("suppressed {place}{mark}"),
+        reason => format!("suppressed {place}{mark}: {}", visible::line(reason)),
     }
 }
 
@@ -128,8 +158,8 @@ fn found(summary: &Summary, paint: Paint) -> String {
     there.map(|(_, text)| text).collect::<Vec<_>>().join(", ")
 }
 
-/// The findings that a baseline silences.
-pub(super) fn known(report: &Report) -> impl Iterator<Item = &Finding> {
+/// The findings that a baseline suppresses.
+fn known(report: &Report) -> impl Iterator<Item = &Finding> {
     let is_known = |finding: &&Finding| {
         let suppressed = finding.suppressed.as_ref();
         suppressed.is_some_and(|one| one.kind == SuppressionKind::Baseline)
@@ -145,26 +175,34 @@ fn not_shown(counts: NotShown, known: usize) -> String {
         (known, "in the baseline", "suppressed"),
         (counts.suppressed - known, "suppressed", "suppressed"),
     ];
-    let there = parts.iter().filter(|(count, ..)| *count > 0);
-    let there: Vec<_> = there
-        .map(|(count, words, show)| format!("{count} {words}: --show {show}"))
-        .collect();
-    there.join("; ")
+    let hidden = parts.iter().filter(|(count, ..)| *count > 0);
+    let (counts, mut flags): (Vec<_>, Vec<_>) = hidden
+        .map(|(count, words, flag)| (format!("{count} {words}"), *flag))
+        .unzip();
+    flags.dedup();
+    if counts.is_empty() {
+        return String::new();
+    }
+    format!(
+        "hidden: {}; use --show {}",
+        counts.join(", "),
+        flags.join(",")
+    )
 }
 
 fn covered(coverage: &Coverage) -> String {
     let entries = coverage.entries.iter();
     let mut linted = entries.filter(|entry| entry.outcome == Outcome::Linted);
     let mut parts = vec![match (linted.next(), linted.next()) {
-        (None, _) => "linted nothing".to_owned(),
+        (None, _) => "checked nothing".to_owned(),
         (Some(only), None) if &*only.path == STDIN => {
             format!(
-                "linted {} from standard input",
+                "checked {} from standard input",
                 counted(only.objects, "object")
             )
         }
         _ => format!(
-            "linted {} in {}",
+            "checked {} in {}",
             counted(coverage.objects(), "object"),
             counted(coverage.count(Outcome::Linted), "file")
         ),
@@ -178,15 +216,25 @@ fn covered(coverage: &Coverage) -> String {
             counted(nothing, "file")
         ));
     }
-    if not_understood > 0 {
-        let verb = if not_understood == 1 { "was" } else { "were" };
+    let without_schema = coverage
+        .entries
+        .iter()
+        .map(|entry| entry.without_schema)
+        .sum();
+    if without_schema > 0 {
         parts.push(format!(
-            "{} {verb} not understood",
+            "{} not checked against a schema",
+            counted(without_schema, "object")
+        ));
+    }
+    if not_understood > 0 {
+        parts.push(format!(
+            "{} could not be checked",
             counted(not_understood, "input")
         ));
     }
     let more = if parts.len() > 1 {
-        " (--show coverage)"
+        " (use --show coverage)"
     } else {
         ""
     };
@@ -226,7 +274,7 @@ pub(super) fn by_rule<'a>(
     rows
 }
 
-/// What was linted together, each set with its reason and its inputs.
+/// Lists the files that were checked together, and why.
 fn write_sets(sets: &[FileSetInfo], out: &mut dyn io::Write) -> io::Result<()> {
     for FileSetInfo { set, why, inputs } in sets {
         writeln!(out, "one set: {}", visible::line(set))?;
@@ -239,8 +287,7 @@ fn write_sets(sets: &[FileSetInfo], out: &mut dyn io::Write) -> io::Result<()> {
     Ok(())
 }
 
-/// Inputs below what became of them and why, linted ones below what makes them one set; what was not understood comes
-/// last, next to the counts.
+/// Lists all inputs by outcome and reason. Those that could not be checked come last, next to the counts.
 fn write_coverage(coverage: &Coverage, view: &View, out: &mut dyn io::Write) -> io::Result<()> {
     let mut groups: BTreeMap<(u8, String), Vec<&Entry>> = BTreeMap::new();
     for entry in &coverage.entries {
@@ -252,7 +299,7 @@ fn write_coverage(coverage: &Coverage, view: &View, out: &mut dyn io::Write) -> 
             continue;
         };
         let (outcome, why) = match first.outcome {
-            Outcome::Linted => (paint.good("linted as one set"), &alike),
+            Outcome::Linted => (paint.good("checked together"), &alike),
             Outcome::Nothing => ("nothing".to_owned(), reason(&entries, &alike)),
             Outcome::NotUnderstood => {
                 let words = paint.severity(Severity::Warning, "not understood");

@@ -1,35 +1,35 @@
-//! Many findings of one cause, said a few times.
+//! Collapses long runs of similar findings.
 
 use std::collections::{BTreeSet, HashMap};
 
 use super::{title, topic::Topic};
 use crate::finding::{Finding, Severity};
 
-/// How many of like findings are shown.
+/// How many similar findings are shown.
 const SHOWN: usize = 3;
 
-/// What stands in the list.
+/// An entry of the list.
 pub(super) enum Item<'t, 'a> {
     /// A finding, in full, with those of its topic.
     Topic(&'t Topic<'a>),
-    /// The like ones that are not.
+    /// The similar findings that are not shown.
     CollapsedFindings(CollapsedFindings),
 }
 
-/// Findings that are like the ones above.
+/// Findings that are similar to those above.
 pub(super) struct CollapsedFindings {
-    /// How many, each of a topic counted.
+    /// The number of entries.
     pub(super) count: usize,
     /// In how many files.
     pub(super) files: usize,
 }
 
-/// What makes findings like each other: rule and case, severity, and the message without the names in it.
+/// What similar findings share: rule and case, severity, and the message without the names in it.
 type Cause = (String, Severity, String);
 
-/// Keeps the first few of like findings, followed by the number of the others.
+/// Keeps the first few similar findings, followed by the number of the others.
 ///
-/// A single other one is kept: to say that there is one takes a line as well.
+/// A single remaining finding is shown, because the note would also take a line.
 pub(super) fn fold<'t, 'a>(topics: &'t [Topic<'a>]) -> Vec<Item<'t, 'a>> {
     let mut groups: HashMap<Cause, Vec<&Topic<'_>>> = HashMap::new();
     for topic in topics {
@@ -58,9 +58,9 @@ pub(super) fn fold<'t, 'a>(topics: &'t [Topic<'a>]) -> Vec<Item<'t, 'a>> {
 
 fn more(topics: &[&Topic<'_>]) -> CollapsedFindings {
     let findings = topics.iter().flat_map(|topic| topic.findings());
-    let paths = findings.clone().map(|finding| &*finding.place.path);
+    let paths = findings.map(|finding| &*finding.place.path);
     CollapsedFindings {
-        count: findings.count(),
+        count: topics.len(),
         files: paths.collect::<BTreeSet<_>>().len(),
     }
 }

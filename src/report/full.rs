@@ -39,11 +39,7 @@ pub(super) fn write(report: &Report, view: &View, out: &mut dyn io::Write) -> io
         writeln!(out)?;
     }
     ending::write_tables(report, view, out)?;
-    if !view.quiet {
-        let has_baseline = ending::known(report).next().is_some();
-        ending::write_hints(&findings, has_baseline, out)?;
-    }
-    ending::write_ending(report, view, out)
+    ending::write_ending_of_topics(report, &topics, view, out)
 }
 
 /// What need not be said again.
@@ -93,6 +89,9 @@ fn write_topic<'a>(
         writeln!(out, "  {} {object}", paint.word("in:"))?;
     }
     write_also(topic, view, out)?;
+    if let Some(note) = topic.copies_note() {
+        writeln!(out, "  {} {note}", paint.word("note:"))?;
+    }
     let is_news = |help: &String| told.is_new(&finding.place.path, help) || view.all;
     if let Some(help) = topic.help().filter(is_news) {
         write_help(&help, block.gutter(), view, out)?;

@@ -4,7 +4,7 @@
 
 use std::{cmp::Reverse, io};
 
-use super::{View, ending, relative, shown, title, visible};
+use super::{View, ending, message_with_template, relative, shown, title, visible};
 use crate::finding::{Finding, Report, Severity};
 
 /// Writes a command for each finding, then the counts and what was covered in plain lines.
@@ -62,7 +62,7 @@ fn write_command(finding: &Finding, out: &mut dyn io::Write) -> io::Result<()> {
 
 /// The message, and below it what silences it, or what to write instead: an annotation has no other place for it.
 fn message(finding: &Finding) -> String {
-    let mut text = visible::line(&finding.message).into_owned();
+    let mut text = visible::line(&message_with_template(finding)).into_owned();
     if let Some(suppression) = &finding.suppressed {
         text = format!("{text}\n{}", ending::suppression_note(suppression));
     } else if let Some(help) = &finding.help {

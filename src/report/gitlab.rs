@@ -7,7 +7,9 @@ use std::io;
 
 use serde::Serialize;
 
-use super::{View, fingerprint::fingerprints, relative, title, visible, write_json};
+use super::{
+    View, fingerprint::fingerprints, message_with_template, relative, title, visible, write_json,
+};
 use crate::finding::{Finding, Report, Severity};
 
 /// Writes an array of the shown findings.
@@ -45,7 +47,11 @@ struct Lines {
 fn issue(finding: &Finding, fingerprint: String) -> Issue<'_> {
     let place = &finding.place;
     Issue {
-        description: format!("{}: {}", title(finding), visible::line(&finding.message)),
+        description: format!(
+            "{}: {}",
+            title(finding),
+            visible::line(&message_with_template(finding))
+        ),
         check_name: title(finding),
         fingerprint,
         severity: match finding.severity {

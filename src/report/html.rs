@@ -2,7 +2,7 @@
 
 use std::{collections::BTreeMap, io};
 
-use super::{View, by_file, ending, severity_word, shown, title, xml};
+use super::{View, by_file, ending, message_with_template, severity_word, shown, title, xml};
 use crate::finding::{Finding, Outcome, Report, ResolvedLocation};
 
 const HEAD: &str = r#"<!doctype html>
@@ -115,7 +115,7 @@ fn write_finding(finding: &Finding, out: &mut dyn io::Write) -> io::Result<()> {
         start.column,
         xml::line(&finding.url),
         xml::line(&title(finding)),
-        xml::prose(&finding.message),
+        xml::prose(&message_with_template(finding)),
     )?;
     if let Some(suppression) = &finding.suppressed {
         let note = ending::suppression_note(suppression);

@@ -5,7 +5,7 @@
 
 use std::{collections::BTreeMap, io};
 
-use super::{View, by_file, ending, severity_word, title, xml};
+use super::{View, by_file, ending, message_with_template, severity_word, title, xml};
 use crate::finding::{Entry, Finding, Outcome, Report};
 
 /// Writes a suite for every input that was linted or not understood.
@@ -93,7 +93,7 @@ fn write_suite(path: &str, suite: &Suite<'_>, out: &mut dyn io::Write) -> io::Re
 fn write_case(path: &str, finding: &Finding, out: &mut dyn io::Write) -> io::Result<()> {
     let start = finding.place.start;
     let title = xml::line(&title(finding));
-    let message = xml::line(&finding.message);
+    let message = xml::line(&message_with_template(finding));
     writeln!(
         out,
         r#"    <testcase name="{title} {}:{}" classname="{path}">"#,

@@ -2,7 +2,7 @@
 
 use std::{cmp::Reverse, io};
 
-use super::{View, ending, severity_word, shown, title, visible};
+use super::{View, ending, message_with_template, severity_word, shown, title, visible};
 use crate::finding::{Finding, Report};
 
 /// GitHub takes 1 MiB for the summary of a step:
@@ -47,7 +47,7 @@ fn write_table(findings: &[&Finding], out: &mut dyn io::Write) -> io::Result<()>
 
 fn row(finding: &Finding) -> String {
     let place = &finding.place;
-    let mut what = cell(&finding.message);
+    let mut what = cell(&message_with_template(finding));
     if let Some(suppression) = &finding.suppressed {
         what = format!("{what} ({})", cell(&ending::suppression_note(suppression)));
     }

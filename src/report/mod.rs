@@ -17,6 +17,7 @@ mod junit;
 pub(crate) mod markdown;
 mod merge;
 pub(crate) mod paint;
+mod priority;
 mod rdjson;
 mod sarif;
 mod snippet;
@@ -202,8 +203,8 @@ impl View {
         if finding.suppressed.is_some() && !self.show_suppressed {
             return Some(Hidden::Suppressed);
         }
-        if finding.confidence == Confidence::Possible && !self.show_possible {
-            return Some(Hidden::Possible);
+        if finding.confidence == Confidence::Possible {
+            return (!self.show_possible).then_some(Hidden::Possible);
         }
         (finding.severity == Severity::Info && !self.show_info).then_some(Hidden::Info)
     }
@@ -217,12 +218,22 @@ pub fn shown<'a>(report: &'a Report, view: &View) -> impl Iterator<Item = &'a Fi
     findings.filter(|finding| view.hides(finding).is_none())
 }
 
-/// The findings that a format for people writes: those of one topic as one, unless all are asked for.
+/// The entries of a report for people, the most important first. Without `--all`, one entry covers a topic and its copies.
 fn topics<'a>(findings: &[&'a Finding], view: &View) -> Vec<Topic<'a>> {
-    if view.all {
+    let mut topics = if view.all {
         findings.iter().copied().map(Topic::of).collect()
     } else {
-        topic::gather(findings)
+        priority::merge_copies(topic::gather(findings))
+    };
+    priority::sort(&mut topics);
+    topics
+}
+
+/// The message for formats that have no field for the Helm template of a finding.
+fn message_with_template(finding: &Finding) -> String {
+    match &finding.template {
+        Some(template) => format!("{} (from {template})", finding.message),
+        None => finding.message.clone(),
     }
 }
 

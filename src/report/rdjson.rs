@@ -7,7 +7,7 @@ use std::io;
 
 use serde::Serialize;
 
-use super::{HOME, View, relative, shown, title, visible, write_json};
+use super::{HOME, View, message_with_template, relative, shown, title, visible, write_json};
 use crate::finding::{Edit, Finding, Position, Report, ResolvedLocation, Severity};
 
 /// Writes the shown findings.
@@ -76,7 +76,7 @@ struct Point {
 }
 
 fn diagnostic(finding: &Finding) -> Diagnostic<'_> {
-    let mut message = visible::line(&finding.message).into_owned();
+    let mut message = visible::line(&message_with_template(finding)).into_owned();
     if let Some(help) = &finding.help {
         message = format!("{message}\n\n{}", visible::lines(help));
     }

@@ -3,7 +3,7 @@
 use serde::Serialize;
 
 use super::{Hidden, View};
-use crate::finding::{Report, Severity};
+use crate::finding::{Finding, Report, Severity};
 
 /// The findings of a report, counted as a view shows them.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
@@ -35,8 +35,13 @@ pub(super) struct NotShown {
 impl Summary {
     /// Counts the findings of a report.
     pub(super) fn of(report: &Report, view: &View) -> Self {
+        Self::count(report.findings.iter(), view)
+    }
+
+    /// Counts these findings.
+    pub(super) fn count<'f>(findings: impl Iterator<Item = &'f Finding>, view: &View) -> Self {
         let mut summary = Self::default();
-        for finding in &report.findings {
+        for finding in findings {
             let counter = match view.hides(finding) {
                 Some(Hidden::Suppressed) => &mut summary.not_shown.suppressed,
                 Some(Hidden::Possible) => &mut summary.not_shown.possible,

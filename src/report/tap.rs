@@ -6,7 +6,7 @@ use std::io;
 
 use serde_json::json;
 
-use super::{View, by_file, ending, severity_word, title, visible};
+use super::{View, by_file, ending, message_with_template, severity_word, title, visible};
 use crate::finding::{Finding, Outcome, Report};
 
 /// Writes the plan and a point for each finding, then one for each input without.
@@ -40,7 +40,7 @@ fn write_finding(number: usize, finding: &Finding, out: &mut dyn io::Write) -> i
         place.start.line,
         place.start.column,
         title(finding),
-        finding.message
+        message_with_template(finding)
     );
     write!(out, "not ok {number} - {}", escaped(&name))?;
     if let Some(suppression) = &finding.suppressed {

@@ -1,24 +1,26 @@
-//! What people are shown as one: the findings of one topic in one object, such as every power a workload has over its node.
+//! Groups the findings of one topic in one object, such as all access that a workload has to its node.
 //!
-//! Everything is taken from the findings themselves, so that a new topic is a word in a rule file and nothing else.
+//! A new topic needs only the `topic` key in its rule files.
 
 use std::{cmp::Reverse, collections::HashMap};
 
 use super::{
     merge::{helps, messages},
-    snippet, title,
+    snippet, title, visible,
 };
 use crate::finding::{Finding, ObjectName, Related, ResolvedLocation, Severity};
 
-/// A finding, and those that are told with it.
+/// A finding, and those that are printed with it.
 pub(super) struct Topic<'a> {
-    /// The first of the worst: its place and its message stand for all.
+    /// The first finding with the highest severity. Its location and message head the entry.
     pub(super) lead: &'a Finding,
     /// The others, the worst first.
     pub(super) others: Vec<&'a Finding>,
+    /// The locations of the same findings in copies of the object.
+    pub(super) copies: Vec<&'a ResolvedLocation>,
 }
 
-/// Other findings of a topic that have their place and severity in common, as one line says them.
+/// Other findings of a topic with the same location and severity, printed on one line.
 #[derive(Debug, PartialEq, Eq)]
 pub(super) struct GroupedFindings<'a> {
     pub(super) severity: Severity,
@@ -29,12 +31,27 @@ pub(super) struct GroupedFindings<'a> {
 }
 
 impl<'a> Topic<'a> {
-    /// A finding for itself.
+    /// A topic of one finding.
     pub(super) const fn of(lead: &'a Finding) -> Self {
         Self {
             lead,
             others: Vec::new(),
+            copies: Vec::new(),
         }
+    }
+
+    /// Names the copies of the object, if it has any: `same in b.yaml:12 and 3 more`.
+    pub(super) fn copies_note(&self) -> Option<String> {
+        let (first, rest) = self.copies.split_first()?;
+        let note = format!(
+            "same in {}:{}",
+            visible::line(&first.path),
+            first.start.line
+        );
+        Some(match rest.len() {
+            0 => note,
+            more => format!("{note} and {more} more"),
+        })
     }
 
     /// Every finding.
@@ -42,7 +59,7 @@ impl<'a> Topic<'a> {
         std::iter::once(self.lead).chain(self.others.iter().copied())
     }
 
-    /// Whether a place is the one that stands for all.
+    /// Whether a location is that of the lead finding.
     pub(super) fn is_at_lead(&self, place: &ResolvedLocation) -> bool {
         is_same(place, &self.lead.place)
     }
@@ -69,7 +86,7 @@ impl<'a> Topic<'a> {
         also.collect()
     }
 
-    /// Where the others are in the lines that are shown of the first place; in another line than that, each with its rule.
+    /// Labels for the other findings that are visible in the snippet of the lead finding.
     pub(super) fn near(&self) -> impl Iterator<Item = Related> {
         let first = &self.lead.place;
         let is_near = |place: &ResolvedLocation| {
@@ -89,7 +106,7 @@ impl<'a> Topic<'a> {
         })
     }
 
-    /// What to write instead, for everything at the first place.
+    /// The combined help of all findings at the lead location.
     pub(super) fn help(&self) -> Option<String> {
         let here = self.findings();
         let here = here.filter(|finding| self.is_at_lead(&finding.place));
@@ -99,7 +116,7 @@ impl<'a> Topic<'a> {
     }
 }
 
-/// Puts findings of one topic and object together, each where the first of the worst stands.
+/// Groups findings by topic and object. Each group takes the position of its lead finding.
 pub(super) fn gather<'a>(findings: &[&'a Finding]) -> Vec<Topic<'a>> {
     let mut groups: HashMap<Key<'a>, Vec<&'a Finding>> = HashMap::new();
     for finding in findings {
@@ -115,8 +132,8 @@ pub(super) fn gather<'a>(findings: &[&'a Finding]) -> Vec<Topic<'a>> {
         Some(group) => {
             let (lead, others) = group.split_first()?;
             std::ptr::eq(*lead, *finding).then(|| Topic {
-                lead,
                 others: others.to_vec(),
+                ..Topic::of(lead)
             })
         }
     };
@@ -132,7 +149,7 @@ type Key<'a> = (&'a str, &'a str, &'a ObjectName);
 
 fn key(finding: &Finding) -> Option<Key<'_>> {
     let object = finding.object.as_deref()?;
-    let is_told_apart = finding.suppressed.is_some() || object.name.is_empty();
-    let topic = finding.topic.as_deref().filter(|_| !is_told_apart)?;
+    let is_separate = finding.suppressed.is_some() || object.name.is_empty();
+    let topic = finding.topic.as_deref().filter(|_| !is_separate)?;
     Some((topic, &finding.place.path, object))
 }

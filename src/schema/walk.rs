@@ -361,7 +361,8 @@ pub(super) fn is_source_kept(spec: Node<'_>, source: Node<'_>) -> bool {
 }
 
 fn is_capital(text: &str) -> bool {
-    text.len() > 2 && text.bytes().all(|byte| byte.is_ascii_uppercase())
+    let is_boolean = ["FALSE", "OFF", "TRUE", "YES"].contains(&text);
+    !is_boolean && text.len() > 2 && text.bytes().all(|byte| byte.is_ascii_uppercase())
 }
 
 /// Whether something else puts the value in: in a field that holds no text, `$(PORT)` waits for kustomize or a build.
@@ -369,6 +370,8 @@ fn is_replaced(text: &str, of: Type) -> bool {
     // `ROLLING_UPDATE` is a mistake where there is a choice of words, and `DISK_SIZE` waits for a size.
     let waits = match of {
         Type::Enum(_) => placeholder::is_unknown,
+        // A note such as `<your password>` is left in Secrets by mistake more often than a program replaces it.
+        Type::Bytes => placeholder::is_substituted,
         // `PORT` is no text here.
         Type::Int32 | Type::Int64 | Type::Quantity if is_capital(text) => return true,
         _ => placeholder::is_blank,

@@ -19,6 +19,7 @@ use super::{
     past::GitSnapshot,
     path::{folder_of, shown},
     read::OsText,
+    scripts::Scripts,
     superseded,
     usage::FilePurpose,
     walk::{Found, Named, Walk},
@@ -176,6 +177,7 @@ impl<'a> SearchContext<'a> {
         let stdin = asked.stdin.take();
         // What is not read is told of what was asked for.
         Ok(Discovery {
+            scripts: whole.scripts,
             sources: whole.sources,
             folders: whole.folders,
             kustomizations: whole.kustomizations,
@@ -193,6 +195,7 @@ struct Search {
     skipped: Vec<Skipped>,
     unlisted: Vec<Unlisted>,
     ignored: usize,
+    scripts: Scripts,
 }
 
 impl Search {
@@ -226,6 +229,7 @@ impl Search {
             skipped,
             unlisted: walk.unlisted,
             ignored: walk.ignored,
+            scripts: walk.scripts,
         })
     }
 
@@ -255,6 +259,7 @@ impl Search {
         discovery.unlisted = self.unlisted;
         discovery.unlisted.sort_by(|a, b| a.path.cmp(&b.path));
         discovery.ignored = self.ignored;
+        discovery.scripts = self.scripts;
         discovery.files = world.files.clone();
         discovery
     }

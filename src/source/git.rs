@@ -196,6 +196,15 @@ impl Git {
         self.index.entry_by_path(git_path(path).as_ref()).is_some()
     }
 
+    /// Whether Git tracks a file in this directory, which is relative to the root.
+    pub(super) fn tracks_below(&self, directory: &Path) -> bool {
+        let mut prefix = git_path(directory);
+        prefix.push(b'/');
+        self.index
+            .prefixed_entries(prefix.as_ref())
+            .is_some_and(|entries| !entries.is_empty())
+    }
+
     /// Whether the work tree leaves out what stands at this path below the root.
     pub(super) fn leaves_out(&self, path: &Path) -> bool {
         let entry = self.index.entry_by_path(git_path(path).as_ref());

@@ -1,10 +1,11 @@
-//! What git ignores. Tracked files are not told from others: the index is git's own.
+//! Decides which files Git ignores.
 
+use std::collections::HashMap;
 use std::path::{Path, PathBuf};
 
 use ignore::gitignore::{Gitignore, GitignoreBuilder};
 
-use super::{files::Files, read::read_small};
+use super::{files::Files, git::Git, read::read_small};
 
 /// The name of a repository's own folder, or of the file that leads to it.
 pub(super) const GIT: &str = ".git";
@@ -13,6 +14,28 @@ pub(super) const GIT: &str = ".git";
 #[derive(Debug, Default)]
 pub(super) struct Rules {
     stack: Vec<(PathBuf, Gitignore)>,
+    /// The last directory that was ignored. A walk enters it if it contains tracked files.
+    ignored: Option<PathBuf>,
+}
+
+/// The Git indexes by work tree, each opened when a pattern first matches in it.
+#[derive(Debug, Default)]
+pub(super) struct TrackedFiles(HashMap<PathBuf, Option<Git>>);
+
+impl TrackedFiles {
+    /// Whether Git tracks the file at this absolute path, or any file below it.
+    pub(super) fn contains(&mut self, path: &Path) -> bool {
+        let Some(root) = path.parent().and_then(repository) else {
+            return false;
+        };
+        let git = self
+            .0
+            .entry(root.to_owned())
+            .or_insert_with(|| Git::open(root).ok());
+        let below = path.strip_prefix(root).unwrap_or(path);
+        git.as_ref()
+            .is_some_and(|git| git.tracks(below) || git.tracks_below(below))
+    }
 }
 
 impl Rules {
@@ -59,6 +82,13 @@ impl Rules {
 
     /// Whether git ignores what stands here. Paths are asked in the order of a walk, parents first.
     pub(super) fn ignores(&mut self, path: &Path, is_folder: bool) -> bool {
+        if self
+            .ignored
+            .as_ref()
+            .is_some_and(|ignored| path.starts_with(ignored))
+        {
+            return true;
+        }
         while self
             .stack
             .last()
@@ -72,6 +102,7 @@ impl Rules {
             };
             let matched = patterns.matched(relative, is_folder);
             if !matched.is_none() {
+                self.ignored = (is_folder && matched.is_ignore()).then(|| path.to_owned());
                 return matched.is_ignore();
             }
         }

@@ -21,6 +21,7 @@ mod past;
 mod path;
 mod project_files;
 mod read;
+mod scripts;
 mod superseded;
 mod upwards;
 mod usage;
@@ -51,6 +52,7 @@ pub use past::{GitSnapshot, Since};
 pub use path::shown;
 pub use project_files::ProjectFiles;
 pub use read::{Fault, MAX_BYTES, ReadError, Spot, read_file, read_text};
+pub use scripts::Scripts;
 pub use upwards::{absolute, lies_in, nearest, resolved};
 pub use usage::FilePurpose;
 
@@ -72,6 +74,8 @@ pub struct Discovery {
     pub unlisted: Vec<Unlisted>,
     /// Files and folders passed over because of a `.gitignore` or an exclude.
     pub ignored: usize,
+    /// The other files of the project that can create objects.
+    pub scripts: Scripts,
     files: Files,
 }
 

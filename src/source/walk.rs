@@ -13,9 +13,10 @@ use super::{
     entries::{Entries, Entry, Kind, Unlistable},
     exclude::Excludes,
     files::Files,
-    gitignore::{GIT, Rules},
+    gitignore::{GIT, Rules, TrackedFiles},
     kustomization::is_kustomization,
     path::{clean, has_extension, shown},
+    scripts::Scripts,
     usage::FilePurpose,
 };
 use crate::finding::Outcome;
@@ -52,6 +53,8 @@ pub(super) struct Walk<'a> {
     pub(super) skipped: Vec<Skipped>,
     pub(super) unlisted: Vec<Unlisted>,
     pub(super) ignored: usize,
+    pub(super) scripts: Scripts,
+    tracked: TrackedFiles,
 }
 
 /// One folder with everything below it.
@@ -104,6 +107,8 @@ impl<'a> Walk<'a> {
             skipped: Vec::new(),
             unlisted: Vec::new(),
             ignored: 0,
+            scripts: Scripts::default(),
+            tracked: TrackedFiles::default(),
         }
     }
 
@@ -249,11 +254,14 @@ impl<'a> Walk<'a> {
             return over;
         }
         if entry.kind == Kind::File && !is_manifest_name(&entry.path) {
-            return Step::In;
+            self.scripts.add_file(&entry.path);
+            if !is_template_name(&entry.path) {
+                return Step::In;
+            }
         }
         let place = folder.join(entry.name());
         if self.excludes.leaves_out(&entry.path, &tree.root)
-            || tree.rules.ignores(&place, is_folder)
+            || tree.rules.ignores(&place, is_folder) && !self.is_tracked(&place)
         {
             self.ignored += 1;
             return over;
@@ -267,6 +275,7 @@ impl<'a> Walk<'a> {
                 tree.folders.push(place.into());
             }
             Kind::Link => self.links.push((entry.path, place)),
+            Kind::File if !is_manifest_name(&entry.path) => self.skip_template(&entry.path),
             Kind::File => self.found.push(Found {
                 identity: place,
                 folder,
@@ -277,6 +286,26 @@ impl<'a> Walk<'a> {
             }),
         }
         Step::In
+    }
+
+    /// `.gitignore` does not apply to files that Git already tracks.
+    fn is_tracked(&mut self, place: &Path) -> bool {
+        matches!(self.files, Files::GitSnapshot(_)) || self.tracked.contains(place)
+    }
+
+    /// Records a template of a manifest as not checked. The templates of a chart are rendered with it.
+    fn skip_template(&mut self, path: &Path) {
+        let bytes = self.files.read_small(path).unwrap_or_default();
+        let text = String::from_utf8_lossy(&bytes);
+        let has = |key| text.lines().any(|line| line.starts_with(key));
+        let is_chart = |directory: &Path| self.files.is_file(&directory.join("Chart.yaml"));
+        if has("apiVersion:") && has("kind:") && !path.ancestors().any(is_chart) {
+            self.skipped.push(Skipped {
+                path: shown(path).into(),
+                outcome: Outcome::NotUnderstood,
+                reason: "template: render it first, then check the output".to_owned(),
+            });
+        }
     }
 
     fn skip(&mut self, path: &Path, reason: &str) {
@@ -297,4 +326,13 @@ fn is_inventory(path: &Path) -> bool {
     let names = ["inventory.ini", "hosts.ini"];
     path.file_name()
         .is_some_and(|name| names.iter().any(|known| name == *known))
+}
+
+fn is_template_name(path: &Path) -> bool {
+    has_extension(
+        path,
+        &[
+            "envsubst", "erb", "gotmpl", "in", "j2", "jinja", "template", "tftpl", "tmpl", "tpl",
+        ],
+    )
 }

@@ -86,7 +86,9 @@ impl Annotation<'_> {
             ("datree.skip", id) => ("datree", id, &*value),
             _ => return,
         };
-        marks.push(self.mark(ids, reason.trim(), Some(peer)));
+        if matches!(name, "ignore-all" | "exempt") || !wording::words(ids, 0).is_empty() {
+            marks.push(self.mark(ids, reason.trim(), Some(peer)));
+        }
     }
 
     fn mark(&self, ids: &str, reason: &str, peer: Option<&'static str>) -> Directive {

@@ -3,6 +3,7 @@
 use super::{Directive, DirectiveScope, RuleSelector, wording};
 use crate::manifest::ObjectSet;
 use crate::span::{Location, SourceId, Span};
+use crate::value::near;
 use crate::yaml::Tree;
 
 /// The marks among the comments of a text.
@@ -48,9 +49,14 @@ enum Reach {
 
 /// Ours, by what stands before the bracket.
 const REACHES: [(&str, Reach); 3] = [
-    ("ignore[", Reach::Line),
-    ("ignore-object[", Reach::Object),
-    ("ignore-file[", Reach::File),
+    ("ignore", Reach::Line),
+    ("ignore-object", Reach::Object),
+    ("ignore-file", Reach::File),
+];
+
+/// Words that show that a comment is meant to suppress a finding.
+const VERBS: [&str; 7] = [
+    "allow", "disable", "ignore", "nolint", "noqa", "skip", "suppress",
 ];
 
 struct Comment<'t> {
@@ -62,10 +68,22 @@ struct Comment<'t> {
 }
 
 impl Comment<'_> {
+    /// Case and spaces do not matter. A comment that is malformed in another way names no rule, and is reported for that.
     fn own(&self) -> Option<(Reach, Directive)> {
-        let rest = self.text.strip_prefix("seaworthy:")?.trim_start();
-        let (before, reach) = *REACHES.iter().find(|(word, _)| rest.starts_with(word))?;
-        let (list, rest) = rest[before.len()..].split_once(']')?;
+        let rest = strip_word(self.text, "seaworthy")?.trim_start_matches([':', '-', ' ', '\t']);
+        let read = REACHES.iter().find_map(|(word, reach)| {
+            let list = strip_word(rest, word)?.trim_start().strip_prefix('[')?;
+            Some((*reach, list.split_once(']')?))
+        });
+        let Some((reach, (list, rest))) = read else {
+            let verb = rest
+                .split(|c: char| !c.is_alphabetic())
+                .next()?
+                .to_ascii_lowercase();
+            let is_attempt =
+                VERBS.contains(&&*verb) || verb != "ignores" && near::is_slip(&verb, "ignore");
+            return is_attempt.then(|| (Reach::Line, self.mark(Vec::new(), "", None)));
+        };
         let at = self.text.len() - rest.len() - 1 - list.len();
         let (until, reason) = wording::reason(rest);
         let mark = Directive {
@@ -194,4 +212,10 @@ fn next_line(text: &str, line: Span) -> Span {
         return line;
     }
     line_around(text, end + width)
+}
+
+/// Removes a prefix in any case.
+fn strip_word<'t>(text: &'t str, word: &str) -> Option<&'t str> {
+    let (start, rest) = text.split_at_checked(word.len())?;
+    start.eq_ignore_ascii_case(word).then_some(rest)
 }

@@ -24,6 +24,12 @@ pub fn is_unknown(text: &str) -> bool {
     }
 }
 
+/// Like [`is_unknown`], but only for what a program replaces. `<path:…>` is the syntax of the Argo CD Vault Plugin.
+#[must_use]
+pub fn is_substituted(text: &str) -> bool {
+    is_unknown(text) && (!text.starts_with('<') || text.starts_with("<path:"))
+}
+
 /// Whether the text waits for somebody to fill it in, asked of a value that Kubernetes does not take as it stands: what
 /// [`is_unknown`] says, `$PROJECT`, `$(project)` and words such as `PROJECT_ID`, alone or in a longer text.
 #[must_use]
@@ -113,7 +119,7 @@ fn is_angle_placeholder(text: &str) -> bool {
         && name.trim() == name
         && name
             .chars()
-            .all(|c| c.is_alphanumeric() || matches!(c, '-' | '_' | ' ' | '.'))
+            .all(|c| c.is_alphanumeric() || "-_ .*+/,:#%()'@".contains(c))
 }
 
 /// `__IMAGE__`, `@@TAG@@`, `@TAG@`: the marks of home-made substitution.

@@ -18,12 +18,16 @@ pub(super) fn line(text: &str, p: usize) -> Option<Words> {
     {
         return Some("a merge conflict has not been resolved".into());
     }
+    let dashes = content.trim_end();
+    if dashes.len() > 1 && dashes.chars().all(|c| matches!(c, '-' | '–' | '—')) {
+        return Some("separate documents with exactly `---` at the start of a line".into());
+    }
     if line
         .find("{{")
         .is_some_and(|braces| !line[..braces].contains(['"', '\'', '#']))
     {
         return Some(
-            "a Helm template has not been rendered; lint the output of `helm template`".into(),
+            "quote a value that begins with `{{`, or check the output of `helm template`".into(),
         );
     }
     let indentation = &line[..line.len() - content.len()];

@@ -259,7 +259,7 @@ fn the_file_counts_where_it_was_written_without_a_word() {
         let typed = seaworthy().inside(disk.path().join(folder));
         typed.args(["check", "--select", SELECTED]).args(args).run()
     };
-    let count = "5 in the baseline: --show suppressed";
+    let count = "5 in the baseline";
     check("", &[]).exits(0).says(count);
     check("apps", &[]).exits(0).says(count);
     check("", &["--no-config"])
@@ -290,10 +290,7 @@ fn the_configuration_names_the_file_from_its_own_folder() {
             .inside(disk.path().join("apps"))
             .args(["check", "..", "--format", "concise"])
     };
-    check()
-        .run()
-        .exits(0)
-        .says("1 in the baseline: --show suppressed");
+    check().run().exits(0).says("1 in the baseline");
     check()
         .args(["--show", "suppressed"])
         .run()

@@ -216,7 +216,7 @@ fn advice_is_counted_and_shown_on_request() {
     };
     check(&[])
         .exits(0)
-        .says("1 info: --show info")
+        .says("1 info")
         .keeps_quiet_about("info[");
     check(&["--show", "info"])
         .exits(0)

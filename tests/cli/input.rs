@@ -15,7 +15,7 @@ fn standard_input() {
         .run();
     ran.exits(1)
         .says("<stdin>:4:17: ")
-        .says("linted 1 object from standard input");
+        .says("checked 1 object from standard input");
 }
 
 #[test]
@@ -120,8 +120,8 @@ fn what_is_to_be_rendered_is_counted_and_no_error() {
         .run();
     ran.exits(0)
         .says("a helmfile: `helmfile template | seaworthy check -`")
-        .says("a template: lint what the program that fills it in writes")
-        .says("2 inputs were not understood");
+        .says("template: render it first")
+        .says("2 inputs could not be checked");
 }
 
 #[test]
@@ -231,7 +231,7 @@ fn a_gitignore_is_honoured() {
         (".git/HEAD", ""),
     ]);
     let ran = seaworthy().inside(disk.path()).check(["."]).run();
-    ran.exits(0).says("linted 1 object in 1 file");
+    ran.exits(0).says("checked 1 object in 1 file");
 }
 
 #[test]

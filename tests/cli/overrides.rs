@@ -106,7 +106,7 @@ fn what_is_ignored_is_suppressed_with_its_reason_and_place() {
     assert_eq!(found(ignore), OWN);
     run(ignore, &[])
         .exits(1)
-        .says("3 errors (3 suppressed: --show suppressed)");
+        .says("3 errors (hidden: 3 suppressed; use --show suppressed)");
     run(ignore, &["--show", "suppressed"])
         .exits(1)
         .says("suppressed in seaworthy.yaml:4: not ours");

@@ -88,7 +88,7 @@ fn the_command_line_names_their_folder() {
 fn their_files_are_no_manifests() {
     let project = project(CONFIGURATION);
     let ran = check(&project, [".", "--show", "coverage"]);
-    ran.exits(0).says("linted 1 object in 1 file");
+    ran.exits(0).says("checked 1 object in 1 file");
 }
 
 #[test]

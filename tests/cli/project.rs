@@ -82,21 +82,21 @@ fn the_report_and_the_exit_code_speak_of_what_was_asked() {
         ("c/templates/a.yaml", "{{ x }}\n"),
     ];
     let ran = said(&files, &["a/web.yaml"]);
-    ran.exits(0).says("linted 1 object in 1 file\n");
+    ran.exits(0).says("checked 1 object in 1 file\n");
     assert_eq!(ran.stdout.lines().count(), 1, "{}", ran.stdout);
     said(&files, &["a"])
         .exits(1)
         .says("a/bad.yaml:4:")
-        .says("linted 2 objects in 2 files\n")
+        .says("checked 2 objects in 2 files\n")
         .keeps_quiet_about("b/");
     let coverage = said(&files, &["a/web.yaml", "--show", "coverage"]);
     coverage
-        .says("linted as one set: folder a\n  a/web.yaml  1 object\n")
+        .says("checked together: folder a\n  a/web.yaml  1 object\n")
         .keeps_quiet_about("bad.yaml")
         .keeps_quiet_about("chart");
     said(&files, &[])
         .exits(1)
-        .says("2 inputs were not understood");
+        .says("2 inputs could not be checked");
 }
 
 #[test]
@@ -113,7 +113,7 @@ fn a_finding_that_points_at_what_was_asked_is_said() {
         run(&[path])
             .exits(1)
             .says(found)
-            .says("linted 1 object in 1 file\n");
+            .says("checked 1 object in 1 file\n");
         run(&[path, "--isolated"]).exits(0);
     }
 }
@@ -193,7 +193,7 @@ fn standard_input_stands_where_its_name_says() {
         .says(missing);
     given(&["--stdin-filename", "web/web.yaml"])
         .keeps_quiet_about("yaml-syntax-error")
-        .says("linted 1 object in 1 file");
+        .says("checked 1 object in 1 file");
     given(&["--stdin-filename", "web/other.yaml", "--isolated"]).keeps_quiet_about(missing);
     given(&[])
         .keeps_quiet_about(missing)
@@ -245,6 +245,6 @@ fn a_real_repository_and_a_work_tree_beside_it() {
         let ran = check(&disk, project)
             .args(["web", "--select", "service-account-not-found"])
             .run();
-        ran.exits(0).says("linted 2 objects in 2 files");
+        ran.exits(0).says("checked 2 objects in 2 files");
     }
 }

@@ -167,5 +167,5 @@ fn what_a_kustomization_writes_into_its_objects_is_not_missing() {
         .says("`spec` needs the field `selector`");
     let base = folder(&[("kustomization.yaml", KUSTOMIZATION), ("web.yaml", OBJECTS)]);
     let ran = seaworthy().inside(base.path()).check(select).run();
-    ran.exits(0).says("linted 3 objects in 1 file");
+    ran.exits(0).says("checked 3 objects in 1 file");
 }

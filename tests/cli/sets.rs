@@ -162,11 +162,8 @@ fn a_service_may_stand_in_another_folder_than_its_pods() {
         ("first/web.yaml", &service("web")),
         ("first/lost.yaml", &service("lost")),
         ("web.yaml", &workload("web")),
-        // The pods of another environment are not those that are missing here.
-        (
-            "staging/lost.yaml",
-            &[workload("lost"), service("lost")].join("---\n"),
-        ),
+        // Pods can have several Services.
+        ("inner.yaml", &service("web")),
     ]);
     let select = ["--select", "service-selector-unmatched", "."];
     let ran = seaworthy().inside(folder.path()).check(select).run();
@@ -253,7 +250,7 @@ fn why_these_are_one_set() {
     };
     let kustomization = "one set: kustomization prod\n  because the kustomization is built from them, and no other one includes it\n  - base/one.yaml\n  - plain/two.yaml\n\n";
     explain(&[])
-        // Where nothing was linted, nothing is explained.
+        // Where nothing was checked, nothing is explained.
         .keeps_quiet_about("seaworthy.yaml")
         .says("one set: cluster shop\n  because `paths` of the cluster in `clusters` match them\n  - shop/a/one.yaml\n  - shop/b/one.yaml\n\n")
         .says(kustomization)
@@ -479,7 +476,7 @@ spec:
 "
         )
     };
-    let apart = "linted as one set: folder apps/old/prod";
+    let apart = "checked together: folder apps/old/prod";
     let is_apart = |more: &str| {
         let folder = folder(&[
             ("argocd/apps.yaml", &of(more)),

@@ -280,14 +280,14 @@ fn an_object_that_is_deleted_is_missed_elsewhere() {
     let shop = Repository::of(&files);
     shop.git(&["rm", "--quiet", "settings.yaml"]);
     let ran = shop.check(&["--since", "HEAD"]);
-    ran.exits(0)
+    ran.exits(1)
         .says("pod.yaml:8:")
-        .says("config-map-ref-not-found");
+        .says("error config-map-ref-not-found");
     // What somebody keeps for himself does not count for the commit.
     shop.write(&[("settings.yaml", settings)]);
     shop.check(&["--since", "HEAD"])
         .keeps_quiet_about("config-map-ref-not-found");
-    shop.hook().exits(0).says("config-map-ref-not-found");
+    shop.hook().exits(1).says("config-map-ref-not-found");
 }
 
 #[test]

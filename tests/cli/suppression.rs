@@ -26,7 +26,7 @@ fn behind_the_line_or_above_it() {
         check(&text)
             .says("error[host-ipc]")
             .keeps_quiet_about("error[host-pid]")
-            .says("1 suppressed: --show suppressed");
+            .says("1 suppressed");
     }
 }
 
@@ -36,9 +36,7 @@ fn several_ids_and_groups() {
         "hostIPC: true",
         "hostIPC: true # seaworthy: ignore[security]",
     );
-    check(&text)
-        .exits(0)
-        .says("2 suppressed: --show suppressed");
+    check(&text).exits(0).says("2 suppressed");
 }
 
 #[test]
@@ -227,9 +225,9 @@ fn every_route_in_every_format() {
         );
         for format in ["full", "concise"] {
             let ran = privileged(&text, format, true);
-            ran.exits(0).says("suppressed in line").says(why);
+            ran.exits(0).says("suppressed on line").says(why);
             if let Some(peer) = peer {
-                ran.says(&format!("by a mark of {peer}"));
+                ran.says(&format!("({peer})"));
             }
         }
     }
@@ -268,7 +266,10 @@ fn marks_without_an_effect_are_found() {
             "ignore[privileged-contaner]",
             "`privileged-contaner` is no rule, case or group",
         ),
-        ("ignore[]", "names no rule, so it silences nothing"),
+        (
+            "ignore[]",
+            "suppression names no rule; write `# seaworthy: ignore[rule-id] reason`",
+        ),
         (
             "ignore[privileged-container] until=2020-01-31 soon",
             "silences nothing since `2020-01-31` is over",

@@ -9,7 +9,8 @@ fn nothing_found_is_0() {
     let ran = seaworthy()
         .check(["--format", "full", "fixtures/shop/checkout.yaml"])
         .run();
-    ran.exits(0).says("all good: linted 2 objects in 1 file\n");
+    ran.exits(0)
+        .says("no findings: checked 2 objects in 1 file\n");
 }
 
 #[test]
@@ -30,7 +31,7 @@ fn a_warning_is_0_until_it_is_asked_for() {
 fn advice_that_fails_is_shown() {
     let check = || seaworthy().check(["--select", "cpu-limit-missing", "fixtures/shop/web.yaml"]);
     let quiet = check().args(["--fail-on", "warning"]).run();
-    quiet.exits(0).says("1 info: --show info");
+    quiet.exits(0).says("1 info");
     let told = check().args(["--fail-on", "info"]).run();
     told.exits(1).says("info cpu-limit-missing");
 }
@@ -95,17 +96,19 @@ fn a_configuration_of_nodes_is_linted() {
 #[test]
 fn an_empty_folder_is_1_unless_allowed() {
     let empty = folder(&[]);
-    let check = || seaworthy().inside(empty.path()).check([] as [&str; 0]);
+    let bare = seaworthy().inside(empty.path()).check([]).run();
+    bare.exits(0).complains("no Kubernetes object was found");
+    let check = || seaworthy().inside(empty.path()).check(["."]);
     check()
         .run()
         .exits(1)
-        .says("linted nothing")
-        .complains("nothing was linted");
+        .says("checked nothing")
+        .complains("nothing was checked");
     check()
         .args(["--allow-empty"])
         .run()
         .exits(0)
-        .says("linted nothing");
+        .says("checked nothing");
 }
 
 #[test]
@@ -116,19 +119,16 @@ fn a_folder_without_kubernetes_is_1() {
     ]);
     let ran = seaworthy().inside(other.path()).check(["."]).run();
     ran.exits(1)
-        .complains("nothing was linted")
+        .complains("nothing was checked")
         .says("1 file holds no Kubernetes object");
 }
 
 #[test]
-fn a_named_file_without_kubernetes_is_0() {
+fn a_named_file_without_kubernetes_is_1_except_in_a_hook() {
     let other = folder(&[("ci.yaml", "on: push\njobs: {}\n")]);
-    seaworthy()
-        .inside(other.path())
-        .check(["ci.yaml"])
-        .run()
-        .exits(0)
-        .says("linted nothing");
+    let check = || seaworthy().inside(other.path()).check(["ci.yaml"]);
+    check().run().exits(1).says("checked nothing");
+    check().env("PRE_COMMIT", "1").run().exits(0);
 }
 
 #[test]
@@ -138,7 +138,7 @@ fn an_empty_stream_is_1() {
         .given("")
         .run()
         .exits(1)
-        .complains("nothing was linted");
+        .complains("nothing was checked");
 }
 
 #[test]
@@ -162,7 +162,7 @@ fn a_chart_beside_sound_manifests_is_said_and_0() {
     ]);
     let ran = seaworthy().inside(both.path()).check(["."]).run();
     ran.exits(0)
-        .says("linted 1 object in 1 file; 1 input was not understood (--show coverage)");
+        .says("checked 1 object in 1 file; 1 input could not be checked (use --show coverage)");
 }
 
 #[test]

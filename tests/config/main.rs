@@ -119,6 +119,7 @@ fn options() -> Options {
         jobs: 0,
         color: Color::Never,
         allow_empty: false,
+        is_default_path: false,
         compat: true,
         statistics: false,
         explain_set: false,

@@ -203,7 +203,7 @@ fn results_are_of_every_input() {
     assert_eq!(
         tap,
         format!(
-            "TAP version 14\n1..3\nnot ok 1 - a.yaml:{LINE}:{CHARACTER}: some-rule it is odd # SKIP suppressed in line {LINE}: built by hand\n\
+            "TAP version 14\n1..3\nnot ok 1 - a.yaml:{LINE}:{CHARACTER}: some-rule it is odd # SKIP suppressed on line {LINE}: built by hand\n\
                  ok 2 - b.yaml\nok 3 - c # SKIP a Helm chart\n"
         )
     );

@@ -108,7 +108,7 @@ fn github_escapes_what_would_end_a_command_or_a_property() {
     assert_eq!(
         text(Format::Github, &report, &View::default()),
         "::warning file=a%2Cb%3Ac%25d␊e.yaml,line=4,endLine=4,col=9,endColumn=12,title=some-rule\
-         ::100 %25 of `a:b,c`␊is ::error::%0Ahelp: write%0A  key: 50%25␍%0A\n1 warning\nlinted nothing\n"
+         ::100 %25 of `a:b,c`␊is ::error::%0Ahelp: write%0A  key: 50%25␍%0A\n1 warning\nchecked nothing\n"
     );
 }
 

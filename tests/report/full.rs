@@ -141,7 +141,7 @@ fn says_how_many_of_a_topic_are_left_out() {
         text.contains("\n        and 5 more (--all shows them)\n"),
         "{text}"
     );
-    assert!(text.contains("\n12 warnings\n"), "{text}");
+    assert!(text.contains("\n1 warning\n"), "{text}");
 }
 
 #[test]
@@ -207,10 +207,7 @@ fn says_nothing_but_findings_when_quiet() {
     };
     assert_eq!(text(Format::Full, &Report::default(), &quiet), "");
     let text = text(Format::Full, &many(), &quiet);
-    assert!(
-        text.ends_with("docs: https://seaworthy.dev/rules/image-tag-mutable\n\n"),
-        "{text}"
-    );
+    assert!(text.ends_with("(--all shows them)\n\n"), "{text}");
 }
 
 #[test]
@@ -220,35 +217,35 @@ fn ends_with_what_was_covered() {
     let chart = || entry("c", Outcome::NotUnderstood, 0, "a Helm chart");
     let stdin = entry("<stdin>", Outcome::Linted, 3, "");
     let cases = [
-        (vec![], "linted nothing"),
-        (vec![linted(1)], "all good: linted 1 object in 1 file"),
+        (vec![], "checked nothing"),
+        (vec![linted(1)], "no findings: checked 1 object in 1 file"),
         (
             vec![linted(2), linted(3)],
-            "all good: linted 5 objects in 2 files",
+            "no findings: checked 5 objects in 2 files",
         ),
         (
             vec![linted(2), nothing()],
-            "all good: linted 2 objects in 1 file",
+            "no findings: checked 2 objects in 1 file",
         ),
         (
             vec![linted(2), chart()],
-            "no findings\nlinted 2 objects in 1 file; 1 input was not understood (--show coverage)",
+            "not understood: c: a Helm chart\nno findings\nchecked 2 objects in 1 file; 1 input could not be checked (use --show coverage)",
         ),
         (
             vec![linted(2), chart(), chart()],
-            "no findings\nlinted 2 objects in 1 file; 2 inputs were not understood (--show coverage)",
+            "not understood: c: a Helm chart\nnot understood: c: a Helm chart\nno findings\nchecked 2 objects in 1 file; 2 inputs could not be checked (use --show coverage)",
         ),
         (
             vec![nothing()],
-            "linted nothing; 1 file holds no Kubernetes object (--show coverage)",
+            "checked nothing; 1 file holds no Kubernetes object (use --show coverage)",
         ),
         (
             vec![nothing(), nothing(), chart()],
-            "linted nothing; 2 files hold no Kubernetes object; 1 input was not understood (--show coverage)",
+            "not understood: c: a Helm chart\nchecked nothing; 2 files hold no Kubernetes object; 1 input could not be checked (use --show coverage)",
         ),
         (
             vec![stdin],
-            "all good: linted 3 objects from standard input",
+            "no findings: checked 3 objects from standard input",
         ),
     ];
     for (entries, last) in cases {
@@ -278,9 +275,9 @@ fn lists_inputs_with_the_same_way_out_together() {
     };
     assert_eq!(
         text(Format::Full, &report, &view),
-        "linted as one set: folder deploy\n  b.yaml  2 objects\n\n\
+        "checked together: folder deploy\n  b.yaml  2 objects\n\n\
          not understood: a chart: `helm template PATH | seaworthy check -`\n  a\n  c\n\n\
-         no findings\nlinted 2 objects in 1 file; 2 inputs were not understood (--show coverage)\n"
+         no findings\nchecked 2 objects in 1 file; 2 inputs could not be checked (use --show coverage)\n"
     );
 }
 
@@ -293,7 +290,7 @@ fn says_that_all_is_good_and_what_is_not_shown() {
     report.coverage.entries.pop();
     assert_eq!(
         text(Format::Full, &report, &View::default()),
-        "all good: linted 2 objects in 2 files (1 info: --show info; 1 possible: --show possible; 1 suppressed: --show suppressed)\n"
+        "no findings: checked 2 objects in 2 files (hidden: 1 info, 1 possible, 1 suppressed; use --show info,possible,suppressed)\n"
     );
 }
 

@@ -134,6 +134,7 @@ pub(crate) fn object(
 
 pub(crate) fn entry(path: &str, outcome: Outcome, objects: usize, reason: &str) -> Entry {
     Entry {
+        without_schema: 0,
         set: "folder deploy".into(),
         path: path.into(),
         outcome,

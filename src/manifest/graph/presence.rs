@@ -1,5 +1,7 @@
 //! What is to be thought of an object that somebody names and the set does not hold.
 
+use std::borrow::Cow;
+
 use super::index::Hashed;
 use super::{Graph, pods, products, shares};
 use crate::manifest::{Object, ObjectSet};
@@ -42,6 +44,8 @@ pub(super) struct ObjectLookup {
     products: Hashed,
     /// Custom objects by name: their controllers may make anything that is called like them.
     makers: Hashed,
+    /// Objects whose controllers create objects with unknown names, by the namespace in which they do.
+    creators: Hashed,
     /// Whether a kustomization of the set changes its objects before they are applied.
     is_patched: bool,
     /// Whether a document cannot be read: what is missing may stand there.
@@ -67,17 +71,42 @@ impl<'s, 't> Graph<'s, 't> {
         }
         let mut like = self.of_kind((group, kind), namespace).take(MOST_COMPARED);
         let near = like.find(|(_, other)| near::is_slip(name, &other.name));
-        Some(if let Some((index, _)) = near {
-            MissingReason::Misspelled(index)
-        } else if self.is_patched() || self.has_hole() {
+        Some(match near {
+            Some((index, _)) => MissingReason::Misspelled(index),
+            None if self.is_patched() => MissingReason::Unknown,
+            None => self.proof_of_absence(namespace, self.witness((group, kind), namespace)),
+        })
+    }
+
+    /// Decides for all rules whether something that is not in the set can be reported as not found.
+    ///
+    /// The set must be complete: the configuration says so, or `witness`, an object of the same sort, shows that such objects are
+    /// defined here. In addition, nothing outside the files must be able to create it in `namespace`. The pipeline later withdraws the
+    /// proof if another set or a script of the project could create it.
+    #[must_use]
+    pub fn proof_of_absence(
+        self,
+        namespace: Option<&str>,
+        witness: Option<usize>,
+    ) -> MissingReason {
+        if self.has_hole() || self.population().creators.count(namespace, ()) > 0 {
             MissingReason::Unknown
         } else if self.set.cluster.complete {
             MissingReason::Complete
-        } else if let Some(index) = self.witness((group, kind), namespace) {
-            MissingReason::Outlier(index)
         } else {
-            MissingReason::Unknown
-        })
+            witness.map_or(MissingReason::Unknown, MissingReason::Outlier)
+        }
+    }
+
+    /// Whether the configuration declares the set to be the whole cluster, and all of it could be read.
+    #[must_use]
+    pub fn is_complete(self) -> bool {
+        self.set.cluster.complete && !self.has_hole()
+    }
+
+    /// The namespaces in which operators and releases of the set create objects that no file shows; `None` is any namespace.
+    pub fn open_namespaces(self) -> impl Iterator<Item = Option<Cow<'t, str>>> {
+        self.set.objects.iter().filter_map(products::open_namespace)
     }
 
     /// The object of the set that makes the wanted one and says so.
@@ -98,10 +127,9 @@ impl<'s, 't> Graph<'s, 't> {
     }
 
     /// Every object that exists with this set: those it holds, and those that they say they make. Pods are told by each of their labels
-    /// ([`pods_with`]), because that is how others look for them; those that a Service here selects wait for no other.
+    /// ([`pods_with`]), because that is how others look for them.
     pub fn existing(self, mut tell: impl FnMut(Wanted<'_>)) {
-        let workloads = self.set.workloads();
-        for workload in workloads.filter(|&workload| self.services_of(workload).next().is_none()) {
+        for workload in self.set.workloads() {
             for label in pods::labels(workload) {
                 tell(Wanted {
                     group: "",
@@ -170,28 +198,20 @@ impl<'s, 't> Graph<'s, 't> {
     /// Whether a document of the set cannot be read, so that nobody knows what it holds.
     #[must_use]
     pub fn has_hole(self) -> bool {
-        self.population().has_hole
+        self.set.has_gap || self.population().has_hole
     }
 
-    /// An object of the group, kind and namespace that shows that such objects stand in the set.
+    /// An object of the group, kind and namespace, which shows that such objects are defined in the set.
+    ///
+    /// A release shares its namespace with other releases, and cluster-scoped objects come from installers and providers.
     fn witness(self, kind: (&str, &str), namespace: Option<&str>) -> Option<usize> {
-        let is_home = self.is_home(namespace);
         let mut like = self.of_kind(kind, namespace).take(MOST_COMPARED);
-        // One that names no namespace is in that of its release, which another namespace is not.
         let found = like.find(|(_, other)| {
-            other.namespace.as_deref() == namespace && (is_home || other.template.is_none())
+            other.namespace.as_deref() == namespace
+                && other.template.is_none()
+                && !other.is_cluster_scoped()
         });
         found.map(|(index, _)| index)
-    }
-
-    /// Whether pods of the set run in the namespace; what names none is at home. A chart that puts objects where none of its pods
-    /// run is a guest: its host has others of the kind.
-    fn is_home(self, namespace: Option<&str>) -> bool {
-        let runs_pods = |_| {
-            let mut pods = self.inhabitants_of(namespace).take(MOST_COMPARED);
-            pods.any(|workload| workload.object.namespace.as_deref() == namespace)
-        };
-        namespace.is_none_or(runs_pods) || self.inhabitant(None).is_none()
     }
 
     fn is_external(self, wanted: Wanted<'_>) -> bool {
@@ -266,7 +286,15 @@ impl ObjectLookup {
             .documents
             .iter()
             .filter_map(|(_, document)| document.root());
+        let creators = objects()
+            .filter_map(|(index, object)| Some((index, products::open_namespace(object)?)));
+        let creators: Vec<_> = creators.collect();
         Self {
+            creators: Hashed::new(
+                creators
+                    .iter()
+                    .map(|(index, namespace)| (*index, namespace.as_deref(), ())),
+            ),
             is_patched: roots.any(products::patches),
             has_hole: set
                 .documents

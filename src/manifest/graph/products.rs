@@ -3,7 +3,7 @@
 use std::borrow::Cow;
 
 use super::{items, text};
-use crate::manifest::{Object, access};
+use crate::manifest::{Object, access, chart_name};
 use crate::yaml::{Document, Node};
 
 /// Kind and name of what is made.
@@ -26,6 +26,8 @@ pub(super) fn is_given(kind: &str, name: &str) -> bool {
             )
             // <https://fluxcd.io/flux/installation/bootstrap/>, <https://fluxoperator.dev/docs/crd/fluxinstance/>
             | ("GitRepository" | "OCIRepository", "flux-system")
+            // The Prometheus operator creates these.
+            | ("Service", "alertmanager-operated" | "prometheus-operated" | "thanos-ruler-operated")
             | ("ClusterRole", "admin" | "cluster-admin" | "edit" | "view")
             | ("Role", "extension-apiserver-authentication-reader")
             // <https://kubernetes.io/docs/concepts/scheduling-eviction/pod-priority-preemption/>
@@ -62,6 +64,34 @@ pub(super) fn may_make_anything(object: &Object<'_>) -> bool {
     };
     let group = object.group();
     !object.is_builtin() && !group.ends_with("istio.io") && !is_named()
+}
+
+/// Groups whose objects configure a controller, which creates nothing that other objects refer to.
+const PASSIVE_GROUPS: &[&str] = &[
+    "cilium.io",
+    "image.toolkit.fluxcd.io",
+    "kustomize.toolkit.fluxcd.io",
+    "metallb.io",
+    "monitoring.coreos.com",
+    "notification.toolkit.fluxcd.io",
+    "source.toolkit.fluxcd.io",
+    "traefik.containo.us",
+    "traefik.io",
+    "velero.io",
+];
+
+/// The namespace in which the object's controller creates objects with unknown names. The inner `None` is any namespace.
+pub(super) fn open_namespace<'t>(object: &Object<'t>) -> Option<Option<Cow<'t, str>>> {
+    // What a directory deploys is either in the set or a gap of it.
+    let deploys_directory =
+        || object.is("argoproj.io", "Application") && chart_name(object).is_none();
+    if !may_make_anything(object) || PASSIVE_GROUPS.contains(&object.group()) || deploys_directory()
+    {
+        return None;
+    }
+    let targets = ["/spec/targetNamespace", "/spec/destination/namespace"];
+    let target = targets.iter().find_map(|pointer| object.root.at(pointer));
+    Some(target.map(Node::text).or_else(|| object.namespace.clone()))
 }
 
 /// What the object makes and says so.

@@ -2,6 +2,8 @@
 
 use std::sync::{Arc, Mutex, PoisonError};
 
+use rustc_hash::FxHashSet;
+
 use super::{Edge, End, Graph, items};
 use crate::manifest::{PodSpec, Workload};
 use crate::yaml::Node;
@@ -108,7 +110,10 @@ impl<'s, 't> Graph<'s, 't> {
         {
             return found.clone();
         }
-        let found: Arc<[_]> = references(workload.pod).into();
+        let replaced = replaced_claims(workload);
+        let mut found = references(workload.pod);
+        found.retain(|reference| !replaced.contains(&reference.name.id()));
+        let found: Arc<[_]> = found.into();
         *latest = Some((workload.index, found.clone()));
         found
     }
@@ -194,4 +199,25 @@ fn reference<'t>(source: Node<'t>, name: &str, to: Referent) -> Option<Reference
         items: source.get("items"),
         optional: source.get("optional").and_then(Node::as_bool) == Some(true),
     })
+}
+
+/// The node IDs of the `claimName`s that have no effect: a claim template replaces the volume of the same name.
+fn replaced_claims(workload: Workload<'_, '_>) -> FxHashSet<u32> {
+    let Some(templates) = workload.object.root.at("/spec/volumeClaimTemplates") else {
+        return FxHashSet::default();
+    };
+    let names = templates
+        .items()
+        .filter_map(|template| template.at("/metadata/name"));
+    let names: FxHashSet<_> = names.map(Node::text).collect();
+    let is_replaced = |volume: &Node<'_>| {
+        volume
+            .get("name")
+            .is_some_and(|name| names.contains(&*name.text()))
+    };
+    let volumes = workload.pod.volumes().filter(is_replaced);
+    volumes
+        .filter_map(|volume| volume.at("/persistentVolumeClaim/claimName"))
+        .map(Node::id)
+        .collect()
 }

@@ -130,7 +130,7 @@ pub(super) fn capitalised(text: &str) -> String {
 
 /// The message, what to write instead, and links to the other places: GitHub shows only those that the message links to.
 fn message(finding: &Finding) -> Message {
-    let mut text = sentence(&finding.message);
+    let mut text = sentence(&crate::report::message_with_template(finding));
     if let Some(help) = &finding.help {
         let help = if help.contains('\n') {
             capitalised(&words(help))
