@@ -8,7 +8,7 @@
 //! | 7 | [`lint`] [`survey`] | the pipeline: sources to sets, sets to findings, findings to a report; what a platform is made of, on one page |
 //! | 6 | [`checks`] [`explain`] [`config`] [`suppress`] [`import`] | the code of rules, their pages, what the user wants, and what he told other linters |
 //! | 5 | [`rule`] [`report`] | what a rule is; findings to text |
-//! | 4 | [`manifest`] | what the YAML means to Kubernetes |
+//! | 4 | [`manifest`] [`kustomize`] | what the YAML means to Kubernetes; building kustomizations |
 //! | 3 | [`schema`] | the Kubernetes API as tables, and the walk over them |
 //! | 2 | [`source`] [`json_schema`] [`cel`] | files to text; schemas and expressions over nodes |
 //! | 1 | [`yaml`] [`value`] [`finding`] | text to nodes with spans; the small grammars; what is said |
@@ -24,6 +24,7 @@ pub mod explain;
 pub mod finding;
 pub mod import;
 pub mod json_schema;
+pub mod kustomize;
 pub mod lint;
 pub mod manifest;
 pub mod report;

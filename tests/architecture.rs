@@ -14,7 +14,7 @@ const FLOORS: &[&[&str]] = &[
     &["yaml", "value", "finding"],
     &["source", "json_schema", "cel"],
     &["schema"],
-    &["manifest"],
+    &["manifest", "kustomize"],
     &["rule", "report"],
     &["checks", "explain", "config", "suppress", "import"],
     &["lint", "survey"],
@@ -107,7 +107,15 @@ fn every_package_has_its_module() {
         .split("\n[")
         .next()
         .unwrap();
-    let shared_by_all = ["memchr", "rustc-hash", "serde", "serde_json", "thiserror"];
+    let shared_by_all = [
+        "data-encoding",
+        "memchr",
+        "rustc-hash",
+        "serde",
+        "serde_json",
+        "sha2",
+        "thiserror",
+    ];
     let names = table
         .lines()
         .filter_map(|line| line.split_once(" ="))

@@ -9,7 +9,7 @@ use crate::span::Span;
 /// How far a NUL makes a file binary: as far as git looks.
 const BINARY_PROBE: usize = 8000;
 
-pub(super) fn decode(bytes: Vec<u8>) -> Result<String, ReadError> {
+pub(crate) fn decode(bytes: Vec<u8>) -> Result<String, ReadError> {
     match bytes.as_slice() {
         [0xFF, 0xFE, 0, 0, ..] | [0, 0, 0xFE, 0xFF, ..] => {
             Err(ReadError::input("is encoded as UTF-32").help("save it as UTF-8"))

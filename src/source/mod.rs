@@ -39,6 +39,7 @@ use files::Files;
 
 pub use buffers::Buffers;
 pub use change::{Change, Way};
+pub(crate) use decode::decode;
 pub use discover::{DiscoveryError, discover, discover_in, discover_past, discover_tracked};
 pub use exclude::{ExcludeError, Excludes};
 pub use folder::{FolderError, yaml_files};

@@ -106,6 +106,15 @@ impl Origins {
         })
     }
 
+    /// The whole range that contains the byte at `offset`.
+    #[must_use]
+    pub fn range_at(&self, offset: u32) -> Span {
+        let index = self.ranges.partition_point(|(end, _)| *end <= offset);
+        let start = self.ranges[..index].last().map_or(0, |(end, _)| *end);
+        let end = self.ranges.get(index).map_or(start, |(end, _)| *end);
+        Span { start, end }
+    }
+
     /// An origin, then what it replaced or came through, and so on.
     pub fn chain(&self, id: OriginId) -> impl Iterator<Item = &Origin> {
         iter::successors(self.get(id), |origin| self.get(origin.previous?))
