@@ -106,17 +106,35 @@ fn main() -> Result<(), Box<dyn Error>> {
 /// Writes what a run needs of every rule, and their pages.
 fn embed_rules(rules: &Path, out: &Path) -> Result<(), Box<dyn Error>> {
     let mut hot = Vec::new();
-    let mut pages = String::new();
+    let (mut pages, mut checks) = (String::new(), String::new());
     for (group, id, path) in rule_files(rules)? {
         let text = fs::read_to_string(&path)?;
         let rule: file::RuleFile =
             serde_yaml::from_str(&text).map_err(|error| format!("{}: {error}", path.display()))?;
+        if !rule.is_declared() {
+            checks.push_str(&check_entry(&group, &id, rule.target));
+        }
         hot.push(serde_json::json!({"id": id, "group": group, "file": without_page(rule)}));
         pages.push_str(&format!("    ({id:?}, include_str!({path:?})),\n"));
     }
     fs::write(out.join("rules.json"), serde_json::to_string(&hot)?)?;
+    fs::write(out.join("checks.rs"), format!("&[\n{checks}]\n"))?;
     fs::write(out.join("pages.rs"), format!("&[\n{pages}]\n"))?;
     Ok(())
+}
+
+/// Registers `check` in `src/checks/<group>/<id>.rs`. The compiler then verifies that it takes the context of the rule's `target`.
+fn check_entry(group: &str, id: &str, target: Option<file::Target>) -> String {
+    use file::Target;
+    let context = match target {
+        None => "Set",
+        Some(Target::Document | Target::Component) => "Document",
+        Some(Target::Object | Target::RbacRule) => "Object",
+        Some(Target::Workload | Target::Pod) => "Workload",
+        Some(Target::Container) => "Container",
+    };
+    let module = format!("{group}::{id}").replace('-', "_");
+    format!("    ({id:?}, Check::{context}(|context| {{ {module}::check(context); }})),\n")
 }
 
 /// Group, id and path of a rule.

@@ -3,7 +3,8 @@
 //! A bad example has carets, a good one none; what is found must be what the carets say: the same places, the same
 //! words, and nothing else.
 
-use std::{fs, path::Path};
+use std::fs;
+use std::path::Path;
 
 use libtest_mimic::{Arguments, Failed, Trial};
 use seaworthy::checks;
@@ -19,9 +20,6 @@ fn main() {
         "every rule has two examples of each kind",
         || every_rule_has_two_of_each(rules),
     ));
-    trials.push(Trial::test("every function has a rule", || {
-        every_function_has_a_rule(rules)
-    }));
     trials.push(Trial::test("every file is a rule", || {
         every_file_is_a_rule(rules)
     }));
@@ -63,13 +61,6 @@ fn every_rule_has_two_of_each(rules: &[Rule]) -> Result<(), Failed> {
         few.join(", ")
     )
     .into())
-}
-
-fn every_function_has_a_rule(rules: &[Rule]) -> Result<(), Failed> {
-    match checks::ids().find(|id| rules.iter().all(|rule| *rule.id != **id)) {
-        Some(id) => Err(format!("`{id}` has a function and no file below rules/").into()),
-        None => Ok(()),
-    }
 }
 
 fn every_file_is_a_rule(rules: &[Rule]) -> Result<(), Failed> {

@@ -22,37 +22,11 @@ mod secrets;
 mod security;
 mod storage;
 
-use std::sync::LazyLock;
-
-use rustc_hash::FxHashMap;
-
 use crate::rule::embedded::{self, Embedded};
 use crate::rule::{Check, Rule};
 
-/// The functions of each group, by the id of their rule.
-const GROUPS: &[&[(&str, Check)]] = &[
-    backup::CHECKS,
-    bootstrap::CHECKS,
-    ceph::CHECKS,
-    control_plane::CHECKS,
-    debugging::CHECKS,
-    deprecation::CHECKS,
-    ecosystem::CHECKS,
-    helm::CHECKS,
-    hygiene::CHECKS,
-    images::CHECKS,
-    monitoring::CHECKS,
-    network::CHECKS,
-    rbac::CHECKS,
-    references::CHECKS,
-    registry::CHECKS,
-    reliability::CHECKS,
-    resources::CHECKS,
-    schema::CHECKS,
-    secrets::CHECKS,
-    security::CHECKS,
-    storage::CHECKS,
-];
+/// The function of each coded rule, sorted by id. `build.rs` derives the list from `rules/`.
+const CHECKS: &[(&str, Check)] = include!(concat!(env!("OUT_DIR"), "/checks.rs"));
 
 /// Every rule there is, sorted by id: each file of `rules/`, with its function if it is a coded one.
 ///
@@ -80,17 +54,9 @@ pub fn as_written(rule: Embedded) -> Result<Rule, String> {
     Rule::unread(&rule.id, &rule.group, rule.file, check).map_err(|fault| fault.message)
 }
 
-/// Every function by its rule.
-static CHECKS: LazyLock<FxHashMap<&str, Check>> =
-    LazyLock::new(|| GROUPS.iter().copied().flatten().copied().collect());
-
 /// The function of the rule with this id, if it is a coded one.
 #[must_use]
 pub fn check_of(id: &str) -> Option<Check> {
-    CHECKS.get(id).copied()
-}
-
-/// Every id that has a function.
-pub fn ids() -> impl Iterator<Item = &'static str> {
-    GROUPS.iter().copied().flatten().map(|(id, _)| *id)
+    let index = CHECKS.binary_search_by_key(&id, |(id, _)| id).ok()?;
+    Some(CHECKS[index].1)
 }

@@ -27,17 +27,31 @@ pub enum Anchor<'f, 't> {
     },
 }
 
+impl<'t> From<Node<'t>> for Anchor<'_, 't> {
+    fn from(node: Node<'t>) -> Self {
+        Self::Value(node)
+    }
+}
+
 impl<'f, 't> Anchor<'f, 't> {
+    /// A field that `parent` lacks.
+    #[must_use]
+    pub fn missing(parent: Node<'t>, field: &'f str) -> Self {
+        Self::Missing { parent, field }
+    }
+
+    /// The value of a field, or its absence.
+    #[must_use]
+    pub fn field(parent: Node<'t>, field: &'f str) -> Self {
+        parent
+            .get(field)
+            .map_or(Self::missing(parent, field), Self::Value)
+    }
+
     /// A value, or the field that a mapping lacks.
     #[must_use]
     pub fn of(node: Node<'t>, missing: Option<&'f str>) -> Self {
-        match missing {
-            Some(field) => Self::Missing {
-                parent: node,
-                field,
-            },
-            None => Self::Value(node),
-        }
+        missing.map_or(Self::Value(node), |field| Self::missing(node, field))
     }
 
     /// What says a setting of a component.

@@ -4,7 +4,8 @@ use std::mem;
 
 use rustc_hash::FxHashMap;
 
-use super::{Anchor, Rule, Subject, Target, of_case, violation_in};
+use super::SetPlace as _;
+use super::{Rule, Subject, Target};
 use crate::finding::{Label, Violation};
 use crate::manifest::ObjectSet;
 use crate::manifest::access::{self, Access};
@@ -117,9 +118,7 @@ fn at_binding(set: &ObjectSet<'_>, index: usize, found: &Violation) -> Violation
     };
     Violation {
         labels: vec![granted],
-        ..of_case(
-            BOUND,
-            violation_in(set, index, Anchor::Value(name), message),
-        )
+        case: Some(BOUND.into()),
+        ..(index, name).locate_in(&set.objects).violation(message)
     }
 }

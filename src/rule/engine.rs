@@ -6,18 +6,15 @@ use rustc_hash::FxHashMap;
 
 use super::assert::{Assertion, Assertions};
 use super::collector::{RuleViolation, ViolationCollector, ViolationFilter};
+use super::diagnostic::Sink;
 use super::plan::{Plan, Run};
 use super::scope::Scope;
-use super::{Check, CompiledRule, Logic, Rule, Subject, Target, for_each_subject};
-use crate::finding::Violation;
+use super::{Check, CompiledRule, Logic, Rule, SetContext, Subject, Target, for_each_subject};
 use crate::json_schema::Failure;
 use crate::manifest::ObjectSet;
 
 /// API version and kind.
 type KindName = (Box<str>, Box<str>);
-
-/// The function of a rule that looks at one target at a time.
-type EachCheck = fn(&Subject<'_, '_>, &mut Vec<Violation>);
 
 /// The wanted rules, prepared for every kind of object that was met.
 #[derive(Debug)]
@@ -41,7 +38,7 @@ struct TargetRules<'r> {
     schemas: Vec<Declared<'r>>,
     /// What the plan cannot express.
     beyond_plan: Vec<Declared<'r>>,
-    coded: Vec<(usize, &'r Scope, EachCheck)>,
+    coded: Vec<(usize, &'r Scope, Check)>,
 }
 
 /// One schema, and whose it is.
@@ -115,7 +112,7 @@ impl<'r> Engine<'r> {
 
     /// Everything the rules about whole sets have to say.
     fn check_set(&self, set: &ObjectSet<'_>, heard: &mut ViolationCollector<'_>) {
-        let mut violations = Vec::new();
+        let mut sink = Sink::default();
         for &index in &self.wanted {
             let rule = &self.rules[index];
             let is_meant = || {
@@ -123,8 +120,12 @@ impl<'r> Engine<'r> {
                 rule.file.kubernetes.is_none() || rule.judging().is_ok_and(holds)
             };
             if let Some(Check::Set(check)) = rule.check.filter(|_| is_meant()) {
-                check(set, rule.params(), &mut violations);
-                for violation in violations.drain(..) {
+                check(&SetContext {
+                    set,
+                    params: rule.params(),
+                    sink: &sink,
+                });
+                for violation in sink.drain() {
                     heard.add(index, violation, None);
                 }
             }
@@ -164,8 +165,7 @@ impl<'r> Engine<'r> {
                 continue;
             };
             match logic {
-                Logic::Coded(Check::Each(check)) => coded.push((index, scope, *check)),
-                Logic::Coded(Check::Set(_) | Check::Marks) => {}
+                Logic::Coded(check) => coded.push((index, scope, *check)),
                 Logic::Declared(assertions) => {
                     let all = assertions.all.iter();
                     for assertion in all.filter(|assertion| assertion.holds_kind(subject)) {
@@ -252,15 +252,20 @@ fn check_coded(
     subjects: &[Subject<'_, '_>],
     heard: &mut ViolationCollector<'_>,
 ) {
-    let mut subjects = subjects.to_vec();
-    let mut violations = Vec::new();
+    let mut sink = Sink::default();
     for (index, scope, check) in &rules.coded {
         let params = heard.rules[*index].params();
-        for subject in &mut subjects {
+        for subject in subjects {
             if scope.holds_in_kind(subject) {
-                subject.params = params;
-                check(subject, &mut violations);
-                for violation in violations.drain(..) {
+                check.call(
+                    SetContext {
+                        set: subject.set,
+                        params,
+                        sink: &sink,
+                    },
+                    subject,
+                );
+                for violation in sink.drain() {
                     heard.add(*index, violation, Some(subject));
                 }
             }

@@ -103,6 +103,17 @@ pub struct RuleFile {
     pub examples: Examples,
 }
 
+impl RuleFile {
+    /// Whether the file itself has the logic, as `assert` or `cel`. Otherwise the rule needs a function.
+    #[must_use]
+    pub fn is_declared(&self) -> bool {
+        let mut cases = self.cases.0.iter();
+        self.assert.is_some()
+            || self.cel.is_some()
+            || cases.any(|(_, case)| case.assert.is_some() || case.cel.is_some())
+    }
+}
+
 /// Whether something runs without being asked for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize)]
 #[serde(rename_all = "kebab-case")]

@@ -4,6 +4,8 @@ mod anchor;
 mod assert;
 mod collector;
 mod condition;
+mod context;
+mod diagnostic;
 pub mod embedded;
 pub mod engine;
 pub mod example;
@@ -13,33 +15,35 @@ mod matcher;
 mod message;
 mod own;
 mod params;
+mod place;
 mod plan;
 mod predicate;
 mod read;
 mod schema;
 mod scope;
-mod site;
 mod subject;
 
 use std::sync::{Arc, OnceLock};
 
 pub use anchor::Anchor;
 pub use collector::{RuleViolation, ViolationFilter};
+pub use context::{
+    Check, ContainerContext, DocumentContext, ObjectContext, SetContext, WorkloadContext,
+};
+pub use diagnostic::{Diagnostic, OptionalText};
 pub use file::{
     Case, Cases, Default, Example, Examples, Folder, Predicate, RuleFile, Target, When, Workloads,
 };
 pub use own::OwnRule;
 pub use params::Params;
+pub use place::{
+    Place, SetPlace, Site, label_at_name, label_in, label_of, origin_in, violation_at,
+};
 pub use read::{At, Fault};
 pub use schema::schema;
-pub use site::ViolationSite;
-pub use subject::{
-    Subject, for_each_subject, label_at_name, label_in, label_of, of_case, origin_in, violation_at,
-    violation_in,
-};
+pub use subject::{Subject, for_each_subject};
 
 use crate::finding::{Severity, Violation};
-use crate::manifest::ObjectSet;
 use assert::{Assertions, BeyondPlan};
 use kinds::Kinds;
 use scope::Scope;
@@ -63,17 +67,6 @@ pub struct Rule {
 struct CompiledRule {
     scope: Scope,
     logic: Logic,
-}
-
-/// The function of a coded rule.
-#[derive(Clone, Copy, Debug)]
-pub enum Check {
-    /// Asked once for every target that the rule's file names.
-    Each(fn(&Subject<'_, '_>, &mut Vec<Violation>)),
-    /// Asked once for a set.
-    Set(fn(&ObjectSet<'_>, Params<'_>, &mut Vec<Violation>)),
-    /// Answered by the linter, which alone knows what became of every comment that silences findings.
-    Marks,
 }
 
 #[derive(Debug)]

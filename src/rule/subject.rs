@@ -5,11 +5,13 @@ use std::iter;
 
 use rustc_hash::FxHashSet;
 
-use super::{Anchor, Params, Target};
-use crate::finding::{Confidence, Label, Violation};
-use crate::manifest::{Component, Container, Object, ObjectSet, Origin, Setting, Workload};
-use crate::span::{Location, SourceId};
-use crate::yaml::{Document, Node};
+use super::place::{Frame, Place as _};
+use super::{Anchor, Target};
+use crate::finding::Violation;
+use crate::manifest::{Component, Container, Object, ObjectSet, Setting, Workload};
+use crate::span::SourceId;
+use crate::yaml::Document;
+use crate::yaml::Node;
 
 /// One target, and everything it stands in.
 #[derive(Clone, Copy, Debug)]
@@ -21,7 +23,7 @@ pub struct Subject<'s, 't> {
     /// The target itself.
     pub node: Node<'t>,
     /// The document, for a document target.
-    pub document: Option<Document<'t>>,
+    pub document: Option<&'s Document<'t>>,
     /// The object, and where it stands in the set.
     pub object: Option<(usize, &'s Object<'t>)>,
     /// The workload, for a target in one.
@@ -30,8 +32,6 @@ pub struct Subject<'s, 't> {
     pub container: Option<Container<'t>>,
     /// The component, for a component target.
     pub component: Option<&'s Component<'t>>,
-    /// What the user may set of the rule that asks.
-    pub params: Params<'s>,
     target: Target,
 }
 
@@ -45,12 +45,11 @@ pub fn for_each_subject<'s, 't>(set: &'s ObjectSet<'t>, mut ask: impl FnMut(&Sub
             set,
             source: *source,
             node,
-            document: Some(*document),
+            document: Some(document),
             object: None,
             workload: None,
             container: None,
             component: None,
-            params: Params::default(),
             target: Target::Document,
         });
     }
@@ -65,7 +64,6 @@ pub fn for_each_subject<'s, 't>(set: &'s ObjectSet<'t>, mut ask: impl FnMut(&Sub
             workload: set.workload(index),
             container: None,
             component: None,
-            params: Params::default(),
             target: Target::Object,
         };
         ask(&subject);
@@ -101,7 +99,6 @@ fn components<'s, 't>(set: &'s ObjectSet<'t>, ask: &mut impl FnMut(&Subject<'s, 
             workload: object.and_then(|index| set.workload(index)),
             container: None,
             component: Some(component),
-            params: Params::default(),
             target: Target::Component,
         });
     }
@@ -209,10 +206,14 @@ impl<'s, 't> Subject<'s, 't> {
             self.component
                 .and_then(|component| component.container.clone())
         });
-        Violation {
+        let frame = Frame {
+            objects: &self.set.objects,
             object: self.object.map(|(index, _)| index),
+            source: self.source,
+        };
+        Violation {
             container: container.map(Cow::into_owned),
-            ..of_mark(self.origin(mark), mark, message)
+            ..self.written(mark).locate(frame).violation(message.into())
         }
     }
 
@@ -237,125 +238,4 @@ impl<'s, 't> Subject<'s, 't> {
             },
         }
     }
-
-    /// A second place of a violation, with a word about it.
-    #[must_use]
-    pub fn label(&self, mark: Anchor<'_, 't>, message: impl Into<String>) -> Label {
-        Label {
-            location: self.location(mark),
-            message: message.into(),
-        }
-    }
-
-    /// The place of a mark.
-    #[must_use]
-    pub fn location(&self, mark: Anchor<'_, 't>) -> Location {
-        self.origin(mark).location
-    }
-
-    fn origin(&self, mark: Anchor<'_, 't>) -> Origin {
-        let mark = self.written(mark);
-        match self.object {
-            Some((_, object)) => origin_in(object, mark),
-            None => Origin {
-                location: Location {
-                    source: self.source,
-                    span: mark.span(),
-                },
-                node: mark.node().id(),
-            },
-        }
-    }
-}
-
-/// A violation about no object: certain, without a case, with the rule's own severity and help.
-#[must_use]
-pub fn violation_at(location: Location, message: impl Into<String>) -> Violation {
-    Violation {
-        location,
-        node: None,
-        missing: None,
-        object: None,
-        container: None,
-        case: None,
-        message: message.into(),
-        help: None,
-        labels: Vec::new(),
-        hops: 0,
-        fix: None,
-        confidence: Confidence::Certain,
-        severity: None,
-        absent: None,
-    }
-}
-
-/// A violation at a place of the set's object at `index`, for rules that are asked about a whole set.
-#[must_use]
-pub fn violation_in<'t>(
-    set: &ObjectSet<'t>,
-    index: usize,
-    mark: Anchor<'_, 't>,
-    message: impl Into<String>,
-) -> Violation {
-    Violation {
-        object: Some(index),
-        ..of_mark(origin_in(&set.objects[index], mark), mark, message)
-    }
-}
-
-/// Where a mark in an object is written.
-#[must_use]
-pub fn origin_in<'t>(object: &Object<'t>, mark: Anchor<'_, 't>) -> Origin {
-    object.origin(mark.node(), mark.span())
-}
-
-fn of_mark(origin: Origin, mark: Anchor<'_, '_>, message: impl Into<String>) -> Violation {
-    let missing = match mark {
-        Anchor::Missing { field, .. } => Some(field.to_owned()),
-        _ => None,
-    };
-    Violation {
-        node: Some(origin.node),
-        missing,
-        ..violation_at(origin.location, message)
-    }
-}
-
-/// A violation that is a case of its rule.
-#[must_use]
-pub fn of_case(case: &str, violation: Violation) -> Violation {
-    Violation {
-        case: Some(case.into()),
-        ..violation
-    }
-}
-
-/// A second place of a violation, in the set's object at `index`.
-#[must_use]
-pub fn label_in<'t>(
-    set: &ObjectSet<'t>,
-    index: usize,
-    mark: Anchor<'_, 't>,
-    message: impl Into<String>,
-) -> Label {
-    label_of(&set.objects[index], mark, message)
-}
-
-/// As [`label_in`], of an object that is at hand.
-pub fn label_of<'t>(
-    object: &Object<'t>,
-    mark: Anchor<'_, 't>,
-    message: impl Into<String>,
-) -> Label {
-    Label {
-        location: origin_in(object, mark).location,
-        message: message.into(),
-    }
-}
-
-/// A second place of a violation: the name of the set's object at `index`.
-#[must_use]
-pub fn label_at_name(set: &ObjectSet<'_>, index: usize, message: impl Into<String>) -> Label {
-    let name = set.graph().name_of(index).node;
-    label_in(set, index, Anchor::Value(name), message)
 }

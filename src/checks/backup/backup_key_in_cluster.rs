@@ -1,11 +1,9 @@
 //! Passwords of backups that only the cluster knows that the backups are for.
 
-use crate::finding::{Confidence, Violation};
 use crate::manifest::graph::{Graph, shares};
 use crate::manifest::{Object, ObjectSet, WorkloadRole, every, host_of};
-use crate::rule::{Anchor, Params, label_at_name, violation_in};
+use crate::rule::SetContext;
 use crate::value::placeholder;
-use crate::yaml::Node;
 
 /// Where products name the Secret with the password of their repository.
 const REFERENCES: &[((&str, &str), &str)] = &[
@@ -35,10 +33,10 @@ const REFERENCES: &[((&str, &str), &str)] = &[
     ),
 ];
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
-    let graph = set.graph();
+pub(crate) fn check(context: &SetContext) {
+    let graph = context.graph();
     let mut seen = rustc_hash::FxHashSet::default();
-    for (index, object) in set.objects.iter().enumerate() {
+    for (index, object) in context.objects.iter().enumerate() {
         let own = REFERENCES
             .iter()
             .filter(|((group, kind), _)| object.is(group, kind));
@@ -52,12 +50,11 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
             }
             if let Some((maker, case, why)) = maker(graph, namespace, &name) {
                 let message = format!("the password of these backups (`{name}`) {why}");
-                out.push(Violation {
-                    case: Some(case.into()),
-                    confidence: Confidence::Likely,
-                    labels: vec![label_at_name(set, maker, "the password comes from here")],
-                    ..violation_in(set, index, Anchor::Value(node), message)
-                });
+                context
+                    .report((index, node), message)
+                    .case(case)
+                    .likely()
+                    .label(context.name_of(maker), "the password comes from here");
             }
         }
     }
@@ -80,7 +77,7 @@ fn maker(
         ));
     }
     let external = |object: &Object<'_>| {
-        let target = object.root.at("/spec/target/name").map(Node::text);
+        let target = object.root.text_at("/spec/target/name");
         target.as_deref().unwrap_or(&object.name) == name
             && shares(object.namespace.as_deref(), namespace)
     };
@@ -120,10 +117,10 @@ fn is_generated(object: &Object<'_>) -> bool {
 
 /// Whether the store is a vault that the cluster runs itself.
 fn is_kept_inside(graph: Graph<'_, '_>, object: &Object<'_>) -> bool {
-    let Some(store) = object.root.at("/spec/secretStoreRef/name").map(Node::text) else {
+    let Some(store) = object.root.text_at("/spec/secretStoreRef/name") else {
         return false;
     };
-    let kind = object.root.at("/spec/secretStoreRef/kind").map(Node::text);
+    let kind = object.root.text_at("/spec/secretStoreRef/kind");
     let kind = kind.as_deref().unwrap_or("SecretStore");
     let namespace = object
         .namespace
@@ -135,7 +132,7 @@ fn is_kept_inside(graph: Graph<'_, '_>, object: &Object<'_>) -> bool {
     else {
         return false;
     };
-    let Some(server) = store.root.at("/spec/provider/vault/server").map(Node::text) else {
+    let Some(server) = store.root.text_at("/spec/provider/vault/server") else {
         return false;
     };
     let Some(host) = host_of(&server) else {

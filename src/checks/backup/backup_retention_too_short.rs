@@ -1,34 +1,24 @@
 //! Backups that are deleted before the next one is made.
 
-use crate::finding::{Severity, Violation};
+use crate::finding::Severity;
 use crate::manifest::every;
-use crate::rule::{Anchor, Subject};
+use crate::rule::ObjectContext;
 use crate::value::{cron, duration};
 use crate::yaml::Node;
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let Some((_, object)) = subject.object else {
-        return;
-    };
-    let root = subject.node;
-    match (object.group(), &*object.kind) {
+pub(crate) fn check(context: &ObjectContext) -> Option<()> {
+    let root = context.node;
+    match (context.object.group(), &*context.object.kind) {
         ("velero.io", "Schedule") => {
-            let Some(schedule) = root.at("/spec/schedule") else {
-                return;
-            };
+            let schedule = root.at("/spec/schedule")?;
             let ttl = root.at("/spec/template/ttl");
             let kept = ttl.map_or(Some(VELERO_TTL), length);
-            let place = ttl.unwrap_or(schedule);
-            out.extend(judge(subject, place, kept, gap(schedule)));
+            judge(context, ttl.unwrap_or(schedule), kept, gap(schedule));
         }
         ("snapscheduler.backube", "SnapshotSchedule") => {
-            let (Some(schedule), Some(expires)) = (
-                root.at("/spec/schedule"),
-                root.at("/spec/retention/expires"),
-            ) else {
-                return;
-            };
-            out.extend(judge(subject, expires, length(expires), gap(schedule)));
+            let schedule = root.at("/spec/schedule")?;
+            let expires = root.at("/spec/retention/expires")?;
+            judge(context, expires, length(expires), gap(schedule));
         }
         ("kops.k8s.io", "Cluster") => {
             for manager in every(root, "/spec/etcdClusters/*/manager") {
@@ -40,11 +30,12 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
                 };
                 let kept = days.as_i64().and_then(|days| u64::try_from(days).ok());
                 let kept = kept.filter(|&days| days > 0).map(|days| days * 86_400);
-                out.extend(judge(subject, days, kept, length(interval)));
+                judge(context, days, kept, length(interval));
             }
         }
         _ => {}
     }
+    Some(())
 }
 
 /// How long Velero keeps a backup that says nothing: `defaultBackupTTL` of `pkg/cmd/server/config/config.go`.
@@ -61,11 +52,11 @@ fn gap(schedule: Node<'_>) -> Option<u64> {
 }
 
 fn judge<'t>(
-    subject: &Subject<'_, 't>,
+    context: &ObjectContext<'_, 't>,
     place: Node<'t>,
     kept: Option<u64>,
     between: Option<u64>,
-) -> Option<Violation> {
+) -> Option<()> {
     let (kept, between) = (kept?, between?);
     // Velero takes nothing for its default.
     if kept == 0 || between == 0 {
@@ -90,9 +81,6 @@ fn judge<'t>(
     } else {
         return None;
     };
-    Some(Violation {
-        case: Some(case.into()),
-        severity,
-        ..subject.violation(Anchor::Value(place), message)
-    })
+    context.report(place, message).case(case).severity(severity);
+    Some(())
 }

@@ -4,13 +4,12 @@ use rustc_hash::FxHashSet;
 
 use super::jobs::makes_backups;
 use super::velero::{self, Schedule, Servers};
-use crate::finding::{Confidence, Violation};
 use crate::manifest::{Object, ObjectSet, VolumeTrait, makes};
-use crate::rule::{Anchor, Params, label_in, violation_in};
+use crate::rule::{Anchor, Diagnostic, SetContext};
 use crate::yaml::Node;
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
-    let has_snapshots = set.objects.iter().any(|object| {
+pub(crate) fn check(context: &SetContext) {
+    let has_snapshots = context.objects.iter().any(|object| {
         matches!(
             object.group(),
             "snapscheduler.backube" | "longhorn.io" | "gemini.fairwinds.com"
@@ -19,20 +18,19 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
     if !has_snapshots {
         return;
     }
-    let classes = classes(set);
-    let movers = Movers::of(set);
-    for (index, object) in set.objects.iter().enumerate() {
-        let violation = match (object.group(), &*object.kind) {
+    let classes = classes(context);
+    let movers = Movers::of(context);
+    for (index, object) in context.objects.iter().enumerate() {
+        match (object.group(), &*object.kind) {
             ("snapscheduler.backube", "SnapshotSchedule") => {
-                scheduled(set, index, &classes, &movers)
+                scheduled(context, index, &classes, &movers)
             }
-            ("longhorn.io", "RecurringJob") => of_longhorn(set, index, &movers),
+            ("longhorn.io", "RecurringJob") => of_longhorn(context, index, &movers),
             _ => None,
         };
-        out.extend(violation);
     }
     for schedule in &movers.staying {
-        out.extend(of_velero(set, schedule, &classes, &movers));
+        of_velero(context, schedule, &classes, &movers);
     }
 }
 
@@ -49,8 +47,7 @@ fn classes<'s, 't>(set: &'s ObjectSet<'t>) -> Vec<Class<'s, 't>> {
         objects.filter(|(_, object)| object.is("snapshot.storage.k8s.io", "VolumeSnapshotClass"));
     let mirrored = || {
         set.objects.iter().any(|object| {
-            let enabled = object.root.at("/spec/mirroring/enabled");
-            object.group() == "ceph.rook.io" && enabled.and_then(Node::as_bool) == Some(true)
+            object.group() == "ceph.rook.io" && object.root.is_true("/spec/mirroring/enabled")
         })
     };
     let in_pool = classes.filter_map(|(index, object)| {
@@ -144,13 +141,13 @@ fn task(object: &Object<'_>) -> Option<String> {
 const MESSAGE: &str =
     "snapshots stay in the storage that holds the volumes, and nothing takes the data elsewhere";
 
-fn scheduled<'t>(
-    set: &ObjectSet<'t>,
+fn scheduled<'c, 't>(
+    context: &'c SetContext<'_, 't>,
     index: usize,
     classes: &[Class<'_, 't>],
     movers: &Movers<'_>,
-) -> Option<Violation> {
-    let object = &set.objects[index];
+) -> Option<Diagnostic<'c>> {
+    let object = &context.objects[index];
     let name = object.root.at("/spec/snapshotTemplate/snapshotClassName");
     let class = classes.iter().find(|class| match name {
         Some(name) => class.object.name == name.text(),
@@ -165,9 +162,9 @@ fn scheduled<'t>(
     if movers.take(object.namespace.as_deref()) || movers.has_longhorn {
         return None;
     }
-    let node = name.unwrap_or(set.graph().name_of(index).node);
+    let node = name.unwrap_or(context.name_of(index).node);
     Some(violation(
-        set,
+        context,
         index,
         "schedule",
         Anchor::Value(node),
@@ -175,28 +172,33 @@ fn scheduled<'t>(
     ))
 }
 
-fn of_longhorn(set: &ObjectSet<'_>, index: usize, movers: &Movers<'_>) -> Option<Violation> {
-    let object = &set.objects[index];
+fn of_longhorn<'c>(
+    context: &'c SetContext,
+    index: usize,
+    movers: &Movers<'_>,
+) -> Option<Diagnostic<'c>> {
+    let object = &context.objects[index];
     let is_snapshot =
         task(object).is_some_and(|task| matches!(&*task, "snapshot" | "snapshot-force-create"));
     let node = object
         .root
         .at("/spec/task")
         .filter(|_| is_snapshot && !movers.any())?;
-    Some(Violation {
-        case: Some("longhorn".into()),
-        confidence: Confidence::Likely,
-        ..violation_in(set, index, Anchor::Value(node), MESSAGE)
-    })
+    Some(
+        context
+            .report((index, node), MESSAGE)
+            .case("longhorn")
+            .likely(),
+    )
 }
 
 /// Velero takes the class with its label, else the only one of the driver.
 fn of_velero<'t>(
-    set: &ObjectSet<'t>,
+    context: &SetContext<'_, 't>,
     schedule: &Schedule<'t>,
     classes: &[Class<'_, 't>],
     movers: &Movers<'t>,
-) -> Option<Violation> {
+) -> Option<()> {
     const LABEL: &str = "/metadata/labels/velero.io~1csi-volumesnapshot-class";
     let labelled = classes
         .iter()
@@ -207,35 +209,29 @@ fn of_velero<'t>(
     }
     let mark = match schedule.template.get("snapshotVolumes") {
         Some(node) => Anchor::Key(node),
-        None if schedule.template.key().is_some() => Anchor::Missing {
-            parent: schedule.template,
-            field: "snapshotMoveData",
-        },
-        None => Anchor::Value(set.graph().name_of(schedule.object).node),
+        None if schedule.template.key().is_some() => {
+            Anchor::missing(schedule.template, "snapshotMoveData")
+        }
+        None => Anchor::Value(context.name_of(schedule.object).node),
     };
-    Some(violation(set, schedule.object, "velero", mark, class))
+    violation(context, schedule.object, "velero", mark, class);
+    Some(())
 }
 
-fn violation<'t>(
-    set: &ObjectSet<'t>,
+fn violation<'c, 't>(
+    context: &'c SetContext<'_, 't>,
     index: usize,
     case: &str,
     mark: Anchor<'_, 't>,
     class: &Class<'_, 't>,
-) -> Violation {
+) -> Diagnostic<'c> {
     let label = format!(
         "`{}` keeps snapshots beside the volume",
         class.driver.text()
     );
-    Violation {
-        case: Some(case.into()),
-        confidence: Confidence::Likely,
-        labels: vec![label_in(
-            set,
-            class.index,
-            Anchor::Value(class.driver),
-            label,
-        )],
-        ..violation_in(set, index, mark, MESSAGE)
-    }
+    context
+        .report((index, mark), MESSAGE)
+        .case(case)
+        .likely()
+        .label((class.index, class.driver), label)
 }

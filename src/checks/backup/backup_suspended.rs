@@ -2,64 +2,51 @@
 
 use super::jobs::makes_backups;
 use super::table;
-use crate::finding::{Severity, Violation};
-use crate::rule::{Anchor, Subject};
-use crate::yaml::Node;
+use crate::finding::Severity;
+use crate::rule::{Anchor, ObjectContext};
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let Some((_, object)) = subject.object else {
-        return;
-    };
-    let is_true = |pointer: &str| {
-        subject
-            .node
-            .at(pointer)
-            .filter(|node| node.as_bool() == Some(true))
-    };
+pub(crate) fn check(context: &ObjectContext) -> Option<()> {
+    let object = context.object;
+    let is_true = |pointer: &str| context.node.flag_at(pointer, true);
     let name = &object.name;
     let kind = &object.kind;
     if let Some(product) = table::product(object) {
         let paused = Some(product.paused).filter(|pointer| !pointer.is_empty());
         let message = format!("{kind} `{name}` is switched off: no backup is made");
-        out.extend(paused.and_then(is_true).map(|node| Violation {
-            case: Some("product".into()),
-            ..subject.violation(Anchor::Value(node), message)
-        }));
+        if let Some(node) = paused.and_then(is_true) {
+            context.report(node, message).case("product");
+        }
     }
     if object.is("volsync.backube", "ReplicationSource") {
-        out.extend(by_hand(subject));
+        by_hand(context);
     }
     if object.is("batch", "CronJob") {
-        let Some(node) = is_true("/spec/suspend") else {
-            return;
-        };
-        let workload = object_workload(subject);
-        out.extend(workload.and_then(makes_backups).map(|why| Violation {
-            case: Some("cron-job".into()),
-            ..subject.violation(
-                Anchor::Value(node),
-                format!("CronJob `{name}` is suspended: no backup is made ({why})"),
-            )
-        }));
+        let node = is_true("/spec/suspend")?;
+        if let Some(why) = object_workload(context).and_then(makes_backups) {
+            let message = format!("CronJob `{name}` is suspended: no backup is made ({why})");
+            context.report(node, message).case("cron-job");
+        }
     }
+    Some(())
 }
 
-fn object_workload<'s, 't>(subject: &Subject<'s, 't>) -> Option<crate::manifest::Workload<'s, 't>> {
-    let (index, _) = subject.object?;
-    subject.set.workload(index)
+fn object_workload<'s, 't>(
+    context: &ObjectContext<'s, 't>,
+) -> Option<crate::manifest::Workload<'s, 't>> {
+    context.set.workload(context.index)
 }
 
 /// VolSync copies when its trigger says so; without a trigger it copies again and again.
-fn by_hand(subject: &Subject<'_, '_>) -> Option<Violation> {
-    let trigger = subject.node.at("/spec/trigger")?;
+fn by_hand(context: &ObjectContext) -> Option<()> {
+    let trigger = context.node.at("/spec/trigger")?;
     let manual = trigger.get("manual")?;
-    let is_scheduled = trigger.get("schedule").map(Node::text).is_some();
-    (!is_scheduled).then(|| Violation {
-        case: Some("manual".into()),
-        severity: Some(Severity::Info),
-        ..subject.violation(
-            Anchor::Key(manual),
-            "a copy is made only when somebody changes `manual`",
-        )
-    })
+    let is_scheduled = trigger.text_at("schedule").is_some();
+    if !is_scheduled {
+        let message = "a copy is made only when somebody changes `manual`";
+        context
+            .report(Anchor::Key(manual), message)
+            .case("manual")
+            .severity(Severity::Info);
+    }
+    Some(())
 }

@@ -5,26 +5,24 @@ use std::borrow::Cow;
 use rustc_hash::FxHashSet;
 
 use super::jobs::makes_backups;
-use crate::finding::{Confidence, Violation};
 use crate::manifest::{Object, ObjectSet, Workload};
-use crate::rule::{Anchor, Params, of_case, violation_in};
+use crate::rule::{Anchor, SetContext};
 use crate::yaml::Node;
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
-    let read = Read::of(set);
-    for (index, object) in set.objects.iter().enumerate() {
+pub(crate) fn check(context: &SetContext) {
+    let read = Read::of(context);
+    for (index, object) in context.objects.iter().enumerate() {
         let found = match (object.group(), &*object.kind) {
-            ("k8up.io", "Schedule") if !set.graph().is_patched_at(index) => of_k8up(object),
+            ("k8up.io", "Schedule") if !context.graph().is_patched_at(index) => of_k8up(object),
             ("volsync.backube", "ReplicationSource") => of_volsync(&read, object),
             ("postgresql.cnpg.io", "ScheduledBackup") => of_cnpg(&read, object),
             _ => None,
         };
-        out.extend(found.map(|(case, mark, message)| Violation {
-            confidence: Confidence::Likely,
-            ..of_case(case, violation_in(set, index, mark, message))
-        }));
+        if let Some((case, mark, message)) = found {
+            context.report((index, mark), message).case(case).likely();
+        }
     }
-    of_jobs(set, out);
+    of_jobs(context);
 }
 
 /// Case, place and words.
@@ -34,10 +32,7 @@ type Found<'t> = (&'static str, Anchor<'static, 't>, String);
 fn of_k8up<'t>(object: &Object<'t>) -> Option<Found<'t>> {
     let spec = object.root.get("spec")?;
     spec.get("backup")?;
-    let mark = Anchor::Missing {
-        parent: spec,
-        field: "check",
-    };
+    let mark = Anchor::missing(spec, "check");
     let message = format!("nothing checks the backups of Schedule `{}`", object.name);
     spec.get("check")
         .is_none()
@@ -94,8 +89,8 @@ const CHECKING: &[&str] = &["restic", "borg", "kopia"];
 const CHECKS: &[&str] = &["check", "verify", "restore", "extract"];
 
 /// Jobs that write to a repository, where no job of the set checks one.
-fn of_jobs(set: &ObjectSet<'_>, out: &mut Vec<Violation>) {
-    let jobs = set
+fn of_jobs(context: &SetContext) {
+    let jobs = context
         .workloads()
         .filter(|workload| workload.object.kind == "CronJob" && uses(*workload, CHECKING));
     let jobs: Vec<_> = jobs.collect();
@@ -103,15 +98,12 @@ fn of_jobs(set: &ObjectSet<'_>, out: &mut Vec<Violation>) {
         return;
     }
     for job in jobs.into_iter().filter(|job| makes_backups(*job).is_some()) {
-        let name = set.graph().name_of(job.index).node;
+        let name = context.name_of(job.index).node;
         let message = format!("no job checks what CronJob `{}` writes", job.object.name);
-        out.push(Violation {
-            confidence: Confidence::Likely,
-            ..of_case(
-                "job",
-                violation_in(set, job.index, Anchor::Value(name), message),
-            )
-        });
+        context
+            .report((job.index, name), message)
+            .case("job")
+            .likely();
     }
 }
 

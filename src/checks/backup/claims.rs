@@ -4,7 +4,6 @@ use std::borrow::Cow;
 
 use rustc_hash::FxHashMap;
 
-use super::velero::items;
 use crate::manifest::graph::{Graph, shares};
 use crate::manifest::{ObjectSet, VolumeTrait, WorkloadRole, source_of};
 use crate::yaml::Node;
@@ -81,7 +80,7 @@ pub(super) fn claims<'t>(graph: Graph<'_, 't>) -> Vec<Claim<'t>> {
             }));
         } else if object.is("apps", "StatefulSet") {
             let spec = object.root.get("spec").into_iter();
-            let templates = spec.flat_map(|spec| items(spec, "volumeClaimTemplates"));
+            let templates = spec.flat_map(|spec| spec.items_at("volumeClaimTemplates"));
             let named =
                 templates.filter_map(|template| Some((template, template.at("/metadata/name")?)));
             found.extend(named.map(|(root, node)| Claim {
@@ -138,7 +137,7 @@ fn is_declared(set: &ObjectSet<'_>, claim: &Claim<'_>) -> bool {
 
 /// Whether it is bound to a share of a file server, which stands outside and has backups of its own or none.
 fn is_share(graph: Graph<'_, '_>, claim: &Claim<'_>) -> bool {
-    let name = claim.root.at("/spec/volumeName").map(Node::text);
+    let name = claim.root.text_at("/spec/volumeName");
     let volume = name.and_then(|name| graph.cluster_wide(("", "PersistentVolume"), &name));
     volume.is_some_and(|(_, volume)| source_of(volume, VolumeTrait::NetworkFileSystem).is_some())
 }

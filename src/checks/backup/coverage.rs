@@ -7,7 +7,7 @@ use rustc_hash::FxHashMap;
 use super::claims::Claim;
 use super::jobs::{is_release_with_backups, makes_backups};
 use super::table;
-use super::velero::{self, Schedule, items, texts};
+use super::velero::{self, Schedule, texts};
 use crate::manifest::graph::{Graph, shares};
 use crate::manifest::{Object, Selector, every};
 use crate::yaml::{Kind, Node};
@@ -78,7 +78,7 @@ impl<'s, 't> Coverage<'s, 't> {
                 }
             }
             ("longhorn.io", "RecurringJob") => {
-                let task = object.root.at("/spec/task").map(Node::text);
+                let task = object.root.text_at("/spec/task");
                 if task.is_some_and(|task| task.starts_with("backup")) {
                     self.longhorn = self.longhorn.or(Some(index));
                 }
@@ -137,24 +137,23 @@ impl<'s, 't> Coverage<'s, 't> {
     /// Kasten names namespaces by a label of its own: <https://docs.kasten.io/latest/api/policies.html>.
     fn read_kasten(&mut self, index: usize, object: &'s Object<'t>) {
         let spec = object.root.get("spec").into_iter();
-        let mut actions = spec.flat_map(|spec| items(spec, "actions"));
-        if !actions.any(|action| {
-            action
-                .get("action")
-                .is_some_and(|name| name.text() == "backup")
-        }) {
+        let mut actions = spec.flat_map(|spec| spec.items_at("actions"));
+        if !actions.any(|action| action.has_text("action", "backup")) {
             return;
         }
-        let expressions = object.root.at("/spec/selector/matchExpressions");
-        let names: Vec<_> = expressions
-            .into_iter()
-            .flat_map(Node::items)
+        let names: Vec<_> = object
+            .root
+            .items_at("/spec/selector/matchExpressions")
             .flat_map(|expression| texts(expression, "values"))
             .collect();
-        let label = object
-            .root
-            .at("/spec/selector/matchLabels/k10.kasten.io~1appNamespace");
-        let names: Vec<_> = names.into_iter().chain(label.map(Node::text)).collect();
+        let names: Vec<_> = names
+            .into_iter()
+            .chain(
+                object
+                    .root
+                    .text_at("/spec/selector/matchLabels/k10.kasten.io~1appNamespace"),
+            )
+            .collect();
         if names.is_empty() {
             self.namespaces.entry(None).or_insert(index);
         }
@@ -337,7 +336,7 @@ fn names_claim(key: &str) -> bool {
 
 /// Whether Longhorn may keep it: its class says so, or says nothing.
 fn may_be_longhorn(graph: Graph<'_, '_>, claim: &Claim<'_>) -> bool {
-    let Some(class) = claim.root.at("/spec/storageClassName").map(Node::text) else {
+    let Some(class) = claim.root.text_at("/spec/storageClassName") else {
         return true;
     };
     let found = graph.cluster_wide(("storage.k8s.io", "StorageClass"), &class);

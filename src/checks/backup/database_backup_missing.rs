@@ -4,26 +4,26 @@ use rustc_hash::FxHashMap;
 
 use super::coverage::Coverage;
 use super::table::{self, Database};
-use crate::finding::{Confidence, Severity, Violation};
+use crate::finding::{Confidence, Severity};
 use crate::manifest::graph::shares;
 use crate::manifest::{Object, ObjectSet, every};
-use crate::rule::{Anchor, Params, label_at_name, violation_in};
+use crate::rule::{Anchor, Diagnostic, SetContext, label_at_name};
 use crate::yaml::Node;
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
-    let objects = set.objects.iter().enumerate();
+pub(crate) fn check(context: &SetContext) {
+    let objects = context.objects.iter().enumerate();
     let databases: Vec<_> = objects
         .filter_map(|(index, object)| Some((index, object, table::database(object)?)))
         .filter(|(_, object, database)| !is_excused(object, database))
-        .filter(|(index, ..)| !set.graph().is_patched_at(*index))
+        .filter(|(index, ..)| !context.graph().is_patched_at(*index))
         .collect();
     if databases.is_empty() {
         return;
     }
-    let makers = Makers::of(set);
-    let coverage = Coverage::of(set.graph());
+    let makers = Makers::of(context);
+    let coverage = Coverage::of(context.graph());
     for (index, object, database) in databases {
-        let Some(violation) = judge(set, index, database, &makers) else {
+        let Some(violation) = judge(context, index, database, &makers) else {
             continue;
         };
         let namespace = object.namespace.as_deref();
@@ -31,17 +31,18 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
             .of_names(std::iter::once(&*object.name), namespace)
             .or_else(|| coverage.of_namespace(namespace));
         match other {
-            None => out.push(violation),
+            None => {}
             // Files of a running database: better than nothing.
-            Some(other) if set.objects[other].group() == "k8up.io" => {
-                let label = label_at_name(set, other, "this copies its files while it runs");
-                out.push(Violation {
-                    severity: Some(Severity::Info),
-                    labels: vec![label],
-                    ..violation
-                });
+            Some(other) if context.objects[other].group() == "k8up.io" => {
+                violation
+                    .edit(|it| it.labels.clear())
+                    .severity(Severity::Info)
+                    .label(
+                        context.name_of(other),
+                        "this copies its files while it runs",
+                    );
             }
-            Some(_) => {}
+            Some(_) => violation.cancel(),
         }
     }
 }
@@ -75,7 +76,7 @@ impl<'s, 't> Makers<'s, 't> {
                 let is_recurring =
                     *group != "k8s.mariadb.com" || object.root.at("/spec/schedule").is_some();
                 if object.is(group, kind) && is_recurring {
-                    let name = object.root.at(field).map(Node::text).unwrap_or_default();
+                    let name = object.root.text_at(field).unwrap_or_default();
                     found
                         .entry((*kind, name.into_owned()))
                         .or_default()
@@ -109,13 +110,13 @@ impl<'s, 't> Makers<'s, 't> {
     }
 }
 
-fn judge(
-    set: &ObjectSet<'_>,
+fn judge<'c>(
+    context: &'c SetContext,
     index: usize,
     database: &Database,
     makers: &Makers<'_, '_>,
-) -> Option<Violation> {
-    let object = &set.objects[index];
+) -> Option<Diagnostic<'c>> {
+    let object = &context.objects[index];
     let name = &object.name;
     let spec = object.root.get("spec")?;
     let is_there = |pointers: &[&str]| {
@@ -128,66 +129,60 @@ fn judge(
     let switch = switch.and_then(|pointer| object.root.at(pointer));
     if let Some(node) = switch.filter(|node| node.as_bool() == Some(false)) {
         let message = format!("the backups of database `{name}` are switched off");
-        return Some(Violation {
-            case: Some("disabled".into()),
-            ..violation_in(set, index, Anchor::Value(node), message)
-        });
+        return Some(context.report((index, node), message).case("disabled"));
     }
     let section = is_there(database.section);
     if section.is_none() && !database.section.is_empty() {
         let field = database.section[0].split('/').nth(2).unwrap_or("backup");
-        let mark = Anchor::Missing {
-            parent: spec,
-            field,
-        };
+        let mark = Anchor::missing(spec, field);
         // The Zalando operator may be told for all its databases where write-ahead logs go.
-        let is_global = object.group() == "acid.zalan.do" && !set.cluster.complete;
-        return Some(Violation {
-            case: Some("section".into()),
-            confidence: if is_global {
-                Confidence::Possible
-            } else {
-                Confidence::Certain
-            },
-            severity: is_global.then_some(Severity::Info),
-            ..violation_in(set, index, mark, format!("database `{name}` has no backup"))
-        });
+        let is_global = object.group() == "acid.zalan.do" && !context.cluster.complete;
+        return Some(
+            context
+                .report((index, mark), format!("database `{name}` has no backup"))
+                .case("section")
+                .confidence(if is_global {
+                    Confidence::Possible
+                } else {
+                    Confidence::Certain
+                })
+                .info_if(is_global),
+        );
     }
-    let place = section.map_or(Anchor::Value(set.graph().name_of(index).node), Anchor::Key);
+    let place = section.map_or(Anchor::Value(context.name_of(index).node), Anchor::Key);
     if !database.schedules.is_empty() && is_there(database.schedules).is_none() {
         let message = format!("database `{name}` can be backed up, and no schedule does it");
-        return Some(Violation {
-            case: Some("schedule".into()),
-            confidence: Confidence::Likely,
-            ..violation_in(set, index, place, message)
-        });
+        return Some(
+            context
+                .report((index, place), message)
+                .case("schedule")
+                .likely(),
+        );
     }
     if database.made_by.is_empty() || makers.has(object, database) {
         return None;
     }
     let witness = makers.witness(database);
-    let is_known = witness.is_some() || set.cluster.complete;
-    let label = witness.map(|other| label_at_name(set, other, "this backs up another database"));
+    let is_known = witness.is_some() || context.cluster.complete;
+    let label =
+        witness.map(|other| label_at_name(context, other, "this backs up another database"));
     let kind = database.made_by[0].0.1;
-    Some(Violation {
-        case: Some("schedule".into()),
-        confidence: if is_known {
-            Confidence::Likely
-        } else {
-            Confidence::Possible
-        },
-        severity: (!is_known).then_some(Severity::Info),
-        labels: label.into_iter().collect(),
-        ..violation_in(
-            set,
-            index,
-            place,
-            format!("no {kind} makes backups of database `{name}`"),
-        )
-    })
+    let message = format!("no {kind} makes backups of database `{name}`");
+    Some(
+        context
+            .report((index, place), message)
+            .case("schedule")
+            .confidence(if is_known {
+                Confidence::Likely
+            } else {
+                Confidence::Possible
+            })
+            .info_if(!is_known)
+            .labels(label),
+    )
 }
 
 /// Whether an entry of a list of schedules is switched off.
 fn is_off(node: Node<'_>) -> bool {
-    node.get("enabled").and_then(Node::as_bool) == Some(false)
+    node.is_false("enabled")
 }

@@ -61,8 +61,7 @@ pub(crate) fn endpoints<'t>(set: &ObjectSet<'t>) -> Vec<Endpoint<'t>> {
             continue;
         }
         for node in variables(workload) {
-            let text = node.text();
-            found.extend(host(&text).map(|host| Endpoint {
+            found.extend(host(&node.text()).map(|host| Endpoint {
                 object: workload.index,
                 node,
                 host,
@@ -87,10 +86,9 @@ fn in_secret<'t>(secret: &Object<'t>, add: &mut dyn FnMut(Node<'t>, &str)) {
 
 fn variables<'t>(workload: Workload<'_, 't>) -> Vec<Node<'t>> {
     let containers = workload.pod.containers();
-    let all = containers
-        .flat_map(|container| container.node.get("env").into_iter().flat_map(Node::items));
+    let all = containers.flat_map(|container| container.node.items_at("env"));
     let named = all.filter(|variable| {
-        let name = variable.get("name").map(Node::text).unwrap_or_default();
+        let name = variable.text_at("name").unwrap_or_default();
         VARIABLES.iter().any(|part| name.contains(part)) && !name.starts_with(SOURCES)
     });
     named.filter_map(|variable| variable.get("value")).collect()
@@ -169,8 +167,7 @@ impl<'s, 't> Inside<'s, 't> {
             (Some(of), Some("svc"), None) => (Some(of), true),
             _ => return None,
         };
-        let found = self.graph.named(("", "Service"), of, name).next();
-        match found {
+        match self.graph.named(("", "Service"), of, name).next() {
             Some((index, service)) => self.service(index, service),
             None => is_named.then_some(Reached::Name),
         }
@@ -178,7 +175,7 @@ impl<'s, 't> Inside<'s, 't> {
 
     /// A Service without a selector, or another name, may lead anywhere.
     fn service(&self, index: usize, service: &Object<'t>) -> Option<Reached<'t>> {
-        let kind = service.root.at("/spec/type").map(Node::text);
+        let kind = service.root.text_at("/spec/type");
         if kind.as_deref() == Some("ExternalName") {
             return None;
         }
@@ -186,8 +183,7 @@ impl<'s, 't> Inside<'s, 't> {
             .root
             .at("/spec/selector")
             .filter(|selector| !selector.is_empty())?;
-        let workload = self.graph.workloads_of(index).next();
-        Some(match workload {
+        Some(match self.graph.workloads_of(index).next() {
             Some(edge) => self.store(edge.to.object),
             None => Reached::Service(index),
         })
@@ -203,13 +199,10 @@ impl<'s, 't> Inside<'s, 't> {
 
     /// Where a workload says that its data are not on the cluster's own nodes.
     fn outside(&self, workload: Workload<'s, 't>) -> Option<Node<'t>> {
-        let mounts = workload.pod.containers().flat_map(|container| {
-            container
-                .node
-                .get("volumeMounts")
-                .into_iter()
-                .flat_map(Node::items)
-        });
+        let mounts = workload
+            .pod
+            .containers()
+            .flat_map(|container| container.node.items_at("volumeMounts"));
         let names = mounts.filter_map(|mount| Some(mount.get("name")?.text()));
         let mut nfs = workload
             .pod

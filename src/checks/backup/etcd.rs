@@ -1,8 +1,7 @@
 //! What clusters say of the backups of etcd: files of k3s and RKE2, Rancher, RKE, kops.
 
-use crate::finding::Violation;
 use crate::manifest::{Object, ObjectSet, Workload};
-use crate::rule::{Anchor, ViolationSite};
+use crate::rule::{Anchor, Diagnostic, SetContext, Site};
 use crate::span::SourceId;
 use crate::yaml::Node;
 
@@ -137,25 +136,23 @@ fn form_of(object: &Object<'_>) -> Option<Form> {
 
 impl<'t> Definition<'t> {
     /// A violation at a place of it.
-    pub(super) fn violation(
+    pub(super) fn violation<'c>(
         &self,
-        set: &ObjectSet<'t>,
+        context: &'c SetContext<'_, 't>,
         mark: Anchor<'static, 't>,
         message: impl Into<String>,
-    ) -> Violation {
-        let spot = ViolationSite {
+    ) -> Diagnostic<'c> {
+        let spot = Site {
             source: self.source,
             object: self.object,
             mark,
         };
-        spot.violation(set, message)
+        context.report(spot, message)
     }
 
     /// A switch that is on.
     pub(super) fn is_on(&self, pointer: &str) -> Option<Node<'t>> {
-        self.root
-            .at(pointer)
-            .filter(|node| node.as_bool() == Some(true))
+        self.root.flag_at(pointer, true)
     }
 
     /// The first of these fields that is there.
@@ -196,11 +193,7 @@ const PROGRAMS: &[&str] = &[
 pub(crate) fn saves_etcd(workload: Workload<'_, '_>) -> bool {
     workload.pod.containers().any(|container| {
         let program = super::table::dump_program(container.node);
-        let image = container
-            .node
-            .get("image")
-            .map(Node::text)
-            .unwrap_or_default();
+        let image = container.node.text_at("image").unwrap_or_default();
         let is_named = ["talos-backup", "etcd-backup", "etcd-snapshot"]
             .iter()
             .any(|name| image.contains(name));

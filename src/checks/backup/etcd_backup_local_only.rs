@@ -1,24 +1,25 @@
 //! Snapshots of etcd that stay on the machines that they are of.
 
 use super::etcd::{Definition, Form, definitions, saves_etcd};
-use crate::finding::{Confidence, Violation};
-use crate::manifest::{ObjectSet, Workload};
-use crate::rule::{Anchor, Params, violation_in};
+use crate::manifest::Workload;
+use crate::rule::{Anchor, SetContext};
 use crate::yaml::Node;
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
-    for one in &definitions(set) {
+pub(crate) fn check(context: &SetContext) {
+    for one in &definitions(context) {
         if one.switched_off().is_none() {
-            out.extend(of_definition(set, one));
+            of_definition(context, one);
         }
     }
-    let jobs = set.workloads().filter(|workload| saves_etcd(*workload));
-    out.extend(jobs.filter_map(|job| of_job(set, job)));
+    let jobs = context.workloads().filter(|workload| saves_etcd(*workload));
+    for job in jobs {
+        of_job(context, job);
+    }
 }
 
 const MESSAGE: &str = "snapshots of etcd stay on the machines that they are of";
 
-fn of_definition<'t>(set: &ObjectSet<'t>, one: &Definition<'t>) -> Option<Violation> {
+fn of_definition<'t>(context: &SetContext<'_, 't>, one: &Definition<'t>) -> Option<()> {
     let (case, mark) = match one.form {
         Form::Server if !is_server_sent(one) => ("server", Anchor::Key(one.first(&SERVER_PLACES)?)),
         Form::Rancher
@@ -30,20 +31,12 @@ fn of_definition<'t>(set: &ObjectSet<'t>, one: &Definition<'t>) -> Option<Violat
                 .is_none() =>
         {
             let parent = one.first(&["/spec/rkeConfig/etcd", "/spec/rkeConfig"])?;
-            (
-                "rancher",
-                Anchor::Missing {
-                    parent,
-                    field: "s3",
-                },
-            )
+            ("rancher", Anchor::missing(parent, "s3"))
         }
         _ => return None,
     };
-    Some(Violation {
-        case: Some(case.into()),
-        ..one.violation(set, mark, MESSAGE)
-    })
+    one.violation(context, mark, MESSAGE).case(case);
+    Some(())
 }
 
 /// Where a server's file speaks of snapshots, or of etcd.
@@ -61,11 +54,7 @@ fn is_server_sent(one: &Definition<'_>) -> bool {
         .root
         .get("etcd-s3")
         .or_else(|| one.root.get("etcd-s3-config-secret"));
-    let directory = one
-        .root
-        .get("etcd-snapshot-dir")
-        .map(Node::text)
-        .unwrap_or_default();
+    let directory = one.root.text_at("etcd-snapshot-dir").unwrap_or_default();
     let is_elsewhere = ["nfs", "backup", "mnt", "nas", "$"]
         .iter()
         .any(|part| directory.contains(part));
@@ -79,22 +68,15 @@ const SENDERS: &[&str] = &[
 ];
 
 /// A job that writes to the machine it runs on, and runs nothing that could send it elsewhere.
-fn of_job<'t>(set: &ObjectSet<'t>, job: Workload<'_, 't>) -> Option<Violation> {
+fn of_job<'t>(context: &SetContext<'_, 't>, job: Workload<'_, 't>) -> Option<()> {
     let mut words = Vec::new();
     for container in job.pod.containers() {
         for list in ["command", "args"] {
-            let items = container.node.get(list).into_iter().flat_map(Node::items);
-            words.extend(items.map(Node::text));
+            words.extend(container.node.items_at(list).map(Node::text));
         }
         // An image with a name of its own may do anything.
-        words.push(
-            container
-                .node
-                .get("image")
-                .map(Node::text)
-                .unwrap_or_default(),
-        );
-        let variables = container.node.get("env").into_iter().flat_map(Node::items);
+        words.push(container.node.text_at("image").unwrap_or_default());
+        let variables = container.node.items_at("env");
         words.extend(
             variables
                 .filter_map(|variable| variable.get("name"))
@@ -125,13 +107,13 @@ fn of_job<'t>(set: &ObjectSet<'t>, job: Workload<'_, 't>) -> Option<Violation> {
         "/etc/localtime",
     ];
     let target = directories.find(|directory| {
-        let path = directory.get("path").map(Node::text).unwrap_or_default();
+        let path = directory.text_at("path").unwrap_or_default();
         !certificates.iter().any(|prefix| path.starts_with(prefix))
     });
     let node = target.filter(|_| !is_sent && !is_kept)?;
-    Some(Violation {
-        case: Some("job".into()),
-        confidence: Confidence::Likely,
-        ..violation_in(set, job.index, Anchor::Key(node), MESSAGE)
-    })
+    context
+        .report((job.index, Anchor::Key(node)), MESSAGE)
+        .case("job")
+        .likely();
+    Some(())
 }

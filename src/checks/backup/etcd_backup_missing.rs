@@ -2,27 +2,29 @@
 
 use super::coverage::Coverage;
 use super::etcd::{Definition, Form, definitions, saves_etcd};
-use crate::finding::{Confidence, Severity, Violation};
-use crate::manifest::{ObjectSet, chart_name, every};
-use crate::rule::{Anchor, Params, label_at_name};
+use crate::finding::Severity;
+use crate::manifest::{chart_name, every};
+use crate::rule::{Anchor, SetContext, label_at_name};
 use crate::value::duration;
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
-    let definitions = definitions(set);
+pub(crate) fn check(context: &SetContext) {
+    let definitions = definitions(context);
     for one in &definitions {
-        out.extend(explicit(set, one));
+        explicit(context, one);
         if one.form == Form::Kops {
-            of_kops(set, one, out);
+            of_kops(context, one);
         }
     }
     let without = definitions
         .iter()
         .find(|one| matches!(one.form, Form::Kubeadm | Form::Talos | Form::ClusterApi));
-    out.extend(without.and_then(|one| absent(set, one)));
+    if let Some(one) = without {
+        absent(context, one);
+    }
 }
 
 /// What is switched off, or kept for no time.
-fn explicit<'t>(set: &ObjectSet<'t>, one: &Definition<'t>) -> Option<Violation> {
+fn explicit<'t>(context: &SetContext<'_, 't>, one: &Definition<'t>) {
     let off = one.switched_off();
     let retention = [
         "/etcd-snapshot-retention",
@@ -40,88 +42,84 @@ fn explicit<'t>(set: &ObjectSet<'t>, one: &Definition<'t>) -> Option<Violation> 
             node,
             "no snapshot of etcd is kept: a lost quorum is a lost cluster",
         ),
-        _ => return None,
+        _ => return,
     };
-    Some(Violation {
-        case: Some("disabled".into()),
-        ..one.violation(set, Anchor::Value(node), message)
-    })
+    one.violation(context, Anchor::Value(node), message)
+        .case("disabled");
 }
 
 /// kops saves to its state store unless it is told otherwise: <https://kops.sigs.k8s.io/operations/etcd_backup_restore_encryption/>.
-fn of_kops<'t>(set: &ObjectSet<'t>, one: &Definition<'t>, out: &mut Vec<Violation>) {
+fn of_kops<'t>(context: &SetContext<'_, 't>, one: &Definition<'t>) {
     for cluster in every(one.root, "/spec/etcdClusters/*") {
         let legacy = cluster
             .get("provider")
             .filter(|node| node.text() == "Legacy");
-        out.extend(legacy.map(|node| Violation {
-            case: Some("disabled".into()),
-            ..one.violation(
-                set,
+        if let Some(node) = legacy {
+            one.violation(
+                context,
                 Anchor::Value(node),
                 "this etcd is not managed, and nobody saves it",
             )
-        }));
+            .case("disabled");
+        }
         let store = cluster.at("/backups/backupStore").filter(|node| {
             let text = node.text();
             text.starts_with("file://") || text.starts_with("memfs://")
         });
-        out.extend(store.map(|node| Violation {
-            case: Some("disabled".into()),
-            ..one.violation(
-                set,
+        if let Some(node) = store {
+            one.violation(
+                context,
                 Anchor::Value(node),
                 "backups of etcd stay on the machine that they are of",
             )
-        }));
+            .case("disabled");
+        }
         let rare = cluster.at("/manager/backupInterval").filter(|node| {
             duration::seconds(&node.text()).is_some_and(|seconds| seconds > 24.0 * 3600.0)
         });
-        out.extend(rare.map(|node| Violation {
-            case: Some("rare".into()),
-            severity: Some(Severity::Warning),
-            ..one.violation(
-                set,
+        if let Some(node) = rare {
+            one.violation(
+                context,
                 Anchor::Value(node),
                 format!("etcd is saved every `{}` only", node.text()),
             )
-        }));
+            .case("rare")
+            .severity(Severity::Warning);
+        }
     }
 }
 
 /// Installers that save nothing by themselves, in a set that saves other things.
-fn absent<'t>(set: &ObjectSet<'t>, one: &Definition<'t>) -> Option<Violation> {
-    let is_saved = set.workloads().any(saves_etcd)
-        || set.objects.iter().any(|object| {
+fn absent<'t>(context: &SetContext<'_, 't>, one: &Definition<'t>) {
+    let is_saved = context.workloads().any(saves_etcd)
+        || context.objects.iter().any(|object| {
             let chart = chart_name(object).unwrap_or_default();
             chart.contains("etcd-backup") || chart.contains("talos-backup")
         });
     let is_patched = one
         .object
-        .is_some_and(|index| set.graph().is_patched_at(index));
-    if is_saved || set.cluster.managed.is_some() || is_patched {
-        return None;
+        .is_some_and(|index| context.graph().is_patched_at(index));
+    if is_saved || context.cluster.managed.is_some() || is_patched {
+        return;
     }
     // A management cluster describes others, whose backups are with them.
-    let witness = Coverage::of(set.graph())
+    let witness = Coverage::of(context.graph())
         .witness()
         .filter(|_| one.form != Form::ClusterApi);
-    if witness.is_none() && !set.cluster.complete {
-        return None;
+    if witness.is_none() && !context.cluster.complete {
+        return;
     }
-    let label = witness.map(|witness| label_at_name(set, witness, "this backs up other data"));
+    let label = witness.map(|witness| label_at_name(context, witness, "this backs up other data"));
     let place = one
         .first(&["/machine/type", "/kind"])
         .map_or(Anchor::Key(one.root), Anchor::Value);
-    Some(Violation {
-        case: Some("absent".into()),
-        severity: Some(Severity::Warning),
-        confidence: Confidence::Likely,
-        labels: label.into_iter().collect(),
-        ..one.violation(
-            set,
-            place,
-            "nothing saves the etcd of this cluster: its installer does not, and no job does",
-        )
-    })
+    one.violation(
+        context,
+        place,
+        "nothing saves the etcd of this cluster: its installer does not, and no job does",
+    )
+    .case("absent")
+    .severity(Severity::Warning)
+    .likely()
+    .labels(label);
 }

@@ -18,7 +18,7 @@ pub(crate) fn makes_backups(workload: Workload<'_, '_>) -> Option<String> {
         if let Some(program) = program {
             return Some(format!("it runs `{program}`"));
         }
-        let image = container.node.get("image").map(Node::text)?;
+        let image = container.node.text_at("image")?;
         (is_job && table::is_backup_image(&image)).then(|| format!("it runs the image `{image}`"))
     })
 }
@@ -36,7 +36,7 @@ pub(super) fn is_release_with_backups(object: &Object<'_>) -> bool {
     };
     let controllers = release.value("/controllers").into_iter();
     let mut scheduled = controllers.flat_map(Node::entries).filter(|controller| {
-        let kind = controller.get("type").map(Node::text);
+        let kind = controller.text_at("type");
         kind.is_some_and(|kind| kind == "cronjob")
     });
     scheduled.any(|controller| {

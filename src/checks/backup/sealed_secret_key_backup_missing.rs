@@ -1,9 +1,8 @@
 //! Sealed Secrets that nobody can open once the cluster is gone.
 
 use super::velero::{Schedule, schedules, texts};
-use crate::finding::{Confidence, Severity, Violation};
 use crate::manifest::{Object, ObjectSet};
-use crate::rule::{Anchor, Params, violation_in};
+use crate::rule::SetContext;
 use crate::yaml::Node;
 
 /// The label of the Secrets that hold keys: <https://github.com/bitnami-labs/sealed-secrets#how-can-i-do-a-backup-of-my-sealedsecrets>.
@@ -12,22 +11,20 @@ const KEY_LABEL: &str = "sealedsecrets.bitnami.com/sealed-secrets-key";
 /// Where the controller keeps them.
 const NAMESPACES: &[&str] = &["kube-system", "sealed-secrets"];
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
+pub(crate) fn check(context: &SetContext) -> Option<()> {
     let sealed = |object: &Object<'_>| object.is("bitnami.com", "SealedSecret");
-    let Some(first) = set.objects.iter().position(sealed) else {
-        return;
-    };
-    if is_kept(set) {
-        return;
+    let first = context.objects.iter().position(sealed)?;
+    if is_kept(context) {
+        return None;
     }
-    let name = set.graph().name_of(first);
+    let name = context.name_of(first);
     let message = "nothing of the set keeps the key that opens sealed Secrets: without the cluster nobody reads them";
-    let is_whole = set.cluster.complete;
-    out.push(Violation {
-        confidence: Confidence::Likely,
-        severity: (!is_whole).then_some(Severity::Info),
-        ..violation_in(set, first, Anchor::Value(name.node), message)
-    });
+    let is_whole = context.cluster.complete;
+    context
+        .report((first, name.node), message)
+        .likely()
+        .info_if(!is_whole);
+    Some(())
 }
 
 fn is_kept(set: &ObjectSet<'_>) -> bool {

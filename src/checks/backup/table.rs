@@ -92,7 +92,7 @@ pub(super) fn database(object: &Object<'_>) -> Option<&'static Database> {
 /// The program of `tables/backups.yaml` that a container runs to copy data elsewhere.
 pub(super) fn dump_program(container: Node<'_>) -> Option<&'static str> {
     let lists = ["command", "args"].into_iter();
-    let words = lists.flat_map(|list| container.get(list).into_iter().flat_map(Node::items));
+    let words = lists.flat_map(|list| container.items_at(list));
     let line: Vec<_> = words.map(Node::text).collect();
     let line = line.join(" ");
     let begins = |word: &&str| {

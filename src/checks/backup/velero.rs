@@ -25,10 +25,8 @@ pub(super) struct Schedule<'t> {
 /// The schedules of a set: resources, and those in the values of Velero's chart
 /// (<https://github.com/vmware-tanzu/helm-charts/tree/main/charts/velero>).
 pub(super) fn schedules<'t>(set: &ObjectSet<'t>) -> Vec<Schedule<'t>> {
-    let is_set = |node: Node<'_>, switch: &str| {
-        let switch = node.get(switch);
-        switch.and_then(Node::as_bool) == Some(true)
-    };
+    let is_set =
+        |node: Node<'_>, switch: &str| node.get(switch).and_then(Node::as_bool) == Some(true);
     let objects = set.objects.iter().enumerate();
     let all = objects.flat_map(|(index, object)| {
         if object.is("velero.io", "Schedule") {
@@ -57,7 +55,7 @@ pub(super) fn schedules<'t>(set: &ObjectSet<'t>) -> Vec<Schedule<'t>> {
 impl<'t> Schedule<'t> {
     fn new(object: usize, template: Node<'t>) -> Self {
         let selectors = template.get("labelSelector").into_iter();
-        let more = items(template, "orLabelSelectors");
+        let more = template.items_at("orLabelSelectors");
         Self {
             object,
             template,
@@ -124,11 +122,7 @@ impl Servers {
             .filter(|workload| workload.object.kind == "Deployment")
         {
             for container in workload.pod.containers() {
-                let image = container
-                    .node
-                    .get("image")
-                    .map(Node::text)
-                    .unwrap_or_default();
+                let image = container.node.text_at("image").unwrap_or_default();
                 if !image.split(['@', ':']).any(|part| part.ends_with(IMAGE)) {
                     continue;
                 }
@@ -155,10 +149,6 @@ impl Servers {
     }
 }
 
-pub(super) fn items<'t>(node: Node<'t>, list: &str) -> impl Iterator<Item = Node<'t>> + use<'t> {
-    node.get(list).into_iter().flat_map(Node::items)
-}
-
 pub(super) fn texts<'t>(node: Node<'t>, list: &str) -> Vec<Cow<'t, str>> {
-    items(node, list).map(Node::text).collect()
+    node.items_at(list).map(Node::text).collect()
 }

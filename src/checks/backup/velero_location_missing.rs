@@ -2,22 +2,22 @@
 
 use super::velero::{self, Servers};
 use crate::checks::references::missing::missing;
-use crate::finding::{Confidence, Severity, Violation};
+use crate::finding::{Confidence, Severity};
 use crate::manifest::ObjectSet;
 use crate::manifest::graph::{Wanted, shares};
-use crate::rule::{Anchor, Params, label_at_name, violation_in};
+use crate::rule::{Anchor, SetContext};
 
 /// The kind that says where backups go.
 const LOCATION: (&str, &str) = ("velero.io", "BackupStorageLocation");
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
-    let schedules = velero::schedules(set);
+pub(crate) fn check(context: &SetContext) {
+    let schedules = velero::schedules(context);
     if schedules.is_empty() {
         return;
     }
-    let default = Default::of(set);
+    let default = Default::of(context);
     for schedule in schedules {
-        let object = &set.objects[schedule.object];
+        let object = &context.objects[schedule.object];
         let namespace = object.namespace.as_deref();
         match schedule.template.get("storageLocation") {
             Some(node) => {
@@ -28,9 +28,11 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
                     namespace,
                     name: &name,
                 };
-                out.extend(missing(set, schedule.object, node, wanted));
+                missing(context, schedule.object, node, wanted);
             }
-            None => out.extend(default.missing(set, &schedule, namespace)),
+            None => {
+                default.missing(context, &schedule, namespace);
+            }
         }
     }
 }
@@ -67,42 +69,35 @@ impl Default {
 
     fn missing(
         &self,
-        set: &ObjectSet<'_>,
+        context: &SetContext,
         schedule: &velero::Schedule<'_>,
         namespace: Option<&str>,
-    ) -> Option<Violation> {
+    ) -> Option<()> {
         let mut locations = self.locations.iter().copied();
         let &location = locations
-            .find(|&location| shares(set.objects[location].namespace.as_deref(), namespace))
+            .find(|&location| shares(context.objects[location].namespace.as_deref(), namespace))
             .as_ref()
-            .filter(|&&location| !self.exists && !set.graph().is_patched_at(location))?;
-        let mark = match set.objects[schedule.object].root.at("/spec/template") {
-            Some(parent) => Anchor::Missing {
-                parent,
-                field: "storageLocation",
-            },
-            None => Anchor::Value(set.graph().name_of(schedule.object).node),
+            .filter(|&&location| !self.exists && !context.graph().is_patched_at(location))?;
+        let mark = match context.objects[schedule.object].root.at("/spec/template") {
+            Some(parent) => Anchor::missing(parent, "storageLocation"),
+            None => Anchor::Value(context.name_of(schedule.object).node),
         };
-        let is_sure = set.cluster.complete;
-        Some(Violation {
-            case: Some("default".into()),
-            severity: (!is_sure).then_some(Severity::Warning),
-            confidence: if is_sure {
+        let is_sure = context.cluster.complete;
+        let message =
+            "no location is named, and none is the default: every backup ends `FailedValidation`";
+        context
+            .report((schedule.object, mark), message)
+            .case("default")
+            .severity((!is_sure).then_some(Severity::Warning))
+            .confidence(if is_sure {
                 Confidence::Certain
             } else {
                 Confidence::Likely
-            },
-            labels: vec![label_at_name(
-                set,
-                location,
+            })
+            .label(
+                context.name_of(location),
                 "this location is not the default",
-            )],
-            ..violation_in(
-                set,
-                schedule.object,
-                mark,
-                "no location is named, and none is the default: every backup ends `FailedValidation`",
-            )
-        })
+            );
+        Some(())
     }
 }

@@ -1,44 +1,37 @@
 //! Schedules of Velero that save manifests and leave the data behind.
 
 use super::coverage::Coverage;
-use super::velero::{Schedule, Servers, items, texts};
-use crate::finding::Violation;
+use super::velero::{Schedule, Servers, texts};
 use crate::manifest::graph::shares;
 use crate::manifest::{Object, ObjectSet, Workload};
-use crate::rule::{Anchor, Params, label_at_name, label_in, violation_in};
+use crate::rule::SetContext;
 use crate::yaml::Node;
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
+pub(crate) fn check(context: &SetContext) {
     let is_schedule = |object: &Object<'_>| object.is("velero.io", "Schedule");
-    if !set.objects.iter().any(is_schedule) {
+    if !context.objects.iter().any(is_schedule) {
         return;
     }
-    let coverage = Coverage::of(set.graph());
-    let servers = Servers::of(set);
-    let volumes = volumes(set);
+    let coverage = Coverage::of(context.graph());
+    let servers = Servers::of(context);
+    let volumes = volumes(context);
     for schedule in &coverage.velero {
         let lost = || {
             volumes
                 .iter()
-                .find(|volume| is_lost(set, &coverage, schedule, volume))
+                .find(|volume| is_lost(context, &coverage, schedule, volume))
         };
         if let Some((case, node, why)) = left_out(schedule, &servers)
             && let Some(volume) = lost()
         {
             let workload = volume.workload.object;
             let label = format!("{} `{}` keeps data here", workload.kind, workload.name);
-            out.push(Violation {
-                case: Some(case.into()),
-                labels: vec![label_in(
-                    set,
-                    volume.workload.index,
-                    Anchor::Value(volume.node),
-                    label,
-                )],
-                ..violation_in(set, schedule.object, Anchor::Value(node), why)
-            });
+            context
+                .report((schedule.object, node), why)
+                .case(case)
+                .label((volume.workload.index, volume.node), label);
         }
-        out.extend(without_agent(set, schedule, &servers));
+        without_agent(context, schedule, &servers);
     }
 }
 
@@ -65,7 +58,7 @@ fn volumes<'s, 't>(set: &'s ObjectSet<'t>) -> Vec<Volume<'s, 't>> {
         let spec = workload.object.root.get("spec").filter(|_| is_set);
         let templates = spec
             .into_iter()
-            .flat_map(|spec| items(spec, "volumeClaimTemplates"));
+            .flat_map(|spec| spec.items_at("volumeClaimTemplates"));
         let set_name = &workload.object.name;
         let templates = templates.filter_map(move |template| {
             let node = template.at("/metadata/name")?;
@@ -141,10 +134,7 @@ fn left_out<'t>(
         .switch("defaultVolumesToFsBackup")
         .or_else(|| schedule.template.get("defaultVolumesToRestic")?.as_bool())
         .unwrap_or(servers.flag("default-volumes-to-fs-backup") == Some("true"));
-    let off = schedule
-        .template
-        .get("snapshotVolumes")
-        .filter(|node| node.as_bool() == Some(false));
+    let off = schedule.template.flag_at("snapshotVolumes", false);
     if let Some(node) = off.filter(|_| !by_files) {
         return Some((
             "snapshot-off",
@@ -165,7 +155,10 @@ fn left_out<'t>(
                 | "pv"
         )
     };
-    let excluded = items(schedule.template, "excludedResources").find(is_claim);
+    let excluded = schedule
+        .template
+        .items_at("excludedResources")
+        .find(is_claim);
     if let Some(node) = excluded {
         let message = format!(
             "`{}` are left out, and the data of the volumes with them",
@@ -190,37 +183,33 @@ fn left_out<'t>(
 
 /// A schedule that copies data with the node agent, where nobody runs it beside the server.
 fn without_agent<'t>(
-    set: &ObjectSet<'t>,
+    context: &SetContext<'_, 't>,
     schedule: &Schedule<'t>,
     servers: &Servers,
-) -> Option<Violation> {
+) -> Option<()> {
     let switches = ["snapshotMoveData", "defaultVolumesToFsBackup"];
     let node = switches.iter().find_map(|name| {
         let node = schedule.template.get(name)?;
         (node.as_bool() == Some(true)).then_some(node)
     })?;
     let &server = servers.workloads.first()?;
-    let namespace = set.objects[server].namespace.as_deref();
+    let namespace = context.objects[server].namespace.as_deref();
     let is_agent = |workload: &Workload<'_, '_>| {
         workload.object.kind == "DaemonSet"
             && shares(workload.object.namespace.as_deref(), namespace)
             && workload.pod.containers().any(|container| {
-                let image = container
-                    .node
-                    .get("image")
-                    .map(Node::text)
-                    .unwrap_or_default();
+                let image = container.node.text_at("image").unwrap_or_default();
                 image.contains("velero")
             })
     };
-    if set.workloads().any(|workload| is_agent(&workload)) {
+    if context.workloads().any(|workload| is_agent(&workload)) {
         return None;
     }
     let message = "no node agent is there to copy the data: every backup ends `PartiallyFailed`";
-    Some(Violation {
-        case: Some("node-agent-missing".into()),
-        confidence: crate::finding::Confidence::Likely,
-        labels: vec![label_at_name(set, server, "the server is here")],
-        ..violation_in(set, schedule.object, Anchor::Value(node), message)
-    })
+    context
+        .report((schedule.object, node), message)
+        .case("node-agent-missing")
+        .likely()
+        .label(context.name_of(server), "the server is here");
+    Some(())
 }

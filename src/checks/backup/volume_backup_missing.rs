@@ -2,15 +2,13 @@
 
 use super::claims::claims;
 use super::coverage::Coverage;
-use crate::finding::{Confidence, Violation};
-use crate::manifest::ObjectSet;
-use crate::rule::{Anchor, Params, label_at_name, violation_in};
+use crate::rule::{SetContext, label_at_name};
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
-    let graph = set.graph();
+pub(crate) fn check(context: &SetContext) {
+    let graph = context.graph();
     let coverage = Coverage::of(graph);
     let witness = coverage.witness();
-    if witness.is_none() && !set.cluster.complete {
+    if witness.is_none() && !context.cluster.complete {
         return;
     }
     for claim in claims(graph) {
@@ -18,18 +16,18 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
         if graph.is_patched_at(claim.object) || coverage.of_claim(&claim).is_some() {
             continue;
         }
-        let is_template = set.objects[claim.object].kind == "StatefulSet";
+        let is_template = context.objects[claim.object].kind == "StatefulSet";
         let what = if is_template {
             "the claims of template"
         } else {
             "claim"
         };
         let message = format!("nothing backs up {what} `{}`", claim.node.text());
-        let label = witness.map(|witness| label_at_name(set, witness, "this backs up other data"));
-        out.push(Violation {
-            confidence: Confidence::Likely,
-            labels: label.into_iter().collect(),
-            ..violation_in(set, claim.object, Anchor::Value(claim.node), message)
-        });
+        let label =
+            witness.map(|witness| label_at_name(context, witness, "this backs up other data"));
+        context
+            .report((claim.object, claim.node), message)
+            .likely()
+            .labels(label);
     }
 }

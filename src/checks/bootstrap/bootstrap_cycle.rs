@@ -1,10 +1,10 @@
 //! Parts of a platform of which each waits for the others.
 
 use crate::checks::registry::way;
-use crate::finding::{Confidence, Label, Severity, Violation};
+use crate::finding::{Confidence, Label, Severity};
 use crate::manifest::graph::{Dependency, DependencyCycle, Need, Step, StepKind};
 use crate::manifest::{Object, ObjectSet};
-use crate::rule::{Anchor, Params, label_in, violation_in};
+use crate::rule::{Anchor, SetContext, label_in};
 use crate::value::ImageReference;
 
 /// How many objects of a circle the message names.
@@ -13,10 +13,12 @@ const NAMED: usize = 4;
 /// How many places of it are shown: longer ones stand only in a set that was made to be slow.
 const SHOWN: usize = 256;
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
-    let circles = set.graph().bootstrap_circles();
+pub(crate) fn check(context: &SetContext) {
+    let circles = context.graph().bootstrap_circles();
     let told = circles.iter().filter(|circle| is_told(circle));
-    out.extend(told.filter_map(|circle| of_circle(set, circle)));
+    for circle in told {
+        of_circle(context, circle);
+    }
 }
 
 /// What waits for its own kind to be applied is told by `gitops-dependency-broken`.
@@ -25,44 +27,39 @@ fn is_told(circle: &DependencyCycle<'_>) -> bool {
     needs.any(|need| need != Need::Order)
 }
 
-fn of_circle<'t>(set: &ObjectSet<'t>, circle: &DependencyCycle<'t>) -> Option<Violation> {
+fn of_circle<'t>(context: &SetContext<'_, 't>, circle: &DependencyCycle<'t>) -> Option<()> {
     let all = &circle.dependencies;
     let first = all.first()?;
     let start = first.steps.first()?;
     let mut labels = Vec::new();
     for (nth, dependency) in all.iter().enumerate() {
         let steps = dependency.steps.iter().skip(usize::from(nth == 0));
-        labels.extend(steps.map(|step| label(set, dependency, step)));
+        labels.extend(steps.map(|step| label(context, dependency, step)));
     }
-    let title = |index: usize| way::title(&set.objects[index]);
+    let title = |index: usize| way::title(&context.objects[index]);
     if all.len() == 1 {
         // The way of an object that waits for itself ends at its own name.
-        let end = set.graph().name_of(first.to);
+        let end = context.name_of(first.to);
         let words = format!("{} is what is reached", title(first.to));
-        labels.push(label_in(set, end.object, Anchor::Value(end.node), words));
+        labels.push(label_in(context, end.object, end.node, words));
     }
     labels.truncate(SHOWN);
     let between = all.iter().skip(1).map(|one| one.from);
     let between: Vec<_> = between.map(title).collect();
     let is_soft = all.iter().any(|one| one.need == Need::Name);
     let confidence = all.iter().map(|one| one.confidence).min();
-    Some(Violation {
-        hops: labels.len(),
-        labels,
-        help: Some(help(set, first)),
-        confidence: confidence.unwrap_or(Confidence::Likely),
-        severity: severity(set, all, is_soft),
-        ..violation_in(
-            set,
-            start.end.object,
-            mark(first, start),
-            format!(
-                "{} waits for itself{}",
-                title(first.from),
-                by_way_of(&between)
-            ),
-        )
-    })
+    let message = format!(
+        "{} waits for itself{}",
+        title(first.from),
+        by_way_of(&between)
+    );
+    context
+        .report((start.end.object, mark(first, start)), message)
+        .help(help(context, first))
+        .confidence(confidence.unwrap_or(Confidence::Likely))
+        .severity(severity(context, all, is_soft))
+        .path(labels);
+    Some(())
 }
 
 fn by_way_of(between: &[String]) -> String {

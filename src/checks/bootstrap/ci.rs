@@ -38,7 +38,7 @@ pub(super) fn is_of_ci(image: Node<'_>) -> bool {
     let Some((_, path)) = image_of_values(image) else {
         return false;
     };
-    let tag = image.get("tag").map(Node::text).unwrap_or_default();
+    let tag = image.text_at("tag").unwrap_or_default();
     use WorkloadRole::{Builder, CiRunner};
     matches!(role_of_image(&path), Some(CiRunner | Builder))
         || is_docker_daemon(&format!("{path}:{tag}"))

@@ -7,26 +7,25 @@ use rustc_hash::FxHashMap;
 use super::ci;
 use crate::checks::rbac::takeover::takeover;
 use crate::checks::registry::way::title;
-use crate::finding::{Severity, Violation};
+use crate::finding::Severity;
 use crate::manifest::access::{self, Access};
 use crate::manifest::{ObjectSet, Release, Workload};
-use crate::rule::{Anchor, Params, label_in, of_case, violation_in};
+use crate::rule::SetContext;
 use crate::yaml::Node;
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
-    let accounts = accounts(set);
+pub(crate) fn check(context: &SetContext) {
+    let accounts = accounts(context);
     if !accounts.is_empty() {
-        of_bindings(set, &accounts, out);
+        of_bindings(context, &accounts);
     }
-    for (index, object) in set.objects.iter().enumerate() {
+    for (index, object) in context.objects.iter().enumerate() {
         let release = Release::of(object).filter(|release| release.chart == "gitlab-runner");
         let access = release.and_then(|release| release.value("/rbac/clusterWideAccess"));
         let access = access.filter(|access| access.as_bool() == Some(true));
-        out.extend(access.map(|access| {
+        if let Some(access) = access {
             let words = "builds start pods and read Secrets in every namespace";
-            let violation = violation_in(set, index, Anchor::Value(access), words);
-            of_case("cluster-wide", violation)
-        }));
+            context.report((index, access), words).case("cluster-wide");
+        }
     }
 }
 
@@ -36,8 +35,7 @@ type Accounts<'s, 't> = FxHashMap<(Cow<'t, str>, Cow<'t, str>), Workload<'s, 't>
 fn accounts<'s, 't>(set: &'s ObjectSet<'t>) -> Accounts<'s, 't> {
     let mut found = Accounts::default();
     for workload in set.workloads() {
-        let token = workload.pod.spec.get("automountServiceAccountToken");
-        let has_token = token.and_then(Node::as_bool) != Some(false);
+        let has_token = workload.pod.spec.bool_at("automountServiceAccountToken") != Some(false);
         let (true, Some(namespace)) = (has_token, &workload.object.namespace) else {
             continue;
         };
@@ -52,9 +50,9 @@ fn accounts<'s, 't>(set: &'s ObjectSet<'t>) -> Accounts<'s, 't> {
     found
 }
 
-fn of_bindings<'t>(set: &ObjectSet<'t>, accounts: &Accounts<'_, 't>, out: &mut Vec<Violation>) {
-    let access = Access::of(set);
-    for (index, binding) in set.objects.iter().enumerate() {
+fn of_bindings<'t>(context: &SetContext<'_, 't>, accounts: &Accounts<'_, 't>) {
+    let access = Access::of(context);
+    for (index, binding) in context.objects.iter().enumerate() {
         if !access::is_binding(binding) || binding.kind != "ClusterRoleBinding" {
             continue;
         }
@@ -84,17 +82,11 @@ fn of_bindings<'t>(set: &ObjectSet<'t>, accounts: &Accounts<'_, 't>, out: &mut V
         let end = workload
             .pod
             .account()
-            .unwrap_or_else(|| set.graph().name_of(workload.index).node);
-        let label = label_in(
-            set,
-            workload.index,
-            Anchor::Value(end),
-            "builds run under it here",
-        );
-        out.push(Violation {
-            labels: vec![label],
-            severity: (case == "takeover").then_some(Severity::Warning),
-            ..of_case(case, violation_in(set, index, Anchor::Value(name), message))
-        });
+            .unwrap_or_else(|| context.name_of(workload.index).node);
+        context
+            .report((index, name), message)
+            .case(case)
+            .label((workload.index, end), "builds run under it here")
+            .severity((case == "takeover").then_some(Severity::Warning));
     }
 }

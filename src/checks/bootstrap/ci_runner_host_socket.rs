@@ -3,30 +3,28 @@
 use super::ci;
 use crate::checks::storage::host_path;
 use crate::checks::storage::runtime_socket_mounted::reach;
-use crate::finding::Violation;
 use crate::manifest::Object;
-use crate::rule::Subject;
+use crate::rule::WorkloadContext;
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let Some((_, object)) = subject.object else {
-        return;
-    };
-    let volumes = host_path::of(subject);
+pub(crate) fn check(context: &WorkloadContext) {
+    let object = context.object;
+    let volumes = host_path::of(context);
     let reaching = volumes
         .into_iter()
         .filter(|volume| !volume.mounts.is_empty() && reaches(&volume.path));
     let mut reaching = reaching.peekable();
-    let is_ci = |object| ci::part(object, subject.workload).is_some() || is_for_builds(object);
+    let is_ci =
+        |object| ci::part(object, Some(context.workload)).is_some() || is_for_builds(object);
     if reaching.peek().is_none() || !is_ci(object) {
         return;
     }
-    out.extend(reaching.map(|volume| {
+    for volume in reaching {
         let message = format!(
             "volume `{}` gives builds the container runtime of their node: whoever changes a build owns the node",
             volume.volume
         );
-        volume.violation(subject, None, message)
-    }));
+        volume.violation(context, None, message);
+    }
 }
 
 /// The socket of BuildKit does what the runtime's does.

@@ -4,23 +4,22 @@ use rustc_hash::FxHashMap;
 
 use super::ci;
 use crate::checks::control_plane::{Taint, taints};
-use crate::finding::{Confidence, Violation};
 use crate::manifest::{ClusterRole, Object, ObjectSet, Workload, WorkloadRole};
-use crate::rule::{Anchor, Params, label_at_name, of_case, violation_in};
+use crate::rule::{Anchor, SetContext};
 use crate::yaml::Node;
 
 /// How many applications of a namespace are compared with a runner: the parts of one program are fewer.
 const MOST_COMPARED: usize = 64;
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
-    let graph = set.graph();
-    let runners: Vec<_> = (0..set.objects.len())
-        .filter(|&index| is_runner(set, index) || graph.plays(index, &[WorkloadRole::CiRunner]))
+pub(crate) fn check(context: &SetContext) {
+    let graph = context.graph();
+    let runners: Vec<_> = (0..context.objects.len())
+        .filter(|&index| is_runner(context, index) || graph.plays(index, &[WorkloadRole::CiRunner]))
         .collect();
     if runners.is_empty() {
         return;
     }
-    let applications = ci::applications(set);
+    let applications = ci::applications(context);
     let mut by_namespace: FxHashMap<_, Vec<_>> = FxHashMap::default();
     for application in &applications {
         let namespace = application.object.namespace.as_deref();
@@ -28,24 +27,28 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
     }
     let pods = runners.iter();
     let pods: Vec<_> = pods
-        .map(|&runner| ci::pod_of_builds(&set.objects[runner], set.workload(runner)))
+        .map(|&runner| ci::pod_of_builds(&context.objects[runner], context.workload(runner)))
         .collect();
-    let unused = unused(set, &pods);
+    let unused = unused(context, &pods);
     for (runner, pod) in runners.into_iter().zip(pods) {
-        let object = &set.objects[runner];
+        let object = &context.objects[runner];
         if pod.is_some_and(is_isolated) {
             continue;
         }
         if let (Some(taint), Some(_)) = (&unused, pod) {
-            out.push(beside_own_nodes(set, runner, pod, taint));
+            beside_own_nodes(context, runner, pod, taint);
             continue;
         }
         let near = by_namespace.get(&object.namespace.as_deref());
         let mut near = near.into_iter().flatten().take(MOST_COMPARED);
         let beside = near.find(|application| is_beside(object, application));
         match beside {
-            Some(application) => out.push(in_namespace(set, runner, pod, **application)),
-            None => out.extend(on_nodes(set, runner, pod, &applications)),
+            Some(application) => {
+                in_namespace(context, runner, pod, **application);
+            }
+            None => {
+                on_nodes(context, runner, pod, &applications);
+            }
         }
     }
 }
@@ -79,29 +82,23 @@ fn unused<'t>(set: &ObjectSet<'t>, pods: &[Option<Node<'t>>]) -> Option<Taint<'t
         words.any(|word| BUILDS.contains(&word))
     };
     let mut taints = taints(set).into_iter().filter(is_for_builds);
-    taints.find(|taint| {
-        let mut pods = pods.iter().flatten();
-        pods.all(|pod| taint.keeps_off(*pod))
-    })
+    taints.find(|taint| pods.iter().flatten().all(|pod| taint.keeps_off(*pod)))
 }
 
 fn beside_own_nodes<'t>(
-    set: &ObjectSet<'t>,
+    context: &SetContext<'_, 't>,
     runner: usize,
     pod: Option<Node<'t>>,
     taint: &Taint<'t>,
-) -> Violation {
+) {
     let message = format!(
         "builds never run on the nodes that are kept for them: nothing tolerates their taint `{}`",
         taint.key
     );
-    Violation {
-        labels: vec![taint.spot.label("these nodes are for builds")],
-        ..of_case(
-            "taint",
-            violation_in(set, runner, mark(set, runner, pod), message),
-        )
-    }
+    context
+        .report((runner, mark(context, runner, pod)), message)
+        .case("taint")
+        .label(taint.spot, "these nodes are for builds");
 }
 
 fn is_runner(set: &ObjectSet<'_>, index: usize) -> bool {
@@ -118,67 +115,56 @@ fn is_beside(runner: &Object<'_>, application: &Workload<'_, '_>) -> bool {
 }
 
 fn in_namespace<'t>(
-    set: &ObjectSet<'t>,
+    context: &SetContext<'_, 't>,
     runner: usize,
     pod: Option<Node<'t>>,
     application: Workload<'_, '_>,
-) -> Violation {
-    let object = &set.objects[runner];
+) {
+    let object = &context.objects[runner];
     let namespace = object.namespace.as_deref().unwrap_or_default();
     let message = format!(
         "builds run in namespace `{namespace}`, beside {} `{}`",
         application.object.kind, application.object.name
     );
-    let label = label_at_name(set, application.index, "this serves requests");
-    Violation {
-        labels: vec![label],
-        confidence: Confidence::Likely,
-        ..of_case(
-            "namespace",
-            violation_in(set, runner, mark(set, runner, pod), message),
-        )
-    }
+    context
+        .report((runner, mark(context, runner, pod)), message)
+        .case("namespace")
+        .label(context.name_of(application.index), "this serves requests")
+        .likely();
 }
 
 /// Where the cluster is for users, or everything of it is known.
 fn on_nodes<'t>(
-    set: &ObjectSet<'t>,
+    context: &SetContext<'_, 't>,
     runner: usize,
     pod: Option<Node<'t>>,
     applications: &[Workload<'_, '_>],
-) -> Option<Violation> {
-    let cluster = &set.cluster;
+) -> Option<()> {
+    let cluster = &context.cluster;
     let is_known = cluster.complete && cluster.role.is_none();
     let is_for_users = cluster.role == Some(ClusterRole::Production);
     let application = applications.first().filter(|_| is_known || is_for_users)?;
     // What nobody wrote may be in values that come from elsewhere.
     pod?;
-    let label = label_at_name(set, application.index, "as is this");
-    Some(Violation {
-        labels: vec![label],
-        confidence: Confidence::Likely,
-        ..of_case(
-            "nodes",
-            violation_in(
-                set,
-                runner,
-                mark(set, runner, pod),
-                "builds may be placed on the nodes of everything else",
-            ),
-        )
-    })
+    let message = "builds may be placed on the nodes of everything else";
+    context
+        .report((runner, mark(context, runner, pod)), message)
+        .case("nodes")
+        .label(context.name_of(application.index), "as is this")
+        .likely();
+    Some(())
 }
 
 /// What is missing for nodes of their own: a toleration, or else a selector.
 fn mark<'t>(set: &ObjectSet<'t>, runner: usize, pod: Option<Node<'t>>) -> Anchor<'static, 't> {
     match pod {
-        Some(parent) => Anchor::Missing {
+        Some(parent) => Anchor::missing(
             parent,
-            field: match tolerates(parent) {
+            match tolerates(parent) {
                 true => "nodeSelector",
                 false => "tolerations",
             },
-        },
+        ),
         None => Anchor::Value(set.graph().name_of(runner).node),
     }
 }
@@ -193,12 +179,10 @@ fn is_own(key: &str) -> bool {
 
 /// Whether pods are placed on nodes of their own: chosen by a label, and tainted so that others stay away.
 fn is_isolated(pod: Node<'_>) -> bool {
-    let selector = pod.get("nodeSelector").into_iter().flat_map(Node::entries);
-    let mut keys = selector.filter_map(Node::key_text);
-    let terms = pod.at(
+    let mut keys = pod.entries_at("nodeSelector").filter_map(Node::key_text);
+    let expressions = pod.items_at(
         "/affinity/nodeAffinity/requiredDuringSchedulingIgnoredDuringExecution/nodeSelectorTerms",
     );
-    let expressions = terms.into_iter().flat_map(Node::items);
     let expressions = expressions.filter_map(|term| term.get("matchExpressions"));
     let mut affinity = expressions
         .flat_map(Node::items)
@@ -208,7 +192,7 @@ fn is_isolated(pod: Node<'_>) -> bool {
 }
 
 fn tolerates(pod: Node<'_>) -> bool {
-    let tolerations = pod.get("tolerations").into_iter().flat_map(Node::items);
+    let tolerations = pod.items_at("tolerations");
     let mut keys = tolerations.filter_map(|toleration| toleration.get("key"));
     keys.any(|key| is_own(&key.text()))
 }

@@ -1,47 +1,42 @@
 //! Builds that may do everything on their node.
 
 use super::ci;
-use crate::finding::Violation;
-use crate::manifest::{Object, ObjectSet, Release, Workload, every};
-use crate::rule::{Anchor, Params, of_case, violation_in};
+use crate::manifest::{Object, Release, Workload, every};
+use crate::rule::{Anchor, SetContext};
 use crate::span::Span;
 use crate::yaml::Node;
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
-    for (index, object) in set.objects.iter().enumerate() {
-        match set.workload(index) {
-            Some(workload) => of_workload(set, workload, out),
+pub(crate) fn check(context: &SetContext) {
+    for (index, object) in context.objects.iter().enumerate() {
+        match context.workload(index) {
+            Some(workload) => of_workload(context, workload),
             None if object.is("", "ConfigMap") => {
-                let data = object.root.get("data").into_iter();
-                data.flat_map(Node::entries)
-                    .for_each(|text| out.extend(in_text(set, index, text)));
+                object.root.entries_at("data").for_each(|text| {
+                    in_text(context, index, text);
+                });
             }
             None if object.is_builtin() => {}
-            None => of_resource(set, index, object, out),
+            None => of_resource(context, index, object),
         }
     }
 }
 
-fn of_workload<'t>(set: &ObjectSet<'t>, workload: Workload<'_, 't>, out: &mut Vec<Violation>) {
+fn of_workload<'t>(context: &SetContext<'_, 't>, workload: Workload<'_, 't>) {
     let is_ci = ci::part(workload.object, Some(workload)).is_some();
     if !is_ci || is_sandboxed(workload.pod.spec) {
         return;
     }
     for container in workload.pod.containers() {
-        let image = container.node.get("image").map(Node::text);
+        let image = container.node.text_at("image");
         let is_rootless = image.is_some_and(|image| image.contains("rootless"));
         let privileged = container.node.at("/securityContext/privileged");
         let privileged = privileged.filter(|node| node.as_bool() == Some(true) && !is_rootless);
         let name = container.name();
-        out.extend(privileged.map(|node| Violation {
-            container: Some(name.clone().into_owned()),
-            ..violation_in(
-                set,
-                workload.index,
-                Anchor::Value(node),
-                of_container(&name),
-            )
-        }));
+        if let Some(node) = privileged {
+            context
+                .report((workload.index, node), of_container(&name))
+                .container(&name);
+        }
     }
 }
 
@@ -55,7 +50,7 @@ fn of_container(name: &str) -> String {
 const SANDBOXES: &[&str] = &["kata", "gvisor", "runsc", "sysbox", "firecracker"];
 
 fn is_sandboxed(pod: Node<'_>) -> bool {
-    let class = pod.get("runtimeClassName").map(Node::text);
+    let class = pod.text_at("runtimeClassName");
     class.is_some_and(|class| SANDBOXES.iter().any(|word| class.contains(word)))
 }
 
@@ -70,16 +65,11 @@ const STEPS: &[&str] = &[
 ];
 
 /// What an operator, or a chart, makes a privileged container of.
-fn of_resource<'t>(
-    set: &ObjectSet<'t>,
-    index: usize,
-    object: &Object<'t>,
-    out: &mut Vec<Violation>,
-) {
+fn of_resource<'t>(context: &SetContext<'_, 't>, index: usize, object: &Object<'t>) {
     let root = object.root;
     let daemon = |mark| {
         let words = "builds get a Docker daemon, which is privileged: whoever changes a build owns the node";
-        of_case("daemon", violation_in(set, index, mark, words))
+        context.report((index, mark), words).case("daemon")
     };
     if object.is("actions.summerwind.dev", "RunnerDeployment")
         || object.is("actions.summerwind.dev", "RunnerSet")
@@ -88,49 +78,44 @@ fn of_resource<'t>(
         let Some(spec) = spec.filter(|spec| !is_sandboxed(*spec)) else {
             return;
         };
-        let has = |field: &str| spec.get(field).and_then(Node::as_bool);
+        let has = |field: &str| spec.bool_at(field);
         // Enabled unless it is not: <https://github.com/actions/actions-runner-controller/blob/master/docs/using-custom-volumes.md>.
         let mark = match spec.get("dockerEnabled") {
             _ if has("dockerdWithinRunnerContainer") == Some(true) => {
                 spec.get("dockerdWithinRunnerContainer").map(Anchor::Value)
             }
             Some(node) => (node.as_bool() == Some(true)).then_some(Anchor::Value(node)),
-            None => Some(Anchor::Missing {
-                parent: spec,
-                field: "dockerEnabled",
-            }),
+            None => Some(Anchor::missing(spec, "dockerEnabled")),
         };
-        out.extend(mark.map(daemon));
+        mark.map(daemon);
     } else if object.group() == "tekton.dev" {
         let steps = STEPS.iter().flat_map(|pointer| every(root, pointer));
         let privileged = steps.filter(|node| node.as_bool() == Some(true));
-        out.extend(privileged.map(|node| {
+        for node in privileged {
             let words = "this step is privileged: whoever changes the build owns the node";
-            of_case("step", violation_in(set, index, Anchor::Value(node), words))
-        }));
+            context.report((index, node), words).case("step");
+        }
     } else if let Some(release) = Release::of(object) {
         match &*release.chart {
             "gha-runner-scale-set" => {
                 let mode = release.value("/containerMode/type");
                 let mode = mode.filter(|mode| mode.text() == "dind");
-                out.extend(mode.map(|mode| daemon(Anchor::Value(mode))));
+                if let Some(mode) = mode {
+                    daemon(Anchor::Value(mode));
+                }
             }
             "gitlab-runner" => {
-                let config = release.value("/runners/config");
-                out.extend(config.and_then(|text| in_text(set, index, text)));
+                if let Some(text) = release.value("/runners/config") {
+                    in_text(context, index, text);
+                }
             }
-            _ => of_values(set, index, &release, out),
+            _ => of_values(context, index, &release),
         }
     }
 }
 
 /// Containers that the values of a release list.
-fn of_values<'t>(
-    set: &ObjectSet<'t>,
-    index: usize,
-    release: &Release<'t>,
-    out: &mut Vec<Violation>,
-) {
+fn of_values<'t>(context: &SetContext<'_, 't>, index: usize, release: &Release<'t>) {
     for containers in release.controllers() {
         let image = |container: &Node<'t>| container.get("image");
         if !containers.iter().filter_map(image).any(ci::is_of_ci) {
@@ -142,17 +127,18 @@ fn of_values<'t>(
             let privileged = container.at("/securityContext/privileged");
             let privileged = privileged.filter(|it| it.as_bool() == Some(true) && !is_rootless);
             let name = container.key_text().unwrap_or_default();
-            out.extend(privileged.map(|node| Violation {
-                container: Some(name.clone().into_owned()),
-                ..violation_in(set, index, Anchor::Value(node), of_container(&name))
-            }));
+            if let Some(node) = privileged {
+                context
+                    .report((index, node), of_container(&name))
+                    .container(&name);
+            }
         }
     }
 }
 
 /// `privileged = true` under `[runners.kubernetes]` in the configuration of a GitLab runner, or `[[runners]]` with the Docker
 /// executor: <https://docs.gitlab.com/runner/configuration/advanced-configuration/>.
-fn in_text<'t>(set: &ObjectSet<'t>, index: usize, node: Node<'t>) -> Option<Violation> {
+fn in_text<'t>(context: &SetContext<'_, 't>, index: usize, node: Node<'t>) -> Option<()> {
     memchr::memmem::find(node.raw().as_bytes(), b"privileged")?;
     let text = node.text();
     let section = ["[runners.kubernetes]", "[runners.docker]"]
@@ -173,12 +159,10 @@ fn in_text<'t>(set: &ObjectSet<'t>, index: usize, node: Node<'t>) -> Option<Viol
             let words =
                 "builds of this runner are privileged: whoever changes a build owns the node";
             let mark = Anchor::within(node, &text, part);
-            return Some(of_case(
-                "gitlab-runner",
-                violation_in(set, index, mark, words),
-            ));
+            context.report((index, mark), words).case("gitlab-runner");
+            return Some(());
         }
         at += line.len();
     }
-    None
+    Some(())
 }

@@ -4,10 +4,10 @@ mod kinds;
 mod paths;
 
 use crate::checks::references::missing::missing;
-use crate::finding::{Confidence, Severity, Violation};
+use crate::finding::{Confidence, Severity};
+use crate::manifest::Object;
 use crate::manifest::graph::{Link, Wanted, circles};
-use crate::manifest::{Object, ObjectSet};
-use crate::rule::{Anchor, Params, label_in, of_case, violation_in};
+use crate::rule::{SetContext, label_in};
 use crate::yaml::Node;
 
 /// The kinds of Flux that wait for each other, each only for its own.
@@ -24,37 +24,38 @@ struct Waiting<'t> {
     to: Option<usize>,
 }
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
+pub(crate) fn check(context: &SetContext) {
     let mut waiting = Vec::new();
-    for (index, object) in set.objects.iter().enumerate() {
+    for (index, object) in context.objects.iter().enumerate() {
         let kind = KINDS.iter().find(|(group, kind)| object.is(group, kind));
         let Some(kind) = kind else { continue };
-        let depends = object.root.at("/spec/dependsOn");
-        for before in depends.into_iter().flat_map(Node::items) {
-            waiting.extend(waits(set, index, object, before, *kind, out));
+        for before in object.root.items_at("/spec/dependsOn") {
+            waiting.extend(waits(context, index, object, before, *kind));
         }
     }
-    of_circles(set, &waiting, out);
+    of_circles(context, &waiting);
     for one in &waiting {
-        out.extend(suspended(set, one));
+        suspended(context, one);
     }
-    paths::check(set, out);
-    kinds::check(set, out);
+    paths::check(context);
+    kinds::check(context);
 }
 
 fn waits<'t>(
-    set: &ObjectSet<'t>,
+    context: &SetContext<'_, 't>,
     index: usize,
     object: &Object<'t>,
     before: Node<'t>,
     kind: (&str, &str),
-    out: &mut Vec<Violation>,
 ) -> Option<Waiting<'t>> {
     let node = before.get("name")?;
-    let namespace = before.get("namespace").map(Node::text);
+    let namespace = before.text_at("namespace");
     let namespace = namespace.or_else(|| object.namespace.clone());
     let name = node.text();
-    let found = set.graph().named(kind, namespace.as_deref(), &name).next();
+    let found = context
+        .graph()
+        .named(kind, namespace.as_deref(), &name)
+        .next();
     if found.is_none() {
         let wanted = Wanted {
             group: kind.0,
@@ -62,7 +63,7 @@ fn waits<'t>(
             namespace: namespace.as_deref(),
             name: &name,
         };
-        out.extend(absent(set, index, node, wanted));
+        absent(context, index, node, wanted);
     }
     Some(Waiting {
         from: index,
@@ -72,29 +73,29 @@ fn waits<'t>(
 }
 
 fn absent<'t>(
-    set: &ObjectSet<'t>,
+    context: &SetContext<'_, 't>,
     index: usize,
     node: Node<'t>,
     wanted: Wanted<'_>,
-) -> Option<Violation> {
-    let mut found = missing(set, index, node, wanted)?;
-    let mut others = set
+) -> Option<()> {
+    let found = missing(context, index, node, wanted)?;
+    let mut others = context
         .graph()
         .of_kind((wanted.group, wanted.kind), wanted.namespace);
-    if found.confidence == Confidence::Likely && others.all(|(other, _)| other == index) {
+    if found.read(|it| it.confidence) == Confidence::Likely
+        && others.all(|(other, _)| other == index)
+    {
         // That the one that waits stands here says nothing of others.
-        found.labels.clear();
-        found.confidence = Confidence::Possible;
-        found.severity = Some(Severity::Info);
+        found.edit(|it| it.labels.clear());
+        found.possible().severity(Severity::Info);
     }
-    let case = match found.case.as_deref() {
-        Some("near-miss") => "near-miss",
-        _ => "missing",
-    };
-    Some(of_case(case, found))
+    if !found.is_case("near-miss") {
+        found.case("missing");
+    }
+    Some(())
 }
 
-fn of_circles<'t>(set: &ObjectSet<'t>, waiting: &[Waiting<'t>], out: &mut Vec<Violation>) {
+fn of_circles<'t>(context: &SetContext<'_, 't>, waiting: &[Waiting<'t>]) {
     let known: Vec<_> = waiting.iter().filter(|one| one.to.is_some()).collect();
     let links: Vec<_> = known
         .iter()
@@ -106,15 +107,15 @@ fn of_circles<'t>(set: &ObjectSet<'t>, waiting: &[Waiting<'t>], out: &mut Vec<Vi
             })
         })
         .collect();
-    for circle in circles(set.objects.len(), &links) {
+    for circle in circles(context.objects.len(), &links) {
         let steps: Vec<_> = circle.iter().map(|&index| known[index]).collect();
         let Some((first, others)) = steps.split_first() else {
             continue;
         };
-        let object = &set.objects[first.from];
+        let object = &context.objects[first.from];
         let names: Vec<_> = others
             .iter()
-            .map(|one| format!("`{}`", set.objects[one.from].name))
+            .map(|one| format!("`{}`", context.objects[one.from].name))
             .collect();
         let by_way = match names.is_empty() {
             true => String::new(),
@@ -123,26 +124,24 @@ fn of_circles<'t>(set: &ObjectSet<'t>, waiting: &[Waiting<'t>], out: &mut Vec<Vi
         let labels = others.iter().map(|one| {
             let words = format!(
                 "`{}` waits for `{}`",
-                set.objects[one.from].name,
+                context.objects[one.from].name,
                 one.name.text()
             );
-            label_in(set, one.from, Anchor::Value(one.name), words)
+            label_in(context, one.from, one.name, words)
         });
         let labels: Vec<_> = labels.collect();
         let message = format!("{} `{}` waits for itself{by_way}", object.kind, object.name);
-        let violation = violation_in(set, first.from, Anchor::Value(first.name), message);
-        out.push(Violation {
-            hops: labels.len(),
-            labels,
-            ..of_case("circle", violation)
-        });
+        context
+            .report((first.from, first.name), message)
+            .case("circle")
+            .path(labels);
     }
 }
 
 /// Something is waited for that nobody brings up to date: it is ready only if it was before.
-fn suspended<'t>(set: &ObjectSet<'t>, one: &Waiting<'t>) -> Option<Violation> {
+fn suspended<'t>(context: &SetContext<'_, 't>, one: &Waiting<'t>) -> Option<()> {
     let to = one.to?;
-    let object = &set.objects[to];
+    let object = &context.objects[to];
     let suspend = object.root.at("/spec/suspend")?;
     if suspend.as_bool() != Some(true) {
         return None;
@@ -151,12 +150,10 @@ fn suspended<'t>(set: &ObjectSet<'t>, one: &Waiting<'t>) -> Option<Violation> {
         "this waits for {} `{}`, which is suspended",
         object.kind, object.name
     );
-    Some(Violation {
-        severity: Some(Severity::Warning),
-        labels: vec![label_in(set, to, Anchor::Value(suspend), "suspended here")],
-        ..of_case(
-            "suspended",
-            violation_in(set, one.from, Anchor::Value(one.name), message),
-        )
-    })
+    context
+        .report((one.from, one.name), message)
+        .case("suspended")
+        .severity(Severity::Warning)
+        .label((to, suspend), "suspended here");
+    Some(())
 }

@@ -5,10 +5,10 @@ use std::borrow::Cow;
 use rustc_hash::{FxHashMap, FxHashSet};
 
 use crate::checks::registry::way::{title, words};
-use crate::finding::{Severity, Violation};
+use crate::finding::Severity;
 use crate::manifest::graph::Reached;
 use crate::manifest::{Address, Object, ObjectSet, Release, WorkloadRole, every, host_of};
-use crate::rule::{Anchor, Params, label_at_name, label_in, of_case, violation_in};
+use crate::rule::{Diagnostic, SetContext, label_at_name, label_in};
 use crate::value::placeholder;
 use crate::yaml::Node;
 
@@ -30,74 +30,74 @@ const KEEPERS: &[WorkloadRole] = &[
     WorkloadRole::ObjectStore,
 ];
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
-    let sources = sources(set);
+pub(crate) fn check(context: &SetContext) {
+    let sources = sources(context);
     if sources.is_empty() {
         return;
     }
-    let reached = Reached::of_all(set.graph());
+    let reached = Reached::of_all(context.graph());
     for source in sources {
         let text = source.url.text();
-        let namespace = set.objects[source.object].namespace.as_deref();
+        let namespace = context.objects[source.object].namespace.as_deref();
         let kept = reached.at_text(namespace, &text);
-        let kept = kept.filter(|(keeper, _)| set.graph().plays(*keeper, KEEPERS));
-        out.extend(match kept {
-            Some((keeper, address)) => Some(kept_here(set, &source, keeper, address)),
-            None => by_name(set, &source),
-        });
+        let kept = kept.filter(|(keeper, _)| context.graph().plays(*keeper, KEEPERS));
+        match kept {
+            Some((keeper, address)) => Some(kept_here(context, &source, keeper, address)),
+            None => by_name(context, &source),
+        };
     }
 }
 
-fn kept_here<'t>(
-    set: &ObjectSet<'t>,
+fn kept_here<'c, 't>(
+    context: &'c SetContext<'_, 't>,
     source: &Source<'t>,
     keeper: usize,
     address: &Address<'t>,
-) -> Violation {
+) -> Diagnostic<'c> {
     let hops = address.hops.iter().map(|hop| {
         let object = hop.end.object;
-        let text = words(hop.via, &title(&set.objects[object]));
-        label_in(set, object, Anchor::Value(hop.end.node), text)
+        let text = words(hop.via, &title(&context.objects[object]));
+        label_in(context, object, hop.end.node, text)
     });
-    let keeper_title = title(&set.objects[keeper]);
-    let end = label_at_name(set, keeper, format!("{keeper_title} keeps it"));
+    let keeper_title = title(&context.objects[keeper]);
+    let end = label_at_name(context, keeper, format!("{keeper_title} keeps it"));
     let labels: Vec<_> = hops.chain([end]).collect();
-    let violation = judge(
-        set,
+    judge(
+        context,
         source,
         format!("which {keeper_title} keeps in the same cluster"),
-    );
-    Violation {
-        hops: labels.len(),
-        labels,
-        confidence: address.confidence,
-        ..violation
-    }
+    )
+    .confidence(address.confidence)
+    .path(labels)
 }
 
 /// A name of the cluster's own DNS, whoever is behind it.
-fn by_name<'t>(set: &ObjectSet<'t>, source: &Source<'t>) -> Option<Violation> {
+fn by_name<'c, 't>(context: &'c SetContext<'_, 't>, source: &Source<'t>) -> Option<Diagnostic<'c>> {
     let host = host_of(&source.url.text()).filter(|host| !placeholder::is_unknown(host))?;
     let service = host.strip_suffix(".svc")?;
     let (name, namespace) = service.split_once('.')?;
-    let found = set
+    let found = context
         .graph()
         .named(("", "Service"), Some(namespace), name)
         .next();
     let is_elsewhere = found.is_some_and(|(_, service)| {
-        let kind = service.root.at("/spec/type").map(Node::text);
+        let kind = service.root.text_at("/spec/type");
         kind.as_deref() == Some("ExternalName") || service.root.at("/spec/selector").is_none()
     });
     (!is_elsewhere).then(|| {
         judge(
-            set,
+            context,
             source,
             format!("a Service of the cluster (`{service}`)"),
         )
     })
 }
 
-fn judge<'t>(set: &ObjectSet<'t>, source: &Source<'t>, where_it_is: String) -> Violation {
+fn judge<'c, 't>(
+    context: &'c SetContext<'_, 't>,
+    source: &Source<'t>,
+    where_it_is: String,
+) -> Diagnostic<'c> {
     let (case, what) = match source.is_root {
         true => ("root", "the cluster is built from a repository"),
         false => ("part", "this is installed from a repository"),
@@ -106,11 +106,10 @@ fn judge<'t>(set: &ObjectSet<'t>, source: &Source<'t>, where_it_is: String) -> V
         true => format!("{what}, {where_it_is}"),
         false => format!("{what} at {where_it_is}"),
     };
-    let violation = violation_in(set, source.object, Anchor::Value(source.url), joined);
-    Violation {
-        severity: (!source.is_root).then_some(Severity::Warning),
-        ..of_case(case, violation)
-    }
+    context
+        .report((source.object, source.url), joined)
+        .case(case)
+        .severity((!source.is_root).then_some(Severity::Warning))
 }
 
 /// Where Argo CD keeps the repositories that it knows:

@@ -1,14 +1,13 @@
 //! Parts of a platform that are another version tomorrow.
 
-use crate::finding::{Severity, Violation};
-use crate::manifest::{Object, ObjectSet};
-use crate::rule::{Anchor, Params, of_case, violation_at, violation_in};
-use crate::span::{Location, SourceId};
+use crate::manifest::Object;
+use crate::rule::{Anchor, SetContext, Site};
+use crate::span::SourceId;
 use crate::value::placeholder;
 use crate::yaml::Node;
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
-    for (index, object) in set.objects.iter().enumerate() {
+pub(crate) fn check(context: &SetContext) {
+    for (index, object) in context.objects.iter().enumerate() {
         let root = object.root;
         let one = |found: Option<_>| found.into_iter().collect();
         let found: Vec<_> = match (object.group(), &*object.kind) {
@@ -20,14 +19,15 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
             ("kops.k8s.io", "Cluster") => one(of_kops(object)),
             _ => continue,
         };
-        out.extend(found.into_iter().map(|found| found.told(set, index)));
+        for found in found {
+            found.told(context, index);
+        }
     }
-    for (source, document) in &set.documents {
+    for (source, document) in &context.documents {
         let root = document.root().filter(|_| document.error().is_none());
-        out.extend(
-            root.into_iter()
-                .flat_map(|root| of_kustomization(*source, root)),
-        );
+        if let Some(root) = root {
+            of_kustomization(context, *source, root);
+        }
     }
 }
 
@@ -40,11 +40,11 @@ struct Found<'t> {
 }
 
 impl<'t> Found<'t> {
-    fn told(self, set: &ObjectSet<'t>, index: usize) -> Violation {
-        Violation {
-            severity: self.is_mild.then_some(Severity::Info),
-            ..of_case(self.case, violation_in(set, index, self.mark, self.message))
-        }
+    fn told(self, context: &SetContext<'_, 't>, index: usize) {
+        context
+            .report((index, self.mark), self.message)
+            .case(self.case)
+            .info_if(self.is_mild);
     }
 }
 
@@ -90,7 +90,7 @@ fn judge<'t>(
     let Some(node) = parent.get(field) else {
         return Some(Found {
             case,
-            mark: Anchor::Missing { parent, field },
+            mark: Anchor::missing(parent, field),
             message: format!("{what} has no version: the newest is installed"),
             is_mild: false,
         });
@@ -115,7 +115,7 @@ fn judge<'t>(
 /// Only a repository of charts has versions: <https://fluxcd.io/flux/components/helm/helmreleases/#chart-template>.
 fn of_helm_release<'t>(object: &Object<'t>) -> Option<Found<'t>> {
     let spec = object.root.at("/spec/chart/spec")?;
-    let kind = spec.at("/sourceRef/kind").map(Node::text);
+    let kind = spec.text_at("/sourceRef/kind");
     let chart = spec.get("chart")?.text();
     let is_repository = kind.as_deref() == Some("HelmRepository");
     is_repository.then(|| judge("chart", spec, "version", &format!("chart `{chart}`")))?
@@ -129,10 +129,7 @@ fn of_oci_repository<'t>(object: &Object<'t>) -> Option<Found<'t>> {
     let Some(reference) = spec.get("ref").filter(|reference| !reference.is_empty()) else {
         return Some(Found {
             case: "chart",
-            mark: Anchor::Missing {
-                parent: spec,
-                field: "ref",
-            },
+            mark: Anchor::missing(spec, "ref"),
             message: format!("{what} has no version: the tag `latest` is installed"),
             is_mild: false,
         });
@@ -149,7 +146,7 @@ fn of_oci_repository<'t>(object: &Object<'t>) -> Option<Found<'t>> {
 /// Charts only: what is read from Git is the user's own, and follows a branch.
 fn of_argo(spec: Option<Node<'_>>) -> Vec<Found<'_>> {
     let Some(spec) = spec else { return Vec::new() };
-    let many = spec.get("sources").into_iter().flat_map(Node::items);
+    let many = spec.items_at("sources");
     let sources = spec.get("source").into_iter().chain(many);
     let charts = sources.filter_map(|source| Some((source, source.get("chart")?.text())));
     let known = charts.filter(|(_, chart)| !placeholder::is_unknown(chart));
@@ -178,10 +175,7 @@ fn of_kops<'t>(object: &Object<'t>) -> Option<Found<'t>> {
     let spec = object.root.get("spec")?;
     spec.get("kubernetesVersion").is_none().then(|| Found {
         case: "kubernetes",
-        mark: Anchor::Missing {
-            parent: spec,
-            field: "kubernetesVersion",
-        },
+        mark: Anchor::missing(spec, "kubernetesVersion"),
         message: "the cluster has no version of Kubernetes: the newest of its channel is installed"
             .to_owned(),
         is_mild: false,
@@ -191,8 +185,8 @@ fn of_kops<'t>(object: &Object<'t>) -> Option<Found<'t>> {
 /// Lists of a kustomization that may name what is elsewhere.
 const LISTS: &[&str] = &["resources", "bases", "components", "crds"];
 
-fn of_kustomization(source: SourceId, root: Node<'_>) -> Vec<Violation> {
-    let version = root.get("apiVersion").map(Node::text);
+fn of_kustomization(context: &SetContext, source: SourceId, root: Node) {
+    let version = root.text_at("apiVersion");
     let is_kustomization =
         version.is_none_or(|version| version.starts_with("kustomize.config.k8s.io/"));
     let lists = LISTS.iter().filter(|_| is_kustomization);
@@ -200,18 +194,16 @@ fn of_kustomization(source: SourceId, root: Node<'_>) -> Vec<Violation> {
         .filter_map(|list| root.get(list))
         .flat_map(Node::items);
     let unpinned = items.filter_map(|item| Some((item, moving(&item.as_str()?)?)));
-    unpinned
-        .map(|(item, words)| {
-            let location = Location {
-                source,
-                span: Anchor::Value(item).span(),
-            };
-            Violation {
-                node: Some(item.id()),
-                ..of_case("remote", violation_at(location, format!("this is {words}")))
-            }
-        })
-        .collect()
+    for (item, words) in unpinned {
+        let site = Site {
+            source,
+            object: None,
+            mark: item.into(),
+        };
+        context
+            .report(site, format!("this is {words}"))
+            .case("remote");
+    }
 }
 
 /// Names of branches that go on, and of what is the newest.

@@ -2,30 +2,29 @@
 
 use crate::checks::registry::way::title;
 use crate::checks::reliability::scale::scale;
-use crate::finding::{Confidence, Label, Severity, Violation};
+use crate::finding::{Confidence, Label, Severity};
 use crate::manifest::graph::{Graph, Webhook, webhooks};
 use crate::manifest::{ObjectSet, Workload};
-use crate::rule::{Anchor, Params, label_at_name, of_case, violation_in};
+use crate::rule::{Anchor, Diagnostic, SetContext, label_at_name};
 use crate::value::placeholder;
-use crate::yaml::Node;
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
-    for webhook in webhooks(set) {
+pub(crate) fn check(context: &SetContext) {
+    for webhook in webhooks(context) {
         // A selector that is not there may be patched in.
-        let is_patched = set.graph().is_patched_at(webhook.configuration);
+        let is_patched = context.graph().is_patched_at(webhook.configuration);
         if webhook.node.get("namespaceSelector").is_none() && is_patched {
             continue;
         }
         // Conditions look at more than what can be seen here.
         let is_conditional = webhook.node.get("matchConditions").is_some();
         if webhook.fails_closed() && webhook.takes_pods() && !is_conditional {
-            out.extend(judge(set, &webhook));
+            judge(context, &webhook);
         }
     }
 }
 
-fn judge<'t>(set: &ObjectSet<'t>, webhook: &Webhook<'t>) -> Option<Violation> {
-    let graph = set.graph();
+fn judge<'t>(context: &SetContext<'_, 't>, webhook: &Webhook<'t>) -> Option<()> {
+    let graph = context.graph();
     let (namespace, service) = webhook.service()?;
     let namespace = namespace
         .filter(|namespace| !namespace.is_empty() && !placeholder::is_unknown(namespace))?;
@@ -36,14 +35,15 @@ fn judge<'t>(set: &ObjectSet<'t>, webhook: &Webhook<'t>) -> Option<Violation> {
         let message = format!(
             "it must answer before a pod of its own namespace `{namespace}` is made, its own pods included"
         );
-        return Some(violation(set, webhook, &servers, "own-pods", message));
+        violation(context, webhook, &servers, "own-pods", message);
+        return Some(());
     }
     // A selector of labels that pods must have to be looked at at all is a choice of each pod.
     let takes_all = webhook.node.get("objectSelector").is_none();
     if webhook.chooses_namespace(graph, "kube-system") != Some(true) || !takes_all {
         return None;
     }
-    let single = servers.iter().find(|server| is_single(set, **server));
+    let single = servers.iter().find(|server| is_single(context, **server));
     let (case, message) = match single {
         Some(server) => (
             "single-replica",
@@ -59,11 +59,8 @@ fn judge<'t>(set: &ObjectSet<'t>, webhook: &Webhook<'t>) -> Option<Violation> {
                 .to_owned(),
         ),
     };
-    let violation = violation(set, webhook, &servers, case, message);
-    Some(Violation {
-        severity: Some(Severity::Warning),
-        ..violation
-    })
+    violation(context, webhook, &servers, case, message).severity(Severity::Warning);
+    Some(())
 }
 
 fn servers<'s, 't>(graph: Graph<'s, 't>, namespace: &str, service: &str) -> Vec<Workload<'s, 't>> {
@@ -87,8 +84,7 @@ fn chooses_pods_of(webhook: &Webhook<'_>, servers: &[Workload<'_, '_>]) -> bool 
 }
 
 fn is_on_node_network(server: Workload<'_, '_>) -> bool {
-    let network = server.pod.spec.get("hostNetwork");
-    network.and_then(Node::as_bool) == Some(true)
+    server.pod.spec.is_true("hostNetwork")
 }
 
 fn is_single<'t>(set: &ObjectSet<'t>, server: Workload<'_, 't>) -> bool {
@@ -96,31 +92,25 @@ fn is_single<'t>(set: &ObjectSet<'t>, server: Workload<'_, 't>) -> bool {
     least.is_some_and(|least| least < 2)
 }
 
-fn violation<'t>(
-    set: &ObjectSet<'t>,
+fn violation<'c, 't>(
+    context: &'c SetContext<'_, 't>,
     webhook: &Webhook<'t>,
     servers: &[Workload<'_, 't>],
     case: &str,
     message: String,
-) -> Violation {
+) -> Diagnostic<'c> {
     let mark = match webhook.node.get("namespaceSelector") {
         Some(selector) => Anchor::Value(selector),
-        None => Anchor::Missing {
-            parent: webhook.node,
-            field: "namespaceSelector",
-        },
+        None => Anchor::missing(webhook.node, "namespaceSelector"),
     };
-    let label = |server: &Workload<'_, '_>| label_at_name(set, server.index, "this answers");
+    let label = |server: &Workload<'_, '_>| label_at_name(context, server.index, "this answers");
     let labels: Vec<Label> = servers.iter().take(1).map(label).collect();
-    Violation {
-        confidence: match labels.is_empty() {
+    context
+        .report((webhook.configuration, mark), message)
+        .case(case)
+        .confidence(match labels.is_empty() {
             true => Confidence::Likely,
             false => Confidence::Certain,
-        },
-        labels,
-        ..of_case(
-            case,
-            violation_in(set, webhook.configuration, mark, message),
-        )
-    }
+        })
+        .labels(labels)
 }

@@ -1,20 +1,19 @@
 //! Dashboards of Ceph whose password travels in clear text.
 
-use super::rook::{Resource, clusters, is_on};
+use super::rook::{Resource, clusters};
 use super::shapes::value_or_gap;
-use crate::finding::{Confidence, Violation};
+use crate::manifest::Object;
 use crate::manifest::graph::shares;
-use crate::manifest::{Object, ObjectSet};
-use crate::rule::{Anchor, Params, label_in, violation_in};
+use crate::rule::SetContext;
 use crate::yaml::Node;
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
-    for (index, cluster) in clusters(set) {
-        out.extend(plain(set, index, &cluster));
+pub(crate) fn check(context: &SetContext) {
+    for (index, cluster) in clusters(context) {
+        plain(context, index, &cluster);
     }
 }
 
-fn plain<'t>(set: &ObjectSet<'t>, index: usize, cluster: &Resource<'t>) -> Option<Violation> {
+fn plain<'t>(context: &SetContext<'_, 't>, index: usize, cluster: &Resource<'t>) -> Option<()> {
     let dashboard = cluster.spec.get("dashboard")?;
     let ssl = dashboard.get("ssl");
     // The chart switches it on.
@@ -22,12 +21,12 @@ fn plain<'t>(set: &ObjectSet<'t>, index: usize, cluster: &Resource<'t>) -> Optio
         Some(ssl) => ssl.as_bool() == Some(false),
         None => !cluster.has_defaults,
     };
-    if !is_on(dashboard, "/enabled") || !is_plain {
+    if !dashboard.is_true("/enabled") || !is_plain {
         return None;
     }
     let mark = value_or_gap(dashboard, "ssl");
-    let namespace = set.objects[index].namespace.as_deref();
-    let mut objects = set.objects.iter().enumerate();
+    let namespace = context.objects[index].namespace.as_deref();
+    let mut objects = context.objects.iter().enumerate();
     let way = objects.find_map(|(other, object)| {
         let is_near = shares(object.namespace.as_deref(), namespace);
         Some((other, way_in(object).filter(|_| is_near)?))
@@ -42,15 +41,12 @@ fn plain<'t>(set: &ObjectSet<'t>, index: usize, cluster: &Resource<'t>) -> Optio
             "the dashboard's password travels through the cluster in clear text",
         ),
     };
-    Some(Violation {
-        case: Some(case.into()),
-        confidence: Confidence::Likely,
-        labels: way
-            .map(|(other, node)| label_in(set, other, Anchor::Value(node), "by this way"))
-            .into_iter()
-            .collect(),
-        ..violation_in(set, index, mark, message)
-    })
+    context
+        .report((index, mark), message)
+        .case(case)
+        .likely()
+        .label_each(way, "by this way");
+    Some(())
 }
 
 /// Where an object leads from outside to the dashboard without TLS.

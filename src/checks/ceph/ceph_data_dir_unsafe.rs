@@ -4,9 +4,7 @@ use std::collections::BTreeMap;
 
 use super::rook::{Resource, clusters};
 use super::shapes::value_or_gap;
-use crate::finding::Violation;
-use crate::manifest::ObjectSet;
-use crate::rule::{Anchor, Params, label_in, violation_in};
+use crate::rule::SetContext;
 use crate::value::{path, placeholder};
 use crate::yaml::Node;
 
@@ -16,31 +14,30 @@ const TEMPORARY: &[&str] = &["/dev", "/mnt/tmp", "/run", "/tmp", "/var/run", "/v
 /// Directories that Rook mounts itself: <https://rook.io/docs/rook/latest/CRDs/Cluster/ceph-cluster-crd/>.
 const FORBIDDEN: &[&str] = &["/etc/ceph", "/rook", "/var/log/ceph"];
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
+pub(crate) fn check(context: &SetContext) {
     let mut seen: BTreeMap<String, (usize, Node<'_>)> = BTreeMap::new();
-    for (index, cluster) in clusters(set) {
+    for (index, cluster) in clusters(context) {
         let directory = cluster.spec.get("dataDirHostPath");
         let text = directory.map(Node::text).unwrap_or_default();
         if placeholder::is_unknown(&text) {
             continue;
         }
         let Some(node) = directory.filter(|_| !text.is_empty()) else {
-            out.extend(missing(set, index, &cluster, directory));
+            missing(context, index, &cluster, directory);
             continue;
         };
         let cleaned = path::clean(&text);
-        out.extend(unsafe_path(set, index, node, &cleaned));
+        unsafe_path(context, index, node, &cleaned);
         match seen.get(&cleaned) {
             Some(&(other, place)) => {
                 let message = format!(
                     "two Ceph clusters keep their monitors' data in `{cleaned}` of the same nodes"
                 );
-                let words = format!("`{}` does, too", set.objects[other].name);
-                out.push(Violation {
-                    case: Some("shared".into()),
-                    labels: vec![label_in(set, other, Anchor::Value(place), words)],
-                    ..violation_in(set, index, Anchor::Value(node), message)
-                });
+                let words = format!("`{}` does, too", context.objects[other].name);
+                context
+                    .report((index, node), message)
+                    .case("shared")
+                    .label((other, place), words);
             }
             None => {
                 seen.insert(cleaned, (index, node));
@@ -50,32 +47,24 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
 }
 
 fn missing<'t>(
-    set: &ObjectSet<'t>,
+    context: &SetContext<'_, 't>,
     index: usize,
     cluster: &Resource<'t>,
     directory: Option<Node<'t>>,
-) -> Option<Violation> {
+) {
     let has_claims = cluster.spec.at("/mon/volumeClaimTemplate").is_some();
     if has_claims || directory.is_none() && cluster.has_defaults {
-        return None;
+        return;
     }
     let mark = value_or_gap(cluster.spec, "dataDirHostPath");
     let message = format!(
         "monitors of `{}` lose all they know when they start anew",
         cluster.name
     );
-    Some(Violation {
-        case: Some("unset".into()),
-        ..violation_in(set, index, mark, message)
-    })
+    context.report((index, mark), message).case("unset");
 }
 
-fn unsafe_path<'t>(
-    set: &ObjectSet<'t>,
-    index: usize,
-    node: Node<'t>,
-    path: &str,
-) -> Option<Violation> {
+fn unsafe_path<'t>(context: &SetContext<'_, 't>, index: usize, node: Node<'t>, path: &str) {
     let is_in = |directories: &[&str]| {
         directories
             .iter()
@@ -92,10 +81,9 @@ fn unsafe_path<'t>(
             "is a directory that Rook mounts something else at",
         )
     } else {
-        return None;
+        return;
     };
-    Some(Violation {
-        case: Some(case.into()),
-        ..violation_in(set, index, Anchor::Value(node), format!("`{path}` {what}"))
-    })
+    context
+        .report((index, node), format!("`{path}` {what}"))
+        .case(case);
 }

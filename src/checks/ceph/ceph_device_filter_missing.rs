@@ -1,48 +1,40 @@
 //! Ceph clusters that take every disk they find.
 
-use super::rook::{cluster, is_on, switched};
-use crate::finding::Violation;
-use crate::rule::{Anchor, Subject, of_case};
+use super::rook::cluster;
+use crate::rule::{Anchor, ObjectContext};
 use crate::value::placeholder;
 use crate::yaml::Node;
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let Some(cluster) = subject.object.and_then(|(_, object)| cluster(object)) else {
-        return;
-    };
-    if let Some(wipe) = switched(
-        cluster.spec,
-        "/cleanupPolicy/wipeDevicesFromOtherClusters",
-        true,
-    ) {
+pub(crate) fn check(context: &ObjectContext) -> Option<()> {
+    let cluster = cluster(context.object)?;
+    if let Some(wipe) = cluster
+        .spec
+        .flag_at("/cleanupPolicy/wipeDevicesFromOtherClusters", true)
+    {
         let message = format!(
             "`{}` wipes disks that hold data of another Ceph cluster",
             cluster.name
         );
-        out.push(of_case(
-            "wipe",
-            subject.violation(Anchor::Value(wipe), message),
-        ));
+        context.report(wipe, message).case("wipe");
     }
-    let Some(storage) = cluster.spec.get("storage") else {
-        return;
-    };
+    let storage = cluster.spec.get("storage")?;
     // With disks from claims these fields mean nothing.
     if storage
         .get("storageClassDeviceSets")
         .is_some_and(|sets| !sets.is_empty())
     {
-        return;
+        return None;
     }
     let is_placed = ["/placement/all/nodeAffinity", "/placement/osd/nodeAffinity"]
         .iter()
         .any(|place| cluster.spec.at(place).is_some());
-    out.extend(everywhere(subject, storage, is_placed));
-    for node in storage.get("nodes").into_iter().flat_map(Node::items) {
-        for device in node.get("devices").into_iter().flat_map(Node::items) {
-            out.extend(unstable(subject, device));
+    everywhere(context, storage, is_placed);
+    for node in storage.items_at("nodes") {
+        for device in node.items_at("devices") {
+            unstable(context, device);
         }
     }
+    Some(())
 }
 
 fn is_filtered(node: Node<'_>) -> bool {
@@ -53,24 +45,22 @@ fn is_filtered(node: Node<'_>) -> bool {
 }
 
 fn everywhere<'t>(
-    subject: &Subject<'_, 't>,
+    context: &ObjectContext<'_, 't>,
     storage: Node<'t>,
     is_placed: bool,
-) -> Option<Violation> {
+) -> Option<()> {
     let nodes = storage.get("nodes").filter(|nodes| !nodes.is_empty());
-    let all_nodes = switched(storage, "/useAllNodes", true);
-    let all_devices = switched(storage, "/useAllDevices", true);
-    let violation = |node, message: &str| subject.violation(Anchor::Value(node), message);
+    let all_nodes = storage.flag_at("/useAllNodes", true);
+    let all_devices = storage.flag_at("/useAllDevices", true);
+    let violation = |node, message: &str| context.report(node, message);
     if let (Some(all), Some(nodes)) = (all_nodes, nodes) {
-        let label = subject.label(Anchor::Key(nodes), "nobody reads this");
-        let found = violation(
+        violation(
             all,
             "disks of all nodes are used, and the list of nodes is not",
-        );
-        return Some(Violation {
-            labels: vec![label],
-            ..of_case("list-ignored", found)
-        });
+        )
+        .case("list-ignored")
+        .label(Anchor::Key(nodes), "nobody reads this");
+        return Some(());
     }
     match (all_nodes, all_devices) {
         (Some(_), Some(devices)) if !is_filtered(storage) => {
@@ -80,27 +70,28 @@ fn everywhere<'t>(
                 "every-disk"
             };
             let message = "every empty disk of every node becomes Ceph's, one that is plugged in tomorrow, too";
-            Some(of_case(case, violation(devices, message)))
+            Some(violation(devices, message).case(case))
         }
         (Some(all), _) => {
             let message = "a node that gets another label or taint changes where the data is";
-            let found = is_filtered(storage) || is_on(storage, "/useAllDevices");
-            found.then(|| of_case("all-nodes", violation(all, message)))
+            let found = is_filtered(storage) || storage.is_true("/useAllDevices");
+            found.then(|| violation(all, message).case("all-nodes"))
         }
         (None, Some(devices)) if !is_filtered(storage) => {
             let says = |node: Node<'t>| node.get("devices").is_some() || is_filtered(node);
             let mut nodes = nodes?.items();
             nodes.any(|node| !says(node)).then(|| {
                 let message = "every empty disk of the listed nodes becomes Ceph's, one that is plugged in tomorrow, too";
-                of_case("every-disk", violation(devices, message))
+                violation(devices, message).case("every-disk")
             })
         }
         _ => None,
-    }
+    };
+    Some(())
 }
 
 /// A disk by the name that the kernel gave it when it was found.
-fn unstable<'t>(subject: &Subject<'_, 't>, device: Node<'t>) -> Option<Violation> {
+fn unstable<'t>(context: &ObjectContext<'_, 't>, device: Node<'t>) -> Option<()> {
     let node = device.get("name")?;
     let name = node.text();
     let short = name.strip_prefix("/dev/").unwrap_or(&name);
@@ -112,8 +103,6 @@ fn unstable<'t>(subject: &Subject<'_, 't>, device: Node<'t>) -> Option<Violation
         return None;
     }
     let message = format!("`{name}` may be another disk after the next boot");
-    Some(of_case(
-        "unstable-name",
-        subject.violation(Anchor::Value(node), message),
-    ))
+    context.report(node, message).case("unstable-name");
+    Some(())
 }

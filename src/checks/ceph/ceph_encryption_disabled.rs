@@ -1,50 +1,36 @@
 //! Ceph clusters that send and store in clear text.
 
-use super::rook::{cluster, is_on};
-use crate::finding::Violation;
-use crate::rule::{Anchor, Subject, of_case};
+use super::rook::cluster;
+use crate::rule::{Anchor, ObjectContext};
 use crate::yaml::Node;
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let Some(cluster) = subject.object.and_then(|(_, object)| cluster(object)) else {
-        return;
-    };
+pub(crate) fn check(context: &ObjectContext) -> Option<()> {
+    let cluster = cluster(context.object)?;
     let spec = cluster.spec;
     let connections = spec.at("/network/connections");
     let encrypted = connections.and_then(|it| it.at("/encryption/enabled"));
     if encrypted.and_then(Node::as_bool) != Some(true) {
         let mark = encrypted.map_or(
-            Anchor::Missing {
-                parent: connections.unwrap_or(spec),
-                field: "encryption",
-            },
+            Anchor::missing(connections.unwrap_or(spec), "encryption"),
             Anchor::Value,
         );
         let message = format!(
             "`{}` sends all its data through the network in clear text",
             cluster.name
         );
-        out.push(of_case("network", subject.violation(mark, message)));
+        context.report(mark, message).case("network");
     }
-    let Some(storage) = spec.get("storage") else {
-        return;
-    };
+    let storage = spec.get("storage")?;
     let all = storage.at("/config/encryptedDevice");
-    let sets = storage.get("storageClassDeviceSets");
-    let mut sets = sets.into_iter().flat_map(Node::items).peekable();
+    let mut sets = storage.items_at("storageClassDeviceSets").peekable();
     let is_encrypted = match sets.peek() {
-        Some(_) => sets.all(|set| is_on(set, "/encrypted")),
+        Some(_) => sets.all(|set| set.is_true("/encrypted")),
         None => all.is_some_and(|all| all.text() == "true"),
     };
     if !is_encrypted {
-        let mark = all.map_or(
-            Anchor::Missing {
-                parent: storage,
-                field: "config",
-            },
-            Anchor::Value,
-        );
+        let mark = all.map_or(Anchor::missing(storage, "config"), Anchor::Value);
         let message = format!("`{}` writes to its disks in clear text", cluster.name);
-        out.push(of_case("disks", subject.violation(mark, message)));
+        context.report(mark, message).case("disks");
     }
+    Some(())
 }

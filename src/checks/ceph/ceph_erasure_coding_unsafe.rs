@@ -1,35 +1,34 @@
 //! Erasure coding without anything to spare, or where there must be copies.
 
 use super::rook::{Pool, Purpose, cluster_of, clusters, over_two_sites, pools};
-use crate::finding::Violation;
+use crate::manifest::Object;
 use crate::manifest::graph::Graph;
-use crate::manifest::{Object, ObjectSet};
-use crate::rule::{Anchor, Params, label_in, violation_in};
+use crate::rule::{Anchor, SetContext};
 use crate::yaml::Node;
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
-    let clusters = clusters(set);
-    for (index, object) in set.objects.iter().enumerate() {
+pub(crate) fn check(context: &SetContext) {
+    let clusters = clusters(context);
+    for (index, object) in context.objects.iter().enumerate() {
         for pool in pools(object) {
             if let Some(coded) = pool.spec.get("erasureCoded") {
-                let cluster = cluster_of(set, &clusters, index);
+                let cluster = cluster_of(context, &clusters, index);
                 let sites = cluster.and_then(|(_, cluster)| over_two_sites(cluster));
-                out.extend(coding(set, index, &pool, coded, sites.is_some()));
+                coding(context, index, &pool, coded, sites.is_some());
             }
         }
         if object.is("storage.k8s.io", "StorageClass") {
-            out.extend(class(set, index, object));
+            class(context, index, object);
         }
     }
 }
 
 fn coding<'t>(
-    set: &ObjectSet<'t>,
+    context: &SetContext<'_, 't>,
     index: usize,
     pool: &Pool<'t>,
     coded: Node<'t>,
     is_stretched: bool,
-) -> Option<Violation> {
+) -> Option<()> {
     let name = &pool.name;
     let few = |field: &str| {
         let node = coded.get(field)?;
@@ -72,22 +71,20 @@ fn coding<'t>(
             ("chunks", Anchor::Value(chunks), message)
         }
     };
-    Some(Violation {
-        case: Some(case.into()),
-        ..violation_in(set, index, mark, message)
-    })
+    context.report((index, mark), message).case(case);
+    Some(())
 }
 
 /// A class of block devices whose images would be in an erasure coded pool, which only holds their data.
-fn class<'t>(set: &ObjectSet<'t>, index: usize, class: &Object<'t>) -> Option<Violation> {
+fn class<'t>(context: &SetContext<'_, 't>, index: usize, class: &Object<'t>) -> Option<()> {
     let provisioner = class.root.get("provisioner")?.text();
     let parameters = class.root.get("parameters")?;
     if !provisioner.ends_with(".rbd.csi.ceph.com") || parameters.get("dataPool").is_some() {
         return None;
     }
     let pool = parameters.get("pool")?;
-    let graph: Graph<'_, 't> = set.graph();
-    let namespace = parameters.get("clusterID").map(Node::text);
+    let graph: Graph<'_, 't> = context.graph();
+    let namespace = parameters.text_at("clusterID");
     let name = pool.text();
     let mut pools = graph.named(
         ("ceph.rook.io", "CephBlockPool"),
@@ -100,14 +97,9 @@ fn class<'t>(set: &ObjectSet<'t>, index: usize, class: &Object<'t>) -> Option<Vi
         "class `{}` keeps whole images in pool `{name}`, which is erasure coded and can hold their data only",
         class.name
     );
-    Some(Violation {
-        case: Some("class".into()),
-        labels: vec![label_in(
-            set,
-            other,
-            Anchor::Key(coded),
-            "it is erasure coded",
-        )],
-        ..violation_in(set, index, Anchor::Value(pool), message)
-    })
+    context
+        .report((index, pool), message)
+        .case("class")
+        .label((other, Anchor::Key(coded)), "it is erasure coded");
+    Some(())
 }

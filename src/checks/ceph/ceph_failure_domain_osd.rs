@@ -1,14 +1,10 @@
 //! Pools whose copies may all be on one machine.
 
 use super::rook::{number, pools};
-use crate::finding::Violation;
-use crate::rule::{Anchor, Subject};
+use crate::rule::ObjectContext;
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let Some((_, object)) = subject.object else {
-        return;
-    };
-    for pool in pools(object) {
+pub(crate) fn check(context: &ObjectContext) {
+    for pool in pools(context.object) {
         // One copy has nothing to be kept apart from; another rule tells of it.
         if number(pool.spec, "/replicated/size") == Some(1) {
             continue;
@@ -18,7 +14,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
             continue;
         };
         let has_spare = number(pool.spec, "/erasureCoded/codingChunks").is_some_and(|it| it >= 3);
-        let is_single = subject.set.cluster.nodes == Some(1);
+        let is_single = context.cluster.nodes == Some(1);
         let case = match (is_single, has_spare) {
             (true, _) => "only-node",
             (false, true) => "spare-chunks",
@@ -28,9 +24,6 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
             "all copies of pool `{}` may be on disks of one machine",
             pool.name
         );
-        out.push(Violation {
-            case: Some(case.into()),
-            ..subject.violation(Anchor::Value(domain), message)
-        });
+        context.report(domain, message).case(case);
     }
 }

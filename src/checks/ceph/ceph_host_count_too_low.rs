@@ -2,30 +2,30 @@
 
 use super::ceph_pool_unsafe_replication::domains;
 use super::rook::{Pool, Resource, cluster_of, clusters, number, pools};
-use crate::finding::{Confidence, Severity, Violation};
+use crate::finding::Severity;
 use crate::manifest::ObjectSet;
-use crate::rule::{Anchor, Params, label_in, violation_in};
+use crate::rule::{Anchor, SetContext};
 use crate::yaml::Node;
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
-    let clusters = clusters(set);
+pub(crate) fn check(context: &SetContext) {
+    let clusters = clusters(context);
     if clusters.is_empty() {
         return;
     }
-    for (index, object) in set.objects.iter().enumerate() {
+    for (index, object) in context.objects.iter().enumerate() {
         let pools = pools(object);
         if pools.is_empty() {
             continue;
         }
         // What is patched before it is applied may get more hosts.
-        let cluster = cluster_of(set, &clusters, index);
-        let cluster = cluster.filter(|(index, _)| !set.graph().is_patched_at(*index));
+        let cluster = cluster_of(context, &clusters, index);
+        let cluster = cluster.filter(|(index, _)| !context.graph().is_patched_at(*index));
         let Some((at, cluster)) = cluster else {
             continue;
         };
         for pool in pools {
-            if let Some(found) = places(set, cluster, &pool) {
-                out.extend(judge(set, index, &pool, (*at, found)));
+            if let Some(found) = places(context, cluster, &pool) {
+                judge(context, index, &pool, (*at, found));
             }
         }
     }
@@ -43,7 +43,7 @@ struct Places<'t> {
 
 /// Where the cluster has disks of what a pool keeps apart; `None` when it is not known.
 fn places<'t>(set: &ObjectSet<'t>, cluster: &Resource<'t>, pool: &Pool<'t>) -> Option<Places<'t>> {
-    let (what, (count, node)) = match pool.spec.get("failureDomain").map(Node::text).as_deref() {
+    let (what, (count, node)) = match pool.spec.text_at("failureDomain").as_deref() {
         None | Some("host") => ("hosts", hosts(set, cluster)?),
         Some("zone") => {
             let zones = set.cluster.zones?;
@@ -78,8 +78,7 @@ fn hosts<'t>(set: &ObjectSet<'t>, cluster: &Resource<'t>) -> Option<(i64, Node<'
 
 /// Whether no two disks of a set are given to one host.
 fn is_apart(set: Node<'_>) -> bool {
-    let constraints = set.at("/placement/topologySpreadConstraints");
-    let mut constraints = constraints.into_iter().flat_map(Node::items);
+    let mut constraints = set.items_at("/placement/topologySpreadConstraints");
     constraints.any(|constraint| {
         let is = |key: &str, value: &str| constraint.get(key).is_some_and(|it| it.text() == value);
         is("topologyKey", "kubernetes.io/hostname") && is("whenUnsatisfiable", "DoNotSchedule")
@@ -87,11 +86,11 @@ fn is_apart(set: Node<'_>) -> bool {
 }
 
 fn judge<'t>(
-    set: &ObjectSet<'t>,
+    context: &SetContext<'_, 't>,
     index: usize,
     pool: &Pool<'t>,
     (cluster, places): (usize, Places<'t>),
-) -> Option<Violation> {
+) -> Option<()> {
     let Places { what, count, node } = places;
     let need = domains(pool)?;
     let coded = pool.spec.at("/erasureCoded/dataChunks");
@@ -115,16 +114,11 @@ fn judge<'t>(
     } else {
         return None;
     };
-    Some(Violation {
-        case: Some(case.into()),
-        confidence: Confidence::Likely,
-        severity,
-        labels: vec![label_in(
-            set,
-            cluster,
-            Anchor::Key(node),
-            "the disks are here",
-        )],
-        ..violation_in(set, index, Anchor::Value(mark), message)
-    })
+    context
+        .report((index, mark), message)
+        .case(case)
+        .likely()
+        .severity(severity)
+        .label((cluster, Anchor::Key(node)), "the disks are here");
+    Some(())
 }

@@ -1,40 +1,28 @@
 //! Versions of Ceph that change by themselves.
 
-use super::rook::{cluster, switched};
-use crate::finding::Violation;
-use crate::rule::{Anchor, Subject};
+use super::rook::cluster;
+use crate::rule::ObjectContext;
 use crate::value::{ImageReference, placeholder};
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let Some(cluster) = subject.object.and_then(|(_, object)| cluster(object)) else {
-        return;
-    };
-    if let Some(allowed) = switched(cluster.spec, "/cephVersion/allowUnsupported", true) {
+pub(crate) fn check(context: &ObjectContext) -> Option<()> {
+    let cluster = cluster(context.object)?;
+    if let Some(allowed) = cluster.spec.flag_at("/cephVersion/allowUnsupported", true) {
         let message = format!(
             "`{}` may run a version of Ceph that Rook does not support",
             cluster.name
         );
-        out.push(Violation {
-            case: Some("unsupported".into()),
-            ..subject.violation(Anchor::Value(allowed), message)
-        });
+        context.report(allowed, message).case("unsupported");
     }
-    let Some(node) = cluster.spec.at("/cephVersion/image") else {
-        return;
-    };
+    let node = cluster.spec.at("/cephVersion/image")?;
     let text = node.text();
-    let Some(image) = ImageReference::parse(&text) else {
-        return;
-    };
+    let image = ImageReference::parse(&text)?;
     if image.digest.is_some() || placeholder::is_unknown(&text) || !is_moving(image.tag) {
-        return;
+        return None;
     }
     let message =
         format!("`{text}` is another version tomorrow: a daemon that starts anew is upgraded");
-    out.push(Violation {
-        case: Some("moving-tag".into()),
-        ..subject.violation(Anchor::Value(node), message)
-    });
+    context.report(node, message).case("moving-tag");
+    Some(())
 }
 
 /// Whether a tag is none, `latest`, or a version of fewer than three parts.

@@ -1,43 +1,38 @@
 //! Monitors that lose their majority with one of them, or with one node.
 
-use super::rook::{cluster, switched};
-use crate::finding::{Severity, Violation};
-use crate::rule::{Anchor, Subject};
+use super::rook::cluster;
+use crate::rule::{Anchor, ObjectContext};
 use crate::yaml::Node;
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let Some(cluster) = subject.object.and_then(|(_, object)| cluster(object)) else {
-        return;
-    };
+pub(crate) fn check(context: &ObjectContext) -> Option<()> {
+    let cluster = cluster(context.object)?;
     // There is nowhere else to run.
-    let severity = (subject.set.cluster.nodes == Some(1)).then_some(Severity::Info);
-    let first = out.len();
+    let is_one_node = context.cluster.nodes == Some(1);
     if let Some(count) = cluster.spec.at("/mon/count") {
         let stretched = cluster.spec.at("/mon/stretchCluster");
-        out.extend(of_count(subject, count, stretched));
+        of_count(context, count, stretched, is_one_node);
     }
-    if let Some(several) = switched(cluster.spec, "/mon/allowMultiplePerNode", true) {
+    if let Some(several) = cluster.spec.flag_at("/mon/allowMultiplePerNode", true) {
         let message = format!(
             "monitors of `{}` may share a node, and go down with it together",
             cluster.name
         );
-        out.push(Violation {
-            case: Some("same-node".into()),
-            ..subject.violation(Anchor::Value(several), message)
-        });
+        context
+            .report(several, message)
+            .case("same-node")
+            .info_if(is_one_node);
     }
-    for violation in &mut out[first..] {
-        violation.severity = severity;
-    }
+    Some(())
 }
 
 fn of_count<'t>(
-    subject: &Subject<'_, 't>,
+    context: &ObjectContext<'_, 't>,
     node: Node<'t>,
     stretched: Option<Node<'t>>,
-) -> Option<Violation> {
+    is_one_node: bool,
+) -> Option<()> {
     let count = node.as_i64()?;
-    let label = stretched.map(|stretched| subject.label(Anchor::Key(stretched), "over two sites"));
+    let label = stretched.map(|stretched| context.label(Anchor::Key(stretched), "over two sites"));
     let (case, message) = match count {
         // The operator's default.
         0 => return None,
@@ -69,11 +64,12 @@ fn of_count<'t>(
         ),
         _ => return None,
     };
-    Some(Violation {
-        case: Some(case.into()),
-        labels: label.into_iter().collect(),
-        ..subject.violation(Anchor::Value(node), message)
-    })
+    context
+        .report(node, message)
+        .case(case)
+        .labels(label)
+        .info_if(is_one_node);
+    Some(())
 }
 
 fn words(count: i64) -> &'static str {

@@ -2,16 +2,14 @@
 
 use super::rook::clusters;
 use super::shapes::value_or_gap;
-use crate::finding::Violation;
-use crate::manifest::ObjectSet;
-use crate::rule::{Anchor, Params, violation_in};
+use crate::rule::{Anchor, SetContext};
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
-    let clusters = clusters(set);
+pub(crate) fn check(context: &SetContext) {
+    let clusters = clusters(context);
     if clusters.is_empty() {
         return;
     }
-    let has_own = set.objects.iter().any(|object| {
+    let has_own = context.objects.iter().any(|object| {
         object.is("policy", "PodDisruptionBudget") && object.root.raw().contains("rook-ceph-osd")
     });
     for (index, cluster) in clusters {
@@ -26,19 +24,17 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
         }
         let mark = match management {
             Some(management) => value_or_gap(management, "managePodBudgets"),
-            None => Anchor::Missing {
-                parent: cluster.spec,
-                field: "disruptionManagement",
-            },
+            None => Anchor::missing(cluster.spec, "disruptionManagement"),
         };
         let message = format!(
             "a node of `{}` may be drained while the one before it is still being repaired",
             cluster.name
         );
-        let is_single = set.cluster.nodes == Some(1);
-        out.push(Violation {
-            case: Some(if is_single { "only-node" } else { "drained" }.into()),
-            ..violation_in(set, index, mark, message)
+        let is_single = context.cluster.nodes == Some(1);
+        context.report((index, mark), message).case(if is_single {
+            "only-node"
+        } else {
+            "drained"
         });
     }
 }

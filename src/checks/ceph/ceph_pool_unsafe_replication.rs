@@ -1,54 +1,49 @@
 //! Pools with too few copies.
 
-use super::rook::{
-    Pool, Purpose, cluster, cluster_of, clusters, number, over_two_sites, pools, switched,
-};
-use crate::finding::{Confidence, Label, Violation};
-use crate::manifest::{Object, ObjectSet};
-use crate::rule::{Anchor, Params, label_in, violation_in};
+use super::rook::{Pool, Purpose, cluster, cluster_of, clusters, number, over_two_sites, pools};
+use crate::finding::Label;
+use crate::manifest::Object;
+use crate::rule::{Anchor, SetContext, label_in};
 use crate::yaml::Node;
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
-    let clusters = clusters(set);
-    for (index, object) in set.objects.iter().enumerate() {
+pub(crate) fn check(context: &SetContext) {
+    let clusters = clusters(context);
+    for (index, object) in context.objects.iter().enumerate() {
         for pool in pools(object) {
-            let cluster = cluster_of(set, &clusters, index);
+            let cluster = cluster_of(context, &clusters, index);
             let stretched =
                 cluster.and_then(|(index, cluster)| Some((*index, over_two_sites(cluster)?)));
-            out.extend(replicated(set, index, &pool, stretched));
+            replicated(context, index, &pool, stretched);
         }
-        defaults(set, index, object, out);
+        defaults(context, index, object);
     }
 }
 
 /// A violation of a pool: how bad, where, and in which words.
 fn replicated<'t>(
-    set: &ObjectSet<'t>,
+    context: &SetContext<'_, 't>,
     index: usize,
     pool: &Pool<'t>,
     stretched: Option<(usize, Node<'t>)>,
-) -> Option<Violation> {
+) -> Option<()> {
     let name = &pool.name;
     let is_coded = pool.spec.get("erasureCoded").is_some();
     let Some(replicated) = pool.spec.get("replicated") else {
         let is_alone = pool.purpose == Purpose::Block && !is_coded;
-        return is_alone.then(|| {
-            let mark = Anchor::Missing {
-                parent: pool.spec,
-                field: "replicated",
-            };
+        if is_alone {
+            let mark = Anchor::missing(pool.spec, "replicated");
             let message = format!(
                 "pool `{name}` says neither how many copies it keeps nor that it is erasure coded"
             );
-            Violation {
-                case: Some("unsaid".into()),
-                confidence: Confidence::Likely,
-                ..violation_in(set, index, mark, message)
-            }
-        });
+            context
+                .report((index, mark), message)
+                .case("unsaid")
+                .likely();
+        }
+        return Some(());
     };
     let size = replicated.get("size");
-    let unsafe_allowed = switched(replicated, "/requireSafeReplicaSize", false);
+    let unsafe_allowed = replicated.flag_at("/requireSafeReplicaSize", false);
     let (case, node, message) = match size.and_then(Node::as_i64) {
         Some(1) => (
             "one-copy",
@@ -74,26 +69,24 @@ fn replicated<'t>(
     let mut labels: Vec<Label> = Vec::new();
     match (case, stretched) {
         ("stretched", Some((cluster, node))) => {
-            labels.push(label_in(set, cluster, Anchor::Key(node), "over two sites"));
+            labels.push(label_in(
+                context,
+                cluster,
+                Anchor::Key(node),
+                "over two sites",
+            ));
         }
         ("one-copy" | "two-copies", _) => {
-            let label = |node| {
-                label_in(
-                    set,
-                    index,
-                    Anchor::Value(node),
-                    "and Ceph is told not to mind",
-                )
-            };
+            let label = |node| label_in(context, index, node, "and Ceph is told not to mind");
             labels.extend(unsafe_allowed.map(label));
         }
         _ => {}
     }
-    Some(Violation {
-        case: Some(case.into()),
-        labels,
-        ..violation_in(set, index, Anchor::Value(node), message)
-    })
+    context
+        .report((index, node), message)
+        .case(case)
+        .labels(labels);
+    Some(())
 }
 
 /// Settings of Ceph that make pools unsafe, the values that do, and what comes of them:
@@ -117,26 +110,23 @@ const SETTINGS: &[(&str, &str, &str)] = &[
 ];
 
 /// What a cluster, or the ConfigMap that Rook adds to its configuration, sets for all pools.
-fn defaults<'t>(set: &ObjectSet<'t>, index: usize, object: &Object<'t>, out: &mut Vec<Violation>) {
+fn defaults<'t>(context: &SetContext<'_, 't>, index: usize, object: &Object<'t>) -> Option<()> {
     let violation = |mark, (setting, value, what): &(&str, &str, &str)| {
         let message = format!("`{setting}` is `{value}` for every pool: {what}");
-        Violation {
-            case: Some("default".into()),
-            ..violation_in(set, index, mark, message)
-        }
+        context.report((index, mark), message).case("default")
     };
     let global = cluster(object).and_then(|cluster| cluster.spec.at("/cephConfig/global"));
     for row @ (setting, value, _) in SETTINGS {
         let node = global.and_then(|global| global.get(setting));
         let node = node.filter(|node| node.text() == *value);
-        out.extend(node.map(|node| violation(Anchor::Value(node), row)));
+        if let Some(node) = node {
+            violation(Anchor::Value(node), row);
+        }
     }
     if !object.is("", "ConfigMap") || object.name != "rook-config-override" {
-        return;
+        return None;
     }
-    let Some(config) = object.root.at("/data/config") else {
-        return;
-    };
+    let config = object.root.at("/data/config")?;
     for line in config.text().lines() {
         let Some((key, value)) = line.split_once('=') else {
             continue;
@@ -156,9 +146,10 @@ fn defaults<'t>(set: &ObjectSet<'t>, index: usize, object: &Object<'t>, out: &mu
                 }
                 None => Anchor::Value(config),
             };
-            out.push(violation(mark, row));
+            violation(mark, row);
         }
     }
+    Some(())
 }
 
 /// How many failure domains a pool needs to keep all its copies or chunks apart.

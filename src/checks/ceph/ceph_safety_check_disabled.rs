@@ -1,9 +1,7 @@
 //! Checks of Rook that are switched off.
 
-use super::rook::{cluster, is_on};
-use crate::finding::Violation;
-use crate::rule::{Anchor, Subject, of_case};
-use crate::yaml::Node;
+use super::rook::cluster;
+use crate::rule::{Anchor, ObjectContext};
 
 /// A field, the boolean that is bad, the case, and what comes of it.
 type Switch = (&'static str, bool, &'static str, &'static str);
@@ -77,34 +75,28 @@ const SWITCHES: &[Switch] = &[
     ),
 ];
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let Some(cluster) = subject.object.and_then(|(_, object)| cluster(object)) else {
-        return;
-    };
+pub(crate) fn check(context: &ObjectContext) -> Option<()> {
+    let cluster = cluster(context.object)?;
     for (pointer, bad, case, what) in SWITCHES {
         let node = cluster.spec.at(pointer);
         let node = node.filter(|node| node.as_bool() == Some(*bad));
-        out.extend(node.map(|node| of_case(case, subject.violation(Anchor::Value(node), *what))));
+        if let Some(node) = node {
+            context.report(node, *what).case(*case);
+        }
     }
     let timeout = cluster.spec.at("/healthCheck/daemonHealth/mon/timeout");
     let timeout = timeout.filter(|it| matches!(&*it.text(), "0" | "0s"));
-    out.extend(timeout.map(|node| {
+    if let Some(node) = timeout {
         let what = "a monitor that is lost is not replaced";
-        of_case("health", subject.violation(Anchor::Value(node), what))
-    }));
-    let muted = cluster.spec.at("/healthCheck/muteHealthWarning");
-    for warning in muted.into_iter().flat_map(Node::entries) {
+        context.report(node, what).case("health");
+    }
+    for warning in cluster.spec.entries_at("/healthCheck/muteHealthWarning") {
         let name = warning.key_text().unwrap_or_default();
-        let is_muted = is_on(warning, "/disabled")
-            || warning
-                .get("policy")
-                .is_some_and(|policy| policy.text() == "mute");
+        let is_muted = warning.is_true("/disabled") || warning.has_text("policy", "mute");
         if is_muted {
             let what = format!("nobody is told of `{name}` any more");
-            out.push(of_case(
-                "muted",
-                subject.violation(Anchor::Key(warning), what),
-            ));
+            context.report(Anchor::Key(warning), what).case("muted");
         }
     }
+    Some(())
 }

@@ -65,7 +65,7 @@ const KINDS: &[&str] = &[
 /// nothing but its image is read of it.
 pub(crate) fn resources<'t>(object: &Object<'t>) -> Vec<Resource<'t>> {
     let mut all = written(object);
-    all.retain(|it| it.kind != "CephCluster" || !is_on(it.spec, "/external/enable"));
+    all.retain(|it| it.kind != "CephCluster" || !it.spec.is_true("/external/enable"));
     all
 }
 
@@ -96,7 +96,7 @@ fn written<'t>(object: &Object<'t>) -> Vec<Resource<'t>> {
         items.filter_map(|item| {
             Some(Resource {
                 kind,
-                name: item.get("name").map(Node::text).unwrap_or_default(),
+                name: item.text_at("name").unwrap_or_default(),
                 spec: item.get("spec")?,
                 has_defaults: false,
             })
@@ -163,8 +163,7 @@ pub(super) fn pools<'t>(object: &Object<'t>) -> Vec<Pool<'t>> {
             "CephBlockPool" => push(Some(spec), Purpose::Block),
             "CephFilesystem" => {
                 push(spec.get("metadataPool"), Purpose::Metadata);
-                let data = spec.get("dataPools").into_iter().flat_map(Node::items);
-                for (at, pool) in data.enumerate() {
+                for (at, pool) in spec.items_at("dataPools").enumerate() {
                     let first = if at == 0 {
                         Purpose::FirstData
                     } else {
@@ -181,17 +180,6 @@ pub(super) fn pools<'t>(object: &Object<'t>) -> Vec<Pool<'t>> {
         }
     }
     found
-}
-
-/// Whether a field of a resource is `true`.
-pub(super) fn is_on(node: Node<'_>, pointer: &str) -> bool {
-    node.at(pointer).and_then(Node::as_bool) == Some(true)
-}
-
-/// The field, if it has this boolean.
-pub(super) fn switched<'t>(node: Node<'t>, pointer: &str, value: bool) -> Option<Node<'t>> {
-    node.at(pointer)
-        .filter(|field| field.as_bool() == Some(value))
 }
 
 /// A whole number that stands there.

@@ -5,6 +5,6 @@ use crate::yaml::Node;
 
 /// The value of a field, or the place where the field is missing.
 pub(super) fn value_or_gap<'t>(parent: Node<'t>, field: &'static str) -> Anchor<'static, 't> {
-    let missing = Anchor::Missing { parent, field };
+    let missing = Anchor::missing(parent, field);
     parent.get(field).map_or(missing, Anchor::Value)
 }

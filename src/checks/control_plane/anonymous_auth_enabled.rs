@@ -1,9 +1,8 @@
 //! Components that answer those who do not say who they are.
 
 use super::demand::{FlagRequirement, ask, is_false, is_true};
-use crate::finding::Violation;
-use crate::manifest::{ObjectSet, Program};
-use crate::rule::Params;
+use crate::manifest::Program;
+use crate::rule::SetContext;
 
 /// The flags' default is true, that of the kubelet's configuration file false (kubelet.config.k8s.io/v1beta1).
 const DEMANDS: &[FlagRequirement] = &[
@@ -29,6 +28,6 @@ const DEMANDS: &[FlagRequirement] = &[
     ),
 ];
 
-pub(super) fn check(set: &ObjectSet<'_>, params: Params<'_>, out: &mut Vec<Violation>) {
-    ask(set, DEMANDS, params, out);
+pub(crate) fn check(context: &SetContext) {
+    ask(context, DEMANDS);
 }

@@ -1,14 +1,13 @@
 //! Admission plugins that are wanted and not on.
 
 use super::demand::at;
-use crate::finding::Violation;
-use crate::manifest::{Object, ObjectSet, Program};
-use crate::rule::{Anchor, Params, of_case, violation_in};
+use crate::manifest::{Object, Program};
+use crate::rule::{Anchor, SetContext};
 
 const FLAGS: [&str; 2] = ["enable-admission-plugins", "admission-control"];
 
-pub(super) fn check(set: &ObjectSet<'_>, params: Params<'_>, out: &mut Vec<Violation>) {
-    let servers = set
+pub(crate) fn check(context: &SetContext) {
+    let servers = context
         .components()
         .iter()
         .filter(|component| component.program == Program::ApiServer);
@@ -17,26 +16,26 @@ pub(super) fn check(set: &ObjectSet<'_>, params: Params<'_>, out: &mut Vec<Viola
         let place = match setting {
             Some(setting) if setting.is_unknown() => continue,
             Some(setting) => Anchor::of_setting(setting),
-            None if server.lacks(&FLAGS) => Anchor::Missing {
-                parent: server.place,
-                field: "enable-admission-plugins",
-            },
+            None if server.lacks(&FLAGS) => {
+                Anchor::missing(server.place, "enable-admission-plugins")
+            }
             None => continue,
         };
-        for plugin in params.strings("required") {
+        for plugin in context.params.strings("required") {
             let is_on = setting.is_some_and(|setting| setting.items().any(|on| on == plugin));
             if !is_on {
                 let message = format!("the admission plugin `{plugin}` is not enabled");
-                out.push(at(set, server, place, message));
+                at(context, server, place, message);
             }
         }
     }
-    let objects = set.objects.iter().enumerate();
-    out.extend(objects.filter_map(|(index, object)| unlimited(set, index, object)));
+    for (index, object) in context.objects.iter().enumerate() {
+        unlimited(context, index, object);
+    }
 }
 
 /// A file that configures plugins, and says nothing of how many events a client may send.
-fn unlimited<'t>(set: &ObjectSet<'t>, index: usize, object: &Object<'t>) -> Option<Violation> {
+fn unlimited<'t>(context: &SetContext<'_, 't>, index: usize, object: &Object<'t>) -> Option<()> {
     let plugins = object
         .root
         .get("plugins")
@@ -47,6 +46,8 @@ fn unlimited<'t>(set: &ObjectSet<'t>, index: usize, object: &Object<'t>) -> Opti
     }
     let message =
         "`EventRateLimit` is not configured: one client may flood the API server with events";
-    let violation = violation_in(set, index, Anchor::Value(plugins), message);
-    Some(of_case("event-rate-limit", violation))
+    context
+        .report((index, plugins), message)
+        .case("event-rate-limit");
+    Some(())
 }

@@ -1,11 +1,9 @@
 //! Admission plugins that admit everything, protective ones that are switched off, and such as there are none.
 
 use super::demand::{at, mark_of_item};
-use crate::finding::Violation;
-use crate::manifest::{Component, ObjectSet, Program, Setting};
-use crate::rule::{Params, of_case};
+use crate::manifest::{Component, Program, Setting};
+use crate::rule::SetContext;
 use crate::value::{ImageReference, Version, near, placeholder};
-use crate::yaml::Node;
 
 /// Plugins that are on by default and protect something, with the case that names them and what is lost without them.
 const PROTECTIVE: &[(&str, &str, &str)] = &[
@@ -81,8 +79,8 @@ const GONE: &[(&str, u16)] = &[("PodSecurityPolicy", 25), ("SecurityContextDeny"
 /// How many plugins of one list are looked at; there are not as many.
 const MOST: usize = 64;
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
-    let servers = set
+pub(crate) fn check(context: &SetContext) {
+    let servers = context
         .components()
         .iter()
         .filter(|component| component.program == Program::ApiServer);
@@ -93,11 +91,10 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
             };
             if setting.items().any(|plugin| plugin == "AlwaysAdmit") {
                 let mark = mark_of_item(setting, "AlwaysAdmit");
-                let mut violation = at(set, server, mark, "`AlwaysAdmit` admits every request");
-                violation.case = Some("always-admit".into());
-                out.push(violation);
+                at(context, server, mark, "`AlwaysAdmit` admits every request")
+                    .case("always-admit");
             }
-            out.extend(unknown(set, server, setting));
+            unknown(context, server, setting);
         }
         let Some(setting) = server.setting("disable-admission-plugins") else {
             continue;
@@ -106,9 +103,7 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
             let row = PROTECTIVE.iter().find(|(name, ..)| *name == plugin);
             if let Some((_, case, lost)) = row {
                 let message = format!("`{plugin}` is switched off: {lost}");
-                let mut violation = at(set, server, mark_of_item(setting, plugin), message);
-                violation.case = Some((*case).into());
-                out.push(violation);
+                at(context, server, mark_of_item(setting, plugin), message).case(*case);
             }
         }
     }
@@ -116,22 +111,22 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
 
 /// The first plugin of a list that there is none of: the API server says so and ends.
 fn unknown<'t>(
-    set: &ObjectSet<'t>,
+    context: &SetContext<'_, 't>,
     server: &Component<'t>,
     list: &Setting<'t>,
-) -> Option<Violation> {
-    let image = server.place.get("image").map(Node::text);
+) -> Option<()> {
+    let image = server.place.text_at("image");
     let image = image.as_deref().and_then(ImageReference::parse);
     let version = image.and_then(|image| image.tag?.parse::<Version>().ok());
-    let minor = version.map_or(u16::from(set.cluster.minor()), |version| version.minor);
+    let minor = version.map_or(u16::from(context.cluster.minor()), |version| version.minor);
     let mut found = list
         .items()
         .take(MOST)
         .filter_map(|plugin| Some((plugin, why_unknown(plugin, minor)?)));
     let (plugin, why) = found.next()?;
     let message = format!("{why}, so the API server does not start");
-    let violation = at(set, server, mark_of_item(list, plugin), message);
-    Some(of_case("unknown", violation))
+    at(context, server, mark_of_item(list, plugin), message).case("unknown");
+    Some(())
 }
 
 /// Why there is no such plugin. One that is written as plugins are may be of a newer version, or of a distribution.

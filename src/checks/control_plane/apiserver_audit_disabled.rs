@@ -1,9 +1,8 @@
 //! API servers that write no audit log.
 
 use super::demand::{at, is_excerpt};
-use crate::finding::Violation;
-use crate::manifest::{Component, Form, Object, ObjectSet, Program};
-use crate::rule::{Anchor, Params, of_case, violation_in};
+use crate::manifest::{Component, Form, Object, Program};
+use crate::rule::{Anchor, SetContext};
 
 /// Where the log goes.
 const SINKS: &[&str] = &["audit-log-path", "audit-webhook-config-file"];
@@ -19,42 +18,35 @@ const DEFINITIONS: &[(&str, &str, &str)] = &[
     ),
 ];
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
-    let mut told = vec![false; set.objects.len()];
-    let components = set.components().iter();
+pub(crate) fn check(context: &SetContext) {
+    let mut told = vec![false; context.objects.len()];
+    let components = context.components().iter();
     for server in components.filter(|component| component.program == Program::ApiServer) {
         if let Some(told) = server.object.and_then(|index| told.get_mut(index)) {
             *told = true;
         }
-        out.extend(of_server(set, server));
+        of_server(context, server);
     }
-    let rest = set.objects.iter().enumerate();
+    let rest = context.objects.iter().enumerate();
     for (index, object) in rest.filter(|(index, object)| !told[*index] && is_whole(object)) {
         let row = DEFINITIONS
             .iter()
             .find(|(group, kind, _)| object.is(group, kind));
         let place = row.and_then(|(.., pointer)| object.root.at(pointer));
-        if let Some(parent) = place.filter(|_| !set.is_unbuilt) {
-            let place = Anchor::Missing {
-                parent,
-                field: "audit-policy-file",
-            };
-            out.push(of_case(
-                "log-path",
-                violation_in(set, index, place, "the API server writes no audit log"),
-            ));
+        if let Some(parent) = place.filter(|_| !context.is_unbuilt) {
+            let place = Anchor::missing(parent, "audit-policy-file");
+            context
+                .report((index, place), "the API server writes no audit log")
+                .case("log-path");
         }
     }
 }
 
-fn of_server<'t>(set: &ObjectSet<'t>, server: &Component<'t>) -> Option<Violation> {
+fn of_server<'t>(context: &SetContext<'_, 't>, server: &Component<'t>) {
     let sink = SINKS.iter().find_map(|name| server.setting(name));
     let policy = server.setting("audit-policy-file");
-    let missing = |field| Anchor::Missing {
-        parent: server.place,
-        field,
-    };
-    let object = server.object.and_then(|index| set.objects.get(index));
+    let missing = |field| Anchor::missing(server.place, field);
+    let object = server.object.and_then(|index| context.objects.get(index));
     let is_definition = object.is_some_and(|object| {
         let mut rows = DEFINITIONS.iter();
         is_whole(object) && rows.any(|(group, kind, _)| object.is(group, kind))
@@ -65,23 +57,17 @@ fn of_server<'t>(set: &ObjectSet<'t>, server: &Component<'t>) -> Option<Violatio
         _ if is_shown && is_excerpt(server) => None,
         (None, _) if is_complete => {
             let place = missing("audit-log-path");
-            Some(of_case(
-                "log-path",
-                at(set, server, place, "the API server writes no audit log"),
-            ))
+            Some(at(context, server, place, "the API server writes no audit log").case("log-path"))
         }
         (Some(sink), None) if is_complete => {
             let message = format!(
                 "`{}` stays empty: the API server has no audit policy",
                 sink.written
             );
-            Some(of_case(
-                "policy-file",
-                at(set, server, Anchor::of_setting(sink), message),
-            ))
+            Some(at(context, server, Anchor::of_setting(sink), message).case("policy-file"))
         }
         _ => None,
-    }
+    };
 }
 
 /// What is whole says its version, of the kinds that have one; a patch need not.

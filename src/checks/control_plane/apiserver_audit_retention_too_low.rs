@@ -1,9 +1,8 @@
 //! Audit logs that are thrown away early.
 
 use super::demand::{FlagRequirement, ask_where, at};
-use crate::finding::Violation;
-use crate::manifest::{Component, ObjectSet, Program, Setting};
-use crate::rule::{Anchor, Params, of_case};
+use crate::manifest::{Component, Program, Setting};
+use crate::rule::{Anchor, Params, SetContext};
 
 const DEMANDS: &[FlagRequirement] = &[
     FlagRequirement::unless(
@@ -41,25 +40,27 @@ fn writes_file(server: &Component<'_>) -> bool {
     path.is_some_and(|path| !matches!(&*path.value, "-" | ""))
 }
 
-pub(super) fn check(set: &ObjectSet<'_>, params: Params<'_>, out: &mut Vec<Violation>) {
-    ask_where(set, DEMANDS, params, out, |server, demand| {
+pub(crate) fn check(context: &SetContext) {
+    ask_where(context, DEMANDS, |server, demand| {
         let is_set = demand
             .flags
             .iter()
             .any(|flag| server.setting(flag).is_some());
         is_set || writes_file(server)
     });
-    let servers = set.components().iter();
+    let servers = context.components().iter();
     let silent =
         servers.filter(|server| server.program == Program::ApiServer && server.lacks(EVERYTHING));
-    out.extend(silent.map(|server| {
-        let place = Anchor::Missing {
-            parent: server.place,
-            field: "audit-log-maxage",
-        };
-        let violation = at(set, server, place, "`kube-apiserver` keeps no audit logs");
-        of_case("no-log", violation)
-    }));
+    for server in silent {
+        let place = Anchor::missing(server.place, "audit-log-maxage");
+        at(
+            context,
+            server,
+            place,
+            "`kube-apiserver` keeps no audit logs",
+        )
+        .case("no-log");
+    }
 }
 
 /// What an API server is told that has anything to do with audit logs.

@@ -1,9 +1,8 @@
 //! API servers that do not ask RBAC, or do not hold kubelets to their own node.
 
 use super::demand::{FlagRequirement, ask};
-use crate::finding::Violation;
-use crate::manifest::{ObjectSet, Program};
-use crate::rule::Params;
+use crate::manifest::Program;
+use crate::rule::SetContext;
 
 const FLAGS: &[&str] = &["authorization-mode", "authorization-config"];
 
@@ -24,6 +23,6 @@ const DEMANDS: &[FlagRequirement] = &[
     ),
 ];
 
-pub(super) fn check(set: &ObjectSet<'_>, params: Params<'_>, out: &mut Vec<Violation>) {
-    ask(set, DEMANDS, params, out);
+pub(crate) fn check(context: &SetContext) {
+    ask(context, DEMANDS);
 }

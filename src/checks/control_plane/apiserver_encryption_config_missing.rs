@@ -1,9 +1,8 @@
 //! API servers that store Secrets as they are.
 
 use super::demand::{FlagRequirement, ask};
-use crate::finding::Violation;
-use crate::manifest::{ObjectSet, Program};
-use crate::rule::Params;
+use crate::manifest::Program;
+use crate::rule::SetContext;
 
 const DEMANDS: &[FlagRequirement] = &[FlagRequirement::absent(
     "absent",
@@ -15,6 +14,6 @@ const DEMANDS: &[FlagRequirement] = &[FlagRequirement::absent(
     "writes Secrets into etcd as they are",
 )];
 
-pub(super) fn check(set: &ObjectSet<'_>, params: Params<'_>, out: &mut Vec<Violation>) {
-    ask(set, DEMANDS, params, out);
+pub(crate) fn check(context: &SetContext) {
+    ask(context, DEMANDS);
 }

@@ -1,9 +1,8 @@
 //! Ports of the API server that ask nobody who they are.
 
 use super::demand::{FlagRequirement, ask, is_set};
-use crate::finding::Violation;
-use crate::manifest::{ObjectSet, Program};
-use crate::rule::Params;
+use crate::manifest::Program;
+use crate::rule::SetContext;
 
 const DEMANDS: &[FlagRequirement] = &[
     FlagRequirement::when(
@@ -29,6 +28,6 @@ const DEMANDS: &[FlagRequirement] = &[
     ),
 ];
 
-pub(super) fn check(set: &ObjectSet<'_>, params: Params<'_>, out: &mut Vec<Violation>) {
-    ask(set, DEMANDS, params, out);
+pub(crate) fn check(context: &SetContext) {
+    ask(context, DEMANDS);
 }

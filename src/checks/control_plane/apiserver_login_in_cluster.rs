@@ -3,45 +3,40 @@
 use rustc_hash::FxHashMap;
 
 use super::demand::spot;
-use crate::finding::Violation;
 use crate::manifest::{Address, ObjectSet, Program, WorkloadRole, host_of};
-use crate::rule::{Anchor, Params, ViolationSite, label_at_name, label_in};
+use crate::rule::{Anchor, SetContext, Site, label_in};
 use crate::value::placeholder;
-use crate::yaml::Node;
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
-    let issuers = issuers(set);
+pub(crate) fn check(context: &SetContext) {
+    let issuers = issuers(context);
     if issuers.is_empty() {
         return;
     }
-    let providers = addresses(set);
+    let providers = addresses(context);
     for (url, spot) in issuers {
         let Some(host) = host_of(&url) else { continue };
         let message =
             format!("users log in at `{host}`, which runs on the cluster that they log in to");
         if let Some((index, address)) = providers.get(&host) {
-            let mut violation = spot.violation(set, message);
+            let violation = context.report(spot, message);
             let hops = address.hops.iter();
-            violation.labels.extend(hops.take(1).map(|hop| {
+            violation.labels(hops.take(1).map(|hop| {
                 label_in(
-                    set,
+                    context,
                     hop.end.object,
-                    Anchor::Value(hop.end.node),
+                    hop.end.node,
                     "the cluster serves the name here",
                 )
             }));
-            violation
-                .labels
-                .push(label_at_name(set, *index, "this knows the users"));
-            out.push(violation);
+            violation.label(context.name_of(*index), "this knows the users");
         } else if host.ends_with(".svc") {
-            out.push(spot.violation(set, message));
+            context.report(spot, message);
         }
     }
 }
 
 /// Where API servers are told who knows their users.
-fn issuers<'t>(set: &ObjectSet<'t>) -> Vec<(String, ViolationSite<'t>)> {
+fn issuers<'t>(set: &ObjectSet<'t>) -> Vec<(String, Site<'t>)> {
     let components = set.components().iter();
     let servers = components.filter(|component| component.program == Program::ApiServer);
     let flags = servers.filter_map(|server| {
@@ -55,10 +50,10 @@ fn issuers<'t>(set: &ObjectSet<'t>) -> Vec<(String, ViolationSite<'t>)> {
     let files = objects
         .filter(|(_, object)| object.is("apiserver.config.k8s.io", "AuthenticationConfiguration"));
     let files = files.flat_map(|(index, object)| {
-        let jwt = object.root.get("jwt").into_iter().flat_map(Node::items);
+        let jwt = object.root.items_at("jwt");
         jwt.filter_map(move |jwt| {
             let url = jwt.at("/issuer/url")?;
-            let spot = ViolationSite {
+            let spot = Site {
                 source: object.source,
                 object: Some(index),
                 mark: Anchor::Value(url),

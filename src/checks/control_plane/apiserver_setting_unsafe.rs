@@ -1,9 +1,8 @@
 //! Settings of the API server about requests and tokens.
 
 use super::demand::{Bad, FlagRequirement, ask, is_false, is_true};
-use crate::finding::Violation;
-use crate::manifest::{ObjectSet, Program};
-use crate::rule::Params;
+use crate::manifest::Program;
+use crate::rule::SetContext;
 use crate::value::duration;
 
 /// A request may take no longer than this many seconds.
@@ -35,12 +34,12 @@ const TOKENS: FlagRequirement = FlagRequirement::when(
     "makes tokens of pods valid for a year",
 );
 
-pub(super) fn check(set: &ObjectSet<'_>, params: Params<'_>, out: &mut Vec<Violation>) {
-    ask(set, DEMANDS, params, out);
-    let bad = if params.is_set("strict") {
+pub(crate) fn check(context: &SetContext) {
+    ask(context, DEMANDS);
+    let bad = if context.params.is_set("strict") {
         Bad::Unless(is_false)
     } else {
         TOKENS.bad
     };
-    ask(set, &[FlagRequirement { bad, ..TOKENS }], params, out);
+    ask(context, &[FlagRequirement { bad, ..TOKENS }]);
 }

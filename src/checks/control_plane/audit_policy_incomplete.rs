@@ -1,7 +1,7 @@
 //! Audit policies that leave out what matters, or write down what must not be.
 
-use crate::finding::{Severity, Violation};
-use crate::rule::{Anchor, Subject, of_case};
+use crate::finding::Severity;
+use crate::rule::{Anchor, ObjectContext};
 use crate::yaml::Node;
 
 /// Resources whose use must leave a trace, and what is said where it does not.
@@ -19,19 +19,15 @@ const TRACED: &[(&[&str], &str, &str)] = &[
     ),
 ];
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let root = subject.node;
+pub(crate) fn check(context: &ObjectContext) {
+    let root = context.node;
     let rules = root.get("rules");
     let all: Vec<_> = rules.into_iter().flat_map(Node::items).collect();
     if all.is_empty() {
-        let place = Anchor::Missing {
-            parent: root,
-            field: "rules",
-        };
-        out.push(of_case(
-            "empty",
-            subject.violation(place, "the policy has no rule: nothing is logged"),
-        ));
+        let place = Anchor::missing(root, "rules");
+        context
+            .report(place, "the policy has no rule: nothing is logged")
+            .case("empty");
         return;
     }
     for (resources, case, message) in TRACED {
@@ -40,10 +36,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
                 .any(|rule| level(*rule) != "None" && names(*rule, resource))
         });
         if let Some(rules) = rules.filter(|_| !is_traced) {
-            out.push(of_case(
-                case,
-                subject.violation(Anchor::Key(rules), *message),
-            ));
+            context.report(Anchor::Key(rules), *message).case(*case);
         }
     }
     for rule in &all {
@@ -52,25 +45,16 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
             .get("level")
             .filter(|_| is_body && lists(*rule, "secrets"))
         {
-            out.push(Violation {
-                severity: Some(Severity::Info),
-                ..of_case(
-                    "secret-body",
-                    subject.violation(
-                        Anchor::Value(node),
-                        "the audit log holds the text of Secrets",
-                    ),
-                )
-            });
+            context
+                .report(node, "the audit log holds the text of Secrets")
+                .case("secret-body")
+                .severity(Severity::Info);
         }
     }
 }
 
 fn level(rule: Node<'_>) -> String {
-    rule.get("level")
-        .map(Node::text)
-        .unwrap_or_default()
-        .into_owned()
+    rule.text_at("level").unwrap_or_default().into_owned()
 }
 
 /// Whether a rule is about a resource: it lists it, or says nothing of resources at all.
@@ -88,7 +72,7 @@ fn names(rule: Node<'_>, resource: &str) -> bool {
 }
 
 fn lists(rule: Node<'_>, resource: &str) -> bool {
-    let groups = rule.get("resources").into_iter().flat_map(Node::items);
+    let groups = rule.items_at("resources");
     let mut groups = groups.filter(|group| {
         group
             .get("group")

@@ -1,12 +1,11 @@
 //! Components that allow whatever is asked of them.
 
 use super::demand::{at, mark_of_item};
-use crate::finding::Violation;
-use crate::manifest::{ObjectSet, Program};
-use crate::rule::Params;
+use crate::manifest::Program;
+use crate::rule::SetContext;
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
-    for component in set.components() {
+pub(crate) fn check(context: &SetContext) {
+    for component in context.components() {
         let case = match component.program {
             Program::ApiServer => "apiserver",
             Program::Kubelet => "kubelet",
@@ -21,14 +20,13 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
                 "`{name}` allows every request: `{}` has `AlwaysAllow`",
                 setting.written
             );
-            let mut violation = at(
-                set,
+            at(
+                context,
                 component,
                 mark_of_item(setting, "AlwaysAllow"),
                 message,
-            );
-            violation.case = Some(case.into());
-            out.push(violation);
+            )
+            .case(case);
         }
     }
 }

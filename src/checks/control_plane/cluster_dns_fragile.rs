@@ -4,63 +4,54 @@ use std::borrow::Cow;
 
 use rustc_hash::FxHashSet;
 
-use crate::finding::{Confidence, Violation};
 use crate::manifest::{ObjectSet, Release, Workload, WorkloadRole};
-use crate::rule::{Anchor, Params, violation_in};
+use crate::rule::{Anchor, SetContext};
 use crate::yaml::Node;
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
-    let graph = set.graph();
+pub(crate) fn check(context: &SetContext) {
+    let graph = context.graph();
     let mut servers: Vec<_> = graph.playing(WorkloadRole::ClusterDns).collect();
     servers.dedup();
     if servers.is_empty() {
         return;
     }
     for &index in &servers {
-        let release = Release::of(&set.objects[index]).filter(|release| release.is_whole);
+        let release = Release::of(&context.objects[index]).filter(|release| release.is_whole);
         if let Some((release, values)) = release.and_then(|it| Some((it.clone(), it.values?))) {
-            of_release(set, index, &release, values, out);
+            of_release(context, index, &release, values);
         }
     }
-    let scaled = Scaled::of(set);
+    let scaled = Scaled::of(context);
     let servers = servers
         .into_iter()
         .filter_map(|index| graph.workload(index));
     for server in servers.filter(|server| is_of_the_cluster(*server)) {
-        judge(set, &scaled, server, out);
+        judge(context, &scaled, server);
     }
 }
 
 /// What the chart of CoreDNS makes of its values:
 /// <https://github.com/coredns/helm/blob/master/charts/coredns/values.yaml>.
 fn of_release<'t>(
-    set: &ObjectSet<'t>,
+    context: &SetContext<'_, 't>,
     index: usize,
     release: &Release<'t>,
     values: Node<'t>,
-    out: &mut Vec<Violation>,
 ) {
     let is = |pointer: &str, wanted: &str| {
         let value = release.value(pointer);
         value.is_some_and(|value| value.text() == wanted)
     };
-    let is_of_the_cluster = set.objects[index].namespace.as_deref() == Some("kube-system")
+    let is_of_the_cluster = context.objects[index].namespace.as_deref() == Some("kube-system")
         || is("/k8sAppLabelOverride", "kube-dns")
         || is("/service/name", "kube-dns");
     if release.chart != "coredns" || !is_of_the_cluster || is("/isClusterService", "false") {
         return;
     }
-    let mut add = |case: &str, mark, message: &str| {
-        out.push(Violation {
-            case: Some(case.into()),
-            confidence: Confidence::Likely,
-            ..violation_in(set, index, mark, message)
-        });
+    let add = |case: &str, mark, message: &str| {
+        context.report((index, mark), message).case(case).likely();
     };
-    let missing = |field| Anchor::Missing {
-        parent: values,
-        field,
-    };
+    let missing = |field| Anchor::missing(values, field);
     let is_scaled = is("/hpa/enabled", "true") || is("/autoscaler/enabled", "true");
     let replicas = values.get("replicaCount");
     if !is_scaled && replicas.is_none_or(|replicas| replicas.as_i64() == Some(1)) {
@@ -90,20 +81,12 @@ fn is_of_the_cluster(server: Workload<'_, '_>) -> bool {
             || (is_named && object.namespace.as_deref() == Some("kube-system")))
 }
 
-fn judge<'t>(
-    set: &ObjectSet<'t>,
-    scaled: &Scaled<'t>,
-    server: Workload<'_, 't>,
-    out: &mut Vec<Violation>,
-) {
-    let mut add = |case: &'static str, mark: Anchor<'_, 't>, message: &str| {
-        out.push(Violation {
-            case: Some(case.into()),
-            ..violation_in(set, server.index, mark, message)
-        });
+fn judge<'t>(context: &SetContext<'_, 't>, scaled: &Scaled<'t>, server: Workload<'_, 't>) {
+    let add = |case: &'static str, mark: Anchor<'_, 't>, message: &str| {
+        context.report((server.index, mark), message).case(case);
     };
     let pod = server.pod.spec;
-    let missing = |field| Anchor::Missing { parent: pod, field };
+    let missing = |field| Anchor::missing(pod, field);
     if let Some(place) = single(scaled, server) {
         add("single", place, ONE_POD);
     } else if !is_spread(pod) {
@@ -115,8 +98,7 @@ fn judge<'t>(
         );
     }
     if pod.get("priorityClassName").is_none() {
-        let place = missing("priorityClassName");
-        add("priority", place, EVICTED);
+        add("priority", missing("priorityClassName"), EVICTED);
     }
 }
 
@@ -126,10 +108,7 @@ fn single<'t>(scaled: &Scaled<'t>, server: Workload<'_, 't>) -> Option<Anchor<'s
     let is_scaled = scaled.by_nodes || scaled.names.contains(&server.object.name);
     match spec.get("replicas") {
         Some(replicas) => (replicas.as_i64() == Some(1)).then_some(Anchor::Value(replicas)),
-        None => (!is_scaled).then_some(Anchor::Missing {
-            parent: spec,
-            field: "replicas",
-        }),
+        None => (!is_scaled).then_some(Anchor::missing(spec, "replicas")),
     }
 }
 

@@ -1,9 +1,8 @@
 //! Components that listen on every address of their node.
 
 use super::demand::{FlagRequirement, ask};
-use crate::finding::Violation;
-use crate::manifest::{ObjectSet, Program, Setting};
-use crate::rule::Params;
+use crate::manifest::{Program, Setting};
+use crate::rule::{Params, SetContext};
 
 const SAYS: &str = "listens on every address of its node";
 
@@ -49,6 +48,6 @@ fn host(address: &str) -> &str {
     }
 }
 
-pub(super) fn check(set: &ObjectSet<'_>, params: Params<'_>, out: &mut Vec<Violation>) {
-    ask(set, DEMANDS, params, out);
+pub(crate) fn check(context: &SetContext) {
+    ask(context, DEMANDS);
 }

@@ -1,9 +1,8 @@
 //! Profiling endpoints, which are on by default.
 
 use super::demand::{FlagRequirement, ask, is_false};
-use crate::finding::Violation;
-use crate::manifest::{ObjectSet, Program};
-use crate::rule::Params;
+use crate::manifest::Program;
+use crate::rule::SetContext;
 
 const FLAGS: &[&str] = &["profiling", "config"];
 
@@ -21,6 +20,6 @@ const DEMANDS: &[FlagRequirement] = &[
     FlagRequirement::unless("scheduler", Program::Scheduler, FLAGS, is_false, SAYS),
 ];
 
-pub(super) fn check(set: &ObjectSet<'_>, params: Params<'_>, out: &mut Vec<Violation>) {
-    ask(set, DEMANDS, params, out);
+pub(crate) fn check(context: &SetContext) {
+    ask(context, DEMANDS);
 }

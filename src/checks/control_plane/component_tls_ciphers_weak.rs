@@ -1,9 +1,8 @@
 //! Cipher suites and versions of TLS that are no longer safe.
 
 use super::demand::{FlagRequirement, ask, at, mark_of_item};
-use crate::finding::Violation;
-use crate::manifest::{ObjectSet, Program, Setting};
-use crate::rule::Params;
+use crate::manifest::{Program, Setting};
+use crate::rule::{Params, SetContext};
 use crate::value::placeholder;
 
 /// The "preferred values" of `--tls-cipher-suites` in the reference of kube-apiserver, without those that it calls insecure: RSA key
@@ -37,8 +36,8 @@ const PROGRAMS: &[Program] = &[
     Program::Kubelet,
 ];
 
-pub(super) fn check(set: &ObjectSet<'_>, params: Params<'_>, out: &mut Vec<Violation>) {
-    for component in set.components() {
+pub(crate) fn check(context: &SetContext) {
+    for component in context.components() {
         let settings = ["tls-cipher-suites", "cipher-suites"];
         let setting = settings.iter().find_map(|name| component.setting(name));
         for suite in setting.into_iter().flat_map(Setting::items).take(MOST) {
@@ -50,11 +49,10 @@ pub(super) fn check(set: &ObjectSet<'_>, params: Params<'_>, out: &mut Vec<Viola
                     format!("`{name}` does not start: `{suite}` is no cipher suite")
                 };
                 let mark = setting.map(|setting| mark_of_item(setting, suite));
-                let violation = mark.map(|mark| at(set, component, mark, message));
-                out.extend(violation.map(|violation| Violation {
-                    case: Some("cipher-suite".into()),
-                    ..violation
-                }));
+                let violation = mark.map(|mark| at(context, component, mark, message));
+                if let Some(violation) = violation {
+                    violation.case("cipher-suite");
+                }
             }
         }
     }
@@ -67,8 +65,8 @@ pub(super) fn check(set: &ObjectSet<'_>, params: Params<'_>, out: &mut Vec<Viola
             "takes versions of TLS before 1.2",
         )
     });
-    ask(set, &demands.collect::<Vec<_>>(), params, out);
-    ask(set, UNSAID, params, out);
+    ask(context, &demands.collect::<Vec<_>>());
+    ask(context, UNSAID);
 }
 
 /// The CIS Benchmark wants it said of those two.

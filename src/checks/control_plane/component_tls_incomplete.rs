@@ -1,9 +1,8 @@
 //! Certificates, keys and authorities that components are not given.
 
 use super::demand::{FlagRequirement, ask, is_false};
-use crate::finding::Violation;
-use crate::manifest::{ObjectSet, Program};
-use crate::rule::Params;
+use crate::manifest::Program;
+use crate::rule::SetContext;
 
 const DEMANDS: &[FlagRequirement] = &[
     FlagRequirement::absent(
@@ -103,6 +102,6 @@ const DEMANDS: &[FlagRequirement] = &[
     ),
 ];
 
-pub(super) fn check(set: &ObjectSet<'_>, params: Params<'_>, out: &mut Vec<Violation>) {
-    ask(set, DEMANDS, params, out);
+pub(crate) fn check(context: &SetContext) {
+    ask(context, DEMANDS);
 }

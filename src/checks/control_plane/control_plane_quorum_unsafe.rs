@@ -1,9 +1,9 @@
 //! Control planes that one machine can stop.
 
 use super::members::{Members, Unit, control_planes, workers};
-use crate::finding::{Severity, Violation};
-use crate::manifest::{ClusterRole, ObjectSet};
-use crate::rule::{Anchor, Params};
+use crate::finding::Severity;
+use crate::manifest::ClusterRole;
+use crate::rule::{Anchor, SetContext};
 
 /// More members than this only make every write wait for more of them.
 const MOST: u64 = 7;
@@ -11,22 +11,21 @@ const MOST: u64 = 7;
 /// A cluster with so many workers is no try-out.
 const MANY_WORKERS: u64 = 3;
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
+pub(crate) fn check(context: &SetContext) {
     let is_production =
-        set.cluster.role == Some(ClusterRole::Production) || workers(set) >= MANY_WORKERS;
-    for members in control_planes(set) {
+        context.cluster.role == Some(ClusterRole::Production) || workers(context) >= MANY_WORKERS;
+    for members in control_planes(context) {
         // A patch may say how many.
         let object = members.spot.object;
-        let is_patched = object.is_some_and(|index| set.graph().is_patched_at(index));
+        let is_patched = object.is_some_and(|index| context.graph().is_patched_at(index));
         if is_patched && matches!(members.spot.mark, Anchor::Missing { .. }) {
             continue;
         }
         if let Some((case, severity, message)) = verdict(&members, is_production) {
-            out.push(Violation {
-                case: Some(case.into()),
-                severity: Some(severity),
-                ..members.spot.violation(set, message)
-            });
+            context
+                .report(members.spot, message)
+                .case(case)
+                .severity(severity);
         }
     }
 }

@@ -1,26 +1,23 @@
 //! Applications on the nodes of a control plane.
 
-use crate::finding::{Severity, Violation};
+use crate::finding::Severity;
 use crate::manifest::{Object, ObjectSet, Workload};
-use crate::rule::{Anchor, Params, ViolationSite, violation_in};
+use crate::rule::{Anchor, SetContext, Site};
 use crate::yaml::Node;
 
 use super::members::workers;
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
-    let severity = (workers(set) == 0).then_some(Severity::Info);
-    for spot in open(set) {
-        out.push(Violation {
-            case: Some("untainted".into()),
-            severity,
-            ..spot.violation(
-                set,
-                "applications may run beside the control plane, and take its memory and disk",
-            )
-        });
+pub(crate) fn check(context: &SetContext) {
+    let severity = (workers(context) == 0).then_some(Severity::Info);
+    for spot in open(context) {
+        let message = "applications may run beside the control plane, and take its memory and disk";
+        context
+            .report(spot, message)
+            .case("untainted")
+            .severity(severity);
     }
-    let roles = set.graph().roles();
-    for workload in set.workloads() {
+    let roles = context.graph().roles();
+    for workload in context.workloads() {
         let index = workload.index;
         let has_role = roles
             .binary_search_by_key(&index, |(index, _)| *index)
@@ -29,18 +26,20 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
             continue;
         }
         match pinned(workload) {
-            Some(label) => out.push(on_control_plane(set, workload, label)),
-            None => tolerant(set, workload, out),
+            Some(label) => {
+                on_control_plane(context, workload, label);
+            }
+            None => tolerant(context, workload),
         }
     }
 }
 
 /// Where definitions of clusters let pods onto control-plane nodes.
-fn open<'t>(set: &ObjectSet<'t>) -> Vec<ViolationSite<'t>> {
+fn open<'t>(set: &ObjectSet<'t>) -> Vec<Site<'t>> {
     let objects = set.objects.iter().enumerate();
     let mut found: Vec<_> = objects
         .filter_map(|(index, object)| {
-            Some(ViolationSite {
+            Some(Site {
                 source: object.source,
                 object: Some(index),
                 mark: opening(object)?,
@@ -51,7 +50,7 @@ fn open<'t>(set: &ObjectSet<'t>) -> Vec<ViolationSite<'t>> {
         let flag = root.at("/cluster/allowSchedulingOnControlPlanes");
         found.extend(
             flag.filter(|flag| flag.as_bool() == Some(true))
-                .map(|flag| ViolationSite {
+                .map(|flag| Site {
                     source,
                     object: None,
                     mark: Anchor::Value(flag),
@@ -126,40 +125,32 @@ const TAINTS: &[&str] = &[
 /// The label by which a program that keeps running chooses nodes of the control plane. One that reads their files has to be there.
 fn pinned<'t>(workload: Workload<'_, 't>) -> Option<Node<'t>> {
     let pod = workload.pod;
-    let mut volumes = pod.volumes();
-    let reads_node = volumes.any(|volume| volume.get("hostPath").is_some())
-        || pod.spec.get("hostNetwork").and_then(Node::as_bool) == Some(true);
-    let selector = pod.spec.get("nodeSelector").into_iter();
-    let mut labels = selector.flat_map(Node::entries_written);
-    let label = labels.find(|label| {
-        let key = label.key_text().unwrap_or_default();
-        TAINTS.contains(&&*key)
-    });
+    let reads_node = pod.volumes().any(|volume| volume.get("hostPath").is_some())
+        || pod.spec.is_true("hostNetwork");
+    let mut labels = pod
+        .spec
+        .get("nodeSelector")
+        .into_iter()
+        .flat_map(Node::entries_written);
+    let label = labels.find(|label| TAINTS.contains(&&*label.key_text().unwrap_or_default()));
     label.filter(|_| workload.is_long_running() && !reads_node)
 }
 
-fn on_control_plane<'t>(
-    set: &ObjectSet<'t>,
-    workload: Workload<'_, 't>,
-    label: Node<'t>,
-) -> Violation {
+fn on_control_plane<'t>(context: &SetContext<'_, 't>, workload: Workload<'_, 't>, label: Node<'t>) {
     let name = &workload.object.name;
     let message = format!("`{name}` runs beside the control plane, and nowhere else");
-    Violation {
-        case: Some("pinned".into()),
-        ..violation_in(set, workload.index, Anchor::Key(label), message)
-    }
+    context
+        .report((workload.index, Anchor::Key(label)), message)
+        .case("pinned");
 }
 
 /// Tolerations for the taint of control-plane nodes, or for every taint.
-fn tolerant<'t>(set: &ObjectSet<'t>, workload: Workload<'_, 't>, out: &mut Vec<Violation>) {
-    let tolerations = workload.pod.spec.get("tolerations");
-    for toleration in tolerations.into_iter().flat_map(Node::items) {
-        let text = |field: &str| toleration.get(field).map(Node::text);
-        let effect = text("effect");
+fn tolerant<'t>(context: &SetContext<'_, 't>, workload: Workload<'_, 't>) {
+    for toleration in workload.pod.spec.items_at("tolerations") {
+        let text = |field: &str| toleration.text_at(field);
         let is_all = text("operator").as_deref() == Some("Exists")
             && toleration.get("key").is_none()
-            && effect.as_deref() != Some("NoExecute");
+            && text("effect").as_deref() != Some("NoExecute");
         // Who names the taint has thought of it; who tolerates everything may not have.
         let (node, severity) = match toleration.get("key") {
             Some(key) if TAINTS.contains(&&*key.text()) => (key, Some(Severity::Info)),
@@ -170,11 +161,10 @@ fn tolerant<'t>(set: &ObjectSet<'t>, workload: Workload<'_, 't>, out: &mut Vec<V
             "`{}` may run beside the control plane",
             workload.object.name
         );
-        out.push(Violation {
-            case: Some("tolerated".into()),
-            severity,
-            ..violation_in(set, workload.index, Anchor::Value(node), message)
-        });
+        context
+            .report((workload.index, node), message)
+            .case("tolerated")
+            .severity(severity);
         return;
     }
 }

@@ -1,9 +1,8 @@
 //! Settings of the controller manager that harden a cluster.
 
 use super::demand::{FlagRequirement, ask, is_true};
-use crate::finding::Violation;
-use crate::manifest::{ObjectSet, Program};
-use crate::rule::Params;
+use crate::manifest::Program;
+use crate::rule::SetContext;
 
 const DEMANDS: &[FlagRequirement] = &[
     FlagRequirement::when(
@@ -28,6 +27,6 @@ const DEMANDS: &[FlagRequirement] = &[
     ),
 ];
 
-pub(super) fn check(set: &ObjectSet<'_>, params: Params<'_>, out: &mut Vec<Violation>) {
-    ask(set, DEMANDS, params, out);
+pub(crate) fn check(context: &SetContext) {
+    ask(context, DEMANDS);
 }

@@ -1,9 +1,8 @@
 //! The configuration of a cluster's DNS.
 
 use super::corefile::{Block, blocks};
-use crate::finding::Violation;
 use crate::manifest::{Object, ObjectSet};
-use crate::rule::{Anchor, Params, violation_in};
+use crate::rule::{Anchor, SetContext};
 use crate::span::Span;
 use crate::value::placeholder;
 use crate::yaml::Node;
@@ -17,11 +16,11 @@ const REMOVED: [&str; 2] = ["proxy", "federation"];
 /// How many servers, and plugins of each, are looked at.
 const MOST: usize = 64;
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
-    let maps = set.objects.iter().enumerate();
+pub(crate) fn check(context: &SetContext) {
+    let maps = context.objects.iter().enumerate();
     for (index, map) in maps.filter(|(_, map)| is_of_the_cluster(map)) {
         if let Some(value) = map.root.at("/data/Corefile") {
-            judge(set, index, value, out);
+            judge(context, index, value);
         }
     }
 }
@@ -32,20 +31,19 @@ fn is_of_the_cluster(map: &Object<'_>) -> bool {
         && matches!(&*map.name, "coredns" | "rke2-coredns-rke2-coredns")
 }
 
-fn judge<'t>(set: &ObjectSet<'t>, index: usize, value: Node<'t>, out: &mut Vec<Violation>) {
+fn judge<'t>(context: &SetContext<'_, 't>, index: usize, value: Node<'t>) {
     let text = value.text();
     if placeholder::is_unknown(&text) {
         return;
     }
-    let mut add = |case: &'static str, span: Span, message: String| {
-        out.push(Violation {
-            case: Some(case.into()),
-            ..violation_in(set, index, Anchor::within(value, &text, span), message)
-        });
+    let add = |case: &'static str, span: Span, message: String| {
+        context
+            .report((index, Anchor::within(value, &text, span)), message)
+            .case(case);
     };
     let mut blocks = blocks(&text);
     blocks.truncate(MOST);
-    let address = dns_address(set);
+    let address = dns_address(context);
     for block in &blocks {
         for plugin in block.plugins.iter().take(MOST) {
             if REMOVED.contains(&plugin.name) {

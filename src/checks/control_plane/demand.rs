@@ -1,8 +1,7 @@
 //! What is asked of the settings of components, one row a question.
 
-use crate::finding::{Confidence, Violation};
-use crate::manifest::{Component, Form, ObjectSet, Program, Setting};
-use crate::rule::{Anchor, Params, ViolationSite};
+use crate::manifest::{Component, Form, Program, Setting};
+use crate::rule::{Anchor, Diagnostic, Params, SetContext, Site};
 use crate::span::Span;
 
 /// One question about one flag of one program.
@@ -33,30 +32,25 @@ pub(super) enum Bad {
 pub(super) type Judge = fn(&Setting<'_>, Params<'_>) -> bool;
 
 /// Asks every row of every component of a set.
-pub(super) fn ask(
-    set: &ObjectSet<'_>,
-    demands: &[FlagRequirement],
-    params: Params<'_>,
-    out: &mut Vec<Violation>,
-) {
-    ask_where(set, demands, params, out, |_, _| true);
+pub(super) fn ask(context: &SetContext, demands: &[FlagRequirement]) {
+    ask_where(context, demands, |_, _| true);
 }
 
 /// Asks the rows that make sense for a component of every component of a set.
 pub(super) fn ask_where(
-    set: &ObjectSet<'_>,
+    context: &SetContext,
     demands: &[FlagRequirement],
-    params: Params<'_>,
-    out: &mut Vec<Violation>,
     makes_sense: impl Fn(&Component<'_>, &FlagRequirement) -> bool,
 ) {
-    for component in set.components() {
+    for component in context.components() {
         let own = demands
             .iter()
             .filter(|demand| demand.program == component.program && makes_sense(component, demand));
         let own: Vec<_> = own.collect();
         let answered = own.iter().filter(|demand| may_ask(component, &own, demand));
-        out.extend(answered.filter_map(|demand| demand.answer(set, component, params)));
+        for demand in answered {
+            demand.answer(context, component, context.params);
+        }
     }
 }
 
@@ -136,47 +130,46 @@ impl FlagRequirement {
 
     fn answer<'t>(
         &self,
-        set: &ObjectSet<'t>,
+        context: &SetContext<'_, 't>,
         component: &Component<'t>,
         params: Params<'_>,
-    ) -> Option<Violation> {
+    ) -> Option<()> {
         let setting = self.flags.iter().find_map(|flag| component.setting(flag));
         let is_first = |setting: &Setting<'_>| self.flags.first() == Some(&&*setting.name);
-        let mut violation = match (setting, self.bad) {
-            (None, Bad::Absent | Bad::Unless(_)) => absent(set, component, self.flags, self.says)?,
+        let violation = match (setting, self.bad) {
+            (None, Bad::Absent | Bad::Unless(_)) => {
+                absent(context, component, self.flags, self.says)?
+            }
             (Some(setting), Bad::Absent) if is_first(setting) && is_blank(component, setting) => {
                 let (name, written) = (component.program.name(), &setting.written);
                 let message = format!("`{name}` {}: `{written}` is empty", self.says);
-                at(set, component, Anchor::of_setting(setting), message)
+                at(context, component, Anchor::of_setting(setting), message)
             }
             (Some(setting), Bad::Absent) if is_first(setting) && is_prose(component, setting) => {
                 let says = format!("{}, or none that is called so", self.says);
-                Violation {
-                    confidence: Confidence::Possible,
-                    ..told(set, component, setting, &says)
-                }
+                told(context, component, setting, &says).possible()
             }
             (Some(setting), Bad::When(is_bad)) if !setting.is_unknown() => {
-                is_bad(setting, params).then(|| told(set, component, setting, self.says))?
+                is_bad(setting, params).then(|| told(context, component, setting, self.says))?
             }
             (Some(setting), Bad::Unless(is_good)) if !setting.is_unknown() => {
                 let is_bad = is_first(setting) && !is_good(setting, params);
-                is_bad.then(|| told(set, component, setting, self.says))?
+                is_bad.then(|| told(context, component, setting, self.says))?
             }
             _ => return None,
         };
-        violation.case = Some(self.case.into());
-        Some(violation)
+        violation.case(self.case);
+        Some(())
     }
 }
 
 /// A violation at a setting: the program, what that means, and how it is set.
-pub(super) fn told<'t>(
-    set: &ObjectSet<'t>,
+pub(super) fn told<'c, 't>(
+    context: &'c SetContext<'_, 't>,
     component: &Component<'t>,
     setting: &Setting<'t>,
     says: &str,
-) -> Violation {
+) -> Diagnostic<'c> {
     let name = component.program.name();
     let (written, value) = (&setting.written, &setting.value);
     let message = if value.is_empty() {
@@ -184,42 +177,38 @@ pub(super) fn told<'t>(
     } else {
         format!("`{name}` {says}: `{written}` is `{value}`")
     };
-    at(set, component, Anchor::of_setting(setting), message)
+    at(context, component, Anchor::of_setting(setting), message)
 }
 
 /// A violation where a component is told none of these.
-fn absent<'t>(
-    set: &ObjectSet<'t>,
+fn absent<'c, 't>(
+    context: &'c SetContext<'_, 't>,
     component: &Component<'t>,
     flags: &'static [&'static str],
     says: &str,
-) -> Option<Violation> {
+) -> Option<Diagnostic<'c>> {
     let flag = *flags.first().filter(|_| component.lacks(flags))?;
-    let place = Anchor::Missing {
-        parent: component.place,
-        field: flag,
-    };
+    let place = Anchor::missing(component.place, flag);
     let name = component.program.name();
     let message = format!("`{name}` {says}: `--{flag}` is not set");
-    Some(at(set, component, place, message))
+    Some(at(context, component, place, message))
 }
 
 /// A violation at a place of a component.
-pub(super) fn at<'t>(
-    set: &ObjectSet<'t>,
+pub(super) fn at<'c, 't>(
+    context: &'c SetContext<'_, 't>,
     component: &Component<'t>,
     mark: Anchor<'static, 't>,
     message: impl Into<String>,
-) -> Violation {
-    Violation {
-        container: component.container.as_deref().map(str::to_owned),
-        ..spot(component, mark).violation(set, message)
-    }
+) -> Diagnostic<'c> {
+    context
+        .report(spot(component, mark), message)
+        .container(component.container.as_deref())
 }
 
 /// A place of a component.
-pub(super) fn spot<'t>(component: &Component<'t>, mark: Anchor<'static, 't>) -> ViolationSite<'t> {
-    ViolationSite {
+pub(super) fn spot<'t>(component: &Component<'t>, mark: Anchor<'static, 't>) -> Site<'t> {
+    Site {
         source: component.source,
         object: component.object,
         mark,

@@ -1,8 +1,6 @@
 //! Servers of k3s that keep their cluster in a file of SQLite.
 
-use crate::finding::Violation;
-use crate::manifest::ObjectSet;
-use crate::rule::{Anchor, Params, ViolationSite};
+use crate::rule::{Anchor, SetContext, Site};
 use crate::span::SourceId;
 use crate::yaml::Node;
 
@@ -24,13 +22,13 @@ const KEPT: &[&str] = &[
     "cluster-reset",
 ];
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
-    let documents: Vec<_> = set.plain_documents().collect();
+pub(crate) fn check(context: &SetContext) {
+    let documents: Vec<_> = context.plain_documents().collect();
     for (source, root) in &documents {
         if let Some(endpoint) = root.get("datastore-endpoint")
             && endpoint.text().starts_with("sqlite://")
         {
-            out.push(violation(set, *source, Anchor::Value(endpoint)));
+            violation(context, *source, Anchor::Value(endpoint));
         }
     }
     // Files of `config.yaml.d` are put together: one that says where speaks for all.
@@ -39,16 +37,13 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
         return;
     }
     for (source, root) in documents.iter().filter(|(_, root)| is_server(*root)) {
-        let place = Anchor::Missing {
-            parent: *root,
-            field: "cluster-init",
-        };
-        out.push(violation(set, *source, place));
+        let place = Anchor::missing(*root, "cluster-init");
+        violation(context, *source, place);
     }
 }
 
 fn is_server(root: Node<'_>) -> bool {
-    let disabled = root.get("disable").into_iter().flat_map(Node::items);
+    let disabled = root.items_at("disable");
     let options = [
         "write-kubeconfig-mode",
         "tls-san",
@@ -62,14 +57,12 @@ fn is_server(root: Node<'_>) -> bool {
     (packaged.next().is_some() && (has(&options) || has(OWN))) || (has(OWN) && has(&options))
 }
 
-fn violation<'t>(set: &ObjectSet<'t>, source: SourceId, mark: Anchor<'static, 't>) -> Violation {
-    let spot = ViolationSite {
+fn violation<'t>(context: &SetContext<'_, 't>, source: SourceId, mark: Anchor<'static, 't>) {
+    let spot = Site {
         source,
         object: None,
         mark,
     };
-    spot.violation(
-        set,
-        "k3s keeps the whole cluster in one file of SQLite on this server",
-    )
+    let message = "k3s keeps the whole cluster in one file of SQLite on this server";
+    context.report(spot, message);
 }

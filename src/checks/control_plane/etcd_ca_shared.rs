@@ -3,13 +3,12 @@
 use rustc_hash::FxHashMap;
 
 use super::demand::{at, spot};
-use crate::finding::Violation;
-use crate::manifest::{ObjectSet, Program};
-use crate::rule::{Anchor, Params};
+use crate::manifest::Program;
+use crate::rule::{Anchor, SetContext};
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
+pub(crate) fn check(context: &SetContext) {
     let of = |program: Program, flag: &'static str| {
-        let components = set.components().iter();
+        let components = context.components().iter();
         let own = components.filter(move |component| component.program == program);
         own.filter_map(move |component| Some((component, component.setting(flag)?)))
     };
@@ -27,12 +26,9 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
                 "`etcd` trusts the authority of the API server's clients, `{}`",
                 trusted.value
             );
-            let mut violation = at(set, etcd, Anchor::of_setting(trusted), message);
+            let violation = at(context, etcd, Anchor::of_setting(trusted), message);
             let place = spot(server, Anchor::of_setting(authority));
-            violation
-                .labels
-                .push(place.label("`kube-apiserver` trusts it here"));
-            out.push(violation);
+            violation.label(place, "`kube-apiserver` trusts it here");
         }
     }
 }

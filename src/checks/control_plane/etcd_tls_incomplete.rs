@@ -1,9 +1,8 @@
 //! etcd without certificates, or that does not ask for one.
 
 use super::demand::{FlagRequirement, ask_where, is_true};
-use crate::finding::Violation;
-use crate::manifest::{Component, ObjectSet, Program};
-use crate::rule::Params;
+use crate::manifest::{Component, Program};
+use crate::rule::SetContext;
 
 const DEMANDS: &[FlagRequirement] = &[
     FlagRequirement::absent(
@@ -61,8 +60,8 @@ fn is_local(etcd: &Component<'_>, listens: &str) -> bool {
     urls.items().all(is_near)
 }
 
-pub(super) fn check(set: &ObjectSet<'_>, params: Params<'_>, out: &mut Vec<Violation>) {
-    ask_where(set, DEMANDS, params, out, |etcd, demand| {
+pub(crate) fn check(context: &SetContext) {
+    ask_where(context, DEMANDS, |etcd, demand| {
         let listens = if demand.case.starts_with("peer") {
             "listen-peer-urls"
         } else {

@@ -2,31 +2,32 @@
 
 use rustc_hash::FxHashMap;
 
-use crate::finding::{Severity, Violation};
-use crate::manifest::ObjectSet;
-use crate::rule::{Anchor, Params, violation_in};
+use crate::rule::{Anchor, SetContext};
 use crate::yaml::Node;
 
 /// Zones and subnets of kops by the name of an instance group.
 type Groups<'t> = FxHashMap<String, Node<'t>>;
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
+pub(crate) fn check(context: &SetContext) {
     let mut groups: FxHashMap<String, Groups<'_>> = FxHashMap::default();
-    for object in &set.objects {
+    for object in &context.objects {
         let spec = object
             .root
             .get("spec")
             .filter(|_| object.is("kops.k8s.io", "InstanceGroup"));
         if let Some(spec) = spec {
-            let label = object.root.at("/metadata/labels/kops.k8s.io~1cluster");
-            let cluster = label.map(Node::text).unwrap_or_default().into_owned();
+            let cluster = object
+                .root
+                .text_at("/metadata/labels/kops.k8s.io~1cluster")
+                .unwrap_or_default()
+                .into_owned();
             let own = groups.entry(cluster).or_default();
             own.insert(object.name.to_string(), spec);
         }
     }
     // A group that names no cluster belongs to the only one.
     let unnamed = groups.remove("").unwrap_or_default();
-    for (index, cluster) in set.objects.iter().enumerate() {
+    for (index, cluster) in context.objects.iter().enumerate() {
         if !cluster.is("kops.k8s.io", "Cluster") {
             continue;
         }
@@ -36,22 +37,21 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
         };
         let zones = zones_of_subnets(spec);
         let all: rustc_hash::FxHashSet<_> = zones.values().collect();
-        let is_one_zone = all.len() < 2 || set.cluster.is_in_one_zone();
+        let is_one_zone = all.len() < 2 || context.cluster.is_in_one_zone();
         for members in etcd_members(spec) {
             if let Some((zone, held, total)) = shared(members, own, &zones) {
                 let message =
                     format!("{held} of {total} members of etcd stand in the zone `{zone}`");
-                out.push(Violation {
-                    severity: is_one_zone.then_some(Severity::Info),
-                    ..violation_in(set, index, Anchor::Key(members), message)
-                });
+                context
+                    .report((index, Anchor::Key(members)), message)
+                    .info_if(is_one_zone);
             }
         }
     }
 }
 
 fn etcd_members(spec: Node<'_>) -> impl Iterator<Item = Node<'_>> {
-    let clusters = spec.get("etcdClusters").into_iter().flat_map(Node::items);
+    let clusters = spec.items_at("etcdClusters");
     clusters.filter_map(|cluster| {
         cluster
             .get("etcdMembers")

@@ -1,9 +1,8 @@
 //! Kubelets whose certificates are not replaced before they expire.
 
 use super::demand::{FlagRequirement, ask, is_false};
-use crate::finding::Violation;
-use crate::manifest::{ObjectSet, Program, Setting};
-use crate::rule::Params;
+use crate::manifest::{Program, Setting};
+use crate::rule::{Params, SetContext};
 
 const DEMANDS: &[FlagRequirement] = &[
     FlagRequirement::when(
@@ -37,6 +36,6 @@ fn forbids_rotation(setting: &Setting<'_>, _: Params<'_>) -> bool {
     gate.is_some_and(|gate| gate.value == "false")
 }
 
-pub(super) fn check(set: &ObjectSet<'_>, params: Params<'_>, out: &mut Vec<Violation>) {
-    ask(set, DEMANDS, params, out);
+pub(crate) fn check(context: &SetContext) {
+    ask(context, DEMANDS);
 }

@@ -1,9 +1,8 @@
 //! Kubelets that evict too late, or not at all.
 
 use super::demand::at;
-use crate::finding::Violation;
-use crate::manifest::{Component, Form, ObjectSet, Pair, Program, Setting};
-use crate::rule::{Anchor, Params, of_case};
+use crate::manifest::{Component, Form, Pair, Program, Setting};
+use crate::rule::{Anchor, SetContext};
 
 /// The signals of the kubelet's default; a list of one's own replaces all of them (pkg/kubelet/eviction/defaults_linux.go).
 const SIGNALS: [&str; 4] = [
@@ -13,16 +12,16 @@ const SIGNALS: [&str; 4] = [
     "imagefs.available",
 ];
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
-    let components = set.components().iter();
+pub(crate) fn check(context: &SetContext) {
+    let components = context.components().iter();
     for kubelet in components.filter(|component| component.program == Program::Kubelet) {
         if let Some(hard) = known(kubelet, "eviction-hard") {
-            if !disabled(set, kubelet, hard, out) {
-                partial(set, kubelet, hard, out);
+            if !disabled(context, kubelet, hard) {
+                partial(context, kubelet, hard);
             }
-            images(set, kubelet, &hard.pairs(), out);
+            images(context, kubelet, &hard.pairs());
         }
-        soft(set, kubelet, out);
+        soft(context, kubelet);
     }
 }
 
@@ -31,12 +30,7 @@ fn known<'c, 't>(kubelet: &'c Component<'t>, name: &str) -> Option<&'c Setting<'
     (!setting.is_unknown() && !setting.pairs().is_empty()).then_some(setting)
 }
 
-fn partial<'t>(
-    set: &ObjectSet<'t>,
-    kubelet: &Component<'t>,
-    hard: &Setting<'t>,
-    out: &mut Vec<Violation>,
-) {
+fn partial<'t>(context: &SetContext<'_, 't>, kubelet: &Component<'t>, hard: &Setting<'t>) {
     let merges = kubelet.setting("merge-default-eviction-settings");
     if merges.is_some_and(|setting| setting.is_bool(true)) {
         return;
@@ -53,20 +47,12 @@ fn partial<'t>(
             hard.written,
             missing.join(", ")
         );
-        out.push(of_case(
-            "partial",
-            at(set, kubelet, Anchor::of_setting(hard), message),
-        ));
+        at(context, kubelet, Anchor::of_setting(hard), message).case("partial");
     }
 }
 
 /// Says which thresholds are never reached; whether there are any.
-fn disabled<'t>(
-    set: &ObjectSet<'t>,
-    kubelet: &Component<'t>,
-    hard: &Setting<'t>,
-    out: &mut Vec<Violation>,
-) -> bool {
+fn disabled<'t>(context: &SetContext<'_, 't>, kubelet: &Component<'t>, hard: &Setting<'t>) -> bool {
     let pairs = hard.pairs();
     let is_off = |pair: &&Pair<'t>| {
         matches!(&*pair.value, "0%" | "100%")
@@ -85,20 +71,17 @@ fn disabled<'t>(
     );
     let node = hard.node.get(&first.name).filter(|_| hard.span.is_none());
     let place = node.map_or_else(|| Anchor::of_setting(hard), Anchor::Value);
-    out.push(of_case("disabled", at(set, kubelet, place, message)));
+    at(context, kubelet, place, message).case("disabled");
     true
 }
 
 /// Images are to be deleted before a full disk evicts pods.
 fn images<'t>(
-    set: &ObjectSet<'t>,
+    context: &SetContext<'_, 't>,
     kubelet: &Component<'t>,
     hard: &[Pair<'t>],
-    out: &mut Vec<Violation>,
-) {
-    let Some(high) = kubelet.setting("image-gc-high-threshold-percent") else {
-        return;
-    };
+) -> Option<()> {
+    let high = kubelet.setting("image-gc-high-threshold-percent")?;
     let free = hard.iter().find(|pair| pair.name == "imagefs.available");
     let free = free.and_then(|pair| pair.value.strip_suffix('%')?.parse::<f64>().ok());
     let percent = high.value.parse::<f64>();
@@ -109,21 +92,17 @@ fn images<'t>(
             "images are deleted when the disk is {percent} % full, and pods are evicted from {} % on",
             100.0 - free
         );
-        out.push(of_case(
-            "images",
-            at(set, kubelet, Anchor::of_setting(high), message),
-        ));
+        at(context, kubelet, Anchor::of_setting(high), message).case("images");
     }
+    Some(())
 }
 
 /// The kubelet does not start with a soft threshold that has no grace period (pkg/kubelet/eviction/helpers.go, `ParseThresholdConfig`).
-fn soft<'t>(set: &ObjectSet<'t>, kubelet: &Component<'t>, out: &mut Vec<Violation>) {
-    let Some(soft) = known(kubelet, "eviction-soft") else {
-        return;
-    };
+fn soft<'t>(context: &SetContext<'_, 't>, kubelet: &Component<'t>) -> Option<()> {
+    let soft = known(kubelet, "eviction-soft")?;
     let grace = kubelet.setting("eviction-soft-grace-period");
     if kubelet.form == Form::Addition && grace.is_none() || grace.is_some_and(Setting::is_unknown) {
-        return;
+        return None;
     }
     let periods = grace.map(Setting::pairs).unwrap_or_default();
     for pair in soft.pairs() {
@@ -134,7 +113,8 @@ fn soft<'t>(set: &ObjectSet<'t>, kubelet: &Component<'t>, out: &mut Vec<Violatio
             );
             let node = soft.node.get(&pair.name).filter(|_| soft.span.is_none());
             let place = node.map_or_else(|| Anchor::of_setting(soft), Anchor::Value);
-            out.push(of_case("grace-period", at(set, kubelet, place, message)));
+            at(context, kubelet, place, message).case("grace-period");
         }
     }
+    Some(())
 }

@@ -1,24 +1,23 @@
 //! Kubelets that let a reboot kill pods without a word.
 
 use super::demand::at;
-use crate::finding::Violation;
-use crate::manifest::{Component, Form, ObjectSet, Program, Setting};
-use crate::rule::{Anchor, Params};
+use crate::manifest::{Component, Form, Program, Setting};
+use crate::rule::{Anchor, Diagnostic, SetContext};
 use crate::value::duration;
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
-    let components = set.components().iter();
+pub(crate) fn check(context: &SetContext) {
+    let components = context.components().iter();
     for kubelet in components.filter(|component| component.program == Program::Kubelet) {
-        if let Some((case, violation)) = judge(set, kubelet) {
-            out.push(Violation {
-                case: Some(case.into()),
-                ..violation
-            });
+        if let Some((case, violation)) = judge(context, kubelet) {
+            violation.case(case);
         }
     }
 }
 
-fn judge<'t>(set: &ObjectSet<'t>, kubelet: &Component<'t>) -> Option<(&'static str, Violation)> {
+fn judge<'c, 't>(
+    context: &'c SetContext<'_, 't>,
+    kubelet: &Component<'t>,
+) -> Option<(&'static str, Diagnostic<'c>)> {
     let period = kubelet.setting("shutdown-grace-period");
     let critical = kubelet.setting("shutdown-grace-period-critical-pods");
     let by_priority = kubelet.setting("shutdown-grace-period-by-pod-priority");
@@ -29,7 +28,7 @@ fn judge<'t>(set: &ObjectSet<'t>, kubelet: &Component<'t>) -> Option<(&'static s
         );
         return Some((
             "both",
-            at(set, kubelet, Anchor::of_setting(period), message),
+            at(context, kubelet, Anchor::of_setting(period), message),
         ));
     }
     let seconds = |setting: Option<&Setting<'_>>| {
@@ -43,27 +42,24 @@ fn judge<'t>(set: &ObjectSet<'t>, kubelet: &Component<'t>) -> Option<(&'static s
             );
             Some((
                 "inconsistent",
-                at(set, kubelet, Anchor::of_setting(critical), message),
+                at(context, kubelet, Anchor::of_setting(critical), message),
             ))
         }
         (Some(period), _) if whole == 0.0 => Some((
             "missing",
             at(
-                set,
+                context,
                 kubelet,
                 Anchor::of_setting(period),
                 "a reboot of the node kills its pods without a word",
             ),
         )),
         (None, _) if by_priority.is_none() && kubelet.form == Form::File => {
-            let place = Anchor::Missing {
-                parent: kubelet.place,
-                field: "shutdownGracePeriod",
-            };
+            let place = Anchor::missing(kubelet.place, "shutdownGracePeriod");
             Some((
                 "missing",
                 at(
-                    set,
+                    context,
                     kubelet,
                     place,
                     "a reboot of the node kills its pods without a word",

@@ -1,9 +1,8 @@
 //! The kubelet's port that asks nobody who they are.
 
 use super::demand::{FlagRequirement, ask};
-use crate::finding::Violation;
-use crate::manifest::{ObjectSet, Program};
-use crate::rule::Params;
+use crate::manifest::Program;
+use crate::rule::SetContext;
 
 /// The flag's default is 10255, that of the configuration file 0 (kubelet.config.k8s.io/v1beta1).
 const DEMANDS: &[FlagRequirement] = &[
@@ -22,6 +21,6 @@ const DEMANDS: &[FlagRequirement] = &[
     ),
 ];
 
-pub(super) fn check(set: &ObjectSet<'_>, params: Params<'_>, out: &mut Vec<Violation>) {
-    ask(set, DEMANDS, params, out);
+pub(crate) fn check(context: &SetContext) {
+    ask(context, DEMANDS);
 }

@@ -1,24 +1,23 @@
 //! Kubelets that give pods all of their node.
 
 use super::demand::at;
-use crate::finding::{Severity, Violation};
 use crate::manifest::{Component, Form, ObjectSet, Program};
-use crate::rule::{Anchor, Params};
+use crate::rule::{Anchor, SetContext};
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
-    let components = set.components().iter();
+pub(crate) fn check(context: &SetContext) {
+    let components = context.components().iter();
     let kubelets: Vec<_> = components
         .filter(|component| {
             component.program == Program::Kubelet && component.form != Form::CommandLine
         })
         .collect();
     for kubelet in &kubelets {
-        cgroup(set, kubelet, out);
+        cgroup(context, kubelet);
     }
     let is_patched = |kubelet: &Component<'_>| {
         kubelet
             .object
-            .is_some_and(|index| set.graph().is_patched_at(index))
+            .is_some_and(|index| context.graph().is_patched_at(index))
     };
     // Fragments are put together on the node: one that reserves speaks for all.
     if kubelets.iter().any(|kubelet| reserves(kubelet, "memory")) {
@@ -28,21 +27,16 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
         .iter()
         .filter(|kubelet| !kubelet.settings.is_empty() && !is_patched(kubelet))
     {
-        let place = Anchor::Missing {
-            parent: kubelet.place,
-            field: "systemReserved",
-        };
+        let place = Anchor::missing(kubelet.place, "systemReserved");
         let message = if reserves(kubelet, "cpu") {
             "the kubelet keeps no memory for the node's own programs"
         } else {
             "the kubelet keeps nothing for the node's own programs"
         };
-        let is_definite = kubelet.form == Form::File || is_kops(set, kubelet);
-        out.push(Violation {
-            case: Some("absent".into()),
-            severity: (!is_definite).then_some(Severity::Info),
-            ..at(set, kubelet, place, message)
-        });
+        let is_definite = kubelet.form == Form::File || is_kops(context, kubelet);
+        at(context, kubelet, place, message)
+            .case("absent")
+            .info_if(!is_definite);
     }
 }
 
@@ -71,10 +65,8 @@ fn is_kops(set: &ObjectSet<'_>, kubelet: &Component<'_>) -> bool {
 }
 
 /// The kubelet does not start when it is to enforce a reservation and has no cgroup for it (its validation of `enforceNodeAllocatable`).
-fn cgroup<'t>(set: &ObjectSet<'t>, kubelet: &Component<'t>, out: &mut Vec<Violation>) {
-    let Some(enforced) = kubelet.setting("enforce-node-allocatable") else {
-        return;
-    };
+fn cgroup<'t>(context: &SetContext<'_, 't>, kubelet: &Component<'t>) -> Option<()> {
+    let enforced = kubelet.setting("enforce-node-allocatable")?;
     for (item, flag, field) in [
         (
             "system-reserved",
@@ -90,15 +82,14 @@ fn cgroup<'t>(set: &ObjectSet<'t>, kubelet: &Component<'t>, out: &mut Vec<Violat
         let is_enforced = enforced.items().any(|name| name == item);
         if kubelet.form == Form::File && is_enforced && kubelet.setting(flag).is_none() {
             let message = format!("the kubelet is to enforce `{item}` and has no `{field}`");
-            out.push(Violation {
-                case: Some("cgroup".into()),
-                ..at(
-                    set,
-                    kubelet,
-                    super::demand::mark_of_item(enforced, item),
-                    message,
-                )
-            });
+            at(
+                context,
+                kubelet,
+                super::demand::mark_of_item(enforced, item),
+                message,
+            )
+            .case("cgroup");
         }
     }
+    Some(())
 }

@@ -1,9 +1,8 @@
 //! Settings of the kubelet that harden a node.
 
 use super::demand::{FlagRequirement, ask, is_false, is_set};
-use crate::finding::Violation;
-use crate::manifest::{ObjectSet, Program};
-use crate::rule::Params;
+use crate::manifest::Program;
+use crate::rule::SetContext;
 
 const DEMANDS: &[FlagRequirement] = &[
     FlagRequirement::when(
@@ -51,6 +50,6 @@ const DEMANDS: &[FlagRequirement] = &[
     ),
 ];
 
-pub(super) fn check(set: &ObjectSet<'_>, params: Params<'_>, out: &mut Vec<Violation>) {
-    ask(set, DEMANDS, params, out);
+pub(crate) fn check(context: &SetContext) {
+    ask(context, DEMANDS);
 }

@@ -1,15 +1,13 @@
 //! Versions of Kubernetes that nobody repairs any more.
 
 use super::versions::{Part, end_of_life, wanted};
-use crate::finding::Violation;
-use crate::manifest::ObjectSet;
-use crate::rule::Params;
+use crate::rule::SetContext;
 use crate::value::Date;
 
-pub(super) fn check(set: &ObjectSet<'_>, params: Params<'_>, out: &mut Vec<Violation>) {
-    let today = params.text("today").and_then(Date::parse);
+pub(crate) fn check(context: &SetContext) {
+    let today = context.params.text("today").and_then(Date::parse);
     let today = today.unwrap_or_else(Date::today);
-    for one in wanted(set) {
+    for one in wanted(context) {
         let end = end_of_life(one.version);
         let Some((day, _)) = end.filter(|(_, end)| *end < today) else {
             continue;
@@ -22,6 +20,6 @@ pub(super) fn check(set: &ObjectSet<'_>, params: Params<'_>, out: &mut Vec<Viola
             "{who} Kubernetes {}, whose support ended on {day}",
             one.version
         );
-        out.push(one.spot.violation(set, message));
+        context.report(one.spot, message);
     }
 }

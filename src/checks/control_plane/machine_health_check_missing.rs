@@ -4,9 +4,8 @@ use std::borrow::Cow;
 
 use rustc_hash::{FxHashMap, FxHashSet};
 
-use crate::finding::Violation;
-use crate::manifest::{Object, ObjectSet, Selector};
-use crate::rule::{Anchor, Params, violation_in};
+use crate::manifest::{Object, Selector};
+use crate::rule::SetContext;
 use crate::yaml::Node;
 
 /// The label that Cluster API puts onto control-plane machines.
@@ -15,10 +14,10 @@ const CONTROL_PLANE: &str = "cluster.x-k8s.io/control-plane";
 /// How many health checks of one cluster are asked about one group of machines.
 const MOST: usize = 64;
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
+pub(crate) fn check(context: &SetContext) {
     let mut checks: FxHashMap<Cow<'_, str>, Vec<Selector<'_>>> = FxHashMap::default();
     let mut clusters = FxHashSet::default();
-    for object in &set.objects {
+    for object in &context.objects {
         if object.is("cluster.x-k8s.io", "MachineHealthCheck") {
             let selector = Selector::new(object.root.at("/spec/selector"));
             if let (Some(cluster), Some(selector)) = (text(object, "/spec/clusterName"), selector) {
@@ -31,11 +30,11 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
             clusters.insert(&*object.name);
         }
     }
-    for (index, object) in set.objects.iter().enumerate() {
+    for (index, object) in context.objects.iter().enumerate() {
         let cluster = text(object, "/spec/clusterName").unwrap_or_default();
         if !object.is("cluster.x-k8s.io", "MachineDeployment")
             || !clusters.contains(&*cluster)
-            || set.graph().is_patched_at(index)
+            || context.graph().is_patched_at(index)
         {
             continue;
         }
@@ -44,7 +43,7 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
         if !own.any(|selector| selector.matches(|key| label(object, labels, key))) {
             let place = object.root.at("/metadata/name").unwrap_or(object.root);
             let message = format!("nobody replaces a broken machine of `{}`", object.name);
-            out.push(violation_in(set, index, Anchor::Value(place), message));
+            context.report((index, place), message);
         }
     }
 }
@@ -52,7 +51,7 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
 /// Labels of the machines: those of the template, and those that Cluster API adds.
 fn label<'t>(object: &Object<'t>, labels: Option<Node<'t>>, key: &str) -> Option<Cow<'t, str>> {
     match key {
-        "cluster.x-k8s.io/cluster-name" => object.root.at("/spec/clusterName").map(Node::text),
+        "cluster.x-k8s.io/cluster-name" => object.root.text_at("/spec/clusterName"),
         "cluster.x-k8s.io/deployment-name" => Some(object.name.clone()),
         CONTROL_PLANE => None,
         _ => labels?.get(key).map(Node::text),
@@ -60,5 +59,5 @@ fn label<'t>(object: &Object<'t>, labels: Option<Node<'t>>, key: &str) -> Option
 }
 
 fn text<'t>(object: &Object<'t>, pointer: &str) -> Option<Cow<'t, str>> {
-    object.root.at(pointer).map(Node::text)
+    object.root.text_at(pointer)
 }

@@ -1,7 +1,7 @@
 //! How many machines the definition of a cluster gives its control plane, and its workers.
 
 use crate::manifest::{Inventory, Object, ObjectSet};
-use crate::rule::{Anchor, ViolationSite};
+use crate::rule::{Anchor, Site};
 use crate::span::SourceId;
 use crate::yaml::Node;
 
@@ -21,7 +21,7 @@ pub(crate) enum Unit {
 pub(crate) struct Members<'t> {
     pub(crate) unit: Unit,
     pub(crate) count: u64,
-    pub(crate) spot: ViolationSite<'t>,
+    pub(crate) spot: Site<'t>,
 }
 
 /// Kinds of Cluster API whose `spec.replicas` are control-plane machines; absent, it is one.
@@ -51,7 +51,7 @@ fn of_object<'t>(index: usize, object: &Object<'t>, found: &mut Vec<Members<'t>>
         found.extend(count.map(|count| Members {
             unit,
             count,
-            spot: ViolationSite {
+            spot: Site {
                 source: object.source,
                 object: Some(index),
                 mark,
@@ -67,11 +67,7 @@ fn of_object<'t>(index: usize, object: &Object<'t>, found: &mut Vec<Members<'t>>
                 // What is whole says its version; a patch need not.
                 None if root.at("/spec/version").is_some() => {
                     if let Some(parent) = root.get("spec") {
-                        let mark = Anchor::Missing {
-                            parent,
-                            field: "replicas",
-                        };
-                        add(unit, Some(1), mark);
+                        add(unit, Some(1), Anchor::missing(parent, "replicas"));
                     }
                 }
                 None => {}
@@ -160,7 +156,7 @@ fn kops<'t>(set: &ObjectSet<'t>, found: &mut Vec<Members<'t>>) {
         found.extend(members.map(|members| Members {
             unit: Unit::Etcd,
             count: members.items().count() as u64,
-            spot: ViolationSite {
+            spot: Site {
                 source: object.source,
                 object: Some(index),
                 mark: Anchor::Key(members),
@@ -176,7 +172,7 @@ fn of_document<'t>(source: SourceId, root: Node<'t>, found: &mut Vec<Members<'t>
             found.push(Members {
                 unit,
                 count: count as u64,
-                spot: ViolationSite {
+                spot: Site {
                     source,
                     object: None,
                     mark: Anchor::Key(node),
@@ -186,7 +182,7 @@ fn of_document<'t>(source: SourceId, root: Node<'t>, found: &mut Vec<Members<'t>
     };
     if let Some(nodes) = root.get("nodes") {
         let has_role = |node: Node<'_>, wanted: &str| {
-            let mut roles = node.get("role").into_iter().flat_map(Node::items);
+            let mut roles = node.items_at("role");
             roles.any(|role| role.text() == wanted)
         };
         if root.get("services").is_some() || root.get("cluster_name").is_some() {
@@ -200,8 +196,7 @@ fn of_document<'t>(source: SourceId, root: Node<'t>, found: &mut Vec<Members<'t>
             );
         }
         if root.get("talosVersion").is_some() || root.get("clusterName").is_some() {
-            let is_control =
-                |node: &Node<'_>| node.get("controlPlane").and_then(Node::as_bool) == Some(true);
+            let is_control = |node: &Node<'_>| node.is_true("controlPlane");
             add(
                 Unit::ControlPlane,
                 nodes.items().filter(is_control).count(),
@@ -231,11 +226,7 @@ pub(super) fn workers(set: &ObjectSet<'_>) -> u64 {
             ("cluster.x-k8s.io", "MachineDeployment" | "MachinePool") => {
                 root.at("/spec/replicas").map_or(Some(1), number)
             }
-            ("kops.k8s.io", "InstanceGroup")
-                if root
-                    .at("/spec/role")
-                    .is_some_and(|role| role.text() == "Node") =>
-            {
+            ("kops.k8s.io", "InstanceGroup") if root.has_text("/spec/role", "Node") => {
                 root.at("/spec/minSize").map_or(Some(1), number)
             }
             _ => None,

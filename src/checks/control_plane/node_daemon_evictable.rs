@@ -1,14 +1,13 @@
 //! Daemons without which a node is none: network, Services, volumes, names.
 
 use super::taints::{Taint, taints};
-use crate::finding::Violation;
-use crate::manifest::{ObjectSet, Workload, WorkloadRole};
-use crate::rule::{Anchor, Params, of_case, violation_in};
+use crate::manifest::{Workload, WorkloadRole};
+use crate::rule::{Anchor, SetContext};
 use crate::yaml::Node;
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
-    let graph = set.graph();
-    let taints = taints(set);
+pub(crate) fn check(context: &SetContext) {
+    let graph = context.graph();
+    let taints = taints(context);
     let mut seen = None;
     for &(index, role) in graph.roles() {
         let Some(daemon) = graph.workload(index).filter(|_| seen != Some(index)) else {
@@ -18,7 +17,7 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
             continue;
         };
         seen = Some(index);
-        judge(set, daemon, &work, &taints, out);
+        judge(context, daemon, &work, &taints);
     }
 }
 
@@ -53,18 +52,17 @@ fn work_of(role: WorkloadRole, daemon: Workload<'_, '_>) -> Option<Work> {
 const MOST_TAINTS: usize = 256;
 
 fn judge<'t>(
-    set: &ObjectSet<'t>,
+    context: &SetContext<'_, 't>,
     daemon: Workload<'_, 't>,
     work: &Work,
     taints: &[Taint<'t>],
-    out: &mut Vec<Violation>,
 ) {
     let (what, pod) = (work.what, daemon.pod.spec);
-    let case = |case, mark, message| of_case(case, violation_in(set, daemon.index, mark, message));
-    let lacks = |field| Anchor::Missing { parent: pod, field };
+    let case = |case, mark, message| context.report((daemon.index, mark), message).case(case);
+    let lacks = |field| Anchor::missing(pod, field);
     if pod.get("priorityClassName").is_none() {
         let message = format!("a full node evicts this daemon, and has no {what} then");
-        out.push(case("priority", lacks("priorityClassName"), message));
+        case("priority", lacks("priorityClassName"), message);
     }
     if work.is_everywhere && !tolerates_all(pod) {
         let message =
@@ -72,10 +70,7 @@ fn judge<'t>(
         let mut taints = taints.iter().take(MOST_TAINTS);
         let missed = taints.find(|taint| taint.keeps_off(pod));
         let label = missed.map(|taint| taint.spot.label("these nodes are without it"));
-        out.push(Violation {
-            labels: label.into_iter().collect(),
-            ..case("toleration", lacks("tolerations"), message)
-        });
+        case("toleration", lacks("tolerations"), message).labels(label);
     }
     let most = daemon
         .object
@@ -87,13 +82,13 @@ fn judge<'t>(
     {
         let message =
             format!("an update takes the {what} of {percent} % of the nodes away at once");
-        out.push(case("update", Anchor::Value(most), message));
+        case("update", Anchor::Value(most), message);
     }
 }
 
 /// Whether a toleration is for every `NoSchedule` taint.
 fn tolerates_all(pod: Node<'_>) -> bool {
-    let tolerations = pod.get("tolerations").into_iter().flat_map(Node::items);
+    let tolerations = pod.items_at("tolerations");
     let text = |node: Node<'_>, key: &str| node.get(key).map(|value| value.text().into_owned());
     tolerations.into_iter().any(|toleration| {
         let effect = text(toleration, "effect").unwrap_or_default();

@@ -2,7 +2,7 @@
 
 use super::demand::spot;
 use crate::manifest::{Object, ObjectSet, Program, every};
-use crate::rule::{Anchor, ViolationSite};
+use crate::rule::{Anchor, Site};
 use crate::span::SourceId;
 use crate::value::{Cidr, placeholder};
 use crate::yaml::{Kind, Node, Syntax, Tree};
@@ -32,7 +32,7 @@ pub(super) struct Range<'t> {
     pub(super) used_for: Use,
     pub(super) cidr: Cidr,
     pub(super) text: String,
-    pub(super) spot: ViolationSite<'t>,
+    pub(super) spot: Site<'t>,
 }
 
 /// Group, kind, pointer and use of fields that hold ranges.
@@ -157,7 +157,7 @@ fn flannel<'t>(
         .next()
         .and_then(|document| document.root());
     if let Some(network) = root.and_then(|root| root.get("Network")) {
-        let spot = ViolationSite {
+        let spot = Site {
             source,
             object,
             mark: Anchor::within(value, &text, network.span()),
@@ -179,7 +179,7 @@ fn add<'t>(
         }
         return;
     }
-    let spot = ViolationSite {
+    let spot = Site {
         source,
         object,
         mark: Anchor::Value(node),
@@ -189,7 +189,7 @@ fn add<'t>(
     }
 }
 
-fn push<'t>(used_for: Use, text: &str, spot: ViolationSite<'t>, found: &mut Vec<Range<'t>>) {
+fn push<'t>(used_for: Use, text: &str, spot: Site<'t>, found: &mut Vec<Range<'t>>) {
     // A pool of MetalLB may be `first-last`: its first address stands for it.
     let first = text.split('-').next().unwrap_or(text);
     if placeholder::is_unknown(text) {

@@ -2,45 +2,40 @@
 
 use rustc_hash::FxHashMap;
 
-use crate::finding::Violation;
 use crate::manifest::{Object, ObjectSet, Workload};
-use crate::rule::{Anchor, Params, label_at_name, violation_in};
+use crate::rule::{Anchor, SetContext};
 use crate::yaml::Node;
 
 /// Beginnings of the handlers that put pods into a kernel or machine of their own.
 const HANDLERS: &[&str] = &["runsc", "gvisor", "kata", "firecracker"];
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
-    let objects = set.objects.iter().enumerate();
+pub(crate) fn check(context: &SetContext) {
+    let objects = context.objects.iter().enumerate();
     let classes: Vec<_> = objects.filter(|(_, object)| is_sandbox(object)).collect();
     if classes.is_empty() {
         return;
     }
-    if set.cluster.managed.as_deref() != Some("gke") && !has_installer(set) {
+    if context.cluster.managed.as_deref() != Some("gke") && !has_installer(context) {
         for (index, class) in &classes {
-            unscheduled(set, *index, class, out);
+            unscheduled(context, *index, class);
         }
     }
     let by_name: FxHashMap<_, _> = classes
         .iter()
         .map(|(index, class)| (class.name.clone(), *index))
         .collect();
-    for workload in set.workloads() {
+    for workload in context.workloads() {
         let Some(name) = workload.pod.spec.get("runtimeClassName") else {
             continue;
         };
         if let Some(class) = by_name.get(&name.text()) {
-            defeated(set, *class, workload, out);
+            defeated(context, *class, workload);
         }
     }
 }
 
 fn is_sandbox(object: &Object<'_>) -> bool {
-    let handler = object
-        .root
-        .get("handler")
-        .map(Node::text)
-        .unwrap_or_default();
+    let handler = object.root.text_at("handler").unwrap_or_default();
     object.is("node.k8s.io", "RuntimeClass")
         && HANDLERS.iter().any(|start| handler.starts_with(start))
 }
@@ -52,48 +47,28 @@ fn has_installer(set: &ObjectSet<'_>) -> bool {
         workload.object.is("apps", "DaemonSet")
             && workload.pod.spec.get("nodeSelector").is_none()
             && containers.any(|container| {
-                let image = container
-                    .node
-                    .get("image")
-                    .map(Node::text)
-                    .unwrap_or_default();
+                let image = container.node.text_at("image").unwrap_or_default();
                 image.contains("kata-deploy") || image.contains("gvisor")
             })
     })
 }
 
-fn unscheduled<'t>(
-    set: &ObjectSet<'t>,
-    index: usize,
-    class: &Object<'t>,
-    out: &mut Vec<Violation>,
-) {
+fn unscheduled<'t>(context: &SetContext<'_, 't>, index: usize, class: &Object<'t>) {
     let selector = class.root.at("/scheduling/nodeSelector");
     if selector.is_none_or(Node::is_empty) {
-        let place = Anchor::Missing {
-            parent: class.root,
-            field: "scheduling",
-        };
+        let place = Anchor::missing(class.root, "scheduling");
         let message = format!(
             "pods of `{}` may land on nodes that do not have its runtime",
             class.name
         );
-        out.push(Violation {
-            case: Some("scheduling".into()),
-            ..violation_in(set, index, place, message)
-        });
+        context.report((index, place), message).case("scheduling");
     }
 }
 
-fn defeated<'t>(
-    set: &ObjectSet<'t>,
-    class: usize,
-    workload: Workload<'_, 't>,
-    out: &mut Vec<Violation>,
-) {
+fn defeated<'t>(context: &SetContext<'_, 't>, class: usize, workload: Workload<'_, 't>) {
     let pod = workload.pod.spec;
     let host = ["hostNetwork", "hostPID", "hostIPC"].into_iter();
-    let host = host.filter_map(|field| pod.get(field).filter(|node| node.as_bool() == Some(true)));
+    let host = host.filter_map(|field| pod.flag_at(field, true));
     let volumes = workload
         .pod
         .volumes()
@@ -105,11 +80,9 @@ fn defeated<'t>(
     for node in host.chain(volumes).chain(privileged) {
         let key = node.key_text().unwrap_or_default();
         let message = format!("`{key}` leads out of the sandbox that the pod runs in");
-        let mut violation = violation_in(set, workload.index, Anchor::Value(node), message);
-        violation
-            .labels
-            .push(label_at_name(set, class, "the sandbox"));
-        violation.case = Some("defeated".into());
-        out.push(violation);
+        context
+            .report((workload.index, node), message)
+            .label(context.name_of(class), "the sandbox")
+            .case("defeated");
     }
 }

@@ -3,7 +3,7 @@
 use std::borrow::Cow;
 
 use crate::manifest::{Object, ObjectSet, every};
-use crate::rule::{Anchor, ViolationSite};
+use crate::rule::{Anchor, Site};
 use crate::span::SourceId;
 use crate::yaml::{Kind, Node};
 
@@ -14,7 +14,7 @@ pub(crate) struct Taint<'t> {
     pub(crate) value: Cow<'t, str>,
     /// `NoSchedule`, as Kubernetes writes it.
     effect: Cow<'t, str>,
-    pub(crate) spot: ViolationSite<'t>,
+    pub(crate) spot: Site<'t>,
 }
 
 /// Where objects list the taints of nodes: as Kubernetes does, or each as `key=value:NoSchedule`.
@@ -133,7 +133,7 @@ impl<'t> Taint<'t> {
             key,
             value,
             effect: effect_of(effect),
-            spot: ViolationSite {
+            spot: Site {
                 source,
                 object,
                 mark,
@@ -148,7 +148,7 @@ impl<'t> Taint<'t> {
 
     /// Whether one of the pod's tolerations is for it: <https://kubernetes.io/docs/concepts/scheduling-eviction/taint-and-toleration/>.
     fn is_tolerated_by(&self, pod: Node<'_>) -> bool {
-        let mut tolerations = pod.get("tolerations").into_iter().flat_map(Node::items);
+        let mut tolerations = pod.items_at("tolerations");
         tolerations.any(|toleration| {
             let text = |key| toleration.get(key).map(Node::text).unwrap_or_default();
             let (key, effect) = (text("key"), text("effect"));

@@ -5,9 +5,7 @@ use std::borrow::Cow;
 use rustc_hash::FxHashMap;
 
 use super::versions::{Part, Wanted, of_groups, wanted};
-use crate::finding::Violation;
-use crate::manifest::ObjectSet;
-use crate::rule::{Params, of_case};
+use crate::rule::SetContext;
 use crate::span::SourceId;
 
 /// How many minor versions a kubelet may be older: three since Kubernetes 1.28 (KEP-3935), two before.
@@ -15,18 +13,20 @@ fn most_behind(control_plane: u16) -> u16 {
     if control_plane >= 28 { 3 } else { 2 }
 }
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
-    let all = wanted(set);
+pub(crate) fn check(context: &SetContext) {
+    let all = wanted(context);
     let mut planes = FxHashMap::default();
     for plane in all.iter().filter(|one| one.part == Part::ControlPlane) {
         planes.entry(whose(plane)).or_insert(plane);
     }
     for nodes in all.iter().filter(|one| one.part == Part::Nodes) {
         let plane = planes.get(&whose(nodes));
-        out.extend(plane.and_then(|plane| judge(set, plane, nodes)));
+        if let Some(plane) = plane {
+            judge(context, plane, nodes);
+        }
     }
-    for (plane, nodes) in of_groups(set) {
-        out.extend(judge(set, &plane, &nodes));
+    for (plane, nodes) in of_groups(context) {
+        judge(context, &plane, &nodes);
     }
 }
 
@@ -36,7 +36,7 @@ fn whose<'t>(one: &Wanted<'t>) -> (Option<Cow<'t, str>>, Option<SourceId>) {
     (one.cluster.clone(), one.cluster.is_none().then_some(source))
 }
 
-fn judge<'t>(set: &ObjectSet<'t>, plane: &Wanted<'t>, nodes: &Wanted<'t>) -> Option<Violation> {
+fn judge<'t>(context: &SetContext<'_, 't>, plane: &Wanted<'t>, nodes: &Wanted<'t>) {
     let (own, main) = (nodes.version, plane.version);
     let (case, message) = if own > main {
         (
@@ -54,10 +54,10 @@ fn judge<'t>(set: &ObjectSet<'t>, plane: &Wanted<'t>, nodes: &Wanted<'t>) -> Opt
             ),
         )
     } else {
-        return None;
+        return;
     };
-    Some(Violation {
-        labels: vec![plane.spot.label("the control plane")],
-        ..of_case(case, nodes.spot.violation(set, message))
-    })
+    context
+        .report(nodes.spot, message)
+        .case(case)
+        .label(plane.spot, "the control plane");
 }

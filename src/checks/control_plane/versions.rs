@@ -5,7 +5,7 @@ use std::borrow::Cow;
 use rustc_hash::FxHashMap;
 
 use crate::manifest::{Object, ObjectSet, every};
-use crate::rule::{Anchor, ViolationSite};
+use crate::rule::{Anchor, Site};
 use crate::span::SourceId;
 use crate::value::{Date, ImageReference, Version};
 use crate::yaml::Node;
@@ -18,7 +18,7 @@ pub(crate) struct Wanted<'t> {
     pub(super) part: Part,
     /// The cluster's name, where several may stand in the set.
     pub(super) cluster: Option<Cow<'t, str>>,
-    pub(crate) spot: ViolationSite<'t>,
+    pub(crate) spot: Site<'t>,
 }
 
 /// What of a cluster has a version of its own.
@@ -178,10 +178,7 @@ fn of_plan<'t>(object: &Object<'t>, index: usize) -> Option<Wanted<'t>> {
 
 /// The images of a machine's configuration of Talos, the version of talhelper's, and of the variables of kubespray.
 fn of_document<'t>(source: SourceId, root: Node<'t>, found: &mut Vec<Wanted<'t>>) {
-    let is_talos = root.get("machine").is_some()
-        && root
-            .get("version")
-            .is_some_and(|version| version.text() == "v1alpha1");
+    let is_talos = root.get("machine").is_some() && root.has_text("version", "v1alpha1");
     if is_talos {
         let images = [
             ("/cluster/apiServer/image", Part::ControlPlane),
@@ -213,7 +210,7 @@ fn of_text<'t>(
         version,
         part,
         cluster,
-        spot: ViolationSite {
+        spot: Site {
             source,
             object,
             mark: Anchor::Value(node),
@@ -229,7 +226,7 @@ fn of_image<'t>(node: Node<'t>, part: Part, source: SourceId) -> Option<Wanted<'
         version,
         part,
         cluster: None,
-        spot: ViolationSite {
+        spot: Site {
             source,
             object: None,
             mark: Anchor::Value(node),

@@ -33,7 +33,7 @@ impl<'t> Command<'t> {
     /// What a container runs, as far as it says so itself.
     pub(super) fn of_container(container: Node<'t>) -> Option<Self> {
         let command = container.get("command")?;
-        let args = container.get("args").into_iter().flat_map(Node::items);
+        let args = container.items_at("args");
         Self::of(command.items().chain(args).collect())
     }
 }

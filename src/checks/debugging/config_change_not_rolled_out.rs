@@ -3,43 +3,33 @@
 use rustc_hash::FxHashSet;
 
 use super::rollout::{is_fixed, is_rolled_out};
-use crate::finding::Violation;
-use crate::rule::{Anchor, Subject, label_in};
+use crate::rule::WorkloadContext;
 use crate::yaml::Node;
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let Some(workload) = subject.workload else {
-        return;
-    };
-    let is_bare = workload.object.is("", "Pod");
-    if is_bare || !workload.is_long_running() || is_rolled_out(workload) {
+pub(crate) fn check(context: &WorkloadContext) {
+    let is_bare = context.object.is("", "Pod");
+    if is_bare || !context.workload.is_long_running() || is_rolled_out(context.workload) {
         return;
     }
-    let graph = subject.set.graph();
-    let namespace = workload.object.namespace.as_deref();
+    let graph = context.graph();
+    let namespace = context.object.namespace.as_deref();
     let mut said = FxHashSet::default();
-    for name in workload.pod.containers().flat_map(|it| read_once(it.node)) {
+    for name in context.pod.containers().flat_map(|it| read_once(it.node)) {
         let text = name.text();
         let Some((index, _)) = graph.named(("", "ConfigMap"), namespace, &text).next() else {
             continue;
         };
-        if is_fixed(subject.set, "ConfigMap", namespace, &text) || !said.insert(index) {
+        if is_fixed(context, "ConfigMap", namespace, &text) || !said.insert(index) {
             continue;
         }
         let message = format!(
             "a change of ConfigMap `{text}` does not reach the pods of `{}` until somebody restarts them",
-            subject.name()
+            context.name()
         );
         let end = graph.name_of(index);
-        out.push(Violation {
-            labels: vec![label_in(
-                subject.set,
-                index,
-                Anchor::Value(end.node),
-                "the ConfigMap",
-            )],
-            ..subject.violation(Anchor::Value(name), message)
-        });
+        context
+            .report(name, message)
+            .label((index, end.node), "the ConfigMap");
     }
 }
 

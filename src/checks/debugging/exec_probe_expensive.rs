@@ -1,8 +1,7 @@
 //! Probes that start a large program every few seconds.
 
 use super::command::{self, Command};
-use crate::finding::{Confidence, Violation};
-use crate::rule::{Anchor, Subject};
+use crate::rule::{Anchor, ContainerContext};
 use crate::yaml::Node;
 
 /// Programs that take a good part of a second to start: virtual machines, interpreters, and tools that are written in one.
@@ -25,25 +24,23 @@ const HEAVY: &[&str] = &[
     "vault",
 ];
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
+pub(crate) fn check(context: &ContainerContext) {
     let probes = ["livenessProbe", "readinessProbe", "startupProbe"];
-    let probes = probes.iter().filter_map(|name| subject.node.get(name));
-    out.extend(probes.filter_map(|probe| judge(subject, probe)));
+    let probes = probes.iter().filter_map(|name| context.node.get(name));
+    for probe in probes {
+        judge(context, probe);
+    }
 }
 
-fn judge<'t>(subject: &Subject<'_, 't>, probe: Node<'t>) -> Option<Violation> {
+fn judge<'t>(context: &ContainerContext<'_, 't>, probe: Node<'t>) -> Option<()> {
     let words = probe.at("/exec/command")?;
     let command = Command::of(words.items().collect())?;
     let number = |field, default| probe.get(field).map_or(Some(default), |it| it.as_i64());
     // The API's defaults.
     let (period, timeout) = (number("periodSeconds", 10)?, number("timeoutSeconds", 1)?);
     let kind = probe.key_text().unwrap_or_default();
-    let name = subject.name();
-    let violation = |case: &str, mark, message| Violation {
-        case: Some(case.into()),
-        confidence: Confidence::Likely,
-        ..subject.violation(mark, message)
-    };
+    let name = context.name();
+    let violation = |case: &str, mark, message| context.report(mark, message).case(case).likely();
     let seconds = |number| {
         if number == 1 {
             "1 second".to_owned()
@@ -58,20 +55,23 @@ fn judge<'t>(subject: &Subject<'_, 't>, probe: Node<'t>) -> Option<Violation> {
             seconds(period),
             seconds(timeout)
         );
-        return Some(violation("heavy", Anchor::Key(probe), message));
+        violation("heavy", Anchor::Key(probe), message);
+        return Some(());
     }
     if asks_itself(&command) {
         let message = format!(
             "`{kind}` of container `{name}` starts a program for a request that the kubelet can send itself"
         );
-        return Some(violation("local-request", Anchor::Key(probe), message));
+        violation("local-request", Anchor::Key(probe), message);
+        return Some(());
     }
     let field = probe.get("periodSeconds").filter(|_| period < 5)?;
     let message = format!(
         "`{kind}` of container `{name}` starts a program every {}",
         seconds(period)
     );
-    Some(violation("frequent", Anchor::Value(field), message))
+    violation("frequent", Anchor::Value(field), message);
+    Some(())
 }
 
 /// The large program that the command begins with.
@@ -79,8 +79,8 @@ fn heavy(command: &Command<'_>) -> Option<String> {
     let first = match command {
         Command::Program(words) => words.first()?.text().into_owned(),
         Command::Script(script) => {
-            let script = script.text();
-            let commands = command::commands(&script);
+            let text = script.text();
+            let commands = command::commands(&text);
             let words = commands.first()?.0.split_whitespace();
             let mut words = words.skip_while(|word| {
                 matches!(*word, "exec" | "timeout") || word.parse::<u32>().is_ok()

@@ -1,28 +1,21 @@
 //! Containers that go on, or end well, when what they run has failed.
 
 use super::command::{self, Command, commands};
-use crate::finding::{Confidence, Violation};
-use crate::rule::{Anchor, Subject};
+use crate::rule::ContainerContext;
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let (Some(workload), Some(Command::Script(script))) =
-        (subject.workload, Command::of_container(subject.node))
-    else {
-        return;
+pub(crate) fn check(context: &ContainerContext) -> Option<()> {
+    let Some(Command::Script(script)) = Command::of_container(context.node) else {
+        return None;
     };
     let text = script.text();
     let commands = commands(&text);
-    let Some(&(last, _)) = commands.last() else {
-        return;
-    };
-    let name = subject.name();
-    let (case, message) = if workload.is_long_running() {
+    let &(last, _) = commands.last()?;
+    let name = context.name();
+    let (case, message) = if context.workload.is_long_running() {
         let before = &commands[..commands.len() - 1];
-        let Some(daemon) = before.iter().find_map(|command| daemon(command)) else {
-            return;
-        };
+        let daemon = before.iter().find_map(|command| daemon(command))?;
         if !is_endless(&commands) {
-            return;
+            return None;
         }
         let message = format!(
             "container `{name}` waits with `{last}` whatever becomes of `{daemon}`, and looks healthy"
@@ -30,7 +23,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
         ("kept-alive", message)
     } else {
         let [.., (run, "||"), ("true" | ":" | "exit 0", "")] = commands.as_slice() else {
-            return;
+            return None;
         };
         let is_one = commands
             .iter()
@@ -41,17 +34,14 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
             .map(command::name)
             .unwrap_or_default();
         if !is_one || MAY_FAIL.contains(&program) {
-            return;
+            return None;
         }
         let message =
             format!("a run of container `{name}` counts as a success when `{program}` has failed");
         ("ignored", message)
     };
-    out.push(Violation {
-        case: Some(case.into()),
-        confidence: Confidence::Likely,
-        ..subject.violation(Anchor::Value(script), message)
-    });
+    context.report(script, message).case(case).likely();
+    Some(())
 }
 
 /// Programs that fail where there is nothing to do.

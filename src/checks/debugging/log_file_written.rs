@@ -2,31 +2,30 @@
 
 use std::borrow::Cow;
 
-use crate::finding::{Confidence, Severity, Violation};
+use crate::finding::Severity;
 use crate::manifest::{Container, Role, Workload};
-use crate::rule::{Anchor, Subject, label_in};
+use crate::rule::{Diagnostic, WorkloadContext};
 use crate::value::{ImageReference, path, placeholder};
 use crate::yaml::Node;
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let Some(workload) = subject.workload.filter(|it| it.is_long_running()) else {
-        return;
-    };
-    // What a DaemonSet writes on its node is mostly the node's own business, as is what a static pod does.
-    let is_of_node = workload.object.kind == "DaemonSet" || workload.object.is("", "Pod");
-    if is_of_node || !workload.object.is_builtin() {
+pub(crate) fn check(context: &WorkloadContext) {
+    if !context.workload.is_long_running() {
         return;
     }
-    let regular = workload
+    // What a DaemonSet writes on its node is mostly the node's own business, as is what a static pod does.
+    let is_of_node = context.object.kind == "DaemonSet" || context.object.is("", "Pod");
+    if is_of_node || !context.object.is_builtin() {
+        return;
+    }
+    let regular = context
         .pod
         .containers()
         .filter(|container| matches!(container.role, Role::Regular | Role::Sidecar));
-    for container in regular {
-        let violation = match file(container.node) {
-            Some(file) => Some(in_file(subject, workload, container, &file)),
-            None => on_node(subject, workload, container),
+    for container in regular.filter(|container| !reads_logs(container.node)) {
+        match file(container.node) {
+            Some(file) => Some(in_file(context, container, &file)),
+            None => on_node(context, container),
         };
-        out.extend(violation.filter(|_| !reads_logs(container.node)));
     }
 }
 
@@ -46,7 +45,7 @@ const COLLECTORS: &[&str] = &[
 ];
 
 fn reads_logs(container: Node<'_>) -> bool {
-    let Some(image) = container.get("image").map(Node::text) else {
+    let Some(image) = container.text_at("image") else {
         return false;
     };
     let path = ImageReference::parse(&image).map(|image| image.path);
@@ -104,7 +103,7 @@ fn file(container: Node<'_>) -> Option<File<'_>> {
         }
     }
     let variable = |node: Node<'_>| {
-        let name = node.get("name").map(Node::text);
+        let name = node.text_at("name");
         name.is_some_and(|name| VARIABLES.contains(&&*name))
     };
     found.or_else(|| {
@@ -121,35 +120,26 @@ fn file_at<'t>(node: Node<'t>, text: &str) -> Option<File<'t>> {
     (is_file && !text.contains('$')).then_some(File { node, path })
 }
 
-fn in_file<'t>(
-    subject: &Subject<'_, 't>,
-    workload: Workload<'_, 't>,
+fn in_file<'c, 't>(
+    context: &'c WorkloadContext<'_, 't>,
     container: Container<'t>,
     file: &File<'t>,
-) -> Violation {
+) -> Diagnostic<'c> {
     let message = format!(
         "container `{}` writes its log to `{}`, and `kubectl logs` shows nothing of it",
         container.name(),
         file.path
     );
-    let violation = Violation {
-        case: Some("file".into()),
-        container: Some(container.name().into_owned()),
-        confidence: Confidence::Likely,
-        ..subject.violation(Anchor::Value(file.node), message)
-    };
-    match reader(workload, container, &file.path) {
-        Some((mount, name)) => Violation {
-            case: Some("read".into()),
-            severity: Some(Severity::Info),
-            labels: vec![label_in(
-                subject.set,
-                workload.index,
-                Anchor::Value(mount),
-                format!("container `{name}` can read it"),
-            )],
-            ..violation
-        },
+    let violation = context
+        .report(file.node, message)
+        .case("file")
+        .container(container)
+        .likely();
+    match reader(context.workload, container, &file.path) {
+        Some((mount, name)) => violation
+            .case("read")
+            .severity(Severity::Info)
+            .label(mount, format!("container `{name}` can read it")),
         None => violation,
     }
 }
@@ -161,7 +151,7 @@ fn reader<'t>(
     file: &str,
 ) -> Option<(Node<'t>, Cow<'t, str>)> {
     let holds = |mount: &Node<'t>| {
-        let at = mount.get("mountPath").map(Node::text);
+        let at = mount.text_at("mountPath");
         at.is_some_and(|at| path::is_at_or_below(file, &path::clean(&at)))
     };
     let volume = mounts(writer.node).find(holds)?.get("name")?.text();
@@ -176,16 +166,14 @@ fn reader<'t>(
 }
 
 /// A folder of the node's logs that the container may write to.
-fn on_node<'t>(
-    subject: &Subject<'_, 't>,
-    workload: Workload<'_, 't>,
+fn on_node<'c, 't>(
+    context: &'c WorkloadContext<'_, 't>,
     container: Container<'t>,
-) -> Option<Violation> {
-    let is_read_only =
-        |mount: &Node<'_>| mount.get("readOnly").and_then(Node::as_bool) == Some(true);
+) -> Option<Diagnostic<'c>> {
+    let is_read_only = |mount: &Node<'_>| mount.is_true("readOnly");
     mounts(container.node).find_map(|mount| {
         let name = mount.get("name")?.text();
-        let mut volumes = workload.pod.volumes();
+        let mut volumes = context.pod.volumes();
         let volume = volumes.find(|it| it.get("name").is_some_and(|it| it.text() == name))?;
         let host = volume.at("/hostPath/path")?;
         let folder = path::clean(&host.text());
@@ -199,17 +187,17 @@ fn on_node<'t>(
             "container `{}` writes its log to `{folder}` of whatever node it runs on",
             container.name()
         );
-        Some(Violation {
-            case: Some("node".into()),
-            container: Some(container.name().into_owned()),
-            confidence: Confidence::Likely,
-            labels: vec![subject.label(Anchor::Value(host), "a folder of the node")],
-            ..subject.violation(Anchor::Value(mount.get("mountPath")?), message)
-        })
+        Some(
+            context
+                .report(mount.get("mountPath")?, message)
+                .case("node")
+                .container(container)
+                .likely()
+                .label(host, "a folder of the node"),
+        )
     })
 }
 
 fn mounts(container: Node<'_>) -> impl Iterator<Item = Node<'_>> {
-    let list = container.get("volumeMounts");
-    list.into_iter().flat_map(Node::items)
+    container.items_at("volumeMounts")
 }

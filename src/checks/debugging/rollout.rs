@@ -54,10 +54,7 @@ pub(super) fn is_fixed(
     };
     let graph = set.graph();
     let mut named = graph.named(("", kind), namespace, name);
-    let is_immutable = named.any(|(_, object)| {
-        let immutable = object.root.get("immutable");
-        immutable.and_then(Node::as_bool) == Some(true)
-    });
+    let is_immutable = named.any(|(_, object)| object.root.is_true("immutable"));
     is_immutable || has_hash(name) || graph.is_made(wanted) || graph.is_patched()
 }
 

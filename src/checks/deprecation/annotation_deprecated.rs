@@ -3,37 +3,37 @@
 use std::borrow::Cow;
 
 use super::retired::{ANNOTATIONS, NODE_LABELS, Retired};
-use crate::finding::{Applicability, Edit, Fix, Severity, Violation};
-use crate::rule::{Anchor, Subject};
+use crate::finding::{Applicability, Edit, Fix};
+use crate::rule::{Anchor, ObjectContext};
 use crate::yaml::Node;
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let pod = subject.workload.and_then(|workload| workload.pod.metadata);
-    let own = subject.node.get("metadata");
+pub(crate) fn check(context: &ObjectContext) {
+    let pod = context
+        .as_workload()
+        .and_then(|workload| workload.pod.metadata);
+    let own = context.node.get("metadata");
     // A Pod's metadata are both.
     let pod = pod.filter(|pod| own.is_none_or(|own| own.id() != pod.id()));
     for metadata in own.into_iter().chain(pod) {
-        let annotations = metadata.get("annotations").into_iter();
-        let annotations = annotations.flat_map(Node::entries);
-        out.extend(annotations.filter_map(|annotation| of_annotation(subject, annotation)));
+        for annotation in metadata.entries_at("annotations") {
+            of_annotation(context, annotation);
+        }
     }
-    let labels = node_labels(subject);
+    let labels = node_labels(context);
     let names: Vec<_> = labels.iter().filter_map(Label::name).collect();
     // Beside the new one the old one is for clusters that do not know that yet.
     let is_alone = |row: &Retired| !names.iter().any(|name| name == row.instead);
-    out.extend(
-        labels
-            .iter()
-            .filter_map(|label| of_label(subject, label, is_alone)),
-    );
+    for label in labels.iter() {
+        of_label(context, label, is_alone);
+    }
 }
 
-fn of_annotation<'t>(subject: &Subject<'_, 't>, annotation: Node<'t>) -> Option<Violation> {
+fn of_annotation<'t>(context: &ObjectContext<'_, 't>, annotation: Node<'t>) -> Option<()> {
     let key = annotation.key_text()?;
     let row = Retired::named(ANNOTATIONS, &key)?;
-    let cluster = &subject.set.cluster;
+    let cluster = &context.cluster;
     let case = case_of(row.name);
-    if !row.is_deprecated(cluster) || is_needed(subject, case, annotation) {
+    if !row.is_deprecated(cluster) || is_needed(context, case, annotation) {
         return None;
     }
     let message = format!(
@@ -41,10 +41,8 @@ fn of_annotation<'t>(subject: &Subject<'_, 't>, annotation: Node<'t>) -> Option<
         row.fate(cluster),
         row.instead
     );
-    Some(Violation {
-        case: Some(case.into()),
-        ..subject.violation(Anchor::Key(annotation), message)
-    })
+    context.report(Anchor::Key(annotation), message).case(case);
+    Some(())
 }
 
 fn case_of(key: &str) -> &'static str {
@@ -61,33 +59,31 @@ fn case_of(key: &str) -> &'static str {
 }
 
 /// Whether the annotation does something that nothing else does, or stands beside the field for clusters that do not know it.
-fn is_needed(subject: &Subject<'_, '_>, case: &str, annotation: Node<'_>) -> bool {
+fn is_needed(context: &ObjectContext, case: &str, annotation: Node<'_>) -> bool {
     match case {
         // GKE's own controller knows no classes.
-        "ingress-class" => annotation.text().starts_with("gce") || !is_ingress(subject),
-        "seccomp" => has_profile(subject, "seccompProfile"),
-        "apparmor" => has_profile(subject, "appArmorProfile"),
+        "ingress-class" => annotation.text().starts_with("gce") || !is_ingress(context),
+        "seccomp" => has_profile(context, "seccompProfile"),
+        "apparmor" => has_profile(context, "appArmorProfile"),
         _ => false,
     }
 }
 
-fn is_ingress(subject: &Subject<'_, '_>) -> bool {
-    let object = subject.object.map(|(_, object)| object);
-    object.is_some_and(|object| {
-        object.kind == "Ingress" && matches!(object.group(), "networking.k8s.io" | "extensions")
-    })
+fn is_ingress(context: &ObjectContext) -> bool {
+    context.object.kind == "Ingress"
+        && matches!(context.object.group(), "networking.k8s.io" | "extensions")
 }
 
 /// Whether the pod or one of its containers has the field.
-fn has_profile(subject: &Subject<'_, '_>, field: &str) -> bool {
-    let Some(workload) = subject.workload else {
+fn has_profile(context: &ObjectContext, field: &str) -> bool {
+    let Some(workload) = context.as_workload() else {
         return false;
     };
     let containers = workload.pod.containers().map(|container| container.node);
     let mut holders = containers.chain([workload.pod.spec]);
     holders.any(|holder| {
-        let context = holder.get("securityContext");
-        context.and_then(|context| context.get(field)).is_some()
+        let security = holder.get("securityContext");
+        security.and_then(|security| security.get(field)).is_some()
     })
 }
 
@@ -107,14 +103,13 @@ impl<'t> Label<'t> {
 }
 
 /// Every label by which nodes are chosen, or told apart. Tolerations are none: one too many does no harm.
-fn node_labels<'t>(subject: &Subject<'_, 't>) -> Vec<Label<'t>> {
+fn node_labels<'t>(context: &ObjectContext<'_, 't>) -> Vec<Label<'t>> {
     let mut labels = Vec::new();
-    if let Some(workload) = subject.workload {
+    if let Some(workload) = context.as_workload() {
         let spec = workload.pod.spec;
-        let selector = spec.get("nodeSelector").into_iter().flat_map(Node::entries);
+        let selector = spec.entries_at("nodeSelector");
         labels.extend(selector.map(Label::Key));
-        let constraints = spec.get("topologySpreadConstraints").into_iter();
-        let constraints = constraints.flat_map(Node::items);
+        let constraints = spec.items_at("topologySpreadConstraints");
         labels.extend(
             constraints
                 .filter_map(|one| one.get("topologyKey"))
@@ -123,12 +118,10 @@ fn node_labels<'t>(subject: &Subject<'_, 't>) -> Vec<Label<'t>> {
         let node_affinity = spec.at("/affinity/nodeAffinity");
         labels.extend(node_affinity.into_iter().flat_map(keys_of_terms));
     }
-    let volume = subject
+    let volume = context
         .node
         .at("/spec/nodeAffinity/required/nodeSelectorTerms");
-    let is_volume = subject
-        .object
-        .is_some_and(|(_, object)| object.is("", "PersistentVolume"));
+    let is_volume = context.object.is("", "PersistentVolume");
     let terms = volume
         .filter(|_| is_volume)
         .into_iter()
@@ -139,33 +132,31 @@ fn node_labels<'t>(subject: &Subject<'_, 't>) -> Vec<Label<'t>> {
 
 fn keys_of_terms<'t>(affinity: Node<'t>) -> Vec<Label<'t>> {
     let required = affinity.at("/requiredDuringSchedulingIgnoredDuringExecution/nodeSelectorTerms");
-    let preferred = affinity.get("preferredDuringSchedulingIgnoredDuringExecution");
-    let preferred = preferred.into_iter().flat_map(Node::items);
+    let preferred = affinity.items_at("preferredDuringSchedulingIgnoredDuringExecution");
     let terms = required.into_iter().flat_map(Node::items);
     let terms = terms.chain(preferred.filter_map(|one| one.get("preference")));
     terms.flat_map(expressions).collect()
 }
 
 fn expressions<'t>(term: Node<'t>) -> Vec<Label<'t>> {
-    let expressions = term.get("matchExpressions").into_iter();
-    let keys = expressions
-        .flat_map(Node::items)
+    let keys = term
+        .items_at("matchExpressions")
         .filter_map(|one| one.get("key"));
     keys.map(Label::Value).collect()
 }
 
 fn of_label<'t>(
-    subject: &Subject<'_, 't>,
+    context: &ObjectContext<'_, 't>,
     label: &Label<'t>,
     is_alone: impl Fn(&Retired) -> bool,
-) -> Option<Violation> {
+) -> Option<()> {
     let name = label.name()?;
     let (mark, place) = match *label {
         Label::Key(node) => (Anchor::Key(node), node.key()?),
         Label::Value(node) => (Anchor::Value(node), node),
     };
     let row = Retired::named(NODE_LABELS, &name)?;
-    let cluster = &subject.set.cluster;
+    let cluster = &context.cluster;
     if !row.is_deprecated(cluster) || !is_alone(row) {
         return None;
     }
@@ -180,23 +171,28 @@ fn of_label<'t>(
             row.instead
         ),
     };
-    Some(Violation {
-        case: Some("node-label".into()),
+    context
+        .report(mark, message)
+        .case("node-label")
         // Nodes still have the old one beside the new one.
-        severity: (!row.is_removed(cluster)).then_some(Severity::Info),
-        fix: rename(subject, place, &name, row.instead),
-        ..subject.violation(mark, message)
-    })
+        .info_if(!row.is_removed(cluster))
+        .fix(rename(context, place, &name, row.instead));
+    Some(())
 }
 
 /// Writes the new label in place of the old one, whatever quotes are around it.
-fn rename<'t>(subject: &Subject<'_, 't>, place: Node<'t>, old: &str, new: &str) -> Option<Fix> {
+fn rename<'t>(
+    context: &ObjectContext<'_, 't>,
+    place: Node<'t>,
+    old: &str,
+    new: &str,
+) -> Option<Fix> {
     let written = place.source_text().get(place.span().range())?;
     written.contains(old).then(|| Fix {
         title: format!("write `{new}`"),
         applicability: Applicability::Safe,
         edits: vec![Edit {
-            location: subject.location(Anchor::start_of(place, old, old.len())),
+            location: context.location(Anchor::start_of(place, old, old.len())),
             text: new.to_owned(),
         }],
     })

@@ -2,7 +2,7 @@
 
 use crate::finding::{Applicability, Edit, Fix};
 use crate::manifest::{Cluster, Object};
-use crate::rule::{Anchor, Subject};
+use crate::rule::{Anchor, ObjectContext};
 use crate::schema::{Lifecycle, OLDEST_SUPPORTED, Replacement, lifecycle};
 use crate::value::Version;
 
@@ -20,12 +20,12 @@ pub(super) struct Ending<'s, 't> {
 
 impl<'s, 't> Ending<'s, 't> {
     /// Nothing of an API without one, and of one whose definition is in the set.
-    pub(super) fn of(subject: &Subject<'s, 't>) -> Option<Self> {
-        let (_, object) = subject.object?;
+    pub(super) fn of(context: &ObjectContext<'s, 't>) -> Option<Self> {
+        let object = context.object;
         let end = lifecycle(&object.api_version, &object.kind)?;
-        let cluster = &subject.set.cluster;
+        let cluster = &context.cluster;
         let is_known = end.server == KUBERNETES;
-        if !is_known && subject.set.defines(object) {
+        if !is_known && context.defines(object) {
             return None;
         }
         Some(Self {
@@ -105,7 +105,7 @@ impl<'s, 't> Ending<'s, 't> {
     }
 
     /// Writes the other API version, where nothing else changes.
-    pub(super) fn fix(&self, subject: &Subject<'_, 't>) -> Option<Fix> {
+    pub(super) fn fix(&self, context: &ObjectContext<'_, 't>) -> Option<Fix> {
         let other = self.replacement().filter(|_| self.end.same_fields)?;
         let node = self.object.root.get("apiVersion")?;
         let written = node.source_text().get(node.span().range())?;
@@ -116,7 +116,7 @@ impl<'s, 't> Ending<'s, 't> {
             title: format!("write `{api}`"),
             applicability: Applicability::Unsafe,
             edits: vec![Edit {
-                location: subject.location(Anchor::Value(node)),
+                location: context.location(Anchor::Value(node)),
                 text: format!("{quote}{api}{quote}"),
             }],
         })

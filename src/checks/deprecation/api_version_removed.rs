@@ -1,32 +1,27 @@
 //! Objects of APIs that the newest version does not serve any more.
 
 use super::api::{Ending, mark, name};
-use crate::finding::Violation;
 use crate::manifest::Object;
-use crate::rule::Subject;
+use crate::rule::ObjectContext;
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let Some(ending) = Ending::of(subject).filter(Ending::is_removed) else {
-        return;
-    };
-    let Some(removed) = ending.end.removed else {
-        return;
-    };
+pub(crate) fn check(context: &ObjectContext) -> Option<()> {
+    let ending = Ending::of(context).filter(Ending::is_removed)?;
+    let removed = ending.end.removed?;
     let (what, server) = (name(ending.object), ending.end.server);
     let way_out = ending.way_out();
     let message = format!("{what} was removed in {server} {removed}{way_out}");
     let case = if is_guarded(ending.object) {
         Some("capabilities-guard")
     } else {
-        let may_be_served = ending.may_be_served(&subject.set.cluster);
+        let may_be_served = ending.may_be_served(&context.cluster);
         may_be_served.then_some("version-unknown")
     };
-    out.push(Violation {
-        case: case.map(Into::into),
-        help: ending.help(),
-        fix: ending.fix(subject),
-        ..subject.violation(mark(ending.object), message)
-    });
+    context
+        .report(mark(ending.object), message)
+        .case(case)
+        .help(ending.help())
+        .fix(ending.fix(context));
+    Some(())
 }
 
 /// What charts write where Helm does not know of the successor. They ask `.Capabilities`, and without a cluster Helm answers by a list

@@ -1,17 +1,17 @@
 //! Objects of APIs that the oldest version does not serve yet, or not unless told to.
 
 use super::api::{mark, name};
-use crate::finding::Violation;
 use crate::manifest::Object;
-use crate::rule::Subject;
+use crate::rule::ObjectContext;
 use crate::schema::{introduced, life_of, lifecycle, lifecycles};
 use crate::value::Version;
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let cluster = &subject.set.cluster;
-    let Some((_, object)) = subject.object.filter(|_| cluster.is_pinned()) else {
+pub(crate) fn check(context: &ObjectContext) {
+    let cluster = &context.cluster;
+    let object = context.object;
+    if !cluster.is_pinned() {
         return;
-    };
+    }
     let end = lifecycle(&object.api_version, &object.kind);
     if end.is_some_and(|end| end.is_removed(cluster.newest())) {
         return;
@@ -22,20 +22,18 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
     {
         let what = name(object);
         let message = format!("{what} comes with Kubernetes {first}, and this is for {oldest}");
-        out.push(Violation {
-            help: older(object, oldest),
-            ..subject.violation(mark(object), message)
-        });
+        context
+            .report(mark(object), message)
+            .help(older(object, oldest));
     } else if is_off(object) {
         let (what, api) = (name(object), &object.api_version);
         let message = format!("{what} is off unless the API server is told to serve it");
-        out.push(Violation {
-            case: Some("off-by-default".into()),
-            help: Some(format!(
+        context
+            .report(mark(object), message)
+            .case("off-by-default")
+            .help(format!(
                 "start the API server with `--runtime-config={api}=true`"
-            )),
-            ..subject.violation(mark(object), message)
-        });
+            ));
     }
 }
 

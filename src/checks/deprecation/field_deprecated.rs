@@ -1,28 +1,32 @@
 //! Fields that another one has replaced.
 
-use crate::finding::{Applicability, Edit, Fix, Severity, Violation};
-use crate::rule::{Anchor, Subject};
+use crate::finding::{Applicability, Edit, Fix, Severity};
+use crate::rule::{Anchor, ObjectContext};
 use crate::value::{Version, placeholder};
 use crate::yaml::Node;
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    out.extend(service_account(subject));
-    let Some((_, object)) = subject.object else {
-        return;
-    };
+pub(crate) fn check(context: &ObjectContext) {
+    service_account(context);
+    let object = context.object;
     let spec = object.root.get("spec");
     if object.is("", "Service") {
-        out.extend(spec.and_then(|spec| load_balancer_ip(subject, spec)));
-        out.extend(spec.and_then(|spec| topology_keys(subject, spec)));
+        if let Some(spec) = spec {
+            load_balancer_ip(context, spec);
+        }
+        if let Some(spec) = spec {
+            topology_keys(context, spec);
+        }
     }
     if object.is("", "PersistentVolume") {
-        out.extend(spec.and_then(|spec| recycled(subject, spec)));
+        if let Some(spec) = spec {
+            recycled(context, spec);
+        }
     }
 }
 
 /// The alias of `serviceAccountName`. The server fills in both, so that two equal ones are fine.
-fn service_account<'t>(subject: &Subject<'_, 't>) -> Option<Violation> {
-    let spec = subject.workload?.pod.spec;
+fn service_account<'t>(context: &ObjectContext<'_, 't>) -> Option<()> {
+    let spec = context.as_workload()?.pod.spec;
     let alias = spec
         .get("serviceAccount")
         .filter(|alias| !alias.text().is_empty())?;
@@ -34,7 +38,7 @@ fn service_account<'t>(subject: &Subject<'_, 't>) -> Option<Violation> {
     let (message, fix) = match name {
         None => {
             let message = "`serviceAccount` is the old name of `serviceAccountName`".to_owned();
-            (message, Some(rename(subject, alias)?))
+            (message, Some(rename(context, alias)?))
         }
         Some(name) => {
             let (own, other) = (name.text(), alias.text());
@@ -51,22 +55,22 @@ fn service_account<'t>(subject: &Subject<'_, 't>) -> Option<Violation> {
             (message, None)
         }
     };
-    Some(Violation {
-        case: Some("service-account".into()),
-        severity,
-        help: Some("write `serviceAccountName` alone".to_owned()),
-        fix,
-        ..subject.violation(Anchor::Key(alias), message)
-    })
+    context
+        .report(Anchor::Key(alias), message)
+        .case("service-account")
+        .severity(severity)
+        .help("write `serviceAccountName` alone")
+        .fix(fix);
+    Some(())
 }
 
-fn rename<'t>(subject: &Subject<'_, 't>, alias: Node<'t>) -> Option<Fix> {
+fn rename<'t>(context: &ObjectContext<'_, 't>, alias: Node<'t>) -> Option<Fix> {
     let key = alias.key()?;
     Some(Fix {
         title: "write `serviceAccountName`".to_owned(),
         applicability: Applicability::Safe,
         edits: vec![Edit {
-            location: subject.location(Anchor::start_of(
+            location: context.location(Anchor::start_of(
                 key,
                 "serviceAccount",
                 "serviceAccount".len(),
@@ -77,50 +81,48 @@ fn rename<'t>(subject: &Subject<'_, 't>, alias: Node<'t>) -> Option<Fix> {
 }
 
 /// Deprecated in 1.24 (<https://kubernetes.io/docs/concepts/services-networking/service/#loadbalancer>).
-fn load_balancer_ip<'t>(subject: &Subject<'_, 't>, spec: Node<'t>) -> Option<Violation> {
+fn load_balancer_ip<'t>(context: &ObjectContext<'_, 't>, spec: Node<'t>) -> Option<()> {
     let address = spec
         .get("loadBalancerIP")
         .filter(|address| !address.text().is_empty())?;
-    if subject.set.cluster.oldest() < Version::of_minor(24) {
+    if context.cluster.oldest() < Version::of_minor(24) {
         return None;
     }
     let message =
         "`loadBalancerIP` is deprecated since Kubernetes 1.24, and means what each provider likes";
-    Some(Violation {
-        case: Some("load-balancer-ip".into()),
-        help: Some("ask for the address with the annotation of the provider".to_owned()),
-        ..subject.violation(Anchor::Key(address), message)
-    })
+    context
+        .report(Anchor::Key(address), message)
+        .case("load-balancer-ip")
+        .help("ask for the address with the annotation of the provider");
+    Some(())
 }
 
 /// Deprecated in 1.21, and gone with 1.22, where it is a field that nobody knows
 /// (<https://github.com/kubernetes/enhancements/tree/master/keps/sig-network/536-topology-aware-routing>).
-fn topology_keys<'t>(subject: &Subject<'_, 't>, spec: Node<'t>) -> Option<Violation> {
+fn topology_keys<'t>(context: &ObjectContext<'_, 't>, spec: Node<'t>) -> Option<()> {
     let keys = spec.get("topologyKeys")?;
-    if subject.set.cluster.newest() != Version::of_minor(21) {
+    if context.cluster.newest() != Version::of_minor(21) {
         return None;
     }
     let message = "`topologyKeys` is deprecated since Kubernetes 1.21 and goes in 1.22";
-    Some(Violation {
-        case: Some("topology-keys".into()),
-        help: Some(
-            "use the annotation `service.kubernetes.io/topology-aware-hints: auto`".to_owned(),
-        ),
-        ..subject.violation(Anchor::Key(keys), message)
-    })
+    context
+        .report(Anchor::Key(keys), message)
+        .case("topology-keys")
+        .help("use the annotation `service.kubernetes.io/topology-aware-hints: auto`");
+    Some(())
 }
 
 /// The API server warns of it (`pkg/api/persistentvolume/util.go` of Kubernetes).
-fn recycled<'t>(subject: &Subject<'_, 't>, spec: Node<'t>) -> Option<Violation> {
+fn recycled<'t>(context: &ObjectContext<'_, 't>, spec: Node<'t>) -> Option<()> {
     let policy = spec.get("persistentVolumeReclaimPolicy")?;
     if policy.text() != "Recycle" {
         return None;
     }
     let message =
         "reclaim policy `Recycle` is deprecated: only `nfs` and `hostPath` volumes know it";
-    Some(Violation {
-        case: Some("generic".into()),
-        help: Some("let a StorageClass make and delete the volumes, or write `Retain`".to_owned()),
-        ..subject.violation(Anchor::Value(policy), message)
-    })
+    context
+        .report(policy, message)
+        .case("generic")
+        .help("let a StorageClass make and delete the volumes, or write `Retain`");
+    Some(())
 }

@@ -1,8 +1,7 @@
 //! Components that nobody mends any more.
 
-use crate::finding::Violation;
-use crate::manifest::{Container, Object, ObjectSet, Workload};
-use crate::rule::{Anchor, Params, of_case, violation_in};
+use crate::manifest::{Container, Object, Workload};
+use crate::rule::SetContext;
 use crate::value::ImageReference;
 use crate::yaml::Node;
 
@@ -40,34 +39,30 @@ const RETIRED: &[(&str, &[&str], &str)] = &[
 
 const ACCOUNT: &str = "kubernetes-dashboard";
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
-    for workload in set.workloads() {
-        of_workload(set, workload, out);
+pub(crate) fn check(context: &SetContext) {
+    for workload in context.workloads() {
+        of_workload(context, workload);
     }
-    for (index, object) in set.objects.iter().enumerate() {
+    for (index, object) in context.objects.iter().enumerate() {
         if let Some((case, node, message)) = of_object(object) {
-            out.push(of_case(
-                case,
-                violation_in(set, index, Anchor::Value(node), message),
-            ));
+            context.report((index, node), message).case(case);
         }
     }
 }
 
-fn of_workload<'t>(set: &ObjectSet<'t>, workload: Workload<'_, 't>, out: &mut Vec<Violation>) {
+fn of_workload<'t>(context: &SetContext<'_, 't>, workload: Workload<'_, 't>) {
     let mut found = false;
     for container in workload.pod.containers() {
         let Some((case, image, message)) = retired(container) else {
             continue;
         };
         found = true;
-        let violation = violation_in(set, workload.index, Anchor::Value(image), message);
-        out.push(Violation {
-            container: Some(container.name().into_owned()),
-            ..of_case(case, violation)
-        });
+        context
+            .report((workload.index, image), message)
+            .case(case)
+            .container(container);
         if case == "tiller" {
-            listener(set, workload, container, out);
+            listener(context, workload, container);
         }
     }
     if found {
@@ -86,18 +81,14 @@ fn of_workload<'t>(set: &ObjectSet<'t>, workload: Workload<'_, 't>, out: &mut Ve
         } else {
             ("dashboard", DASHBOARD)
         };
-        out.push(of_case(
-            case,
-            violation_in(set, workload.index, Anchor::Value(known), message),
-        ));
+        context.report((workload.index, known), message).case(case);
     } else if let Some(account) = workload.pod.spec.get("serviceAccountName")
         && account.text() == ACCOUNT
     {
         let message = "this pod has the powers of the Kubernetes Dashboard";
-        out.push(of_case(
-            "dashboard-account",
-            violation_in(set, workload.index, Anchor::Value(account), message),
-        ));
+        context
+            .report((workload.index, account), message)
+            .case("dashboard-account");
     }
 }
 
@@ -126,10 +117,9 @@ fn labelled(labels: Node<'_>) -> Option<Node<'_>> {
 
 /// Tiller that listens beyond its own pod; `--listen=localhost:44134` keeps it in.
 fn listener<'t>(
-    set: &ObjectSet<'t>,
+    context: &SetContext<'_, 't>,
     workload: Workload<'_, 't>,
     container: Container<'t>,
-    out: &mut Vec<Violation>,
 ) {
     let lists = ["command", "args"]
         .into_iter()
@@ -143,11 +133,10 @@ fn listener<'t>(
     });
     if !is_local {
         let message = "everybody in the cluster reaches Tiller, which asks nobody who they are";
-        let violation = violation_in(set, workload.index, Anchor::Value(container.node), message);
-        out.push(Violation {
-            container: Some(container.name().into_owned()),
-            ..of_case("tiller-listener", violation)
-        });
+        context
+            .report((workload.index, container.node), message)
+            .case("tiller-listener")
+            .container(container);
     }
 }
 
@@ -166,7 +155,7 @@ fn of_object<'t>(object: &Object<'t>) -> Option<(&'static str, Node<'t>, &'stati
     let is_binding =
         object.group() == "rbac.authorization.k8s.io" && object.kind.ends_with("RoleBinding");
     let role = root.at("/roleRef/name").filter(|_| is_binding)?;
-    let mut subjects = root.get("subjects").into_iter().flat_map(Node::items);
+    let mut subjects = root.items_at("subjects");
     let account =
         subjects.find_map(|subject| subject.get("name").filter(|name| name.text() == ACCOUNT));
     let (node, message) = match (role.text() == ACCOUNT, account) {

@@ -2,17 +2,15 @@
 
 use rustc_hash::FxHashMap;
 
-use crate::finding::Violation;
-use crate::manifest::{Object, ObjectSet};
-use crate::rule::{Anchor, Params, label_at_name, violation_in};
-use crate::yaml::Node;
+use crate::manifest::Object;
+use crate::rule::{Anchor, SetContext};
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
-    let definitions = set.objects.iter().enumerate().filter(|(_, object)| {
+pub(crate) fn check(context: &SetContext) {
+    let definitions = context.objects.iter().enumerate().filter(|(_, object)| {
         object.is("apiextensions.k8s.io", "CustomResourceDefinition") && is_template(object)
     });
     let kinds = definitions.filter_map(|(index, definition)| {
-        let text = |pointer| definition.root.at(pointer).map(Node::text);
+        let text = |pointer| definition.root.text_at(pointer);
         let is_there_before = ["helm.sh/hook", "helm.sh/resource-policy"]
             .iter()
             .any(|key| definition.annotation(key).is_some());
@@ -23,7 +21,7 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
     if kinds.is_empty() {
         return;
     }
-    for (index, object) in set.objects.iter().enumerate() {
+    for (index, object) in context.objects.iter().enumerate() {
         let key = (object.group().to_owned().into(), object.kind.clone());
         if !is_template(object) || object.annotation("helm.sh/hook").is_some() {
             continue;
@@ -36,12 +34,11 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
             "the first install fails: Helm looks for the kind `{}` before it creates its definition",
             object.kind
         );
-        let name = set.objects[definition].root.at("/metadata/name");
-        let mark = Anchor::Value(name.unwrap_or(set.objects[definition].root));
-        out.push(Violation {
-            labels: vec![label_at_name(set, index, "an object of the kind")],
-            ..violation_in(set, definition, mark, message)
-        });
+        let name = context.objects[definition].root.at("/metadata/name");
+        let mark = Anchor::Value(name.unwrap_or(context.objects[definition].root));
+        context
+            .report((definition, mark), message)
+            .label(context.name_of(index), "an object of the kind");
     }
 }
 

@@ -2,9 +2,8 @@
 
 use super::version_label::is_of_helm;
 use crate::checks::secrets::names;
-use crate::finding::Violation;
-use crate::rule::{Anchor, Subject};
-use crate::yaml::{Node, base64};
+use crate::rule::{Anchor, ObjectContext};
+use crate::yaml::base64;
 
 /// What charts, images and their documentation put where a password belongs, in small letters.
 const KNOWN: &[&str] = &[
@@ -34,12 +33,13 @@ const KNOWN: &[&str] = &[
     "test",
 ];
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let Some((_, secret)) = subject.object.filter(|(_, secret)| is_of_helm(secret)) else {
+pub(crate) fn check(context: &ObjectContext) {
+    let secret = context.object;
+    if !is_of_helm(secret) {
         return;
-    };
+    }
     for (field, is_encoded) in [("data", true), ("stringData", false)] {
-        let values = subject.node.get(field).into_iter().flat_map(Node::entries);
+        let values = context.node.entries_at(field);
         for value in values {
             let key = value.key_text().unwrap_or_default();
             if names::is_secret(&key) && is_known(&value.text(), is_encoded) {
@@ -47,7 +47,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
                     "`{key}` of Secret `{}` is a password that everybody tries first",
                     secret.name
                 );
-                out.push(subject.violation(Anchor::Key(value), message));
+                context.report(Anchor::Key(value), message);
             }
         }
     }

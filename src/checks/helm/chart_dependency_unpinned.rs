@@ -1,16 +1,14 @@
 //! Dependencies of a chart whose version is anything.
 
 use super::chart_file;
-use crate::finding::Violation;
-use crate::rule::{Anchor, Subject};
+use crate::rule::{Anchor, DocumentContext};
 use crate::yaml::Node;
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    if !chart_file::is_one(subject.node) {
+pub(crate) fn check(context: &DocumentContext) {
+    if !chart_file::is_one(context.node) {
         return;
     }
-    let dependencies = subject.node.get("dependencies").into_iter();
-    for dependency in dependencies.flat_map(Node::items) {
+    for dependency in context.node.items_at("dependencies") {
         let text = |key| dependency.get(key).map(Node::text).unwrap_or_default();
         let repository = text("repository");
         // Without one it lies in `charts/`.
@@ -18,18 +16,14 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
         if is_beside || !is_open(&text("version")) {
             continue;
         }
-        let mark = dependency.get("version").map_or(
-            Anchor::Missing {
-                parent: dependency,
-                field: "version",
-            },
-            Anchor::Value,
-        );
+        let mark = dependency
+            .get("version")
+            .map_or(Anchor::missing(dependency, "version"), Anchor::Value);
         let message = format!(
             "the chart takes every new version of `{}`, the next major one, too",
             text("name")
         );
-        out.push(subject.violation(mark, message));
+        context.report(mark, message);
     }
 }
 

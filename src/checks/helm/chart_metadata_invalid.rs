@@ -1,24 +1,20 @@
 //! What Helm refuses or misreads in the description of a chart.
 
 use super::chart_file;
-use crate::finding::Violation;
-use crate::rule::{Anchor, Subject, of_case};
+use crate::rule::{Anchor, DocumentContext};
 use crate::value::placeholder;
 use crate::yaml::{Node, Style};
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let chart = subject.node;
+pub(crate) fn check(context: &DocumentContext) {
+    let chart = context.node;
     if !chart_file::is_one(chart) {
         return;
     }
     for field in ["name", "version"] {
         if chart.get(field).is_none() {
-            let mark = Anchor::Missing {
-                parent: chart,
-                field,
-            };
+            let mark = Anchor::missing(chart, field);
             let message = format!("Helm refuses a chart without `{field}`");
-            out.push(subject.violation(mark, message));
+            context.report(mark, message);
         }
     }
     let known = |field| {
@@ -28,29 +24,23 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
     };
     if let Some((node, version)) = known("version").filter(|(_, version)| !is_version(version)) {
         let message = format!("Helm refuses the chart: `{version}` is no semantic version");
-        out.push(subject.violation(Anchor::Value(node), message));
+        context.report(node, message);
     }
     if let Some((node, kind)) = known("type")
         && !matches!(&*kind, "application" | "library")
     {
         let message = format!("Helm refuses the chart: there is no type `{kind}`");
-        out.push(subject.violation(Anchor::Value(node), message));
+        context.report(node, message);
     }
     for (node, text) in ["version", "appVersion"].into_iter().filter_map(known) {
         if let Some(read) = misread(node, &text) {
             let message = format!("without quotes it is a number, and Helm reads `{read}`");
-            out.push(of_case(
-                "number",
-                subject.violation(Anchor::Value(node), message),
-            ));
+            context.report(node, message).case("number");
         }
     }
     if let Some((node, _)) = known("apiVersion").filter(|(_, version)| version == "v1") {
         let message = "a chart of Helm 2: its dependencies stand in a file of their own";
-        out.push(of_case(
-            "api-version-v1",
-            subject.violation(Anchor::Value(node), message),
-        ));
+        context.report(node, message).case("api-version-v1");
     }
 }
 

@@ -1,30 +1,26 @@
 //! Labels in fields that never change, with a value that each version of the chart changes.
 
 use super::version_label::{is_of_helm, unstable};
-use crate::finding::Violation;
-use crate::rule::{Anchor, Subject, of_case};
+use crate::rule::ObjectContext;
 use crate::yaml::Node;
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let Some((_, object)) = subject.object else {
-        return;
-    };
+pub(crate) fn check(context: &ObjectContext) {
+    let object = context.object;
     if !is_of_helm(object) {
         return;
     }
-    let root = subject.node;
+    let root = context.node;
     for label in entries(root.at("/spec/selector/matchLabels")) {
         if let Some(text) = unstable(object, label) {
             let message = format!(
                 "the next version is not `{text}`, and a selector cannot be changed: the upgrade of `{}` fails",
                 object.name
             );
-            out.push(subject.violation(Anchor::Value(label), message));
+            context.report(label, message);
         }
     }
-    let templates = root.at("/spec/volumeClaimTemplates").into_iter();
-    let of_claims = templates
-        .flat_map(Node::items)
+    let of_claims = root
+        .items_at("/spec/volumeClaimTemplates")
         .flat_map(|claim| entries(claim.at("/metadata/labels")));
     for label in of_claims {
         if let Some(text) = unstable(object, label) {
@@ -32,10 +28,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
                 "the next version is not `{text}`, and claim templates cannot be changed: the upgrade of `{}` fails",
                 object.name
             );
-            out.push(of_case(
-                "claim-template-label",
-                subject.violation(Anchor::Value(label), message),
-            ));
+            context.report(label, message).case("claim-template-label");
         }
     }
 }

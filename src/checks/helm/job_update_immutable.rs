@@ -1,15 +1,11 @@
 //! Jobs of a chart that its next version cannot change.
 
 use super::version_label::{is_of_helm, unstable};
-use crate::finding::Violation;
-use crate::rule::{Anchor, Subject, label_of};
+use crate::rule::{ObjectContext, label_of};
 use crate::value::placeholder;
-use crate::yaml::Node;
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let Some((_, object)) = subject.object else {
-        return;
-    };
+pub(crate) fn check(context: &ObjectContext) -> Option<()> {
+    let object = context.object;
     let is_hook = ["helm.sh/hook", "argocd.argoproj.io/hook"]
         .iter()
         .any(|key| object.annotation(key).is_some());
@@ -17,18 +13,13 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
     let is_replaced = object
         .annotation("argocd.argoproj.io/sync-options")
         .is_some_and(|options| options.contains("Replace=true") || options.contains("Force=true"));
-    let spec = subject.node.get("spec");
+    let spec = context.node.get("spec");
     let is_removed = spec.is_some_and(|spec| spec.get("ttlSecondsAfterFinished").is_some());
-    let Some(name) = subject.node.at("/metadata/name") else {
-        return;
-    };
+    let name = context.node.at("/metadata/name")?;
     if !is_of_helm(object) || is_hook || is_replaced || is_removed {
-        return;
+        return None;
     }
-    let entries = |pointer| {
-        let map = subject.node.at(pointer);
-        map.into_iter().flat_map(Node::entries)
-    };
+    let entries = |pointer| context.node.entries_at(pointer);
     let labels = entries("/spec/template/metadata/labels");
     let mut labels = labels.filter(|label| unstable(object, *label).is_some());
     let sums = entries("/spec/template/metadata/annotations");
@@ -36,22 +27,20 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
         let key = sum.key_text().unwrap_or_default();
         key.starts_with("checksum/") && !placeholder::is_unknown(&sum.text())
     });
-    let Some(changing) = labels.next().or_else(|| sums.next()) else {
-        return;
-    };
+    let changing = labels.next().or_else(|| sums.next())?;
     let text = changing.text();
     // A name that changes with it is another Job.
     let own = object.name.replace(['.', '_'], "-");
     let version = text.rsplit_once('-').map_or(&*text, |(_, version)| version);
     if own.contains(&version.trim_start_matches('v').replace(['.', '_'], "-")) {
-        return;
+        return None;
     }
     let message = format!(
         "the next version changes the pod template of Job `{}`, which cannot be changed: the upgrade fails",
         object.name
     );
-    out.push(Violation {
-        labels: vec![label_of(object, Anchor::Value(changing), "this changes")],
-        ..subject.violation(Anchor::Value(name), message)
-    });
+    context
+        .report(name, message)
+        .labels([label_of(object, changing, "this changes")]);
+    Some(())
 }

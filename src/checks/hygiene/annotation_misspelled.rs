@@ -1,38 +1,38 @@
 //! Annotations that nobody knows, next to ones that somebody does.
 
 use super::known_annotations::{KNOWN, VALUES};
-use crate::finding::{Confidence, Violation};
-use crate::rule::{Anchor, Subject};
+use crate::rule::{Anchor, Diagnostic, ObjectContext};
 use crate::value::{near, placeholder};
 use crate::yaml::Node;
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let own = subject.node.get("metadata");
-    let pod = subject.workload.and_then(|workload| workload.pod.metadata);
+pub(crate) fn check(context: &ObjectContext) {
+    let own = context.node.get("metadata");
+    let pod = context
+        .as_workload()
+        .and_then(|workload| workload.pod.metadata);
     // A Pod's metadata are both.
     let pod = pod.filter(|pod| own.is_none_or(|own| own.id() != pod.id()));
     for metadata in own.into_iter().chain(pod) {
-        for annotation in metadata
-            .get("annotations")
-            .into_iter()
-            .flat_map(Node::entries)
-        {
+        for annotation in metadata.entries_at("annotations") {
             let key = annotation.key_text().unwrap_or_default();
-            out.extend(
-                key_of(subject, annotation, &key).or_else(|| value_of(subject, annotation, &key)),
-            );
+            key_of(context, annotation, &key).or_else(|| value_of(context, annotation, &key));
         }
     }
 }
 
-fn key_of<'t>(subject: &Subject<'_, 't>, annotation: Node<'t>, key: &str) -> Option<Violation> {
+fn key_of<'c, 't>(
+    context: &'c ObjectContext<'_, 't>,
+    annotation: Node<'t>,
+    key: &str,
+) -> Option<Diagnostic<'c>> {
     let near = meant(key)?;
     let message = format!("nobody knows `{key}`; `{near}` is one");
-    Some(Violation {
-        case: Some("key".into()),
-        confidence: Confidence::Likely,
-        ..subject.violation(Anchor::Key(annotation), message)
-    })
+    Some(
+        context
+            .report(Anchor::Key(annotation), message)
+            .case("key")
+            .likely(),
+    )
 }
 
 /// The known key that an unknown one was meant to be.
@@ -66,7 +66,11 @@ fn is_another_word(name: &str, near: &str) -> bool {
     words.clone().count() == near_words.clone().count() && !words.zip(near_words).all(is_alike)
 }
 
-fn value_of<'t>(subject: &Subject<'_, 't>, annotation: Node<'t>, key: &str) -> Option<Violation> {
+fn value_of<'c, 't>(
+    context: &'c ObjectContext<'_, 't>,
+    annotation: Node<'t>,
+    key: &str,
+) -> Option<Diagnostic<'c>> {
     let (_, values) = VALUES.iter().find(|(known, _)| *known == key)?;
     let text = annotation.text();
     if placeholder::is_unknown(&text) {
@@ -78,8 +82,5 @@ fn value_of<'t>(subject: &Subject<'_, 't>, annotation: Node<'t>, key: &str) -> O
         (!is_known).then_some((value, near))
     })?;
     let message = format!("`{key}` knows no `{value}`; `{near}` is one");
-    Some(Violation {
-        case: Some("value".into()),
-        ..subject.violation(Anchor::Value(annotation), message)
-    })
+    Some(context.report(annotation, message).case("value"))
 }

@@ -2,14 +2,12 @@
 
 use rustc_hash::FxHashMap;
 
-use crate::finding::Violation;
-use crate::rule::{Anchor, Subject};
+use crate::rule::ContainerContext;
 use crate::value::placeholder;
 use crate::yaml::Node;
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let variables = subject.node.get("env").into_iter().flat_map(Node::items);
-    let variables: Vec<_> = variables.collect();
+pub(crate) fn check(context: &ContainerContext) {
+    let variables: Vec<_> = context.node.items_at("env").collect();
     let mut last = FxHashMap::default();
     for (at, variable) in variables.iter().enumerate() {
         let Some(node) = variable.get("name") else {
@@ -23,7 +21,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
             continue;
         };
         let takes_it_up = |variable: &Node<'_>| {
-            let value = variable.get("value").map(Node::text).unwrap_or_default();
+            let value = variable.text_at("value").unwrap_or_default();
             value.contains(&format!("$({name})"))
         };
         // The later one needs both.
@@ -34,10 +32,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
             true => "only variables between the two see this one",
             false => "this one is never seen",
         };
-        let message = format!("container `{}` sets `{name}` twice", subject.name());
-        out.push(Violation {
-            labels: vec![subject.label(Anchor::Value(earlier), label)],
-            ..subject.violation(Anchor::Value(node), message)
-        });
+        let message = format!("container `{}` sets `{name}` twice", context.name());
+        context.report(node, message).label(earlier, label);
     }
 }

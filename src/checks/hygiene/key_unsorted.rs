@@ -1,16 +1,15 @@
 //! Keys that do not stand in their order.
 
-use crate::finding::Violation;
-use crate::rule::{Anchor, Subject};
+use crate::rule::{Anchor, ObjectContext};
 use crate::yaml::Kind;
 
 /// What Kubernetes writes first.
 const FIRST: &[&str] = &["apiVersion", "kind", "metadata", "spec"];
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let is_alphabetical = subject.params.is_set("alphabetical");
-    let is_shallow = subject.params.is_set("shallow");
-    let mut pending = vec![subject.node];
+pub(crate) fn check(context: &ObjectContext) {
+    let is_alphabetical = context.params.is_set("alphabetical");
+    let is_shallow = context.params.is_set("shallow");
+    let mut pending = vec![context.node];
     while let Some(node) = pending.pop() {
         // What an alias stands for is judged where it is written.
         if node.alias().is_some() {
@@ -23,10 +22,8 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
                 |other: &String| rank(&key, is_alphabetical) < rank(other, is_alphabetical);
             match last {
                 Some(other) if is_before(&other) => {
-                    out.push(subject.violation(
-                        Anchor::Key(entry),
-                        format!("`{key}` stands after `{other}`"),
-                    ));
+                    let message = format!("`{key}` stands after `{other}`");
+                    context.report(Anchor::Key(entry), message);
                     break;
                 }
                 _ => last = Some(key),

@@ -1,8 +1,7 @@
 //! Labels that everybody, or whoever set the parameters, wants to find on an object.
 
 use super::required;
-use crate::finding::Violation;
-use crate::rule::{Subject, of_case};
+use crate::rule::ObjectContext;
 
 /// Labels that tell which application an object belongs to, of which one is enough: the recommended ones, and what was usual
 /// before them.
@@ -26,20 +25,22 @@ const RECOMMENDED: &[&str] = &[
     "app.kubernetes.io/managed-by",
 ];
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    required::check(subject, "labels", "label", out);
+pub(crate) fn check(context: &ObjectContext) {
+    required::check(context, "labels", "label");
     let message = "nothing says whose it is: label `owner` is missing";
-    let unowned = required::unsaid(subject, "labels", OWNERS, message);
-    out.extend(unowned.map(|violation| of_case("owner", violation)));
-    out.extend(recommended(subject));
+    let unowned = required::unsaid(context, "labels", OWNERS, message);
+    if let Some(violation) = unowned {
+        violation.case("owner");
+    }
+    recommended(context);
 }
 
-fn recommended<'t>(subject: &Subject<'_, 't>) -> Option<Violation> {
+fn recommended<'t>(context: &ObjectContext<'_, 't>) -> Option<()> {
     // A template that is not written may have them.
-    let workload = subject
-        .workload
+    let workload = context
+        .as_workload()
         .filter(|workload| workload.pod.is_written())?;
-    let own = subject.node.at("/metadata/labels");
+    let own = context.node.at("/metadata/labels");
     let template = workload
         .pod
         .metadata
@@ -50,7 +51,7 @@ fn recommended<'t>(subject: &Subject<'_, 't>) -> Option<Violation> {
             .iter()
             .any(|labels| labels.is_some_and(|labels| labels.get(name).is_some()))
     };
-    let missing = if subject.params.is_set("all") {
+    let missing = if context.params.is_set("all") {
         RECOMMENDED.iter().find(|name| !has(name))
     } else {
         NAMES
@@ -58,11 +59,10 @@ fn recommended<'t>(subject: &Subject<'_, 't>) -> Option<Violation> {
             .filter(|_| !NAMES.iter().any(|name| has(&name)))
     };
     let name = *missing?;
-    Some(Violation {
-        case: Some("recommended".into()),
-        ..subject.violation(
-            required::missing(subject.node, "labels", name),
-            format!("nothing says which application it belongs to: label `{name}` is missing"),
-        )
-    })
+    let message =
+        format!("nothing says which application it belongs to: label `{name}` is missing");
+    context
+        .report(required::missing(context.node, "labels", name), message)
+        .case("recommended");
+    Some(())
 }

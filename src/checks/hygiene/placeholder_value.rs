@@ -1,8 +1,7 @@
 //! Values that nobody, or no template, has filled in.
 
-use crate::finding::Violation;
 use crate::manifest::is_template;
-use crate::rule::{Anchor, Subject};
+use crate::rule::ObjectContext;
 use crate::yaml::{Kind, Node};
 
 /// What Go templates print for a value that is not there, or not of the kind they want.
@@ -25,15 +24,16 @@ const OTHERS_TEXT: &[&str] = &[
     "stringData",
 ];
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let Some((_, object)) = subject.object else {
-        return;
-    };
+pub(crate) fn check(context: &ObjectContext) {
     // Through an alias, it has been seen where it stands.
-    let is_seen = subject.node.alias().is_some();
-    if object.is_builtin() && object.kind != "CustomResourceDefinition" && !is_seen {
-        let words = Words::of(subject.params.strings("words"));
-        walk(subject, &words, subject.node, out);
+    let is_seen = context.node.alias().is_some();
+    if context.object.is_builtin() && context.object.kind != "CustomResourceDefinition" && !is_seen
+    {
+        walk(
+            context,
+            &Words::of(context.params.strings("words")),
+            context.node,
+        );
     }
 }
 
@@ -62,12 +62,7 @@ fn length(text: &str) -> u64 {
     1 << text.len().min(63)
 }
 
-fn walk<'t>(
-    subject: &Subject<'_, 't>,
-    words: &Words<'_>,
-    root: Node<'t>,
-    out: &mut Vec<Violation>,
-) {
+fn walk<'t>(context: &ObjectContext<'_, 't>, words: &Words<'_>, root: Node<'t>) {
     let mut pending = vec![root];
     while let Some(node) = pending.pop() {
         // A mapping has no items, and a list no entries.
@@ -78,7 +73,7 @@ fn walk<'t>(
                 continue;
             }
             if is_scalar {
-                out.extend(judge(subject, words, node, value));
+                judge(context, words, node, value);
             } else {
                 pending.push(value);
             }
@@ -98,11 +93,11 @@ fn is_marked(text: &str) -> bool {
 
 /// Whether a scalar was never filled in; what stands in a list is called after the list.
 fn judge<'t>(
-    subject: &Subject<'_, 't>,
+    context: &ObjectContext<'_, 't>,
     words: &Words<'_>,
     parent: Node<'t>,
     node: Node<'t>,
-) -> Option<Violation> {
+) -> Option<()> {
     let text = node.as_str()?;
     let (is_word, is_marked) = (words.has(&text), is_marked(&text));
     let key = node.key_text().or_else(|| parent.key_text())?;
@@ -110,8 +105,7 @@ fn judge<'t>(
         ("template", ": a template had nothing to write")
     } else if is_marked && text.contains("{{") && text.contains("}}") && NAMES.contains(&&*key) {
         // Beside templates it is one that happens to be YAML.
-        if subject
-            .set
+        if context
             .documents
             .iter()
             .any(|(_, document)| is_template(document))
@@ -124,8 +118,8 @@ fn judge<'t>(
     } else {
         return None;
     };
-    Some(Violation {
-        case: Some(case.into()),
-        ..subject.violation(Anchor::Value(node), format!("`{key}` is `{text}`{why}"))
-    })
+    context
+        .report(node, format!("`{key}` is `{text}`{why}"))
+        .case(case);
+    Some(())
 }

@@ -1,60 +1,45 @@
 //! Ports that are called by their number.
 
-use crate::finding::Violation;
-use crate::manifest::{Object, Workload};
-use crate::rule::{Anchor, Subject};
+use crate::manifest::Workload;
+use crate::rule::{Diagnostic, ObjectContext};
 use crate::yaml::Node;
 
 /// How many workloads of one Service, and Services of one name, are looked at: more stand only in a set made to be slow.
 const MOST_COMPARED: usize = 64;
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let Some((index, object)) = subject.object else {
-        return;
-    };
-    if let Some(workload) = subject.workload {
-        of_containers(subject, workload, out);
+pub(crate) fn check(context: &ObjectContext) {
+    if let Some(workload) = context.as_workload() {
+        of_containers(context, workload);
     }
-    match (object.meant_group(), &*object.kind) {
-        ("", "Service") => of_service(subject, index, out),
-        ("networking.k8s.io", "Ingress") => of_ingress(subject, object, out),
+    match (context.object.meant_group(), &*context.object.kind) {
+        ("", "Service") => of_service(context),
+        ("networking.k8s.io", "Ingress") => of_ingress(context),
         _ => {}
     }
 }
 
-fn list<'t>(node: Node<'t>, pointer: &str) -> impl Iterator<Item = Node<'t>> + use<'t> {
-    node.at(pointer).into_iter().flat_map(Node::items)
-}
-
 /// The violation of a number at `node`; `name` is what its port is called, where it has a name.
-fn by_number<'t>(
-    subject: &Subject<'_, 't>,
+fn by_number<'c, 't>(
+    context: &'c ObjectContext<'_, 't>,
     case: &'static str,
     node: Node<'t>,
     name: Option<Node<'t>>,
-) -> Option<Violation> {
+) -> Option<Diagnostic<'c>> {
     let is_number = node.text().parse::<u16>().is_ok();
     let message = match name {
         Some(name) => format!("port `{}` has a name: `{}`", node.text(), name.text()),
-        None if subject.params.is_set("strict") => {
+        None if context.params.is_set("strict") => {
             format!("port `{}` is called by its number", node.text())
         }
         None => return None,
     };
-    is_number.then(|| Violation {
-        case: Some(case.into()),
-        ..subject.violation(Anchor::Value(node), message)
-    })
+    is_number.then(|| context.report(node, message).case(case))
 }
 
-fn of_containers<'t>(
-    subject: &Subject<'_, 't>,
-    workload: Workload<'_, 't>,
-    out: &mut Vec<Violation>,
-) {
+fn of_containers<'t>(context: &ObjectContext<'_, 't>, workload: Workload<'_, 't>) {
     for container in workload.pod.containers() {
-        let ports: Vec<_> = list(container.node, "/ports").collect();
-        let is_alone = ports.len() < 2 && !subject.params.is_set("strict");
+        let ports: Vec<_> = container.node.items_at("/ports").collect();
+        let is_alone = ports.len() < 2 && !context.params.is_set("strict");
         for port in ports
             .iter()
             .filter(|port| port.get("name").is_none() && !is_alone)
@@ -62,14 +47,10 @@ fn of_containers<'t>(
             let Some(number) = port.get("containerPort") else {
                 continue;
             };
-            out.push(Violation {
-                case: Some("container".into()),
-                container: Some(container.name().into_owned()),
-                ..subject.violation(
-                    Anchor::Value(number),
-                    format!("port `{}` has no name", number.text()),
-                )
-            });
+            context
+                .report(number, format!("port `{}` has no name", number.text()))
+                .case("container")
+                .container(container);
         }
         let probes = ["livenessProbe", "readinessProbe", "startupProbe"];
         for probe in probes.iter().filter_map(|probe| container.node.get(probe)) {
@@ -81,15 +62,14 @@ fn of_containers<'t>(
             };
             let own = ports.iter().find(|port| has(**port, "containerPort", node));
             let found = by_number(
-                subject,
+                context,
                 "probe",
                 node,
                 own.and_then(|port| port.get("name")),
             );
-            out.extend(found.map(|found| Violation {
-                container: Some(container.name().into_owned()),
-                ..found
-            }));
+            if let Some(found) = found {
+                found.container(container);
+            }
         }
     }
 }
@@ -98,48 +78,60 @@ fn has(port: Node<'_>, key: &str, number: Node<'_>) -> bool {
     port.get(key).is_some_and(|own| own.text() == number.text())
 }
 
-fn of_service(subject: &Subject<'_, '_>, index: usize, out: &mut Vec<Violation>) {
-    let edges = subject.set.graph().workloads_of(index).take(MOST_COMPARED);
+fn of_service(context: &ObjectContext) {
+    let edges = context
+        .graph()
+        .workloads_of(context.index)
+        .take(MOST_COMPARED);
     let workloads: Vec<_> = edges
-        .filter_map(|edge| subject.set.workload(edge.to.object))
+        .filter_map(|edge| context.workload(edge.to.object))
         .collect();
-    for target in list(subject.node, "/spec/ports").filter_map(|port| port.get("targetPort")) {
+    for target in context
+        .node
+        .items_at("/spec/ports")
+        .filter_map(|port| port.get("targetPort"))
+    {
         let containers = workloads
             .iter()
             .flat_map(|workload| workload.pod.containers());
-        let mut ports = containers.flat_map(|container| list(container.node, "/ports"));
+        let mut ports = containers.flat_map(|container| container.node.items_at("/ports"));
         let own = ports.find(|port| has(*port, "containerPort", target));
-        out.extend(by_number(
-            subject,
+        by_number(
+            context,
             "service",
             target,
             own.and_then(|port| port.get("name")),
-        ));
+        );
     }
 }
 
-fn of_ingress(subject: &Subject<'_, '_>, object: &Object<'_>, out: &mut Vec<Violation>) {
-    let paths = list(subject.node, "/spec/rules").flat_map(|rule| list(rule, "/http/paths"));
+fn of_ingress(context: &ObjectContext) {
+    let paths = context
+        .node
+        .items_at("/spec/rules")
+        .flat_map(|rule| rule.items_at("/http/paths"));
     let services = paths.filter_map(|path| path.at("/backend/service"));
     for service in services.take(MOST_COMPARED) {
         let (Some(name), Some(number)) = (service.get("name"), service.at("/port/number")) else {
             continue;
         };
-        let namespace = object.namespace.as_deref();
+        let namespace = context.object.namespace.as_deref();
         let text = name.text();
-        let named = subject
-            .set
+        let named = context
             .graph()
             .named(("", "Service"), namespace, &text)
             .next();
         let port = named.and_then(|(_, service)| {
-            list(service.root, "/spec/ports").find(|port| has(*port, "port", number))
+            service
+                .root
+                .items_at("/spec/ports")
+                .find(|port| has(*port, "port", number))
         });
-        out.extend(by_number(
-            subject,
+        by_number(
+            context,
             "ingress",
             number,
             port.and_then(|port| port.get("name")),
-        ));
+        );
     }
 }

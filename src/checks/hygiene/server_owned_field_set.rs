@@ -1,8 +1,6 @@
 //! What only the server writes, in a manifest.
 
-use crate::finding::{Severity, Violation};
-use crate::manifest::Object;
-use crate::rule::{Anchor, Subject};
+use crate::rule::{Anchor, ObjectContext};
 use crate::yaml::{Kind, Node};
 
 /// Fields of `metadata` that the server writes; those first that make the manifest fail elsewhere.
@@ -19,28 +17,21 @@ const METADATA: &[&str] = &[
 /// `kubectl`'s own note.
 const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let Some((_, object)) = subject.object.filter(|(_, object)| !object.is_live()) else {
+pub(crate) fn check(context: &ObjectContext) {
+    if context.object.is_live() {
         return;
-    };
-    if let Some(metadata) = subject.node.get("metadata") {
-        out.extend(fields(subject, metadata));
-        out.extend(last_applied(subject, metadata));
-        out.extend(owners(subject, metadata));
-        out.extend(finalizer(subject, metadata));
     }
-    out.extend(cluster_ip(subject, object));
-    out.extend(status(subject, object));
+    if let Some(metadata) = context.node.get("metadata") {
+        fields(context, metadata);
+        last_applied(context, metadata);
+        owners(context, metadata);
+        finalizer(context, metadata);
+    }
+    cluster_ip(context);
+    status(context);
 }
 
-fn case(name: &str, violation: Violation) -> Violation {
-    Violation {
-        case: Some(name.into()),
-        ..violation
-    }
-}
-
-fn fields<'t>(subject: &Subject<'_, 't>, metadata: Node<'t>) -> Option<Violation> {
+fn fields<'t>(context: &ObjectContext<'_, 't>, metadata: Node<'t>) -> Option<()> {
     let mut written = METADATA.iter().filter_map(|field| metadata.get(field));
     let first = written.next()?;
     let name = |node: Node<'_>| format!("`{}`", node.key_text().unwrap_or_default());
@@ -51,34 +42,35 @@ fn fields<'t>(subject: &Subject<'_, 't>, metadata: Node<'t>) -> Option<Violation
     }
     // The server writes its own over these without a word.
     let is_ballast = matches!(&*first.key_text()?, "generation" | "creationTimestamp");
-    Some(Violation {
-        severity: is_ballast.then_some(Severity::Info),
-        ..case("metadata", subject.violation(Anchor::Key(first), message))
-    })
+    context
+        .report(Anchor::Key(first), message)
+        .case("metadata")
+        .info_if(is_ballast);
+    Some(())
 }
 
-fn last_applied<'t>(subject: &Subject<'_, 't>, metadata: Node<'t>) -> Option<Violation> {
+fn last_applied<'t>(context: &ObjectContext<'_, 't>, metadata: Node<'t>) -> Option<()> {
     let note = metadata.get("annotations")?.get(LAST_APPLIED)?;
     let message = "this is `kubectl`'s note of what was applied last";
-    Some(case(
-        "last-applied",
-        subject.violation(Anchor::Key(note), message),
-    ))
+    context
+        .report(Anchor::Key(note), message)
+        .case("last-applied");
+    Some(())
 }
 
-fn owners<'t>(subject: &Subject<'_, 't>, metadata: Node<'t>) -> Option<Violation> {
+fn owners<'t>(context: &ObjectContext<'_, 't>, metadata: Node<'t>) -> Option<()> {
     let owners = metadata
         .get("ownerReferences")
         .filter(|owners| !owners.is_empty())?;
     let message =
         "this object is deleted as soon as it is made, unless an owner with this `uid` is there";
-    Some(case(
-        "owner-references",
-        subject.violation(Anchor::Key(owners), message),
-    ))
+    context
+        .report(Anchor::Key(owners), message)
+        .case("owner-references");
+    Some(())
 }
 
-fn finalizer<'t>(subject: &Subject<'_, 't>, metadata: Node<'t>) -> Option<Violation> {
+fn finalizer<'t>(context: &ObjectContext<'_, 't>, metadata: Node<'t>) -> Option<()> {
     let mut finalizers = metadata.get("finalizers")?.items();
     let of_deletion =
         finalizers.find(|name| matches!(&*name.text(), "foregroundDeletion" | "orphan"))?;
@@ -86,14 +78,13 @@ fn finalizer<'t>(subject: &Subject<'_, 't>, metadata: Node<'t>) -> Option<Violat
         "`{}` is of a deletion that was under way",
         of_deletion.text()
     );
-    Some(case(
-        "finalizer",
-        subject.violation(Anchor::Value(of_deletion), message),
-    ))
+    context.report(of_deletion, message).case("finalizer");
+    Some(())
 }
 
 /// An address together with the list of addresses that only the server makes of it.
-fn cluster_ip<'t>(subject: &Subject<'_, 't>, object: &Object<'t>) -> Option<Violation> {
+fn cluster_ip<'t>(context: &ObjectContext<'_, 't>) -> Option<()> {
+    let object = context.object;
     let address = object.root.at("/spec/clusterIP")?;
     let is_exported = object.is("", "Service") && object.root.at("/spec/clusterIPs").is_some();
     if !is_exported || matches!(&*address.text(), "None" | "") {
@@ -103,13 +94,12 @@ fn cluster_ip<'t>(subject: &Subject<'_, 't>, object: &Object<'t>) -> Option<Viol
         "`{}` was the address of this service on another cluster",
         address.text()
     );
-    Some(case(
-        "cluster-ip",
-        subject.violation(Anchor::Value(address), message),
-    ))
+    context.report(address, message).case("cluster-ip");
+    Some(())
 }
 
-fn status<'t>(subject: &Subject<'_, 't>, object: &Object<'t>) -> Option<Violation> {
+fn status<'t>(context: &ObjectContext<'_, 't>) -> Option<()> {
+    let object = context.object;
     let status = object
         .root
         .get("status")
@@ -118,10 +108,8 @@ fn status<'t>(subject: &Subject<'_, 't>, object: &Object<'t>) -> Option<Violatio
         return None;
     }
     let message = "the server writes `status`, and takes none from a manifest";
-    Some(case(
-        "status",
-        subject.violation(Anchor::Key(status), message),
-    ))
+    context.report(Anchor::Key(status), message).case("status");
+    Some(())
 }
 
 /// Whether there is anything in it; generators write `status: {loadBalancer: {}}` and zeros.

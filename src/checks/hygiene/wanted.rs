@@ -56,10 +56,7 @@ impl<'p> Wanted<'p> {
     /// The entry of a map that it describes.
     pub(super) fn find<'t>(&self, map: Option<Node<'t>>) -> Option<Node<'t>> {
         let mut entries = map.into_iter().flat_map(Node::entries);
-        entries.find(|entry| {
-            let key = entry.key_text().unwrap_or_default();
-            glob::matches(self.key, &key)
-        })
+        entries.find(|entry| glob::matches(self.key, &entry.key_text().unwrap_or_default()))
     }
 
     /// Whether the value is one that it takes; what is not known may be.

@@ -1,7 +1,6 @@
 //! A handful of versions with holes through which clusters were taken.
 
-use crate::finding::Violation;
-use crate::rule::{Anchor, Subject};
+use crate::rule::{Anchor, ContainerContext};
 use crate::value::ImageReference;
 use crate::yaml::Node;
 
@@ -51,17 +50,14 @@ const HOLES: &[Hole] = &[
     },
 ];
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let Some(node) = subject.node.get("image") else {
-        return;
-    };
+pub(crate) fn check(context: &ContainerContext) -> Option<()> {
+    let node = context.node.get("image")?;
     let text = node.text();
-    let Some((tag, hole)) = hole(&text) else {
-        return;
-    };
+    let (tag, hole) = hole(&text)?;
     let name = text.split(&format!(":{tag}")).next().unwrap_or_default();
     let message = format!("`{name}` {tag} has {}, mended in {}", hole.cve, hole.mended);
-    out.push(subject.violation(mark(node, &text, tag), message));
+    context.report(mark(node, &text, tag), message);
+    Some(())
 }
 
 fn hole(image: &str) -> Option<(&str, &'static Hole)> {

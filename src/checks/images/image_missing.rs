@@ -1,30 +1,20 @@
 //! Containers without an image.
 
-use crate::finding::Violation;
-use crate::rule::{Anchor, Subject};
+use crate::rule::{Anchor, ContainerContext};
 use crate::yaml::Node;
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let image = subject.node.get("image");
-    let text = image.map(Node::text).unwrap_or_default();
-    if !text.trim().is_empty() || is_filled_in(subject) {
+pub(crate) fn check(context: &ContainerContext) {
+    let image = context.node.get("image");
+    if !image.map(Node::text).unwrap_or_default().trim().is_empty() || is_filled_in(context) {
         return;
     }
-    let mark = image.map_or(
-        Anchor::Missing {
-            parent: subject.node,
-            field: "image",
-        },
-        Anchor::Value,
-    );
-    let message = format!("container `{}` has no image", subject.name());
-    out.push(subject.violation(mark, message));
+    let mark = image.map_or(Anchor::missing(context.node, "image"), Anchor::Value);
+    let message = format!("container `{}` has no image", context.name());
+    context.report(mark, message);
 }
 
 /// Whether somebody else writes the image: the operator of a custom resource, or OpenShift, which marks the place with a space.
-pub(super) fn is_filled_in(subject: &Subject<'_, '_>) -> bool {
-    subject.workload.is_none_or(|workload| {
-        let triggers = workload.object.annotation("image.openshift.io/triggers");
-        !workload.object.is_builtin() || triggers.is_some()
-    })
+pub(super) fn is_filled_in(context: &ContainerContext) -> bool {
+    let triggers = context.object.annotation("image.openshift.io/triggers");
+    !context.object.is_builtin() || triggers.is_some()
 }

@@ -1,27 +1,24 @@
 //! Images that no node pulls.
 
-use crate::finding::Violation;
-use crate::rule::{Anchor, Subject};
+use crate::rule::ContainerContext;
 use crate::yaml::Node;
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let Some(policy) = subject.node.get("imagePullPolicy") else {
-        return;
-    };
-    if policy.text() != "Never" || has_image_cache(subject) {
-        return;
+pub(crate) fn check(context: &ContainerContext) -> Option<()> {
+    let policy = context.node.get("imagePullPolicy")?;
+    if policy.text() != "Never" || has_image_cache(context) {
+        return None;
     }
     let message = format!(
         "container `{}` starts only on nodes that have its image already",
-        subject.name()
+        context.name()
     );
-    out.push(subject.violation(Anchor::Value(policy), message));
+    context.report(policy, message);
+    Some(())
 }
 
 /// Whether a machine configuration of Talos in the set gives the nodes an image cache.
-fn has_image_cache(subject: &Subject<'_, '_>) -> bool {
-    let mut roots = subject
-        .set
+fn has_image_cache(context: &ContainerContext) -> bool {
+    let mut roots = context
         .documents
         .iter()
         .filter_map(|(_, document)| document.root());

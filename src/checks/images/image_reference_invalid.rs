@@ -1,26 +1,24 @@
 //! Images whose text can be no reference.
 
 use super::image_missing;
-use crate::finding::Violation;
-use crate::rule::{Anchor, Subject};
+use crate::rule::ContainerContext;
 use crate::value::placeholder;
 use crate::yaml::Node;
 
 /// What a Go template prints for a value that is not there.
 const NO_VALUE: &str = "<no value>";
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let image = subject.node.get("image");
+pub(crate) fn check(context: &ContainerContext) -> Option<()> {
+    let image = context.node.get("image");
     let text = image.map(Node::text).unwrap_or_default();
     let is_filled_in = placeholder::is_blank(&text) && !text.contains(NO_VALUE);
-    if text.trim().is_empty() || is_filled_in || image_missing::is_filled_in(subject) {
-        return;
+    if text.trim().is_empty() || is_filled_in || image_missing::is_filled_in(context) {
+        return None;
     }
-    let Some((image, fault)) = image.zip(fault(&text)) else {
-        return;
-    };
+    let (image, fault) = image.zip(fault(&text))?;
     let message = format!("`{text}` is no image reference: {fault}");
-    out.push(subject.violation(Anchor::Value(image), message));
+    context.report(image, message);
+    Some(())
 }
 
 /// What the grammar of `github.com/distribution/reference` has against the text.

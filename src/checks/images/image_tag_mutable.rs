@@ -1,49 +1,44 @@
 //! Images whose tag says nothing about what is in them.
 
 use super::official::{is_nowhere, is_official};
-use crate::finding::{Severity, Violation};
-use crate::rule::{Anchor, Subject};
+use crate::finding::Severity;
+use crate::rule::{Anchor, Diagnostic, WorkloadContext};
 use crate::value::{ImageReference, placeholder};
 use crate::yaml::Node;
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let Some(workload) = subject.workload else {
-        return;
-    };
+pub(crate) fn check(context: &WorkloadContext) {
     // OpenShift writes the tag it has resolved into the running object.
-    if workload
+    if context
         .object
         .annotation("image.openshift.io/triggers")
         .is_some()
     {
         return;
     }
-    for container in workload.pod.containers() {
+    for container in context.pod.containers() {
         let Some(image) = container.node.get("image") else {
             continue;
         };
-        let policy = container.node.get("imagePullPolicy");
-        out.extend(judge(subject, image, policy).map(|violation| Violation {
-            container: Some(container.name().into_owned()),
-            ..violation
-        }));
+        if let Some(violation) = judge(context, image, container.node.get("imagePullPolicy")) {
+            violation.container(container);
+        }
     }
-    for volume in workload.pod.volumes() {
+    for volume in context.pod.volumes() {
         let Some(image) = volume.get("image") else {
             continue;
         };
         let reference = image.get("reference");
-        out.extend(
-            reference.and_then(|reference| judge(subject, reference, image.get("pullPolicy"))),
-        );
+        if let Some(reference) = reference {
+            judge(context, reference, image.get("pullPolicy"));
+        }
     }
 }
 
-fn judge<'t>(
-    subject: &Subject<'_, 't>,
+fn judge<'c, 't>(
+    context: &'c WorkloadContext<'_, 't>,
     node: Node<'t>,
     policy: Option<Node<'t>>,
-) -> Option<Violation> {
+) -> Option<Diagnostic<'c>> {
     let text = node.as_str().filter(|text| !placeholder::is_blank(text))?;
     let image = ImageReference::parse(&text).filter(|image| image.digest.is_none())?;
     if is_of_openshift(&image) {
@@ -60,39 +55,36 @@ fn judge<'t>(
     } else {
         "the day each node first pulled it"
     };
-    let mut violation = match image.tag {
-        None => subject.violation(
-            Anchor::Value(node),
+    let violation = match image.tag {
+        None => context.report(
+            node,
             format!("image `{text}` has no tag: what runs is `latest` on {when}"),
         ),
         Some(tag) => {
             let mark = Anchor::end_of(node, &text, tag.len());
             let name = name(&text, tag);
-            if is_floating(tag, subject) {
+            if is_floating(tag, context) {
                 let message =
                     format!("tag `{tag}` of image `{name}` moves: what runs depends on {when}");
-                subject.violation(mark, message)
+                context.report(mark, message)
             } else if is_major(tag, &image) {
                 let message = format!(
                     "tag `{tag}` of image `{name}` moves with every release of that major version"
                 );
-                Violation {
-                    case: Some("major-only".into()),
-                    ..subject.violation(mark, message)
-                }
+                context.report(mark, message).case("major-only")
             } else {
                 return None;
             }
         }
     };
     // A task with the newest image is what was asked for; a node that keeps an old copy is not.
-    let is_task = subject.workload.is_some_and(|it| it.runs_once());
+    let is_task = context.workload.runs_once();
     if is_nowhere(&image) || is_task && is_pulled_anew {
-        violation.severity = Some(Severity::Info);
+        violation.severity(Severity::Info);
     }
     let policy = policy.filter(|_| !is_pulled_anew);
-    let keeps = |policy| subject.label(Anchor::Value(policy), "each node keeps the copy it has");
-    violation.labels.extend(policy.map(keeps));
+    let keeps = |policy| context.label(policy, "each node keeps the copy it has");
+    violation.labels(policy.map(keeps));
     Some(violation)
 }
 
@@ -103,8 +95,8 @@ fn is_of_openshift(image: &ImageReference<'_>) -> bool {
     image.host.is_some_and(is_internal) && image.path.starts_with("openshift/")
 }
 
-fn is_floating(tag: &str, subject: &Subject<'_, '_>) -> bool {
-    subject
+fn is_floating(tag: &str, context: &WorkloadContext) -> bool {
+    context
         .params
         .strings("floating-tags")
         .any(|floating| floating.eq_ignore_ascii_case(tag))

@@ -2,12 +2,10 @@
 
 use super::alerting::configurations;
 use super::inside::Inside;
-use crate::finding::{Confidence, Violation};
-use crate::manifest::ObjectSet;
-use crate::rule::{Params, violation_in};
+use crate::rule::SetContext;
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
-    let configurations = configurations(set);
+pub(crate) fn check(context: &SetContext) {
+    let configurations = configurations(context);
     let mut channels = Vec::new();
     for one in &configurations {
         let own = one
@@ -19,10 +17,10 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
     if channels.is_empty() {
         return;
     }
-    let inside = Inside::of(set);
+    let inside = Inside::of(context);
     let mut marks = Vec::new();
     for (object, channel) in channels {
-        let namespace = set.objects[object].namespace.as_deref();
+        let namespace = context.objects[object].namespace.as_deref();
         match &channel.target {
             Some((mark, target)) if inside.ends_at(target, namespace) => {
                 marks.push((object, *mark))
@@ -31,9 +29,6 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
         }
     }
     if let Some((object, mark)) = marks.into_iter().next() {
-        out.push(Violation {
-            confidence: Confidence::Likely,
-            ..violation_in(set, object, mark, "every alert ends in the cluster that it is about: whatever breaks may take its message with it")
-        });
+        context.report((object, mark), "every alert ends in the cluster that it is about: whatever breaks may take its message with it").likely();
     }
 }

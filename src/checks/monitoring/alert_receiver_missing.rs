@@ -2,20 +2,18 @@
 
 use super::alerting::{Alerting, Origin, configurations};
 use super::releases::releases;
-use crate::finding::{Confidence, Severity, Violation};
+use crate::finding::Severity;
 use crate::manifest::ObjectSet;
-use crate::rule::{Anchor, Params, violation_in};
+use crate::rule::{Anchor, SetContext};
 use crate::yaml::Node;
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
-    let configurations = configurations(set);
+pub(crate) fn check(context: &SetContext) {
+    let configurations = configurations(context);
     let is_anybody_told = configurations.iter().any(|one| !one.active().is_empty());
     if is_anybody_told {
-        out.extend(
-            configurations
-                .iter()
-                .filter_map(|one| without_critical(set, one)),
-        );
+        for one in configurations.iter() {
+            without_critical(context, one);
+        }
         return;
     }
     // A team's part may be quiet beneath a file that is not here.
@@ -27,8 +25,8 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
         if names.iter().any(|name| one.is_active(name)) {
             continue;
         }
-        let is_default = one.origin == Origin::Chart && !set.cluster.complete;
-        let severity = if sends_elsewhere(set) {
+        let is_default = one.origin == Origin::Chart && !context.cluster.complete;
+        let severity = if sends_elsewhere(context) {
             Some(Severity::Info)
         } else {
             is_default.then_some(Severity::Warning)
@@ -37,26 +35,22 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
         let message = format!(
             "no alert reaches anybody: receiver `{name}` has no integration, nor has any other"
         );
-        out.push(Violation {
-            case: Some(
-                if is_default {
-                    "chart-default"
-                } else {
-                    "nobody"
-                }
-                .into(),
-            ),
-            severity,
-            ..violation_in(set, one.object, one.route.mark, message)
-        });
+        context
+            .report((one.object, one.route.mark), message)
+            .case(if is_default {
+                "chart-default"
+            } else {
+                "nobody"
+            })
+            .severity(severity);
     }
     if configurations.is_empty() {
-        out.extend(untouched(set));
+        untouched(context);
     }
 }
 
 /// Critical alerts that reach nobody where others do.
-fn without_critical<'t>(set: &ObjectSet<'t>, one: &Alerting<'t>) -> Option<Violation> {
+fn without_critical<'t>(context: &SetContext<'_, 't>, one: &Alerting<'t>) -> Option<()> {
     if one.origin == Origin::Part || one.active().is_empty() {
         return None;
     }
@@ -70,17 +64,13 @@ fn without_critical<'t>(set: &ObjectSet<'t>, one: &Alerting<'t>) -> Option<Viola
     if critical.any(|found| found.receiver.is_some_and(|name| one.is_active(name))) {
         return None;
     }
-    Some(Violation {
-        case: Some("critical".into()),
-        severity: Some(Severity::Warning),
-        confidence: Confidence::Likely,
-        ..violation_in(
-            set,
-            one.object,
-            route.mark,
-            format!("critical alerts reach nobody: receiver `{receiver}` has no integration"),
-        )
-    })
+    let message = format!("critical alerts reach nobody: receiver `{receiver}` has no integration");
+    context
+        .report((one.object, route.mark), message)
+        .case("critical")
+        .severity(Severity::Warning)
+        .likely();
+    Some(())
 }
 
 /// Whether Prometheus is told of an Alertmanager besides those of the set.
@@ -98,7 +88,7 @@ fn sends_elsewhere(set: &ObjectSet<'_>) -> bool {
 }
 
 /// Releases of the stack that leave Alertmanager as the chart has it: with the receiver `null`.
-fn untouched(set: &ObjectSet<'_>) -> Vec<Violation> {
+fn untouched(context: &SetContext) {
     let elsewhere = [
         "configSecret",
         "alertmanagerConfiguration",
@@ -119,18 +109,18 @@ fn untouched(set: &ObjectSet<'_>) -> Vec<Violation> {
                 .iter()
                 .any(|field| spec.is_some_and(|spec| spec.get(field).is_some()))
     };
-    let found = releases(set).filter(|release| !release.has_more && is_untouched(release.values));
-    let found = found.filter(|release| !set.graph().is_patched_at(release.object));
-    found
-        .map(|release| {
-            let parent = release.values.get("alertmanager").unwrap_or(release.values);
-            let mark = Anchor::Missing { parent, field: "config" };
-            Violation {
-                case: Some("chart-default".into()),
-                severity: Some(Severity::Warning),
-                confidence: Confidence::Likely,
-                ..violation_in(set, release.object, mark, "no alert reaches anybody: the chart's own configuration has the receiver `null` alone")
-            }
-        })
-        .collect()
+    let found =
+        releases(context).filter(|release| !release.has_more && is_untouched(release.values));
+    let found = found.filter(|release| !context.graph().is_patched_at(release.object));
+    for release in found {
+        let parent = release.values.get("alertmanager").unwrap_or(release.values);
+        let mark = Anchor::missing(parent, "config");
+        let message =
+            "no alert reaches anybody: the chart's own configuration has the receiver `null` alone";
+        context
+            .report((release.object, mark), message)
+            .case("chart-default")
+            .severity(Severity::Warning)
+            .likely();
+    }
 }

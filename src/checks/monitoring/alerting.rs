@@ -157,7 +157,7 @@ fn read<'d, 't>(
 ) -> Option<Alerting<'t>> {
     let route = root.get("route")?;
     let smarthost = root.at("/global/smtp_smarthost");
-    let receivers = root.get("receivers").into_iter().flat_map(Node::items);
+    let receivers = root.items_at("receivers");
     Some(Alerting {
         object,
         origin,
@@ -176,8 +176,7 @@ impl<'t> Route<'t> {
         let receiver = node.get("receiver");
         let either = |names: [&str; 2]| names.into_iter().find_map(|name| node.get(name));
         let repeat = either(["repeat_interval", "repeatInterval"]);
-        let routes = node.get("routes").into_iter().flat_map(Node::items);
-        let routes = routes.filter(|_| depth < MAX_DEPTH);
+        let routes = node.items_at("routes").filter(|_| depth < MAX_DEPTH);
         Self {
             mark: at(receiver.unwrap_or(node)),
             repeat: repeat.map(|node| (at(node), node.text().into_owned())),
@@ -268,11 +267,11 @@ fn matchers(node: Node<'_>) -> Vec<Matcher> {
             value: value.text().into_owned(),
         }));
     }
-    for item in node.get("matchers").into_iter().flat_map(Node::items) {
+    for item in node.items_at("matchers") {
         match item.get("name") {
             Some(name) => {
                 let text = |key| item.get(key).map(Node::text);
-                let is_regex = item.get("regex").and_then(Node::as_bool) == Some(true);
+                let is_regex = item.is_true("regex");
                 let default = if is_regex { "=~" } else { "=" };
                 found.push(Matcher {
                     name: name.text().into_owned(),
@@ -341,11 +340,7 @@ impl<'t> Receiver<'t> {
             list.items().map(channel)
         });
         Self {
-            name: node
-                .get("name")
-                .map(Node::text)
-                .unwrap_or_default()
-                .into_owned(),
+            name: node.text_at("name").unwrap_or_default().into_owned(),
             channels: channels.collect(),
         }
     }

@@ -2,9 +2,8 @@
 
 use super::alerting::{Alerting, Origin, configurations};
 use super::inside::Inside;
-use crate::finding::{Confidence, Severity, Violation};
 use crate::manifest::ObjectSet;
-use crate::rule::{Anchor, Params, violation_in};
+use crate::rule::{Anchor, Diagnostic, SetContext};
 use crate::value::duration;
 use crate::yaml::Node;
 
@@ -23,33 +22,31 @@ const HEARTBEATS: &[&str] = &[
 /// How many seconds may pass between two signs of life.
 const LONGEST_REPEAT: f64 = 15.0 * 60.0;
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
-    let configurations = configurations(set);
+pub(crate) fn check(context: &SetContext) {
+    let configurations = configurations(context);
     let told = configurations.iter().filter(|one| !one.active().is_empty());
     let told: Vec<_> = told.collect();
-    if told.is_empty() || is_watched_otherwise(set) {
+    if told.is_empty() || is_watched_otherwise(context) {
         return;
     }
-    let inside = Inside::of(set);
+    let inside = Inside::of(context);
     let mut found = Vec::new();
     for one in &told {
-        match judge(set, one, &inside) {
+        match judge(context, one, &inside) {
             Verdict::Good => return,
             Verdict::Unrouted => {}
-            Verdict::Bad(violation) => found.push(*violation),
+            Verdict::Bad(case, mark, message) => found.push((*one, case, mark, message)),
         }
     }
-    if let Some(violation) = found.into_iter().next() {
-        out.push(violation);
+    if let Some((one, case, mark, message)) = found.into_iter().next() {
+        violation(context, one, mark, message).case(case);
         return;
     }
     // A team's resource sees its own namespace's alerts alone.
     let whole = told.into_iter().find(|one| one.origin != Origin::Part);
-    out.extend(whole.map(|one| Violation {
-        case: Some("unrouted".into()),
-        confidence: Confidence::Likely,
-        ..violation(set, one, one.route.mark, "no route takes the alert that always fires to somebody who misses it: silence looks like health")
-    }));
+    if let Some(one) = whole {
+        violation(context, one, one.route.mark, "no route takes the alert that always fires to somebody who misses it: silence looks like health").case("unrouted").likely();
+    }
 }
 
 /// Whether somebody outside misses a sign of life of this monitoring.
@@ -63,13 +60,14 @@ pub(super) fn is_watched(set: &ObjectSet<'_>) -> bool {
     verdicts.any(|verdict| matches!(verdict, Verdict::Good))
 }
 
-enum Verdict {
+enum Verdict<'t> {
     Good,
     Unrouted,
-    Bad(Box<Violation>),
+    /// The case, the place and the message.
+    Bad(&'static str, Anchor<'static, 't>, String),
 }
 
-fn judge<'t>(set: &ObjectSet<'t>, one: &Alerting<'t>, inside: &Inside<'_, 't>) -> Verdict {
+fn judge<'t>(set: &ObjectSet<'t>, one: &Alerting<'t>, inside: &Inside<'_, 't>) -> Verdict<'t> {
     let is_always = |value: &str| {
         value
             .split('|')
@@ -79,17 +77,11 @@ fn judge<'t>(set: &ObjectSet<'t>, one: &Alerting<'t>, inside: &Inside<'_, 't>) -
         return Verdict::Unrouted;
     };
     let receiver = selected.receiver.unwrap_or_default();
-    let bad = |case: &str, mark: Anchor<'static, 't>, message: String| {
-        Verdict::Bad(Box::new(Violation {
-            case: Some(case.into()),
-            ..violation(set, one, mark, message)
-        }))
-    };
     if !one.is_active(receiver) {
         let message = format!(
             "the alert that always fires goes to `{receiver}`, which tells nobody: silence looks like health"
         );
-        return bad("dropped", selected.route.mark, message);
+        return Verdict::Bad("dropped", selected.route.mark, message);
     }
     let namespace = set.objects[one.object].namespace.as_deref();
     let channels: Vec<_> = one
@@ -106,7 +98,7 @@ fn judge<'t>(set: &ObjectSet<'t>, one: &Alerting<'t>, inside: &Inside<'_, 't>) -
     if !channels.is_empty() && channels.iter().all(|channel| ends_here(&channel.target)) {
         let place = channels.iter().find_map(|channel| channel.target.as_ref());
         let mark = place.map_or(selected.route.mark, |(mark, _)| *mark);
-        return bad(
+        return Verdict::Bad(
             "in-cluster",
             mark,
             "who misses the alert that always fires is in the cluster that it is about".to_owned(),
@@ -117,32 +109,27 @@ fn judge<'t>(set: &ObjectSet<'t>, one: &Alerting<'t>, inside: &Inside<'_, 't>) -
     {
         let message =
             format!("a sign of life every `{text}`: nobody notices sooner that monitoring is dead");
-        return bad("rare", *mark, message);
+        return Verdict::Bad("rare", *mark, message);
     }
     Verdict::Good
 }
 
-fn violation<'t>(
-    set: &ObjectSet<'t>,
+fn violation<'c, 't>(
+    context: &'c SetContext<'_, 't>,
     one: &Alerting<'t>,
     mark: Anchor<'static, 't>,
     message: impl Into<String>,
-) -> Violation {
-    let is_default = one.origin == Origin::Chart && !set.cluster.complete;
-    Violation {
-        severity: is_default.then_some(Severity::Info),
-        ..violation_in(set, one.object, mark, message)
-    }
+) -> Diagnostic<'c> {
+    let is_default = one.origin == Origin::Chart && !context.cluster.complete;
+    context
+        .report((one.object, mark), message)
+        .info_if(is_default)
 }
 
 /// Whether metrics go to a system outside, which notices when they stop, or a job says that it is alive.
 fn is_watched_otherwise(set: &ObjectSet<'_>) -> bool {
     let writes_out = set.objects.iter().any(|object| {
-        let writes = object
-            .root
-            .at("/spec/remoteWrite")
-            .into_iter()
-            .flat_map(Node::items);
+        let writes = object.root.items_at("/spec/remoteWrite");
         let mut urls = writes.filter_map(|write| write.get("url")).map(Node::text);
         object.group() == "monitoring.coreos.com" && urls.any(|url| !url.contains(".svc"))
     });

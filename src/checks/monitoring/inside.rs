@@ -54,7 +54,7 @@ impl<'s, 't> Inside<'s, 't> {
         };
         match self.graph.named(("", "Service"), of, name).next() {
             Some((index, service)) => {
-                let kind = service.root.at("/spec/type").map(Node::text);
+                let kind = service.root.text_at("/spec/type");
                 let is_here = kind.as_deref() != Some("ExternalName")
                     && service.root.at("/spec/selector").is_some();
                 let mut pods = self.graph.workloads_of(index);
@@ -82,10 +82,9 @@ fn texts<'t>(workload: Workload<'_, 't>) -> Vec<Cow<'t, str>> {
     let mut found = Vec::new();
     for container in workload.pod.containers() {
         for list in ["command", "args"] {
-            let items = container.node.get(list).into_iter().flat_map(Node::items);
-            found.extend(items.map(Node::text));
+            found.extend(container.node.items_at(list).map(Node::text));
         }
-        let variables = container.node.get("env").into_iter().flat_map(Node::items);
+        let variables = container.node.items_at("env");
         found.extend(variables.map(|variable| match variable.get("value") {
             Some(value) => value.text(),
             None => Cow::Borrowed(SECRET),

@@ -2,9 +2,8 @@
 
 use super::monitors::GROUP;
 use super::releases::releases;
-use crate::finding::{Confidence, Violation};
-use crate::manifest::{ClusterRole, ObjectSet};
-use crate::rule::{Anchor, Params, of_case, violation_in};
+use crate::manifest::ClusterRole;
+use crate::rule::{Anchor, SetContext};
 use crate::yaml::Node;
 
 /// What takes metrics elsewhere, in a `Prometheus` or in the chart's `prometheusSpec`.
@@ -12,28 +11,27 @@ pub(super) const EXPORTS: &[&str] = &["remoteWrite", "thanos", "additionalRemote
 
 const WORDS: &str = "the only copy of the metrics is in the cluster that they are about";
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
+pub(crate) fn check(context: &SetContext) {
     use ClusterRole::{Monitoring, Tools};
-    let is_where_others_report = matches!(set.cluster.role, Some(Monitoring | Tools));
+    let is_where_others_report = matches!(context.cluster.role, Some(Monitoring | Tools));
     if is_where_others_report {
         return;
     }
-    let missing = |parent| Anchor::Missing {
-        parent,
-        field: "remoteWrite",
-    };
-    for (index, object) in set.objects.iter().enumerate() {
+    let missing = |parent| Anchor::missing(parent, "remoteWrite");
+    for (index, object) in context.objects.iter().enumerate() {
         let spec = object
             .root
             .get("spec")
-            .filter(|_| object.is(GROUP, "Prometheus") && !set.graph().is_patched_at(index));
+            .filter(|_| object.is(GROUP, "Prometheus") && !context.graph().is_patched_at(index));
         let spec = spec.filter(|spec| !exports(*spec));
-        out.extend(
-            spec.map(|spec| of_case("resource", violation_in(set, index, missing(spec), WORDS))),
-        );
+        if let Some(spec) = spec {
+            context
+                .report((index, missing(spec)), WORDS)
+                .case("resource");
+        }
     }
-    for release in releases(set)
-        .filter(|release| !release.has_more && !set.graph().is_patched_at(release.object))
+    for release in releases(context)
+        .filter(|release| !release.has_more && !context.graph().is_patched_at(release.object))
     {
         let spec = release.values.at("/prometheus/prometheusSpec");
         let enabled = release.values.at("/prometheus/enabled");
@@ -44,11 +42,10 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
         let parent = spec
             .or_else(|| release.values.get("prometheus"))
             .unwrap_or(release.values);
-        let violation = violation_in(set, release.object, missing(parent), WORDS);
-        out.push(Violation {
-            confidence: Confidence::Likely,
-            ..of_case("release", violation)
-        });
+        context
+            .report((release.object, missing(parent)), WORDS)
+            .case("release")
+            .likely();
     }
 }
 

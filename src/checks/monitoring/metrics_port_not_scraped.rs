@@ -3,9 +3,8 @@
 use rustc_hash::FxHashSet;
 
 use super::monitors::{GROUP, Targets, monitors};
-use crate::finding::{Confidence, Violation};
 use crate::manifest::{ObjectSet, Workload, WorkloadRole};
-use crate::rule::{Anchor, Params, of_case, violation_in};
+use crate::rule::{Anchor, SetContext};
 use crate::yaml::Node;
 
 /// What scrapes by annotations, or by rules of its own.
@@ -20,15 +19,15 @@ const MONITORS: &[(&str, &str)] = &[
     ("operator.victoriametrics.com", "VMPodScrape"),
 ];
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
-    let graph = set.graph();
+pub(crate) fn check(context: &SetContext) {
+    let graph = context.graph();
     let has = |kind: &(&str, &str)| graph.of_kind(*kind, None).next().is_some();
     let has_operator = has(&(GROUP, "Prometheus")) || has(&(GROUP, "PrometheusAgent"));
-    if !has_operator && !MONITORS.iter().any(has) || scrapes_otherwise(set) {
+    if !has_operator && !MONITORS.iter().any(has) || scrapes_otherwise(context) {
         return;
     }
-    let covered = covered(set);
-    for workload in set
+    let covered = covered(context);
+    for workload in context
         .workloads()
         .filter(|workload| workload.is_long_running())
     {
@@ -46,10 +45,10 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
             Anchor::Key(_) => "annotation",
             _ => "port",
         };
-        out.push(Violation {
-            confidence: Confidence::Likely,
-            ..of_case(case, violation_in(set, workload.index, mark, message))
-        });
+        context
+            .report((workload.index, mark), message)
+            .case(case)
+            .likely();
     }
 }
 

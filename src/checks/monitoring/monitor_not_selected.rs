@@ -3,10 +3,9 @@
 use rustc_hash::FxHashMap;
 
 use super::monitors::GROUP;
-use crate::finding::Violation;
 use crate::manifest::graph::shares;
 use crate::manifest::{Object, ObjectSet, Selector, WorkloadRole};
-use crate::rule::{Anchor, Params, label_in, violation_in};
+use crate::rule::{Anchor, SetContext};
 use crate::value::placeholder;
 use crate::yaml::Node;
 
@@ -25,9 +24,10 @@ const SELECTING: &[&str] = &["Prometheus", "PrometheusAgent", "ThanosRuler"];
 /// How many of them count: more stand only in a set that was made to be slow.
 const MOST: usize = 32;
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
+pub(crate) fn check(context: &SetContext) {
     let objects = || {
-        set.objects
+        context
+            .objects
             .iter()
             .enumerate()
             .filter(|(_, object)| object.group() == GROUP)
@@ -40,15 +40,15 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
     let has_others = [WorkloadRole::TelemetryAgent, WorkloadRole::MetricsAgent]
         .into_iter()
         .any(|role| {
-            set.graph()
-                .playing(role)
-                .any(|index| set.objects[index].group() != GROUP && !is_exporter(set, index))
+            context.graph().playing(role).any(|index| {
+                context.objects[index].group() != GROUP && !is_exporter(context, index)
+            })
         });
-    let is_patched = |index: usize| set.graph().is_patched_at(index);
+    let is_patched = |index: usize| context.graph().is_patched_at(index);
     if selecting.is_empty() || has_others || selecting.iter().any(|(index, _)| is_patched(*index)) {
         return;
     }
-    let namespaces = Namespaces::of(set);
+    let namespaces = Namespaces::of(context);
     for (index, object) in objects() {
         let Some((_, field)) = KINDS.iter().find(|(kind, _)| *kind == object.kind) else {
             continue;
@@ -63,7 +63,7 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
         if choices.any(|choice| choice.takes(object, labels, &namespaces)) {
             continue;
         }
-        out.extend(judge(set, index, object, field, &selecting));
+        judge(context, index, object, field, &selecting);
     }
 }
 
@@ -73,13 +73,13 @@ fn is_exporter(set: &ObjectSet<'_>, index: usize) -> bool {
 }
 
 fn judge<'t>(
-    set: &ObjectSet<'t>,
+    context: &SetContext<'_, 't>,
     index: usize,
     object: &Object<'t>,
     field: &str,
     selecting: &[(usize, &Object<'t>)],
-) -> Option<Violation> {
-    let end = set.graph().name_of(index);
+) -> Option<()> {
+    let end = context.name_of(index);
     let (at, first) = selecting
         .iter()
         .find(|(_, by)| by.kind == "Prometheus")
@@ -89,7 +89,7 @@ fn judge<'t>(
     let (node, text) = match selector {
         Some(node) => (Anchor::Key(node), "this selects others".to_owned()),
         None => (
-            Anchor::Value(set.graph().name_of(*at).node),
+            Anchor::Value(context.name_of(*at).node),
             format!("without `{key}` it selects none"),
         ),
     };
@@ -97,10 +97,10 @@ fn judge<'t>(
         "no Prometheus selects {} `{}`: it is ignored",
         object.kind, object.name
     );
-    Some(Violation {
-        labels: vec![label_in(set, *at, node, text)],
-        ..violation_in(set, index, Anchor::Value(end.node), message)
-    })
+    context
+        .report((index, end.node), message)
+        .label((*at, node), text);
+    Some(())
 }
 
 /// What one Prometheus takes of a kind.

@@ -3,50 +3,49 @@
 use std::borrow::Cow;
 
 use super::monitors::{Monitor, Scraped, Targets, monitors};
-use crate::finding::Violation;
 use crate::manifest::ObjectSet;
-use crate::rule::{Anchor, Params, label_at_name, violation_in};
+use crate::rule::SetContext;
 use crate::value::{near, placeholder};
 use crate::yaml::Node;
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
-    let monitors = monitors(set);
+pub(crate) fn check(context: &SetContext) {
+    let monitors = monitors(context);
     if monitors.is_empty() {
         return;
     }
-    let targets = Targets::of(set);
+    let targets = Targets::of(context);
     for monitor in &monitors {
         let selected = targets.selected(monitor);
         // Without a label it selects whatever there is, here and elsewhere.
         let mut places = selected.iter().copied().chain([monitor.index]);
-        let is_patched = places.any(|place| set.graph().is_patched_at(place));
+        let is_patched = places.any(|place| context.graph().is_patched_at(place));
         if is_patched || selected.is_empty() || monitor.selector.equalities().next().is_none() {
             continue;
         }
         for endpoint in monitor.endpoints() {
-            out.extend(judge(set, monitor, endpoint, &selected));
+            judge(context, monitor, endpoint, &selected);
         }
     }
 }
 
 fn judge<'t>(
-    set: &ObjectSet<'t>,
+    context: &SetContext<'_, 't>,
     monitor: &Monitor<'_, 't>,
     endpoint: Node<'t>,
     selected: &[usize],
-) -> Option<Violation> {
+) -> Option<()> {
     let (node, names) = match (monitor.scraped, endpoint.get("port")) {
-        (Scraped::Services, Some(port)) => (port, service_ports(set, selected)),
-        (Scraped::Pods, Some(port)) => (port, pod_ports(set, selected)?),
+        (Scraped::Services, Some(port)) => (port, service_ports(context, selected)),
+        (Scraped::Pods, Some(port)) => (port, pod_ports(context, selected)?),
         (_, None) => {
             let target = endpoint
                 .get("targetPort")
                 .filter(|target| target.as_i64().is_none())?;
             let pods = match monitor.scraped {
-                Scraped::Services => pods_of(set, selected)?,
+                Scraped::Services => pods_of(context, selected)?,
                 Scraped::Pods => selected.to_vec(),
             };
-            (target, pod_ports(set, &pods)?)
+            (target, pod_ports(context, &pods)?)
         }
     };
     let wanted = node.text();
@@ -58,7 +57,7 @@ fn judge<'t>(
         return None;
     }
     let first = *selected.first()?;
-    let object = &set.objects[first];
+    let object = &context.objects[first];
     let message = format!(
         "`{wanted}` is the name of no port of {} `{}`: nothing is scraped",
         object.kind, object.name
@@ -69,12 +68,11 @@ fn judge<'t>(
         Some(near) => format!("name a port that is there: `{near}`"),
         None => format!("name a port that is there: {}", all.join(", ")),
     };
-    let label = label_at_name(set, first, "this is selected");
-    Some(Violation {
-        labels: vec![label],
-        help: Some(help),
-        ..violation_in(set, monitor.index, Anchor::Value(node), message)
-    })
+    context
+        .report((monitor.index, node), message)
+        .label(context.name_of(first), "this is selected")
+        .help(help);
+    Some(())
 }
 
 /// The names of the ports of Services. A port without a name has none.
@@ -84,7 +82,7 @@ fn service_ports<'t>(set: &ObjectSet<'t>, services: &[usize]) -> Vec<Cow<'t, str
         .filter_map(|&index| set.objects[index].root.at("/spec/ports"));
     let mut names: Vec<_> = ports
         .flat_map(Node::items)
-        .map(|port| port.get("name").map(Node::text).unwrap_or_default())
+        .map(|port| port.text_at("name").unwrap_or_default())
         .collect();
     names.sort_unstable();
     names.dedup();
@@ -119,12 +117,8 @@ fn pod_ports<'t>(set: &ObjectSet<'t>, workloads: &[usize]) -> Option<Vec<Cow<'t,
             return None;
         }
         for container in workload.pod.containers() {
-            let ports = container
-                .node
-                .get("ports")
-                .into_iter()
-                .flat_map(Node::items);
-            names.extend(ports.filter_map(|port| port.get("name").map(Node::text)));
+            let ports = container.node.items_at("ports");
+            names.extend(ports.filter_map(|port| port.text_at("name")));
         }
     }
     names.sort_unstable();

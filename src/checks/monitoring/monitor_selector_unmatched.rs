@@ -1,9 +1,9 @@
 //! Monitors that select nothing.
 
 use super::monitors::{Monitor, Scraped, Targets, monitors};
-use crate::finding::{Confidence, ObjectName, Violation};
+use crate::finding::{Confidence, ObjectName};
 use crate::manifest::{Object, ObjectSet};
-use crate::rule::{Anchor, Params, label_at_name, label_in, of_case, violation_in};
+use crate::rule::{Anchor, SetContext, label_at_name};
 use crate::value::near;
 use crate::yaml::Node;
 
@@ -20,89 +20,79 @@ const COMPONENTS: &[&str] = &[
     "cadvisor",
 ];
 
-pub(super) fn check(set: &ObjectSet<'_>, params: Params<'_>, out: &mut Vec<Violation>) {
-    let monitors = monitors(set);
+pub(crate) fn check(context: &SetContext) {
+    let monitors = monitors(context);
     if monitors.is_empty() {
         return;
     }
-    let targets = Targets::of(set);
+    let targets = Targets::of(context);
     for monitor in &monitors {
         let name = &monitor.object.name;
-        let is_external = params.strings("external").any(|external| external == name);
+        let is_external = context
+            .params
+            .strings("external")
+            .any(|external| external == name);
         if monitor.takes_all() {
             let what = monitor.scraped.words();
             let message = format!("this selects every {what} of its namespace, and those to come");
             let mark = Anchor::Key(monitor.node);
-            let violation = violation_in(set, monitor.index, mark, message);
-            out.push(of_case("everything", violation));
+            context
+                .report((monitor.index, mark), message)
+                .case("everything");
             continue;
         }
-        let is_patched = set.graph().is_patched_at(monitor.index);
         if is_external
-            || is_patched
+            || context.graph().is_patched_at(monitor.index)
             || is_of_component(monitor)
             || !targets.selected(monitor).is_empty()
         {
             continue;
         }
-        out.extend(judge(set, monitor, &targets));
+        judge(context, monitor, &targets);
     }
 }
 
-fn judge<'t>(
-    set: &ObjectSet<'t>,
-    monitor: &Monitor<'_, 't>,
-    targets: &Targets<'_, 't>,
-) -> Option<Violation> {
+fn judge<'t>(context: &SetContext<'_, 't>, monitor: &Monitor<'_, 't>, targets: &Targets<'_, 't>) {
     let first = targets.population(monitor).next();
     let what = monitor.scraped.words();
     let message = format!("no {what} has these labels: nothing is scraped");
-    let violation = |confidence| Violation {
-        confidence,
-        ..violation_in(
-            set,
-            monitor.index,
-            Anchor::Key(monitor.node),
-            message.clone(),
-        )
+    let violation = |confidence| {
+        context
+            .report((monitor.index, Anchor::Key(monitor.node)), message.clone())
+            .confidence(confidence)
     };
     if let Some((index, label, other)) = nearly_selected(monitor, targets) {
         let text = format!("did you mean `{}`?", other.text());
-        return Some(Violation {
-            case: Some("near-miss".into()),
-            labels: vec![label_in(set, index, Anchor::Value(other), text)],
-            help: Some(format!(
+        violation(Confidence::Certain)
+            .case("near-miss")
+            .label((index, other), text)
+            .help(format!(
                 "ask for the label that is there: `{label}: {}`",
                 other.text()
-            )),
-            ..violation(Confidence::Certain)
-        });
+            ));
+        return;
     }
     // Operators make Services of their own for what they are asked to run.
-    let has_makers = set.objects.iter().any(|object| {
+    let has_makers = context.objects.iter().any(|object| {
         object.group().contains('.')
             && !object.is_builtin()
             && object.group() != super::monitors::GROUP
     });
     let witness = first.filter(|_| !has_makers);
-    if witness.is_none() && !set.cluster.complete {
-        return Some(Violation {
-            case: Some("possible".into()),
-            ..violation(Confidence::Possible)
-        });
+    if witness.is_none() && !context.cluster.complete {
+        violation(Confidence::Possible).case("possible");
+        return;
     }
     let text = format!("a {what} that it does not select");
-    let label = witness.map(|witness| label_at_name(set, witness, text));
-    Some(Violation {
-        case: Some("unmatched".into()),
-        absent: elsewhere(set, monitor).map(Into::into),
-        labels: label.into_iter().collect(),
-        ..violation(if set.cluster.complete {
-            Confidence::Certain
-        } else {
-            Confidence::Likely
-        })
+    let label = witness.map(|witness| label_at_name(context, witness, text));
+    violation(if context.cluster.complete {
+        Confidence::Certain
+    } else {
+        Confidence::Likely
     })
+    .case("unmatched")
+    .absent(elsewhere(context, monitor))
+    .labels(label);
 }
 
 /// The Service that may be meant and stand in another folder: it mostly bears the name of its monitor.

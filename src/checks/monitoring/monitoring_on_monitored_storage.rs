@@ -3,9 +3,8 @@
 use super::dead_mans_switch_missing::is_watched;
 use super::metrics_export_missing::exports;
 use super::monitors::GROUP;
-use crate::finding::{Confidence, Violation};
-use crate::manifest::{Object, ObjectSet};
-use crate::rule::{Anchor, Params, label_at_name, violation_in};
+use crate::manifest::Object;
+use crate::rule::{Diagnostic, SetContext};
 use crate::value::glob::matches;
 
 /// Storage whose servers are pods of the cluster: the provisioner, the group and kind by which it is known that it is this cluster, and
@@ -37,24 +36,28 @@ const SYSTEMS: &[(&str, &str, &str, &str)] = &[
 /// How many objects of a kind are looked at for the storage's servers.
 const MOST_COMPARED: usize = 1024;
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
+pub(crate) fn check(context: &SetContext) {
     let mut found = Vec::new();
-    for (index, object) in set.objects.iter().enumerate() {
+    for (index, object) in context.objects.iter().enumerate() {
         if object.group() == GROUP && matches!(&*object.kind, "Prometheus" | "Alertmanager") {
-            found.extend(judge(set, index, object));
+            found.extend(judge(context, index, object));
         }
     }
     // Who misses a sign of life outside learns of the stall.
-    if !found.is_empty() && !is_watched(set) {
-        out.append(&mut found);
+    if !found.is_empty() && is_watched(context) {
+        found.into_iter().for_each(Diagnostic::cancel);
     }
 }
 
-fn judge<'t>(set: &ObjectSet<'t>, index: usize, object: &Object<'t>) -> Option<Violation> {
+fn judge<'c, 't>(
+    context: &'c SetContext<'_, 't>,
+    index: usize,
+    object: &Object<'t>,
+) -> Option<Diagnostic<'c>> {
     let spec = object.root.get("spec").filter(|spec| !exports(*spec))?;
     let class = spec.at("/storage/volumeClaimTemplate/spec/storageClassName")?;
     let name = class.text();
-    let (_, defined) = set
+    let (_, defined) = context
         .graph()
         .cluster_wide(("storage.k8s.io", "StorageClass"), &name)?;
     let provisioner = defined.root.get("provisioner")?.text();
@@ -62,7 +65,10 @@ fn judge<'t>(set: &ObjectSet<'t>, index: usize, object: &Object<'t>) -> Option<V
         .iter()
         .filter(|(glob, ..)| matches(glob, &provisioner));
     let (server, words) = systems.find_map(|(_, group, kind, words)| {
-        let mut servers = set.graph().of_kind((group, kind), None).take(MOST_COMPARED);
+        let mut servers = context
+            .graph()
+            .of_kind((group, kind), None)
+            .take(MOST_COMPARED);
         let server = servers
             .find(|(_, server)| server.kind != "DaemonSet" || server.name == "longhorn-manager");
         Some((server?.0, words))
@@ -71,13 +77,8 @@ fn judge<'t>(set: &ObjectSet<'t>, index: usize, object: &Object<'t>) -> Option<V
         "{} `{}` stands still together with {words}, which it is to watch",
         object.kind, object.name
     );
-    Some(Violation {
-        confidence: Confidence::Likely,
-        labels: vec![label_at_name(
-            set,
-            server,
-            format!("{words} is in the same cluster"),
-        )],
-        ..violation_in(set, index, Anchor::Value(class), message)
-    })
+    Some(context.report((index, class), message).likely().label(
+        context.name_of(server),
+        format!("{words} is in the same cluster"),
+    ))
 }

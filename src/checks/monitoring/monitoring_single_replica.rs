@@ -3,41 +3,39 @@
 use super::monitors::GROUP;
 use super::releases::{Release, releases};
 use crate::checks::reliability::scale::scale;
-use crate::finding::{Confidence, Violation};
-use crate::manifest::{Object, ObjectSet, WorkloadRole};
-use crate::rule::{Anchor, Params, of_case, violation_in};
+use crate::manifest::{Object, WorkloadRole};
+use crate::rule::{Anchor, SetContext};
 use crate::yaml::Node;
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
-    for (index, object) in set.objects.iter().enumerate() {
+pub(crate) fn check(context: &SetContext) {
+    for (index, object) in context.objects.iter().enumerate() {
         if object.group() == GROUP && matches!(&*object.kind, "Prometheus" | "Alertmanager") {
-            let is_patched = set.graph().is_patched_at(index);
-            out.extend(of_resource(set, index, object, is_patched));
+            let is_patched = context.graph().is_patched_at(index);
+            of_resource(context, index, object, is_patched);
         }
     }
-    for release in releases(set).filter(|release| !release.has_more) {
-        of_release(set, &release, out);
+    for release in releases(context).filter(|release| !release.has_more) {
+        of_release(context, &release);
     }
     let mut seen = None;
-    for &(index, role) in set.graph().roles() {
+    for &(index, role) in context.graph().roles() {
         let is_meant = matches!(role, WorkloadRole::Prometheus | WorkloadRole::Alertmanager);
-        let workload = set
+        let workload = context
             .workload(index)
             .filter(|_| is_meant && seen != Some(index));
         seen = Some(index);
         let Some(workload) = workload.filter(|workload| workload.object.is_builtin()) else {
             continue;
         };
-        let Some(scale) = scale(set, workload).filter(|scale| scale.least == 1) else {
+        let Some(scale) = scale(context, workload).filter(|scale| scale.least == 1) else {
             continue;
         };
         let written = workload.object.root.at("/spec/replicas");
-        let name = set.graph().name_of(index).node;
+        let name = context.name_of(index).node;
         let mark = Anchor::Value(written.filter(|_| !scale.is_autoscaled).unwrap_or(name));
-        out.push(of_case(
-            "single",
-            violation_in(set, index, mark, single(workload.object)),
-        ));
+        context
+            .report((index, mark), single(workload.object))
+            .case("single");
     }
 }
 
@@ -47,7 +45,7 @@ const PARTS: &[(&str, &str, &str)] = &[
     ("alertmanager", "alertmanagerSpec", "Alertmanager"),
 ];
 
-fn of_release<'t>(set: &ObjectSet<'t>, release: &Release<'t>, out: &mut Vec<Violation>) {
+fn of_release<'t>(context: &SetContext<'_, 't>, release: &Release<'t>) {
     for (part, spec, what) in PARTS {
         let part = release.values.get(part);
         let enabled = part.and_then(|part| part.get("enabled"));
@@ -59,16 +57,13 @@ fn of_release<'t>(set: &ObjectSet<'t>, release: &Release<'t>, out: &mut Vec<Viol
         if replicas.is_some_and(|replicas| replicas.as_i64() != Some(1)) {
             continue;
         }
-        let missing = Anchor::Missing {
-            parent: spec.or(part).unwrap_or(release.values),
-            field: "replicas",
-        };
+        let missing = Anchor::missing(spec.or(part).unwrap_or(release.values), "replicas");
         let mark = replicas.map_or(missing, Anchor::Value);
         let message = format!("{what} is one pod: the node that it is on takes it along");
-        out.push(Violation {
-            confidence: Confidence::Likely,
-            ..of_case("single", violation_in(set, release.object, mark, message))
-        });
+        context
+            .report((release.object, mark), message)
+            .case("single")
+            .likely();
     }
 }
 
@@ -80,28 +75,19 @@ fn single(object: &Object<'_>) -> String {
 }
 
 fn of_resource<'t>(
-    set: &ObjectSet<'t>,
+    context: &SetContext<'_, 't>,
     index: usize,
     object: &Object<'t>,
     is_patched: bool,
-) -> Option<Violation> {
+) -> Option<()> {
     let spec = object.root.get("spec")?;
     let replicas = spec.get("replicas");
     match replicas.map(Node::as_i64) {
         None if is_patched => None,
         // One is the operator's default.
         None | Some(Some(1)) => {
-            let mark = replicas.map_or(
-                Anchor::Missing {
-                    parent: spec,
-                    field: "replicas",
-                },
-                Anchor::Value,
-            );
-            Some(of_case(
-                "single",
-                violation_in(set, index, mark, single(object)),
-            ))
+            let mark = replicas.map_or(Anchor::missing(spec, "replicas"), Anchor::Value);
+            Some(context.report((index, mark), single(object)).case("single"))
         }
         Some(Some(many)) if many > 1 && !is_patched => {
             let spread = ["affinity", "topologySpreadConstraints"];
@@ -110,12 +96,10 @@ fn of_resource<'t>(
                 "all {many} pods of {} `{}` may be on one node",
                 object.kind, object.name
             );
-            let mark = Anchor::Missing {
-                parent: spec,
-                field: "topologySpreadConstraints",
-            };
-            (!is_spread).then(|| of_case("spread", violation_in(set, index, mark, message)))
+            let mark = Anchor::missing(spec, "topologySpreadConstraints");
+            (!is_spread).then(|| context.report((index, mark), message).case("spread"))
         }
         _ => None,
-    }
+    };
+    Some(())
 }

@@ -75,8 +75,7 @@ impl<'s, 't> Monitor<'s, 't> {
         let selector = Selector::new(Some(node))?;
         let is_known = !placeholder::is_unknown(node.raw()) && !node.raw().contains("$(");
         let by_name = object.root.at("/spec/namespaceSelector/matchNames");
-        let any = object.root.at("/spec/namespaceSelector/any");
-        let namespaces = match (any.and_then(Node::as_bool), by_name) {
+        let namespaces = match (object.root.bool_at("/spec/namespaceSelector/any"), by_name) {
             (Some(true), _) => Namespaces::Any,
             (_, Some(names)) if !names.is_empty() => {
                 Namespaces::Named(names.items().map(Node::text).collect())
@@ -117,7 +116,7 @@ impl<'s, 't> Monitor<'s, 't> {
             Scraped::Services => "/spec/endpoints",
             Scraped::Pods => "/spec/podMetricsEndpoints",
         };
-        self.object.root.at(list).into_iter().flat_map(Node::items)
+        self.object.root.items_at(list)
     }
 }
 

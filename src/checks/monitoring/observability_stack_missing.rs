@@ -1,31 +1,29 @@
 //! Clusters of which everything is known, and that nobody watches.
 
-use crate::finding::{Confidence, Violation};
 use crate::manifest::{ObjectSet, WorkloadRole};
-use crate::rule::{Anchor, Params, violation_in};
+use crate::rule::SetContext;
 use crate::yaml::Node;
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
-    if !set.cluster.complete || set.graph().is_patched() {
+pub(crate) fn check(context: &SetContext) {
+    if !context.cluster.complete || context.graph().is_patched() {
         return;
     }
     let has = |roles: &[WorkloadRole]| {
         roles
             .iter()
-            .any(|role| set.graph().playing(*role).next().is_some())
+            .any(|role| context.graph().playing(*role).next().is_some())
     };
-    let is_provided = set.cluster.managed.is_some();
-    let name = &set.cluster.name;
-    let mut add = |index: usize, case: &str, message: String| {
-        let end = set.graph().name_of(index);
-        out.push(Violation {
-            case: Some(case.into()),
-            confidence: Confidence::Likely,
-            ..violation_in(set, index, Anchor::Value(end.node), message)
-        });
+    let is_provided = context.cluster.managed.is_some();
+    let name = &context.cluster.name;
+    let add = |index: usize, case: &str, message: String| {
+        let end = context.name_of(index);
+        context
+            .report((index, end.node), message)
+            .case(case)
+            .likely();
     };
     // What is in the cluster that somebody would want to know of.
-    let first = set
+    let first = context
         .workloads()
         .find(|workload| workload.is_long_running())
         .map(|workload| workload.index);
@@ -50,11 +48,11 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
             );
         }
     }
-    let scaler = set.objects.iter().position(|object| {
+    let scaler = context.objects.iter().position(|object| {
         object.is("autoscaling", "HorizontalPodAutoscaler") && is_by_resources(object.root)
     });
     if let Some(scaler) = scaler
-        .filter(|_| !is_provided && !has(&[WorkloadRole::MetricsServer]) && !kops_has_one(set))
+        .filter(|_| !is_provided && !has(&[WorkloadRole::MetricsServer]) && !kops_has_one(context))
     {
         add(
             scaler,
@@ -68,7 +66,7 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
 
 /// Whether it asks how much CPU or memory pods use.
 fn is_by_resources(root: Node<'_>) -> bool {
-    let metrics = root.at("/spec/metrics").into_iter().flat_map(Node::items);
+    let metrics = root.items_at("/spec/metrics");
     let mut kinds = metrics.filter_map(|metric| metric.get("type"));
     kinds.any(|kind| matches!(&*kind.text(), "Resource" | "ContainerResource"))
         || root.at("/spec/targetCPUUtilizationPercentage").is_some()
@@ -77,7 +75,6 @@ fn is_by_resources(root: Node<'_>) -> bool {
 /// kops brings one when it is asked to: <https://kops.sigs.k8s.io/addons/#metrics-server>.
 fn kops_has_one(set: &ObjectSet<'_>) -> bool {
     set.objects.iter().any(|object| {
-        let enabled = object.root.at("/spec/metricsServer/enabled");
-        object.is("kops.k8s.io", "Cluster") && enabled.and_then(Node::as_bool) == Some(true)
+        object.is("kops.k8s.io", "Cluster") && object.root.is_true("/spec/metricsServer/enabled")
     })
 }

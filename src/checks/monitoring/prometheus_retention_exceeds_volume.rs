@@ -3,109 +3,110 @@
 use super::monitors::GROUP;
 use super::storage::servers;
 use crate::checks::registry::data::Data;
-use crate::finding::{Confidence, Severity, Violation};
-use crate::manifest::{Object, ObjectSet};
-use crate::rule::{Anchor, Params, label_in, violation_in};
+use crate::finding::Severity;
+use crate::manifest::Object;
+use crate::rule::{Anchor, Diagnostic, SetContext};
 use crate::value::{Quantity, duration};
 use crate::yaml::Node;
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
-    for (index, object) in set.objects.iter().enumerate() {
+pub(crate) fn check(context: &SetContext) {
+    for (index, object) in context.objects.iter().enumerate() {
         if object.is(GROUP, "Prometheus") {
-            out.extend(of_operator(set, index, object));
+            of_operator(context, index, object);
         }
     }
-    for server in servers(set) {
+    for server in servers(context) {
         let Some((flag, size)) =
             super::storage::flag_of(&server.arguments, "storage.tsdb.retention.size")
         else {
             continue;
         };
         let volume = match server.data() {
-            Some(Data::Volume { mount, .. } | Data::Template { mount }) => {
-                mount.get("name").map(Node::text)
-            }
+            Some(Data::Volume { mount, .. } | Data::Template { mount }) => mount.text_at("name"),
             _ => None,
         };
-        let claim = volume.and_then(|volume| set.graph().claim(server.workload, &volume));
+        let claim = volume.and_then(|volume| context.graph().claim(server.workload, &volume));
         let Some((claim, room)) =
             claim.and_then(|claim| Some((claim, claim.spec.at("/resources/requests/storage")?)))
         else {
             continue;
         };
         if exceeds(&size, &room.text()) == Some(true) {
-            let label = label_in(set, claim.object, Anchor::Value(room), "the volume");
-            out.push(Violation {
-                container: server
+            violation(
+                context,
+                server.workload.index,
+                Anchor::Value(flag),
+                &size,
+                &room.text(),
+            )
+            .container(
+                server
                     .container
                     .get("name")
                     .map(|name| name.text().into_owned()),
-                labels: vec![label],
-                ..violation(
-                    set,
-                    server.workload.index,
-                    Anchor::Value(flag),
-                    &size,
-                    &room.text(),
-                )
-            });
+            )
+            .label((claim.object, room), "the volume");
         }
     }
 }
 
-fn of_operator<'t>(set: &ObjectSet<'t>, index: usize, object: &Object<'t>) -> Option<Violation> {
+fn of_operator<'t>(context: &SetContext<'_, 't>, index: usize, object: &Object<'t>) -> Option<()> {
     let room = object
         .root
         .at("/spec/storage/volumeClaimTemplate/spec/resources/requests/storage")?;
     let Some(size) = object.root.at("/spec/retentionSize") else {
-        return by_time_alone(set, index, object, room);
+        by_time_alone(context, index, object, room);
+        return Some(());
     };
     let is_more = exceeds(&size.text(), &room.text())?;
-    is_more.then(|| Violation {
-        labels: vec![label_in(set, index, Anchor::Value(room), "the volume")],
-        ..violation(set, index, Anchor::Value(size), &size.text(), &room.text())
-    })
+    if is_more {
+        violation(
+            context,
+            index,
+            Anchor::Value(size),
+            &size.text(),
+            &room.text(),
+        )
+        .label((index, room), "the volume");
+    }
+    Some(())
 }
 
-fn violation<'t>(
-    set: &ObjectSet<'t>,
+fn violation<'c, 't>(
+    context: &'c SetContext<'_, 't>,
     index: usize,
     mark: Anchor<'_, 't>,
     size: &str,
     room: &str,
-) -> Violation {
+) -> Diagnostic<'c> {
     let message = format!(
         "Prometheus deletes nothing before it holds `{size}`, and its volume has `{room}`: it runs full and stops"
     );
-    Violation {
-        case: Some("size".into()),
-        ..violation_in(set, index, mark, message)
-    }
+    context.report((index, mark), message).case("size")
 }
 
 /// Two weeks of a small cluster fit into twenty gigabytes; who keeps metrics for longer cannot know what will.
 fn by_time_alone<'t>(
-    set: &ObjectSet<'t>,
+    context: &SetContext<'_, 't>,
     index: usize,
     object: &Object<'t>,
     room: Node<'t>,
-) -> Option<Violation> {
+) -> Option<()> {
     let time = object.root.at("/spec/retention")?;
     let text = time.text();
     let kept = duration::prometheus_seconds(&text);
     let is_long = kept.is_some_and(|seconds| seconds > 15.0 * 86_400.0);
-    is_long.then(|| Violation {
-        case: Some("time-alone".into()),
-        severity: Some(Severity::Info),
-        confidence: Confidence::Likely,
-        labels: vec![label_in(set, index, Anchor::Value(room), "the volume")],
-        ..violation_in(
-            set,
-            index,
-            Anchor::Value(time),
-            format!("metrics are kept for `{text}`, whatever they take: the volume may run full"),
-        )
-    })
+    if is_long {
+        let message =
+            format!("metrics are kept for `{text}`, whatever they take: the volume may run full");
+        context
+            .report((index, time), message)
+            .case("time-alone")
+            .severity(Severity::Info)
+            .likely()
+            .label((index, room), "the volume");
+    }
+    Some(())
 }
 
 /// Whether a size of Prometheus is nearly all of a claim, or more: blocks that are being written come on top.

@@ -1,8 +1,7 @@
 //! Annotations for Prometheus that lead to no metrics.
 
-use crate::finding::{Severity, Violation};
 use crate::manifest::Workload;
-use crate::rule::{Anchor, Subject, of_case};
+use crate::rule::{Anchor, WorkloadContext};
 use crate::value::placeholder;
 use crate::yaml::Node;
 
@@ -10,28 +9,25 @@ use crate::yaml::Node;
 const SCRAPE: &str = "prometheus.io/scrape";
 const PORT: &str = "prometheus.io/port";
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    if let Some(workload) = subject.workload {
-        out.extend(wrong_object(subject, workload));
-        out.extend(wrong_port(subject, workload));
-    }
+pub(crate) fn check(context: &WorkloadContext) {
+    wrong_object(context, context.workload);
+    wrong_port(context, context.workload);
 }
 
 /// The annotation is on what makes the pods, and neither on these nor on a Service of theirs.
 fn wrong_object<'s, 't>(
-    subject: &Subject<'s, 't>,
+    context: &WorkloadContext<'s, 't>,
     workload: Workload<'s, 't>,
-) -> Option<Violation> {
+) -> Option<()> {
     let object = workload.object;
     if object.kind == "Pod" || !workload.is_long_running() {
         return None;
     }
     let scrape = object.root.at("/metadata/annotations")?.get(SCRAPE)?;
     let is_on_pods = on_pods(workload, SCRAPE).is_some();
-    let graph = subject.set.graph();
-    let mut services = graph.services_of(workload);
+    let mut services = context.graph().services_of(workload);
     let is_on_service = services.any(|edge| {
-        let service = &subject.set.objects[edge.from.object];
+        let service = &context.objects[edge.from.object];
         service.annotation(SCRAPE).is_some()
     });
     let message = format!(
@@ -39,12 +35,12 @@ fn wrong_object<'s, 't>(
         object.kind
     );
     let is_wrong = scrape.text() == "true" && !is_on_pods && !is_on_service;
-    is_wrong.then(|| {
-        of_case(
-            "wrong-object",
-            subject.violation(Anchor::Key(scrape), message),
-        )
-    })
+    if is_wrong {
+        context
+            .report(Anchor::Key(scrape), message)
+            .case("wrong-object");
+    }
+    Some(())
 }
 
 fn on_pods<'t>(workload: Workload<'_, 't>, key: &str) -> Option<Node<'t>> {
@@ -55,7 +51,7 @@ fn on_pods<'t>(workload: Workload<'_, 't>, key: &str) -> Option<Node<'t>> {
 const INJECTED: &[u16] = &[15020, 15090];
 
 /// The port is none, or none of the pod's.
-fn wrong_port<'s, 't>(subject: &Subject<'s, 't>, workload: Workload<'s, 't>) -> Option<Violation> {
+fn wrong_port<'s, 't>(context: &WorkloadContext<'s, 't>, workload: Workload<'s, 't>) -> Option<()> {
     let port = on_pods(workload, PORT)?;
     let text = port.text();
     if placeholder::is_unknown(&text) || on_pods(workload, SCRAPE)?.text() != "true" {
@@ -63,10 +59,8 @@ fn wrong_port<'s, 't>(subject: &Subject<'s, 't>, workload: Workload<'s, 't>) -> 
     }
     let Ok(number) = text.parse::<u16>() else {
         let message = format!("`{text}` is no number of a port: nothing is scraped");
-        return Some(of_case(
-            "value",
-            subject.violation(Anchor::Value(port), message),
-        ));
+        context.report(port, message).case("value");
+        return Some(());
     };
     let containers = workload.pod.containers();
     let ports: Vec<_> = containers
@@ -78,9 +72,10 @@ fn wrong_port<'s, 't>(subject: &Subject<'s, 't>, workload: Workload<'s, 't>) -> 
         return None;
     }
     let message = format!("no container of the pod says that it listens at port {number}");
-    Some(Violation {
+    context
+        .report(port, message)
+        .case("port")
         // That a port is not listed keeps nobody from listening there.
-        severity: ports.is_empty().then_some(Severity::Info),
-        ..of_case("port", subject.violation(Anchor::Value(port), message))
-    })
+        .info_if(ports.is_empty());
+    Some(())
 }

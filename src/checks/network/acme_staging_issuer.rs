@@ -3,9 +3,8 @@
 use rustc_hash::FxHashMap;
 
 use super::certificates::served;
-use crate::finding::{Confidence, Violation};
-use crate::manifest::{ClusterRole, Object, ObjectSet};
-use crate::rule::{Anchor, Params, label_in, violation_in};
+use crate::manifest::{ClusterRole, Object};
+use crate::rule::{Anchor, SetContext, label_in};
 use crate::yaml::Node;
 
 /// The directories of ACME servers whose certificates no browser trusts: Let's Encrypt, Google Trust Services, Buypass.
@@ -33,20 +32,20 @@ const MARKERS: &[&str] = &[
 
 const GROUP: &str = "cert-manager.io";
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
+pub(crate) fn check(context: &SetContext) {
     let is_staging = |object: &Object<'_>| {
-        let server = object.root.at("/spec/acme/server").map(Node::text);
+        let server = object.root.text_at("/spec/acme/server");
         let server = server
             .filter(|_| object.group() == GROUP)
             .unwrap_or_default();
         STAGING.iter().any(|part| server.contains(part))
     };
-    let is_for_tests = !matches!(set.cluster.role, None | Some(ClusterRole::Production));
-    if is_for_tests || set.is_unbuilt || !set.objects.iter().any(is_staging) {
+    let is_for_tests = !matches!(context.cluster.role, None | Some(ClusterRole::Production));
+    if is_for_tests || context.is_unbuilt || !context.objects.iter().any(is_staging) {
         return;
     }
     let mut issuers = FxHashMap::default();
-    for (index, object) in set.objects.iter().enumerate() {
+    for (index, object) in context.objects.iter().enumerate() {
         if is_staging(object) {
             let namespace = object
                 .namespace
@@ -59,8 +58,8 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
         let namespace = object.namespace.as_deref().filter(|_| kind == "Issuer");
         issuers.get(&(kind, namespace, name)).copied()
     };
-    let served = served(set);
-    for (index, object) in set.objects.iter().enumerate() {
+    let served = served(context);
+    for (index, object) in context.objects.iter().enumerate() {
         let Some((node, kind)) = asked_by(object).filter(|_| !is_marked(object)) else {
             continue;
         };
@@ -68,10 +67,10 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
             continue;
         };
         let mut labels = vec![label_in(
-            set,
+            context,
             issuer,
             Anchor::Value(
-                set.objects[issuer]
+                context.objects[issuer]
                     .root
                     .at("/spec/acme/server")
                     .unwrap_or(node),
@@ -79,41 +78,32 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
             "its server is for tests",
         )];
         if object.kind == "Certificate" {
-            let secret = object
-                .root
-                .at("/spec/secretName")
-                .map(Node::text)
-                .unwrap_or_default();
+            let secret = object.root.text_at("/spec/secretName").unwrap_or_default();
             let users = served
                 .get(&(object.namespace.clone(), secret))
                 .into_iter()
                 .flatten();
             let Some(user) = users
                 .into_iter()
-                .find(|user| !is_marked(&set.objects[user.object]))
+                .find(|user| !is_marked(&context.objects[user.object]))
             else {
                 continue;
             };
             labels.push(label_in(
-                set,
+                context,
                 user.object,
-                Anchor::Value(user.secret),
+                user.secret,
                 "it is served here",
             ));
         }
-        out.push(Violation {
-            confidence: Confidence::Likely,
-            labels,
-            ..violation_in(
-                set,
-                index,
-                Anchor::Value(node),
-                format!(
-                    "certificates of `{}` are trusted by no browser",
-                    node.text()
-                ),
-            )
-        });
+        let message = format!(
+            "certificates of `{}` are trusted by no browser",
+            node.text()
+        );
+        context
+            .report((index, node), message)
+            .likely()
+            .labels(labels);
     }
 }
 
@@ -144,17 +134,9 @@ fn is_marked(object: &Object<'_>) -> bool {
         let mut words = text.split(|c: char| !c.is_ascii_alphanumeric());
         words.any(|word| MARKERS.contains(&&*word.to_ascii_lowercase()))
     };
-    let hosts = object
-        .root
-        .at("/spec/rules")
-        .into_iter()
-        .flat_map(Node::items);
+    let hosts = object.root.items_at("/spec/rules");
     let hosts = hosts.filter_map(|rule| rule.get("host"));
-    let names = object
-        .root
-        .at("/spec/dnsNames")
-        .into_iter()
-        .flat_map(Node::items);
+    let names = object.root.items_at("/spec/dnsNames");
     let mut hosts = hosts.chain(names).map(Node::text);
     let namespace = object.namespace.as_deref().unwrap_or_default();
     is_word(&object.name) || is_word(namespace) || hosts.any(|host| is_word(&host))

@@ -2,9 +2,8 @@
 
 use super::exposure::{Exposure, exposures, violation};
 use crate::checks::registry::exposure::is_filtered;
-use crate::finding::{Confidence, Violation};
 use crate::manifest::ObjectSet;
-use crate::rule::Subject;
+use crate::rule::WorkloadContext;
 use crate::value::ImageReference;
 use crate::yaml::Node;
 
@@ -59,37 +58,28 @@ const ASKING: &[&str] = &[
 /// Containers beside the surface that ask who comes in.
 const ASKING_IMAGES: &[&str] = &["kube-rbac-proxy", "oauth2-proxy"];
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let Some(workload) = subject
-        .workload
-        .filter(|workload| workload.is_long_running())
-    else {
-        return;
-    };
+pub(crate) fn check(context: &WorkloadContext) -> Option<()> {
+    let workload = context.workload;
+    if !workload.is_long_running() {
+        return None;
+    }
     let images = || {
         workload
             .pod
             .containers()
             .filter_map(|container| container.node.get("image"))
     };
-    let extra: Vec<&str> = subject.params.strings("extra").collect();
+    let extra: Vec<&str> = context.params.strings("extra").collect();
     let is_surface = |image: &Node<'_>| is_one_of(*image, IMAGES) || is_one_of(*image, &extra);
-    let Some(image) = images().find(is_surface) else {
-        return;
-    };
-    let set = subject.set;
+    let image = images().find(is_surface)?;
     if images().any(|image| is_one_of(image, ASKING_IMAGES)) {
-        return;
+        return None;
     }
-    let mut ways = exposures(set, workload).into_iter();
-    let Some(exposure) = ways.find(|way| !asks(set, way)) else {
-        return;
-    };
+    let mut ways = exposures(context, workload).into_iter();
+    let exposure = ways.find(|way| !asks(context, way))?;
     let what = "this surface is open to the outside";
-    out.push(Violation {
-        confidence: Confidence::Likely,
-        ..violation(subject, image, &exposure, what)
-    });
+    violation(context, image, &exposure, what).likely();
+    Some(())
 }
 
 fn is_one_of(image: Node<'_>, names: &[&str]) -> bool {

@@ -1,24 +1,24 @@
 //! Certificates that are served for names they do not hold.
 
 use super::certificates::{covers, served};
-use crate::finding::Violation;
-use crate::manifest::{Object, ObjectSet};
-use crate::rule::{Anchor, Params, label_in, violation_in};
+use crate::manifest::Object;
+use crate::rule::SetContext;
 use crate::value::placeholder;
 use crate::yaml::Node;
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
+pub(crate) fn check(context: &SetContext) {
     let is_certificate = |object: &Object<'_>| object.is("cert-manager.io", "Certificate");
-    if !set.objects.iter().any(is_certificate) {
+    if !context.objects.iter().any(is_certificate) {
         return;
     }
-    let served = served(set);
-    let certificates = set.objects.iter().enumerate();
+    let served = served(context);
+    let certificates = context.objects.iter().enumerate();
     for (index, object) in certificates.filter(|(_, object)| is_certificate(object)) {
         let names = names_of(object);
-        let secret = object.root.at("/spec/secretName").map(Node::text);
+        let secret = object.root.text_at("/spec/secretName");
         let is_known = !names.is_empty() && !names.iter().any(|name| is_open(name));
-        let Some(secret) = secret.filter(|_| is_known && !set.graph().is_patched_at(index)) else {
+        let Some(secret) = secret.filter(|_| is_known && !context.graph().is_patched_at(index))
+        else {
             continue;
         };
         let users = served
@@ -32,20 +32,14 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
                 continue;
             }
             let place = object.root.at("/spec/dnsNames").unwrap_or(object.root);
-            let label = label_in(set, index, Anchor::Value(place), "the names it holds");
-            out.push(Violation {
-                labels: vec![label],
-                ..violation_in(
-                    set,
-                    user.object,
-                    Anchor::Value(host),
-                    format!(
-                        "Certificate `{}` does not hold `{}`",
-                        object.name,
-                        host.text()
-                    ),
-                )
-            });
+            let message = format!(
+                "Certificate `{}` does not hold `{}`",
+                object.name,
+                host.text()
+            );
+            context
+                .report((user.object, host), message)
+                .label((index, place), "the names it holds");
         }
     }
 }

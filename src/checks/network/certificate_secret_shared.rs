@@ -4,15 +4,14 @@ use std::borrow::Cow;
 
 use rustc_hash::FxHashMap;
 
-use crate::finding::Violation;
-use crate::manifest::{Object, ObjectSet};
-use crate::rule::{Anchor, Params, label_in, violation_in};
+use crate::manifest::Object;
+use crate::rule::SetContext;
 use crate::value::placeholder;
 use crate::yaml::Node;
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
+pub(crate) fn check(context: &SetContext) {
     let mut first = FxHashMap::default();
-    for (index, object) in set.objects.iter().enumerate() {
+    for (index, object) in context.objects.iter().enumerate() {
         let Some((node, secret)) = written_by(object) else {
             continue;
         };
@@ -21,7 +20,7 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
         }
         let key = (&object.kind, &object.namespace, secret.clone());
         let (other, place) = *first.entry(key).or_insert((index, node));
-        let earlier = &set.objects[other];
+        let earlier = &context.objects[other];
         // The same object, written twice, is another rule's.
         if other == index || earlier.name == object.name {
             continue;
@@ -30,15 +29,9 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
             "Secret `{secret}` is written by {} `{}`, too",
             object.kind, earlier.name
         );
-        out.push(Violation {
-            labels: vec![label_in(
-                set,
-                other,
-                Anchor::Value(place),
-                "the other one writes it here",
-            )],
-            ..violation_in(set, index, Anchor::Value(node), message)
-        });
+        context
+            .report((index, node), message)
+            .label((other, place), "the other one writes it here");
     }
 }
 
@@ -51,13 +44,12 @@ fn written_by<'t>(object: &Object<'t>) -> Option<(Node<'t>, Cow<'t, str>)> {
             Some((node, node.text()))
         }
         ("external-secrets.io", "ExternalSecret") => {
-            let policy = root.at("/spec/target/creationPolicy").map(Node::text);
+            let policy = root.text_at("/spec/target/creationPolicy");
             // These add to a Secret, or only look.
             if matches!(policy.as_deref(), Some("Merge" | "None")) {
                 return None;
             }
-            let name = root.at("/metadata/name");
-            let node = root.at("/spec/target/name").or(name)?;
+            let node = root.at("/spec/target/name").or(root.at("/metadata/name"))?;
             Some((node, node.text()))
         }
         _ => None,

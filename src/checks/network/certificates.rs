@@ -51,17 +51,14 @@ pub(super) fn covers(name: &str, host: &str) -> bool {
 /// A namespace that is named, a Secret, and the hostnames it is served for.
 type Entry<'t> = (Option<Cow<'t, str>>, Node<'t>, Vec<Node<'t>>);
 
-fn list<'t>(node: Node<'t>, pointer: &str) -> impl Iterator<Item = Node<'t>> + use<'t> {
-    node.at(pointer).into_iter().flat_map(Node::items)
-}
-
 /// An entry without hosts is for those of the rules.
 fn of_ingress(root: Node<'_>) -> Vec<Entry<'_>> {
-    let entries = list(root, "/spec/tls").filter_map(|entry| {
+    let entries = root.items_at("/spec/tls").filter_map(|entry| {
         let secret = entry.get("secretName")?;
-        let mut hosts: Vec<_> = list(entry, "/hosts").collect();
+        let mut hosts: Vec<_> = entry.items_at("/hosts").collect();
         if hosts.is_empty() {
-            hosts = list(root, "/spec/rules")
+            hosts = root
+                .items_at("/spec/rules")
                 .filter_map(|rule| rule.get("host"))
                 .collect();
         }
@@ -73,8 +70,8 @@ fn of_ingress(root: Node<'_>) -> Vec<Entry<'_>> {
 /// Of several certificates of one listener, each is for some of its names.
 fn of_gateway(root: Node<'_>) -> Vec<Entry<'_>> {
     let mut found = Vec::new();
-    for listener in list(root, "/spec/listeners") {
-        let references: Vec<_> = list(listener, "/tls/certificateRefs").collect();
+    for listener in root.items_at("/spec/listeners") {
+        let references: Vec<_> = listener.items_at("/tls/certificateRefs").collect();
         let hosts: Vec<_> = listener.get("hostname").into_iter().collect();
         let hosts = if references.len() > 1 {
             Vec::new()
@@ -82,7 +79,7 @@ fn of_gateway(root: Node<'_>) -> Vec<Entry<'_>> {
             hosts
         };
         for reference in references {
-            let namespace = reference.get("namespace").map(Node::text);
+            let namespace = reference.text_at("namespace");
             let secret = reference.get("name");
             found.extend(secret.map(|secret| (namespace, secret, hosts.clone())));
         }

@@ -39,7 +39,7 @@ pub(super) fn may_hold_everywhere(policy: &Object<'_>) -> bool {
 }
 
 fn specs<'t>(policy: &Object<'t>) -> impl Iterator<Item = Node<'t>> + use<'t> {
-    let more = policy.root.get("specs").into_iter().flat_map(Node::items);
+    let more = policy.root.items_at("specs");
     policy.root.get("spec").into_iter().chain(more)
 }
 

@@ -1,11 +1,9 @@
 //! Networks of pods in which no policy holds.
 
 use super::policy::OTHER_POLICIES;
-use crate::finding::{Confidence, Violation};
 use crate::manifest::Object;
-use crate::rule::{Anchor, Subject, label_in};
+use crate::rule::{Anchor, ObjectContext, label_in};
 use crate::value::ImageReference;
-use crate::yaml::Node;
 
 /// Keys of a ConfigMap under which network plugins keep what becomes their configuration on every node.
 const CONFIGURATIONS: &[&str] = &["cni-conf.json", "cni_network_config"];
@@ -33,24 +31,21 @@ const ENGINES: &[&str] = &[
 /// How many workloads are looked at for an engine: more stand only in a set that was made to be slow.
 const MOST_COMPARED: usize = 1024;
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let data = subject.node.get("data").into_iter().flat_map(Node::entries);
+pub(crate) fn check(context: &ObjectContext) -> Option<()> {
+    let data = context.node.entries_at("data");
     let configuration = data.filter(|entry| {
         let key = entry.key_text().unwrap_or_default();
         CONFIGURATIONS.contains(&&*key) || key.ends_with(".conflist")
     });
-    let Some((node, plugin)) = configuration
+    let (node, plugin) = configuration
         .filter_map(|node| Some((node, plain_plugin(&node.text())?)))
-        .next()
-    else {
-        return;
-    };
-    let graph = subject.set.graph();
+        .next()?;
+    let graph = context.graph();
     let policy = graph
         .of_kind(("networking.k8s.io", "NetworkPolicy"), None)
         .next();
     let has_other = |&kind: &(&str, &str)| graph.of_kind(kind, None).next().is_some();
-    let mut workloads = subject.set.workloads().take(MOST_COMPARED);
+    let mut workloads = context.workloads().take(MOST_COMPARED);
     let has_engine = workloads.any(|workload| {
         let mut images = workload
             .pod
@@ -59,21 +54,19 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
         images.any(|image| is_engine(&image.text()))
     });
     if OTHER_POLICIES.iter().any(has_other) || has_engine {
-        return;
+        return None;
     }
     let label = policy.map(|(index, object): (usize, &Object<'_>)| {
         let place = graph.name_of(index).node;
         let words = format!("NetworkPolicy `{}` restricts nothing", object.name);
-        label_in(subject.set, index, Anchor::Value(place), words)
+        label_in(context, index, place, words)
     });
-    out.push(Violation {
-        confidence: Confidence::Likely,
-        labels: label.into_iter().collect(),
-        ..subject.violation(
-            Anchor::Key(node),
-            format!("the network plugin `{plugin}` keeps no NetworkPolicy"),
-        )
-    });
+    let message = format!("the network plugin `{plugin}` keeps no NetworkPolicy");
+    context
+        .report(Anchor::Key(node), message)
+        .likely()
+        .labels(label);
+    Some(())
 }
 
 /// The plugin of a configuration that connects pods, if it is a plain one.

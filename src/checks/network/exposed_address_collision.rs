@@ -5,9 +5,9 @@ use std::borrow::Cow;
 use rustc_hash::FxHashMap;
 
 use crate::checks::references::alternatives::unless_alternatives;
-use crate::finding::{Confidence, Severity, Violation};
-use crate::manifest::{Object, ObjectSet, Workload};
-use crate::rule::{Anchor, Params, label_in, violation_in};
+use crate::finding::{Confidence, Severity};
+use crate::manifest::{Object, Workload};
+use crate::rule::SetContext;
 use crate::value::placeholder;
 use crate::yaml::Node;
 
@@ -35,20 +35,20 @@ enum Address<'t> {
 /// An object, and where it claims an address.
 type Claim<'t> = (usize, Node<'t>);
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
+pub(crate) fn check(context: &SetContext) {
     let mut first: FxHashMap<Address<'_>, Claim<'_>> = FxHashMap::default();
-    let services = set.objects.iter().enumerate();
+    let services = context.objects.iter().enumerate();
     for (index, service) in services.filter(|(_, object)| object.is("", "Service")) {
         // One is enough: a copy of a Service claims all of them.
         for (address, node) in of_service(service) {
             let (other, place) = *first.entry(address.clone()).or_insert((index, node));
             if other != index {
-                out.push(of_address(set, &address, (other, place), (index, node)));
+                of_address(context, &address, (other, place), (index, node));
                 break;
             }
         }
     }
-    host_ports(set, out);
+    host_ports(context);
 }
 
 fn of_service<'t>(service: &Object<'t>) -> Vec<(Address<'t>, Node<'t>)> {
@@ -63,12 +63,8 @@ fn of_service<'t>(service: &Object<'t>) -> Vec<(Address<'t>, Node<'t>)> {
     if let Some(node) = address.filter(|_| !service.is_live()) {
         found.push((Address::ClusterIp(node.text()), node));
     }
-    let ports: Vec<_> = spec
-        .get("ports")
-        .into_iter()
-        .flat_map(Node::items)
-        .collect();
-    let protocol = |port: &Node<'t>| port.get("protocol").map(Node::text).unwrap_or("TCP".into());
+    let ports: Vec<_> = spec.items_at("ports").collect();
+    let protocol = |port: &Node<'t>| port.text_at("protocol").unwrap_or("TCP".into());
     for port in &ports {
         let node = port.get("nodePort").filter(|node| node.as_i64() != Some(0));
         let number = node.and_then(|node| Some((node, node.as_i64()?)));
@@ -103,12 +99,12 @@ fn is_address(text: &str) -> bool {
 }
 
 fn of_address<'t>(
-    set: &ObjectSet<'t>,
+    context: &SetContext<'_, 't>,
     address: &Address<'_>,
     (other, place): Claim<'t>,
     (index, node): Claim<'t>,
-) -> Violation {
-    let name = &set.objects[other].name;
+) {
+    let name = &context.objects[other].name;
     let (case, message) = match address {
         Address::NodePort(port, _) => (
             "node-port",
@@ -123,39 +119,35 @@ fn of_address<'t>(
             format!("port `{port}` of `{address}` is that of Service `{name}`"),
         ),
     };
-    let is_together = set.are_together(other, index);
-    Violation {
-        case: Some(case.into()),
-        confidence: if is_together {
+    let is_together = context.are_together(other, index);
+    context
+        .report((index, node), message)
+        .case(case)
+        .confidence(if is_together {
             Confidence::Certain
         } else {
             Confidence::Likely
-        },
-        severity: (!is_together).then_some(Severity::Warning),
-        labels: vec![label_in(
-            set,
-            other,
-            Anchor::Value(place),
-            "it is claimed here",
-        )],
-        ..violation_in(set, index, Anchor::Value(node), message)
-    }
+        })
+        .severity((!is_together).then_some(Severity::Warning))
+        .label((other, place), "it is claimed here");
 }
 
 /// Ports of a node that two workloads claim, of which at least one runs on every node.
-fn host_ports(set: &ObjectSet<'_>, out: &mut Vec<Violation>) {
+fn host_ports(context: &SetContext) {
     let mut claims: FxHashMap<(i64, Cow<'_, str>), Vec<Claim<'_>>> = FxHashMap::default();
-    for workload in set
+    for workload in context
         .workloads()
         .filter(|workload| workload.is_long_running())
     {
         for (port, protocol, node) in ports_of(workload) {
             let earlier = claims.entry((port, protocol)).or_default();
             let rival = earlier.iter().find(|(other, place)| {
-                let other = set.workload(*other);
+                let other = context.workload(*other);
                 other.is_some_and(|other| meet(workload, node, other, *place))
             });
-            out.extend(rival.map(|&rival| of_port(set, port, rival, (workload.index, node))));
+            if let Some(&rival) = rival {
+                of_port(context, port, rival, (workload.index, node));
+            }
             if earlier.len() < MOST_COMPARED {
                 earlier.push((workload.index, node));
             }
@@ -165,13 +157,13 @@ fn host_ports(set: &ObjectSet<'_>, out: &mut Vec<Violation>) {
 
 /// The ports that a workload's pods take of their node, with their protocol.
 fn ports_of<'t>(workload: Workload<'_, 't>) -> Vec<(i64, Cow<'t, str>, Node<'t>)> {
-    let network = workload.pod.spec.get("hostNetwork").and_then(Node::as_bool);
+    let network = workload.pod.spec.bool_at("hostNetwork");
     let containers = workload.pod.containers();
     let ports = containers.filter_map(|container| container.node.get("ports"));
     let claimed = ports.flat_map(Node::items).filter_map(|port| {
         let own = port.get("containerPort").filter(|_| network == Some(true));
         let node = port.get("hostPort").or(own)?;
-        let protocol = port.get("protocol").map(Node::text).unwrap_or("TCP".into());
+        let protocol = port.text_at("protocol").unwrap_or("TCP".into());
         Some((node.as_i64().filter(|number| *number != 0)?, protocol, node))
     });
     claimed.collect()
@@ -215,34 +207,28 @@ fn is_apart<'t>(
         let port = ports
             .flat_map(Node::items)
             .find(|port| port.holds(node.id()))?;
-        port.get("hostIP").map(Node::text)
+        port.text_at("hostIP")
     };
     let (one, other) = (address(one, node), address(other, place));
     one.is_some() && other.is_some() && one != other
 }
 
 fn of_port<'t>(
-    set: &ObjectSet<'t>,
+    context: &SetContext<'_, 't>,
     port: i64,
     (other, place): Claim<'t>,
     (index, node): Claim<'t>,
-) -> Violation {
-    let object = &set.objects[other];
+) {
+    let object = &context.objects[other];
     let message = format!(
         "port `{port}` of the node is that of {} `{}`, too: one of the two does not start",
         object.kind, object.name
     );
-    let violation = Violation {
-        case: Some("host-port".into()),
-        confidence: Confidence::Likely,
-        severity: Some(Severity::Warning),
-        labels: vec![label_in(
-            set,
-            other,
-            Anchor::Value(place),
-            "it is claimed here",
-        )],
-        ..violation_in(set, index, Anchor::Value(node), message)
-    };
-    unless_alternatives(set, (other, index), violation)
+    let violation = context
+        .report((index, node), message)
+        .case("host-port")
+        .likely()
+        .severity(Severity::Warning)
+        .label((other, place), "it is claimed here");
+    unless_alternatives(context, (other, index), violation);
 }

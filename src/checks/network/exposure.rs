@@ -1,9 +1,8 @@
 //! How the pods of a workload are reached from outside the cluster.
 
-use crate::finding::Violation;
 use crate::manifest::graph::Route;
 use crate::manifest::{Object, ObjectSet, Workload};
-use crate::rule::{Anchor, Subject, label_in};
+use crate::rule::{Diagnostic, ObjectContext, label_in};
 use crate::yaml::Node;
 
 /// A way into the cluster that leads to a workload.
@@ -63,25 +62,20 @@ pub(super) fn way_to<'t>(set: &ObjectSet<'t>, service: usize) -> Option<(usize, 
 }
 
 /// The violation of what is found through a way in, with each of its places.
-pub(super) fn violation<'t>(
-    subject: &Subject<'_, 't>,
+pub(super) fn violation<'c, 't>(
+    context: &'c ObjectContext<'_, 't>,
     node: Node<'t>,
     exposure: &Exposure<'_, 't>,
     what: &str,
-) -> Violation {
-    let set = subject.set;
-    let entry = &set.objects[exposure.entry];
+) -> Diagnostic<'c> {
+    let entry = &context.objects[exposure.entry];
     let places = exposure.way.iter();
-    let labels =
-        places.map(|(object, node, words)| label_in(set, *object, Anchor::Value(*node), words));
-    Violation {
-        hops: exposure.way.len(),
-        labels: labels.collect(),
-        ..subject.violation(
-            Anchor::Value(node),
-            format!("{what} through {} `{}`", entry.kind, entry.name),
-        )
-    }
+    let labels = places.map(|(object, node, words)| label_in(context, *object, *node, words));
+    let message = format!("{what} through {} `{}`", entry.kind, entry.name);
+    context
+        .report(node, message)
+        .hops(exposure.way.len())
+        .labels(labels)
 }
 
 /// Where a Service says that it is reached from outside.

@@ -1,7 +1,6 @@
 //! Annotations of an Ingress that become configuration of its proxy.
 
-use crate::finding::Violation;
-use crate::rule::{Anchor, Subject, of_case};
+use crate::rule::{Anchor, ObjectContext};
 use crate::value::placeholder;
 use crate::yaml::Node;
 
@@ -27,9 +26,8 @@ const DANGEROUS: &[&str] = &[
     "include ",
 ];
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let annotations = subject.node.at("/metadata/annotations");
-    for annotation in annotations.into_iter().flat_map(Node::entries) {
+pub(crate) fn check(context: &ObjectContext) {
+    for annotation in context.node.entries_at("/metadata/annotations") {
         let key = annotation.key_text().unwrap_or_default();
         let Some(name) = PREFIXES.iter().find_map(|prefix| key.strip_prefix(prefix)) else {
             continue;
@@ -39,32 +37,23 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
             continue;
         }
         if name.ends_with("-snippet") || name.ends_with("-snippets") {
-            out.push(snippet(subject, annotation, name, &text));
+            snippet(context, annotation, name, &text);
         } else if QUOTED.contains(&name) && breaks_out(&text) {
             let message = format!("`{name}` breaks out of its place in the proxy's configuration");
-            out.push(of_case(
-                "injection",
-                subject.violation(Anchor::Value(annotation), message),
-            ));
+            context.report(annotation, message).case("injection");
         } else if let Some(refused) = refused(&key, &text) {
             let message = format!(
                 "ingress-nginx refuses `{name}`, because `{refused}` may not stand in it, and closes the path"
             );
-            out.push(of_case(
-                "refused",
-                subject.violation(Anchor::Value(annotation), message),
-            ));
+            context.report(annotation, message).case("refused");
         } else if name == "mirror-host" && !is_host(&text) {
             let message = format!("`{text}` is no host: every mirrored request is sent with it");
-            out.push(of_case(
-                "refused",
-                subject.violation(Anchor::Value(annotation), message),
-            ));
+            context.report(annotation, message).case("refused");
         }
     }
 }
 
-fn snippet<'t>(subject: &Subject<'_, 't>, node: Node<'t>, name: &str, text: &str) -> Violation {
+fn snippet<'t>(context: &ObjectContext<'_, 't>, node: Node<'t>, name: &str, text: &str) {
     let is_dangerous = DANGEROUS.iter().any(|word| text.contains(word));
     let (case, message) = if is_dangerous {
         (
@@ -77,10 +66,7 @@ fn snippet<'t>(subject: &Subject<'_, 't>, node: Node<'t>, name: &str, text: &str
             format!("`{name}` writes into the configuration that all tenants of the proxy share"),
         )
     };
-    Violation {
-        case: Some(case.into()),
-        ..subject.violation(Anchor::Key(node), message)
-    }
+    context.report(Anchor::Key(node), message).case(case);
 }
 
 /// The first character for which ingress-nginx refuses the address that it asks whether a request may pass

@@ -1,10 +1,8 @@
 //! Ingresses of no class, in a cluster that has no class for them.
 
 use super::class::class;
-use crate::finding::{Confidence, Violation};
 use crate::manifest::{Object, ObjectSet};
-use crate::rule::{Anchor, Subject, label_in};
-use crate::yaml::Node;
+use crate::rule::{Anchor, ObjectContext};
 
 /// Controllers that take an Ingress without a class, unless they are told otherwise.
 ///
@@ -21,46 +19,31 @@ const TAKES_ALL_FLAGS: &[&str] = &["watch-ingress-without-class", "empty-ingress
 /// How many classes and controllers are looked at: more stand only in a set that was made to be slow.
 const MOST_COMPARED: usize = 64;
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let Some(spec) = subject
+pub(crate) fn check(context: &ObjectContext) -> Option<()> {
+    let spec = context
         .node
         .get("spec")
-        .filter(|_| class(subject.node).is_none())
-    else {
-        return;
-    };
-    let graph = subject.set.graph();
+        .filter(|_| class(context.node).is_none())?;
+    let graph = context.graph();
     let kind = ("networking.k8s.io", "IngressClass");
     let classes: Vec<_> = graph.of_kind(kind, None).take(MOST_COMPARED).collect();
-    let Some((first, object)) = classes.first() else {
-        return;
-    };
+    let (first, object) = classes.first()?;
     let takes = |(_, class): &(usize, &Object<'_>)| takes_all(class);
     // GKE has a controller of its own that takes them: <https://cloud.google.com/kubernetes-engine/docs/concepts/ingress#controller_summary>.
-    let is_gke = subject.set.cluster.managed.as_deref() == Some("gke");
-    if is_gke || classes.iter().any(takes) || is_told(subject.set) || graph.is_patched() {
-        return;
+    let is_gke = context.cluster.managed.as_deref() == Some("gke");
+    if is_gke || classes.iter().any(takes) || is_told(context) || graph.is_patched() {
+        return None;
     }
-    out.push(Violation {
-        confidence: Confidence::Likely,
-        labels: vec![label_in(
-            subject.set,
-            *first,
-            Anchor::Value(graph.name_of(*first).node),
-            "this class is not the default one",
-        )],
-        help: Some(format!(
+    let message = "the Ingress has no class, and none is the default: no controller takes it";
+    context
+        .report(Anchor::missing(spec, "ingressClassName"), message)
+        .likely()
+        .label(context.name_of(*first), "this class is not the default one")
+        .help(format!(
             "say which controller it is for:\nspec:\n  ingressClassName: {}",
             object.name
-        )),
-        ..subject.violation(
-            Anchor::Missing {
-                parent: spec,
-                field: "ingressClassName",
-            },
-            "the Ingress has no class, and none is the default: no controller takes it",
-        )
-    });
+        ));
+    Some(())
 }
 
 /// Whether what has no class is of this one.
@@ -68,7 +51,7 @@ fn takes_all(class: &Object<'_>) -> bool {
     let is_default = class
         .annotation("ingressclass.kubernetes.io/is-default-class")
         .is_some_and(|value| value == "true");
-    let controller = class.root.at("/spec/controller").map(Node::text);
+    let controller = class.root.text_at("/spec/controller");
     is_default || controller.is_some_and(|controller| TAKES_ALL.contains(&&*controller))
 }
 

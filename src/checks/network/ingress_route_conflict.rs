@@ -6,9 +6,8 @@ use rustc_hash::FxHashMap;
 
 use super::class::class;
 use crate::checks::references::alternatives::unless_alternatives;
-use crate::finding::Violation;
-use crate::manifest::{Object, ObjectSet};
-use crate::rule::{Anchor, Params, label_in, violation_in};
+use crate::manifest::Object;
+use crate::rule::SetContext;
 use crate::value::placeholder;
 use crate::yaml::Node;
 
@@ -34,11 +33,11 @@ struct Path<'t> {
     backend: String,
 }
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
+pub(crate) fn check(context: &SetContext) {
     let mut first: FxHashMap<Key<'_>, (usize, Node<'_>, String)> = FxHashMap::default();
-    for (index, object) in set.objects.iter().enumerate() {
+    for (index, object) in context.objects.iter().enumerate() {
         let is_shared = SHARING.iter().any(|key| object.annotation(key).is_some());
-        if is_shared || set.graph().is_patched_at(index) {
+        if is_shared || context.graph().is_patched_at(index) {
             continue;
         }
         for path in paths(object) {
@@ -47,34 +46,28 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
                 continue;
             };
             if *other != index && *backend != path.backend {
-                out.push(violation(set, (*other, *node), index, &path));
+                violation(context, (*other, *node), index, &path);
             }
         }
     }
 }
 
 fn violation<'t>(
-    set: &ObjectSet<'t>,
+    context: &SetContext<'_, 't>,
     (other, place): (usize, Node<'t>),
     index: usize,
     path: &Path<'t>,
-) -> Violation {
+) {
     let (_, host, words, _) = &path.key;
-    let object = &set.objects[other];
+    let object = &context.objects[other];
     let message = format!(
         "`{host}{words}` is routed elsewhere by {} `{}`, too",
         object.kind, object.name
     );
-    let violation = Violation {
-        labels: vec![label_in(
-            set,
-            other,
-            Anchor::Value(place),
-            "the other route is here",
-        )],
-        ..violation_in(set, index, Anchor::Value(path.node), message)
-    };
-    unless_alternatives(set, (other, index), violation)
+    let violation = context
+        .report((index, path.node), message)
+        .label((other, place), "the other route is here");
+    unless_alternatives(context, (other, index), violation);
 }
 
 fn paths<'t>(object: &Object<'t>) -> Vec<Path<'t>> {
@@ -85,10 +78,6 @@ fn paths<'t>(object: &Object<'t>) -> Vec<Path<'t>> {
     }
 }
 
-fn list<'t>(node: Node<'t>, pointer: &str) -> impl Iterator<Item = Node<'t>> + use<'t> {
-    node.at(pointer).into_iter().flat_map(Node::items)
-}
-
 fn is_known(key: &Key<'_>) -> bool {
     ![&key.0, &key.1, &key.2]
         .iter()
@@ -97,10 +86,11 @@ fn is_known(key: &Key<'_>) -> bool {
 
 fn of_ingress<'t>(object: &Object<'t>) -> Vec<Path<'t>> {
     let class = class(object.root).map(Node::text).unwrap_or_default();
-    let rules = list(object.root, "/spec/rules");
+    let rules = object.root.items_at("/spec/rules");
     let paths = rules.flat_map(|rule| {
-        let host = rule.get("host").map(Node::text).unwrap_or_default();
-        list(rule, "/http/paths").map(move |path| (host.clone(), path))
+        let host = rule.text_at("host").unwrap_or_default();
+        rule.items_at("/http/paths")
+            .map(move |path| (host.clone(), path))
     });
     let found = paths.filter_map(|(host, path)| {
         let text = |key| path.get(key).map(Node::text).unwrap_or_default();
@@ -117,17 +107,22 @@ fn of_ingress<'t>(object: &Object<'t>) -> Vec<Path<'t>> {
 /// Matches that look at more than the path are left alone: they tell requests apart.
 fn of_route<'t>(object: &Object<'t>) -> Vec<Path<'t>> {
     let mut found = Vec::new();
-    let parents: Vec<String> = list(object.root, "/spec/parentRefs")
+    let parents: Vec<String> = object
+        .root
+        .items_at("/spec/parentRefs")
         .map(|parent| named(object, parent))
         .collect();
-    let hosts: Vec<_> = list(object.root, "/spec/hostnames")
+    let hosts: Vec<_> = object
+        .root
+        .items_at("/spec/hostnames")
         .map(Node::text)
         .collect();
-    for rule in list(object.root, "/spec/rules") {
-        let backends: Vec<_> = list(rule, "/backendRefs")
+    for rule in object.root.items_at("/spec/rules") {
+        let backends: Vec<_> = rule
+            .items_at("/backendRefs")
             .map(|one| named(object, one))
             .collect();
-        let matches = list(rule, "/matches").filter(|one| {
+        let matches = rule.items_at("/matches").filter(|one| {
             let others = ["headers", "queryParams", "method"];
             !others.iter().any(|other| one.get(other).is_some())
         });
@@ -159,7 +154,7 @@ fn of_route<'t>(object: &Object<'t>) -> Vec<Path<'t>> {
 /// What a reference names, in full.
 fn named(object: &Object<'_>, reference: Node<'_>) -> String {
     let text = |key| reference.get(key).map(Node::text).unwrap_or_default();
-    let namespace = reference.get("namespace").map(Node::text);
+    let namespace = reference.text_at("namespace");
     let namespace = namespace
         .or_else(|| object.namespace.clone())
         .unwrap_or_default();

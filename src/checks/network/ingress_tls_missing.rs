@@ -2,9 +2,8 @@
 
 use super::certificates::covers;
 use super::class::class;
-use crate::finding::Violation;
 use crate::manifest::Object;
-use crate::rule::{Anchor, Subject};
+use crate::rule::{Anchor, ObjectContext};
 use crate::value::placeholder;
 use crate::yaml::Node;
 
@@ -37,14 +36,11 @@ const CLASSES_ELSEWHERE: &[&str] = &[
     "tailscale",
 ];
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let Some((_, object)) = subject.object else {
-        return;
-    };
-    if ends_elsewhere(object) {
+pub(crate) fn check(context: &ObjectContext) {
+    if ends_elsewhere(context.object) {
         return;
     }
-    let tls = subject.node.at("/spec/tls");
+    let tls = context.node.at("/spec/tls");
     let entries: Vec<Node<'_>> = tls.into_iter().flat_map(Node::items).collect();
     // Without hosts, an entry stands for all there are.
     if entries
@@ -62,18 +58,14 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
     if covered.iter().any(|host| placeholder::is_unknown(host)) {
         return;
     }
-    let rules = subject
-        .node
-        .at("/spec/rules")
-        .into_iter()
-        .flat_map(Node::items);
+    let rules = context.node.items_at("/spec/rules");
     for host in rules
         .filter(|rule| !is_challenge(*rule))
         .filter_map(|rule| rule.get("host"))
     {
         let text = host.text();
         let name = text.to_ascii_lowercase();
-        let is_ignored = subject
+        let is_ignored = context
             .params
             .strings("ignored-hosts")
             .any(|pattern| matches_ending(pattern, &name));
@@ -82,17 +74,15 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
             continue;
         }
         let message = format!("host `{text}` is served without TLS");
-        let label = tls.map(|tls| subject.label(Anchor::Key(tls), "none of these hosts is it"));
-        out.push(Violation {
-            labels: label.into_iter().filter(|_| !covered.is_empty()).collect(),
-            ..subject.violation(Anchor::Value(host), message)
-        });
+        let label = tls.map(|tls| context.label(Anchor::Key(tls), "none of these hosts is it"));
+        context
+            .report(host, message)
+            .labels(label.into_iter().filter(|_| !covered.is_empty()));
     }
 }
 
 fn ends_elsewhere(object: &Object<'_>) -> bool {
-    let annotations = object.root.at("/metadata/annotations");
-    let mut entries = annotations.into_iter().flat_map(Node::entries);
+    let mut entries = object.root.entries_at("/metadata/annotations");
     let by_annotation = entries.any(|entry| {
         let key = entry.key_text().unwrap_or_default();
         let value = entry.text();
@@ -109,8 +99,7 @@ fn ends_elsewhere(object: &Object<'_>) -> bool {
 
 /// Whether all that the rule serves are the challenges by which ACME learns who owns the host; they come in clear.
 fn is_challenge(rule: Node<'_>) -> bool {
-    let paths = rule.at("/http/paths");
-    let mut paths = paths.into_iter().flat_map(Node::items).peekable();
+    let mut paths = rule.items_at("/http/paths").peekable();
     paths.peek().is_some()
         && paths.all(|path| {
             path.get("path")

@@ -1,22 +1,18 @@
 //! Policies that let pods ask the cloud for the credentials of their node.
 
 use super::policy::{self, Direction};
-use crate::finding::Violation;
-use crate::rule::{Anchor, Subject};
+use crate::rule::ObjectContext;
 use crate::value::Cidr;
 use crate::yaml::Node;
 
 /// Where clouds answer their machines: AWS, Azure, Google, OpenStack, and AWS over IPv6.
 const ADDRESSES: &[&str] = &["169.254.169.254", "fd00:ec2::254"];
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let Some(spec) = subject
+pub(crate) fn check(context: &ObjectContext) -> Option<()> {
+    let spec = context
         .node
         .get("spec")
-        .filter(|spec| policy::holds(*spec, Direction::Egress))
-    else {
-        return;
-    };
+        .filter(|spec| policy::holds(*spec, Direction::Egress))?;
     for rule in policy::rules(spec, Direction::Egress) {
         let is_closed = rule
             .get("ports")
@@ -26,27 +22,21 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
             let Some(cidr) = block.get("cidr") else {
                 continue;
             };
-            let excepted: Vec<_> = block
-                .get("except")
-                .into_iter()
-                .flat_map(Node::items)
-                .map(Node::text)
-                .collect();
+            let excepted: Vec<_> = block.items_at("except").map(Node::text).collect();
             let is_open = |address: &&&str| {
                 holds(&cidr.text(), address)
                     && !excepted.iter().any(|except| holds(except, address))
             };
             if let Some(address) = ADDRESSES.iter().find(is_open) {
-                out.push(subject.violation(
-                    Anchor::Value(cidr),
-                    format!(
-                        "`{}` holds `{address}`, which gives out the credentials of the node",
-                        cidr.text()
-                    ),
-                ));
+                let message = format!(
+                    "`{}` holds `{address}`, which gives out the credentials of the node",
+                    cidr.text()
+                );
+                context.report(cidr, message);
             }
         }
     }
+    Some(())
 }
 
 /// Whether a port of a rule is the one that the cloud answers at; one with a name may be.

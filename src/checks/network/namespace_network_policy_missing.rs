@@ -2,18 +2,15 @@
 
 use super::cilium;
 use super::policy::{self, Direction, MOST_COMPARED, OTHER_POLICIES};
-use crate::finding::Violation;
 use crate::manifest::Object;
-use crate::rule::{Anchor, Subject};
+use crate::rule::ObjectContext;
 
 /// Namespaces of the system, whose pods come from elsewhere.
 const SYSTEM: &[&str] = &["kube-node-lease", "kube-public", "kube-system"];
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let Some((index, object)) = subject.object else {
-        return;
-    };
-    let graph = subject.set.graph();
+pub(crate) fn check(context: &ObjectContext) {
+    let object = context.object;
+    let graph = context.graph();
     let name = Some(&*object.name);
     let has_other = |&kind: &(&str, &str)| {
         let mut policies = graph.of_kind(kind, name).take(MOST_COMPARED);
@@ -27,7 +24,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
     let mut policies = graph
         .of_kind(("networking.k8s.io", "NetworkPolicy"), name)
         .take(MOST_COMPARED);
-    let is_strict = subject.params.is_set("default-deny");
+    let is_strict = context.params.is_set("default-deny");
     if policies.any(|(_, policy)| !is_strict || denies_by_default(policy)) {
         return;
     }
@@ -42,7 +39,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
             object.name
         )
     };
-    out.push(subject.violation(Anchor::Value(graph.name_of(index).node), message));
+    context.report(graph.name_of(context.index).node, message);
 }
 
 /// Whether a policy closes all pods of its namespace to what comes in, and opens nothing.

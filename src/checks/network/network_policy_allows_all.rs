@@ -1,26 +1,20 @@
 //! Policies that let everything through in a direction that they are there to restrict.
 
 use super::policy::{self, Direction};
-use crate::finding::Violation;
 use crate::manifest::Selector;
-use crate::rule::{Anchor, Subject, of_case};
+use crate::rule::{Anchor, ObjectContext};
 use crate::yaml::Node;
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let Some(spec) = subject.node.get("spec") else {
-        return;
-    };
+pub(crate) fn check(context: &ObjectContext) -> Option<()> {
+    let spec = context.node.get("spec")?;
     let says_nothing = ["podSelector", "ingress", "egress"]
         .iter()
         .all(|field| spec.get(field).is_none());
     if says_nothing && !spec.is_empty() {
-        let place = Anchor::Missing {
-            parent: spec,
-            field: "podSelector",
-        };
+        let place = Anchor::missing(spec, "podSelector");
         let message =
             "the policy does not say for which pods it is, and closes all of its namespace";
-        out.push(of_case("unsaid", subject.violation(place, message)));
+        context.report(place, message).case("unsaid");
     }
     for direction in [Direction::Ingress, Direction::Egress] {
         if !policy::holds(spec, direction) {
@@ -41,11 +35,11 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
         } else {
             ""
         };
-        out.push(Violation {
-            case: Some(direction.fields().0.into()),
-            ..subject.violation(Anchor::Value(node), format!("{way}{whose}"))
-        });
+        context
+            .report(node, format!("{way}{whose}"))
+            .case(direction.fields().0);
     }
+    Some(())
 }
 
 /// The place of a rule that lets everything through, on every port.
@@ -61,7 +55,7 @@ fn opening<'t>(rule: Node<'t>, direction: Direction) -> Option<Node<'t>> {
     peers.find_map(|peer| {
         let block = peer.get("ipBlock");
         let is_whole = |block: &Node<'t>| {
-            let cidr = block.get("cidr").map(Node::text);
+            let cidr = block.text_at("cidr");
             let except = block.get("except").is_some_and(|except| !except.is_empty());
             matches!(cidr.as_deref(), Some("0.0.0.0/0" | "::/0")) && !except
         };

@@ -1,9 +1,8 @@
 //! Policies that let pods speak to others, but not ask for their addresses.
 
 use super::policy::{self, Direction, MOST_COMPARED, OTHER_POLICIES};
-use crate::finding::{Confidence, Violation};
 use crate::manifest::{Object, Selector};
-use crate::rule::{Anchor, Subject};
+use crate::rule::{Anchor, ObjectContext};
 use crate::value::placeholder;
 use crate::yaml::Node;
 
@@ -13,19 +12,13 @@ const DNS_PORTS: &[i64] = &[53, 5353, 8053];
 /// Networks as large as this may hold the cluster's DNS.
 const WIDE: u8 = 16;
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let (Some((index, object)), Some(spec)) = (subject.object, subject.node.get("spec")) else {
-        return;
-    };
-    let Some(egress) = spec.get("egress").filter(|rules| !rules.is_empty()) else {
-        return;
-    };
-    let is_allowed = || policy::rules(spec, Direction::Egress).any(|rule| allows(rule, object));
-    if !policy::holds(spec, Direction::Egress)
-        || is_allowed()
-        || is_complemented(subject, index, object)
-    {
-        return;
+pub(crate) fn check(context: &ObjectContext) -> Option<()> {
+    let spec = context.node.get("spec")?;
+    let egress = spec.get("egress").filter(|rules| !rules.is_empty())?;
+    let is_allowed =
+        || policy::rules(spec, Direction::Egress).any(|rule| allows(rule, context.object));
+    if !policy::holds(spec, Direction::Egress) || is_allowed() || is_complemented(context) {
+        return None;
     }
     let tcp = policy::rules(spec, Direction::Egress).find_map(tcp_only);
     let (case, mark, message) = match tcp {
@@ -40,11 +33,8 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
             "what goes out is restricted, and DNS is not among it: no name resolves",
         ),
     };
-    out.push(Violation {
-        case: Some(case.into()),
-        confidence: Confidence::Likely,
-        ..subject.violation(mark, message)
-    });
+    context.report(mark, message).case(case).likely();
+    Some(())
 }
 
 /// Whether a rule lets DNS through, as far as can be told.
@@ -61,7 +51,7 @@ fn allows(rule: Node<'_>, policy: &Object<'_>) -> bool {
 
 /// Whether a port of a rule is that of DNS over UDP; one with a name, or that is filled in later, may be.
 fn is_dns(port: Node<'_>) -> bool {
-    let protocol = port.get("protocol").map(Node::text);
+    let protocol = port.text_at("protocol");
     let is_udp =
         protocol.is_some_and(|protocol| protocol == "UDP" || placeholder::is_unknown(&protocol));
     is_udp && is_dns_number(port)
@@ -110,20 +100,20 @@ fn may_hold_dns(peer: Node<'_>, policy: &Object<'_>) -> bool {
 }
 
 /// Whether another policy may let the pods ask: each adds to what the others allow.
-fn is_complemented(subject: &Subject<'_, '_>, index: usize, object: &Object<'_>) -> bool {
-    let graph = subject.set.graph();
-    let namespace = object.namespace.as_deref();
+fn is_complemented(context: &ObjectContext) -> bool {
+    let graph = context.graph();
+    let namespace = context.object.namespace.as_deref();
     let has_other = |&kind: &(&str, &str)| graph.of_kind(kind, None).next().is_some();
     if OTHER_POLICIES.iter().any(has_other) {
         return true;
     }
-    let Some(own) = policy::selector(object) else {
+    let Some(own) = policy::selector(context.object) else {
         return true;
     };
     let kind = ("networking.k8s.io", "NetworkPolicy");
     let mut others = graph
         .of_kind(kind, namespace)
-        .filter(|(other, _)| *other != index)
+        .filter(|(other, _)| *other != context.index)
         .take(MOST_COMPARED);
     others.any(|(_, other)| {
         let spec = other.root.get("spec");
@@ -132,23 +122,19 @@ fn is_complemented(subject: &Subject<'_, '_>, index: usize, object: &Object<'_>)
             .flat_map(|spec| policy::rules(spec, Direction::Egress));
         rules.any(|rule| allows(rule, other))
             && policy::selector(other)
-                .is_none_or(|theirs| overlaps(subject, &own, &theirs, namespace))
+                .is_none_or(|theirs| overlaps(context, &own, &theirs, namespace))
     })
 }
 
 /// Whether two selectors of one namespace may choose the same pods.
 fn overlaps(
-    subject: &Subject<'_, '_>,
+    context: &ObjectContext,
     own: &Selector<'_>,
     other: &Selector<'_>,
     namespace: Option<&str>,
 ) -> bool {
     let mut asked = other.equalities();
     let is_wider = asked.all(|pair| own.equalities().any(|own| own == pair));
-    let mut pods = subject
-        .set
-        .graph()
-        .chosen(own, namespace)
-        .take(MOST_COMPARED);
+    let mut pods = context.graph().chosen(own, namespace).take(MOST_COMPARED);
     is_wider || pods.any(|workload| policy::chooses(other, workload))
 }

@@ -2,21 +2,17 @@
 
 use super::cilium;
 use super::policy::{self, Direction, MOST_COMPARED, OTHER_POLICIES};
-use crate::finding::Violation;
-use crate::rule::{Anchor, Subject};
-use crate::yaml::Node;
+use crate::rule::WorkloadContext;
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let Some(workload) = subject.workload else {
-        return;
-    };
-    let network = workload.pod.spec.get("hostNetwork").and_then(Node::as_bool);
+pub(crate) fn check(context: &WorkloadContext) {
+    let workload = context.workload;
+    let network = context.pod.spec.bool_at("hostNetwork");
     // Policies do not hold for pods in the node's network, and a chart's test runs for a moment.
     if network == Some(true) || workload.is_helm_test() {
         return;
     }
-    let graph = subject.set.graph();
-    let namespace = workload.object.namespace.as_deref();
+    let graph = context.graph();
+    let namespace = context.object.namespace.as_deref();
     let has_other = |&kind: &(&str, &str)| graph.of_kind(kind, namespace).next().is_some();
     let of_others = OTHER_POLICIES
         .iter()
@@ -34,7 +30,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
         })
         .filter_map(|(_, object)| object.root.get("spec"))
         .collect();
-    let wanted: Vec<&str> = subject.params.strings("directions").collect();
+    let wanted: Vec<&str> = context.params.strings("directions").collect();
     for direction in [Direction::Ingress, Direction::Egress] {
         let is_wanted = wanted.contains(&direction.fields().0);
         let (rules, _) = direction.fields();
@@ -47,10 +43,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
             Direction::Ingress => "no NetworkPolicy selects the pods: everybody may speak to them",
             Direction::Egress => "no NetworkPolicy selects the pods: they may speak to everybody",
         };
-        let place = subject.set.graph().name_of(workload.index).node;
-        out.push(Violation {
-            case: Some(direction.fields().0.into()),
-            ..subject.violation(Anchor::Value(place), message)
-        });
+        let place = context.name_of(context.index).node;
+        context.report(place, message).case(direction.fields().0);
     }
 }

@@ -1,7 +1,6 @@
 //! Containers and Services that let somebody log in.
 
-use crate::finding::Violation;
-use crate::rule::{Anchor, Subject};
+use crate::rule::ObjectContext;
 use crate::yaml::Node;
 
 /// Programs that serve files or source code over SSH, by a word of their image.
@@ -16,51 +15,36 @@ const SERVERS: &[&str] = &[
     "soft-serve",
 ];
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let ports: Vec<&str> = subject.params.strings("ports").collect();
+pub(crate) fn check(context: &ObjectContext) {
+    let ports: Vec<&str> = context.params.strings("ports").collect();
     let is_ssh = |port: Node<'_>| ports.contains(&&*port.text());
-    if let Some(workload) = subject.workload {
+    if let Some(workload) = context.as_workload() {
         for container in workload.pod.containers() {
-            let image = container
-                .node
-                .get("image")
-                .map(Node::text)
-                .unwrap_or_default();
-            if serves(&image) {
+            if serves(&container.node.text_at("image").unwrap_or_default()) {
                 continue;
             }
             for port in
                 tcp(container.node.get("ports")).filter_map(|port| port.get("containerPort"))
             {
                 if is_ssh(port) {
-                    out.push(Violation {
-                        container: Some(container.name().into_owned()),
-                        ..subject.violation(
-                            Anchor::Value(port),
-                            format!("container `{}` offers SSH", container.name()),
-                        )
-                    });
+                    let message = format!("container `{}` offers SSH", container.name());
+                    context.report(port, message).container(container);
                 }
             }
         }
     }
-    let Some((_, object)) = subject
-        .object
-        .filter(|(_, object)| object.is("", "Service"))
-    else {
+    let object = context.object;
+    if !object.is("", "Service") {
         return;
-    };
+    }
     if serves(&object.name) {
         return;
     }
-    for port in tcp(subject.node.at("/spec/ports")) {
+    for port in tcp(context.node.at("/spec/ports")) {
         let fields = ["port", "targetPort"];
         let mut numbers = fields.iter().filter_map(|field| port.get(field));
         if let Some(number) = numbers.find(|number| is_ssh(*number)) {
-            out.push(subject.violation(
-                Anchor::Value(number),
-                format!("Service `{}` offers SSH", object.name),
-            ));
+            context.report(number, format!("Service `{}` offers SSH", object.name));
         }
     }
 }

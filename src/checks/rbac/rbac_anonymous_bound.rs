@@ -1,10 +1,9 @@
 //! Bindings to people nobody knows.
 
 use super::roles;
-use crate::finding::Violation;
+use crate::manifest::Object;
 use crate::manifest::access::{self, Access};
-use crate::manifest::{Object, ObjectSet};
-use crate::rule::{Anchor, Params, Subject, Target, for_each_subject, of_case};
+use crate::rule::{ObjectContext, SetContext};
 use crate::yaml::Node;
 
 /// Roles that Kubernetes itself gives to everybody.
@@ -15,53 +14,44 @@ const PUBLIC: &[&str] = &[
     "system:service-account-issuer-discovery",
 ];
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
-    let access = Access::of(set);
-    for_each_subject(set, |subject| {
-        let Some((_, binding)) = subject
-            .object
-            .filter(|(_, object)| subject.target() == Target::Object && access::is_binding(object))
-        else {
-            return;
-        };
+pub(crate) fn check(context: &SetContext) {
+    let access = Access::of(context);
+    for context in context
+        .each_object()
+        .filter(|it| access::is_binding(it.object))
+    {
+        let (context, binding) = (&context, context.object);
         let everybody =
             access::subjects(binding).filter_map(|bound| Some((bound, Crowd::of(bound)?)));
         if is_for_everybody(binding) {
             let mut anonymous = everybody.filter(|(_, crowd)| *crowd == Crowd::Anonymous);
             let first = anonymous.next();
-            out.extend(first.map(|(bound, _)| of_kubernetes(subject, binding, bound)));
+            if let Some((bound, _)) = first {
+                of_kubernetes(context, binding, bound);
+            }
         } else {
-            let judged = everybody
-                .filter_map(|(bound, crowd)| judge(subject, binding, bound, crowd, &access));
-            out.extend(judged);
+            for (bound, crowd) in everybody {
+                judge(context, binding, bound, crowd, &access);
+            }
         }
-    });
+    }
 }
 
 /// Whether it is meant for nodes and clients that have no credentials yet, or is Kubernetes' own.
 fn is_for_everybody(binding: &Object<'_>) -> bool {
-    let role = binding
-        .root
-        .at("/roleRef/name")
-        .map(Node::text)
-        .unwrap_or_default();
     access::is_reserved(&binding.name)
         || binding.namespace.as_deref() == Some("kube-public")
-        || PUBLIC.contains(&&*role)
+        || PUBLIC.contains(&&*binding.root.text_at("/roleRef/name").unwrap_or_default())
 }
 
 /// What is open as it comes: an inventory of what is read without credentials.
-fn of_kubernetes<'t>(
-    subject: &Subject<'_, 't>,
-    binding: &Object<'t>,
-    bound: Node<'t>,
-) -> Violation {
+fn of_kubernetes<'t>(context: &ObjectContext<'_, 't>, binding: &Object<'t>, bound: Node<'t>) {
     let name = bound.get("name").unwrap_or(bound);
     let message = format!(
         "{} `{}` lets whoever reaches the API server read what is public",
         binding.kind, binding.name
     );
-    of_case("built-in", subject.violation(Anchor::Value(name), message))
+    context.report(name, message).case("built-in");
 }
 
 /// How many may be meant by one name.
@@ -95,12 +85,12 @@ impl Crowd {
 }
 
 fn judge<'t>(
-    subject: &Subject<'_, 't>,
+    context: &ObjectContext<'_, 't>,
     binding: &Object<'t>,
     bound: Node<'t>,
     crowd: Crowd,
     access: &Access<'_, 't>,
-) -> Option<Violation> {
+) {
     let rules = access.bound_by(binding).map(|role| access.rules(role));
     let rules: Option<Vec<_>> =
         rules.map(|rules| rules.into_iter().map(|(_, rule)| rule).collect());
@@ -108,7 +98,7 @@ fn judge<'t>(
         .as_deref()
         .is_some_and(|rules| rules.iter().all(|rule| is_public(*rule)))
     {
-        return None;
+        return;
     }
     let (case, powerful) = match rules.as_deref() {
         _ if crowd == Crowd::Anonymous => ("anonymous", ""),
@@ -128,23 +118,15 @@ fn judge<'t>(
         crowd.words()
     );
     let role = binding.root.at("/roleRef/name");
-    Some(Violation {
-        case: Some(case.into()),
-        labels: role
-            .map(|role| subject.label(Anchor::Value(role), "what they get"))
-            .into_iter()
-            .collect(),
-        ..subject.violation(Anchor::Value(name), message)
-    })
+    context
+        .report(name, message)
+        .case(case)
+        .label_each(role, "what they get");
 }
 
 /// Whether the objects are named one by one, or are no objects at all but pages of the API server.
 fn is_public(rule: Node<'_>) -> bool {
-    let pages = rule
-        .get("nonResourceURLs")
-        .into_iter()
-        .flat_map(Node::items);
-    let mut pages = pages.map(Node::text).peekable();
+    let mut pages = rule.items_at("nonResourceURLs").map(Node::text).peekable();
     roles::is_narrow(rule)
         || pages.peek().is_some() && pages.all(|page| page != "*" && page != "/*")
 }
@@ -178,7 +160,6 @@ fn is_powerful(rule: Node<'_>) -> bool {
 }
 
 fn only_reads(rule: Node<'_>) -> bool {
-    let verbs = rule.get("verbs").into_iter().flat_map(Node::items);
-    let mut verbs = verbs.map(Node::text);
+    let mut verbs = rule.items_at("verbs").map(Node::text);
     verbs.all(|verb| matches!(&*verb, "get" | "list" | "watch"))
 }

@@ -3,38 +3,34 @@
 use rustc_hash::FxHashSet;
 
 use super::roles;
-use crate::finding::Violation;
-use crate::manifest::{ObjectSet, access};
-use crate::rule::{Anchor, Params, Target, for_each_subject};
+use crate::manifest::access;
+use crate::rule::SetContext;
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
-    let bindings = set
+pub(crate) fn check(context: &SetContext) {
+    let bindings = context
         .objects
         .iter()
         .filter(|object| access::is_binding(object));
     let bound: FxHashSet<_> = bindings.filter_map(access::bound_name).collect();
-    for_each_subject(set, |subject| {
-        let Some((_, role)) = subject
-            .object
-            .filter(|_| subject.target() == Target::RbacRule)
-        else {
-            return;
-        };
-        let is_told_elsewhere = access::is_managed(role) || bound.contains(&access::name_of(role));
-        if is_told_elsewhere || !roles::grants_everything(subject.node) {
-            return;
-        }
-        let is_cluster_wide = role.kind == "ClusterRole";
-        let (case, what) = if is_cluster_wide {
-            (None, "in the whole cluster, as `cluster-admin` does")
-        } else {
-            (Some("namespace"), "in its namespace")
-        };
-        let groups = subject.node.get("apiGroups").unwrap_or(subject.node);
-        let message = format!("{} `{}` grants everything {what}", role.kind, role.name);
-        out.push(Violation {
-            case: case.map(Into::into),
-            ..subject.violation(Anchor::Value(groups), message)
-        });
+    let roles = context.each_object().filter(|it| {
+        it.object.group() == "rbac.authorization.k8s.io"
+            && matches!(&*it.object.kind, "Role" | "ClusterRole")
     });
+    for context in roles {
+        let role = context.object;
+        if access::is_managed(role) || bound.contains(&access::name_of(role)) {
+            continue;
+        }
+        for rule in access::rules(role).filter(|rule| roles::grants_everything(*rule)) {
+            let is_cluster_wide = role.kind == "ClusterRole";
+            let (case, what) = if is_cluster_wide {
+                (None, "in the whole cluster, as `cluster-admin` does")
+            } else {
+                (Some("namespace"), "in its namespace")
+            };
+            let groups = rule.get("apiGroups").unwrap_or(rule);
+            let message = format!("{} `{}` grants everything {what}", role.kind, role.name);
+            context.report(groups, message).case(case);
+        }
+    }
 }

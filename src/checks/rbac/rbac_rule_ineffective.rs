@@ -3,45 +3,37 @@
 use std::borrow::Cow;
 
 use super::{built_in, roles};
-use crate::finding::Violation;
 use crate::manifest::access;
-use crate::rule::{Anchor, Subject, of_case};
+use crate::rule::{Diagnostic, ObjectContext};
 use crate::value::near::nearest;
 use crate::value::placeholder;
 use crate::yaml::Node;
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let Some(rule) = Rule::of(subject.node) else {
-        return;
-    };
-    if let Some(name) = roles::pattern_among_names(subject.node).filter(|_| rule.is_by_name()) {
+pub(crate) fn check(context: &ObjectContext) -> Option<()> {
+    let rule = Rule::of(context.node)?;
+    if let Some(name) = roles::pattern_among_names(context.node).filter(|_| rule.is_by_name()) {
         let pattern = name.text();
         let message = format!(
             "`resourceNames` knows no patterns: this is about an object called `{pattern}`, and there is none"
         );
-        let violation = subject.violation(Anchor::Value(name), message);
-        out.push(of_case("resource-name", violation));
-        return;
+        context.report(name, message).case("resource-name");
+        return None;
     }
     if rule.is_beyond_us() {
-        return;
+        return None;
     }
-    match rule.misspelled_group(subject) {
-        Some(violation) => out.push(violation),
-        None => {
-            out.extend(rule.wrong_group(subject));
-            out.extend(rule.misspelled_resources(subject));
-            out.extend(rule.beyond_its_namespace(subject));
-        }
+    if rule.misspelled_group(context).is_none() {
+        rule.wrong_group(context);
+        rule.misspelled_resources(context);
+        rule.beyond_its_namespace(context);
     }
     if rule.is_built_in() {
-        out.extend(
-            rule.verbs
-                .iter()
-                .filter_map(|verb| unknown_verb(subject, *verb)),
-        );
-        out.extend(rule.create_by_name(subject));
+        for verb in rule.verbs.iter() {
+            unknown_verb(context, *verb);
+        }
+        rule.create_by_name(context);
     }
+    Some(())
 }
 
 /// A rule about resources.
@@ -89,7 +81,7 @@ impl<'t> Rule<'t> {
     }
 
     /// A group that cannot be one, unless all resources are granted through another.
-    fn misspelled_group(&self, subject: &Subject<'_, 't>) -> Option<Violation> {
+    fn misspelled_group<'c>(&self, context: &'c ObjectContext<'_, 't>) -> Option<Diagnostic<'c>> {
         let (node, meant) = self
             .groups
             .iter()
@@ -103,7 +95,7 @@ impl<'t> Rule<'t> {
             let mut groups = built_in::groups_of(parts(&text).0).peekable();
             match groups.peek() {
                 Some(_) => groups.any(|group| {
-                    self.has_group(group) || is_granted_elsewhere(subject, group, &text)
+                    self.has_group(group) || is_granted_elsewhere(context, group, &text)
                 }),
                 None => has_other,
             }
@@ -113,14 +105,11 @@ impl<'t> Rule<'t> {
         }
         let name = node.text();
         let message = format!("no API group is called `{name}`, so this grants nothing: {meant}");
-        Some(of_case(
-            "api-group",
-            subject.violation(Anchor::Value(node), message),
-        ))
+        Some(context.report(node, message).case("api-group"))
     }
 
     /// The resources that none of the groups has.
-    fn wrong_group(&self, subject: &Subject<'_, 't>) -> Option<Violation> {
+    fn wrong_group(&self, context: &ObjectContext<'_, 't>) -> Option<()> {
         if !self
             .groups
             .iter()
@@ -133,7 +122,7 @@ impl<'t> Rule<'t> {
             let mut groups = built_in::groups_of(parts(&text).0).peekable();
             groups.peek().is_some()
                 && groups.all(|group| {
-                    !self.has_group(group) && !is_granted_elsewhere(subject, group, &text)
+                    !self.has_group(group) && !is_granted_elsewhere(context, group, &text)
                 })
         };
         let wrong: Vec<_> = self.resources.iter().filter(is_elsewhere).collect();
@@ -152,14 +141,12 @@ impl<'t> Rule<'t> {
             "{what} not in {here}, so this grants nothing on {on}: the group is {}",
             quoted(group)
         );
-        Some(of_case(
-            "wrong-group",
-            subject.violation(Anchor::Value(first), message),
-        ))
+        context.report(first, message).case("wrong-group");
+        Some(())
     }
 
     /// Singulars and kinds in place of resources, and subresources that are nearly one.
-    fn misspelled_resources(&self, subject: &Subject<'_, 't>) -> Vec<Violation> {
+    fn misspelled_resources<'c>(&self, context: &'c ObjectContext<'_, 't>) -> Vec<Diagnostic<'c>> {
         let misspelled = |resource: &Node<'t>| {
             let text = resource.text();
             let (name, subresource) = parts(&text);
@@ -173,10 +160,7 @@ impl<'t> Rule<'t> {
                 let message = format!(
                     "no resource is called `{name}`, so this grants nothing on it: it is `{meant}`"
                 );
-                return Some(of_case(
-                    "resource",
-                    subject.violation(Anchor::Value(*resource), message),
-                ));
+                return Some(context.report(*resource, message).case("resource"));
             }
             let near =
                 subresource.filter(|name| *name != "*" && !built_in::SUBRESOURCES.contains(name));
@@ -191,17 +175,16 @@ impl<'t> Rule<'t> {
             let message = format!(
                 "`{name}` have no `{wrong}`, so this grants nothing on it: it is `{name}/{meant}`"
             );
-            Some(of_case(
-                "subresource",
-                subject.violation(Anchor::Value(*resource), message),
-            ))
+            Some(context.report(*resource, message).case("subresource"))
         };
         self.resources.iter().filter_map(misspelled).collect()
     }
 
     /// A resource whose objects stand in no namespace, in a Role, which reaches one namespace.
-    fn beyond_its_namespace(&self, subject: &Subject<'_, 't>) -> Option<Violation> {
-        subject.object.filter(|(_, role)| role.kind == "Role")?;
+    fn beyond_its_namespace(&self, context: &ObjectContext<'_, 't>) -> Option<()> {
+        if context.object.kind != "Role" {
+            return None;
+        }
         let resource = *self.resources.iter().find(|resource| {
             let text = resource.text();
             let mut groups = self.groups.iter().map(|group| group.text());
@@ -211,23 +194,21 @@ impl<'t> Rule<'t> {
         let message = format!(
             "`{name}` stand in no namespace, so a Role grants nothing on them: a ClusterRole does"
         );
-        Some(of_case(
-            "cluster-scoped",
-            subject.violation(Anchor::Value(resource), message),
-        ))
+        context.report(resource, message).case("cluster-scoped");
+        Some(())
     }
 
     /// `create` with a list of names: when it is asked, the object has none.
     ///
     /// A subresource is created of an object that exists, and server-side apply creates by name, after `patch`.
-    fn create_by_name(&self, subject: &Subject<'_, 't>) -> Option<Violation> {
+    fn create_by_name(&self, context: &ObjectContext<'_, 't>) -> Option<()> {
         let verb = |name| self.verbs.iter().find(|verb| verb.text() == name);
         let create = *verb("create")
-            .filter(|_| roles::is_narrow(subject.node) && verb("patch").is_none())?;
+            .filter(|_| roles::is_narrow(context.node) && verb("patch").is_none())?;
         let is_created_elsewhere = |resource: &Node<'_>| {
             let text = resource.text();
             text.contains('/')
-                || role_rules(subject).any(|rule| {
+                || access::rules(context.object).any(|rule| {
                     let groups = self.groups.iter().map(|group| group.text());
                     !roles::is_narrow(rule)
                         && roles::covers(rule, "verbs", "create")
@@ -241,10 +222,8 @@ impl<'t> Rule<'t> {
             return None;
         }
         let message = "`create` cannot be restricted by `resourceNames`, so it grants nothing";
-        Some(of_case(
-            "resource-name",
-            subject.violation(Anchor::Value(create), message),
-        ))
+        context.report(create, message).case("resource-name");
+        Some(())
     }
 }
 
@@ -256,14 +235,9 @@ fn parts(text: &str) -> (&str, Option<&str>) {
     }
 }
 
-fn role_rules<'t>(subject: &Subject<'_, 't>) -> impl Iterator<Item = Node<'t>> {
-    let role = subject.object.map(|(_, role)| role);
-    role.into_iter().flat_map(access::rules)
-}
-
 /// Whether another rule of the role grants something on the resource in its right group.
-fn is_granted_elsewhere(subject: &Subject<'_, '_>, group: &str, resource: &str) -> bool {
-    let mut others = role_rules(subject).filter(|rule| rule.id() != subject.node.id());
+fn is_granted_elsewhere(context: &ObjectContext, group: &str, resource: &str) -> bool {
+    let mut others = access::rules(context.object).filter(|rule| rule.id() != context.node.id());
     others.any(|rule| {
         roles::covers(rule, "apiGroups", group) && roles::covers(rule, "resources", resource)
     })
@@ -300,12 +274,12 @@ const NO_VERBS: &[&str] = &[
     "remove", "view", "write",
 ];
 
-fn unknown_verb<'t>(subject: &Subject<'_, 't>, node: Node<'t>) -> Option<Violation> {
+fn unknown_verb<'t>(context: &ObjectContext<'_, 't>, node: Node<'t>) {
     let verb = node.text();
     let lower = verb.to_ascii_lowercase();
     // Kubernetes 1.35 spells out what may be impersonated behind a colon.
     if built_in::VERBS.contains(&&*verb) || verb.contains(':') {
-        return None;
+        return;
     }
     let meant = nearest(
         &lower,
@@ -318,11 +292,8 @@ fn unknown_verb<'t>(subject: &Subject<'_, 't>, node: Node<'t>) -> Option<Violati
     let hint: Cow<'_, str> = match meant {
         Some(meant) if !is_none => format!(": it is `{meant}`").into(),
         _ if is_none => "".into(),
-        _ => return None,
+        _ => return,
     };
     let message = format!("no verb is called `{verb}`, so it grants nothing{hint}");
-    Some(of_case(
-        "verb",
-        subject.violation(Anchor::Value(node), message),
-    ))
+    context.report(node, message).case("verb");
 }

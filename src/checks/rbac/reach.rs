@@ -9,7 +9,7 @@ use super::takeover::{Control, control, takeover};
 use crate::finding::Label;
 use crate::manifest::access::{self, Access};
 use crate::manifest::{Object, ObjectSet};
-use crate::rule::{Anchor, label_of};
+use crate::rule::label_of;
 use crate::yaml::Node;
 
 /// Namespace and name of a ServiceAccount.
@@ -225,7 +225,7 @@ fn rights<'t>(access: &Access<'_, 't>, binding: &Object<'t>) -> Vec<(Right<'t>, 
     let Some(name) = binding.root.at("/roleRef/name") else {
         return Vec::new();
     };
-    let bound = label_of(binding, Anchor::Value(name), "bound here");
+    let bound = label_of(binding, name, "bound here");
     let is_cluster_role =
         access::bound_name(binding).is_some_and(|(kind, ..)| kind == "ClusterRole");
     // <https://kubernetes.io/docs/reference/access-authn-authz/rbac/#user-facing-roles>
@@ -240,7 +240,7 @@ fn rights<'t>(access: &Access<'_, 't>, binding: &Object<'t>) -> Vec<(Right<'t>, 
     let rules = access.bound_by(binding).map(|role| access.rules(role));
     let rules = rules.into_iter().flatten().map(|(role, rule)| {
         let resources = rule.get("resources").unwrap_or(rule);
-        let granted = label_of(role, Anchor::Value(resources), "granted here");
+        let granted = label_of(role, resources, "granted here");
         (Right::Rule(rule), vec![bound.clone(), granted])
     });
     rules.collect()

@@ -4,7 +4,7 @@ use crate::yaml::Node;
 
 /// Whether a list of a rule holds the word, or `*`.
 pub(super) fn covers(rule: Node<'_>, list: &str, word: &str) -> bool {
-    let items = rule.get(list).into_iter().flat_map(Node::items);
+    let items = rule.items_at(list);
     items
         .map(Node::text)
         .any(|item| item == word || item == "*")

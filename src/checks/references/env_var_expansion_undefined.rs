@@ -2,9 +2,8 @@
 
 use std::borrow::Cow;
 
-use crate::finding::Violation;
 use crate::manifest::ObjectSet;
-use crate::rule::{Anchor, Subject};
+use crate::rule::{Anchor, ContainerContext, Diagnostic};
 use crate::span::Span;
 use crate::value::placeholder;
 use crate::yaml::Node;
@@ -14,23 +13,21 @@ const SHELLS: &[&str] = &[
     "ash", "bash", "busybox", "dash", "ksh", "make", "pwsh", "sh", "zsh",
 ];
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let graph = subject.set.graph();
+pub(crate) fn check(context: &ContainerContext) {
+    let graph = context.graph();
     // A kustomization has variables that are written the same way.
-    let is_patched = |index: usize| graph.is_patched_at(index);
-    let object = subject.object.map(|(index, _)| index);
-    if !subject.node.raw().contains("$(") || object.is_some_and(is_patched) {
+    if !context.node.raw().contains("$(") || graph.is_patched_at(context.index) {
         return;
     }
-    let variables = items(subject.node, "env");
+    let variables = items(context.node, "env");
     let names: Vec<Cow<'_, str>> = variables
         .iter()
-        .map(|variable| variable.get("name").map(Node::text).unwrap_or_default())
+        .map(|variable| variable.text_at("name").unwrap_or_default())
         .collect();
     if names.iter().any(|name| placeholder::is_unknown(name)) {
         return;
     }
-    let imported = Imported::of(subject);
+    let imported = Imported::of(context);
     for (at, variable) in variables.iter().enumerate() {
         let Some(value) = variable.get("value") else {
             continue;
@@ -42,48 +39,42 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
             }
             let later = names[at..].iter().position(|other| *other == name);
             let mark = Anchor::Bytes { node: value, span };
-            out.push(match later {
-                Some(_) => Violation {
-                    case: Some("later".into()),
-                    help: Some(format!("move `{name}` before the variable that uses it")),
-                    ..subject.violation(
+            match later {
+                Some(_) => context
+                    .report(
                         mark,
                         format!("`$({name})` is left as it is: `{name}` is not defined before it"),
                     )
-                },
-                None => undefined(subject, mark, &name),
-            });
+                    .case("later")
+                    .help(format!("move `{name}` before the variable that uses it")),
+                None => undefined(context, mark, &name),
+            };
         }
     }
-    let words = [items(subject.node, "command"), items(subject.node, "args")].concat();
+    let words = [items(context.node, "command"), items(context.node, "args")].concat();
     if words.iter().any(|word| is_shell(&word.text())) {
         return;
     }
     for word in words {
         for (name, span) in expansions(word) {
             if !names.contains(&name.as_str().into()) && !imported.may_have(&name) {
-                out.push(undefined(
-                    subject,
-                    Anchor::Bytes { node: word, span },
-                    &name,
-                ));
+                undefined(context, Anchor::Bytes { node: word, span }, &name);
             }
         }
     }
 }
 
-fn undefined<'t>(subject: &Subject<'_, 't>, mark: Anchor<'_, 't>, name: &str) -> Violation {
-    Violation {
-        case: Some("undefined".into()),
-        ..subject.violation(
-            mark,
-            format!("`$({name})` is left as it is: the container has no variable `{name}`"),
-        )
-    }
+fn undefined<'c, 't>(
+    context: &'c ContainerContext<'_, 't>,
+    mark: Anchor<'_, 't>,
+    name: &str,
+) -> Diagnostic<'c> {
+    let message = format!("`$({name})` is left as it is: the container has no variable `{name}`");
+    context.report(mark, message).case("undefined")
 }
 
 fn items<'t>(node: Node<'t>, list: &str) -> Vec<Node<'t>> {
-    node.get(list).into_iter().flat_map(Node::items).collect()
+    node.items_at(list).collect()
 }
 
 /// What a container takes from ConfigMaps and Secrets as a whole.
@@ -94,21 +85,24 @@ struct Imported {
 }
 
 impl Imported {
-    fn of(subject: &Subject<'_, '_>) -> Self {
-        let object = subject.object.map(|(_, object)| object);
+    fn of(context: &ContainerContext) -> Self {
         let mut found = Self {
             // The controller of a custom kind puts in what its pods are to know of each other.
-            is_open: object.is_some_and(|object| !object.is_builtin()),
+            is_open: !context.object.is_builtin(),
             // Each pod of an Indexed Job is told its own.
             keys: vec!["JOB_COMPLETION_INDEX".to_owned()],
         };
-        let namespace = object.and_then(|object| object.namespace.as_deref());
-        for source in items(subject.node, "envFrom") {
-            let prefix = source.get("prefix").map(Node::text).unwrap_or_default();
+        let namespace = context.object.namespace.as_deref();
+        for source in items(context.node, "envFrom") {
+            let prefix = source.text_at("prefix").unwrap_or_default();
             let names = [("configMapRef", "ConfigMap"), ("secretRef", "Secret")];
             let keys = names.iter().find_map(|(field, kind)| {
-                let name = source.get(field)?.get("name")?.text();
-                keys_of(subject.set, kind, namespace, &name)
+                keys_of(
+                    context,
+                    kind,
+                    namespace,
+                    &source.get(field)?.get("name")?.text(),
+                )
             });
             match keys {
                 Some(keys) => {

@@ -1,31 +1,25 @@
 //! Autoscalers of something that does not exist.
 
 use super::missing::missing;
-use crate::finding::{Severity, Violation};
+use crate::finding::Severity;
 use crate::manifest::graph::Wanted;
-use crate::rule::{Anchor, Subject, of_case};
+use crate::rule::{Anchor, ObjectContext};
 use crate::yaml::Node;
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let Some((index, object)) = subject.object else {
-        return;
-    };
+pub(crate) fn check(context: &ObjectContext) {
     let reference = ["/spec/scaleTargetRef", "/spec/targetRef"]
         .iter()
-        .find_map(|pointer| subject.node.at(pointer));
+        .find_map(|pointer| context.node.at(pointer));
     let Some((reference, node)) = reference.and_then(|one| Some((one, one.get("name")?))) else {
-        let parent = reference.or(subject.node.get("spec"));
+        let parent = reference.or(context.node.get("spec"));
         let field = if reference.is_some() {
             "name"
         } else {
             "scaleTargetRef"
         };
-        let mark = Anchor::Missing {
-            parent: parent.unwrap_or(subject.node),
-            field,
-        };
-        let message = format!("`{}` does not say what it scales", object.name);
-        out.push(of_case("unnamed", subject.violation(mark, message)));
+        let mark = Anchor::missing(parent.unwrap_or(context.node), field);
+        let message = format!("`{}` does not say what it scales", context.object.name);
+        context.report(mark, message).case("unnamed");
         return;
     };
     let text = |key| reference.get(key).map(Node::text);
@@ -42,17 +36,12 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
     let wanted = Wanted {
         group,
         kind: &kind,
-        namespace: object.namespace.as_deref(),
+        namespace: context.object.namespace.as_deref(),
         name: &name,
     };
     let is_custom = group.contains('.') && !group.ends_with(".k8s.io");
-    let found = missing(subject.set, index, node, wanted);
-    out.extend(found.map(|violation| match is_custom {
-        true => Violation {
-            case: Some("custom-kind".into()),
-            severity: Some(Severity::Info),
-            ..violation
-        },
-        false => violation,
-    }));
+    let found = missing(context, context.index, node, wanted);
+    if let Some(violation) = found.filter(|_| is_custom) {
+        violation.case("custom-kind").severity(Severity::Info);
+    }
 }

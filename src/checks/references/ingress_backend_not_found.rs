@@ -2,29 +2,26 @@
 
 use super::missing::missing;
 use super::{MOST_COMPARED, MOST_OF_A_NAME};
-use crate::finding::Violation;
 use crate::manifest::Object;
 use crate::manifest::graph::Wanted;
-use crate::rule::{Anchor, Subject, label_in};
+use crate::rule::ObjectContext;
 use crate::value::placeholder;
 use crate::yaml::Node;
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let Some((_, object)) = subject.object else {
-        return;
-    };
-    let Some(spec) = subject.node.get("spec") else {
-        return;
-    };
-    let rules = spec.get("rules").into_iter().flat_map(Node::items);
+pub(crate) fn check(context: &ObjectContext) -> Option<()> {
+    let spec = context.node.get("spec")?;
+    let rules = spec.items_at("rules");
     let paths = rules.filter_map(|rule| rule.at("/http/paths"));
     let backends = paths
         .flat_map(Node::items)
         .filter_map(|path| path.get("backend"));
     let default = spec.get("defaultBackend").or_else(|| spec.get("backend"));
     for backend in backends.chain(default).take(MOST_COMPARED) {
-        out.extend(named(backend).and_then(|(name, port)| judge(subject, object, name, port)));
+        if let Some((name, port)) = named(backend) {
+            judge(context, name, port);
+        }
     }
+    Some(())
 }
 
 /// Where a backend writes the Service's name, and its port; as it was before `networking.k8s.io/v1`, too.
@@ -40,20 +37,18 @@ fn named(backend: Node<'_>) -> Option<(Node<'_>, Option<Node<'_>>)> {
 }
 
 fn judge<'t>(
-    subject: &Subject<'_, 't>,
-    object: &Object<'t>,
+    context: &ObjectContext<'_, 't>,
     node: Node<'t>,
     port: Option<Node<'t>>,
-) -> Option<Violation> {
+) -> Option<()> {
     let name = node.text();
     // The controller of AWS takes such a backend from an annotation.
     let is_annotated = port.is_some_and(|port| port.text() == "use-annotation");
-    if is_annotated || is_virtual(object, &name) {
+    if is_annotated || is_virtual(context.object, &name) {
         return None;
     }
-    let (index, _) = subject.object?;
-    let graph = subject.set.graph();
-    let namespace = object.namespace.as_deref();
+    let graph = context.graph();
+    let namespace = context.object.namespace.as_deref();
     let services: Vec<_> = graph
         .named(("", "Service"), namespace, &name)
         .take(MOST_OF_A_NAME)
@@ -65,7 +60,8 @@ fn judge<'t>(
             namespace,
             name: &name,
         };
-        return missing(subject.set, index, node, wanted);
+        missing(context, context.index, node, wanted);
+        return Some(());
     };
     let port = port?;
     let text = port.text();
@@ -74,20 +70,14 @@ fn judge<'t>(
         return None;
     }
     let ports = service.root.at("/spec/ports");
-    let label = label_in(
-        subject.set,
-        *first,
-        Anchor::Value(ports.unwrap_or(graph.name_of(*first).node)),
-        "its ports are here",
-    );
-    Some(Violation {
-        case: Some("port".into()),
-        labels: vec![label],
-        ..subject.violation(
-            Anchor::Value(port),
-            format!("Service `{name}` has no port `{text}`"),
-        )
-    })
+    context
+        .report(port, format!("Service `{name}` has no port `{text}`"))
+        .case("port")
+        .label(
+            (*first, ports.unwrap_or(graph.name_of(*first).node)),
+            "its ports are here",
+        );
+    Some(())
 }
 
 /// Whether the name is an action or a backend that the controller makes of an annotation.

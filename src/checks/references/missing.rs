@@ -1,69 +1,59 @@
 //! What is said of an object that somebody names and that is not there.
 
-use std::sync::Arc;
-
-use crate::finding::{Confidence, ObjectName, Severity, Violation};
-use crate::manifest::ObjectSet;
+use crate::finding::{ObjectName, Severity};
 use crate::manifest::graph::{MissingReason, Wanted};
-use crate::rule::{Anchor, label_in, violation_in};
+use crate::rule::{Anchor, Diagnostic, SetContext, label_in};
 use crate::value::placeholder;
 use crate::yaml::Node;
 
 /// The violation of the set's object at `index`, which names the wanted one at `node`; `None` where that may be there.
-pub(in crate::checks) fn missing<'t>(
-    set: &ObjectSet<'t>,
+pub(in crate::checks) fn missing<'c, 't>(
+    context: &'c SetContext<'_, 't>,
     index: usize,
     node: Node<'t>,
     wanted: Wanted<'_>,
-) -> Option<Violation> {
+) -> Option<Diagnostic<'c>> {
     let Wanted { kind, name, .. } = wanted;
     // `$(name)` is a variable of kustomize.
     if name.is_empty() || name.contains("$(") || placeholder::is_unknown(name) {
         return None;
     }
-    let absence = set.graph().absence(wanted)?;
-    let violation = |message| violation_in(set, index, Anchor::Value(node), message);
+    let absence = context.graph().absence(wanted)?;
+    let violation = |message| context.report((index, node), message);
     let label = |other: usize, message: String| {
-        let end = set.graph().name_of(other);
-        vec![label_in(set, other, Anchor::Value(end.node), message)]
+        let end = context.name_of(other);
+        vec![label_in(context, other, Anchor::Value(end.node), message)]
     };
     let violation = match absence {
         MissingReason::Misspelled(near) => {
-            let other = &set.objects[near].name;
+            let other = &context.objects[near].name;
             let message = format!("{kind} `{name}` does not exist; did you mean `{other}`?");
-            Violation {
-                case: Some("near-miss".into()),
-                labels: label(near, format!("{kind} `{other}` is here")),
-                help: Some(format!("name it as it is called: `{other}`")),
-                ..violation(message)
-            }
+            violation(message)
+                .case("near-miss")
+                .labels(label(near, format!("{kind} `{other}` is here")))
+                .help(format!("name it as it is called: `{other}`"))
         }
         MissingReason::Complete => {
-            let cluster = &set.cluster.name;
+            let cluster = &context.cluster.name;
             let message = format!("{kind} `{name}` does not exist in cluster `{cluster}`");
-            Violation {
-                case: Some("object".into()),
-                ..violation(message)
-            }
+            violation(message).case("object")
         }
-        MissingReason::Outlier(other) => Violation {
-            case: Some("object".into()),
-            confidence: Confidence::Likely,
-            severity: Some(Severity::Warning),
-            labels: label(other, format!("another {kind} of the namespace is here")),
-            ..violation(format!("{kind} `{name}` is in none of the files"))
-        },
-        MissingReason::Unknown => Violation {
-            case: Some("object".into()),
-            confidence: Confidence::Possible,
-            severity: Some(Severity::Info),
-            ..violation(format!("{kind} `{name}` is in none of the files"))
-        },
+        MissingReason::Outlier(other) => {
+            violation(format!("{kind} `{name}` is in none of the files"))
+                .case("object")
+                .likely()
+                .severity(Severity::Warning)
+                .labels(label(
+                    other,
+                    format!("another {kind} of the namespace is here"),
+                ))
+        }
+        MissingReason::Unknown => violation(format!("{kind} `{name}` is in none of the files"))
+            .case("object")
+            .possible()
+            .severity(Severity::Info),
     };
-    Some(Violation {
-        absent: Some(Arc::new(name_of(wanted))),
-        ..violation
-    })
+    Some(violation.absent(name_of(wanted)))
 }
 
 /// The wanted object by the name that reports use.

@@ -2,9 +2,9 @@
 
 use super::MOST_COMPARED;
 use super::unmatched::is_open;
-use crate::finding::{Confidence, Violation};
+use crate::finding::Confidence;
 use crate::manifest::{Object, Selector};
-use crate::rule::{Anchor, Subject};
+use crate::rule::{Diagnostic, ObjectContext};
 use crate::yaml::Node;
 
 /// Namespaces that every cluster has.
@@ -13,10 +13,8 @@ const GIVEN: &[&str] = &["default", "kube-node-lease", "kube-public", "kube-syst
 /// The label that the API server gives every namespace: its name.
 const NAME: &str = "kubernetes.io/metadata.name";
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let (Some((_, object)), Some(spec)) = (subject.object, subject.node.get("spec")) else {
-        return;
-    };
+pub(crate) fn check(context: &ObjectContext) -> Option<()> {
+    let spec = context.node.get("spec")?;
     let lists = [("ingress", "from"), ("egress", "to")];
     let peers = lists.iter().flat_map(|(rules, peers)| {
         let rules = spec.get(rules).into_iter().flat_map(Node::items);
@@ -25,37 +23,41 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
             .flat_map(Node::items)
     });
     for peer in peers.take(MOST_COMPARED) {
-        out.extend(match peer.get("namespaceSelector") {
-            Some(node) => namespace(subject, node),
+        match peer.get("namespaceSelector") {
+            Some(node) => namespace(context, node),
             None => peer
                 .get("podSelector")
-                .and_then(|node| pod(subject, object, node)),
-        });
+                .and_then(|node| pod(context, context.object, node)),
+        };
     }
+    Some(())
 }
 
-fn pod<'t>(subject: &Subject<'_, 't>, policy: &Object<'_>, node: Node<'t>) -> Option<Violation> {
-    let graph = subject.set.graph();
+fn pod<'c, 't>(
+    context: &'c ObjectContext<'_, 't>,
+    policy: &Object<'_>,
+    node: Node<'t>,
+) -> Option<Diagnostic<'c>> {
+    let graph = context.graph();
     let namespace = policy.namespace.as_deref();
     let selector = known(node)?;
-    let is_patched = subject
-        .object
-        .is_some_and(|(index, _)| graph.is_patched_at(index));
+    let is_patched = graph.is_patched_at(context.index);
     let is_possible = graph.makes_pods() || is_patched || graph.inhabitant(namespace).is_none();
-    graph.chooses_none(&selector, namespace).then(|| Violation {
-        case: Some("pod".into()),
-        confidence: if is_possible {
-            Confidence::Possible
-        } else {
-            Confidence::Likely
-        },
-        ..subject.violation(Anchor::Value(node), "no pod of the files is this peer")
+    graph.chooses_none(&selector, namespace).then(|| {
+        context
+            .report(node, "no pod of the files is this peer")
+            .case("pod")
+            .confidence(if is_possible {
+                Confidence::Possible
+            } else {
+                Confidence::Likely
+            })
     })
 }
 
-fn namespace<'t>(subject: &Subject<'_, 't>, node: Node<'t>) -> Option<Violation> {
+fn namespace<'c, 't>(context: &'c ObjectContext<'_, 't>, node: Node<'t>) -> Option<Diagnostic<'c>> {
     let selector = known(node)?;
-    let graph = subject.set.graph();
+    let graph = context.graph();
     let mut namespaces = graph
         .of_kind(("", "Namespace"), None)
         .take(MOST_COMPARED)
@@ -69,17 +71,15 @@ fn namespace<'t>(subject: &Subject<'_, 't>, node: Node<'t>) -> Option<Violation>
             _ => labels?.get(key).map(Node::text),
         })
     });
-    (!is_given && !is_chosen).then(|| Violation {
-        case: Some("namespace".into()),
-        confidence: if subject.set.cluster.complete {
-            Confidence::Certain
-        } else {
-            Confidence::Likely
-        },
-        ..subject.violation(
-            Anchor::Value(node),
-            "no namespace of the files is this peer",
-        )
+    (!is_given && !is_chosen).then(|| {
+        context
+            .report(node, "no namespace of the files is this peer")
+            .case("namespace")
+            .confidence(if context.cluster.complete {
+                Confidence::Certain
+            } else {
+                Confidence::Likely
+            })
     })
 }
 

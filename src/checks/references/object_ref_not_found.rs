@@ -4,10 +4,10 @@ use std::borrow::Cow;
 
 use super::MOST_COMPARED;
 use super::missing::{missing, name_of};
-use crate::finding::{Confidence, Severity, Violation};
+use crate::finding::Severity;
 use crate::manifest::Object;
 use crate::manifest::graph::{Wanted, is_usual_class};
-use crate::rule::{Anchor, Subject, label_in};
+use crate::rule::ObjectContext;
 use crate::yaml::Node;
 
 /// A place that names an object.
@@ -31,17 +31,14 @@ const GIVEN_CLASSES: &[&str] = &[
     "standard",
 ];
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let Some((index, object)) = subject.object else {
-        return;
-    };
-    let pod = subject.workload.map(|workload| workload.pod.spec);
-    for named in named(object, pod).into_iter().take(MOST_COMPARED) {
-        out.extend(judge(subject, index, &named));
+pub(crate) fn check(context: &ObjectContext) {
+    let pod = context.as_workload().map(|workload| workload.pod.spec);
+    for named in named(context.object, pod).into_iter().take(MOST_COMPARED) {
+        judge(context, &named);
     }
 }
 
-fn judge<'t>(subject: &Subject<'_, 't>, index: usize, named: &Named<'t>) -> Option<Violation> {
+fn judge<'t>(context: &ObjectContext<'_, 't>, named: &Named<'t>) -> Option<()> {
     let name = named.node.text();
     let wanted = Wanted {
         group: &named.group,
@@ -49,48 +46,39 @@ fn judge<'t>(subject: &Subject<'_, 't>, index: usize, named: &Named<'t>) -> Opti
         namespace: named.namespace.as_deref(),
         name: &name,
     };
-    let set = subject.set;
     let is_given = GIVEN_CLASSES.contains(&&*name) || is_usual_class(&name);
-    if named.kind == "StorageClass" && is_given && !set.cluster.complete {
+    if named.kind == "StorageClass" && is_given && !context.cluster.complete {
         return None;
     }
-    let found = missing(set, index, named.node, wanted)?;
+    let found = missing(context, context.index, named.node, wanted)?;
     if let Some(kind) = twin(&named.kind) {
-        let other = set
+        let other = context
             .graph()
             .named((wanted.group, kind), wanted.namespace, &name)
             .next();
         if let Some((other, _)) = other {
-            let label = label_in(
-                set,
-                other,
-                Anchor::Value(set.graph().name_of(other).node),
-                format!("{kind} `{name}` is here"),
+            found.cancel();
+            let message = format!(
+                "{} `{name}` does not exist; `{name}` is a {kind}",
+                named.kind
             );
-            return Some(Violation {
-                case: Some("kind".into()),
-                confidence: Confidence::Likely,
-                absent: Some(name_of(wanted).into()),
-                labels: vec![label],
-                help: Some(format!("say `kind: {kind}`")),
-                ..subject.violation(
-                    Anchor::Value(named.node),
-                    format!(
-                        "{} `{name}` does not exist; `{name}` is a {kind}",
-                        named.kind
-                    ),
-                )
-            });
+            context
+                .report(named.node, message)
+                .case("kind")
+                .likely()
+                .absent(name_of(wanted))
+                .label(context.name_of(other), format!("{kind} `{name}` is here"))
+                .help(format!("say `kind: {kind}`"));
+            return Some(());
         }
     }
     // Where classes, policies and providers stand is the platform's business.
-    let is_near = found.case.as_deref() == Some("near-miss");
-    let severity = found.severity.filter(|_| !is_near);
-    Some(Violation {
-        case: Some(if is_near { "near-miss" } else { named.case }.into()),
-        severity: severity.or(is_near.then_some(Severity::Warning)),
-        ..found
-    })
+    if found.is_case("near-miss") {
+        found.severity(Severity::Warning);
+    } else {
+        found.case(named.case);
+    }
+    Some(())
 }
 
 /// The kind with the same names for the cluster, or for one namespace.
@@ -171,11 +159,7 @@ struct Places<'o, 't> {
 
 impl<'t> Places<'_, 't> {
     fn list(&self, pointer: &str) -> impl Iterator<Item = Node<'t>> + use<'t> {
-        self.object
-            .root
-            .at(pointer)
-            .into_iter()
-            .flat_map(Node::items)
+        self.object.root.items_at(pointer)
     }
 
     fn cluster_wide(
@@ -272,9 +256,9 @@ impl<'t> Places<'_, 't> {
             return;
         };
         // Issuers of other groups are other programs' business.
-        let group = issuer.get("group").map(Node::text);
+        let group = issuer.text_at("group");
         if group.is_none_or(|group| group == "cert-manager.io") {
-            let kind = issuer.get("kind").map(Node::text);
+            let kind = issuer.text_at("kind");
             out.extend(self.scoped(
                 "issuer",
                 issuer,
@@ -286,10 +270,7 @@ impl<'t> Places<'_, 't> {
 
     fn of_external_secret(&self, out: &mut Vec<Named<'t>>) {
         if let Some(store) = self.object.root.at("/spec/secretStoreRef") {
-            let kind = store
-                .get("kind")
-                .map(Node::text)
-                .unwrap_or("SecretStore".into());
+            let kind = store.text_at("kind").unwrap_or("SecretStore".into());
             out.extend(self.scoped("secret-store", store, "external-secrets.io", kind));
         }
     }
@@ -297,7 +278,7 @@ impl<'t> Places<'_, 't> {
     fn of_scaler(&self, out: &mut Vec<Named<'t>>) {
         for trigger in self.list("/spec/triggers") {
             if let Some(reference) = trigger.get("authenticationRef") {
-                let kind = reference.get("kind").map(Node::text);
+                let kind = reference.text_at("kind");
                 let kind = kind.unwrap_or("TriggerAuthentication".into());
                 out.extend(self.scoped("scale-trigger", reference, "keda.sh", kind));
             }
@@ -321,8 +302,8 @@ impl<'t> Places<'_, 't> {
             .iter()
             .filter_map(|pointer| self.object.root.at(pointer))
         {
-            let kind = source.get("kind").map(Node::text).unwrap_or_default();
-            let namespace = source.get("namespace").map(Node::text);
+            let kind = source.text_at("kind").unwrap_or_default();
+            let namespace = source.text_at("namespace");
             out.extend(source.get("name").map(|node| Named {
                 namespace: namespace.or_else(|| self.object.namespace.clone()),
                 kind,

@@ -1,30 +1,24 @@
 //! Disruption budgets that protect no pod.
 
 use super::unmatched::unmatched;
-use crate::finding::Violation;
 use crate::manifest::Selector;
-use crate::rule::{Anchor, Subject};
+use crate::rule::{Anchor, ObjectContext};
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let Some(spec) = subject.node.get("spec") else {
-        return;
-    };
+pub(crate) fn check(context: &ObjectContext) -> Option<()> {
+    let spec = context.node.get("spec")?;
     match spec.get("selector") {
-        None => out.push(Violation {
-            case: Some("selector-missing".into()),
-            ..subject.violation(
-                Anchor::Missing {
-                    parent: spec,
-                    field: "selector",
-                },
-                "the budget has no selector, so that it protects no pod",
-            )
-        }),
+        None => {
+            let message = "the budget has no selector, so that it protects no pod";
+            context
+                .report(Anchor::missing(spec, "selector"), message)
+                .case("selector-missing");
+        }
         Some(node) => {
             let selector = Selector::new(Some(node)).filter(|one| one.keys().next().is_some());
-            out.extend(
-                selector.and_then(|one| unmatched(subject, node, node.get("matchLabels"), &one)),
-            );
+            if let Some(one) = selector {
+                unmatched(context, node, node.get("matchLabels"), &one);
+            }
         }
     }
+    Some(())
 }

@@ -2,46 +2,39 @@
 
 use super::missing::missing;
 use super::{MOST_COMPARED, MOST_OF_A_NAME};
-use crate::finding::Violation;
 use crate::manifest::Object;
 use crate::manifest::graph::{Reference, Referent, Wanted};
-use crate::rule::{Anchor, Subject, label_in};
+use crate::rule::{Anchor, ObjectContext};
 use crate::value::placeholder;
 use crate::yaml::Node;
 
 /// Judges everything of one kind that a pod names and cannot start without.
-pub(super) fn check(subject: &Subject<'_, '_>, to: Referent, out: &mut Vec<Violation>) {
-    let Some(workload) = subject.workload else {
+pub(super) fn check(context: &ObjectContext, to: Referent) {
+    let Some(workload) = context.as_workload() else {
         return;
     };
-    let all = subject.set.graph().references(workload);
+    let all = context.graph().references(workload);
     let needed = all
         .iter()
         .filter(|reference| reference.to == to && !reference.optional);
-    needed.for_each(|reference| judge(subject, workload.index, reference, out));
+    needed.for_each(|reference| judge(context, workload.index, reference));
 }
 
-fn judge<'t>(
-    subject: &Subject<'_, 't>,
-    index: usize,
-    reference: &Reference<'t>,
-    out: &mut Vec<Violation>,
-) {
-    let set = subject.set;
+fn judge<'t>(context: &ObjectContext<'_, 't>, index: usize, reference: &Reference<'t>) {
     let name = reference.name.text();
     let wanted = Wanted {
         group: "",
         kind: reference.to.kind(),
-        namespace: set.objects[index].namespace.as_deref(),
+        namespace: context.objects[index].namespace.as_deref(),
         name: &name,
     };
-    let graph = set.graph();
+    let graph = context.graph();
     let named: Vec<_> = graph
         .named((wanted.group, wanted.kind), wanted.namespace, wanted.name)
         .take(MOST_OF_A_NAME)
         .collect();
     let Some((first, object)) = named.first() else {
-        out.extend(missing(set, index, reference.name, wanted));
+        missing(context, index, reference.name, wanted);
         return;
     };
     let Some(mark) = data(object).next() else {
@@ -52,13 +45,11 @@ fn judge<'t>(
         let is_lacking = named.iter().all(|(_, object)| lacks(object, &key));
         let is_known = !placeholder::is_unknown(&key) && !graph.is_made(wanted);
         if is_lacking && is_known && !graph.is_patched_at(*first) {
-            let label = label_in(set, *first, Anchor::Key(mark), "its keys are here");
             let message = format!("{} `{name}` has no key `{key}`", wanted.kind);
-            out.push(Violation {
-                case: Some("key".into()),
-                labels: vec![label],
-                ..subject.violation(Anchor::Value(node), message)
-            });
+            context
+                .report(node, message)
+                .case("key")
+                .label((*first, Anchor::Key(mark)), "its keys are here");
         }
     }
 }

@@ -2,14 +2,14 @@
 
 use rustc_hash::FxHashMap;
 
-use crate::finding::{Severity, Violation};
-use crate::manifest::{Object, ObjectSet};
-use crate::rule::{Anchor, Params, label_in, violation_in};
+use crate::finding::Severity;
+use crate::manifest::Object;
+use crate::rule::SetContext;
 use crate::value::placeholder;
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
+pub(crate) fn check(context: &SetContext) {
     let mut first = FxHashMap::default();
-    for (index, object) in set.objects.iter().enumerate() {
+    for (index, object) in context.objects.iter().enumerate() {
         let key = (
             object.group(),
             &object.kind,
@@ -21,14 +21,14 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
         if *earlier == index || !is_named(object) {
             continue;
         }
-        if !is_named(&set.objects[*earlier]) {
+        if !is_named(&context.objects[*earlier]) {
             *earlier = index;
             continue;
         }
         // What two kustomizations list may be named apart when it is built.
-        let is_renamed = set.is_unbuilt && !set.are_together(*earlier, index);
+        let is_renamed = context.is_unbuilt && !context.are_together(*earlier, index);
         if !is_renamed {
-            out.push(violation(set, *earlier, index));
+            violation(context, *earlier, index);
         }
     }
 }
@@ -59,9 +59,8 @@ fn is_named(object: &Object<'_>) -> bool {
     name && !object.name.is_empty() && !is_hook && !is_selective && !is_unknown
 }
 
-fn violation(set: &ObjectSet<'_>, earlier: usize, index: usize) -> Violation {
-    let graph = set.graph();
-    let (one, other) = (&set.objects[earlier], &set.objects[index]);
+fn violation(context: &SetContext, earlier: usize, index: usize) {
+    let (one, other) = (&context.objects[earlier], &context.objects[index]);
     // What stands behind an alias may do so a thousand times.
     let is_same = one.root.raw().trim_end() == other.root.raw().trim_end()
         || other.root.alias().is_none() && one.root.says_the_same_as(other.root);
@@ -71,20 +70,9 @@ fn violation(set: &ObjectSet<'_>, earlier: usize, index: usize) -> Violation {
     } else {
         format!("{what} is written a second time, and differently: what is applied last wins")
     };
-    Violation {
-        case: Some(if is_same { "same" } else { "different" }.into()),
-        severity: is_same.then_some(Severity::Warning),
-        labels: vec![label_in(
-            set,
-            earlier,
-            Anchor::Value(graph.name_of(earlier).node),
-            "the first one is here",
-        )],
-        ..violation_in(
-            set,
-            index,
-            Anchor::Value(graph.name_of(index).node),
-            message,
-        )
-    }
+    context
+        .report(context.name_of(index), message)
+        .case(if is_same { "same" } else { "different" })
+        .severity(is_same.then_some(Severity::Warning))
+        .label(context.name_of(earlier), "the first one is here");
 }

@@ -7,22 +7,21 @@ use std::borrow::Cow;
 use mentions::Mentions;
 use rustc_hash::FxHashSet;
 
-use crate::finding::{Confidence, Severity, Violation};
+use crate::finding::{Confidence, Severity};
 use crate::manifest::access::{self, Request};
 use crate::manifest::graph::Wanted;
 use crate::manifest::{Object, ObjectSet};
-use crate::rule::{Anchor, Params, label_in, violation_in};
+use crate::rule::{Params, SetContext};
 use crate::value::placeholder;
-use crate::yaml::Node;
 
 /// How many claims that no pod mounts are looked for in the text of the others: more stand only in a set made to be slow.
 const MOST_SOUGHT: usize = 64;
 
-pub(super) fn check(set: &ObjectSet<'_>, params: Params<'_>, out: &mut Vec<Violation>) {
-    if !set.graph().is_patched() {
-        let named = named_by_pods(set);
-        claims(set, &named, out);
-        objects(set, &named, params, out);
+pub(crate) fn check(context: &SetContext) {
+    if !context.graph().is_patched() {
+        let named = named_by_pods(context);
+        claims(context, &named);
+        objects(context, &named, context.params);
     }
 }
 
@@ -47,9 +46,9 @@ fn is_among(named: &Named<'_>, object: &Object<'_>) -> bool {
 }
 
 /// Claims for storage that nobody mounts.
-fn claims(set: &ObjectSet<'_>, named: &Named<'_>, out: &mut Vec<Violation>) {
-    let graph = set.graph();
-    let claims = set.objects.iter().enumerate();
+fn claims(context: &SetContext, named: &Named<'_>) {
+    let graph = context.graph();
+    let claims = context.objects.iter().enumerate();
     let claims = claims.filter(|(_, object)| object.is("", "PersistentVolumeClaim"));
     let unmounted = claims.filter(|(_, claim)| {
         let wanted = Wanted {
@@ -61,18 +60,18 @@ fn claims(set: &ObjectSet<'_>, named: &Named<'_>, out: &mut Vec<Violation>) {
         is_sought(claim) && !is_among(named, claim) && !graph.is_made(wanted)
     });
     for (index, claim) in unmounted.take(MOST_SOUGHT) {
-        let others = set.objects.iter().enumerate();
+        let others = context.objects.iter().enumerate();
         let mut others = others.filter(|(other, _)| *other != index);
         if !others.any(|(_, other)| other.root.raw().contains(&*claim.name)) {
             let message = format!("no pod mounts the claim `{}`", claim.name);
-            out.extend(violation(set, index, "claim", message));
+            violation(context, index, "claim", message);
         }
     }
 }
 
 /// Configuration, Secrets, accounts and roles that no other object names, in whatever text.
-fn objects(set: &ObjectSet<'_>, named: &Named<'_>, params: Params<'_>, out: &mut Vec<Violation>) {
-    let sought = set.objects.iter().enumerate();
+fn objects(context: &SetContext, named: &Named<'_>, params: Params<'_>) {
+    let sought = context.objects.iter().enumerate();
     let sought = sought.filter(|(_, object)| {
         is_for_others(object, params) && is_sought(object) && !is_among(named, object)
     });
@@ -81,13 +80,13 @@ fn objects(set: &ObjectSet<'_>, named: &Named<'_>, params: Params<'_>, out: &mut
         return;
     }
     let names = sought.iter().map(|(_, object)| &*object.name).collect();
-    let mentions = Mentions::of(set, &names);
-    let readable = readable(set);
+    let mentions = Mentions::of(context, &names);
+    let readable = readable(context);
     for (index, object) in sought {
         let is_found = readable.contains(&&*object.kind);
         if !is_found && !mentions.are_elsewhere(&object.name, index) {
             let message = format!("nothing here names {} `{}`", object.kind, object.name);
-            out.extend(violation(set, index, "object", message));
+            violation(context, index, "object", message);
         }
     }
 }
@@ -116,15 +115,14 @@ fn is_for_others(object: &Object<'_>, params: Params<'_>) -> bool {
         "ConfigMap" => true,
         // The others are read by whoever knows the type.
         "Secret" => {
-            let kind = object.root.get("type").map(Node::text);
+            let kind = object.root.text_at("type");
             matches!(kind.as_deref(), None | Some("Opaque"))
         }
         "ServiceAccount" => object.name != "default",
         "Role" | "ClusterRole" => object.root.get("aggregationRule").is_none(),
         _ => false,
     };
-    let labels = object.root.at("/metadata/labels").into_iter();
-    let mut labels = labels.flat_map(Node::entries);
+    let mut labels = object.root.entries_at("/metadata/labels");
     // Components of Kubernetes read theirs by names that they know.
     is_kind
         && !matches!(
@@ -144,38 +142,30 @@ fn is_sought(claim: &Object<'_>) -> bool {
     !claim.name.is_empty() && !placeholder::is_unknown(&claim.name) && !claim.is_live()
 }
 
-fn violation(set: &ObjectSet<'_>, index: usize, case: &str, message: String) -> Option<Violation> {
-    let graph = set.graph();
-    let object = &set.objects[index];
+fn violation(context: &SetContext, index: usize, case: &str, message: String) -> Option<()> {
+    let graph = context.graph();
+    let object = &context.objects[index];
     let other = graph.inhabitant(object.namespace.as_deref())?;
     // Whoever mounts it may stand in another file, unless a chart or a file is whole.
     let is_whole = (object.template.is_some() && other.object.template.is_some())
-        || set.are_together(index, other.index);
+        || context.are_together(index, other.index);
     let is_certain = is_whole && !graph.makes_pods();
-    let label = label_in(
-        set,
-        other.index,
-        Anchor::Value(graph.name_of(other.index).node),
-        "other pods of the namespace are here",
-    );
-    Some(Violation {
-        case: Some(case.into()),
-        confidence: if is_certain {
+    context
+        .report(context.name_of(index), message)
+        .case(case)
+        .confidence(if is_certain {
             Confidence::Likely
         } else {
             Confidence::Possible
-        },
-        severity: Some(if is_certain && case == "claim" {
+        })
+        .severity(if is_certain && case == "claim" {
             Severity::Warning
         } else {
             Severity::Info
-        }),
-        labels: vec![label],
-        ..violation_in(
-            set,
-            index,
-            Anchor::Value(graph.name_of(index).node),
-            message,
-        )
-    })
+        })
+        .label(
+            context.name_of(other.index),
+            "other pods of the namespace are here",
+        );
+    Some(())
 }

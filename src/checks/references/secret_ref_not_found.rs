@@ -4,19 +4,16 @@ use std::borrow::Cow;
 
 use super::missing::missing;
 use super::{MOST_COMPARED, pod};
-use crate::finding::{Severity, Violation};
+use crate::finding::Severity;
 use crate::manifest::Object;
 use crate::manifest::graph::{MissingReason, Referent, Wanted};
-use crate::rule::Subject;
+use crate::rule::{Diagnostic, ObjectContext};
 use crate::yaml::Node;
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let Some((index, object)) = subject.object else {
-        return;
-    };
-    pod::check(subject, Referent::Secret, out);
-    let pod = subject.workload.map(|workload| workload.pod.spec);
-    for (case, node, namespace) in named(object, pod).into_iter().take(MOST_COMPARED) {
+pub(crate) fn check(context: &ObjectContext) {
+    pod::check(context, Referent::Secret);
+    let pod = context.as_workload().map(|workload| workload.pod.spec);
+    for (case, node, namespace) in named(context.object, pod).into_iter().take(MOST_COMPARED) {
         let wanted = Wanted {
             group: "",
             kind: "Secret",
@@ -24,19 +21,21 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
             name: &node.text(),
         };
         // Names are alike by chance; what is meant has what is needed.
-        if let Some(MissingReason::Misspelled(near)) = subject.set.graph().absence(wanted)
-            && !is_fit(case, &subject.set.objects[near])
+        if let Some(MissingReason::Misspelled(near)) = context.graph().absence(wanted)
+            && !is_fit(case, &context.objects[near])
         {
             continue;
         }
-        let found = missing(subject.set, index, node, wanted);
-        out.extend(found.map(|found| milder(case, found)));
+        let found = missing(context, context.index, node, wanted);
+        if let Some(found) = found {
+            milder(case, found);
+        }
     }
 }
 
 /// Whether a Secret can be what the case asks for.
 fn is_fit(case: &str, secret: &Object<'_>) -> bool {
-    let kind = secret.root.get("type").map(Node::text).unwrap_or_default();
+    let kind = secret.root.text_at("type").unwrap_or_default();
     let holds = |key: &str| {
         let mut fields = ["data", "stringData"].iter();
         fields.any(|field| {
@@ -53,15 +52,11 @@ fn is_fit(case: &str, secret: &Object<'_>) -> bool {
 }
 
 /// Without a name's Secret nothing is refused: the kubelet pulls without it, the controller serves its own certificate.
-fn milder(case: &str, found: Violation) -> Violation {
-    if found.case.as_deref() == Some("near-miss") {
-        return found;
+fn milder(case: &str, found: Diagnostic) {
+    if found.is_case("near-miss") {
+        return;
     }
-    Violation {
-        case: Some(case.into()),
-        severity: Some(Severity::Info),
-        ..found
-    }
+    found.case(case).severity(Severity::Info);
 }
 
 /// A case of the rule, the place of a Secret's name, and its namespace.
@@ -85,12 +80,12 @@ fn named<'t>(object: &Object<'t>, pod: Option<Node<'t>>) -> Vec<Named<'t>> {
             if object.annotation("kubernetes.io/tls-acme").is_some() {
                 return Vec::new();
             }
-            let entries = root.at("/spec/tls").into_iter().flat_map(Node::items);
+            let entries = root.items_at("/spec/tls");
             let names = entries.filter_map(|entry| entry.get("secretName"));
             names.map(|name| ("tls", name, own())).collect()
         }
         ("gateway.networking.k8s.io", "Gateway") => {
-            let listeners = root.at("/spec/listeners").into_iter().flat_map(Node::items);
+            let listeners = root.items_at("/spec/listeners");
             let references = listeners.filter_map(|listener| listener.at("/tls/certificateRefs"));
             let secrets = references.flat_map(Node::items).filter(|reference| {
                 reference
@@ -98,7 +93,7 @@ fn named<'t>(object: &Object<'t>, pod: Option<Node<'t>>) -> Vec<Named<'t>> {
                     .is_none_or(|kind| kind.text() == "Secret")
             });
             let names = secrets.filter_map(|secret| {
-                let namespace = secret.get("namespace").map(Node::text);
+                let namespace = secret.text_at("namespace");
                 Some(("tls", secret.get("name")?, namespace.or_else(own)))
             });
             // cert-manager makes what a Gateway with its annotation names.

@@ -1,32 +1,25 @@
 //! Workloads whose selector does not choose their own pods: the API server refuses them.
 
-use crate::finding::Violation;
 use crate::manifest::Selector;
-use crate::rule::{Anchor, Subject, of_case};
+use crate::rule::{Anchor, ObjectContext};
 use crate::value::placeholder;
 use crate::yaml::Node;
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let Some((_, object)) = subject.object else {
-        return;
-    };
-    if subject.node.at("/spec/selector").is_none() && object.group() == "apps" {
-        let mark = Anchor::Missing {
-            parent: subject.node.get("spec").unwrap_or(subject.node),
-            field: "selector",
-        };
+pub(crate) fn check(context: &ObjectContext) -> Option<()> {
+    let object = context.object;
+    if context.node.at("/spec/selector").is_none() && object.group() == "apps" {
+        let mark = Anchor::missing(context.node.get("spec").unwrap_or(context.node), "selector");
         let message = format!("`{}` does not say which pods are its own", object.name);
-        out.push(of_case("absent", subject.violation(mark, message)));
-        return;
+        context.report(mark, message).case("absent");
+        return None;
     }
     let spec = match &*object.kind {
-        "CronJob" => subject.node.at("/spec/jobTemplate/spec"),
-        _ => subject.node.get("spec"),
+        "CronJob" => context.node.at("/spec/jobTemplate/spec"),
+        _ => context.node.get("spec"),
     };
     let field = |name| spec.and_then(|spec| spec.get(name));
-    let (Some(node), Some(template)) = (field("selector"), field("template")) else {
-        return;
-    };
+    let node = field("selector")?;
+    let template = field("template")?;
     let is_map = matches!(&*object.kind, "ReplicationController" | "DeploymentConfig");
     let selector = if is_map {
         Selector::of_map(Some(node))
@@ -34,17 +27,15 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
         Selector::new(Some(node))
     };
     // What the server cannot read is the schema's to say.
-    let Some(selector) = selector else {
-        return;
-    };
+    let selector = selector?;
     let labels = template.at("/metadata/labels");
     // A patch has no containers, and the labels that it leaves out are in what it patches.
     if labels.is_none() && template.get("spec").is_none() {
-        return;
+        return None;
     }
     let label = |key: &str| labels.and_then(|labels| labels.get(key)).map(Node::text);
     if selector.matches(label) || is_open(node, labels) {
-        return;
+        return None;
     }
     let wrong = selector
         .equalities()
@@ -68,17 +59,17 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
     let asked = wrong.and_then(|(key, _)| map?.get(key)).unwrap_or(node);
     let place = place(template);
     let own = wrong.and_then(|(key, _)| labels?.get(key));
-    let asked = subject.label(Anchor::Value(asked), "the selector asks here");
-    let own = own.map(|own| subject.label(Anchor::Value(own), "its pods have this"));
-    out.push(Violation {
-        labels: [asked].into_iter().chain(own).collect(),
-        ..subject.violation(place, message)
-    });
+    let asked = context.label(asked, "the selector asks here");
+    let own = own.map(|own| context.label(own, "its pods have this"));
+    context
+        .report(place, message)
+        .labels([asked].into_iter().chain(own));
+    Some(())
 }
 
 /// The labels of the template, or the nearest place to where they would be: what the API server names.
 fn place(template: Node<'_>) -> Anchor<'static, '_> {
-    let missing = |parent, field| Anchor::Missing { parent, field };
+    let missing = |parent, field| Anchor::missing(parent, field);
     match template.get("metadata") {
         Some(metadata) => match metadata.get("labels") {
             Some(labels) => Anchor::Value(labels),

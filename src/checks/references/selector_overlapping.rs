@@ -2,9 +2,9 @@
 
 use super::MOST_COMPARED;
 use super::alternatives::unless_alternatives;
-use crate::finding::{Severity, Violation};
+use crate::finding::Severity;
 use crate::manifest::{Selector, Workload};
-use crate::rule::{Anchor, Subject, label_in};
+use crate::rule::{ObjectContext, label_in};
 use crate::yaml::Node;
 
 /// Controllers that keep a number of pods.
@@ -17,26 +17,24 @@ const CONTROLLERS: &[&str] = &[
     "StatefulSet",
 ];
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let Some((index, object)) = subject.object else {
-        return;
-    };
-    if object.is("", "Service") {
-        out.extend(mixed(subject, index));
+pub(crate) fn check(context: &ObjectContext) {
+    if context.object.is("", "Service") {
+        mixed(context);
     } else {
-        out.extend(subject.workload.and_then(|own| mutual(subject, own)));
+        if let Some(own) = context.as_workload() {
+            mutual(context, own);
+        }
     }
 }
 
 /// An earlier workload of the namespace that chooses the pods of this one, and this one its.
-fn mutual<'t>(subject: &Subject<'_, 't>, own: Workload<'_, 't>) -> Option<Violation> {
-    let set = subject.set;
+fn mutual<'t>(context: &ObjectContext<'_, 't>, own: Workload<'_, 't>) -> Option<()> {
     let (node, selector) = selector_of(own)?;
     if super::unmatched::is_open(&selector) || own.object.is_controlled() {
         return None;
     }
     let namespace = own.object.namespace.as_deref();
-    let chosen = set.graph().chosen(&selector, namespace);
+    let chosen = context.graph().chosen(&selector, namespace);
     let mut earlier = chosen
         .take(MOST_COMPARED)
         .filter(|other| other.index < own.index);
@@ -50,21 +48,16 @@ fn mutual<'t>(subject: &Subject<'_, 't>, own: Workload<'_, 't>) -> Option<Violat
             && !is_same(own, *other)
     })?;
     let what = format!("{} `{}`", other.object.kind, other.object.name);
-    let violation = Violation {
-        case: Some("workload".into()),
-        labels: vec![label_in(
-            set,
-            other.index,
-            Anchor::Value(set.graph().name_of(other.index).node),
-            format!("{what} is here"),
-        )],
-        ..subject.violation(
-            Anchor::Value(node),
+    let violation = context
+        .report(
+            node,
             format!("the selector chooses the pods of {what}, too, and that one's these"),
         )
-    };
+        .case("workload")
+        .label(context.name_of(other.index), format!("{what} is here"));
     let both = (own.index, other.index);
-    Some(unless_alternatives(set, both, violation))
+    unless_alternatives(context, both, violation);
+    Some(())
 }
 
 fn selector_of<'t>(workload: Workload<'_, 't>) -> Option<(Node<'t>, Selector<'t>)> {
@@ -99,39 +92,35 @@ fn is_same(one: Workload<'_, '_>, other: Workload<'_, '_>) -> bool {
 }
 
 /// Two workloads of different names whose pods one Service sends requests to, though they declare different ports.
-fn mixed<'t>(subject: &Subject<'_, 't>, index: usize) -> Option<Violation> {
-    let set = subject.set;
-    let edges = set.graph().workloads_of(index).take(MOST_COMPARED);
+fn mixed<'t>(context: &ObjectContext<'_, 't>) -> Option<()> {
+    let index = context.index;
+    let edges = context.graph().workloads_of(index).take(MOST_COMPARED);
     let mut serving = edges
-        .filter_map(|edge| Some((edge, set.workload(edge.to.object)?)))
+        .filter_map(|edge| Some((edge, context.workload(edge.to.object)?)))
         .filter(|(_, workload)| workload.is_long_running() && !has_track(*workload));
     let (first_edge, first) = serving.next()?;
-    let own = reached(subject.node, first);
+    let own = reached(context.node, first);
     let (edge, other) = serving.find(|(_, other)| {
-        other.object.name != first.object.name && reached(subject.node, *other) != own
+        other.object.name != first.object.name && reached(context.node, *other) != own
     })?;
     let label = |index, node, workload: Workload<'_, '_>| {
         let words = format!(
             "the pods of {} `{}`",
             workload.object.kind, workload.object.name
         );
-        label_in(set, index, Anchor::Value(node), words)
+        label_in(context, index, node, words)
     };
-    Some(Violation {
-        case: Some("service".into()),
-        severity: Some(Severity::Info),
-        labels: vec![
-            label(first.index, first_edge.to.node, first),
-            label(other.index, edge.to.node, other),
-        ],
-        ..subject.violation(
-            Anchor::Value(edge.from.node),
-            format!(
-                "the Service mixes the pods of `{}` and `{}`, which have different ports",
-                first.object.name, other.object.name
-            ),
-        )
-    })
+    let message = format!(
+        "the Service mixes the pods of `{}` and `{}`, which have different ports",
+        first.object.name, other.object.name
+    );
+    context
+        .report(edge.from.node, message)
+        .case("service")
+        .severity(Severity::Info)
+        .labels([label(first.index, first_edge.to.node, first)])
+        .labels([label(other.index, edge.to.node, other)]);
+    Some(())
 }
 
 /// Which ports of the Service lead to a port that the workload's pods declare; all, where they declare none.
@@ -141,7 +130,7 @@ fn reached(service: Node<'_>, workload: Workload<'_, '_>) -> Vec<bool> {
     let containers = workload.pod.containers();
     let declared = containers.filter_map(|container| container.node.get("ports"));
     let declared: Vec<_> = declared.flat_map(Node::items).collect();
-    let ports = service.at("/spec/ports").into_iter().flat_map(Node::items);
+    let ports = service.items_at("/spec/ports");
     let targets = ports.filter_map(|port| port.get("targetPort").or_else(|| port.get("port")));
     let is_declared = |target: Node<'_>| {
         let mut own = declared

@@ -1,35 +1,31 @@
 //! Services that send requests to nobody.
 
 use super::unmatched::unmatched;
-use crate::finding::Violation;
 use crate::manifest::{Object, Selector};
-use crate::rule::{Anchor, Subject, of_case};
+use crate::rule::{Anchor, Diagnostic, ObjectContext};
 use crate::yaml::Node;
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let Some((index, _)) = subject.object else {
-        return;
-    };
-    let spec = subject.node.get("spec");
+pub(crate) fn check(context: &ObjectContext) {
+    let spec = context.node.get("spec");
     let is_alias = spec
         .and_then(|spec| spec.get("type"))
         .is_some_and(|kind| kind.text() == "ExternalName");
     let node = spec.and_then(|spec| spec.get("selector"));
     let (Some(node), Some(selector)) = (node, Selector::of_map(node)) else {
         let is_empty = node.is_none_or(Node::is_empty) && !is_alias;
-        out.extend(is_empty.then(|| unserved(subject)).flatten());
+        is_empty.then(|| unserved(context)).flatten();
         return;
     };
-    let is_selecting = || subject.set.graph().workloads_of(index).next().is_some();
+    let is_selecting = || context.graph().workloads_of(context.index).next().is_some();
     if !is_alias && !is_of_system_pods(node) && !is_selecting() {
-        out.extend(unmatched(subject, node, Some(node), &selector));
+        unmatched(context, node, Some(node), &selector);
     }
 }
 
 /// A Service without a selector, whose endpoints somebody has to write, and that are not in the set.
-fn unserved(subject: &Subject<'_, '_>) -> Option<Violation> {
-    let (_, service) = subject.object?;
-    let graph = subject.set.graph();
+fn unserved<'c>(context: &'c ObjectContext) -> Option<Diagnostic<'c>> {
+    let service = context.object;
+    let graph = context.graph();
     let namespace = service.namespace.as_deref();
     let mut written = graph.named(("", "Endpoints"), namespace, &service.name);
     let mut slices = graph.of_kind(("discovery.k8s.io", "EndpointSlice"), namespace);
@@ -43,12 +39,9 @@ fn unserved(subject: &Subject<'_, '_>) -> Option<Violation> {
     if written.next().is_some() || slices.any(|(_, slice)| is_of_it(slice)) {
         return None;
     }
-    let mark = Anchor::Missing {
-        parent: subject.node.get("spec").unwrap_or(subject.node),
-        field: "selector",
-    };
+    let mark = Anchor::missing(context.node.get("spec").unwrap_or(context.node), "selector");
     let message = "Service has no selector, and its endpoints are in none of the files";
-    Some(of_case("no-selector", subject.violation(mark, message)))
+    Some(context.report(mark, message).case("no-selector"))
 }
 
 /// The label that says whose endpoints a slice holds.

@@ -3,27 +3,21 @@
 use std::borrow::Cow;
 
 use super::MOST_COMPARED;
-use crate::finding::{Confidence, Severity, Violation};
+use crate::finding::Severity;
 use crate::manifest::{Role, Workload};
-use crate::rule::{Anchor, Subject, label_in};
+use crate::rule::{Diagnostic, ObjectContext};
 use crate::value::placeholder;
 use crate::yaml::Node;
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let Some((index, _)) = subject.object else {
-        return;
-    };
-    let edges = subject.set.graph().workloads_of(index);
+pub(crate) fn check(context: &ObjectContext) -> Option<()> {
+    let edges = context.graph().workloads_of(context.index);
     let selected: Vec<_> = edges
         .take(MOST_COMPARED)
-        .filter_map(|edge| Some((subject.set.workload(edge.to.object)?, edge.to.node)))
+        .filter_map(|edge| Some((context.workload(edge.to.object)?, edge.to.node)))
         .filter(|(workload, _)| workload.is_long_running())
         .collect();
-    let Some((workload, labels)) = selected.first() else {
-        return;
-    };
-    let ports = subject.node.at("/spec/ports").into_iter();
-    for port in ports.flat_map(Node::items) {
+    let (workload, labels) = selected.first()?;
+    for port in context.node.items_at("/spec/ports") {
         let Some(target) = port.get("targetPort").or_else(|| port.get("port")) else {
             continue;
         };
@@ -35,29 +29,24 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
         if is_there || text.contains("$(") || placeholder::is_unknown(&text) {
             continue;
         }
-        let label = label_in(
-            subject.set,
-            workload.index,
-            Anchor::Value(*labels),
-            format!(
-                "the pods of {} `{}`",
-                workload.object.kind, workload.object.name
-            ),
-        );
-        out.extend(
-            judge(subject, &selected, target).map(|violation| Violation {
-                labels: vec![label],
-                ..violation
-            }),
-        );
+        if let Some(violation) = judge(context, &selected, target) {
+            violation.label(
+                (workload.index, *labels),
+                format!(
+                    "the pods of {} `{}`",
+                    workload.object.kind, workload.object.name
+                ),
+            );
+        }
     }
+    Some(())
 }
 
-fn judge<'t>(
-    subject: &Subject<'_, 't>,
+fn judge<'c, 't>(
+    context: &'c ObjectContext<'_, 't>,
     selected: &[(Workload<'_, 't>, Node<'t>)],
     target: Node<'t>,
-) -> Option<Violation> {
+) -> Option<Diagnostic<'c>> {
     let text = target.text();
     let has_ports = || {
         selected
@@ -66,45 +55,39 @@ fn judge<'t>(
     };
     let message =
         |what: &str| format!("{what} `{text}` is no port of the pods that the Service selects");
-    let violation = |message| subject.violation(Anchor::Value(target), message);
+    let violation = |message| context.report(target, message);
     if text.parse::<u16>().is_ok() {
-        return has_ports().then(|| Violation {
-            case: Some("numeric".into()),
-            confidence: Confidence::Possible,
-            severity: Some(Severity::Info),
-            ..violation(message("number"))
+        return has_ports().then(|| {
+            violation(message("number"))
+                .case("numeric")
+                .possible()
+                .severity(Severity::Info)
         });
     }
-    let is_headless = subject
-        .node
-        .at("/spec/clusterIP")
-        .is_some_and(|address| address.text() == "None");
+    let is_headless = context.node.has_text("/spec/clusterIP", "None");
     let names: Vec<Cow<'_, str>> = selected
         .iter()
         .flat_map(|(workload, _)| ports(*workload))
-        .filter_map(|port| port.get("name").map(Node::text))
+        .filter_map(|port| port.text_at("name"))
         .collect();
     // Something of the pod may declare what a later step fills in.
     let mut places = selected.iter().map(|(workload, _)| workload.index);
-    let is_patched = places.any(|place| subject.set.graph().is_patched_at(place));
+    let is_patched = places.any(|place| context.graph().is_patched_at(place));
     if is_patched || names.iter().any(|name| placeholder::is_unknown(name)) {
         return None;
     }
     let severity = is_headless.then_some(Severity::Info);
     let near = crate::value::near::within(&text, names.iter().map(|name| &**name), 2);
-    Some(Violation {
-        case: Some(
-            if is_headless {
+    Some(
+        violation(message("name"))
+            .case(if is_headless {
                 "named-headless"
             } else {
                 "named"
-            }
-            .into(),
-        ),
-        severity,
-        help: near.map(|near| format!("name a port that the pods have: `{near}`")),
-        ..violation(message("name"))
-    })
+            })
+            .severity(severity)
+            .help(near.map(|near| format!("name a port that the pods have: `{near}`"))),
+    )
 }
 
 /// Whether a container that runs as long as the pod declares the port, by name or number.
@@ -124,8 +107,5 @@ fn ports<'t>(workload: Workload<'_, 't>) -> impl Iterator<Item = Node<'t>> {
         .pod
         .containers()
         .filter(|container| matches!(container.role, Role::Regular | Role::Sidecar));
-    containers.flat_map(|container| {
-        let ports = container.node.get("ports").into_iter();
-        ports.flat_map(Node::items)
-    })
+    containers.flat_map(|container| container.node.items_at("ports"))
 }

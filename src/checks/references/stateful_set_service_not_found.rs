@@ -1,29 +1,26 @@
 //! StatefulSets whose pods get no name of their own from the Service they name.
 
 use super::missing::missing;
-use crate::finding::{Severity, Violation};
+use crate::finding::Severity;
 use crate::manifest::graph::Wanted;
 use crate::manifest::{Object, Selector, Workload};
-use crate::rule::{Anchor, Subject, label_in, of_case};
+use crate::rule::{Anchor, Diagnostic, WorkloadContext, label_in};
 use crate::yaml::Node;
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let (Some((index, object)), Some(workload)) = (subject.object, subject.workload) else {
-        return;
-    };
-    let named = subject.node.at("/spec/serviceName");
+pub(crate) fn check(context: &WorkloadContext) {
+    let named = context.node.at("/spec/serviceName");
     let Some(node) = named.filter(|name| !name.text().is_empty()) else {
-        let mark = Anchor::Missing {
-            parent: subject.node.get("spec").unwrap_or(subject.node),
-            field: "serviceName",
-        };
+        let mark = Anchor::missing(
+            context.node.get("spec").unwrap_or(context.node),
+            "serviceName",
+        );
         let message = "the StatefulSet names no Service: its pods get no DNS names";
-        out.push(of_case("unnamed", subject.violation(mark, message)));
+        context.report(mark, message).case("unnamed");
         return;
     };
     let name = node.text();
-    let namespace = object.namespace.as_deref();
-    let graph = subject.set.graph();
+    let namespace = context.object.namespace.as_deref();
+    let graph = context.graph();
     let Some((other, service)) = graph.named(("", "Service"), namespace, &name).next() else {
         let wanted = Wanted {
             group: "",
@@ -31,65 +28,48 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
             namespace,
             name: &name,
         };
-        let found = missing(subject.set, index, node, wanted);
-        out.extend(found.map(|found| milder(subject, workload, &name, found)));
+        let found = missing(context, context.index, node, wanted);
+        if let Some(found) = found {
+            milder(context, &name, found);
+        }
         return;
     };
-    let label = |node| {
-        label_in(
-            subject.set,
-            other,
-            Anchor::Value(node),
-            "the Service is here",
-        )
-    };
-    if let Some(selector) = stranger(service, workload) {
-        out.push(Violation {
-            case: Some("selector".into()),
-            labels: vec![label(selector)],
-            ..subject.violation(
-                Anchor::Value(node),
-                format!("Service `{name}` does not select the pods of the StatefulSet: they get no DNS names"),
-            )
-        });
+    let label = |node| label_in(context, other, node, "the Service is here");
+    if let Some(selector) = stranger(service, context.workload) {
+        let message = format!(
+            "Service `{name}` does not select the pods of the StatefulSet: they get no DNS names"
+        );
+        context
+            .report(node, message)
+            .case("selector")
+            .labels([label(selector)]);
         return;
     }
-    let address = service.root.at("/spec/clusterIP").map(Node::text);
+    let address = service.root.text_at("/spec/clusterIP");
     if address.as_deref() != Some("None") {
-        out.push(Violation {
-            case: Some("not-headless".into()),
-            severity: Some(Severity::Info),
-            labels: vec![label(graph.name_of(other).node)],
-            ..subject.violation(
-                Anchor::Value(node),
-                format!("Service `{name}` is not headless: the pods get no DNS names"),
-            )
-        });
+        let message = format!("Service `{name}` is not headless: the pods get no DNS names");
+        context
+            .report(node, message)
+            .case("not-headless")
+            .severity(Severity::Info)
+            .labels([label(graph.name_of(other).node)]);
     }
 }
 
 /// A Service that is missing costs the names of the pods: advice, where nothing uses them and the name is no slip.
-fn milder<'t>(
-    subject: &Subject<'_, 't>,
-    workload: Workload<'_, 't>,
-    service: &str,
-    found: Violation,
-) -> Violation {
-    let is_slip = found.case.as_deref() == Some("near-miss");
-    if is_slip || is_named(subject, workload, service) {
-        return found;
+fn milder<'t>(context: &WorkloadContext<'_, 't>, service: &str, found: Diagnostic) {
+    let is_slip = found.is_case("near-miss");
+    if is_slip || is_named(context, service) {
+        return;
     }
-    Violation {
-        severity: Some(Severity::Info),
-        ..found
-    }
+    found.severity(Severity::Info);
 }
 
 /// Whether the workload, or configuration that it takes, has the name of one of its pods: `<set>-0.<service>`.
-fn is_named<'t>(subject: &Subject<'_, 't>, workload: Workload<'_, 't>, service: &str) -> bool {
+fn is_named<'t>(context: &WorkloadContext<'_, 't>, service: &str) -> bool {
     let end = format!(".{service}");
     let is_in = |text: &str| {
-        let places = text.match_indices(&*workload.object.name);
+        let places = text.match_indices(&*context.object.name);
         places
             .map(|(at, name)| &text[at + name.len()..])
             .filter_map(|rest| rest.strip_prefix('-'))
@@ -98,13 +78,13 @@ fn is_named<'t>(subject: &Subject<'_, 't>, workload: Workload<'_, 't>, service: 
                 rest.starts_with(&end)
             })
     };
-    let graph = subject.set.graph();
-    let named = graph.references(workload);
+    let graph = context.graph();
+    let named = graph.references(context.workload);
     let mut objects = named
         .iter()
-        .filter_map(|one| graph.resolve(workload, one))
-        .map(|edge| &subject.set.objects[edge.to.object]);
-    is_in(workload.object.root.raw()) || objects.any(|object| is_in(object.root.raw()))
+        .filter_map(|one| graph.resolve(context.workload, one))
+        .map(|edge| &context.objects[edge.to.object]);
+    is_in(context.object.root.raw()) || objects.any(|object| is_in(object.root.raw()))
 }
 
 /// The selector of a Service that does not choose the pods of the workload.

@@ -1,10 +1,10 @@
 //! What is said of a selector that chooses no pod.
 
 use super::missing::name_of;
-use crate::finding::{Confidence, Severity, Violation};
+use crate::finding::Severity;
 use crate::manifest::Selector;
 use crate::manifest::graph::{NearMiss, Wanted, pods_with};
-use crate::rule::{Anchor, Subject, label_in};
+use crate::rule::{Anchor, Diagnostic, ObjectContext};
 use crate::value::placeholder;
 use crate::yaml::Node;
 
@@ -44,40 +44,35 @@ const RUN_TIME_GROUPS: &[&str] = &[
 /// The violation of an object whose selector, written at `node`, chooses no pod; `None` where it does, or may.
 ///
 /// `map` is where the labels stand that are asked for.
-pub(super) fn unmatched<'t>(
-    subject: &Subject<'_, 't>,
+pub(super) fn unmatched<'c, 't>(
+    context: &'c ObjectContext<'_, 't>,
     node: Node<'t>,
     map: Option<Node<'t>>,
     selector: &Selector<'t>,
-) -> Option<Violation> {
-    let (index, object) = subject.object?;
-    let graph = subject.set.graph();
+) -> Option<Diagnostic<'c>> {
+    let object = context.object;
+    let graph = context.graph();
     let namespace = object.namespace.as_deref();
     if is_open(selector) || !graph.chooses_none(selector, namespace) {
         return None;
     }
     if let Some(near) = graph.nearly_chosen(selector, namespace) {
-        return Some(misspelled(subject, node, map, near));
+        return Some(misspelled(context, node, map, near));
     }
     let mark = Anchor::Value(node);
     let kind = &object.kind;
-    let is_hidden = graph.makes_pods() || graph.has_hole() || graph.is_patched_at(index);
+    let is_hidden = graph.makes_pods() || graph.has_hole() || graph.is_patched_at(context.index);
     let Some(inhabitant) = graph.inhabitant(namespace).filter(|_| !is_hidden) else {
-        return Some(Violation {
-            case: Some("possible".into()),
-            confidence: Confidence::Possible,
-            severity: Some(Severity::Info),
-            ..subject.violation(mark, format!("{kind} selects no pod of the files"))
-        });
+        return Some(
+            context
+                .report(mark, format!("{kind} selects no pod of the files"))
+                .case("possible")
+                .possible()
+                .severity(Severity::Info),
+        );
     };
     // A chart whose component is switched off leaves what belongs to it behind.
     let is_rendered = object.template.is_some();
-    let own = label_in(
-        subject.set,
-        inhabitant.index,
-        Anchor::Value(graph.name_of(inhabitant.index).node),
-        "other pods of the namespace are here",
-    );
     // Deployments and their Services may stand in folders of their own.
     let elsewhere = graph.unknown_label(selector, namespace);
     let elsewhere = elsewhere.map(|(key, value)| {
@@ -88,26 +83,30 @@ pub(super) fn unmatched<'t>(
             name: &pods_with(key, value),
         })
     });
-    Some(Violation {
-        case: Some(if is_rendered { "component-off" } else { "pods" }.into()),
-        absent: elsewhere.map(Into::into),
-        confidence: Confidence::Likely,
-        severity: Some(if is_rendered {
-            Severity::Info
-        } else {
-            Severity::Warning
-        }),
-        labels: vec![own],
-        ..subject.violation(mark, format!("{kind} selects no pod of the files"))
-    })
+    Some(
+        context
+            .report(mark, format!("{kind} selects no pod of the files"))
+            .case(if is_rendered { "component-off" } else { "pods" })
+            .absent(elsewhere)
+            .likely()
+            .severity(if is_rendered {
+                Severity::Info
+            } else {
+                Severity::Warning
+            })
+            .label(
+                context.name_of(inhabitant.index),
+                "other pods of the namespace are here",
+            ),
+    )
 }
 
-fn misspelled<'t>(
-    subject: &Subject<'_, 't>,
+fn misspelled<'c, 't>(
+    context: &'c ObjectContext<'_, 't>,
     node: Node<'t>,
     map: Option<Node<'t>>,
     near: NearMiss<'_, 't>,
-) -> Violation {
+) -> Diagnostic<'c> {
     let key = near.label.key_text().unwrap_or_default();
     let own = near.label.text();
     let asked = map.and_then(|map| map.get(&key)).unwrap_or(node);
@@ -116,20 +115,17 @@ fn misspelled<'t>(
         "no pod has `{key}: {}`; did you mean `{own}`?",
         asked.text()
     );
-    Violation {
-        case: Some("near-miss".into()),
-        confidence: Confidence::Likely,
-        labels: vec![label_in(
-            subject.set,
-            near.workload.index,
-            Anchor::Value(near.label),
+    context
+        .report(asked, message)
+        .case("near-miss")
+        .likely()
+        .label(
+            (near.workload.index, near.label),
             format!("the pods of {} `{}`", workload.kind, workload.name),
-        )],
-        help: Some(format!(
+        )
+        .help(format!(
             "ask for the label that the pods have: `{key}: {own}`"
-        )),
-        ..subject.violation(Anchor::Value(asked), message)
-    }
+        ))
 }
 
 /// Whether it asks for something that is filled in later, by whoever writes the manifest or by a controller.

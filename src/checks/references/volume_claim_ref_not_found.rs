@@ -1,10 +1,9 @@
 //! Claims that a pod mounts and that are not there.
 
 use super::pod;
-use crate::finding::Violation;
 use crate::manifest::graph::Referent;
-use crate::rule::Subject;
+use crate::rule::WorkloadContext;
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    pod::check(subject, Referent::Claim, out);
+pub(crate) fn check(context: &WorkloadContext) {
+    pod::check(context, Referent::Claim);
 }

@@ -9,8 +9,7 @@ use super::release;
 use super::way::title;
 use crate::finding::{Confidence, Label};
 use crate::manifest::{HopKind, Workload, WorkloadRole};
-use crate::rule::{Anchor, label_in};
-use crate::yaml::Node;
+use crate::rule::label_in;
 
 /// Why the workload that pulls must run before the registry can serve it.
 #[derive(Debug)]
@@ -82,7 +81,7 @@ fn by_role(registries: &Registries<'_, '_>, pull: &Pull<'_>, role: WorkloadRole)
                 .into_iter()
                 .find(|hop| hop.via == HopKind::LoadBalancer)?;
             let words = "the registry's address is a load balancer's";
-            let label = label_in(set, hop.end.object, Anchor::Value(hop.end.node), words);
+            let label = label_in(set, hop.end.object, hop.end.node, words);
             Some(Need::likely("the load balancer", Some(label)))
         }
         WorkloadRole::Storage => storage::drives(registries, registry, object),
@@ -95,7 +94,7 @@ fn by_role(registries: &Registries<'_, '_>, pull: &Pull<'_>, role: WorkloadRole)
 /// A DNS server of its own is somebody else's.
 fn is_of_the_cluster(registries: &Registries<'_, '_>, object: usize) -> bool {
     let object = &registries.graph.set.objects[object];
-    let label = object.root.at("/metadata/labels/k8s-app").map(Node::text);
+    let label = object.root.text_at("/metadata/labels/k8s-app");
     object.namespace.as_deref() == Some("kube-system")
         || matches!(label.as_deref(), Some("kube-dns" | "coredns"))
 }
@@ -129,7 +128,7 @@ fn controller<'t>(
     };
     let node = class.unwrap_or(hop.end.node);
     let words = format!("{} is served by it", title(route));
-    let because = label_in(graph.set, hop.end.object, Anchor::Value(node), words);
+    let because = label_in(graph.set, hop.end.object, node, words);
     Some(Need {
         who: "the ingress controller",
         because: Some(because),
@@ -140,8 +139,7 @@ fn controller<'t>(
 /// The class that an ingress controller is started with: `--ingress-class=nginx`.
 fn told_class(workload: Workload<'_, '_>) -> Option<String> {
     let containers = workload.pod.containers();
-    let mut words = containers
-        .flat_map(|container| container.node.get("args").into_iter().flat_map(Node::items));
+    let mut words = containers.flat_map(|container| container.node.items_at("args"));
     words.find_map(|word| {
         let word = word.text();
         let (flag, value) = word.split_once('=')?;

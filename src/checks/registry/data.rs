@@ -40,10 +40,7 @@ pub(in crate::checks) fn data_at<'t>(
     directory: &str,
 ) -> Option<Data<'t>> {
     let directory = path::clean(directory);
-    let mounts = container
-        .get("volumeMounts")
-        .into_iter()
-        .flat_map(Node::items);
+    let mounts = container.items_at("volumeMounts");
     let placed =
         mounts.filter_map(|mount| Some((path::clean(&mount.get("mountPath")?.text()), mount)));
     let placed: Vec<_> = placed.collect();

@@ -79,13 +79,9 @@ pub(super) fn asks(graph: Graph<'_, '_>, exposure: &Exposure<'_, '_>) -> bool {
 /// Whether something else looks at what a route sends on, and may ask who you are.
 pub(in crate::checks) fn is_filtered(graph: Graph<'_, '_>, route: &Route<'_>) -> bool {
     let object = &graph.set.objects[route.object];
-    let mut rules = object
-        .root
-        .at("/spec/rules")
-        .into_iter()
-        .flat_map(Node::items);
+    let mut rules = object.root.items_at("/spec/rules");
     let has_filter = rules.any(|rule| {
-        let mut filters = rule.get("filters").into_iter().flat_map(Node::items);
+        let mut filters = rule.items_at("filters");
         filters.any(|filter| filter.get("extensionRef").is_some())
     });
     has_filter
@@ -96,8 +92,9 @@ pub(in crate::checks) fn is_filtered(graph: Graph<'_, '_>, route: &Route<'_>) ->
 
 /// Whether an annotation speaks of one of the words, in its key or its value.
 pub(super) fn is_annotated(graph: Graph<'_, '_>, object: usize, words: &[&str]) -> bool {
-    let annotations = graph.set.objects[object].root.at("/metadata/annotations");
-    let mut entries = annotations.into_iter().flat_map(Node::entries);
+    let mut entries = graph.set.objects[object]
+        .root
+        .entries_at("/metadata/annotations");
     entries.any(|entry| {
         let key = entry.key_text().unwrap_or_default();
         words
@@ -110,8 +107,7 @@ pub(super) fn is_annotated(graph: Graph<'_, '_>, object: usize, words: &[&str]) 
 pub(super) fn has_tunnel(graph: Graph<'_, '_>, object: usize) -> bool {
     let class = graph.set.objects[object]
         .root
-        .at("/spec/ingressClassName")
-        .map(Node::text);
+        .text_at("/spec/ingressClassName");
     matches!(
         class.as_deref(),
         Some("tailscale" | "cloudflare-tunnel" | "ngrok")

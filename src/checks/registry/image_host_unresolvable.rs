@@ -4,68 +4,28 @@ use std::borrow::Cow;
 
 use rustc_hash::FxHashSet;
 
-use crate::finding::{Confidence, Violation};
 use crate::manifest::ObjectSet;
-use crate::rule::{Anchor, Params, Subject, Target, for_each_subject};
+use crate::rule::{Anchor, SetContext};
 use crate::value::{ImageReference, placeholder};
 use crate::yaml::Node;
 
-pub(super) fn check(set: &ObjectSet<'_>, params: Params<'_>, out: &mut Vec<Violation>) {
-    let services = Services::of(set);
-    let known: FxHashSet<&str> = params.strings("known-hosts").collect();
-    let mut found: Vec<(String, Violation)> = Vec::new();
-    for_each_subject(set, |subject| {
-        if subject.target() != Target::Pod {
-            return;
-        }
-        for (image, container) in images(subject) {
-            let Some((host, violation)) =
-                judge(subject, image, &services).filter(|(host, _)| !known.contains(&**host))
-            else {
-                continue;
-            };
-            found.push((
-                host,
-                Violation {
-                    container,
-                    ..violation
-                },
-            ));
-        }
-    });
-    if !found.is_empty() {
-        let mirrored = mirrored(set);
-        let unknown = found
-            .into_iter()
-            .filter(|(host, _)| !mirrored.contains(host));
-        out.extend(unknown.map(|(_, violation)| violation));
+pub(crate) fn check(context: &SetContext) {
+    let services = Services::of(context);
+    let known: FxHashSet<&str> = context.params.strings("known-hosts").collect();
+    let mirrored = std::cell::LazyCell::new(|| mirrored(context));
+    let is_known = |host: &str| known.contains(host) || mirrored.contains(host);
+    for image in crate::manifest::images_of_pods(context) {
+        judge(context, &image, &services, is_known);
     }
 }
 
-/// The images of a pod, each with the name of its container.
-fn images<'t>(subject: &Subject<'_, 't>) -> Vec<(Node<'t>, Option<String>)> {
-    let workload = subject.workload;
-    let containers = workload
-        .into_iter()
-        .flat_map(|workload| workload.pod.containers());
-    let containers = containers.filter_map(|container| {
-        Some((
-            container.node.get("image")?,
-            Some(container.name().into_owned()),
-        ))
-    });
-    let volumes = workload
-        .into_iter()
-        .flat_map(|workload| workload.pod.volumes());
-    let volumes = volumes.filter_map(|volume| Some((volume.get("image")?.get("reference")?, None)));
-    containers.chain(volumes).collect()
-}
-
-fn judge<'t>(
-    subject: &Subject<'_, 't>,
-    node: Node<'t>,
-    services: &Services<'_>,
-) -> Option<(String, Violation)> {
+fn judge(
+    context: &SetContext,
+    used: &crate::manifest::Image,
+    services: &Services,
+    is_known: impl Fn(&str) -> bool,
+) -> Option<()> {
+    let node = used.node;
     let text = node
         .as_str()
         .filter(|text| !placeholder::is_unknown(text))?;
@@ -78,15 +38,16 @@ fn judge<'t>(
     } else {
         return None;
     };
-    let violation = Violation {
-        case: Some(case.into()),
-        confidence: Confidence::Likely,
-        ..subject.violation(
-            mark(node, &text, host),
-            format!("image host `{host}` is {what}, which nodes do not resolve when they pull"),
-        )
-    };
-    Some((host.to_owned(), violation))
+    if !is_known(host) {
+        let message =
+            format!("image host `{host}` is {what}, which nodes do not resolve when they pull");
+        context
+            .report((used.object, mark(node, &text, host)), message)
+            .case(case)
+            .likely()
+            .container(used.container.as_deref());
+    }
+    Some(())
 }
 
 /// The bytes of the host.
@@ -144,10 +105,7 @@ fn mirrored(set: &ObjectSet<'_>) -> FxHashSet<String> {
                     .map(|key| without_port(&key)),
             );
         }
-        if root
-            .get("kind")
-            .is_some_and(|kind| kind.text() == "RegistryMirrorConfig")
-        {
+        if root.has_text("kind", "RegistryMirrorConfig") {
             hosts.extend(root.get("name").map(|name| without_port(&name.text())));
         }
         if last.replace(*source) != Some(*source) {

@@ -2,8 +2,7 @@
 
 use super::image_registry_not_allowed::registry_mark;
 use super::prefix::{begins_with, name_in_full};
-use crate::finding::Violation;
-use crate::rule::Subject;
+use crate::rule::ContainerContext;
 
 /// What `public` in the list stands for.
 const PUBLIC: &[&str] = &[
@@ -15,24 +14,23 @@ const PUBLIC: &[&str] = &[
     "registry.k8s.io",
 ];
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let listed = subject.params.strings("forbidden");
+pub(crate) fn check(context: &ContainerContext) -> Option<()> {
+    let listed = context.params.strings("forbidden");
     let forbidden: Vec<_> = listed
         .flat_map(|prefix| match prefix {
             "public" => PUBLIC.to_vec(),
             prefix => vec![prefix],
         })
         .collect();
-    let image = subject.node.get("image");
-    let Some(image) = image.filter(|_| !forbidden.is_empty()) else {
-        return;
-    };
+    let image = context
+        .node
+        .get("image")
+        .filter(|_| !forbidden.is_empty())?;
     let text = image.text();
-    let Some(name) = name_in_full(&text) else {
-        return;
-    };
+    let name = name_in_full(&text)?;
     if let Some(prefix) = forbidden.iter().find(|prefix| begins_with(&name, prefix)) {
         let message = format!("image `{name}` is from `{prefix}`, which is forbidden");
-        out.push(subject.violation(registry_mark(image, &text), message));
+        context.report(registry_mark(image, &text), message);
     }
+    Some(())
 }

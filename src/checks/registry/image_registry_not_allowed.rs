@@ -1,31 +1,27 @@
 //! Images from outside the allowed registries.
 
 use super::prefix::{begins_with, name_in_full};
-use crate::finding::Violation;
-use crate::rule::{Anchor, Subject};
+use crate::rule::{Anchor, ContainerContext};
 use crate::value::ImageReference;
 use crate::yaml::Node;
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let allowed: Vec<_> = subject.params.strings("allowed").collect();
-    let Some(image) = subject.node.get("image").filter(|_| !allowed.is_empty()) else {
-        return;
-    };
+pub(crate) fn check(context: &ContainerContext) -> Option<()> {
+    let allowed: Vec<_> = context.params.strings("allowed").collect();
+    let image = context.node.get("image").filter(|_| !allowed.is_empty())?;
     let text = image.text();
     let is_implicit = ImageReference::parse(&text).is_some_and(|image| image.host.is_none());
-    if is_implicit && subject.params.is_set("allow-implicit-docker-hub") {
-        return;
+    if is_implicit && context.params.is_set("allow-implicit-docker-hub") {
+        return None;
     }
-    let Some(name) = name_in_full(&text) else {
-        return;
-    };
+    let name = name_in_full(&text)?;
     if !allowed.iter().any(|prefix| begins_with(&name, prefix)) {
         let message = format!(
             "image `{name}` is from none of the allowed registries: {}",
             allowed.join(", ")
         );
-        out.push(subject.violation(registry_mark(image, &text), message));
+        context.report(registry_mark(image, &text), message);
     }
+    Some(())
 }
 
 /// The registry of an image, if it is written; else all of it.

@@ -4,9 +4,9 @@ use rustc_hash::FxHashMap;
 use serde_json::{Map, Value};
 
 use super::prefix::{begins_with, name_in_full};
-use crate::finding::{Applicability, Edit, Fix, Violation};
+use crate::finding::{Applicability, Edit, Fix};
 use crate::manifest::{Image, ObjectSet, images_of_pods};
-use crate::rule::{Anchor, Params, label_in, violation_in};
+use crate::rule::{Anchor, SetContext, label_in};
 use crate::span::Location;
 use crate::value::ImageReference;
 
@@ -73,32 +73,30 @@ impl<'r> Retired<'r> {
     }
 }
 
-pub(super) fn check(set: &ObjectSet<'_>, params: Params<'_>, out: &mut Vec<Violation>) {
-    let own = params.rows("retired").filter_map(Retired::of);
+pub(crate) fn check(context: &SetContext) {
+    let own = context.params.rows("retired").filter_map(Retired::of);
     let retired: Vec<_> = own
-        .chain(params.strings("extra").map(Retired::of_user))
+        .chain(context.params.strings("extra").map(Retired::of_user))
         .collect();
     let mut groups: Vec<(usize, Vec<Image<'_>>)> = Vec::new();
     let mut by_chart = FxHashMap::default();
-    for image in images_of_pods(set) {
+    for image in images_of_pods(context) {
         let Some(name) = name_in_full(&image.text) else {
             continue;
         };
         let Some(which) = retired.iter().position(|row| row.means(&name, &image.text)) else {
             continue;
         };
-        let chart = chart_of(set.objects[image.object].template);
+        let chart = chart_of(context.objects[image.object].template);
         let group = *by_chart.entry((which, chart)).or_insert(groups.len());
         if group == groups.len() {
             groups.push((which, Vec::new()));
         }
         groups[group].1.push(image);
     }
-    out.extend(
-        groups
-            .iter()
-            .filter_map(|(which, images)| of_group(set, &retired[*which], images)),
-    );
+    for (which, images) in groups.iter() {
+        of_group(context, &retired[*which], images);
+    }
 }
 
 /// The chart that was rendered, whichever of its dependencies a template is of: `shop` for `shop/charts/db/templates/x.yaml`.
@@ -108,10 +106,10 @@ fn chart_of(template: Option<&str>) -> Option<&str> {
 
 /// One violation for all images of a chart that come from there.
 fn of_group<'t>(
-    set: &ObjectSet<'t>,
+    context: &SetContext<'_, 't>,
     retired: &Retired<'_>,
     images: &[Image<'t>],
-) -> Option<Violation> {
+) -> Option<()> {
     let (first, others) = images.split_first()?;
     let prefix = retired.prefix;
     let more = match others.len() {
@@ -125,15 +123,15 @@ fn of_group<'t>(
     );
     let labels = others.iter().take(SHOWN);
     let labels =
-        labels.map(|image| label_in(set, image.object, mark(image, prefix), "so is this one"));
-    Some(Violation {
-        case: Some(if retired.is_gone { "gone" } else { "frozen" }.into()),
-        container: first.container.as_deref().map(str::to_owned),
-        labels: labels.collect(),
-        help: retired.help.map(str::to_owned),
-        fix: retired.renamed.map(|now| fix(set, images, prefix, now)),
-        ..violation_in(set, first.object, mark(first, prefix), message)
-    })
+        labels.map(|image| label_in(context, image.object, mark(image, prefix), "so is this one"));
+    context
+        .report((first.object, mark(first, prefix)), message)
+        .case(if retired.is_gone { "gone" } else { "frozen" })
+        .container(first.container.as_deref())
+        .labels(labels)
+        .help(retired.help.map(str::to_owned))
+        .fix(retired.renamed.map(|now| fix(context, images, prefix, now)));
+    Some(())
 }
 
 /// The prefix, as far as it is written.

@@ -6,7 +6,7 @@
 mod text;
 
 use crate::manifest::ObjectSet;
-use crate::rule::{Anchor, ViolationSite};
+use crate::rule::{Anchor, Site};
 use crate::yaml::Node;
 
 /// Everything that nodes are told.
@@ -14,9 +14,9 @@ use crate::yaml::Node;
 pub(super) struct NodeConfig<'t> {
     pub(super) mirrors: Vec<Mirror<'t>>,
     /// Where the identity of a host is not verified, with the host.
-    pub(super) unverified: Vec<(String, ViolationSite<'t>)>,
+    pub(super) unverified: Vec<(String, Site<'t>)>,
     /// Where nodes are told to share images with each other.
-    pub(super) embedded: Option<ViolationSite<'t>>,
+    pub(super) embedded: Option<Site<'t>>,
     /// Whether they have images before they start.
     pub(super) has_preloaded_images: bool,
 }
@@ -27,9 +27,9 @@ pub(super) struct Mirror<'t> {
     /// The registry; `*` for all, empty where the file does not say.
     pub(super) host: String,
     /// The URLs of the mirrors.
-    pub(super) endpoints: Vec<(String, ViolationSite<'t>)>,
+    pub(super) endpoints: Vec<(String, Site<'t>)>,
     /// Where nodes are told not to ask the registry itself.
-    pub(super) no_fallback: Option<ViolationSite<'t>>,
+    pub(super) no_fallback: Option<Site<'t>>,
 }
 
 /// Where a mapping of registries stands in a document that is about more.
@@ -56,7 +56,7 @@ impl<'t> NodeConfig<'t> {
             let Some(root) = document.root().filter(|_| document.error().is_none()) else {
                 continue;
             };
-            let at = |node| ViolationSite {
+            let at = |node| Site {
                 source: *source,
                 object: None,
                 mark: Anchor::Value(node),
@@ -68,9 +68,8 @@ impl<'t> NodeConfig<'t> {
         }
         for (index, object) in set.objects.iter().enumerate() {
             if object.is("", "ConfigMap") {
-                let data = object.root.get("data").into_iter().flat_map(Node::entries);
-                for value in data {
-                    let at = |mark| ViolationSite {
+                for value in object.root.entries_at("data") {
+                    let at = |mark| Site {
                         source: object.source,
                         object: Some(index),
                         mark,
@@ -86,11 +85,10 @@ impl<'t> NodeConfig<'t> {
     fn read_document(
         &mut self,
         root: Node<'t>,
-        at: &dyn Fn(Node<'t>) -> ViolationSite<'t>,
-        switch: &mut Option<ViolationSite<'t>>,
+        at: &dyn Fn(Node<'t>) -> Site<'t>,
+        switch: &mut Option<Site<'t>>,
     ) {
-        let kind = root.get("kind").map(Node::text);
-        match kind.as_deref() {
+        match root.text_at("kind").as_deref() {
             None => self.read_registries(root, at),
             Some("RegistryMirrorConfig") => return self.read_mirror(&name(root), root, at),
             Some("RegistryTLSConfig") => return self.read_tls(&name(root), root, at),
@@ -117,11 +115,7 @@ impl<'t> NodeConfig<'t> {
     }
 
     /// `mirrors` and `configs` (k3s, RKE2, Rancher) or `config` (Talos), by host.
-    fn read_registries<'d>(
-        &mut self,
-        registries: Node<'d>,
-        at: &dyn Fn(Node<'d>) -> ViolationSite<'t>,
-    ) {
+    fn read_registries<'d>(&mut self, registries: Node<'d>, at: &dyn Fn(Node<'d>) -> Site<'t>) {
         for mirror in registries
             .get("mirrors")
             .into_iter()
@@ -139,12 +133,7 @@ impl<'t> NodeConfig<'t> {
         }
     }
 
-    fn read_mirror<'d>(
-        &mut self,
-        host: &str,
-        mirror: Node<'d>,
-        at: &dyn Fn(Node<'d>) -> ViolationSite<'t>,
-    ) {
+    fn read_mirror<'d>(&mut self, host: &str, mirror: Node<'d>, at: &dyn Fn(Node<'d>) -> Site<'t>) {
         let lists = ["endpoint", "endpoints"]
             .into_iter()
             .filter_map(|list| mirror.get(list));
@@ -161,12 +150,7 @@ impl<'t> NodeConfig<'t> {
         });
     }
 
-    fn read_tls<'d>(
-        &mut self,
-        host: &str,
-        tls: Node<'d>,
-        at: &dyn Fn(Node<'d>) -> ViolationSite<'t>,
-    ) {
+    fn read_tls<'d>(&mut self, host: &str, tls: Node<'d>, at: &dyn Fn(Node<'d>) -> Site<'t>) {
         let names = ["insecure_skip_verify", "insecureSkipVerify"].into_iter();
         let switches = names.filter_map(|name| tls.get(name)).filter(is_true);
         self.unverified
@@ -191,10 +175,7 @@ pub(super) fn is_loopback(url: &str) -> bool {
 }
 
 fn name(root: Node<'_>) -> String {
-    root.get("name")
-        .map(Node::text)
-        .unwrap_or_default()
-        .into_owned()
+    root.text_at("name").unwrap_or_default().into_owned()
 }
 
 fn is_true(node: &Node<'_>) -> bool {

@@ -4,17 +4,13 @@ use super::node_config::NodeConfig;
 use super::registries::{Pull, Registries};
 use super::registry_in_cluster::{host_mark, host_of};
 use super::{closure, way};
-use crate::finding::{Severity, Violation};
-use crate::manifest::ObjectSet;
-use crate::rule::{Params, label_in, violation_in};
+use crate::rule::{Diagnostic, SetContext, label_in};
 
 /// How many further workloads of the circle are shown.
 const SHOWN: usize = 4;
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
-    let Some(registries) = Registries::of(set) else {
-        return;
-    };
+pub(crate) fn check(context: &SetContext) -> Option<()> {
+    let registries = Registries::of(context)?;
     let mut circles: Vec<Vec<(Pull<'_>, closure::Need)>> = Vec::new();
     circles.resize_with(registries.all.len(), Vec::new);
     for pull in registries.pulls() {
@@ -22,21 +18,22 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
             circles[pull.registry].push((pull, need));
         }
     }
-    let is_preloaded = NodeConfig::of(set).has_preloaded_images;
+    let is_preloaded = NodeConfig::of(context).has_preloaded_images;
     for circle in circles {
-        let violation = of_registry(&registries, circle);
-        out.extend(violation.map(|violation| Violation {
-            severity: is_preloaded.then_some(Severity::Info),
-            ..violation
-        }));
+        let violation = of_registry(context, &registries, circle);
+        if let Some(violation) = violation {
+            violation.info_if(is_preloaded);
+        }
     }
+    Some(())
 }
 
 /// One violation for a registry: the first image that closes the circle, and the way round.
-fn of_registry<'t>(
+fn of_registry<'c, 't>(
+    context: &'c SetContext<'_, 't>,
     registries: &Registries<'_, 't>,
     circle: Vec<(Pull<'t>, closure::Need)>,
-) -> Option<Violation> {
+) -> Option<Diagnostic<'c>> {
     let set = registries.graph.set;
     let mut circle = circle.into_iter();
     let (pull, need) = circle.next()?;
@@ -54,15 +51,18 @@ fn of_registry<'t>(
             format!("{} waits for it, too", need.who),
         )
     }));
-    Some(Violation {
-        container: pull.image.container.as_deref().map(str::to_owned),
-        labels,
-        hops,
-        confidence: need.confidence.min(
-            registries.all[pull.registry].addresses[pull.address]
-                .1
-                .confidence,
-        ),
-        ..violation_in(set, pull.image.object, host_mark(&pull), message)
-    })
+    Some(
+        context
+            .report((pull.image.object, host_mark(&pull)), message)
+            .container(pull.image.container.as_deref())
+            .labels(labels)
+            .hops(hops)
+            .confidence(
+                need.confidence.min(
+                    registries.all[pull.registry].addresses[pull.address]
+                        .1
+                        .confidence,
+                ),
+            ),
+    )
 }

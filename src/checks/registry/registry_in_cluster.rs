@@ -5,16 +5,16 @@ use rustc_hash::FxHashMap;
 use super::node_config::NodeConfig;
 use super::registries::{Pull, Registries};
 use super::{closure, way};
-use crate::finding::{Confidence, Severity, Violation};
-use crate::manifest::{ObjectSet, images_of_pods};
-use crate::rule::{Anchor, Params, label_in, violation_in};
+use crate::finding::Confidence;
+use crate::manifest::images_of_pods;
+use crate::rule::{Anchor, Diagnostic, SetContext, label_in};
 use crate::value::{ImageReference, placeholder};
 
 /// How many further images are shown.
 const SHOWN: usize = 4;
 
-pub(super) fn check(set: &ObjectSet<'_>, params: Params<'_>, out: &mut Vec<Violation>) {
-    let registries = Registries::of(set);
+pub(crate) fn check(context: &SetContext) {
+    let registries = Registries::of(context);
     if let Some(registries) = &registries {
         let mut by_registry = vec![Vec::new(); registries.all.len()];
         for pull in registries.pulls() {
@@ -23,16 +23,20 @@ pub(super) fn check(set: &ObjectSet<'_>, params: Params<'_>, out: &mut Vec<Viola
         for mut pulls in by_registry {
             // What the registry itself needs is another rule's: first comes what only wants it.
             pulls.sort_by_cached_key(|pull| closure::need(registries, pull).is_some());
-            out.extend(of_registry(registries, &pulls));
+            of_registry(context, registries, &pulls);
         }
     }
-    if !params.is_set("assume-node-mirror") {
-        loopback(set, registries.as_ref(), out);
+    if !context.params.is_set("assume-node-mirror") {
+        loopback(context, registries.as_ref());
     }
 }
 
 /// One violation for all images of a registry.
-fn of_registry<'t>(registries: &Registries<'_, 't>, pulls: &[Pull<'t>]) -> Option<Violation> {
+fn of_registry<'t>(
+    context: &SetContext<'_, 't>,
+    registries: &Registries<'_, 't>,
+    pulls: &[Pull<'t>],
+) -> Option<()> {
     let (first, others) = pulls.split_first()?;
     let set = registries.graph.set;
     let registry = &registries.all[first.registry];
@@ -51,14 +55,17 @@ fn of_registry<'t>(registries: &Registries<'_, 't>, pulls: &[Pull<'t>]) -> Optio
         label_in(set, image.object, host_mark(pull), "so does this one")
     }));
     let is_mild = registry.is_mirror || registries.is_on_a_laptop;
-    Some(Violation {
-        container: first.image.container.as_deref().map(str::to_owned),
-        labels,
-        hops,
-        confidence: confidence(registry.addresses[first.address].1.confidence, &host),
-        severity: is_mild.then_some(Severity::Info),
-        ..violation_in(set, first.image.object, host_mark(first), message)
-    })
+    context
+        .report((first.image.object, host_mark(first)), message)
+        .container(first.image.container.as_deref())
+        .labels(labels)
+        .hops(hops)
+        .confidence(confidence(
+            registry.addresses[first.address].1.confidence,
+            &host,
+        ))
+        .info_if(is_mild);
+    Some(())
 }
 
 /// What stands for a placeholder may still differ from place to place.
@@ -90,14 +97,10 @@ const LOOPBACK: &[&str] = &["localhost", "127.0.0.1", "[::1]"];
 
 /// Images on a port of the node itself, of which the set does not say who serves it, nor that nodes take it for another
 /// registry: one violation a port.
-fn loopback<'t>(
-    set: &ObjectSet<'t>,
-    registries: Option<&Registries<'_, 't>>,
-    out: &mut Vec<Violation>,
-) {
-    let mut by_port: FxHashMap<String, usize> = FxHashMap::default();
+fn loopback<'t>(context: &SetContext<'_, 't>, registries: Option<&Registries<'_, 't>>) {
+    let mut by_port: FxHashMap<String, Diagnostic> = FxHashMap::default();
     let mut mirrors = None;
-    let images = images_of_pods(set).into_iter();
+    let images = images_of_pods(context).into_iter();
     let looped = images.filter(|image| LOOPBACK.iter().any(|host| image.text.starts_with(host)));
     for image in looped.filter(|image| !image.is_never_pulled) {
         let Some(reference) = ImageReference::parse(&image.text) else {
@@ -111,28 +114,26 @@ fn loopback<'t>(
         if is_served || !LOOPBACK.contains(&host) {
             continue;
         }
-        let mirrors = mirrors.get_or_insert_with(|| NodeConfig::of(set).mirrors);
+        let mirrors = mirrors.get_or_insert_with(|| NodeConfig::of(context).mirrors);
         let authority = format!("{host}:{port}");
         if mirrors.iter().any(|mirror| mirror.host == authority) {
             continue;
         }
         let mark = Anchor::start_of(image.node, &image.text, host.len() + 1 + port.len());
         if let Some(&first) = by_port.get(port) {
-            let labels: &mut Vec<_> = &mut out[first].labels;
-            if labels.len() < SHOWN {
-                labels.push(label_in(set, image.object, mark, "so does this one"));
+            if first.read(|it| it.labels.len()) < SHOWN {
+                first.label((image.object, mark), "so does this one");
             }
             continue;
         }
-        by_port.insert(port.to_owned(), out.len());
         let message = format!(
             "this image comes from `{authority}`: every node must run a registry on that port"
         );
-        out.push(Violation {
-            case: Some("loopback".into()),
-            container: image.container.as_deref().map(str::to_owned),
-            confidence: Confidence::Likely,
-            ..violation_in(set, image.object, mark, message)
-        });
+        let violation = context
+            .report((image.object, mark), message)
+            .case("loopback")
+            .container(image.container.as_deref())
+            .likely();
+        by_port.insert(port.to_owned(), violation);
     }
 }

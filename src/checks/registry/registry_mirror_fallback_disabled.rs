@@ -3,12 +3,11 @@
 use super::node_config::{Mirror, NodeConfig, authority};
 use super::registries::Registries;
 use super::{prefix, way};
-use crate::finding::{Confidence, Violation};
-use crate::manifest::{ObjectSet, images};
-use crate::rule::Params;
+use crate::manifest::images;
+use crate::rule::{Diagnostic, SetContext};
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
-    let config = NodeConfig::of(set);
+pub(crate) fn check(context: &SetContext) {
+    let config = NodeConfig::of(context);
     if config.has_preloaded_images
         || config
             .mirrors
@@ -17,23 +16,33 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
     {
         return;
     }
-    let registries = Registries::of(set);
+    let registries = Registries::of(context);
     let mut seen = Vec::new();
     for mirror in &config.mirrors {
         let violation = match &registries {
-            Some(registries) if !mirror.endpoints.is_empty() => of_endpoints(registries, mirror),
-            _ => of_embedded(set, &config, mirror),
+            Some(registries) if !mirror.endpoints.is_empty() => {
+                of_endpoints(context, registries, mirror)
+            }
+            _ => of_embedded(context, &config, mirror),
         };
         // One switch may stand for many mirrors.
-        if let Some(violation) = violation.filter(|violation| !seen.contains(&violation.location)) {
-            seen.push(violation.location);
-            out.push(violation);
+        if let Some(violation) = violation {
+            let location = violation.read(|it| it.location);
+            if seen.contains(&location) {
+                violation.cancel();
+            } else {
+                seen.push(location);
+            }
         }
     }
 }
 
 /// A mirror of which every endpoint is in the cluster.
-fn of_endpoints<'t>(registries: &Registries<'_, 't>, mirror: &Mirror<'t>) -> Option<Violation> {
+fn of_endpoints<'c, 't>(
+    context: &'c SetContext<'_, 't>,
+    registries: &Registries<'_, 't>,
+    mirror: &Mirror<'t>,
+) -> Option<Diagnostic<'c>> {
     let switch = mirror.no_fallback?;
     let at = |url: &str| {
         let (host, port) = authority(url)?;
@@ -63,28 +72,30 @@ fn of_endpoints<'t>(registries: &Registries<'_, 't>, mirror: &Mirror<'t>) -> Opt
     let mut labels = vec![endpoint.label(format!("`{url}` is all that nodes ask"))];
     labels.extend(way::to(registries, registry, address));
     let hops = labels.len();
-    Some(Violation {
-        labels,
-        hops,
-        confidence: Confidence::Likely,
-        ..switch.violation(set, message)
-    })
+    Some(
+        context
+            .report(switch, message)
+            .labels(labels)
+            .hops(hops)
+            .likely(),
+    )
 }
 
 /// A mirror without endpoints, where nodes share the images they have.
-fn of_embedded<'t>(
-    set: &ObjectSet<'t>,
+fn of_embedded<'c, 't>(
+    context: &'c SetContext<'_, 't>,
     config: &NodeConfig<'t>,
     mirror: &Mirror<'t>,
-) -> Option<Violation> {
+) -> Option<Diagnostic<'c>> {
     let embedded = config.embedded.filter(|_| mirror.endpoints.is_empty())?;
     let message = format!(
         "images of `{}` come from another node of the cluster or not at all",
         mirror.host
     );
-    Some(Violation {
-        labels: vec![embedded.label("nodes ask each other")],
-        confidence: Confidence::Likely,
-        ..mirror.no_fallback?.violation(set, message)
-    })
+    Some(
+        context
+            .report(mirror.no_fallback?, message)
+            .labels([embedded.label("nodes ask each other")])
+            .likely(),
+    )
 }

@@ -1,9 +1,8 @@
 //! Builds and controllers that talk to a registry without verifying it.
 
 use super::node_config::is_loopback;
-use crate::finding::Violation;
-use crate::manifest::{Object, ObjectSet};
-use crate::rule::{Anchor, Params, violation_in};
+use crate::manifest::Object;
+use crate::rule::{Anchor, SetContext};
 use crate::yaml::Node;
 
 /// Arguments that turn verification off, and the end of the image that means it by them; none for any image.
@@ -23,14 +22,10 @@ const ARGUMENTS: &[(&str, Option<&str>)] = &[
 /// Custom resources whose `spec.insecure` turns encryption off.
 const SOURCES: &[&str] = &["OCIRepository", "HelmRepository", "ImageRepository"];
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
-    for workload in set.workloads() {
+pub(crate) fn check(context: &SetContext) {
+    for workload in context.workloads() {
         for container in workload.pod.containers() {
-            let image = container
-                .node
-                .get("image")
-                .map(Node::text)
-                .unwrap_or_default();
+            let image = container.node.text_at("image").unwrap_or_default();
             let lists = ["command", "args"]
                 .into_iter()
                 .filter_map(|list| container.node.get(list));
@@ -39,35 +34,26 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
                 .filter(|word| turns_off(&word.text(), &image))
             {
                 let message = format!("`{}` turns off the verification of a registry", word.text());
-                out.push(Violation {
-                    container: Some(container.name().into_owned()),
-                    ..violation_in(set, workload.index, Anchor::Value(word), message)
-                });
+                context
+                    .report((workload.index, word), message)
+                    .container(container);
             }
         }
     }
-    for (index, object) in set.objects.iter().enumerate() {
+    for (index, object) in context.objects.iter().enumerate() {
         if object.group().ends_with("toolkit.fluxcd.io") && SOURCES.contains(&&*object.kind) {
-            let switch = object
-                .root
-                .at("/spec/insecure")
-                .filter(|switch| switch.as_bool() == Some(true));
-            out.extend(switch.map(|switch| {
-                violation_in(
-                    set,
-                    index,
-                    Anchor::Value(switch),
-                    "the registry is asked in plain text",
-                )
-            }));
+            let switch = object.root.flag_at("/spec/insecure", true);
+            if let Some(switch) = switch {
+                context.report((index, switch), "the registry is asked in plain text");
+            }
         }
-        out.extend(argo_switch(object).map(|switch| {
+        if let Some(switch) = argo_switch(object) {
             let message = "the registry is not verified";
-            violation_in(set, index, Anchor::Value(switch), message)
-        }));
+            context.report((index, switch), message);
+        }
         if object.is("", "ConfigMap") {
-            let values = object.root.get("data").into_iter().flat_map(Node::entries);
-            values.for_each(|value| of_file(set, index, value, out));
+            let values = object.root.entries_at("data");
+            values.for_each(|value| of_file(context, index, value));
         }
     }
 }
@@ -94,7 +80,7 @@ fn turns_off(word: &str, image: &str) -> bool {
 }
 
 /// `daemon.json` of Docker, and buildkit's configuration. A registry on the same machine needs no verifying.
-fn of_file<'t>(set: &ObjectSet<'t>, index: usize, value: Node<'t>, out: &mut Vec<Violation>) {
+fn of_file<'t>(context: &SetContext<'_, 't>, index: usize, value: Node<'t>) {
     let key = value.key_text().unwrap_or_default();
     let places = match &*key {
         "daemon.json" if lists_insecure(&value.text()) => {
@@ -110,7 +96,7 @@ fn of_file<'t>(set: &ObjectSet<'t>, index: usize, value: Node<'t>, out: &mut Vec
         let span = crate::span::Span::new(start, start + length);
         let message = format!("`{key}` turns off the verification of a registry");
         let mark = Anchor::Bytes { node: value, span };
-        out.push(violation_in(set, index, mark, message));
+        context.report((index, mark), message);
     }
 }
 

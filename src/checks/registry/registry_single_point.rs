@@ -6,65 +6,58 @@ use super::data::{Data, data};
 use super::registries::{Pull, Registries, Registry};
 use super::registry_in_cluster::{host_mark, host_of};
 use super::settings::Settings;
-use crate::finding::{Confidence, Label, Severity, Violation};
-use crate::manifest::graph::{Claim, Graph};
+use crate::manifest::graph::Claim;
 use crate::manifest::{ObjectSet, VolumeTrait, Workload, makes};
-use crate::rule::{Anchor, Params, label_in, of_case, violation_in};
+use crate::rule::{Anchor, Diagnostic, SetContext};
 use crate::yaml::Node;
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
-    let Some(registries) = Registries::of(set) else {
-        return;
-    };
+pub(crate) fn check(context: &SetContext) -> Option<()> {
+    let registries = Registries::of(context)?;
     let pulls = registries.pulls();
     let mut first = vec![None; registries.all.len()];
     for pull in &pulls {
         first[pull.registry].get_or_insert(pull);
     }
-    let scaled = scaled(set);
+    let scaled = scaled(context);
     for (registry, pull) in registries
         .all
         .iter()
         .zip(first)
         .filter(|(registry, _)| !registry.is_mirror)
     {
-        out.extend(of_registry(registries.graph, registry, pull, &scaled));
+        of_registry(context, registry, pull, &scaled);
     }
+    Some(())
 }
 
 /// The first member that stands alone. Advice only, where no image of the set comes from the registry.
 fn of_registry<'t>(
-    graph: Graph<'_, 't>,
+    context: &SetContext<'_, 't>,
     registry: &Registry<'t>,
     pull: Option<&Pull<'t>>,
     scaled: &FxHashSet<(String, String)>,
-) -> Option<Violation> {
-    let set = graph.set;
+) -> Option<()> {
     let mut members = registry
         .members
         .iter()
-        .filter_map(|&member| graph.workload(member));
-    let violation = members.find_map(|member| judge(graph, member, scaled))?;
-    let mut labels = violation.labels;
-    labels.extend(pull.map(|pull| {
+        .filter_map(|&member| context.graph().workload(member));
+    let violation = members.find_map(|member| judge(context, member, scaled))?;
+    if let Some(pull) = pull {
         let words = format!("images come from it, as `{}`", host_of(pull));
-        label_in(set, pull.image.object, host_mark(pull), words)
-    }));
-    let is_mild = pull.is_none() && !set.cluster.complete;
-    Some(Violation {
-        labels,
-        confidence: Confidence::Likely,
-        severity: is_mild.then_some(Severity::Info),
-        ..violation
-    })
+        violation.label((pull.image.object, host_mark(pull)), words);
+    }
+    let is_mild = pull.is_none() && !context.cluster.complete;
+    violation.likely().info_if(is_mild);
+    Some(())
 }
 
-fn judge<'t>(
-    graph: Graph<'_, 't>,
+fn judge<'c, 't>(
+    context: &'c SetContext<'_, 't>,
     workload: Workload<'_, 't>,
     scaled: &FxHashSet<(String, String)>,
-) -> Option<Violation> {
-    let settings = Settings::of(graph, workload).filter(|settings| !settings.is_read_only)?;
+) -> Option<Diagnostic<'c>> {
+    let settings =
+        Settings::of(context.graph(), workload).filter(|settings| !settings.is_read_only)?;
     let volume = match data(workload, &settings)? {
         Data::Unmounted => return None,
         Data::Volume { mount, .. } | Data::Template { mount } => mount.get("name")?.text(),
@@ -76,22 +69,23 @@ fn judge<'t>(
             "the images of registry `{}` are on one node",
             workload.object.name
         );
-        return Some(of_case(
-            "node-bound",
-            violation_in(graph.set, workload.index, Anchor::Key(path), message),
-        ));
+        return Some(
+            context
+                .report((workload.index, Anchor::Key(path)), message)
+                .case("node-bound"),
+        );
     }
-    let claim = graph.claim(workload, &volume)?;
-    node_bound(graph, workload, claim).or_else(|| one_pod(graph, workload, claim, scaled))
+    let claim = context.graph().claim(workload, &volume)?;
+    node_bound(context, workload, claim).or_else(|| one_pod(context, workload, claim, scaled))
 }
 
 /// A claim of a class whose volumes are a part of one node.
-fn node_bound<'t>(
-    graph: Graph<'_, 't>,
+fn node_bound<'c, 't>(
+    context: &'c SetContext<'_, 't>,
     workload: Workload<'_, 't>,
     claim: Claim<'t>,
-) -> Option<Violation> {
-    let class = graph.storage_class(claim)?;
+) -> Option<Diagnostic<'c>> {
+    let class = context.graph().storage_class(claim)?;
     let is_local = |provisioner: &str| makes(provisioner, VolumeTrait::NodeLocal);
     class.provisioner.as_deref().filter(|it| is_local(it))?;
     let node = claim.spec.get("storageClassName")?;
@@ -99,19 +93,20 @@ fn node_bound<'t>(
         "the images of registry `{}` are on one node: so are volumes of class `{}`",
         workload.object.name, class.name
     );
-    Some(of_case(
-        "node-bound",
-        violation_in(graph.set, claim.object, Anchor::Value(node), message),
-    ))
+    Some(
+        context
+            .report((claim.object, node), message)
+            .case("node-bound"),
+    )
 }
 
 /// A volume that one node mounts at a time, and one pod, or pods that cannot all have it.
-fn one_pod<'t>(
-    graph: Graph<'_, 't>,
+fn one_pod<'c, 't>(
+    context: &'c SetContext<'_, 't>,
     workload: Workload<'_, 't>,
     claim: Claim<'t>,
     scaled: &FxHashSet<(String, String)>,
-) -> Option<Violation> {
+) -> Option<Diagnostic<'c>> {
     let modes = claim.spec.get("accessModes")?;
     let is_single = modes
         .items()
@@ -129,13 +124,7 @@ fn one_pod<'t>(
     let spec = object.root.get("spec")?;
     let replicas = spec.get("replicas");
     let count = replicas.map_or(Some(1), Node::as_i64)?;
-    let mark = replicas.map_or(
-        Anchor::Missing {
-            parent: spec,
-            field: "replicas",
-        },
-        Anchor::Value,
-    );
+    let mark = replicas.map_or(Anchor::missing(spec, "replicas"), Anchor::Value);
     let (case, message) = match count {
         1 => (
             "one-pod",
@@ -154,11 +143,12 @@ fn one_pod<'t>(
         ),
         _ => return None,
     };
-    let label: Label = label_in(graph.set, claim.object, Anchor::Value(modes), "the volume");
-    Some(Violation {
-        labels: vec![label],
-        ..of_case(case, violation_in(graph.set, workload.index, mark, message))
-    })
+    Some(
+        context
+            .report((workload.index, mark), message)
+            .case(case)
+            .label((claim.object, modes), "the volume"),
+    )
 }
 
 /// Kind and name of what an autoscaler keeps at two pods or more.

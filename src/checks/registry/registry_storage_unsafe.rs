@@ -3,19 +3,19 @@
 use super::data::{Data, data};
 use super::registries::Registries;
 use super::settings::Settings;
-use crate::finding::{Confidence, Label, Violation};
-use crate::manifest::{ObjectSet, Release, Workload};
-use crate::rule::{Anchor, Params, label_in, violation_in};
+use crate::finding::Label;
+use crate::manifest::{Release, Workload};
+use crate::rule::{Anchor, SetContext, label_in};
 use crate::yaml::Node;
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
-    for (index, object) in set.objects.iter().enumerate() {
+pub(crate) fn check(context: &SetContext) -> Option<()> {
+    for (index, object) in context.objects.iter().enumerate() {
         let release = Release::of(object).filter(|release| release.is_whole);
-        out.extend(release.and_then(|release| of_release(set, index, &release)));
+        if let Some(release) = release {
+            of_release(context, index, &release);
+        }
     }
-    let Some(registries) = Registries::of(set) else {
-        return;
-    };
+    let registries = Registries::of(context)?;
     let graph = registries.graph;
     let registries = registries.all.iter().filter(|registry| !registry.is_mirror);
     for workload in registries
@@ -28,8 +28,9 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
         if settings.is_read_only {
             continue;
         }
-        out.extend(judge(set, workload, &settings));
+        judge(context, workload, &settings);
     }
+    Some(())
 }
 
 /// Charts of registries: where their values switch claims on, whether they are on by default, and where they name a store that is none.
@@ -41,9 +42,8 @@ const CHARTS: &[(&str, bool, &str)] = &[
 ];
 
 /// What a release keeps its images in, before anybody renders it.
-fn of_release<'t>(set: &ObjectSet<'t>, index: usize, release: &Release<'t>) -> Option<Violation> {
-    let mut charts = CHARTS.iter();
-    let (chart, is_on, store) = charts.find(|(chart, ..)| *chart == release.chart)?;
+fn of_release<'t>(context: &SetContext<'_, 't>, index: usize, release: &Release<'t>) -> Option<()> {
+    let (chart, is_on, store) = CHARTS.iter().find(|(chart, ..)| *chart == release.chart)?;
     let enabled = release.value("/persistence/enabled");
     let is_on = enabled.map_or(Some(*is_on), Node::as_bool)?;
     let store = release.value(store).map(Node::text);
@@ -52,33 +52,30 @@ fn of_release<'t>(set: &ObjectSet<'t>, index: usize, release: &Release<'t>) -> O
     }
     let mark = match enabled {
         Some(enabled) => Anchor::Value(enabled),
-        None => Anchor::Missing {
-            parent: release.value("/persistence").or(release.values)?,
-            field: "persistence",
-        },
+        None => Anchor::missing(
+            release.value("/persistence").or(release.values)?,
+            "persistence",
+        ),
     };
     let message = format!("chart `{chart}` keeps images in an `emptyDir`, which goes with the pod");
-    Some(Violation {
-        case: Some("release".into()),
-        confidence: Confidence::Likely,
-        ..violation_in(set, index, mark, message)
-    })
+    context
+        .report((index, mark), message)
+        .case("release")
+        .likely();
+    Some(())
 }
 
 fn judge<'t>(
-    set: &ObjectSet<'t>,
+    context: &SetContext<'_, 't>,
     workload: Workload<'_, 't>,
     settings: &Settings<'t>,
-) -> Option<Violation> {
+) -> Option<()> {
     let container = settings.container;
     let name = container.name();
     let directory = settings.directory.as_deref()?;
     let (case, mark, what, label) = match data(workload, settings)? {
         Data::Unmounted => {
-            let mark = Anchor::Missing {
-                parent: container.node,
-                field: "volumeMounts",
-            };
+            let mark = Anchor::missing(container.node, "volumeMounts");
             (
                 "none",
                 mark,
@@ -89,9 +86,9 @@ fn judge<'t>(
         Data::Template { .. } => return None,
         Data::Volume { volume, mount } => {
             let label = label_in(
-                set,
+                context,
                 workload.index,
-                Anchor::Value(mount.get("mountPath")?),
+                mount.get("mountPath")?,
                 "here are the images",
             );
             let (case, field, what) = kind(workload, volume)?;
@@ -100,12 +97,12 @@ fn judge<'t>(
     };
     let message = format!("registry `{name}` keeps its images (`{directory}`) in {what}");
     let labels: Vec<Label> = label.into_iter().collect();
-    Some(Violation {
-        case: Some(case.into()),
-        container: Some(name.into_owned()),
-        labels,
-        ..violation_in(set, workload.index, mark, message)
-    })
+    context
+        .report((workload.index, mark), message)
+        .case(case)
+        .container(&name)
+        .labels(labels);
+    Some(())
 }
 
 /// The case of a volume that does not outlive its pod or stays behind on a node.

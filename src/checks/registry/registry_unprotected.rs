@@ -5,30 +5,30 @@ use super::node_config::{NodeConfig, is_loopback};
 use super::registries::{Registries, Registry};
 use super::settings::{Settings, Software};
 use super::way::{image_of, title};
-use crate::finding::{Confidence, Label, Violation};
+use crate::finding::Label;
+use crate::manifest::Workload;
 use crate::manifest::graph::{Encryption, Graph};
-use crate::manifest::{ObjectSet, Workload};
-use crate::rule::{Anchor, Params, label_in, violation_in};
+use crate::rule::{Anchor, SetContext, label_in};
 use crate::yaml::Node;
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
-    unverified(set, out);
-    let Some(registries) = Registries::of(set) else {
-        return;
-    };
+pub(crate) fn check(context: &SetContext) -> Option<()> {
+    unverified(context);
+    let registries = Registries::of(context)?;
     for registry in registries.all.iter().filter(|registry| !registry.is_mirror) {
         let exposures = exposure::of(registries.graph, registry);
-        out.extend(no_tls(&registries, registry, &exposures));
-        out.extend(no_auth(&registries, registry, &exposures));
+        no_tls(context, &registries, registry, &exposures);
+        no_auth(context, &registries, registry, &exposures);
     }
+    Some(())
 }
 
 /// The first way in that is not encrypted.
 fn no_tls<'t>(
+    context: &SetContext<'_, 't>,
     registries: &Registries<'_, 't>,
     registry: &Registry<'t>,
     exposures: &[Exposure<'_, 't>],
-) -> Option<Violation> {
+) -> Option<()> {
     let graph = registries.graph;
     let set = graph.set;
     let plain = exposures.iter().find(|exposure| match exposure.route {
@@ -45,13 +45,13 @@ fn no_tls<'t>(
         None => title(&set.objects[plain.object]),
     };
     let message = format!("{what} leads to a registry in plain text");
-    Some(Violation {
-        case: Some("no-tls".into()),
-        labels: labels(registries, plain, end),
-        hops: 2,
-        confidence: Confidence::Likely,
-        ..violation_in(set, plain.object, Anchor::Value(plain.node), message)
-    })
+    context
+        .report((plain.object, plain.node), message)
+        .case("no-tls")
+        .labels(labels(registries, plain, end))
+        .hops(2)
+        .likely();
+    Some(())
 }
 
 /// The Service and the registry.
@@ -73,11 +73,7 @@ fn labels<'t>(
 /// A Service that hands on what it gets, to a program that is not told to encrypt.
 fn is_plain_service(graph: Graph<'_, '_>, exposure: &Exposure<'_, '_>) -> bool {
     let service = &graph.set.objects[exposure.object];
-    let mut ports = service
-        .root
-        .at("/spec/ports")
-        .into_iter()
-        .flat_map(Node::items);
+    let mut ports = service.root.items_at("/spec/ports");
     let is_encrypted = ports.any(|port| {
         let text = |key| port.get(key).map(Node::text).unwrap_or_default();
         text("port") == "443"
@@ -96,10 +92,11 @@ fn is_plain_service(graph: Graph<'_, '_>, exposure: &Exposure<'_, '_>) -> bool {
 
 /// A program that asks nobody who he is, behind a way in that does not either.
 fn no_auth<'t>(
+    context: &SetContext<'_, 't>,
     registries: &Registries<'_, 't>,
     registry: &Registry<'t>,
     exposures: &[Exposure<'_, 't>],
-) -> Option<Violation> {
+) -> Option<()> {
     let graph = registries.graph;
     let set = graph.set;
     let mut members = registry
@@ -121,47 +118,33 @@ fn no_auth<'t>(
     let name = settings.container.name();
     let message = format!("registry `{name}` takes images from anybody who reaches it");
     let way = format!("{} leads here", title(&set.objects[exposure.object]));
-    Some(Violation {
-        case: Some("no-auth".into()),
-        container: Some(name.clone().into_owned()),
-        labels: vec![label_in(
-            set,
-            exposure.object,
-            Anchor::Value(exposure.node),
-            way,
-        )],
-        confidence: Confidence::Likely,
-        ..violation_in(
-            set,
-            workload.index,
-            Anchor::Missing {
-                parent: settings.container.node,
-                field: "env",
-            },
+    context
+        .report(
+            (
+                workload.index,
+                Anchor::missing(settings.container.node, "env"),
+            ),
             message,
         )
-    })
+        .case("no-auth")
+        .container(&name)
+        .label((exposure.object, exposure.node), way)
+        .likely();
+    Some(())
 }
 
 /// Nodes that are told not to verify a registry, or to ask it in plain text.
-fn unverified(set: &ObjectSet<'_>, out: &mut Vec<Violation>) {
-    let config = NodeConfig::of(set);
+fn unverified(context: &SetContext) {
+    let config = NodeConfig::of(context);
     for (host, spot) in &config.unverified {
         let message = format!("nodes do not verify that `{host}` is who answers");
-        out.push(of_node(spot.violation(set, message)));
+        context.report(*spot, message).case("unverified");
     }
     let endpoints = config.mirrors.iter().flat_map(|mirror| &mirror.endpoints);
     let plain = endpoints
         .filter(|(url, _)| url.starts_with("http://") && !is_loopback(url) && !url.contains('$'));
     for (url, spot) in plain {
         let message = format!("nodes ask `{url}` in plain text");
-        out.push(of_node(spot.violation(set, message)));
-    }
-}
-
-fn of_node(violation: Violation) -> Violation {
-    Violation {
-        case: Some("unverified".into()),
-        ..violation
+        context.report(*spot, message).case("unverified");
     }
 }

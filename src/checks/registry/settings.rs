@@ -62,8 +62,7 @@ impl<'t> Settings<'t> {
     /// The settings of a workload's first container that keeps images.
     pub(super) fn of<'s>(graph: Graph<'s, 't>, workload: Workload<'s, 't>) -> Option<Self> {
         let mut programs = workload.pod.containers().filter_map(|container| {
-            let image = container.node.get("image")?.text();
-            Some((container, program(&image)?))
+            Some((container, program(&container.node.get("image")?.text())?))
         });
         let (container, (software, directory)) = programs.next()?;
         let mut settings = Self {
@@ -83,7 +82,7 @@ impl<'t> Settings<'t> {
 
     /// The configuration file, if a ConfigMap of the set holds it.
     fn read_file<'s>(&mut self, graph: Graph<'s, 't>, workload: Workload<'s, 't>) {
-        let mounts: Vec<_> = items(self.container.node, "volumeMounts").collect();
+        let mounts: Vec<_> = self.container.node.items_at("volumeMounts").collect();
         let mounted = mounts.iter().find_map(|mount| {
             let at = path::clean(&mount.get("mountPath")?.text());
             let file = FILES.iter().find(|file| path::is_at_or_below(file, &at))?;
@@ -122,12 +121,12 @@ impl<'t> Settings<'t> {
 
     /// Variables, which count more than the file (distribution: `REGISTRY_` and the path of the setting).
     fn read_variables<'s>(&mut self, graph: Graph<'s, 't>, workload: Workload<'s, 't>) {
-        for variable in items(self.container.node, "env") {
-            let name = variable.get("name").map(Node::text).unwrap_or_default();
-            let value = variable.get("value").map(Node::text);
+        for variable in self.container.node.items_at("env") {
+            let name = variable.text_at("name").unwrap_or_default();
+            let value = variable.text_at("value");
             self.read_variable(&name, value.as_deref());
         }
-        let own = items(self.container.node, "envFrom").filter_map(|from| {
+        let own = self.container.node.items_at("envFrom").filter_map(|from| {
             Some(
                 from.get("configMapRef")
                     .or_else(|| from.get("secretRef"))?
@@ -187,18 +186,12 @@ fn program(image: &str) -> Option<(Software, &'static str)> {
     if role_of_image(image) != Some(WorkloadRole::Registry) {
         return None;
     }
-    let path = ImageReference::parse(image)?.path;
-    let name = path.rsplit('/').next()?;
+    let name = ImageReference::parse(image)?.path.rsplit('/').next()?;
     let name = if name.starts_with("zot-") {
         "zot"
     } else {
         name
     };
-    let mut programs = PROGRAMS.iter();
-    let (_, software, directory) = programs.find(|(end, ..)| *end == name)?;
+    let (_, software, directory) = PROGRAMS.iter().find(|(end, ..)| *end == name)?;
     Some((*software, directory))
-}
-
-fn items<'t>(node: Node<'t>, list: &str) -> impl Iterator<Item = Node<'t>> + use<'t> {
-    node.get(list).into_iter().flat_map(Node::items)
 }

@@ -3,7 +3,7 @@
 use super::registries::{Pull, Registries};
 use crate::finding::Label;
 use crate::manifest::{HopKind, Object};
-use crate::rule::{Anchor, label_in};
+use crate::rule::label_in;
 use crate::yaml::Node;
 
 /// The places from the image to the registry, in order: a route's host, the Service, the registry.
@@ -20,19 +20,14 @@ pub(super) fn to(registries: &Registries<'_, '_>, registry: usize, address: usiz
         .iter()
         .map(|hop| {
             let what = title(&set.objects[hop.end.object]);
-            label_in(
-                set,
-                hop.end.object,
-                Anchor::Value(hop.end.node),
-                words(hop.via, &what),
-            )
+            label_in(set, hop.end.object, hop.end.node, words(hop.via, &what))
         })
         .collect();
     let end = image_of(registries, *member);
     labels.push(label_in(
         set,
         *member,
-        Anchor::Value(end),
+        end,
         format!("the registry is {}", title(&set.objects[*member])),
     ));
     labels

@@ -1,37 +1,35 @@
 //! Autoscalers that divide by a request that a container does not have.
 
 use super::metrics::{Metric, metrics};
-use crate::finding::{Label, Violation};
+use crate::finding::Label;
 use crate::manifest::{Container, Role, Workload};
-use crate::rule::{Anchor, Subject, label_in};
+use crate::rule::{Anchor, ObjectContext, label_in};
 use crate::yaml::{Kind, Node};
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let Some((index, _)) = subject.object else {
-        return;
-    };
-    let Some(autoscaler) = subject.set.graph().autoscaler(index) else {
-        return;
-    };
+pub(crate) fn check(context: &ObjectContext) -> Option<()> {
+    let autoscaler = context.graph().autoscaler(context.index)?;
     let metrics = metrics(&autoscaler);
-    for (workload, _) in subject.set.graph().scaled_by(&autoscaler) {
+    for (workload, _) in context.graph().scaled_by(&autoscaler) {
         // What an operator of another kind adds to its pods is not known.
         let is_known = workload.object.is_builtin() || workload.object.is("argoproj.io", "Rollout");
         let of_workload = metrics.iter().filter(|_| is_known);
-        out.extend(of_workload.filter_map(|metric| judge(subject, workload, metric)));
+        for metric in of_workload {
+            judge(context, workload, metric);
+        }
     }
+    Some(())
 }
 
 fn judge<'t>(
-    subject: &Subject<'_, 't>,
+    context: &ObjectContext<'_, 't>,
     workload: Workload<'_, 't>,
     metric: &Metric<'t>,
-) -> Option<Violation> {
+) -> Option<()> {
     let resource = &*metric.resource;
     let of_pod = workload.pod.spec.get("resources");
     let namespace = workload.object.namespace.as_deref();
     if metric.container.is_none() && of_pod.is_some_and(|of_pod| asks(of_pod, resource))
-        || subject.set.default_request(namespace, resource).is_some()
+        || context.default_request(namespace, resource).is_some()
     {
         return None;
     }
@@ -49,12 +47,9 @@ fn judge<'t>(
     let first = without.first()?;
     let label = |container: &Container<'t>| -> Label {
         let parent = container.node.get("resources").unwrap_or(container.node);
-        let mark = Anchor::Missing {
-            parent,
-            field: "requests",
-        };
+        let mark = Anchor::missing(parent, "requests");
         label_in(
-            subject.set,
+            context,
             workload.index,
             mark,
             format!("no request of {resource} here"),
@@ -68,13 +63,13 @@ fn judge<'t>(
     let does = if more.is_empty() { " does" } else { "" };
     let message = format!(
         "`{}` never scales by {resource}: container `{}`{more}{does} not request any",
-        subject.name(),
+        context.name(),
         first.name()
     );
-    Some(Violation {
-        labels: without.iter().take(MOST_SHOWN).map(label).collect(),
-        ..subject.violation(metric.mark, message)
-    })
+    context
+        .report(metric.mark, message)
+        .labels(without.iter().take(MOST_SHOWN).map(label));
+    Some(())
 }
 
 /// How many containers are shown.

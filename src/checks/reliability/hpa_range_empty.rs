@@ -1,33 +1,23 @@
 //! Autoscalers whose bounds leave no room.
 
-use crate::finding::Violation;
-use crate::rule::{Anchor, Subject, of_case};
+use crate::rule::{Anchor, ObjectContext};
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let Some(spec) = subject.node.get("spec") else {
-        return;
-    };
+pub(crate) fn check(context: &ObjectContext) -> Option<()> {
+    let spec = context.node.get("spec")?;
     let (lower, upper) = (spec.get("minReplicas"), spec.get("maxReplicas"));
     let Some(upper) = upper else {
-        let mark = Anchor::Missing {
-            parent: spec,
-            field: "maxReplicas",
-        };
-        let message = format!("`{}` has no upper bound", subject.name());
-        out.push(of_case("unbounded", subject.violation(mark, message)));
-        return;
+        let mark = Anchor::missing(spec, "maxReplicas");
+        let message = format!("`{}` has no upper bound", context.name());
+        context.report(mark, message).case("unbounded");
+        return None;
     };
     // The API's default.
-    let (Some(least), Some(most)) = (
-        lower.map_or(Some(1), |lower| lower.as_i64()),
-        upper.as_i64(),
-    ) else {
-        return;
-    };
+    let least = lower.map_or(Some(1), |lower| lower.as_i64())?;
+    let most = upper.as_i64()?;
     if most > least {
-        return;
+        return None;
     }
-    let name = subject.name();
+    let name = context.name();
     let (case, message) = if most == least {
         let pods = if most == 1 { "pod" } else { "pods" };
         (
@@ -42,10 +32,10 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
             ),
         )
     };
-    let label = |lower| subject.label(Anchor::Value(lower), "the lower bound");
-    out.push(Violation {
-        case: Some(case.into()),
-        labels: lower.map(label).into_iter().collect(),
-        ..subject.violation(Anchor::Value(upper), message)
-    });
+    let label = |lower| context.label(lower, "the lower bound");
+    context
+        .report(upper, message)
+        .case(case)
+        .labels(lower.map(label));
+    Some(())
 }

@@ -1,23 +1,14 @@
 //! Workloads that say how many pods they have, although an autoscaler decides it.
 
 use super::scale;
-use crate::finding::Violation;
-use crate::rule::{Anchor, Subject, label_in};
+use crate::rule::{Anchor, ObjectContext};
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let Some(workload) = subject.workload else {
-        return;
-    };
-    let Some(node) = scale::replicas(workload).flatten() else {
-        return;
-    };
+pub(crate) fn check(context: &ObjectContext) -> Option<()> {
+    let workload = context.as_workload()?;
+    let node = scale::replicas(workload).flatten()?;
     // What is not a number is filled in later; a running object always has the field.
-    let Some(replicas) = node.as_i64().filter(|_| !workload.object.is_live()) else {
-        return;
-    };
-    let Some(autoscaler) = scale::counting(subject.set, workload).next() else {
-        return;
-    };
+    let replicas = node.as_i64().filter(|_| !workload.object.is_live())?;
+    let autoscaler = scale::counting(context, workload).next()?;
     let (kind, name) = (&autoscaler.object.kind, &autoscaler.object.name);
     let (case, message) = if replicas == 0 {
         let message = format!("{kind} `{name}` does nothing as long as `replicas` is 0");
@@ -25,15 +16,14 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
     } else {
         let message = format!(
             "each apply sets the pods of `{}` back to {replicas}, whatever {kind} `{name}` has decided",
-            subject.name()
+            context.name()
         );
         ("number", message)
     };
     let target = Anchor::Value(autoscaler.target.name);
-    let label = label_in(subject.set, autoscaler.index, target, "scaled from here");
-    out.push(Violation {
-        case: Some(case.into()),
-        labels: vec![label],
-        ..subject.violation(Anchor::Value(node), message)
-    });
+    context
+        .report(node, message)
+        .case(case)
+        .label((autoscaler.index, target), "scaled from here");
+    Some(())
 }

@@ -1,41 +1,36 @@
 //! Two autoscalers that pull at one workload.
 
-use crate::finding::{Severity, Violation};
+use crate::finding::Severity;
 use crate::manifest::graph::{Autoscaler, Axis};
-use crate::rule::{Anchor, Subject, label_in};
+use crate::rule::{Anchor, Diagnostic, ObjectContext};
 use crate::yaml::Node;
 
 use super::metrics::{self, Metric};
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let Some((index, _)) = subject.object else {
-        return;
-    };
-    let graph = subject.set.graph();
-    let Some(own) = graph.autoscaler(index) else {
-        return;
-    };
-    let is_before = |rival: &Autoscaler<'_, '_>| rival.index < index;
-    let found = match own.axis {
+pub(crate) fn check(context: &ObjectContext) -> Option<()> {
+    let graph = context.graph();
+    let own = graph.autoscaler(context.index)?;
+    let is_before = |rival: &Autoscaler<'_, '_>| rival.index < context.index;
+    match own.axis {
         Axis::Vertical => {
             let mut rivals = graph.rivals_of(&own);
-            rivals.find_map(|rival| vertical(subject, &own, &rival))
+            rivals.find_map(|rival| vertical(context, &own, &rival))
         }
         _ => {
             let mut rivals = graph.rivals_of(&own).filter(is_before);
             let rival = rivals.find(|rival| rival.axis != Axis::Vertical);
-            rival.and_then(|rival| horizontal(subject, &own, &rival))
+            rival.and_then(|rival| horizontal(context, &own, &rival))
         }
     };
-    out.extend(found);
+    Some(())
 }
 
 /// Both decide how many pods there are.
-fn horizontal<'t>(
-    subject: &Subject<'_, 't>,
+fn horizontal<'c, 't>(
+    context: &'c ObjectContext<'_, 't>,
     own: &Autoscaler<'_, 't>,
     rival: &Autoscaler<'_, 't>,
-) -> Option<Violation> {
+) -> Option<Diagnostic<'c>> {
     // KEDA takes over an autoscaler where it is told to: <https://keda.sh/docs/latest/concepts/scaling-deployments/>.
     let takes_over = |one: &Autoscaler<'_, '_>| {
         let annotation = "scaledobject.keda.sh/transfer-hpa-ownership";
@@ -45,17 +40,25 @@ fn horizontal<'t>(
     if is_alternative || takes_over(own) || takes_over(rival) {
         return None;
     }
-    Some(violation(subject, own, rival, "horizontal"))
+    let message = format!(
+        "`{}` and {} `{}` both scale {} `{}`",
+        own.object.name,
+        rival.object.kind,
+        rival.object.name,
+        own.target.kind,
+        own.target.name.text()
+    );
+    Some(violation(context, own, rival, message).case("horizontal"))
 }
 
 /// One decides how much a pod requests, the other how many there are, by how much of it they use.
-fn vertical<'t>(
-    subject: &Subject<'_, 't>,
+fn vertical<'c, 't>(
+    context: &'c ObjectContext<'_, 't>,
     own: &Autoscaler<'_, 't>,
     rival: &Autoscaler<'_, 't>,
-) -> Option<Violation> {
+) -> Option<Diagnostic<'c>> {
     let spec = own.object.root.get("spec")?;
-    let mode = spec.at("/updatePolicy/updateMode").map(Node::text);
+    let mode = spec.text_at("/updatePolicy/updateMode");
     if mode.as_deref() == Some("Off") || rival.axis == Axis::Vertical {
         return None;
     }
@@ -72,21 +75,22 @@ fn vertical<'t>(
         rival.object.kind,
         rival.object.name
     );
-    Some(Violation {
-        severity: Some(Severity::Warning),
-        message,
-        ..violation(subject, own, rival, "vertical")
-    })
+    Some(
+        violation(context, own, rival, message)
+            .case("vertical")
+            .severity(Severity::Warning),
+    )
 }
 
 /// Whether the recommendations for any container change its request of the resource.
 ///
 /// The defaults are those of <https://github.com/kubernetes/autoscaler/tree/master/vertical-pod-autoscaler>.
 fn controls(spec: Node<'_>, resource: &str) -> bool {
-    let policies = spec.at("/resourcePolicy/containerPolicies");
-    let mut policies = policies.into_iter().flat_map(Node::items).peekable();
+    let mut policies = spec
+        .items_at("/resourcePolicy/containerPolicies")
+        .peekable();
     let controls = |policy: Node<'_>| {
-        let is_off = policy.get("mode").is_some_and(|mode| mode.text() == "Off");
+        let is_off = policy.has_text("mode", "Off");
         let listed = policy.get("controlledResources");
         let is_listed = listed.is_none_or(|listed| listed.items().any(|it| it.text() == resource));
         !is_off && is_listed
@@ -95,29 +99,14 @@ fn controls(spec: Node<'_>, resource: &str) -> bool {
     policies.peek().is_none() || policies.any(controls)
 }
 
-fn violation<'t>(
-    subject: &Subject<'_, 't>,
+fn violation<'c, 't>(
+    context: &'c ObjectContext<'_, 't>,
     own: &Autoscaler<'_, 't>,
     rival: &Autoscaler<'_, 't>,
-    case: &str,
-) -> Violation {
-    let message = format!(
-        "`{}` and {} `{}` both scale {} `{}`",
-        own.object.name,
-        rival.object.kind,
-        rival.object.name,
-        own.target.kind,
-        own.target.name.text()
-    );
+    message: String,
+) -> Diagnostic<'c> {
     let first = Anchor::Value(rival.target.name);
-    Violation {
-        case: Some(case.into()),
-        labels: vec![label_in(
-            subject.set,
-            rival.index,
-            first,
-            "scaled from here, too",
-        )],
-        ..subject.violation(Anchor::Value(own.target.name), message)
-    }
+    context
+        .report(own.target.name, message)
+        .label((rival.index, first), "scaled from here, too")
 }

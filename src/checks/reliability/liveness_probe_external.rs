@@ -3,8 +3,8 @@
 use std::borrow::Cow;
 use std::net::IpAddr;
 
-use crate::finding::{Confidence, Severity, Violation};
-use crate::rule::{Anchor, Subject};
+use crate::finding::Severity;
+use crate::rule::{ContainerContext, Diagnostic};
 use crate::value::placeholder;
 use crate::yaml::Node;
 
@@ -38,24 +38,29 @@ const HOST_CLIENTS: &[&str] = &[
 /// Programs that take a URL.
 const URL_CLIENTS: &[&str] = &["curl", "wget"];
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let Some(probe) = subject.node.get("livenessProbe") else {
-        return;
-    };
+pub(crate) fn check(context: &ContainerContext) -> Option<()> {
+    let probe = context.node.get("livenessProbe")?;
     if let Some(http) = probe.get("httpGet") {
-        out.extend(other_host(subject, http).or_else(|| deep_path(subject, http)));
+        other_host(context, http).or_else(|| deep_path(context, http));
     }
     if let Some(command) = probe.at("/exec/command") {
-        out.extend(client(subject, command));
+        client(context, command);
     }
+    Some(())
 }
 
-fn other_host<'t>(subject: &Subject<'_, 't>, http: Node<'t>) -> Option<Violation> {
+fn other_host<'c, 't>(
+    context: &'c ContainerContext<'_, 't>,
+    http: Node<'t>,
+) -> Option<Diagnostic<'c>> {
     let host = http.get("host")?;
-    is_elsewhere(&host.text()).then(|| remote(subject, "host", host, &host.text()))
+    is_elsewhere(&host.text()).then(|| remote(context, "host", host, &host.text()))
 }
 
-fn deep_path<'t>(subject: &Subject<'_, 't>, http: Node<'t>) -> Option<Violation> {
+fn deep_path<'c, 't>(
+    context: &'c ContainerContext<'_, 't>,
+    http: Node<'t>,
+) -> Option<Diagnostic<'c>> {
     let path = http.get("path")?;
     let text = path
         .as_str()
@@ -71,7 +76,7 @@ fn deep_path<'t>(subject: &Subject<'_, 't>, http: Node<'t>) -> Option<Violation>
         || query.split('&').any(|part| DEEP_QUERIES.contains(&part));
     // Where both ask the same, another rule says so.
     let is_shared = || {
-        let other = subject.node.at("/readinessProbe/httpGet/path");
+        let other = context.node.at("/readinessProbe/httpGet/path");
         other.is_some_and(|other| other.text() == text)
     };
     let is_ready = || READY_PATHS.iter().any(|ready| ends_deep(ready)) && !is_shared();
@@ -82,18 +87,19 @@ fn deep_path<'t>(subject: &Subject<'_, 't>, http: Node<'t>) -> Option<Violation>
     };
     let message = format!(
         "container `{}` is restarted when `{text}` fails, which by its name {asks}",
-        subject.name()
+        context.name()
     );
-    Some(Violation {
-        case: Some(case.into()),
-        confidence: Confidence::Likely,
-        severity,
-        ..subject.violation(Anchor::Value(path), message)
-    })
+    Some(
+        context
+            .report(path, message)
+            .case(case)
+            .likely()
+            .severity(severity),
+    )
 }
 
 /// A client of something that runs elsewhere.
-fn client<'t>(subject: &Subject<'_, 't>, command: Node<'t>) -> Option<Violation> {
+fn client<'t>(context: &ContainerContext<'_, 't>, command: Node<'t>) {
     // One entry of the list is one word, unless it is a shell's script, which is many.
     let words: Vec<(Node<'t>, String)> = command
         .items()
@@ -109,18 +115,17 @@ fn client<'t>(subject: &Subject<'_, 't>, command: Node<'t>) -> Option<Violation>
             "kubectl" => {
                 let message = format!(
                     "container `{}` is restarted when the API server does not answer",
-                    subject.name()
+                    context.name()
                 );
-                return Some(Violation {
-                    case: Some("command".into()),
-                    ..subject.violation(Anchor::Value(*node), message)
-                });
+                context.report(*node, message).case("command");
+                return;
             }
             name if HOST_CLIENTS.contains(&name) => {
                 if let Some((node, host)) =
                     host_argument(rest).filter(|(_, host)| is_elsewhere(host))
                 {
-                    return Some(remote(subject, "command", node, &host));
+                    remote(context, "command", node, &host);
+                    return;
                 }
             }
             name if URL_CLIENTS.contains(&name) => {
@@ -128,13 +133,13 @@ fn client<'t>(subject: &Subject<'_, 't>, command: Node<'t>) -> Option<Violation>
                     .iter()
                     .filter_map(|(node, word)| Some((*node, host_of(word)?)));
                 if let Some((node, host)) = hosts.find(|(_, host)| is_elsewhere(host)) {
-                    return Some(remote(subject, "command", node, host));
+                    remote(context, "command", node, host);
+                    return;
                 }
             }
             _ => {}
         }
     }
-    None
 }
 
 fn unquoted(word: &str) -> String {
@@ -192,13 +197,15 @@ fn is_elsewhere(host: &str) -> bool {
     !is_local && !is_made
 }
 
-fn remote<'t>(subject: &Subject<'_, 't>, case: &str, node: Node<'t>, host: &str) -> Violation {
+fn remote<'c, 't>(
+    context: &'c ContainerContext<'_, 't>,
+    case: &str,
+    node: Node<'t>,
+    host: &str,
+) -> Diagnostic<'c> {
     let message = format!(
         "container `{}` is restarted when `{host}` does not answer",
-        subject.name()
+        context.name()
     );
-    Violation {
-        case: Some(case.into()),
-        ..subject.violation(Anchor::Value(node), message)
-    }
+    context.report(node, message).case(case)
 }

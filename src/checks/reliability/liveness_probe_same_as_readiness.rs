@@ -2,41 +2,35 @@
 
 use std::borrow::Cow;
 
-use crate::finding::Violation;
-use crate::rule::{Anchor, Subject};
+use crate::rule::{Anchor, ContainerContext};
 use crate::yaml::Node;
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
+pub(crate) fn check(context: &ContainerContext) -> Option<()> {
     let probe = |name| {
-        subject
+        context
             .node
             .get(name)
-            .and_then(|probe| Some((probe, handler(subject.node, probe)?)))
+            .and_then(|probe| Some((probe, handler(context.node, probe)?)))
     };
-    let (Some((liveness, restarts)), Some((readiness, serves))) =
-        (probe("livenessProbe"), probe("readinessProbe"))
-    else {
-        return;
-    };
-    let (Some(patience), Some(other)) = (patience(liveness), patience(readiness)) else {
-        return;
-    };
+    let (liveness, restarts) = probe("livenessProbe")?;
+    let (readiness, serves) = probe("readinessProbe")?;
+    let (patience, other) = (patience(liveness)?, patience(readiness)?);
     if restarts != serves || patience > other {
-        return;
+        return None;
     }
     let case = match &restarts {
         Handler::Exec(command) if !asks_by_grpc(command) => "exec",
         _ => "http-tcp-grpc",
     };
-    let name = subject.name();
-    out.push(Violation {
-        case: Some(case.into()),
-        labels: vec![subject.label(Anchor::Key(readiness), "the same check")],
-        ..subject.violation(
-            Anchor::Key(liveness),
-            format!("container `{name}` is restarted as soon as it is not ready: both probes ask the same"),
-        )
-    });
+    let name = context.name();
+    let message = format!(
+        "container `{name}` is restarted as soon as it is not ready: both probes ask the same"
+    );
+    context
+        .report(Anchor::Key(liveness), message)
+        .case(case)
+        .label(Anchor::Key(readiness), "the same check");
+    Some(())
 }
 
 /// What a probe asks, defaults filled in and ports resolved, so that equal questions are equal.
@@ -71,7 +65,7 @@ fn asks_by_grpc(command: &[Cow<'_, str>]) -> bool {
 fn handler<'t>(container: Node<'t>, probe: Node<'t>) -> Option<Handler<'t>> {
     let text = |of: Node<'t>, key, default| of.get(key).map_or(Cow::Borrowed(default), Node::text);
     if let Some(http) = probe.get("httpGet") {
-        let headers = http.get("httpHeaders").into_iter().flat_map(Node::items);
+        let headers = http.items_at("httpHeaders");
         Some(Handler::Http {
             path: text(http, "path", "/"),
             port: port(container, http)?,
@@ -100,7 +94,7 @@ fn handler<'t>(container: Node<'t>, probe: Node<'t>) -> Option<Handler<'t>> {
 /// The port's number, for a name that the container declares; else the port as written.
 fn port<'t>(container: Node<'t>, handler: Node<'t>) -> Option<Cow<'t, str>> {
     let written = handler.get("port")?.text();
-    let mut ports = container.get("ports").into_iter().flat_map(Node::items);
+    let mut ports = container.items_at("ports");
     let named = ports.find(|port| port.get("name").is_some_and(|name| name.text() == written));
     let number = named
         .and_then(|port| port.get("containerPort"))

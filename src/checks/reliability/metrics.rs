@@ -23,7 +23,7 @@ pub(super) fn metrics<'t>(autoscaler: &Autoscaler<'_, 't>) -> Vec<Metric<'t>> {
     };
     match autoscaler.axis {
         Axis::Horizontal => of_horizontal(spec, &autoscaler.object.api_version),
-        Axis::Keda => items(spec, "triggers").filter_map(of_trigger).collect(),
+        Axis::Keda => spec.items_at("triggers").filter_map(of_trigger).collect(),
         Axis::Vertical => Vec::new(),
     }
 }
@@ -35,7 +35,7 @@ fn of_horizontal<'t>(spec: Node<'t>, version: &str) -> Vec<Metric<'t>> {
             "targetCPUUtilizationPercentage",
             spec.get("targetCPUUtilizationPercentage").is_none(),
         ),
-        _ => ("metrics", items(spec, "metrics").next().is_none()),
+        _ => ("metrics", spec.items_at("metrics").next().is_none()),
     };
     let written = spec.get(field);
     match written {
@@ -52,7 +52,7 @@ fn of_horizontal<'t>(spec: Node<'t>, version: &str) -> Vec<Metric<'t>> {
             container: None,
             mark: Anchor::Key(field),
         }],
-        _ => items(spec, "metrics").filter_map(of_metric).collect(),
+        _ => spec.items_at("metrics").filter_map(of_metric).collect(),
     }
 }
 
@@ -68,7 +68,7 @@ fn of_metric(metric: Node<'_>) -> Option<Metric<'_>> {
     let name = source.get("name").filter(|_| is_share)?;
     Some(Metric {
         resource: name.text(),
-        container: source.get("container").map(Node::text),
+        container: source.text_at("container"),
         mark: Anchor::Value(name),
     })
 }
@@ -83,11 +83,7 @@ fn of_trigger(trigger: Node<'_>) -> Option<Metric<'_>> {
     let resource = kind.text();
     (is_share && matches!(&*resource, "cpu" | "memory")).then(|| Metric {
         resource,
-        container: trigger.at("/metadata/containerName").map(Node::text),
+        container: trigger.text_at("/metadata/containerName"),
         mark: Anchor::Value(kind),
     })
-}
-
-fn items<'t>(node: Node<'t>, list: &str) -> impl Iterator<Item = Node<'t>> + use<'t> {
-    node.get(list).into_iter().flat_map(Node::items)
 }

@@ -4,66 +4,67 @@
 //! of all workloads that it selects together, and shares of them are rounded up.
 
 use super::scale::{Scale, scale};
-use crate::finding::{Confidence, Severity, Violation};
+use crate::finding::{Confidence, Severity};
 use crate::manifest::Workload;
-use crate::rule::{Anchor, Subject, label_in};
+use crate::rule::{Diagnostic, ObjectContext};
 use crate::value::share;
 use crate::yaml::Node;
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let Some(spec) = subject.node.get("spec") else {
-        return;
-    };
+pub(crate) fn check(context: &ObjectContext) -> Option<()> {
+    let spec = context.node.get("spec")?;
     let (most, least) = (spec.get("maxUnavailable"), spec.get("minAvailable"));
-    let found = match (most, least) {
-        (Some(most), None) => none_may_go(subject, most),
+    match (most, least) {
+        (Some(most), None) => none_may_go(context, most),
         (None, Some(least)) => {
-            all_must_stay(subject, least).or_else(|| too_many_must_stay(subject, least))
+            all_must_stay(context, least).or_else(|| too_many_must_stay(context, least))
         }
         // Neither and both are another rule's; of both, each may block all the same once the other is gone.
         (Some(most), Some(least)) => {
-            none_may_go(subject, most).or_else(|| all_must_stay(subject, least))
+            none_may_go(context, most).or_else(|| all_must_stay(context, least))
         }
         (None, None) => None,
     };
-    out.extend(found);
+    Some(())
 }
 
 /// `maxUnavailable: 0`; any share above that lets at least one go.
-fn none_may_go<'t>(subject: &Subject<'_, 't>, most: Node<'t>) -> Option<Violation> {
+fn none_may_go<'c, 't>(
+    context: &'c ObjectContext<'_, 't>,
+    most: Node<'t>,
+) -> Option<Diagnostic<'c>> {
     // The server refuses `"0"`, and whoever writes it means this.
     let is_nothing = |text: &str| text == "0" || share::percent(text) == Some(0);
     let is_none = most.as_i64() == Some(0) || most.as_str().is_some_and(|text| is_nothing(&text));
     is_none.then(|| {
         let message = format!(
             "budget `{}` lets no pod be evicted, so no node with one can be drained",
-            subject.name()
+            context.name()
         );
-        Violation {
-            case: Some("zero-unavailable".into()),
-            ..subject.violation(Anchor::Value(most), message)
-        }
+        context.report(most, message).case("zero-unavailable")
     })
 }
 
 /// `minAvailable: 100%`.
-fn all_must_stay<'t>(subject: &Subject<'_, 't>, least: Node<'t>) -> Option<Violation> {
+fn all_must_stay<'c, 't>(
+    context: &'c ObjectContext<'_, 't>,
+    least: Node<'t>,
+) -> Option<Diagnostic<'c>> {
     let share = share::percent(&least.as_str()?)?;
     (share >= 100).then(|| {
         let message = format!(
             "budget `{}` wants all pods to stay, so no node with one can be drained",
-            subject.name()
+            context.name()
         );
-        Violation {
-            case: Some("all-available".into()),
-            ..subject.violation(Anchor::Value(least), message)
-        }
+        context.report(least, message).case("all-available")
     })
 }
 
 /// As many as there are.
-fn too_many_must_stay<'t>(subject: &Subject<'_, 't>, least: Node<'t>) -> Option<Violation> {
-    let (set, (index, _)) = (subject.set, subject.object?);
+fn too_many_must_stay<'c, 't>(
+    context: &'c ObjectContext<'_, 't>,
+    least: Node<'t>,
+) -> Option<Diagnostic<'c>> {
+    let (set, index) = (context.set, context.index);
     let mut pods = 0_i64;
     let mut selected: Vec<(Workload<'_, 't>, Scale<'t>)> = Vec::new();
     for (workload, _) in set.graph().budgeted(index) {
@@ -102,7 +103,7 @@ fn too_many_must_stay<'t>(subject: &Subject<'_, 't>, least: Node<'t>) -> Option<
     };
     let message = format!(
         "budget `{}` wants {staying} to stay, and {whose} {pods}{when}: no node with one can be drained",
-        subject.name()
+        context.name()
     );
     let case = match pods {
         _ if is_autoscaled => "above-hpa-minimum",
@@ -117,15 +118,16 @@ fn too_many_must_stay<'t>(subject: &Subject<'_, 't>, least: Node<'t>) -> Option<
     } else {
         &format!("{} pods", scale.least)
     };
-    Some(Violation {
-        case: Some(case.into()),
-        severity: Some(Severity::Warning),
-        confidence: match scale.end {
-            Some(_) => Confidence::Certain,
-            // An autoscaler elsewhere may decide.
-            None => Confidence::Likely,
-        },
-        labels: vec![label_in(set, end.object, Anchor::Value(end.node), words)],
-        ..subject.violation(Anchor::Value(least), message)
-    })
+    Some(
+        context
+            .report(least, message)
+            .case(case)
+            .severity(Severity::Warning)
+            .confidence(match scale.end {
+                Some(_) => Confidence::Certain,
+                // An autoscaler elsewhere may decide.
+                None => Confidence::Likely,
+            })
+            .label(end, words),
+    )
 }

@@ -1,33 +1,28 @@
 //! Workloads that a drain may take away as a whole.
 
 use super::scale::scale;
-use crate::finding::{Confidence, Violation};
-use crate::rule::{Anchor, Subject, label_in};
+use crate::finding::Confidence;
+use crate::rule::{ObjectContext, label_in};
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let (Some(workload), Some(least)) = (subject.workload, subject.params.number("min-replicas"))
-    else {
-        return;
-    };
-    let set = subject.set;
-    let graph = set.graph();
-    let Some(scale) = scale(set, workload) else {
-        return;
-    };
+pub(crate) fn check(context: &ObjectContext) -> Option<()> {
+    let workload = context.as_workload()?;
+    let least = context.params.number("min-replicas")?;
+    let graph = context.graph();
+    let scale = scale(context, workload)?;
     // Who leaves the number out leaves it to somebody else: an autoscaler of another place, or a hand.
     let is_open = scale.end.is_none() && scale.least > 0;
     if scale.least < least && !is_open {
-        return;
+        return None;
     }
     let is_out = graph.budgets_of(workload).next().is_some()
         || !workload.is_long_running()
         || workload.object.is_controlled();
     if is_out {
-        return;
+        return None;
     }
     let confidence = if is_open {
         Confidence::Possible
-    } else if set.cluster.complete {
+    } else if context.cluster.complete {
         Confidence::Certain
     } else if graph.has_budgets(workload.object.namespace.as_deref()) {
         Confidence::Likely
@@ -37,7 +32,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
     let end = graph.name_of(workload.index);
     let label = scale.end.map(|end| {
         let words = format!("{} pods", scale.least);
-        label_in(set, end.object, Anchor::Value(end.node), words)
+        label_in(context, end.object, end.node, words)
     });
     let (kind, name) = (&workload.object.kind, &workload.object.name);
     let (case, message) = if is_open {
@@ -50,10 +45,10 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
         let message = format!("no disruption budget protects the {pods} pods of {kind} `{name}`");
         (None, message)
     };
-    out.push(Violation {
-        case: case.map(Into::into),
-        confidence,
-        labels: label.into_iter().collect(),
-        ..subject.violation(Anchor::Value(end.node), message)
-    });
+    context
+        .report(end.node, message)
+        .case(case)
+        .confidence(confidence)
+        .labels(label);
+    Some(())
 }

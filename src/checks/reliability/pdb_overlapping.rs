@@ -2,21 +2,19 @@
 
 use rustc_hash::FxHashSet;
 
-use crate::finding::Violation;
-use crate::manifest::ObjectSet;
-use crate::rule::{Anchor, Params, label_in, violation_in};
+use crate::rule::SetContext;
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
+pub(crate) fn check(context: &SetContext) {
     let mut said = FxHashSet::default();
-    for workload in set.workloads() {
-        let mut budgets = set.graph().budgets_of(workload);
+    for workload in context.workloads() {
+        let mut budgets = context.graph().budgets_of(workload);
         let Some(first) = budgets.next() else {
             continue;
         };
         for second in budgets {
             let (one, other) = (
-                &set.objects[first.from.object],
-                &set.objects[second.from.object],
+                &context.objects[first.from.object],
+                &context.objects[second.from.object],
             );
             // One of no namespace may be that of another overlay, which is never applied beside this one.
             let are_together = one.namespace == other.namespace && !one.is_rendered_again(other);
@@ -27,24 +25,10 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
                 "the pods of {} `{}` are in budgets `{}` and `{}`, and cannot be evicted",
                 workload.object.kind, workload.object.name, one.name, other.name
             );
-            let mark = Anchor::Value(second.from.node);
-            out.push(Violation {
-                labels: vec![
-                    label_in(
-                        set,
-                        first.from.object,
-                        Anchor::Value(first.from.node),
-                        "also in here",
-                    ),
-                    label_in(
-                        set,
-                        workload.index,
-                        Anchor::Value(second.to.node),
-                        "these pods",
-                    ),
-                ],
-                ..violation_in(set, second.from.object, mark, message)
-            });
+            context
+                .report(second.from, message)
+                .label(first.from, "also in here")
+                .label((workload.index, second.to.node), "these pods");
         }
     }
 }

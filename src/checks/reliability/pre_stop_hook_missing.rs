@@ -1,43 +1,34 @@
 //! Containers that end while requests are still sent to them.
 
 use super::readiness_probe_missing::has_services;
-use crate::finding::Violation;
 use crate::manifest::graph::Edge;
-use crate::rule::{Anchor, Subject, label_in, of_case};
+use crate::rule::{Anchor, ContainerContext};
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let Some(workload) = subject.workload else {
-        return;
-    };
-    if subject.node.at("/lifecycle/preStop").is_some() {
+pub(crate) fn check(context: &ContainerContext) {
+    if context.node.at("/lifecycle/preStop").is_some() {
         return;
     }
-    let set = subject.set;
-    let edge = set.graph().services_of(workload).next();
-    if edge.is_none() && has_services(set, workload) {
+    let edge = context.graph().services_of(context.workload).next();
+    if edge.is_none() && has_services(context, context.workload) {
         return;
     }
-    let parent = subject.node.get("lifecycle").unwrap_or(subject.node);
-    let mark = Anchor::Missing {
-        parent,
-        field: "preStop",
-    };
-    let name = subject.name();
-    out.push(match edge {
+    let parent = context.node.get("lifecycle").unwrap_or(context.node);
+    let mark = Anchor::missing(parent, "preStop");
+    let name = context.name();
+    match edge {
         Some(Edge { from, .. }) => {
-            let service = &set.objects[from.object].name;
+            let service = &context.objects[from.object].name;
             let words = format!("Service `{service}` sends requests to it");
             let message =
                 format!("container `{name}` ends while requests are still on their way to it");
-            Violation {
-                labels: vec![label_in(set, from.object, Anchor::Key(from.node), words)],
-                ..subject.violation(mark, message)
-            }
+            context
+                .report(mark, message)
+                .label((from.object, Anchor::Key(from.node)), words)
         }
         None => {
             let message =
                 format!("container `{name}` ends at once, whoever still sends requests to it");
-            of_case("service-unknown", subject.violation(mark, message))
+            context.report(mark, message).case("service-unknown")
         }
-    });
+    };
 }

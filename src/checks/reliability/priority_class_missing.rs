@@ -1,25 +1,21 @@
 //! Pods without a priority class, where no class is everybody's.
 
-use crate::finding::Violation;
-use crate::manifest::{Object, ObjectSet};
-use crate::rule::{Anchor, Params, violation_in};
+use crate::manifest::Object;
+use crate::rule::{Anchor, SetContext};
 use crate::yaml::Node;
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
-    if set.objects.iter().any(is_default) {
+pub(crate) fn check(context: &SetContext) {
+    if context.objects.iter().any(is_default) {
         return;
     }
-    for workload in set.workloads() {
+    for workload in context.workloads() {
         let class = workload.pod.spec.get("priorityClassName");
         if class.is_some_and(|class| !class.text().is_empty()) {
             continue;
         }
-        let mark = Anchor::Missing {
-            parent: workload.pod.spec,
-            field: "priorityClassName",
-        };
+        let mark = Anchor::missing(workload.pod.spec, "priorityClassName");
         let message = format!("pods of `{}` have no priority class", workload.object.name);
-        out.push(violation_in(set, workload.index, mark, message));
+        context.report((workload.index, mark), message);
     }
 }
 

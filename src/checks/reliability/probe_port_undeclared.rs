@@ -1,8 +1,7 @@
 //! Probes and hooks that go to a port which the container does not declare.
 
-use crate::finding::Violation;
 use crate::manifest::Object;
-use crate::rule::{Anchor, Subject};
+use crate::rule::ContainerContext;
 use crate::value::placeholder;
 use crate::yaml::{Node, Scalar};
 
@@ -15,16 +14,16 @@ const HANDLERS: &[(&str, &str)] = &[
     ("/lifecycle/preStop", "`preStop` hook"),
 ];
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
+pub(crate) fn check(context: &ContainerContext) {
     // The operator of a custom resource may add ports of its own.
     let is_plain = |object: &Object<'_>| object.is_builtin() || object.is_deployment_config();
-    if !subject.object.is_some_and(|(_, object)| is_plain(object))
-        || names(subject.node).any(|name| placeholder::is_unknown(&name.text()))
+    if !is_plain(context.object)
+        || names(context.node).any(|name| placeholder::is_unknown(&name.text()))
     {
         return;
     }
     for (pointer, what) in HANDLERS {
-        let Some(handler) = subject.node.at(pointer) else {
+        let Some(handler) = context.node.at(pointer) else {
             continue;
         };
         let ports = ["httpGet", "tcpSocket", "grpc"]
@@ -32,36 +31,37 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
             .filter_map(|kind| handler.get(kind)?.get("port"));
         for port in ports {
             match port_name(port) {
-                Some(name) if names(subject.node).all(|declared| declared.text() != name) => {
-                    out.push(violation(subject, port, &name, what));
+                Some(name) if names(context.node).all(|declared| declared.text() != name) => {
+                    violation(context, port, &name, what);
                 }
                 Some(_) => {}
-                None => out.extend(numeric(subject, port, what)),
+                None => {
+                    numeric(context, port, what);
+                }
             }
         }
     }
 }
 
 /// A number that stands in no port of the container: nothing fails, as the list of ports is for readers.
-fn numeric<'t>(subject: &Subject<'_, 't>, port: Node<'t>, what: &str) -> Option<Violation> {
+fn numeric<'t>(context: &ContainerContext<'_, 't>, port: Node<'t>, what: &str) -> Option<()> {
     let number = port.as_i64()?;
-    let ports = subject.node.get("ports").into_iter().flat_map(Node::items);
+    let ports = context.node.items_at("ports");
     let mut ports = ports.filter(|port| !is_datagram(*port));
     if ports.any(|declared| may_be(declared, number)) {
         return None;
     }
-    let container = subject.name();
+    let container = context.name();
     let message = format!(
         "the {what} of container `{container}` goes to port {number}, which the container does not declare"
     );
-    let mut violation = subject.violation(Anchor::Value(port), message);
-    violation.case = Some("numeric".into());
-    Some(violation)
+    context.report(port, message).case("numeric");
+    Some(())
 }
 
 /// Whether a port speaks another protocol than probes do.
 fn is_datagram(port: Node<'_>) -> bool {
-    let protocol = port.get("protocol").map(Node::text);
+    let protocol = port.text_at("protocol");
     protocol.is_some_and(|protocol| matches!(&*protocol, "UDP" | "SCTP"))
 }
 
@@ -83,37 +83,34 @@ fn port_name(port: Node<'_>) -> Option<String> {
 
 /// The names of a container's ports.
 fn names(container: Node<'_>) -> impl Iterator<Item = Node<'_>> {
-    let ports = container.get("ports").into_iter().flat_map(Node::items);
+    let ports = container.items_at("ports");
     ports.filter_map(|port| port.get("name"))
 }
 
-fn violation<'t>(subject: &Subject<'_, 't>, port: Node<'t>, name: &str, what: &str) -> Violation {
-    let container = subject.name();
-    let message = format!(
-        "the {what} of container `{container}` goes to port `{name}`, which the container does not declare"
-    );
-    let mut violation = subject.violation(Anchor::Value(port), message);
-    violation.case = Some("named".into());
-    if let Some((other, node)) = elsewhere(subject, name) {
-        violation.message = format!(
+fn violation<'t>(context: &ContainerContext<'_, 't>, port: Node<'t>, name: &str, what: &str) {
+    let container = context.name();
+    if let Some((other, node)) = elsewhere(context, name) {
+        let message = format!(
             "the {what} of container `{container}` goes to port `{name}`, which only container `{other}` declares"
         );
-        violation.labels.push(subject.label(
-            Anchor::Value(node),
-            "a name is known inside its container only",
-        ));
+        context
+            .report(port, message)
+            .case("named")
+            .label(node, "a name is known inside its container only");
     } else {
-        let declared = names(subject.node);
-        violation
-            .labels
-            .extend(declared.map(|node| subject.label(Anchor::Value(node), "a port it declares")));
+        let message = format!(
+            "the {what} of container `{container}` goes to port `{name}`, which the container does not declare"
+        );
+        context
+            .report(port, message)
+            .case("named")
+            .label_each(names(context.node), "a port it declares");
     }
-    violation
 }
 
 /// Another container of the pod that declares the name.
-fn elsewhere<'t>(subject: &Subject<'_, 't>, name: &str) -> Option<(String, Node<'t>)> {
-    let mut containers = subject.workload?.pod.containers();
+fn elsewhere<'t>(context: &ContainerContext<'_, 't>, name: &str) -> Option<(String, Node<'t>)> {
+    let mut containers = context.pod.containers();
     containers.find_map(|other| {
         let node = names(other.node).find(|declared| declared.text() == name)?;
         Some((other.name().into_owned(), node))

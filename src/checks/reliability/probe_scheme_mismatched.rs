@@ -1,7 +1,6 @@
 //! HTTP probes of ports that wait for HTTPS.
 
-use crate::finding::Violation;
-use crate::rule::{Anchor, Subject};
+use crate::rule::ContainerContext;
 use crate::yaml::Node;
 
 /// The probes of a container, and what they are called.
@@ -11,15 +10,15 @@ const PROBES: &[(&str, &str)] = &[
     ("/startupProbe/httpGet", "startup probe"),
 ];
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
+pub(crate) fn check(context: &ContainerContext) {
     for (pointer, what) in PROBES {
-        let Some(asked) = subject.node.at(pointer) else {
+        let Some(asked) = context.node.at(pointer) else {
             continue;
         };
         let Some(port) = asked.get("port").filter(|_| asked.get("scheme").is_none()) else {
             continue;
         };
-        let declared = declared(subject.node, &port.text());
+        let declared = declared(context.node, &port.text());
         let name = declared
             .and_then(|declared| declared.get("name"))
             .map(Node::text);
@@ -28,7 +27,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
             None => matches!(&*port.text(), "443" | "8443") || is_https(&port.text()),
         };
         if waits_for_tls {
-            out.push(violation(subject, port, what, declared));
+            violation(context, port, what, declared);
         }
     }
 }
@@ -40,7 +39,7 @@ fn is_https(name: &str) -> bool {
 
 /// The port of the container that has this number or name.
 fn declared<'t>(container: Node<'t>, port: &str) -> Option<Node<'t>> {
-    let mut ports = container.get("ports").into_iter().flat_map(Node::items);
+    let mut ports = container.items_at("ports");
     ports.find(|declared| {
         ["containerPort", "name"].iter().any(|field| {
             declared
@@ -51,24 +50,21 @@ fn declared<'t>(container: Node<'t>, port: &str) -> Option<Node<'t>> {
 }
 
 fn violation<'t>(
-    subject: &Subject<'_, 't>,
+    context: &ContainerContext<'_, 't>,
     port: Node<'t>,
     what: &str,
     declared: Option<Node<'t>>,
-) -> Violation {
+) {
     let message = format!(
         "the {what} of container `{}` speaks HTTP to port `{}`, which waits for HTTPS",
-        subject.name(),
+        context.name(),
         port.text()
     );
     let named =
         declared.and_then(|declared| Some((declared.get("containerPort")?, declared.get("name")?)));
     let label = named.map(|(number, name)| {
         let words = format!("the container calls this port `{}`", name.text());
-        subject.label(Anchor::Value(number), words)
+        context.label(number, words)
     });
-    Violation {
-        labels: label.into_iter().collect(),
-        ..subject.violation(Anchor::Value(port), message)
-    }
+    context.report(port, message).labels(label);
 }

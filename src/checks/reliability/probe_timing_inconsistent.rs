@@ -1,25 +1,23 @@
 //! Probes whose numbers kill too soon, or do not mean what they say.
 
-use crate::finding::Violation;
-use crate::rule::{Anchor, Subject};
+use crate::rule::{Anchor, ContainerContext, Diagnostic};
 use crate::yaml::Node;
 
 /// Seconds of failing below which a restart is rash.
 const RASH: i64 = 10;
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
+pub(crate) fn check(context: &ContainerContext) -> Option<()> {
     for name in ["livenessProbe", "readinessProbe", "startupProbe"] {
-        let probe = subject.node.get(name).filter(|probe| asks(*probe));
-        out.extend(probe.and_then(|probe| slow(subject, probe)));
+        let probe = context.node.get(name).filter(|probe| asks(*probe));
+        if let Some(probe) = probe {
+            slow(context, probe);
+        }
     }
-    let Some(liveness) = subject.node.get("livenessProbe").filter(|it| asks(*it)) else {
-        return;
-    };
-    out.extend(
-        single_failure(subject, liveness)
-            .or_else(|| impatient(subject, liveness))
-            .or_else(|| before_readiness(subject, liveness)),
-    );
+    let liveness = context.node.get("livenessProbe").filter(|it| asks(*it))?;
+    single_failure(context, liveness)
+        .or_else(|| impatient(context, liveness))
+        .or_else(|| before_readiness(context, liveness));
+    Some(())
 }
 
 /// Whether the probe has anything to ask; one without is refused, or switched off by a chart.
@@ -39,7 +37,7 @@ fn patience(probe: Node<'_>) -> Option<i64> {
     number(probe, "periodSeconds", 10)?.checked_mul(number(probe, "failureThreshold", 3)?)
 }
 
-fn slow<'t>(subject: &Subject<'_, 't>, probe: Node<'t>) -> Option<Violation> {
+fn slow<'t>(context: &ContainerContext<'_, 't>, probe: Node<'t>) -> Option<()> {
     let field = probe.get("timeoutSeconds")?;
     let (timeout, period) = (field.as_i64()?, number(probe, "periodSeconds", 10)?);
     if timeout <= period {
@@ -47,65 +45,67 @@ fn slow<'t>(subject: &Subject<'_, 't>, probe: Node<'t>) -> Option<Violation> {
     }
     let message = format!(
         "a check of container `{}` may take {timeout} seconds, longer than the {period} until the next is due",
-        subject.name()
+        context.name()
     );
-    let label = |node| {
-        subject.label(
-            Anchor::Value(node),
-            format!("a check every {period} seconds"),
-        )
-    };
-    Some(Violation {
-        case: Some("timeout-exceeds-period".into()),
-        labels: probe.get("periodSeconds").map(label).into_iter().collect(),
-        ..subject.violation(Anchor::Value(field), message)
-    })
+    let label = |node| context.label(node, format!("a check every {period} seconds"));
+    context
+        .report(field, message)
+        .case("timeout-exceeds-period")
+        .labels(probe.get("periodSeconds").map(label));
+    Some(())
 }
 
-fn single_failure<'t>(subject: &Subject<'_, 't>, liveness: Node<'t>) -> Option<Violation> {
+fn single_failure<'c, 't>(
+    context: &'c ContainerContext<'_, 't>,
+    liveness: Node<'t>,
+) -> Option<Diagnostic<'c>> {
     let threshold = liveness.get("failureThreshold")?;
     if threshold.as_i64()? != 1 {
         return None;
     }
     let message = format!(
         "container `{}` is restarted as soon as one check fails",
-        subject.name()
+        context.name()
     );
-    Some(Violation {
-        case: Some("single-failure".into()),
-        ..subject.violation(Anchor::Value(threshold), message)
-    })
+    Some(context.report(threshold, message).case("single-failure"))
 }
 
-fn impatient<'t>(subject: &Subject<'_, 't>, liveness: Node<'t>) -> Option<Violation> {
+fn impatient<'c, 't>(
+    context: &'c ContainerContext<'_, 't>,
+    liveness: Node<'t>,
+) -> Option<Diagnostic<'c>> {
     let seconds = patience(liveness).filter(|seconds| (1..RASH).contains(seconds))?;
     let message = format!(
         "container `{}` is restarted after {seconds} seconds of failing",
-        subject.name()
+        context.name()
     );
-    Some(Violation {
-        case: Some("impatient".into()),
-        ..subject.violation(Anchor::Key(liveness), message)
-    })
+    Some(
+        context
+            .report(Anchor::Key(liveness), message)
+            .case("impatient"),
+    )
 }
 
-fn before_readiness<'t>(subject: &Subject<'_, 't>, liveness: Node<'t>) -> Option<Violation> {
-    let readiness = subject.node.get("readinessProbe").filter(|it| asks(*it))?;
+fn before_readiness<'c, 't>(
+    context: &'c ContainerContext<'_, 't>,
+    liveness: Node<'t>,
+) -> Option<Diagnostic<'c>> {
+    let readiness = context.node.get("readinessProbe").filter(|it| asks(*it))?;
     let (seconds, longer) = (patience(liveness)?, patience(readiness)?);
-    if seconds >= longer || subject.node.get("startupProbe").is_some() {
+    if seconds >= longer || context.node.get("startupProbe").is_some() {
         return None;
     }
     let message = format!(
         "container `{}` is restarted after {seconds} seconds of failing, before readiness gives up",
-        subject.name()
+        context.name()
     );
-    let label = subject.label(
-        Anchor::Key(readiness),
-        format!("it fails for {longer} seconds first"),
-    );
-    Some(Violation {
-        case: Some("liveness-before-readiness".into()),
-        labels: vec![label],
-        ..subject.violation(Anchor::Key(liveness), message)
-    })
+    Some(
+        context
+            .report(Anchor::Key(liveness), message)
+            .case("liveness-before-readiness")
+            .label(
+                Anchor::Key(readiness),
+                format!("it fails for {longer} seconds first"),
+            ),
+    )
 }

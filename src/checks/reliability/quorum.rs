@@ -75,7 +75,7 @@ pub(super) fn quorum<'t>(workload: Workload<'_, 't>) -> Option<(&'static Quorum,
 }
 
 fn system(container: Container<'_>) -> Option<&'static Quorum> {
-    let image = container.node.get("image")?.text();
+    let image = container.node.text_at("image")?;
     let path = ImageReference::parse(&image)?.path;
     let path = path.strip_prefix("library/").unwrap_or(path);
     let system = SYSTEMS

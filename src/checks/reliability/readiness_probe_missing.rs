@@ -1,21 +1,18 @@
 //! Containers that get requests before they say that they are ready.
 
-use crate::finding::{Label, Violation};
+use crate::finding::Label;
 use crate::manifest::{ObjectSet, Role, Workload};
-use crate::rule::{Anchor, Subject, label_in, of_case};
+use crate::rule::{Anchor, ContainerContext, label_in};
 use crate::value::ImageReference;
 use crate::yaml::Node;
 
 /// Sidecars of service meshes, which the mesh itself asks.
 const MESH: &[&str] = &["istio-proxy", "linkerd-proxy"];
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let Some(workload) = subject.workload else {
-        return;
-    };
-    let container = subject.node;
-    let name = subject.name();
-    let is_asked = workload
+pub(crate) fn check(context: &ContainerContext) {
+    let container = context.node;
+    let name = context.name();
+    let is_asked = context
         .pod
         .spec
         .get("readinessGates")
@@ -23,26 +20,21 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
     if container.get("readinessProbe").is_some() || is_asked || MESH.contains(&&*name) {
         return;
     }
-    let mark = Anchor::Missing {
-        parent: container,
-        field: "readinessProbe",
-    };
-    if subject.params.is_set("strict") {
-        out.push(subject.violation(mark, format!("container `{name}` has no readiness probe")));
-    } else if let Some((service, label)) = service_of(subject, workload) {
+    let mark = Anchor::missing(container, "readinessProbe");
+    if context.params.is_set("strict") {
+        context.report(mark, format!("container `{name}` has no readiness probe"));
+    } else if let Some((service, label)) = service_of(context) {
         // Nothing replaces the pod in a rollout; it is only asked too early when it starts.
-        let is_bare = workload.object.is("", "Pod");
-        out.push(Violation {
-            case: is_bare.then(|| "bare-pod".into()),
-            labels: vec![label],
-            ..subject.violation(
-                mark,
-                format!("container `{name}` serves Service `{service}` and has no readiness probe"),
-            )
-        });
-    } else if !says_itself(container) && !has_services(subject.set, workload) {
+        let is_bare = context.object.is("", "Pod");
+        let message =
+            format!("container `{name}` serves Service `{service}` and has no readiness probe");
+        context
+            .report(mark, message)
+            .case(is_bare.then_some("bare-pod"))
+            .labels([label]);
+    } else if !says_itself(container) && !has_services(context, context.workload) {
         let message = format!("container `{name}` has no readiness probe");
-        out.push(of_case("service-unknown", subject.violation(mark, message)));
+        context.report(mark, message).case("service-unknown");
     }
 }
 
@@ -54,17 +46,14 @@ pub(super) fn has_services(set: &ObjectSet<'_>, workload: Workload<'_, '_>) -> b
 }
 
 /// The name of a Service that the container serves, and the port that it sends requests to.
-fn service_of<'t>(
-    subject: &Subject<'_, 't>,
-    workload: Workload<'_, 't>,
-) -> Option<(String, Label)> {
-    let container = subject.node;
+fn service_of<'t>(context: &ContainerContext<'_, 't>) -> Option<(String, Label)> {
+    let container = context.node;
     if says_itself(container) {
         return None;
     }
-    let services = subject.set.graph().services_of(workload);
-    let mut served =
-        services.filter_map(|edge| served_by(subject.set, edge.from.object, workload, container));
+    let services = context.graph().services_of(context.workload);
+    let mut served = services
+        .filter_map(|edge| served_by(context, edge.from.object, context.workload, container));
     served.next()
 }
 
@@ -75,7 +64,7 @@ fn says_itself(container: Node<'_>) -> bool {
 
 /// Whether its image says that it answers to Prometheus alone, or hands on what another container answers.
 fn is_exporter(container: Node<'_>) -> bool {
-    let image = container.get("image").map(Node::text).unwrap_or_default();
+    let image = container.text_at("image").unwrap_or_default();
     let name = ImageReference::parse(&image).and_then(|image| image.path.rsplit('/').next());
     name.is_some_and(|name| name.contains("exporter") || name.contains("rbac-proxy"))
 }
@@ -89,18 +78,13 @@ fn served_by<'t>(
 ) -> Option<(String, Label)> {
     let service = &set.objects[index];
     let spec = service.root.get("spec")?;
-    if spec.get("publishNotReadyAddresses").and_then(Node::as_bool) == Some(true) {
+    if spec.is_true("publishNotReadyAddresses") {
         return None;
     }
-    let mut ports = spec.get("ports").into_iter().flat_map(Node::items);
+    let mut ports = spec.items_at("ports");
     let port = ports.find(|port| !is_for_metrics(*port) && is_of(*port, workload, container))?;
     let node = port.get("targetPort").or_else(|| port.get("port"))?;
-    let label = label_in(
-        set,
-        index,
-        Anchor::Value(node),
-        "requests go to this port of it",
-    );
+    let label = label_in(set, index, node, "requests go to this port of it");
     Some((service.name.clone().into_owned(), label))
 }
 
@@ -111,10 +95,7 @@ fn is_of(port: Node<'_>, workload: Workload<'_, '_>, container: Node<'_>) -> boo
         return false;
     };
     // The kubelet asks by no datagram, and nobody waits for an answer to one.
-    if port
-        .get("protocol")
-        .is_some_and(|protocol| protocol.text() == "UDP")
-    {
+    if port.has_text("protocol", "UDP") {
         return false;
     }
     if let Some(declared) = declared(container, target) {
@@ -135,7 +116,7 @@ fn is_of(port: Node<'_>, workload: Workload<'_, '_>, container: Node<'_>) -> boo
 
 /// The port of a container that a Service means by name or number.
 fn declared<'t>(container: Node<'t>, target: Node<'_>) -> Option<Node<'t>> {
-    let mut ports = container.get("ports").into_iter().flat_map(Node::items);
+    let mut ports = container.items_at("ports");
     let key = if target.as_i64().is_some() {
         "containerPort"
     } else {
@@ -146,7 +127,7 @@ fn declared<'t>(container: Node<'t>, target: Node<'_>) -> Option<Node<'t>> {
 
 /// Whether a port is named as one that only Prometheus reads, or who looks for a fault.
 fn is_for_metrics(port: Node<'_>) -> bool {
-    let name = port.get("name").map(Node::text).unwrap_or_default();
+    let name = port.text_at("name").unwrap_or_default();
     [
         "metrics",
         "prometheus",

@@ -1,8 +1,7 @@
 //! Programs that take the variables which Kubernetes makes of a Service for their own.
 
-use crate::finding::{Confidence, Violation};
 use crate::manifest::{Container, Object};
-use crate::rule::{Anchor, Subject, label_in};
+use crate::rule::WorkloadContext;
 use crate::value::ImageReference;
 use crate::yaml::Node;
 
@@ -82,19 +81,15 @@ const READERS: &[Reader] = &[
     },
 ];
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let Some(workload) = subject.workload else {
-        return;
-    };
-    let links = subject.node.get("enableServiceLinks");
+pub(crate) fn check(context: &WorkloadContext) {
+    let links = context.node.get("enableServiceLinks");
     if links.is_some_and(|links| links.as_bool() != Some(true)) {
         return;
     }
-    for container in workload.pod.containers() {
-        out.extend(
-            readers(container)
-                .filter_map(|(reader, image)| judge(subject, container, reader, image)),
-        );
+    for container in context.pod.containers() {
+        for (reader, image) in readers(container) {
+            judge(context, container, reader, image);
+        }
     }
 }
 
@@ -112,23 +107,23 @@ fn readers<'t>(container: Container<'t>) -> impl Iterator<Item = (&'static Reade
         reader.map(|reader| (reader, image))
     });
     found.filter(move |(reader, _)| {
-        let list = container.node.get("env").into_iter().flat_map(Node::items);
+        let list = container.node.items_at("env");
         let mut names = list.filter_map(|variable| variable.get("name"));
         !names.any(|name| name.text() == reader.variable)
     })
 }
 
 fn judge<'t>(
-    subject: &Subject<'_, 't>,
+    context: &WorkloadContext<'_, 't>,
     container: Container<'t>,
     reader: &Reader,
     image: Node<'t>,
-) -> Option<Violation> {
+) -> Option<()> {
     // `makeEnvVariableName` of `k8s.io/kubernetes/pkg/kubelet/envvars`, backwards.
     let name = reader.variable.strip_suffix("_PORT")?;
     let name = name.to_ascii_lowercase().replace('_', "-");
-    let graph = subject.set.graph();
-    let namespace = subject.workload?.object.namespace.as_deref();
+    let graph = context.graph();
+    let namespace = context.object.namespace.as_deref();
     let mut services = graph.named(("", "Service"), namespace, &name);
     let (index, _) = services.find(|(_, service)| has_address(service))?;
     let Reader {
@@ -139,17 +134,12 @@ fn judge<'t>(
         container.name()
     );
     let end = graph.name_of(index);
-    Some(Violation {
-        container: Some(container.name().into_owned()),
-        confidence: Confidence::Likely,
-        labels: vec![label_in(
-            subject.set,
-            index,
-            Anchor::Value(end.node),
-            "this name makes the variable",
-        )],
-        ..subject.violation(Anchor::Value(image), message)
-    })
+    context
+        .report(image, message)
+        .container(container)
+        .likely()
+        .label((index, end.node), "this name makes the variable");
+    Some(())
 }
 
 /// Pods get variables only of Services with an address in the cluster.

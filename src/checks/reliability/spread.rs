@@ -12,10 +12,13 @@ pub(super) fn is_spread(workload: Workload<'_, '_>, counts: impl Fn(&str) -> boo
     let pod = workload.pod;
     let namespace = workload.object.namespace.as_deref();
     let affinity = repulsions(pod).filter(|term| reaches(*term, namespace));
-    let mut terms = items(pod.spec, "topologySpreadConstraints").chain(affinity);
+    let mut terms = pod
+        .spec
+        .items_at("topologySpreadConstraints")
+        .chain(affinity);
     is_open(pod.spec)
         || terms.any(|term| {
-            let key = term.get("topologyKey").map(Node::text);
+            let key = term.text_at("topologyKey");
             key.is_some_and(|key| counts(&key) || placeholder::is_unknown(&key))
                 && chooses(pod, term.get("labelSelector"))
         })
@@ -41,15 +44,15 @@ pub(super) fn is_spread_by_default(set: &ObjectSet<'_>) -> bool {
 pub(super) fn repulsions<'t>(pod: PodSpec<'t>) -> impl Iterator<Item = Node<'t>> {
     let affinity = pod.spec.at("/affinity/podAntiAffinity");
     affinity.into_iter().flat_map(|affinity| {
-        let required = items(affinity, "requiredDuringSchedulingIgnoredDuringExecution");
-        let preferred = items(affinity, "preferredDuringSchedulingIgnoredDuringExecution");
+        let required = affinity.items_at("requiredDuringSchedulingIgnoredDuringExecution");
+        let preferred = affinity.items_at("preferredDuringSchedulingIgnoredDuringExecution");
         required.chain(preferred.filter_map(|term| term.get("podAffinityTerm")))
     })
 }
 
 /// Whether a term looks at the pods of this namespace: its own, unless the term names others.
 fn reaches(term: Node<'_>, namespace: Option<&str>) -> bool {
-    let mut named = items(term, "namespaces").peekable();
+    let mut named = term.items_at("namespaces").peekable();
     let is_own = |one: Node<'_>| {
         let name = one.text();
         namespace.is_none_or(|own| own == name) || placeholder::is_unknown(&name)
@@ -89,9 +92,8 @@ const GIVEN: &[&str] = &[
 /// Whether a selector asks for what is filled in later, or is given to pods by their controller.
 fn has_unknown(selector: Node<'_>) -> bool {
     let is_given = |key: &str| GIVEN.contains(&key) || placeholder::is_unknown(key);
-    let labels = selector.get("matchLabels");
-    let mut labels = labels.into_iter().flat_map(Node::entries);
-    let mut expressions = items(selector, "matchExpressions");
+    let mut labels = selector.entries_at("matchLabels");
+    let mut expressions = selector.items_at("matchExpressions");
     labels.any(|value| {
         let key = value.key_text().unwrap_or_default();
         is_given(&key) || placeholder::is_unknown(&value.text())
@@ -105,9 +107,4 @@ fn is_open(spec: Node<'_>) -> bool {
         node.is_some_and(|node| node.kind() == Kind::Scalar)
     };
     is_scalar("affinity") || is_scalar("topologySpreadConstraints")
-}
-
-/// The items of the list under a key.
-pub(super) fn items<'t>(node: Node<'t>, list: &str) -> impl Iterator<Item = Node<'t>> + use<'t> {
-    node.get(list).into_iter().flat_map(Node::items)
 }

@@ -1,55 +1,47 @@
 //! Pods that are killed before they could shut down.
 
-use crate::finding::Violation;
 use crate::manifest::Container;
-use crate::rule::{Anchor, Subject};
+use crate::rule::WorkloadContext;
 use crate::value::ImageReference;
 use crate::yaml::Node;
 
 /// The API's default for `terminationGracePeriodSeconds`.
 const DEFAULT_GRACE: i64 = 30;
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let Some(workload) = subject.workload else {
-        return;
-    };
-    let field = subject.node.get("terminationGracePeriodSeconds");
-    let Some(grace) = field.map_or(Some(DEFAULT_GRACE), |field| field.as_i64()) else {
-        return;
-    };
-    let before = out.len();
-    for container in workload.pod.containers() {
-        out.extend(hook(subject, container, grace, field));
+pub(crate) fn check(context: &WorkloadContext) -> Option<()> {
+    let field = context.node.get("terminationGracePeriodSeconds");
+    let grace = field.map_or(Some(DEFAULT_GRACE), |field| field.as_i64())?;
+    let mut has_slow_hook = false;
+    for container in context.pod.containers() {
+        has_slow_hook |= hook(context, container, grace, field).is_some();
     }
-    let is_served = matches!(&*workload.object.kind, "Deployment" | "StatefulSet");
-    if let Some(field) = field.filter(|_| grace == 0 && is_served && out.len() == before) {
-        if workload.pod.containers().all(is_pause) {
-            return;
+    let is_served = matches!(&*context.object.kind, "Deployment" | "StatefulSet");
+    if let Some(field) = field.filter(|_| grace == 0 && is_served && !has_slow_hook) {
+        if context.pod.containers().all(is_pause) {
+            return None;
         }
         let message = format!(
             "the pods of `{}` are killed at once, without SIGTERM",
-            subject.name()
+            context.name()
         );
-        out.push(Violation {
-            case: Some("zero".into()),
-            ..subject.violation(Anchor::Value(field), message)
-        });
+        context.report(field, message).case("zero");
     }
+    Some(())
 }
 
 fn is_pause(container: Container<'_>) -> bool {
-    let image = container.node.get("image").map(Node::text);
+    let image = container.node.text_at("image");
     let image = image.as_deref().and_then(ImageReference::parse);
     image.is_some_and(|image| image.path.rsplit('/').next() == Some("pause"))
 }
 
 /// A hook that sleeps as long as the pod has, or longer.
 fn hook<'t>(
-    subject: &Subject<'_, 't>,
+    context: &WorkloadContext<'_, 't>,
     container: Container<'t>,
     grace: i64,
     field: Option<Node<'t>>,
-) -> Option<Violation> {
+) -> Option<()> {
     let hook = container.node.at("/lifecycle/preStop")?;
     let (node, seconds) = slept(hook)?;
     if seconds == 0 || seconds < grace {
@@ -61,14 +53,14 @@ fn hook<'t>(
     );
     let killed = |field| {
         let words = format!("and at {grace} seconds it is killed");
-        subject.label(Anchor::Value(field), words)
+        context.label(field, words)
     };
-    Some(Violation {
-        case: Some("hook".into()),
-        container: Some(container.name().into_owned()),
-        labels: field.map(killed).into_iter().collect(),
-        ..subject.violation(Anchor::Value(node), message)
-    })
+    context
+        .report(node, message)
+        .case("hook")
+        .container(container)
+        .labels(field.map(killed));
+    Some(())
 }
 
 /// Where the hook says how long it sleeps, and how long that is.

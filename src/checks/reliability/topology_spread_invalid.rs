@@ -1,54 +1,43 @@
 //! Topology spread constraints that do not count the pods which they are to spread.
 
-use super::spread::{chooses, items};
-use crate::finding::Violation;
-use crate::rule::{Anchor, Subject};
+use super::spread::chooses;
+use crate::rule::{Anchor, WorkloadContext};
 use crate::value::placeholder;
 use crate::yaml::Node;
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let Some(workload) = subject.workload else {
-        return;
-    };
-    let pod = workload.pod;
-    for constraint in items(pod.spec, "topologySpreadConstraints") {
-        out.extend(incomplete(subject, constraint));
+pub(crate) fn check(context: &WorkloadContext) {
+    let pod = context.pod;
+    for constraint in pod.spec.items_at("topologySpreadConstraints") {
+        incomplete(context, constraint);
         let Some(selector) = constraint.get("labelSelector") else {
-            let mark = Anchor::Missing {
-                parent: constraint,
-                field: "labelSelector",
-            };
+            let mark = Anchor::missing(constraint, "labelSelector");
             let message = format!(
                 "constraint of `{}` has no `labelSelector`, so it counts no pods and spreads none",
-                subject.name()
+                context.name()
             );
-            out.push(Violation {
-                case: Some("selector-missing".into()),
-                ..subject.violation(mark, message)
-            });
+            context.report(mark, message).case("selector-missing");
             continue;
         };
         if chooses(pod, Some(selector)) {
             continue;
         }
         let labels = pod.metadata.and_then(|metadata| metadata.get("labels"));
-        let label = |labels| subject.label(Anchor::Key(labels), "the labels of its pods");
+        let label = |labels| context.label(Anchor::Key(labels), "the labels of its pods");
         let message = format!(
             "constraint of `{}` does not count the pods of `{}` themselves, and does not spread them",
-            subject.name(),
-            subject.name()
+            context.name(),
+            context.name()
         );
-        out.push(Violation {
-            case: Some("selector-mismatched".into()),
-            labels: labels.map(label).into_iter().collect(),
-            ..subject.violation(Anchor::Value(selector), message)
-        });
+        context
+            .report(selector, message)
+            .case("selector-mismatched")
+            .labels(labels.map(label));
     }
 }
 
 /// What the API server refuses: a constraint without a topology, one that no number of pods can hold, and words that it does not know.
-fn incomplete<'t>(subject: &Subject<'_, 't>, constraint: Node<'t>) -> Option<Violation> {
-    let name = subject.name();
+fn incomplete<'t>(context: &WorkloadContext<'_, 't>, constraint: Node<'t>) {
+    let name = context.name();
     let key = constraint.get("topologyKey");
     let key = key.filter(|key| !key.text().is_empty());
     let below_one = |field: &str| {
@@ -64,10 +53,7 @@ fn incomplete<'t>(subject: &Subject<'_, 't>, constraint: Node<'t>) -> Option<Vio
     let (case, mark, message) = match (key, below_one("maxSkew"), below_one("minDomains"), unknown)
     {
         (None, ..) => {
-            let mark = Anchor::Missing {
-                parent: constraint,
-                field: "topologyKey",
-            };
+            let mark = Anchor::missing(constraint, "topologyKey");
             let message =
                 format!("constraint of `{name}` does not say over what its pods are spread");
             ("topology-key", mark, message)
@@ -90,10 +76,7 @@ fn incomplete<'t>(subject: &Subject<'_, 't>, constraint: Node<'t>) -> Option<Vio
             );
             ("when-unsatisfiable", Anchor::Value(word), message)
         }
-        _ => return None,
+        _ => return,
     };
-    Some(Violation {
-        case: Some(case.into()),
-        ..subject.violation(mark, message)
-    })
+    context.report(mark, message).case(case);
 }

@@ -1,24 +1,20 @@
 //! StatefulSets whose update is held back.
 
-use crate::finding::Violation;
-use crate::rule::{Anchor, Subject};
+use crate::rule::ObjectContext;
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let at = |pointer| subject.node.at(pointer);
-    let Some(partition) = at("/spec/updateStrategy/rollingUpdate/partition") else {
-        return;
-    };
+pub(crate) fn check(context: &ObjectContext) -> Option<()> {
+    let at = |pointer| context.node.at(pointer);
+    let partition = at("/spec/updateStrategy/rollingUpdate/partition")?;
     let rolls = at("/spec/updateStrategy/type").is_none_or(|kind| kind.text() == "RollingUpdate");
     let replicas = at("/spec/replicas");
     // The API's default.
     let count = replicas.map_or(Some(1), |replicas| replicas.as_i64());
-    let (Some(first), Some(count)) = (partition.as_i64(), count) else {
-        return;
-    };
+    let first = partition.as_i64()?;
+    let count = count?;
     if !rolls || first <= 0 || count <= 0 {
-        return;
+        return None;
     }
-    let name = subject.name();
+    let name = context.name();
     let (case, message) = if first >= count {
         (
             "all",
@@ -32,11 +28,11 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
     };
     let label = |replicas| {
         let words = format!("{count} pods, numbered from 0");
-        subject.label(Anchor::Value(replicas), words)
+        context.label(replicas, words)
     };
-    out.push(Violation {
-        case: Some(case.into()),
-        labels: replicas.map(label).into_iter().collect(),
-        ..subject.violation(Anchor::Value(partition), message)
-    });
+    context
+        .report(partition, message)
+        .case(case)
+        .labels(replicas.map(label));
+    Some(())
 }

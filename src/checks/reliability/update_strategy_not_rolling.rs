@@ -1,23 +1,18 @@
 //! Workloads whose pods are replaced all at once, or only by hand.
 
 use super::claims::holds_one;
-use crate::finding::Violation;
-use crate::rule::{Anchor, Subject};
+use crate::rule::ObjectContext;
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let (Some((_, object)), Some(spec)) = (subject.object, subject.node.get("spec")) else {
-        return;
-    };
-    let is_deployment = matches!(&*object.kind, "Deployment" | "DeploymentConfig");
+pub(crate) fn check(context: &ObjectContext) -> Option<()> {
+    let spec = context.node.get("spec")?;
+    let is_deployment = matches!(&*context.object.kind, "Deployment" | "DeploymentConfig");
     let field = if is_deployment {
         "strategy"
     } else {
         "updateStrategy"
     };
-    let Some(strategy) = spec.get(field) else {
-        return;
-    };
-    let name = subject.name();
+    let strategy = spec.get(field)?;
+    let name = context.name();
     let kind = strategy.get("type");
     let share = strategy.at("/rollingUpdate/maxUnavailable");
     let (case, node, message) = match (kind, share) {
@@ -34,25 +29,22 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
             let message = format!("an update of `{name}` may end all its pods at once");
             ("all-unavailable", share, message)
         }
-        _ => return,
+        _ => return None,
     };
     // Two pods cannot have the volume, so that the old one has to go first.
-    let holds_one = |workload| is_deployment && holds_one(subject.set, workload);
-    let is_out = subject.params.is_set("behind-service-only") && !is_served(subject);
-    if is_out || subject.workload.is_some_and(holds_one) {
-        return;
+    let holds_one = |workload| is_deployment && holds_one(context, workload);
+    let is_out = context.params.is_set("behind-service-only") && !is_served(context);
+    if is_out || context.as_workload().is_some_and(holds_one) {
+        return None;
     }
-    out.push(Violation {
-        case: Some(case.into()),
-        ..subject.violation(Anchor::Value(node), message)
-    });
+    context.report(node, message).case(case);
+    Some(())
 }
 
 /// Whether a Service of the set sends requests to the pods.
-fn is_served(subject: &Subject<'_, '_>) -> bool {
-    let services = subject.workload.map(|workload| {
-        let mut services = subject.set.graph().services_of(workload);
-        services.next().is_some()
-    });
+fn is_served(context: &ObjectContext) -> bool {
+    let services = context
+        .as_workload()
+        .map(|workload| context.graph().services_of(workload).next().is_some());
     services == Some(true)
 }

@@ -1,7 +1,6 @@
 //! Labels of nodes that no node has.
 
-use crate::finding::Violation;
-use crate::rule::{Anchor, Subject};
+use crate::rule::{Anchor, WorkloadContext};
 use crate::value::near;
 use crate::yaml::Node;
 
@@ -35,11 +34,11 @@ const PLACES: &[&str] = &[
     "topology.kubernetes.io/zone",
 ];
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    for (mark, key) in keys(subject.node) {
+pub(crate) fn check(context: &WorkloadContext) {
+    for (mark, key) in keys(context.node) {
         if let Some(near) = meant(&key) {
             let message = format!("no node has the label `{key}`; `{near}` is one");
-            out.push(subject.violation(mark, message));
+            context.report(mark, message);
         }
     }
 }
@@ -47,7 +46,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
 /// Every node label that the pod names.
 fn keys(pod: Node<'_>) -> Vec<(Anchor<'static, '_>, String)> {
     let mut keys = Vec::new();
-    for entry in pod.get("nodeSelector").into_iter().flat_map(Node::entries) {
+    for entry in pod.entries_at("nodeSelector") {
         let key = entry.key_text().unwrap_or_default().into_owned();
         keys.push((Anchor::Key(entry), key));
     }

@@ -1,53 +1,41 @@
 //! Containers that may write until the disk of their node is full.
 
 use super::amount::amount;
-use crate::finding::Violation;
 use crate::manifest::PodSpec;
-use crate::rule::{Anchor, Subject};
+use crate::rule::{Anchor, ContainerContext};
 use crate::yaml::Node;
 
 const RESOURCE: &str = "ephemeral-storage";
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let Some(workload) = subject.workload else {
-        return;
-    };
-    let cannot_write = subject.node.at("/securityContext/readOnlyRootFilesystem");
-    let cannot_write = cannot_write.and_then(Node::as_bool) == Some(true);
-    let namespace = workload.object.namespace.as_deref();
-    let is_limited = subject.set.default_limit(namespace, RESOURCE).is_some();
-    if is_limited || cannot_write && !mounts_disk(subject.node, workload.pod) {
+pub(crate) fn check(context: &ContainerContext) {
+    let cannot_write = context
+        .node
+        .is_true("/securityContext/readOnlyRootFilesystem");
+    let namespace = context.object.namespace.as_deref();
+    let is_limited = context.default_limit(namespace, RESOURCE).is_some();
+    if is_limited || cannot_write && !mounts_disk(context.node, context.pod) {
         return;
     }
     // A limit implies the request.
-    if let Some(mark) = unlimited(subject.node) {
+    if let Some(mark) = unlimited(context.node) {
         let message = format!(
             "container `{}` may write until the disk of its node is full",
-            subject.name()
+            context.name()
         );
-        out.push(subject.violation(mark, message));
+        context.report(mark, message);
     }
 }
 
 /// Where a limit is missing, or is nothing; `None` where there is one, or one that is not known.
 fn unlimited(container: Node<'_>) -> Option<Anchor<'static, '_>> {
     let Some(resources) = container.get("resources") else {
-        return Some(Anchor::Missing {
-            parent: container,
-            field: "resources",
-        });
+        return Some(Anchor::missing(container, "resources"));
     };
     let Some(amounts) = resources.get("limits") else {
-        return Some(Anchor::Missing {
-            parent: resources,
-            field: "limits",
-        });
+        return Some(Anchor::missing(resources, "limits"));
     };
     match amounts.get(RESOURCE) {
-        None => Some(Anchor::Missing {
-            parent: amounts,
-            field: RESOURCE,
-        }),
+        None => Some(Anchor::missing(amounts, RESOURCE)),
         Some(written) => {
             let is_zero = amount(written).is_some_and(|amount| amount.value.is_zero());
             is_zero.then_some(Anchor::Value(written))
@@ -71,10 +59,7 @@ fn mounts_disk(container: Node<'_>, pod: PodSpec<'_>) -> bool {
         .filter_map(|volume| volume.get("name"))
         .map(Node::text)
         .collect();
-    let mounts = container
-        .get("volumeMounts")
-        .into_iter()
-        .flat_map(Node::items);
+    let mounts = container.items_at("volumeMounts");
     let mut names = mounts.filter_map(|mount| mount.get("name"));
     names.any(|name| disks.contains(&name.text()))
 }

@@ -62,7 +62,7 @@ const JAVA_VARIABLES: &[&str] = &[
 /// Every setting of the container; of those that repeat in one place the last, which is the one that counts.
 pub(super) fn settings(container: Container<'_>) -> Vec<Setting<'_>> {
     let mut found = Vec::new();
-    for variable in container.node.get("env").into_iter().flat_map(Node::items) {
+    for variable in container.node.items_at("env") {
         let (Some(name), Some(value)) = (variable.get("name"), variable.get("value")) else {
             continue;
         };
@@ -117,7 +117,7 @@ fn of_flags<'t>(node: Node<'t>, flag: Flag, out: &mut Vec<Setting<'t>>) {
 fn of_arguments<'t>(container: Container<'t>, out: &mut Vec<Setting<'t>>) {
     let lists = ["command", "args"].into_iter();
     let lists = lists.filter_map(|list| container.node.get(list));
-    let image = container.node.get("image").map(Node::text);
+    let image = container.node.text_at("image");
     let image = image.as_deref().and_then(ImageReference::parse);
     let program = image.and_then(|image| image.path.rsplit('/').next());
     let mut before = String::new();

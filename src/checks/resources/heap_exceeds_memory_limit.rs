@@ -2,61 +2,48 @@
 
 use super::amount::{Amount, amount};
 use super::heap::{Setting, What, settings};
-use crate::finding::Violation;
 use crate::manifest::Container;
-use crate::rule::{Anchor, Subject};
+use crate::rule::ContainerContext;
 use crate::value::Quantity;
-use crate::yaml::Node;
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let Some(container) = subject.container else {
-        return;
-    };
-    let limit = container.node.at("/resources/limits/memory");
-    let settings = settings(container);
-    inverted(subject, &settings, out);
-    let Some(limit) = limit
+pub(crate) fn check(context: &ContainerContext) -> Option<()> {
+    let limit = context.container.node.at("/resources/limits/memory");
+    let settings = settings(context.container);
+    inverted(context, &settings);
+    let limit = limit
         .and_then(amount)
-        .filter(|limit| !limit.value.is_zero())
-    else {
-        return;
-    };
+        .filter(|limit| !limit.value.is_zero())?;
     for setting in &settings {
-        out.extend(judge(subject, container, setting, &limit));
+        judge(context, setting, &limit);
     }
+    Some(())
 }
 
 /// Java refuses to start with more heap than it may ever have.
-fn inverted<'t>(subject: &Subject<'_, 't>, settings: &[Setting<'t>], out: &mut Vec<Violation>) {
+fn inverted<'t>(context: &ContainerContext<'_, 't>, settings: &[Setting<'t>]) {
     let of = |what| settings.iter().find(|setting| setting.what == what);
     if let (Some(first), Some(most)) = (of(What::FirstHeap), of(What::Heap))
         && first.size > most.size
     {
         let message = format!(
             "container `{}` does not start: the first heap `{}` is above the largest `{}`",
-            subject.name(),
+            context.name(),
             first.text,
             most.text
         );
-        out.push(Violation {
-            case: Some("inverted".into()),
-            labels: vec![subject.label(most.mark(), "the largest heap")],
-            ..subject.violation(first.mark(), message)
-        });
+        context
+            .report(first.mark(), message)
+            .case("inverted")
+            .label(most.mark(), "the largest heap");
     }
 }
 
-fn judge<'t>(
-    subject: &Subject<'_, 't>,
-    container: Container<'t>,
-    setting: &Setting<'t>,
-    limit: &Amount<'t>,
-) -> Option<Violation> {
-    let tight = limit.value.percent(most_of_limit(container));
+fn judge<'t>(context: &ContainerContext<'_, 't>, setting: &Setting<'t>, limit: &Amount<'t>) {
+    let tight = limit.value.percent(most_of_limit(context.container));
     let is_tight = match setting.what {
         What::Heap => setting.size > tight,
         What::Percentage => setting.size > Quantity::from_units(85),
-        What::FirstHeap => return None,
+        What::FirstHeap => return,
         What::SoftLimit | What::Buffer => false,
     };
     let is_over = match setting.what {
@@ -70,7 +57,7 @@ fn judge<'t>(
             format!(
                 "`{}` is all that container `{}` may have, or more: it is killed at `{}`",
                 setting.text,
-                subject.name(),
+                context.name(),
                 limit.text
             ),
         )
@@ -80,28 +67,23 @@ fn judge<'t>(
             format!(
                 "`{}` leaves container `{}` too little of its `{}` for what is not heap",
                 setting.text,
-                subject.name(),
+                context.name(),
                 limit.text
             ),
         )
     } else {
-        return None;
+        return;
     };
-    Some(Violation {
-        case: Some(case.into()),
-        labels: vec![subject.label(Anchor::Value(limit.node), "its memory limit")],
-        ..subject.violation(setting.mark(), message)
-    })
+    context
+        .report(setting.mark(), message)
+        .case(case)
+        .label(limit.node, "its memory limit");
 }
 
 /// How many hundredths of the limit a heap may take. Elasticsearch and Kafka read and write through the page cache, which
 /// counts, too: <https://www.elastic.co/docs/deploy-manage/deploy/self-managed/important-settings-configuration>.
 fn most_of_limit(container: Container<'_>) -> i64 {
-    let image = container
-        .node
-        .get("image")
-        .map(Node::text)
-        .unwrap_or_default();
+    let image = container.node.text_at("image").unwrap_or_default();
     let caches = ["elasticsearch", "kafka", "opensearch"];
     if caches.iter().any(|name| image.contains(name)) {
         75

@@ -1,28 +1,21 @@
 //! Namespaces that give containers no defaults.
 
 use super::unruled;
-use crate::finding::Violation;
-use crate::manifest::ObjectSet;
-use crate::rule::{Anchor, Params, violation_in};
+use crate::rule::{Anchor, SetContext};
 use crate::yaml::Node;
 
-pub(super) fn check(set: &ObjectSet<'_>, params: Params<'_>, out: &mut Vec<Violation>) {
-    unruled::namespaces(set, params, "LimitRange", out);
-    let fields: &[&str] = match params.is_set("strict") {
+pub(crate) fn check(context: &SetContext) {
+    unruled::namespaces(context, context.params, "LimitRange");
+    let fields: &[&str] = match context.params.is_set("strict") {
         true => &["default", "defaultRequest", "max", "min"],
         false => &["default", "defaultRequest"],
     };
-    for (index, object) in set.objects.iter().enumerate() {
+    for (index, object) in context.objects.iter().enumerate() {
         if !object.is("", "LimitRange") {
             continue;
         }
-        let limits = object
-            .root
-            .at("/spec/limits")
-            .into_iter()
-            .flat_map(Node::items);
-        let of_containers =
-            limits.filter(|limit| limit.get("type").is_some_and(|it| it.text() == "Container"));
+        let limits = object.root.items_at("/spec/limits");
+        let of_containers = limits.filter(|limit| limit.has_text("type", "Container"));
         for limit in of_containers {
             let lacking = lacking(limit, fields);
             if lacking.is_empty() {
@@ -33,14 +26,8 @@ pub(super) fn check(set: &ObjectSet<'_>, params: Params<'_>, out: &mut Vec<Viola
                 object.name,
                 lacking.join(", ")
             );
-            let mark = Anchor::Missing {
-                parent: limit,
-                field: "default",
-            };
-            out.push(Violation {
-                case: Some("incomplete".into()),
-                ..violation_in(set, index, mark, message)
-            });
+            let mark = Anchor::missing(limit, "default");
+            context.report((index, mark), message).case("incomplete");
         }
     }
 }

@@ -8,9 +8,8 @@ use std::borrow::Cow;
 
 use rustc_hash::FxHashMap;
 
-use crate::finding::Violation;
-use crate::manifest::{Object, ObjectSet};
-use crate::rule::Params;
+use crate::manifest::Object;
+use crate::rule::SetContext;
 
 /// What a namespace says of its pods, and what stands in it, by places in the set.
 #[derive(Default)]
@@ -23,16 +22,16 @@ struct Namespace {
     object: Option<usize>,
 }
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
+pub(crate) fn check(context: &SetContext) {
     let is_policy = |object: &Object<'_>| {
         object.is("", "ResourceQuota") || object.is("", "LimitRange") || object.is("", "Namespace")
     };
     // Most sets have none of them.
-    if !set.objects.iter().any(is_policy) || set.graph().is_patched() {
+    if !context.objects.iter().any(is_policy) || context.graph().is_patched() {
         return;
     }
     let mut namespaces: FxHashMap<Option<Cow<'_, str>>, Namespace> = FxHashMap::default();
-    for (index, object) in set.objects.iter().enumerate() {
+    for (index, object) in context.objects.iter().enumerate() {
         if object.is("", "Namespace") {
             let name = Some(object.name.clone());
             namespaces.entry(name).or_default().object = Some(index);
@@ -47,8 +46,8 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
         }
     }
     for namespace in namespaces.values() {
-        quota::check(set, namespace, out);
-        range::check(set, namespace, out);
-        admission::check(set, namespace, out);
+        quota::check(context, namespace);
+        range::check(context, namespace);
+        admission::check(context, namespace);
     }
 }

@@ -3,7 +3,7 @@
 use std::borrow::Cow;
 
 use crate::manifest::{Container, PodSpec};
-use crate::rule::Subject;
+use crate::rule::ObjectContext;
 use crate::yaml::Node;
 
 /// A place where a quantity is written.
@@ -90,26 +90,23 @@ impl Owner<'_> {
 }
 
 fn name(node: Node<'_>) -> Cow<'_, str> {
-    node.get("name").map(Node::text).unwrap_or_default()
+    node.text_at("name").unwrap_or_default()
 }
 
 /// Every place of the object where a quantity is written.
-pub(super) fn places<'t>(subject: &Subject<'_, 't>) -> Vec<Place<'t>> {
+pub(super) fn places<'t>(context: &ObjectContext<'_, 't>) -> Vec<Place<'t>> {
     let mut places = Vec::new();
-    let Some((_, object)) = subject.object else {
-        return places;
-    };
-    if let Some(workload) = subject.workload {
+    let object = context.object;
+    if let Some(workload) = context.as_workload() {
         of_pod(workload.pod, &mut places);
     }
-    let root = subject.node;
+    let root = context.node;
     match (object.meant_group(), &*object.kind) {
         ("", "PersistentVolumeClaim") => {
             of_claim(root, Owner::Claim(object.name.clone()), &mut places);
         }
         ("apps", "StatefulSet") => {
-            let claims = root.at("/spec/volumeClaimTemplates");
-            for claim in claims.into_iter().flat_map(Node::items) {
+            for claim in root.items_at("/spec/volumeClaimTemplates") {
                 let owner = claim.get("metadata").map(name).unwrap_or_default();
                 of_claim(claim, Owner::Claim(owner), &mut places);
             }
@@ -181,15 +178,14 @@ fn of_limit_range<'t>(root: Node<'t>, places: &mut Vec<Place<'t>>) {
         ("default", Bound::Limit),
         ("defaultRequest", Bound::Request),
     ];
-    for limit in root.at("/spec/limits").into_iter().flat_map(Node::items) {
+    for limit in root.items_at("/spec/limits") {
         push_fields(limit, &fields, places);
     }
 }
 
 fn of_autoscaler<'t>(root: Node<'t>, places: &mut Vec<Place<'t>>) {
     let fields = [("minAllowed", Bound::Frame), ("maxAllowed", Bound::Limit)];
-    let policies = root.at("/spec/resourcePolicy/containerPolicies");
-    for policy in policies.into_iter().flat_map(Node::items) {
+    for policy in root.items_at("/spec/resourcePolicy/containerPolicies") {
         push_fields(policy, &fields, places);
     }
 }

@@ -1,8 +1,7 @@
 //! Pods on which all others rest, and which go first.
 
-use crate::finding::{Confidence, Violation};
-use crate::manifest::{Object, ObjectSet, Role, Workload, WorkloadRole, role_of_image};
-use crate::rule::{Anchor, Params, violation_in};
+use crate::manifest::{Object, Role, Workload, WorkloadRole, role_of_image};
+use crate::rule::{Anchor, SetContext};
 use crate::value::Quantity;
 use crate::yaml::Node;
 
@@ -30,18 +29,18 @@ const PLATFORM: &[WorkloadRole] = &[
     WorkloadRole::Storage,
 ];
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
-    let graph = set.graph();
+pub(crate) fn check(context: &SetContext) {
+    let graph = context.graph();
     let mut has_default = false;
-    for (index, object) in set.objects.iter().enumerate() {
+    for (index, object) in context.objects.iter().enumerate() {
         if object.is("scheduling.k8s.io", "PriorityClass") {
             has_default |= is_default(object);
-            out.extend(priority_class(set, index, object));
+            priority_class(context, index, object);
         }
     }
     let mut last = None;
     for &(index, _) in graph.roles() {
-        let Some(workload) = set.workload(index).filter(|it| is_platform(*it)) else {
+        let Some(workload) = context.workload(index).filter(|it| is_platform(*it)) else {
             continue;
         };
         // An object may play several roles, and says so in a row.
@@ -49,11 +48,11 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
             continue;
         }
         last = Some(index);
-        out.extend(best_effort(set, workload));
+        best_effort(context, workload);
         if !has_default {
             let is_vital = graph.plays(index, VITAL)
                 || workload.object.is("apps", "DaemonSet") && workload.pod.is_storage_driver();
-            out.extend(without_priority(set, workload, is_vital));
+            without_priority(context, workload, is_vital);
         }
     }
 }
@@ -64,15 +63,15 @@ fn is_platform(workload: Workload<'_, '_>) -> bool {
     let Some(first) = containers.find(|it| it.role == Role::Regular) else {
         return false;
     };
-    let image = first.node.get("image").map(Node::text);
+    let image = first.node.text_at("image");
     let role = image.as_deref().and_then(role_of_image);
-    let command = first.node.at("/command/0").map(Node::text);
+    let command = first.node.text_at("/command/0");
     let is_shell = command.is_some_and(|command| command.ends_with("sh"));
     workload.is_long_running() && !is_shell && role.is_some_and(|role| PLATFORM.contains(&role))
 }
 
 /// A workload none of whose containers asks for anything.
-fn best_effort<'t>(set: &ObjectSet<'t>, workload: Workload<'_, 't>) -> Option<Violation> {
+fn best_effort<'t>(context: &SetContext<'_, 't>, workload: Workload<'_, 't>) -> Option<()> {
     let asks = |node: Node<'_>| {
         let lists = ["/resources/requests", "/resources/limits"];
         lists
@@ -85,67 +84,57 @@ fn best_effort<'t>(set: &ObjectSet<'t>, workload: Workload<'_, 't>) -> Option<Vi
             .pod
             .containers()
             .any(|container| asks(container.node))
-        || set.gives_requests(workload.object.namespace.as_deref())
+        || context.gives_requests(workload.object.namespace.as_deref())
     {
         return None;
     }
     let container = containers.find(|container| container.role == Role::Regular)?;
-    let mark = Anchor::Missing {
-        parent: container.node,
-        field: "resources",
-    };
+    let mark = Anchor::missing(container.node, "resources");
     let message = format!(
         "`{}`, on which others rest, asks for nothing and is the first to go when its node runs short",
         workload.object.name
     );
-    Some(Violation {
-        case: Some("best-effort".into()),
-        container: Some(container.name().into_owned()),
-        confidence: Confidence::Likely,
-        ..violation_in(set, workload.index, mark, message)
-    })
+    context
+        .report((workload.index, mark), message)
+        .case("best-effort")
+        .container(container)
+        .likely();
+    Some(())
 }
 
-fn without_priority<'t>(
-    set: &ObjectSet<'t>,
-    workload: Workload<'_, 't>,
-    is_vital: bool,
-) -> Option<Violation> {
+fn without_priority<'t>(context: &SetContext<'_, 't>, workload: Workload<'_, 't>, is_vital: bool) {
     let spec = workload.pod.spec;
     if spec.get("priorityClassName").is_some() || spec.get("priority").is_some() {
-        return None;
+        return;
     }
-    let mark = Anchor::Missing {
-        parent: spec,
-        field: "priorityClassName",
-    };
+    let mark = Anchor::missing(spec, "priorityClassName");
     let message = format!(
         "`{}`, on which others rest, has no priority: any pod that has one may push it off its node",
         workload.object.name
     );
-    Some(Violation {
-        case: Some(
-            if is_vital {
-                "priority"
-            } else {
-                "other-priority"
-            }
-            .into(),
-        ),
-        confidence: Confidence::Likely,
-        ..violation_in(set, workload.index, mark, message)
-    })
+    context
+        .report((workload.index, mark), message)
+        .case(if is_vital {
+            "priority"
+        } else {
+            "other-priority"
+        })
+        .likely();
 }
 
 fn is_default(class: &Object<'_>) -> bool {
-    class.root.get("globalDefault").and_then(Node::as_bool) == Some(true)
+    class.root.is_true("globalDefault")
 }
 
 /// The highest priority that users may give: `HighestUserDefinablePriority` of `k8s.io/kubernetes/pkg/apis/scheduling`.
 const MOST: Quantity = Quantity::from_units(1_000_000_000);
 
 /// A priority that is reserved, or that everybody gets and that is high.
-fn priority_class<'t>(set: &ObjectSet<'t>, index: usize, class: &Object<'t>) -> Option<Violation> {
+fn priority_class<'t>(
+    context: &SetContext<'_, 't>,
+    index: usize,
+    class: &Object<'t>,
+) -> Option<()> {
     let value = class.root.get("value").and_then(amount)?;
     let is_reserved = value.value > MOST && !class.name.starts_with("system-");
     let (case, message) = if is_reserved {
@@ -163,8 +152,6 @@ fn priority_class<'t>(set: &ObjectSet<'t>, index: usize, class: &Object<'t>) -> 
     } else {
         return None;
     };
-    Some(Violation {
-        case: Some(case.into()),
-        ..violation_in(set, index, Anchor::Value(value.node), message)
-    })
+    context.report((index, value.node), message).case(case);
+    Some(())
 }

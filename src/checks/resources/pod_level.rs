@@ -2,48 +2,39 @@
 //! `k8s.io/kubernetes/pkg/apis/core/validation`.
 
 use super::amount::{amount, amount_under, amounts};
-use crate::finding::Violation;
 use crate::manifest::{Container, PodSpec, Role};
-use crate::rule::{Anchor, Subject};
+use crate::rule::ObjectContext;
 use crate::value::Quantity;
 use crate::yaml::Node;
 
 /// What the containers ask for against what their pod as a whole has.
-pub(super) fn check<'t>(subject: &Subject<'_, 't>, pod: PodSpec<'t>, out: &mut Vec<Violation>) {
+pub(super) fn check<'t>(context: &ObjectContext<'_, 't>, pod: PodSpec<'t>) {
     let Some(resources) = pod.spec.get("resources") else {
         return;
     };
     let containers: Vec<_> = pod.containers().collect();
-    above_limit(subject, resources, &containers, out);
+    above_limit(context, resources, &containers);
     for (name, request) in amounts(resources.get("requests")) {
         let Some(sum) = sum_of_requests(&containers, &name) else {
             continue;
         };
         if sum > request.value {
-            out.push(Violation {
-                case: Some("pod-sum".into()),
-                ..subject.violation(
-                    Anchor::Value(request.node),
-                    format!(
-                        "the pod requests `{}` of {name}, less than its containers together",
-                        request.text
-                    ),
-                )
-            });
+            let message = format!(
+                "the pod requests `{}` of {name}, less than its containers together",
+                request.text
+            );
+            context.report(request.node, message).case("pod-sum");
         }
     }
 }
 
 /// Limits of containers above the limit of their pod.
 fn above_limit<'t>(
-    subject: &Subject<'_, 't>,
+    context: &ObjectContext<'_, 't>,
     resources: Node<'t>,
     containers: &[Container<'t>],
-    out: &mut Vec<Violation>,
-) {
-    let Some(limits) = resources.get("limits") else {
-        return;
-    };
+) -> Option<()> {
+    let limits = resources.get("limits")?;
     for container in containers
         .iter()
         .filter(|container| container.role == Role::Regular)
@@ -55,17 +46,18 @@ fn above_limit<'t>(
                 continue;
             };
             let who = container.name();
-            out.push(Violation {
-                case: Some("pod-limit".into()),
-                container: Some(who.clone().into_owned()),
-                labels: vec![subject.label(Anchor::Value(most.node), "the pod's limit")],
-                ..subject.violation(
-                    Anchor::Value(limit.node),
-                    format!("container `{who}` has a limit of `{}` of {name}, more than its pod with `{}`", limit.text, most.text),
-                )
-            });
+            let message = format!(
+                "container `{who}` has a limit of `{}` of {name}, more than its pod with `{}`",
+                limit.text, most.text
+            );
+            context
+                .report(limit.node, message)
+                .case("pod-limit")
+                .container(&who)
+                .label(most.node, "the pod's limit");
         }
     }
+    Some(())
 }
 
 /// What the containers of a pod request together, as the API server adds it up: sidecars run beside the others, init

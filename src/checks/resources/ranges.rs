@@ -1,8 +1,7 @@
 //! Bounds that must be in order: of a LimitRange, of a VerticalPodAutoscaler.
 
 use super::amount::{amount_under, amounts};
-use crate::finding::Violation;
-use crate::rule::{Anchor, Subject};
+use crate::rule::ObjectContext;
 use crate::yaml::Node;
 
 /// Pairs of fields of a LimitRange of which the first must not be above the second.
@@ -15,51 +14,36 @@ const ORDERED: &[(&str, &str)] = &[
     ("default", "max"),
 ];
 
-pub(super) fn limit_range(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let limits = subject
-        .node
-        .at("/spec/limits")
-        .into_iter()
-        .flat_map(Node::items);
-    for limit in limits {
+pub(super) fn limit_range(context: &ObjectContext) {
+    for limit in context.node.items_at("/spec/limits") {
         for (low, high) in ORDERED {
-            in_order(subject, limit, (low, high), out);
+            in_order(context, limit, (low, high));
         }
     }
 }
 
-pub(super) fn autoscaler(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let policies = subject
+pub(super) fn autoscaler(context: &ObjectContext) {
+    let policies = context
         .node
-        .at("/spec/resourcePolicy/containerPolicies")
-        .into_iter()
-        .flat_map(Node::items);
+        .items_at("/spec/resourcePolicy/containerPolicies");
     for policy in policies {
-        in_order(subject, policy, ("minAllowed", "maxAllowed"), out);
+        in_order(context, policy, ("minAllowed", "maxAllowed"));
     }
 }
 
-fn in_order<'t>(
-    subject: &Subject<'_, 't>,
-    fields: Node<'t>,
-    (low, high): (&str, &str),
-    out: &mut Vec<Violation>,
-) {
+fn in_order<'t>(context: &ObjectContext<'_, 't>, fields: Node<'t>, (low, high): (&str, &str)) {
     for (name, lower) in amounts(fields.get(low)) {
         let upper = fields.get(high).and_then(|high| amount_under(high, &name));
         let Some(upper) = upper.filter(|upper| lower.value > upper.value) else {
             continue;
         };
-        out.push(Violation {
-            case: Some("range".into()),
-            labels: vec![subject.label(Anchor::Value(upper.node), format!("`{high}`"))],
-            ..subject.violation(
-                Anchor::Value(lower.node),
-                format!(
-                    "`{low}` of {name} is `{}`, above `{high}` with `{}`",
-                    lower.text, upper.text
-                ),
-            )
-        });
+        let message = format!(
+            "`{low}` of {name} is `{}`, above `{high}` with `{}`",
+            lower.text, upper.text
+        );
+        context
+            .report(lower.node, message)
+            .case("range")
+            .label(upper.node, format!("`{high}`"));
     }
 }

@@ -2,61 +2,48 @@
 
 use super::amount::{Amount, amount, amount_under, amounts};
 use super::{pod_level, ranges};
-use crate::finding::Violation;
 use crate::manifest::Container;
-use crate::rule::{Anchor, Subject};
+use crate::rule::ObjectContext;
 use crate::yaml::Node;
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let Some((_, object)) = subject.object else {
-        return;
-    };
-    if let Some(workload) = subject.workload {
+pub(crate) fn check(context: &ObjectContext) {
+    if let Some(workload) = context.as_workload() {
         for container in workload.pod.containers() {
-            let first = out.len();
-            container_resources(subject, container, out);
-            let name = container.name();
-            for violation in &mut out[first..] {
-                violation.container = Some(name.clone().into_owned());
+            for violation in context.reported_by(|| container_resources(context, container)) {
+                violation.container(container);
             }
         }
         if let Some(resources) = workload.pod.spec.get("resources") {
-            compare(subject, resources, || "the pod".to_owned(), out);
-            pod_level::check(subject, workload.pod, out);
+            compare(context, resources, || "the pod".to_owned());
+            pod_level::check(context, workload.pod);
         }
-    } else if object.is("", "LimitRange") {
-        ranges::limit_range(subject, out);
-    } else if object.is("autoscaling.k8s.io", "VerticalPodAutoscaler") {
-        ranges::autoscaler(subject, out);
+    } else if context.object.is("", "LimitRange") {
+        ranges::limit_range(context);
+    } else if context
+        .object
+        .is("autoscaling.k8s.io", "VerticalPodAutoscaler")
+    {
+        ranges::autoscaler(context);
     }
 }
 
-fn container_resources<'t>(
-    subject: &Subject<'_, 't>,
-    container: Container<'t>,
-    out: &mut Vec<Violation>,
-) {
+fn container_resources<'t>(context: &ObjectContext<'_, 't>, container: Container<'t>) {
     let Some(resources) = container.node.get("resources") else {
         return;
     };
     let who = || format!("container `{}`", container.name());
-    compare(subject, resources, who, out);
+    compare(context, resources, who);
     for (name, request) in amounts(resources.get("requests")) {
         let limits = resources.get("limits");
         let limit = limits.and_then(|limits| limits.get_written(&name));
         if limit.is_none() && is_overcommitted(&name) {
-            out.extend(above_default(subject, who, &name, &request));
+            above_default(context, who, &name, &request);
         }
     }
 }
 
 /// Requests above the limits beside them, and those of resources that must equal their limit.
-fn compare<'t>(
-    subject: &Subject<'_, 't>,
-    resources: Node<'t>,
-    who: impl Fn() -> String,
-    out: &mut Vec<Violation>,
-) {
+fn compare<'t>(context: &ObjectContext<'_, 't>, resources: Node<'t>, who: impl Fn() -> String) {
     for (name, request) in amounts(resources.get("requests")) {
         let limits = resources.get("limits");
         let is_written = limits.is_some_and(|limits| limits.get_written(&name).is_some());
@@ -75,26 +62,22 @@ fn compare<'t>(
             _ => continue,
         };
         let message = format!("{} requests `{}` of {name}, {what}", who(), request.text);
-        out.push(Violation {
-            case: case.map(Into::into),
-            labels: limit
-                .map(|limit| subject.label(Anchor::Value(limit.node), "the limit"))
-                .into_iter()
-                .collect(),
-            ..subject.violation(Anchor::Value(request.node), message)
-        });
+        context
+            .report(request.node, message)
+            .case(case)
+            .labels(limit.map(|limit| context.label(limit.node, "the limit")));
     }
 }
 
 /// A request above the limit that a LimitRange of the namespace gives to containers without one.
 fn above_default<'t>(
-    subject: &Subject<'_, 't>,
+    context: &ObjectContext<'_, 't>,
     who: impl Fn() -> String,
     resource: &str,
     request: &Amount<'t>,
-) -> Option<Violation> {
-    let namespace = subject.object?.1.namespace.as_deref();
-    let default = amount(subject.set.default_limit(namespace, resource)?)?;
+) -> Option<()> {
+    let namespace = context.object.namespace.as_deref();
+    let default = amount(context.default_limit(namespace, resource)?)?;
     if request.value <= default.value {
         return None;
     }
@@ -104,10 +87,10 @@ fn above_default<'t>(
         request.text,
         default.text
     );
-    Some(Violation {
-        case: Some("limit-range-default".into()),
-        ..subject.violation(Anchor::Value(request.node), message)
-    })
+    context
+        .report(request.node, message)
+        .case("limit-range-default");
+    Some(())
 }
 
 /// Whether a node may promise more of the resource than it has: not of huge pages, and of nothing that is a device.

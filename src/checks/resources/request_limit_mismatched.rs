@@ -1,17 +1,16 @@
 //! Requests below the limits beside them.
 
 use super::amount::amount;
-use crate::finding::Violation;
-use crate::rule::{Anchor, Subject};
+use crate::rule::ContainerContext;
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    for resource in subject.params.strings("resources") {
-        out.extend(compare(subject, resource));
+pub(crate) fn check(context: &ContainerContext) {
+    for resource in context.params.strings("resources") {
+        compare(context, resource);
     }
 }
 
-fn compare(subject: &Subject<'_, '_>, resource: &str) -> Option<Violation> {
-    let resources = subject.node.get("resources")?;
+fn compare(context: &ContainerContext, resource: &str) -> Option<()> {
+    let resources = context.node.get("resources")?;
     let of = |list| resources.get(list).and_then(|list| list.get(resource));
     let (request, limit) = (amount(of("requests")?)?, of("limits"));
     let limit = match limit {
@@ -31,13 +30,13 @@ fn compare(subject: &Subject<'_, '_>, resource: &str) -> Option<Violation> {
     );
     let message = format!(
         "container `{}` requests `{}` of {resource} and may use {most}",
-        subject.name(),
+        context.name(),
         request.text
     );
-    let label = limit.map(|limit| subject.label(Anchor::Value(limit.node), "the limit"));
-    Some(Violation {
-        case: Some(resource.into()),
-        labels: label.into_iter().collect(),
-        ..subject.violation(Anchor::Value(request.node), message)
-    })
+    let label = limit.map(|limit| context.label(limit.node, "the limit"));
+    context
+        .report(request.node, message)
+        .case(resource)
+        .labels(label);
+    Some(())
 }

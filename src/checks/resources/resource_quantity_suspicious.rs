@@ -4,29 +4,23 @@ use std::borrow::Cow;
 
 use super::amount;
 use super::places::{Bound, Measure, Place, places};
-use crate::finding::Violation;
-use crate::rule::{Anchor, Subject};
+use crate::rule::ObjectContext;
 use crate::value::Quantity;
 use crate::value::quantity::Suffix;
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    for place in places(subject) {
+pub(crate) fn check(context: &ObjectContext) {
+    for place in places(context) {
         let Some(text) = amount::text(place.node) else {
             continue;
         };
         let Some((case, words)) = judge(&place, &text) else {
             continue;
         };
-        out.push(Violation {
-            case: Some(case.into()),
-            container: place
-                .container
-                .map(|container| container.name().into_owned()),
-            ..subject.violation(
-                Anchor::Value(place.node),
-                format!("{} is `{text}`, {words}", place.what()),
-            )
-        });
+        let message = format!("{} is `{text}`, {words}", place.what());
+        context
+            .report(place.node, message)
+            .case(case)
+            .container(place.container);
     }
 }
 

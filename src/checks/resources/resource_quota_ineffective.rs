@@ -1,17 +1,14 @@
 //! Quotas of things that nobody counts.
 
-use crate::finding::Violation;
-use crate::rule::{Anchor, Subject};
+use crate::rule::{Anchor, ObjectContext};
 use crate::schema::{Scope, resources};
 use crate::value::{near, placeholder};
 
 /// Devices by the names that their plugins give them; what is nearly one of them is a slip.
 const DEVICES: &[&str] = &["amd.com/gpu", "gpu.intel.com/i915", "nvidia.com/gpu"];
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let Some(hard) = subject.node.at("/spec/hard") else {
-        return;
-    };
+pub(crate) fn check(context: &ObjectContext) -> Option<()> {
+    let hard = context.node.at("/spec/hard")?;
     for amount in hard.entries() {
         let key = amount.key_text().unwrap_or_default();
         if placeholder::is_unknown(&key) {
@@ -21,11 +18,9 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
             continue;
         };
         let message = format!("the quota of `{key}` counts nothing: {why}");
-        out.push(Violation {
-            case: Some(case.into()),
-            ..subject.violation(Anchor::Key(amount), message)
-        });
+        context.report(Anchor::Key(amount), message).case(case);
     }
+    Some(())
 }
 
 /// Why the server accepts a key and counts nothing by it.

@@ -3,15 +3,13 @@
 use rustc_hash::FxHashMap;
 
 use super::unruled;
-use crate::finding::Violation;
-use crate::manifest::ObjectSet;
-use crate::rule::{Anchor, Params, violation_in};
+use crate::rule::SetContext;
 use crate::yaml::Node;
 
-pub(super) fn check(set: &ObjectSet<'_>, params: Params<'_>, out: &mut Vec<Violation>) {
-    unruled::namespaces(set, params, "ResourceQuota", out);
+pub(crate) fn check(context: &SetContext) {
+    unruled::namespaces(context, context.params, "ResourceQuota");
     let mut by_namespace: FxHashMap<_, Vec<(usize, Node<'_>)>> = FxHashMap::default();
-    for (index, object) in set.objects.iter().enumerate() {
+    for (index, object) in context.objects.iter().enumerate() {
         if object.is("", "ResourceQuota") {
             // One without bounds bounds nothing.
             let hard = object.root.at("/spec/hard").unwrap_or(object.root);
@@ -29,7 +27,8 @@ pub(super) fn check(set: &ObjectSet<'_>, params: Params<'_>, out: &mut Vec<Viola
                 .iter()
                 .any(|(_, hard)| hard.get(key).or_else(|| hard.get(plain)).is_some())
         };
-        let lacking: Vec<_> = params
+        let lacking: Vec<_> = context
+            .params
             .strings("required")
             .filter(|key| !is_bound(key))
             .collect();
@@ -38,12 +37,9 @@ pub(super) fn check(set: &ObjectSet<'_>, params: Params<'_>, out: &mut Vec<Viola
         };
         let message = format!(
             "ResourceQuota `{}` does not bound {}",
-            set.objects[*index].name,
+            context.objects[*index].name,
             lacking.join(", ")
         );
-        out.push(Violation {
-            case: Some("incomplete".into()),
-            ..violation_in(set, *index, Anchor::Value(*hard), message)
-        });
+        context.report((*index, *hard), message).case("incomplete");
     }
 }

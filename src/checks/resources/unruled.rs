@@ -2,9 +2,7 @@
 
 use rustc_hash::{FxHashMap, FxHashSet};
 
-use crate::finding::Violation;
-use crate::manifest::ObjectSet;
-use crate::rule::{Anchor, Params, violation_in};
+use crate::rule::{Params, SetContext};
 use crate::value::placeholder;
 use crate::yaml::Node;
 
@@ -13,19 +11,14 @@ const OWN: &[&str] = &["kube-node-lease", "kube-public", "kube-system"];
 
 /// Each namespace of the set that holds no object of the core kind: those that are declared, and, when the parameter
 /// `namespaces` is `used`, those that workloads name.
-pub(super) fn namespaces(
-    set: &ObjectSet<'_>,
-    params: Params<'_>,
-    kind: &str,
-    out: &mut Vec<Violation>,
-) {
-    if set.graph().is_patched() {
+pub(super) fn namespaces(context: &SetContext, params: Params<'_>, kind: &str) {
+    if context.graph().is_patched() {
         return;
     }
     let is_used = params.text("namespaces") == Some("used");
     let mut ruled = FxHashSet::default();
     let mut found: FxHashMap<_, (usize, Node<'_>)> = FxHashMap::default();
-    for (index, object) in set.objects.iter().enumerate() {
+    for (index, object) in context.objects.iter().enumerate() {
         let metadata = object.root.get("metadata");
         let at = |key| metadata.and_then(|metadata| metadata.get(key));
         if object.is("", kind) {
@@ -37,7 +30,7 @@ pub(super) fn namespaces(
         } else if object.is("", "Namespace") {
             let name = at("name").map(|name| (object.name.clone(), (index, name)));
             found.extend(name);
-        } else if is_used && set.workload(index).is_some() {
+        } else if is_used && context.workload(index).is_some() {
             let named = object.namespace.clone().zip(at("namespace"));
             if let Some((namespace, node)) = named {
                 found.entry(namespace).or_insert((index, node));
@@ -47,11 +40,8 @@ pub(super) fn namespaces(
     found.retain(|name, _| {
         !ruled.contains(name) && !OWN.contains(&&**name) && !placeholder::is_unknown(name)
     });
-    out.extend(found.into_iter().map(|(name, (index, node))| {
+    for (name, (index, node)) in found {
         let message = format!("namespace `{name}` has no {kind}");
-        Violation {
-            case: Some("missing".into()),
-            ..violation_in(set, index, Anchor::Value(node), message)
-        }
-    }));
+        context.report((index, node), message).case("missing");
+    }
 }

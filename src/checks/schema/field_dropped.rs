@@ -1,19 +1,15 @@
 //! Fields that the API server accepts and throws away.
 
 use super::api;
-use crate::finding::Violation;
-use crate::rule::{Anchor, Subject};
+use crate::rule::{Anchor, ObjectContext};
 use crate::schema::Problem;
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let Some((index, object)) = subject.object else {
-        return;
-    };
-    for fault in subject.set.faults(index) {
+pub(crate) fn check(context: &ObjectContext) {
+    for fault in context.faults(context.index) {
         if let Problem::Dropped(words) = &fault.problem {
-            let path = api::path(object.root, fault.node);
+            let path = api::path(context.object.root, fault.node);
             let message = format!("`{path}` {words}");
-            out.push(subject.violation(Anchor::Key(fault.node), message));
+            context.report(Anchor::Key(fault.node), message);
         }
     }
 }

@@ -3,9 +3,8 @@
 use rustc_hash::FxHashSet;
 
 use super::api;
-use crate::finding::Violation;
 use crate::manifest::{Object, every};
-use crate::rule::{Anchor, Subject, of_case};
+use crate::rule::ObjectContext;
 use crate::value::{Grammar, ip};
 use crate::yaml::{Kind, Node};
 
@@ -63,23 +62,18 @@ const LONGEST_PATH: usize = 4096;
 /// A case, its place, and what is said of it.
 type Doubt<'t> = (&'static str, Node<'t>, String);
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let Some((_, object)) = subject.object else {
-        return;
-    };
+pub(crate) fn check(context: &ObjectContext) {
+    let object = context.object;
     let mut doubts = addresses(object);
     doubts.extend(ignored(object));
     doubts.extend(host_name(object));
-    let spec = subject.workload.map(|workload| workload.pod.spec);
+    let spec = context.as_workload().map(|workload| workload.pod.spec);
     for volume in spec.into_iter().flat_map(|spec| every(spec, "/volumes/*")) {
         doubts.extend(paths(volume));
     }
     for (case, node, said) in doubts {
         let message = format!("`{}`: {said}", api::path(object.root, node));
-        out.push(of_case(
-            case,
-            subject.violation(Anchor::Value(node), message),
-        ));
+        context.report(node, message).case(case);
     }
 }
 
@@ -125,14 +119,11 @@ fn doubt_of_address(text: &str) -> Option<String> {
 
 /// Fields that a Service of this type does nothing with: `GetWarningsForService`.
 fn ignored<'t>(object: &Object<'t>) -> Vec<Doubt<'t>> {
-    let spec = object.root.get("spec");
-    let Some(spec) = spec.filter(|_| object.is("", "Service")) else {
+    let Some(spec) = object.root.get("spec").filter(|_| object.is("", "Service")) else {
         return Vec::new();
     };
-    let is_external = spec
-        .get("type")
-        .is_some_and(|of| of.text() == "ExternalName");
-    let is_headless = spec.get("clusterIP").is_some_and(|ip| ip.text() == "None");
+    let is_external = spec.has_text("type", "ExternalName");
+    let is_headless = spec.has_text("clusterIP", "None");
     let fields: &[&str] = match (is_external, is_headless) {
         (true, _) => &["externalIPs"],
         (false, true) => &["externalName", "externalIPs", "loadBalancerIP"],

@@ -1,16 +1,15 @@
 //! Documents that say half of what they are: an `apiVersion` without a `kind`, or the other way round.
 
-use crate::finding::Violation;
-use crate::rule::{Anchor, Subject};
+use crate::rule::DocumentContext;
 use crate::schema::{self, Scope, ServedKind};
 use crate::value::near;
 use crate::yaml::{Kind, Node};
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let root = subject.node;
-    let is_patch = subject.set.patches.contains(&subject.source);
+pub(crate) fn check(context: &DocumentContext) -> Option<()> {
+    let root = context.node;
+    let is_patch = context.patches.contains(&context.source);
     if is_patch || !is_named(root) || root.entries().any(is_directive) {
-        return;
+        return None;
     }
     let (missing, known, newest) = match (said(root, "apiVersion"), said(root, "kind")) {
         (Some(api), None) => ("kind", api, newest(|kind| kind.api_version == api.text())),
@@ -19,11 +18,9 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
             kind,
             newest(|served| served.kind == kind.text()),
         ),
-        _ => return,
+        _ => return None,
     };
-    let Some(newest) = newest else {
-        return;
-    };
+    let newest = newest?;
     let help = match (slip(root, missing), missing) {
         (Some(slip), _) => format!("`{slip}` is no field: write `{missing}`"),
         (None, "apiVersion") => format!("write `apiVersion: {}`", newest.api_version),
@@ -33,10 +30,8 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
         "`{}` without `{missing}`: no cluster takes it",
         known.text()
     );
-    out.push(Violation {
-        help: Some(help),
-        ..subject.violation(Anchor::Value(known), message)
-    });
+    context.report(known, message).help(help);
+    Some(())
 }
 
 /// Whether it is named as objects are.

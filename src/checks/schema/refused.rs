@@ -1,26 +1,22 @@
 //! What the API server refuses although it can read it, for the rules that say so.
 
 use super::api;
-use crate::finding::Violation;
-use crate::rule::{Anchor, Subject, of_case};
+use crate::rule::{Anchor, Diagnostic, ObjectContext};
 use crate::schema::validation::{FieldErrorKind, Invalid, Place, Topic};
 use crate::schema::{Fault, Problem};
 use crate::span::SourceId;
 use crate::yaml::{Document, Node};
 
 /// Says what is refused about these topics.
-pub(super) fn say(subject: &Subject<'_, '_>, topic: Topic, out: &mut Vec<Violation>) {
-    let Some((index, object)) = subject.object else {
-        return;
-    };
-    let set = subject.set;
-    let refusals = set.refusals(index).iter();
+pub(super) fn say(context: &ObjectContext, topic: Topic) {
+    let index = context.index;
+    let refusals = context.refusals(index).iter();
     for refusal in refusals.filter(|refusal| refusal.topic == topic) {
-        let is_changing = set.is_unbuilt || set.graph().is_patched_at(index);
+        let is_changing = context.is_unbuilt || context.graph().is_patched_at(index);
         let may_change = (is_given(refusal) || refusal.follows) && is_changing
-            || is_namespace(refusal) && set.documents.iter().any(is_kustomization);
-        if !may_change && !is_said(set.faults(index), refusal) {
-            out.push(violation(subject, object.root, &object.kind, refusal));
+            || is_namespace(refusal) && context.documents.iter().any(is_kustomization);
+        if !may_change && !is_said(context.faults(index), refusal) {
+            violation(context, context.object.root, &context.object.kind, refusal);
         }
     }
 }
@@ -41,7 +37,7 @@ fn is_namespace(refusal: &Invalid<'_>) -> bool {
 fn is_kustomization((_, document): &(SourceId, Document<'_>)) -> bool {
     let root = document.root();
     root.is_some_and(|root| {
-        let kind = root.get("kind").map(Node::text);
+        let kind = root.text_at("kind");
         root.get("resources").is_some() && kind.is_none_or(|kind| kind == "Kustomization")
     })
 }
@@ -63,11 +59,11 @@ fn is_said(faults: &[Fault<'_>], refusal: &Invalid<'_>) -> bool {
 }
 
 fn violation<'t>(
-    subject: &Subject<'_, 't>,
+    context: &ObjectContext<'_, 't>,
     root: Node<'t>,
     kind: &str,
     refusal: &Invalid<'t>,
-) -> Violation {
+) {
     let path = api::path(root, refusal.place.node());
     let path = if path.is_empty() { kind } else { &path };
     let message = match (&refusal.said, &refusal.place) {
@@ -83,39 +79,35 @@ fn violation<'t>(
         (FieldErrorKind::Unsupported(words), _) => format!("`{path}` is one of {words}"),
         (FieldErrorKind::NotFound(why), _) => format!("`{path}` is not found: {why}"),
     };
-    let violation = place(subject, root, &refusal.place, message);
+    let violation = place(context, root, &refusal.place, message);
     if refusal.follows {
-        return Violation {
-            help: Some("this follows from another mistake, and goes with it".to_owned()),
-            ..of_case("consequence", violation)
-        };
+        violation
+            .case("consequence")
+            .help("this follows from another mistake, and goes with it");
+        return;
     }
-    violation
 }
 
 /// The violation at its place. A field that is written without a value marks its key; one that the object itself lacks, the
 /// name of its kind.
-fn place<'t>(
-    subject: &Subject<'_, 't>,
+fn place<'c, 't>(
+    context: &'c ObjectContext<'_, 't>,
     root: Node<'t>,
     place: &Place<'t>,
     message: String,
-) -> Violation {
+) -> Diagnostic<'c> {
     let (parent, field) = match place {
-        Place::Key(node) => return subject.violation(Anchor::Key(*node), message),
-        Place::Value(node) => return subject.violation(Anchor::Value(*node), message),
+        Place::Key(node) => return context.report(Anchor::Key(*node), message),
+        Place::Value(node) => return context.report(*node, message),
         Place::Missing(parent, field) => (*parent, field),
     };
-    let violation = subject.violation(Anchor::Missing { parent, field }, message);
+    let violation = context.report(Anchor::missing(parent, field), message);
     let written = parent.get_written(field).map(Anchor::Key);
     let of_object = (parent.id() == root.id())
         .then(|| root.get("kind"))
         .flatten();
     match written.or(of_object.map(Anchor::Value)) {
-        Some(mark) => Violation {
-            location: subject.location(mark),
-            ..violation
-        },
+        Some(mark) => violation.edit(|it| it.location = context.location(mark)),
         None => violation,
     }
 }

@@ -1,45 +1,36 @@
 //! Scalars that YAML reads as another type than their authors meant.
 
 use super::api;
-use crate::finding::{Applicability, Edit, Fix, Severity, Violation};
-use crate::rule::{Anchor, Subject};
+use crate::finding::{Applicability, Edit, Fix, Severity};
+use crate::rule::{Anchor, ObjectContext};
 use crate::schema::Problem;
 use crate::yaml::{Kind, Node, Style};
 
 /// The highest mode of a file: nine bits.
 const HIGHEST_MODE: i64 = 0o777;
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let Some((index, object)) = subject.object else {
-        return;
-    };
-    for fault in subject.set.faults(index) {
+pub(crate) fn check(context: &ObjectContext) {
+    for fault in context.faults(context.index) {
         if let Problem::Unquoted(what) = fault.problem {
-            out.push(unquoted(subject, object.root, fault.node, what));
+            unquoted(context, context.object.root, fault.node, what);
         }
     }
-    let volumes = subject
-        .workload
+    let volumes = context
+        .as_workload()
         .and_then(|workload| workload.pod.spec.get("volumes"));
     for mode in volumes.into_iter().flat_map(modes) {
-        out.extend(decimal(subject, object.root, mode));
+        decimal(context, context.object.root, mode);
     }
 }
 
-fn unquoted<'t>(
-    subject: &Subject<'_, 't>,
-    root: Node<'t>,
-    node: Node<'t>,
-    what: &str,
-) -> Violation {
+fn unquoted<'t>(context: &ObjectContext<'_, 't>, root: Node<'t>, node: Node<'t>, what: &str) {
     let (path, raw) = (api::path(root, node), node.raw());
     let message = format!("`{path}` is a string, and without quotes `{raw}` is {what}");
     let fixed = format!("\"{raw}\"");
-    Violation {
-        help: Some(format!("write `{fixed}`")),
-        fix: Some(fix(subject, node, fixed)),
-        ..subject.violation(Anchor::Value(node), message)
-    }
+    context
+        .report(node, message)
+        .help(format!("write `{fixed}`"))
+        .fix(fix(context, node, fixed));
 }
 
 /// The modes of files that stand in volumes.
@@ -48,8 +39,7 @@ fn modes(volumes: Node<'_>) -> Vec<Node<'_>> {
     while let Some(node) = pending.pop() {
         let inner = node.items().chain(node.entries());
         for value in inner.filter(|value| value.alias().is_none()) {
-            let key = value.key_text();
-            match (value.kind(), key.as_deref()) {
+            match (value.kind(), value.key_text().as_deref()) {
                 (Kind::Scalar, Some("defaultMode" | "mode")) => found.push(value),
                 (Kind::Scalar, _) => {}
                 _ => pending.push(value),
@@ -60,7 +50,7 @@ fn modes(volumes: Node<'_>) -> Vec<Node<'_>> {
 }
 
 /// A mode such as `400`, which only reads as one to whoever takes it for octal.
-fn decimal<'t>(subject: &Subject<'_, 't>, root: Node<'t>, node: Node<'t>) -> Option<Violation> {
+fn decimal<'t>(context: &ObjectContext<'_, 't>, root: Node<'t>, node: Node<'t>) -> Option<()> {
     let (raw, value) = (node.raw(), node.as_i64()?);
     let octal = i64::from_str_radix(raw, 8).ok()?;
     let is_meant = raw.len() == 3 && node.style() == Style::Plain && is_mode(octal);
@@ -74,14 +64,14 @@ fn decimal<'t>(subject: &Subject<'_, 't>, root: Node<'t>, node: Node<'t>) -> Opt
         true => octal.to_string(),
         false => format!("0{raw}"),
     };
-    Some(Violation {
-        case: Some("file-mode".into()),
+    context
+        .report(node, message)
+        .case("file-mode")
         // The API server refuses what is no mode.
-        severity: (value <= HIGHEST_MODE).then_some(Severity::Warning),
-        help: Some(format!("write `{fixed}`")),
-        fix: Some(fix(subject, node, fixed)),
-        ..subject.violation(Anchor::Value(node), message)
-    })
+        .severity((value <= HIGHEST_MODE).then_some(Severity::Warning))
+        .help(format!("write `{fixed}`"))
+        .fix(fix(context, node, fixed));
+    Some(())
 }
 
 /// Whether people give files such a mode: the owner reads, and nobody may do what he may not.
@@ -91,12 +81,12 @@ fn is_mode(mode: i64) -> bool {
     (4..=7).contains(&owner) && is_within(group, owner) && is_within(others, group)
 }
 
-fn fix<'t>(subject: &Subject<'_, 't>, node: Node<'t>, text: String) -> Fix {
+fn fix<'t>(context: &ObjectContext<'_, 't>, node: Node<'t>, text: String) -> Fix {
     Fix {
         title: format!("write `{text}`"),
         applicability: Applicability::Safe,
         edits: vec![Edit {
-            location: subject.location(Anchor::Value(node)),
+            location: context.location(Anchor::Value(node)),
             text,
         }],
     }

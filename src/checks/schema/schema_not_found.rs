@@ -1,9 +1,8 @@
 //! Kinds that nobody describes: of a group of Kubernetes' own, a mistake; else one whose fields are not looked at.
 
 use super::user_schema;
-use crate::finding::Violation;
 use crate::manifest::Object;
-use crate::rule::{Anchor, Subject};
+use crate::rule::{Anchor, Diagnostic, ObjectContext};
 use crate::schema::{self, Located, Scope, ServedKind};
 use crate::source::shown;
 use crate::value::{near, placeholder};
@@ -30,38 +29,30 @@ const NOT_OF_A_CLUSTER: &[&str] = &[
 /// <https://docs.siderolabs.com/talos/v1.11/reference/configuration/overview>.
 const TALOS: &str = "v1alpha1";
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let Some((_, object)) = subject.object else {
-        return;
-    };
+pub(crate) fn check(context: &ObjectContext) {
+    let object = context.object;
     let is_unknown = [&object.api_version, &object.kind]
         .iter()
         .any(|text| placeholder::is_unknown(text));
-    if is_unknown || subject.set.is_described(object) || has_ended(object) {
+    if is_unknown || context.is_described(object) || has_ended(object) {
         return;
     }
-    match &*user_schema::located(subject, object) {
+    match &*user_schema::located(context, object) {
         Located::Schema(..) => return,
         Located::Broken(path, why) => {
             let message = format!("the schema in `{}` cannot be used: {why}", shown(path));
-            out.push(Violation {
-                case: Some("broken".into()),
-                ..subject.violation(mark(object, "kind"), message)
-            });
+            context.report(mark(object, "kind"), message).case("broken");
             return;
         }
         Located::Nowhere => {}
     }
-    let mistake = mistake(subject, object).or_else(|| undefined(subject, object));
-    if let Some(violation) = mistake {
-        out.push(violation);
-    } else if !is_ignored(subject, object) {
+    let mistake = mistake(context).or_else(|| undefined(context));
+    if mistake.is_none() && !is_ignored(context) {
         let (api, kind) = (&object.api_version, &object.kind);
         let message = format!("the fields of `{api}` {kind} are not known, and were not looked at");
-        out.push(Violation {
-            case: Some("unknown".into()),
-            ..subject.violation(mark(object, "kind"), message)
-        });
+        context
+            .report(mark(object, "kind"), message)
+            .case("unknown");
     }
 }
 
@@ -70,17 +61,19 @@ fn has_ended(object: &Object<'_>) -> bool {
     schema::lifecycle(&object.api_version, &object.kind).is_some()
 }
 
-fn is_ignored(subject: &Subject<'_, '_>, object: &Object<'_>) -> bool {
+fn is_ignored(context: &ObjectContext) -> bool {
+    let object = context.object;
     let name = format!("{}/{}", object.group(), object.kind);
     let is_of = |own: &str| match own.strip_suffix("/*") {
         Some(group) => group == object.group(),
         None => own == name || own == object.kind,
     };
-    subject.params.strings("ignore").any(is_of)
+    context.params.strings("ignore").any(is_of)
 }
 
 /// A kind that a group of Kubernetes' own does not have in this version, or in none.
-fn mistake<'t>(subject: &Subject<'_, 't>, object: &Object<'t>) -> Option<Violation> {
+fn mistake<'c, 't>(context: &'c ObjectContext<'_, 't>) -> Option<Diagnostic<'c>> {
+    let object = context.object;
     let group = object.group();
     // `kind: ksonnet.io/app` is the business of another program.
     let is_own = group.is_empty()
@@ -103,29 +96,32 @@ fn mistake<'t>(subject: &Subject<'_, 't>, object: &Object<'t>) -> Option<Violati
         None => ("kind", meant(object, &own)),
     };
     let message = format!("Kubernetes has no `{name}` in `{api}`");
-    Some(Violation {
-        case: Some("near-miss".into()),
-        help,
-        ..subject.violation(mark(object, field), message)
-    })
+    Some(
+        context
+            .report(mark(object, field), message)
+            .case("near-miss")
+            .help(help),
+    )
 }
 
 /// A kind that the run defines in other versions only, or one that is a slip away from what it defines.
-fn undefined<'t>(subject: &Subject<'_, 't>, object: &Object<'t>) -> Option<Violation> {
+fn undefined<'c, 't>(context: &'c ObjectContext<'_, 't>) -> Option<Diagnostic<'c>> {
+    let object = context.object;
     let (api, name) = (&object.api_version, &object.kind);
-    let (field, help) = match subject.set.defines_in(object) {
+    let (field, help) = match context.defines_in(object) {
         Some(version) => ("apiVersion", format!("write `apiVersion: {version}`")),
         None => {
-            let meant = subject.set.nearly_defines(object)?;
+            let meant = context.nearly_defines(object)?;
             ("kind", format!("did you mean `{meant}`?"))
         }
     };
     let message = format!("no definition has `{name}` in `{api}`");
-    Some(Violation {
-        case: Some("near-miss".into()),
-        help: Some(help),
-        ..subject.violation(mark(object, field), message)
-    })
+    Some(
+        context
+            .report(mark(object, field), message)
+            .case("near-miss")
+            .help(help),
+    )
 }
 
 /// What was meant by a kind that the group does not have.

@@ -1,18 +1,15 @@
 //! Values that the API server cannot read, and fields that it wants.
 
 use super::api;
-use crate::finding::Violation;
-use crate::rule::{Anchor, Subject};
+use crate::rule::{Anchor, ObjectContext};
 use crate::schema::Problem;
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let Some((index, object)) = subject.object else {
-        return;
-    };
-    for fault in subject.set.faults(index) {
-        let path = api::path(object.root, fault.node);
+pub(crate) fn check(context: &ObjectContext) {
+    super::user_schema::violated(context);
+    for fault in context.faults(context.index) {
+        let path = api::path(context.object.root, fault.node);
         let owner = if path.is_empty() {
-            &object.kind
+            &context.object.kind
         } else {
             path.as_str()
         };
@@ -23,16 +20,16 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
                 (Anchor::Value(fault.node), message)
             }
             // A patch may bring it.
-            Problem::Missing(_) if subject.set.graph().is_patched() => continue,
+            Problem::Missing(_) if context.graph().is_patched() => continue,
             Problem::Missing(field) => {
                 let parent = fault.node;
                 let message = format!("`{owner}` needs the field `{field}`");
-                (Anchor::Missing { parent, field }, message)
+                (Anchor::missing(parent, field), message)
             }
             Problem::Unknown(_) | Problem::Dropped(_) | Problem::Blank(_) | Problem::NotJudged => {
                 continue;
             }
         };
-        out.push(subject.violation(mark, message));
+        context.report(mark, message);
     }
 }

@@ -3,18 +3,17 @@
 use std::sync::Arc;
 
 use super::api;
-use crate::finding::Violation;
 use crate::json_schema::{Failure, Why};
 use crate::manifest::Object;
-use crate::rule::{Anchor, Subject};
+use crate::rule::{Anchor, ObjectContext};
 use crate::schema::Located;
 use crate::value::placeholder;
 use crate::yaml::{Kind, Node};
 
 /// The schema of an object whose kind is not Kubernetes' own, and has no definition in the run.
-pub(super) fn located<'t>(subject: &Subject<'_, 't>, object: &Object<'t>) -> Arc<Located> {
-    let cluster = &subject.set.cluster;
-    if subject.set.is_described(object) {
+pub(super) fn located<'t>(context: &ObjectContext<'_, 't>, object: &Object<'t>) -> Arc<Located> {
+    let cluster = &context.cluster;
+    if context.is_described(object) {
         return Arc::new(Located::Nowhere);
     }
     let version = cluster.is_pinned().then(|| cluster.newest());
@@ -24,28 +23,22 @@ pub(super) fn located<'t>(subject: &Subject<'_, 't>, object: &Object<'t>) -> Arc
 }
 
 /// Fields that the schema does not have.
-pub(super) fn unknown(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let Some((_, object)) = subject.object else {
-        return;
-    };
-    for (failure, _) in complaints(subject, object) {
+pub(super) fn unknown(context: &ObjectContext) {
+    for (failure, _) in complaints(context) {
         if failure.why == Why::Unwanted {
-            let path = api::path(object.root, failure.node);
-            let message = format!("`{}` has no field `{path}`", object.kind);
-            out.push(subject.violation(Anchor::Key(failure.node), message));
+            let path = api::path(context.object.root, failure.node);
+            let message = format!("`{}` has no field `{path}`", context.object.kind);
+            context.report(Anchor::Key(failure.node), message);
         }
     }
 }
 
 /// Values that are not what the schema says, and fields that it wants.
-pub(super) fn violated(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let Some((_, object)) = subject.object else {
-        return;
-    };
-    for (failure, words) in complaints(subject, object) {
-        let path = api::path(object.root, failure.node);
+pub(super) fn violated(context: &ObjectContext) {
+    for (failure, words) in complaints(context) {
+        let path = api::path(context.object.root, failure.node);
         let owner = if path.is_empty() {
-            &*object.kind
+            &*context.object.kind
         } else {
             &*path
         };
@@ -53,9 +46,9 @@ pub(super) fn violated(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
         let (mark, message) = match &failure.why {
             Why::Unwanted => continue,
             // A patch may bring it.
-            Why::Missing(_) if subject.set.graph().is_patched() => continue,
+            Why::Missing(_) if context.graph().is_patched() => continue,
             Why::Missing(field) => {
-                let mark = Anchor::Missing { parent, field };
+                let mark = Anchor::missing(parent, field);
                 (mark, format!("`{owner}` needs the field `{field}`"))
             }
             Why::Value => {
@@ -63,22 +56,18 @@ pub(super) fn violated(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
                 (Anchor::Value(parent), format!("`{owner}` {words}"))
             }
         };
-        out.push(subject.violation(mark, message));
+        context.report(mark, message);
     }
 }
 
 /// What the schema has to say, but for values that nobody knows yet.
-fn complaints<'t>(
-    subject: &Subject<'_, 't>,
-    object: &Object<'t>,
-) -> Vec<(Failure<'t>, Option<String>)> {
-    let located = located(subject, object);
-    let Located::Schema(_, schema) = &*located else {
+fn complaints<'t>(context: &ObjectContext<'_, 't>) -> Vec<(Failure<'t>, Option<String>)> {
+    let Located::Schema(_, schema) = &*located(context, context.object) else {
         return Vec::new();
     };
     let is_known =
         |node: Node<'_>| node.kind() != Kind::Scalar || !placeholder::is_unknown(&node.text());
-    let mut said = schema.complaints(object.root);
+    let mut said = schema.complaints(context.object.root);
     said.retain(|(failure, _)| failure.why != Why::Value || is_known(failure.node));
     said
 }

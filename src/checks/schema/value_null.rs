@@ -1,31 +1,25 @@
 //! Keys without a value that the API server does not take for nothing, or whose absence means something else than emptiness.
 
 use super::api;
-use crate::finding::Violation;
 use crate::manifest::Object;
-use crate::rule::{Anchor, Subject, of_case};
+use crate::rule::{Anchor, ObjectContext};
 use crate::schema::{Problem, Type};
 
 /// What people fill with text for others to read: an empty one is rarely meant.
 const TEXTS: &[&str] = &["data", "matchLabels", "selector", "stringData"];
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let Some((index, object)) = subject.object else {
-        return;
-    };
-    for fault in subject.set.faults(index) {
+pub(crate) fn check(context: &ObjectContext) {
+    for fault in context.faults(context.index) {
         let Problem::Blank(of) = fault.problem else {
             continue;
         };
-        let path = api::path(object.root, fault.node);
+        let path = api::path(context.object.root, fault.node);
         let key = fault.node.key_text().unwrap_or_default();
         let parent = path.strip_suffix(&*key).unwrap_or_default();
-        if let Some((case, words)) = meaning(object, of, parent.trim_end_matches('.'), &key) {
+        if let Some((case, words)) = meaning(context.object, of, parent.trim_end_matches('.'), &key)
+        {
             let message = format!("`{path}` has no value, {words}");
-            out.push(of_case(
-                case,
-                subject.violation(Anchor::Key(fault.node), message),
-            ));
+            context.report(Anchor::Key(fault.node), message).case(case);
         }
     }
 }

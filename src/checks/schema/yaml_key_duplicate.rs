@@ -2,8 +2,7 @@
 
 use rustc_hash::{FxHashMap, FxHashSet};
 
-use crate::finding::Violation;
-use crate::rule::{Anchor, Subject, violation_at};
+use crate::rule::{Anchor, DocumentContext};
 use crate::yaml::{Kind, Node};
 
 /// How many of the other places a violation shows.
@@ -14,15 +13,17 @@ struct Repeated<'t> {
     values: Vec<Node<'t>>,
 }
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let repeated = repeated(subject);
+pub(crate) fn check(context: &DocumentContext) {
+    let repeated = repeated(context);
     let (same, other): (Vec<_>, Vec<_>) = repeated.into_iter().partition(Repeated::is_same);
-    out.extend(other.iter().filter_map(|key| replaced(subject, key)));
-    out.extend(merely_repeated(subject, &same));
+    for key in other.iter() {
+        replaced(context, key);
+    }
+    merely_repeated(context, &same);
 }
 
 /// A key of which all values but the last are lost.
-fn replaced<'t>(subject: &Subject<'_, 't>, key: &Repeated<'t>) -> Option<Violation> {
+fn replaced<'t>(context: &DocumentContext<'_, 't>, key: &Repeated<'t>) -> Option<()> {
     let (&last, dropped) = key.values.split_last()?;
     let name = last.key_text().unwrap_or_default();
     let message = match dropped.len() {
@@ -33,17 +34,15 @@ fn replaced<'t>(subject: &Subject<'_, 't>, key: &Repeated<'t>) -> Option<Violati
         ),
     };
     let dropped = dropped.iter().take(SHOWN);
-    Some(Violation {
-        case: Some("other-value".into()),
-        labels: dropped
-            .map(|value| subject.label(Anchor::Key(*value), "this value is dropped"))
-            .collect(),
-        ..violation_at(subject.location(Anchor::Key(last)), message)
-    })
+    context
+        .report(context.location(Anchor::Key(last)), message)
+        .case("other-value")
+        .labels(dropped.map(|value| context.label(Anchor::Key(*value), "this value is dropped")));
+    Some(())
 }
 
 /// One violation for all keys of the document that say the same again: mostly one template wrote them all.
-fn merely_repeated<'t>(subject: &Subject<'_, 't>, keys: &[Repeated<'t>]) -> Option<Violation> {
+fn merely_repeated<'t>(context: &DocumentContext<'_, 't>, keys: &[Repeated<'t>]) -> Option<()> {
     let (first, others) = keys.split_first()?;
     let &last = first.values.last()?;
     let name = last.key_text().unwrap_or_default();
@@ -55,17 +54,17 @@ fn merely_repeated<'t>(subject: &Subject<'_, 't>, keys: &[Repeated<'t>]) -> Opti
     let written = first
         .values
         .first()
-        .map(|value| subject.label(Anchor::Key(*value), "first written here"));
+        .map(|value| context.label(Anchor::Key(*value), "first written here"));
     let others = others
         .iter()
         .filter_map(|key| key.values.last())
         .take(SHOWN);
-    let others = others.map(|value| subject.label(Anchor::Key(*value), "written twice, too"));
-    Some(Violation {
-        case: Some("same-value".into()),
-        labels: written.into_iter().chain(others).collect(),
-        ..violation_at(subject.location(Anchor::Key(last)), message)
-    })
+    let others = others.map(|value| context.label(Anchor::Key(*value), "written twice, too"));
+    context
+        .report(context.location(Anchor::Key(last)), message)
+        .case("same-value")
+        .labels(written.into_iter().chain(others));
+    Some(())
 }
 
 impl Repeated<'_> {
@@ -85,8 +84,8 @@ impl Repeated<'_> {
 }
 
 /// Every key of the document that is written more than once, in the order of the first time.
-fn repeated<'t>(subject: &Subject<'_, 't>) -> Vec<Repeated<'t>> {
-    let pairs = subject
+fn repeated<'t>(context: &DocumentContext<'_, 't>) -> Vec<Repeated<'t>> {
+    let pairs = context
         .document
         .map(|document| document.duplicate_keys().collect::<Vec<_>>())
         .unwrap_or_default();
@@ -96,7 +95,7 @@ fn repeated<'t>(subject: &Subject<'_, 't>) -> Vec<Repeated<'t>> {
     let keys = pairs
         .iter()
         .flat_map(|(first, later)| [first.id(), later.id()]);
-    let values = values_of(subject.node, &keys.collect());
+    let values = values_of(context.node, &keys.collect());
     let value = |key: Node<'_>| values.get(&key.id()).copied();
     let mut repeated: Vec<Repeated<'t>> = Vec::new();
     let mut places: FxHashMap<u32, usize> = FxHashMap::default();

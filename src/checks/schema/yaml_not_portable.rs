@@ -1,41 +1,32 @@
 //! What Kubernetes reads, and a strict reader of YAML 1.2 refuses.
 
-use crate::finding::{Label, Violation};
-use crate::manifest::ObjectSet;
-use crate::rule::{Params, violation_at};
+use crate::rule::{Diagnostic, SetContext};
 use crate::span::{Location, SourceId};
-use crate::yaml::{Document, Lenience};
+use crate::yaml::Document;
 
 /// How many of the other places a violation shows.
 const SHOWN: usize = 8;
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
-    for (source, document) in &set.documents {
+pub(crate) fn check(context: &SetContext) {
+    for (source, document) in &context.documents {
         if document.error().is_none() {
-            out.extend(violations(*source, *document));
+            check_document(context, *source, *document);
         }
     }
 }
 
 /// One violation for each kind of lenience in a document, at the first place.
-fn violations(source: SourceId, document: Document<'_>) -> Vec<Violation> {
-    let at = |lenience: &Lenience| Location {
-        source,
-        span: lenience.span,
-    };
-    let mut violations: Vec<Violation> = Vec::new();
+fn check_document(context: &SetContext, source: SourceId, document: Document) {
+    let mut reported: Vec<(&str, Diagnostic)> = Vec::new();
     for lenience in document.leniences() {
-        let known = violations
-            .iter_mut()
-            .find(|violation| violation.message == lenience.what);
-        match known {
-            None => violations.push(violation_at(at(lenience), lenience.what.to_owned())),
-            Some(violation) if violation.labels.len() < SHOWN => violation.labels.push(Label {
-                location: at(lenience),
-                message: "here, too".to_owned(),
-            }),
+        let (what, span) = (lenience.what, lenience.span);
+        let location = Location { source, span };
+        match reported.iter().find(|(other, _)| *other == what) {
+            None => reported.push((what, context.report(location, what))),
+            Some((_, first)) if first.read(|it| it.labels.len()) < SHOWN => {
+                first.label(location, "here, too");
+            }
             Some(_) => {}
         }
     }
-    violations
 }

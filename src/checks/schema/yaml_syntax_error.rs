@@ -1,13 +1,13 @@
 //! Documents that no parser can read.
 
-use crate::finding::{Label, Violation};
-use crate::manifest::{ObjectSet, is_for_substitution, is_template};
-use crate::rule::{Params, of_case, violation_at};
+use crate::finding::Label;
+use crate::manifest::{is_for_substitution, is_template};
+use crate::rule::SetContext;
 use crate::span::Location;
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
+pub(crate) fn check(context: &SetContext) {
     let mut template = None;
-    for (source, document) in &set.documents {
+    for (source, document) in &context.documents {
         let Some(error) = document.error() else {
             continue;
         };
@@ -21,19 +21,19 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
             span,
         };
         // What is applied as it stands has nobody who fills it in.
-        if is_template(document) && !set.is_unbuilt {
+        if is_template(document) && !context.is_unbuilt {
             // One template, one finding.
             if template.replace(*source) == Some(*source) {
                 continue;
             }
-            let (case, message) = if set.objects.is_empty() {
+            let (case, message) = if context.objects.is_empty() {
                 ("template", "a template is no YAML before it is filled in")
             } else {
                 let message =
                     "a template stands among manifests, and is no YAML before it is filled in";
                 ("template-applied", message)
             };
-            out.push(of_case(case, violation_at(at(error.span), message)));
+            context.report(at(error.span), message).case(case);
             continue;
         }
         let opened = error
@@ -43,11 +43,10 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
             location: at(span),
             message: "opened here".to_owned(),
         });
-        out.push(Violation {
-            help: error.hint.as_deref().map(str::to_owned),
-            labels: opened.into_iter().collect(),
-            ..violation_at(at(error.span), error.message.clone())
-        });
+        context
+            .report(at(error.span), error.message.clone())
+            .help(error.hint.as_deref().map(str::to_owned))
+            .labels(opened);
     }
 }
 

@@ -1,27 +1,22 @@
 //! Files from which a cluster is built, with its root keys in them.
 
-use crate::finding::Violation;
-use crate::rule::{Anchor, Subject};
+use crate::rule::DocumentContext;
 use crate::value::placeholder;
 use crate::yaml::{Kind, Node};
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let root = subject.node;
-    if subject
+pub(crate) fn check(context: &DocumentContext) -> Option<()> {
+    let root = context.node;
+    if context
         .document
         .is_none_or(|document| document.error().is_some())
         || root.kind() != Kind::Mapping
         || root.get("sops").is_some()
     {
-        return;
+        return None;
     }
-    let Some((case, whose, keys)) = keys(root) else {
-        return;
-    };
+    let (case, whose, keys) = keys(root)?;
     let mut open = keys.into_iter().filter(|(_, node)| is_open(*node));
-    let Some((name, node)) = open.next() else {
-        return;
-    };
+    let (name, node) = open.next()?;
     let more = match open.count() {
         0 => " is".to_owned(),
         count => format!(" and {count} more are"),
@@ -29,10 +24,8 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
     let message = format!(
         "{whose} `{name}`{more} written here in plain text: whoever reads it owns the cluster"
     );
-    out.push(Violation {
-        case: Some(case.into()),
-        ..subject.violation(Anchor::Value(node), message)
-    });
+    context.report(node, message).case(case);
+    Some(())
 }
 
 /// The secrets of a file, each with its path, and what the file is.
@@ -98,7 +91,7 @@ fn dotted(pointer: &str) -> String {
 
 /// The keys of a kubeconfig's users; `kubectl config view` leaves them out and writes words instead.
 fn of_users(root: Node<'_>) -> Vec<(String, Node<'_>)> {
-    let users = root.get("users").into_iter().flat_map(Node::items);
+    let users = root.items_at("users");
     let keys = users.filter_map(|user| user.get("user")).flat_map(|user| {
         let key = user
             .get("client-key-data")
@@ -118,10 +111,7 @@ fn of_kubeadm(root: Node<'_>) -> Vec<(String, Node<'_>)> {
         "/discovery/bootstrapToken/token",
         "/discovery/tlsBootstrapToken",
     ];
-    let tokens = root
-        .get("bootstrapTokens")
-        .into_iter()
-        .flat_map(Node::items);
+    let tokens = root.items_at("bootstrapTokens");
     let tokens =
         tokens.filter_map(|token| Some(("bootstrapTokens.token".to_owned(), token.get("token")?)));
     at(root, &fixed).into_iter().chain(tokens).collect()

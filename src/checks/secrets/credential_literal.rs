@@ -4,15 +4,12 @@ use rustc_hash::FxHashSet;
 
 use super::named;
 use super::shape::{self, Found};
-use crate::finding::{Confidence, Violation};
-use crate::rule::{Anchor, Subject};
+use crate::rule::{Anchor, ObjectContext};
 use crate::span::Span;
 use crate::yaml::{Kind, Node, base64};
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let Some((_, object)) = subject.object else {
-        return;
-    };
+pub(crate) fn check(context: &ObjectContext) {
+    let object = context.object;
     let is_secret = object.is("", "Secret");
     // A chart makes keys and certificates when it is rendered; nobody wrote them.
     if is_secret && (object.template.is_some() || object.is_live())
@@ -21,16 +18,15 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
         return;
     }
     // The values of a Secret are encoded. Elsewhere a credential begins as it reads: nobody writes its first letters as escapes.
-    if !is_secret && !shape::may_hold(subject.node.raw()) {
+    if !is_secret && !shape::may_hold(context.node.raw()) {
         return;
     }
-    let encoded = subject.node.get("data").filter(|_| is_secret);
+    let encoded = context.node.get("data").filter(|_| is_secret);
     let mut walk = Walk {
-        subject,
+        context,
         seen: FxHashSet::default(),
-        out,
     };
-    let mut pending = vec![(subject.node, None)];
+    let mut pending = vec![(context.node, None)];
     while let Some((node, name)) = pending.pop() {
         if encoded.is_some_and(|encoded| encoded.id() == node.id()) {
             node.entries().for_each(|entry| walk.decoded(entry));
@@ -47,10 +43,9 @@ type Named<'t> = (Node<'t>, Option<Node<'t>>);
 const SHORTEST: usize = 14;
 
 struct Walk<'a, 's, 't> {
-    subject: &'a Subject<'s, 't>,
+    context: &'a ObjectContext<'s, 't>,
     /// What aliases stand for, each but once.
     seen: FxHashSet<u32>,
-    out: &'a mut Vec<Violation>,
 }
 
 impl<'t> Walk<'_, '_, 't> {
@@ -95,7 +90,7 @@ impl<'t> Walk<'_, '_, 't> {
     fn is_allowed(&self, text: &str, found: &Found) -> bool {
         let token = text.get(found.range.clone());
         token.is_some_and(|token| {
-            self.subject
+            self.context
                 .params
                 .strings("allowed")
                 .any(|allowed| allowed == token)
@@ -104,19 +99,15 @@ impl<'t> Walk<'_, '_, 't> {
 
     fn add(&mut self, mark: Anchor<'_, 't>, found: &Found) {
         let message = format!("{} is written here in plain text", found.what);
-        self.out.push(Violation {
-            case: Some(found.case.into()),
-            ..self.subject.violation(mark, message)
-        });
+        self.context.report(mark, message).case(found.case);
     }
 
     fn add_example(&mut self, mark: Anchor<'_, 't>, found: &Found) {
         let message = format!("what has the shape of {} is an example", found.what);
-        self.out.push(Violation {
-            case: Some("example".into()),
-            confidence: Confidence::Possible,
-            ..self.subject.violation(mark, message)
-        });
+        self.context
+            .report(mark, message)
+            .case("example")
+            .possible();
     }
 }
 

@@ -74,8 +74,7 @@ impl Service {
         let rest = text.get(at..)?;
         let count = |text: &str, is: fn(u8) -> bool| text.bytes().take_while(|b| is(*b)).count();
         let name = count(rest, is_of_name);
-        let sign = count(&rest[name..], is_sign);
-        let start = name + sign;
+        let start = name + count(&rest[name..], is_sign);
         let is_given = rest[name..start].contains(['=', ':', '>']);
         let length = count(&rest[start..], self.body);
         let end = start + length;

@@ -1,41 +1,32 @@
 //! ConfigMaps that hold data about people.
 
 use super::{assignment, names};
-use crate::finding::{Confidence, Violation};
-use crate::rule::{Anchor, Subject};
+use crate::rule::{Anchor, ObjectContext};
 use crate::value::placeholder;
-use crate::yaml::Node;
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let data = subject.node.get("data").into_iter().flat_map(Node::entries);
-    for entry in data {
+pub(crate) fn check(context: &ObjectContext) {
+    for entry in context.node.entries_at("data") {
         let (Some(key), Some(text)) = (entry.key_text(), entry.as_str()) else {
             continue;
         };
         if let Some(what) = what(&key, &text) {
-            out.push(violation(subject, Anchor::Value(entry), &key, what));
+            violation(context, Anchor::Value(entry), &key, what);
             continue;
         }
         let lines = text
             .lines()
             .filter_map(assignment::of)
             .filter_map(|line| Some((what(line.name, line.value)?, line)));
-        out.extend(lines.map(|(what, line)| violation(subject, line.mark(entry), line.name, what)));
+        for (what, line) in lines {
+            violation(context, line.mark(entry), line.name, what);
+        }
     }
 }
 
-fn violation<'t>(
-    subject: &Subject<'_, 't>,
-    mark: Anchor<'_, 't>,
-    key: &str,
-    what: &str,
-) -> Violation {
-    let name = subject.name();
+fn violation<'t>(context: &ObjectContext<'_, 't>, mark: Anchor<'_, 't>, key: &str, what: &str) {
+    let name = context.name();
     let message = format!("`{key}` of ConfigMap `{name}` holds {what}");
-    Violation {
-        confidence: Confidence::Likely,
-        ..subject.violation(mark, message)
-    }
+    context.report(mark, message).likely();
 }
 
 /// What a value says about a person, by its look or by its name.

@@ -1,13 +1,10 @@
 //! ConfigMaps that hold what belongs into a Secret.
 
 use super::{assignment, literal, names};
-use crate::finding::{Confidence, Violation};
-use crate::rule::{Anchor, Subject};
-use crate::yaml::Node;
+use crate::rule::{Anchor, ObjectContext};
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let data = subject.node.get("data").into_iter().flat_map(Node::entries);
-    for entry in data {
+pub(crate) fn check(context: &ObjectContext) {
+    for entry in context.node.entries_at("data") {
         let Some(key) = entry.key_text() else {
             continue;
         };
@@ -19,32 +16,30 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
         let Some(text) = entry.as_str() else {
             continue;
         };
-        if is_secret(subject, &key, &text) {
-            out.push(violation(subject, Anchor::Value(entry), &key));
-        } else if let Some((case, what)) = possibly(subject, &key, &text) {
-            let name = subject.name();
+        if is_secret(context, &key, &text) {
+            violation(context, Anchor::Value(entry), &key);
+        } else if let Some((case, what)) = possibly(context, &key, &text) {
+            let name = context.name();
             let message = format!("`{key}` of ConfigMap `{name}` {what}");
-            out.push(Violation {
-                case: Some(case.into()),
-                confidence: Confidence::Possible,
-                ..subject.violation(Anchor::Value(entry), message)
-            });
+            context.report(entry, message).case(case).possible();
         } else if text.contains(['\n', '=', ':']) {
             let lines = text.lines().filter(|line| names::mentions_secret(line));
             let lines = lines.filter_map(assignment::of);
-            let secrets = lines.filter(|line| is_secret(subject, line.name, line.value));
-            out.extend(secrets.map(|line| violation(subject, line.mark(entry), line.name)));
+            let secrets = lines.filter(|line| is_secret(context, line.name, line.value));
+            for line in secrets {
+                violation(context, line.mark(entry), line.name);
+            }
         }
     }
 }
 
 /// What a key may be that holds no secret at first sight: the case, and the words for it.
 fn possibly(
-    subject: &Subject<'_, '_>,
+    context: &ObjectContext,
     key: &str,
     text: &str,
 ) -> Option<(&'static str, &'static str)> {
-    let is_named = names::is_secret(key) && !is_allowed(subject, key);
+    let is_named = names::is_secret(key) && !is_allowed(context, key);
     if is_named && literal::is_to_come(text) || literal::is_key_to_come(text) {
         Some(("to-come", "is where a secret is to be put in"))
     } else if is_named && literal::is_given(text) && !text.contains('\n') {
@@ -54,24 +49,21 @@ fn possibly(
     }
 }
 
-fn violation<'t>(subject: &Subject<'_, 't>, mark: Anchor<'_, 't>, key: &str) -> Violation {
-    let name = subject.name();
+fn violation<'t>(context: &ObjectContext<'_, 't>, mark: Anchor<'_, 't>, key: &str) {
+    let name = context.name();
     let message = format!("`{key}` of ConfigMap `{name}` holds its secret in plain text");
-    Violation {
-        confidence: Confidence::Likely,
-        ..subject.violation(mark, message)
-    }
+    context.report(mark, message).likely();
 }
 
-fn is_secret(subject: &Subject<'_, '_>, name: &str, text: &str) -> bool {
+fn is_secret(context: &ObjectContext, name: &str, text: &str) -> bool {
     names::is_secret(name)
         && literal::is_secret(text)
         && !(is_code(text) || names::is_secret_by_words(text) || literal::may_say_where(name, text))
-        && !is_allowed(subject, name)
+        && !is_allowed(context, name)
 }
 
-fn is_allowed(subject: &Subject<'_, '_>, name: &str) -> bool {
-    let mut allowed = subject.params.strings("allowed-names");
+fn is_allowed(context: &ObjectContext, name: &str) -> bool {
+    let mut allowed = context.params.strings("allowed-names");
     allowed.any(|allowed| allowed == name)
 }
 

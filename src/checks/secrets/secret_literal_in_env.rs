@@ -1,12 +1,11 @@
 //! Environment variables that hold what their names keep secret.
 
 use super::{literal, names};
-use crate::finding::{Confidence, Violation};
-use crate::rule::{Anchor, Subject};
-use crate::yaml::Node;
+use crate::finding::Confidence;
+use crate::rule::ContainerContext;
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let variables = subject.node.get("env").into_iter().flat_map(Node::items);
+pub(crate) fn check(context: &ContainerContext) {
+    let variables = context.node.items_at("env");
     for variable in variables {
         let (Some(name), Some(value)) = (variable.get("name"), variable.get("value")) else {
             continue;
@@ -17,16 +16,15 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
         let Some((case, confidence, what)) = verdict(&name, &text) else {
             continue;
         };
-        if allows(subject, &name, &text) {
+        if allows(context, &name, &text) {
             continue;
         }
-        let container = subject.name();
+        let container = context.name();
         let message = format!("variable `{name}` of container `{container}` {what}");
-        out.push(Violation {
-            case: case.map(Into::into),
-            confidence,
-            ..subject.violation(Anchor::Value(value), message)
-        });
+        context
+            .report(value, message)
+            .case(case)
+            .confidence(confidence);
     }
 }
 
@@ -50,8 +48,8 @@ fn verdict(name: &str, text: &str) -> Option<(Option<&'static str>, Confidence, 
     Some((Some(case), Confidence::Possible, what))
 }
 
-fn allows(subject: &Subject<'_, '_>, name: &str, text: &str) -> bool {
-    let holds = |list, word: &str| subject.params.strings(list).any(|allowed| allowed == word);
+fn allows(context: &ContainerContext, name: &str, text: &str) -> bool {
+    let holds = |list, word: &str| context.params.strings(list).any(|allowed| allowed == word);
     holds("allowed-names", name) || holds("allowed-values", text)
 }
 

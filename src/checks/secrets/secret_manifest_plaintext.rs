@@ -1,44 +1,32 @@
 //! Secrets that lie open beside others that are encrypted.
 
 use super::{literal, names, shape};
-use crate::finding::{Confidence, Violation};
-use crate::manifest::{Object, ObjectSet};
-use crate::rule::{Anchor, Params, Target, for_each_subject};
-use crate::span::Location;
+use crate::manifest::Object;
+use crate::rule::SetContext;
 use crate::value::placeholder;
 use crate::yaml::{Node, base64};
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
-    let Some(witness) = set.objects.iter().find(|object| is_witness(object)) else {
-        return;
-    };
-    for_each_subject(set, |subject| {
-        let secret = subject.object.filter(|(_, object)| {
-            subject.target() == Target::Object && object.is("", "Secret") && is_source(object)
-        });
-        let Some(((_, secret), (key, value))) =
-            secret.and_then(|secret| Some((secret, open_value(secret.1)?)))
-        else {
-            return;
-        };
-        let message = format!(
-            "Secret `{}` holds `{key}` for all to read, while others here are kept safe",
-            secret.name
-        );
-        let mut violation = Violation {
-            confidence: Confidence::Likely,
-            ..subject.violation(Anchor::Value(value), message)
-        };
-        let kind = witness.root.get("kind").unwrap_or(witness.root);
-        violation.labels.push(crate::finding::Label {
-            location: Location {
-                source: witness.source,
-                span: Anchor::Value(kind).span(),
-            },
-            message: format!("`{}` is", witness.name),
-        });
-        out.push(violation);
-    });
+pub(crate) fn check(context: &SetContext) -> Option<()> {
+    let witness = context.objects.iter().position(is_witness)?;
+    let (index, witness) = (witness, &context.objects[witness]);
+    let kind = witness.root.get("kind").unwrap_or(witness.root);
+    for context in context.each_object() {
+        let secret = context.object;
+        if secret.is("", "Secret")
+            && is_source(secret)
+            && let Some((key, value)) = open_value(secret)
+        {
+            let message = format!(
+                "Secret `{}` holds `{key}` for all to read, while others here are kept safe",
+                secret.name
+            );
+            context
+                .report(value, message)
+                .likely()
+                .label((index, kind), format!("`{}` is", witness.name));
+        }
+    }
+    Some(())
 }
 
 /// Kinds that stand for a Secret without holding it.

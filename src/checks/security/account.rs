@@ -61,19 +61,11 @@ impl<'s, 't> Accounts<'s, 't> {
     }
 
     fn add_binding(&mut self, binding: &Object<'t>) {
-        let subjects = binding
-            .root
-            .get("subjects")
-            .into_iter()
-            .flat_map(Node::items);
-        for subject in subjects {
-            let is_account = subject
-                .get("kind")
-                .is_some_and(|kind| kind.text() == "ServiceAccount");
+        for subject in binding.root.items_at("subjects") {
+            let is_account = subject.has_text("kind", "ServiceAccount");
             if let Some(name) = subject.get("name").filter(|_| is_account) {
                 let namespace = subject
-                    .get("namespace")
-                    .map(Node::text)
+                    .text_at("namespace")
                     .or_else(|| binding.namespace.clone());
                 self.bound.entry(name.text()).or_default().push(namespace);
             }
@@ -122,8 +114,7 @@ pub(super) fn says_yes(node: Node<'_>) -> bool {
 }
 
 fn wants_token(node: Node<'_>) -> Option<bool> {
-    let field = node.get("automountServiceAccountToken");
-    field.and_then(Node::as_bool)
+    node.bool_at("automountServiceAccountToken")
 }
 
 fn may_be_same(one: Option<&str>, other: Option<&str>) -> bool {

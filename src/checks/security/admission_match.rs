@@ -77,7 +77,7 @@ impl<'t> Created<'_, 't> {
     /// Whether the constraints choose the object for sure.
     pub(super) fn is_chosen_by(&self, constraints: Node<'t>) -> bool {
         let any = |list: &str| {
-            let mut rules = constraints.get(list).into_iter().flat_map(Node::items);
+            let mut rules = constraints.items_at(list);
             rules.any(|rule| self.is_in(rule))
         };
         let has_rules = constraints
@@ -96,15 +96,10 @@ impl<'t> Created<'_, 't> {
             None => ("", &*self.object.api_version),
         };
         let names = |list: &str, wanted: &str| {
-            let mut names = rule
-                .get(list)
-                .into_iter()
-                .flat_map(Node::items)
-                .map(Node::text);
+            let mut names = rule.items_at(list).map(Node::text);
             names.any(|name| name == "*" || name == wanted)
         };
-        let scope = rule.get("scope").map(Node::text).unwrap_or_default();
-        let is_in_scope = match &*scope {
+        let is_in_scope = match &*rule.text_at("scope").unwrap_or_default() {
             "Namespaced" => self.is_namespaced,
             "Cluster" => !self.is_namespaced,
             _ => true,

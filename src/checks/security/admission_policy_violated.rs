@@ -4,9 +4,8 @@ use serde_json::json;
 
 use super::admission_match::{Created, Gathered, chooses};
 use crate::cel::{Bindings, Budget, Expression, Verdict};
-use crate::finding::Violation;
 use crate::manifest::{Object, ObjectSet};
-use crate::rule::{Anchor, Params, label_in, violation_in};
+use crate::rule::{Diagnostic, SetContext};
 use crate::schema::variables;
 use crate::yaml::Node;
 
@@ -20,32 +19,33 @@ const MOST_CHOSEN: usize = 256;
 /// Steps that the expressions of a policy may take for one object.
 const STEPS: u64 = 20_000;
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
-    let all: Vec<_> = of_kind(set, "ValidatingAdmissionPolicyBinding").collect();
+pub(crate) fn check(context: &SetContext) {
+    let all: Vec<_> = of_kind(context, "ValidatingAdmissionPolicyBinding").collect();
     if all.is_empty() {
         return;
     }
-    let gathered = Gathered::of(set);
-    for (index, policy) in of_kind(set, "ValidatingAdmissionPolicy").take(MOST_POLICIES) {
+    let gathered = Gathered::of(context);
+    for (index, policy) in of_kind(context, "ValidatingAdmissionPolicy").take(MOST_POLICIES) {
         let Some(policy) = Policy::read(index, policy) else {
             continue;
         };
         let own = all.iter().filter(|(_, binding)| {
-            text(binding.root, "/spec/policyName") == set.objects[index].name
+            text(binding.root, "/spec/policyName") == context.objects[index].name
                 && denies(binding.root)
         });
         let bindings: Vec<_> = own
             .take(MOST_BINDINGS)
-            .map(|(_, binding)| policy.bound(set, binding))
+            .map(|(_, binding)| policy.bound(context, binding))
             .collect();
         // No policy looks at policies.
-        let objects = set.objects.iter().enumerate().filter(|(_, object)| {
+        let objects = context.objects.iter().enumerate().filter(|(_, object)| {
             !bindings.is_empty() && object.group() != "admissionregistration.k8s.io"
         });
         for (at, object) in objects {
             let created = gathered.created(object);
-            let mut violations = bindings.iter();
-            out.extend(violations.find_map(|bound| policy.violation(set, at, &created, bound)));
+            bindings
+                .iter()
+                .find_map(|bound| policy.violation(context, at, &created, bound));
         }
     }
 }
@@ -59,10 +59,7 @@ fn of_kind<'s, 't>(
 }
 
 fn text(root: Node<'_>, pointer: &str) -> String {
-    root.at(pointer)
-        .map(Node::text)
-        .unwrap_or_default()
-        .into_owned()
+    root.text_at(pointer).unwrap_or_default().into_owned()
 }
 
 fn denies(binding: Node<'_>) -> bool {
@@ -103,7 +100,7 @@ impl<'t> Policy<'t> {
         let spec = policy.root.get("spec")?;
         let parsed =
             |owner: Node<'_>, field: &str| Expression::parse(&owner.get(field)?.as_str()?).ok();
-        let items = |list: &str| spec.get(list).into_iter().flat_map(Node::items);
+        let items = |list: &str| spec.items_at(list);
         Some(Self {
             index,
             spec,
@@ -144,13 +141,13 @@ impl<'t> Policy<'t> {
     }
 
     /// The first validation that the object fails under this binding.
-    fn violation(
+    fn violation<'c>(
         &self,
-        set: &ObjectSet<'t>,
+        context: &'c SetContext<'_, 't>,
         at: usize,
         created: &Created<'_, 't>,
         bound: &Bound<'_, 't>,
-    ) -> Option<Violation> {
+    ) -> Option<Diagnostic<'c>> {
         let is_chosen = created.is_chosen_by(self.constraints)
             && bound
                 .resources
@@ -177,19 +174,14 @@ impl<'t> Policy<'t> {
         let (validation, message) = failed?;
         let object = created.object;
         let mark = object.root.at("/metadata/name").unwrap_or(object.root);
-        let policy = &set.objects[self.index].name;
+        let policy = &context.objects[self.index].name;
         let message = format!(
             "the policy `{policy}` denies this {}: {message}",
             object.kind
         );
-        let mut violation = violation_in(set, at, Anchor::Value(mark), message);
-        let label = label_in(
-            set,
-            self.index,
-            Anchor::Value(validation),
-            "this does not hold",
-        );
-        violation.labels.push(label);
+        let violation = context
+            .report((at, mark), message)
+            .label((self.index, validation), "this does not hold");
         Some(violation)
     }
 

@@ -1,9 +1,8 @@
 //! AppArmor profiles that are switched off, by field or by annotation.
 
-use super::context::{self, Setting};
-use crate::finding::Violation;
+use super::security_context::{self, Setting};
 use crate::manifest::{Container, PodSpec, Workload};
-use crate::rule::Subject;
+use crate::rule::WorkloadContext;
 use crate::value::placeholder;
 use crate::yaml::Node;
 
@@ -11,23 +10,20 @@ use crate::yaml::Node;
 /// field where that is missing (KEP-24).
 const ANNOTATION: &str = "container.apparmor.security.beta.kubernetes.io/";
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let Some(workload) = subject.workload else {
-        return;
-    };
-    let mut settings = context::settings(workload.pod, "/appArmorProfile/type");
-    settings.extend(annotations(workload));
+pub(crate) fn check(context: &WorkloadContext) {
+    let mut settings = security_context::settings(context.pod, "/appArmorProfile/type");
+    settings.extend(annotations(context.workload));
     if settings.is_empty() {
         return;
     }
-    let case = context::milder_case(subject);
+    let case = security_context::milder_case(context);
     let place = match case {
         Some("daemon-set") => " on every node",
         _ => "",
     };
     for setting in settings {
         let text = setting.node.text();
-        let whom = setting.speaker(subject);
+        let whom = setting.speaker(context);
         let message = if matches!(&*text, "Unconfined" | "unconfined") {
             format!("{whom} runs without AppArmor{place}")
         } else if setting
@@ -40,7 +36,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
         } else {
             continue;
         };
-        out.push(setting.violation(subject, case, message));
+        setting.violation(context, case, message);
     }
 }
 
@@ -53,7 +49,7 @@ fn is_profile(text: &str) -> bool {
 
 /// The annotations about containers that have no field of their own.
 fn annotations<'t>(workload: Workload<'_, 't>) -> Vec<Setting<'t>> {
-    let containers = context::unprivileged(workload.pod);
+    let containers = security_context::unprivileged(workload.pod);
     let settings = containers.filter_map(|container| {
         let node = annotation(workload.pod, container)?;
         let field = container.node.at("/securityContext/appArmorProfile");

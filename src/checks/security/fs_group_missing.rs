@@ -2,46 +2,41 @@
 
 use rustc_hash::FxHashSet;
 
-use super::context;
-use crate::finding::Violation;
+use super::security_context;
 use crate::manifest::{Container, PodSpec, Role, Workload};
-use crate::rule::{Anchor, Subject};
+use crate::rule::{Anchor, WorkloadContext};
 use crate::yaml::Node;
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let Some(workload) = subject.workload else {
-        return;
-    };
-    let pod = workload.pod;
+pub(crate) fn check(context: &WorkloadContext) -> Option<()> {
+    let pod = context.pod;
     let of_pod = pod.spec.get("securityContext");
-    let has_group = of_pod.is_some_and(|context| context.get("fsGroup").is_some());
+    let has_group = of_pod.is_some_and(|security| security.get("fsGroup").is_some());
     if has_group || pod.containers().any(|container| hands_over(pod, container)) {
-        return;
+        return None;
     }
-    let volumes = claimed(workload);
+    let volumes = claimed(context.workload);
     let mounting = pod
         .containers()
         .filter(|container| container.role != Role::Ephemeral && is_not_root(pod, *container))
         .find_map(|container| Some((container, writable_mount(container, &volumes)?)));
-    let Some((container, name)) = mounting else {
-        return;
-    };
+    let (container, name) = mounting?;
     let message = format!(
         "{container} is not root and writes to volume `{}`, which belongs to root without an `fsGroup`",
         name.text()
     );
-    let mark = Anchor::Missing {
-        parent: of_pod.unwrap_or(pod.spec),
-        field: if of_pod.is_some() {
+    let mark = Anchor::missing(
+        of_pod.unwrap_or(pod.spec),
+        if of_pod.is_some() {
             "fsGroup"
         } else {
             "securityContext"
         },
-    };
-    let mut violation = subject.violation(mark, message);
-    violation.container = Some(container.name().into_owned());
-    violation.labels = vec![subject.label(Anchor::Value(name), "mounted here")];
-    out.push(violation);
+    );
+    context
+        .report(mark, message)
+        .container(container)
+        .label(name, "mounted here");
+    Some(())
 }
 
 /// The names of the volumes that are claims.
@@ -50,8 +45,7 @@ fn claimed<'t>(workload: Workload<'_, 't>) -> FxHashSet<String> {
     let claims = volumes.filter(|volume| {
         volume.get("persistentVolumeClaim").is_some() || volume.get("ephemeral").is_some()
     });
-    let templates = workload.object.root.at("/spec/volumeClaimTemplates");
-    let templates = templates.into_iter().flat_map(Node::items);
+    let templates = workload.object.root.items_at("/spec/volumeClaimTemplates");
     let names = claims
         .filter_map(|volume| volume.get("name"))
         .chain(templates.filter_map(|template| template.at("/metadata/name")));
@@ -60,13 +54,8 @@ fn claimed<'t>(workload: Workload<'_, 't>) -> FxHashSet<String> {
 
 /// The name of a volume that the container may write to.
 fn writable_mount<'t>(container: Container<'t>, volumes: &FxHashSet<String>) -> Option<Node<'t>> {
-    let mounts = container
-        .node
-        .get("volumeMounts")
-        .into_iter()
-        .flat_map(Node::items);
-    let mut writable =
-        mounts.filter(|mount| mount.get("readOnly").and_then(Node::as_bool) != Some(true));
+    let mounts = container.node.items_at("volumeMounts");
+    let mut writable = mounts.filter(|mount| mount.bool_at("readOnly") != Some(true));
     writable.find_map(|mount| {
         mount
             .get("name")
@@ -75,14 +64,15 @@ fn writable_mount<'t>(container: Container<'t>, volumes: &FxHashSet<String>) -> 
 }
 
 fn is_not_root<'t>(pod: PodSpec<'t>, container: Container<'t>) -> bool {
-    let user = context::effective(pod, container, "/runAsUser").and_then(Node::as_i64);
-    let forbids = context::effective(pod, container, "/runAsNonRoot").and_then(Node::as_bool);
+    let user = security_context::effective(pod, container, "/runAsUser").and_then(Node::as_i64);
+    let forbids =
+        security_context::effective(pod, container, "/runAsNonRoot").and_then(Node::as_bool);
     user.is_some_and(|user| user > 0) || user.is_none() && forbids == Some(true)
 }
 
 /// An init container that is root, and can change the owner.
 fn hands_over<'t>(pod: PodSpec<'t>, container: Container<'t>) -> bool {
-    let user = context::effective(pod, container, "/runAsUser").and_then(Node::as_i64);
+    let user = security_context::effective(pod, container, "/runAsUser").and_then(Node::as_i64);
     container.role == Role::Init
         && (user == Some(0) || user.is_none() && !is_not_root(pod, container))
 }

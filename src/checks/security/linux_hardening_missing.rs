@@ -1,16 +1,13 @@
 //! Containers around which none of the kernel's walls stands.
 
-use super::{apparmor_unconfined, context};
-use crate::finding::Violation;
+use super::{apparmor_unconfined, security_context};
 use crate::manifest::{Container, PodSpec};
-use crate::rule::{Anchor, Subject};
+use crate::rule::{Anchor, ContainerContext};
 use crate::yaml::Node;
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let (Some(workload), Some(container)) = (subject.workload, subject.container) else {
-        return;
-    };
-    if is_walled(workload.pod, container) {
+pub(crate) fn check(context: &ContainerContext) {
+    let container = context.container;
+    if is_walled(context.pod, container) {
         return;
     }
     let message = format!(
@@ -18,16 +15,13 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
     );
     let mark = match container.node.get("securityContext") {
         Some(own) => Anchor::Value(own),
-        None => Anchor::Missing {
-            parent: container.node,
-            field: "securityContext",
-        },
+        None => Anchor::missing(container.node, "securityContext"),
     };
-    out.push(subject.violation(mark, message));
+    context.report(mark, message);
 }
 
 fn is_walled<'t>(pod: PodSpec<'t>, container: Container<'t>) -> bool {
-    let effective = |pointer| context::effective(pod, container, pointer);
+    let effective = |pointer| security_context::effective(pod, container, pointer);
     let is_profile = |profile: Node<'_>| profile.text() != "Unconfined";
     // A pod has none that its containers could inherit.
     let own = container.node.at("/securityContext/capabilities");

@@ -1,38 +1,34 @@
 //! Containers that ask for user id 0 in so many words.
 
-use super::context::{self, Setting};
-use crate::finding::Violation;
+use super::security_context::{self, Setting};
 use crate::manifest::{Container, PodSpec, Role};
-use crate::rule::{Anchor, Subject};
+use crate::rule::{Diagnostic, WorkloadContext};
 use crate::yaml::Node;
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let Some(workload) = subject.workload else {
-        return;
-    };
-    let pod = workload.pod;
-    for setting in context::settings(pod, "/runAsUser") {
+pub(crate) fn check(context: &WorkloadContext) {
+    let pod = context.pod;
+    for setting in security_context::settings(pod, "/runAsUser") {
         if setting.node.as_i64() == Some(0) {
-            out.extend(judge(subject, pod, setting));
+            judge(context, pod, setting);
         }
     }
-    for setting in context::settings(pod, "/windowsOptions/runAsUserName") {
+    for setting in security_context::settings(pod, "/windowsOptions/runAsUserName") {
         let user = setting.node.text();
         if user.eq_ignore_ascii_case("ContainerAdministrator") {
-            let whom = runs(subject, &setting);
+            let whom = runs(context, &setting);
             let message = format!("{whom} as `{user}`");
-            out.push(setting.violation(subject, Some("windows"), message));
+            setting.violation(context, Some("windows"), message);
         }
     }
 }
 
 fn judge<'t>(
-    subject: &Subject<'_, 't>,
+    context: &WorkloadContext<'_, 't>,
     pod: PodSpec<'t>,
     mut setting: Setting<'t>,
-) -> Option<Violation> {
-    if let Some(violation) = contradiction(subject, pod, &setting) {
-        return Some(violation);
+) -> Option<()> {
+    if contradiction(context, pod, &setting).is_some() {
+        return Some(());
     }
     setting
         .counts_for
@@ -43,37 +39,39 @@ fn judge<'t>(
             .counts_for
             .iter()
             .all(|container| container.role == Role::Init);
-    let case = context::milder_case(subject).or(is_init.then_some("init"));
-    let whom = runs(subject, &setting);
+    let case = security_context::milder_case(context).or(is_init.then_some("init"));
+    let whom = runs(context, &setting);
     let how = match case {
         Some("daemon-set") => " on every node",
         Some("user-namespace") => ", if only inside its user namespace",
         _ => "",
     };
-    Some(setting.violation(subject, case, format!("{whom} as root{how}")))
+    setting.violation(context, case, format!("{whom} as root{how}"));
+    Some(())
 }
 
 /// Root that must not be root: the kubelet does not start such a container.
-fn contradiction<'t>(
-    subject: &Subject<'_, 't>,
+fn contradiction<'c, 't>(
+    context: &'c WorkloadContext<'_, 't>,
     pod: PodSpec<'t>,
     setting: &Setting<'t>,
-) -> Option<Violation> {
+) -> Option<Diagnostic<'c>> {
     let forbids = |container: &Container<'t>| {
-        let node = context::effective(pod, *container, "/runAsNonRoot")?;
+        let node = security_context::effective(pod, *container, "/runAsNonRoot")?;
         (node.as_bool() == Some(true)).then_some(node)
     };
     let forbidding = setting.counts_for.iter().find_map(forbids)?;
-    let whom = setting.speaker(subject);
+    let whom = setting.speaker(context);
     let message =
         format!("{whom} is told to be root and must not be: the kubelet does not start it");
-    let mut violation = setting.violation(subject, Some("contradiction"), message);
-    violation.labels = vec![subject.label(Anchor::Value(forbidding), "it must not be root")];
+    let violation = setting
+        .violation(context, Some("contradiction"), message)
+        .label(forbidding, "it must not be root");
     Some(violation)
 }
 
-fn runs(subject: &Subject<'_, '_>, setting: &Setting<'_>) -> String {
-    let whom = setting.speaker(subject);
+fn runs(context: &WorkloadContext, setting: &Setting<'_>) -> String {
+    let whom = setting.speaker(context);
     match setting.container {
         Some(_) => format!("{whom} runs"),
         None => format!("{whom} runs its containers"),

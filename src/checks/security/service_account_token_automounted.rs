@@ -1,30 +1,30 @@
 //! Tokens of the API server in pods that may not need one.
 
 use super::account::{self, Accounts};
-use crate::finding::{Confidence, Violation};
-use crate::manifest::{ObjectSet, Workload};
-use crate::rule::{Anchor, Params, Subject, Target, for_each_subject};
+use crate::manifest::Workload;
+use crate::rule::{Anchor, ObjectContext, SetContext};
 use crate::yaml::Node;
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
-    let accounts = Accounts::of(set);
-    for_each_subject(set, |subject| match (subject.target(), subject.workload) {
-        (Target::Pod, Some(workload)) => out.extend(pod(subject, workload, &accounts)),
-        (Target::Object, _) => out.extend(declared(subject, &accounts)),
-        _ => {}
-    });
+pub(crate) fn check(context: &SetContext) {
+    let accounts = Accounts::of(context);
+    for context in context.each_pod() {
+        pod(&context, context.workload, &accounts);
+    }
+    for context in context.each_object() {
+        declared(&context, &accounts);
+    }
 }
 
 fn pod<'t>(
-    subject: &Subject<'_, 't>,
+    context: &ObjectContext<'_, 't>,
     workload: Workload<'_, 't>,
     accounts: &Accounts<'_, 't>,
-) -> Option<Violation> {
+) {
     let spec = workload.pod.spec;
     let account = account::of(workload.pod);
     let namespace = workload.object.namespace.as_deref();
     if !accounts.gives_token(workload.pod, namespace) || mounts_a_token(workload) {
-        return None;
+        return;
     }
     let (case, rights) = match accounts.is_bound(&account.name, namespace) {
         true => ("bound", "has rights"),
@@ -36,16 +36,9 @@ fn pod<'t>(
     );
     let mark = match account.node {
         Some(node) => Anchor::Value(node),
-        None => Anchor::Missing {
-            parent: spec,
-            field: "automountServiceAccountToken",
-        },
+        None => Anchor::missing(spec, "automountServiceAccountToken"),
     };
-    Some(Violation {
-        case: Some(case.into()),
-        confidence: Confidence::Likely,
-        ..subject.violation(mark, message)
-    })
+    context.report(mark, message).case(case).likely();
 }
 
 /// A token that the pod asks for in so many words, and so needs.
@@ -58,10 +51,8 @@ fn mounts_a_token(workload: Workload<'_, '_>) -> bool {
     sources.any(|source| source.get("serviceAccountToken").is_some())
 }
 
-fn declared(subject: &Subject<'_, '_>, accounts: &Accounts<'_, '_>) -> Option<Violation> {
-    let (_, object) = subject
-        .object
-        .filter(|(_, object)| object.is("", "ServiceAccount"))?;
+fn declared(context: &ObjectContext, accounts: &Accounts<'_, '_>) -> Option<()> {
+    let object = Some(context.object).filter(|object| object.is("", "ServiceAccount"))?;
     // One that somebody made is there to be used; `default` is what pods get unasked.
     let is_meant = object.name != "default" && !account::says_yes(object.root);
     let is_off = is_meant
@@ -72,8 +63,6 @@ fn declared(subject: &Subject<'_, '_>, accounts: &Accounts<'_, '_>) -> Option<Vi
         "ServiceAccount `{}` gives its token to every pod that does not say no",
         object.name
     );
-    Some(Violation {
-        case: Some("service-account".into()),
-        ..subject.violation(Anchor::Value(name), message)
-    })
+    context.report(name, message).case("service-account");
+    Some(())
 }

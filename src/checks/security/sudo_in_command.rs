@@ -1,16 +1,13 @@
 //! Commands that turn somebody into root.
 
-use crate::finding::Violation;
-use crate::rule::{Anchor, Subject};
+use crate::rule::ContainerContext;
 use crate::yaml::Node;
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let Some(container) = subject.container else {
-        return;
-    };
+pub(crate) fn check(context: &ContainerContext) {
+    let container = context.container;
     for command in commands(container.node) {
         if let Some(word) = calling(&command) {
-            out.push(subject.violation(Anchor::Value(word), format!("{container} calls `sudo`")));
+            context.report(word, format!("{container} calls `sudo`"));
         }
     }
 }
@@ -43,8 +40,7 @@ fn calling<'t>(command: &[Node<'t>]) -> Option<Node<'t>> {
         let word = word.text();
         STARTERS.contains(&base_name(&word)) || word == "--"
     };
-    let before = command.iter().take_while(is_before).count();
-    let command = &command[before..];
+    let command = &command[command.iter().take_while(is_before).count()..];
     let first = *command.first()?;
     let program = first.text();
     // A whole command line in one word starts nothing, and says what was meant.

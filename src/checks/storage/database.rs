@@ -4,7 +4,7 @@ use std::borrow::Cow;
 
 use super::database_table::{DATABASES, Database, Directory};
 use crate::manifest::{Container, Role, Workload};
-use crate::rule::Subject;
+use crate::rule::ObjectContext;
 use crate::value::{ImageReference, path, placeholder};
 use crate::yaml::Node;
 
@@ -60,8 +60,8 @@ const REGISTRIES: &[&str] = &[
 ];
 
 /// The databases of the pod that is asked about. None of one that is run once, or is by its name for tests or a cache.
-pub(super) fn servers<'t>(subject: &Subject<'_, 't>) -> Vec<Server<'t>> {
-    let Some(workload) = subject.workload else {
+pub(super) fn servers<'t>(context: &ObjectContext<'_, 't>) -> Vec<Server<'t>> {
+    let Some(workload) = context.as_workload() else {
         return Vec::new();
     };
     if !workload.is_long_running()
@@ -73,7 +73,7 @@ pub(super) fn servers<'t>(subject: &Subject<'_, 't>) -> Vec<Server<'t>> {
     let regular = |container: &Container<'_>| container.role == Role::Regular;
     let containers = workload.pod.containers().filter(regular);
     containers
-        .filter_map(|container| Server::of(subject, container))
+        .filter_map(|container| Server::of(context, container))
         .collect()
 }
 
@@ -85,7 +85,7 @@ fn is_by_name_for_nothing(workload: Workload<'_, '_>) -> bool {
 /// Whether the pods of a workload keep nothing that somebody would miss: by its name, or since its databases are caches.
 pub(super) fn is_cache(workload: Workload<'_, '_>) -> bool {
     let is_it = |container: Container<'_>| {
-        let text = container.node.get("image").map(Node::text)?;
+        let text = container.node.text_at("image")?;
         let database = database(&ImageReference::parse(&text)?)?;
         Some(is_without_data(database, container, &words(container)))
     };
@@ -94,7 +94,7 @@ pub(super) fn is_cache(workload: Workload<'_, '_>) -> bool {
 }
 
 impl<'t> Server<'t> {
-    fn of(subject: &Subject<'_, 't>, container: Container<'t>) -> Option<Self> {
+    fn of(context: &ObjectContext<'_, 't>, container: Container<'t>) -> Option<Self> {
         let image = container.node.get("image")?;
         let text = image.text();
         let reference = ImageReference::parse(&text)?;
@@ -105,7 +105,7 @@ impl<'t> Server<'t> {
         }
         let told = told(database, container, &words)?;
         let is_told = told.is_some();
-        let mounts = mounts(subject, container);
+        let mounts = mounts(context, container);
         let directories = match told {
             Some(directory) => vec![path::clean(&directory)],
             None => defaults(database, reference.tag),
@@ -193,12 +193,10 @@ fn is_server(database: &Database, container: Container<'_>, words: &[Cow<'_, str
 fn is_without_data(database: &Database, container: Container<'_>, words: &[Cow<'_, str>]) -> bool {
     let says = |what: &str| words.iter().any(|word| word.contains(what));
     let variable = |name: &str| {
-        let mut variables = container.node.get("env").into_iter().flat_map(Node::items);
+        let mut variables = container.node.items_at("env");
         variables.find(|variable| variable.get("name").is_some_and(|it| it.text() == name))
     };
-    let value = |name| {
-        variable(name).map(|it: Node<'_>| it.get("value").map(Node::text).unwrap_or_default())
-    };
+    let value = |name| variable(name).map(|it: Node<'_>| it.text_at("value").unwrap_or_default());
     match database.name {
         "MongoDB" => says("arbiter") || container.name().contains("arbiter"),
         "Redis" => {
@@ -239,8 +237,8 @@ fn told<'t>(
             found = Some(value?);
         }
     }
-    for variable in container.node.get("env").into_iter().flat_map(Node::items) {
-        let name = variable.get("name").map(Node::text).unwrap_or_default();
+    for variable in container.node.items_at("env") {
+        let name = variable.text_at("name").unwrap_or_default();
         if found.is_none() && database.variables.contains(&&*name) {
             found = Some(variable.get("value")?.text());
         }
@@ -266,8 +264,7 @@ fn defaults(database: &Database, tag: Option<&str>) -> Vec<String> {
             after.replace("{}", &(last + 1).to_string()),
         ],
         (Directory::By(directories), Some(major)) => {
-            let mut directories = directories.iter();
-            let directory = directories.find(|(version, _)| *version == major);
+            let directory = directories.iter().find(|(version, _)| *version == major);
             directory
                 .map(|(_, path)| (*path).to_owned())
                 .into_iter()
@@ -287,9 +284,8 @@ fn major(tag: &str) -> Option<u32> {
     number[..digits.unwrap_or(number.len())].parse().ok()
 }
 
-fn mounts<'t>(subject: &Subject<'_, 't>, container: Container<'t>) -> Vec<Mount<'t>> {
-    let list = container.node.get("volumeMounts");
-    let mounts = list.into_iter().flat_map(Node::items);
+fn mounts<'t>(context: &ObjectContext<'_, 't>, container: Container<'t>) -> Vec<Mount<'t>> {
+    let mounts = container.node.items_at("volumeMounts");
     mounts
         .filter_map(|mount| {
             let volume = mount.get("name")?.text();
@@ -297,20 +293,19 @@ fn mounts<'t>(subject: &Subject<'_, 't>, container: Container<'t>) -> Vec<Mount<
             Some(Mount {
                 node,
                 path: path::clean(&node.text()),
-                life: life(subject, &volume),
+                life: life(context, &volume),
                 volume,
             })
         })
         .collect()
 }
 
-fn life<'t>(subject: &Subject<'_, 't>, volume: &str) -> VolumeLifetime<'t> {
-    let Some(workload) = subject.workload else {
+fn life<'t>(context: &ObjectContext<'_, 't>, volume: &str) -> VolumeLifetime<'t> {
+    let Some(workload) = context.as_workload() else {
         return VolumeLifetime::Other;
     };
     let is_it = |name: Option<Node<'_>>| name.is_some_and(|name| name.text() == volume);
-    let templates = workload.object.root.at("/spec/volumeClaimTemplates");
-    let mut templates = templates.into_iter().flat_map(Node::items);
+    let mut templates = workload.object.root.items_at("/spec/volumeClaimTemplates");
     if templates.any(|template| is_it(template.at("/metadata/name"))) {
         return VolumeLifetime::Longer;
     }

@@ -2,52 +2,43 @@
 
 use super::database;
 use super::one_node::is_of;
-use crate::finding::{Confidence, Label, Violation};
+use crate::finding::Label;
 use crate::manifest::graph::Claim;
 use crate::manifest::{Container, VolumeTrait, Workload, WorkloadRole, role_of_image, source_of};
-use crate::rule::{Anchor, Subject, label_in};
+use crate::rule::{Anchor, WorkloadContext, label_in};
 use crate::value::path;
 use crate::yaml::{Kind, Node};
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let Some(workload) = subject.workload.filter(|it| it.is_long_running()) else {
+pub(crate) fn check(context: &WorkloadContext) {
+    let workload = context.workload;
+    if !workload.is_long_running() {
         return;
-    };
-    let servers = database::servers(subject);
+    }
+    let servers = database::servers(context);
     let mut told: Vec<u32> = Vec::new();
     for server in &servers {
         for directory in &server.directories {
             let Some(mount) = server.mount_of(directory) else {
                 continue;
             };
-            if let Some(remote) = remote(subject, workload, &mount.volume)
+            if let Some(remote) = remote(context, workload, &mount.volume)
                 && !told.contains(&mount.node.id())
             {
                 told.push(mount.node.id());
-                out.push(remote.violation(
-                    subject,
-                    server.container,
-                    server.database.name,
-                    mount.node,
-                ));
+                remote.violation(context, server.container, server.database.name, mount.node);
             }
         }
     }
-    for container in workload.pod.containers() {
-        for mount in container
-            .node
-            .get("volumeMounts")
-            .into_iter()
-            .flat_map(Node::items)
-        {
+    for container in context.pod.containers() {
+        for mount in container.node.items_at("volumeMounts") {
             let (Some(name), Some(at)) = (mount.get("name"), mount.get("mountPath")) else {
                 continue;
             };
             let Some(what) = files_of(container, &path::clean(&at.text())) else {
                 continue;
             };
-            if let Some(remote) = remote(subject, workload, &name.text()) {
-                out.push(remote.violation(subject, container, what, at));
+            if let Some(remote) = remote(context, workload, &name.text()) {
+                remote.violation(context, container, what, at);
             }
         }
     }
@@ -65,26 +56,25 @@ struct Remote<'t> {
 impl<'t> Remote<'t> {
     fn violation(
         self,
-        subject: &Subject<'_, 't>,
+        context: &WorkloadContext<'_, 't>,
         container: Container<'t>,
         what: &str,
         mount: Node<'t>,
-    ) -> Violation {
+    ) {
         let name = container.name();
         let message = format!("{what} of container `{name}` keeps its files {}", self.how);
-        let mut labels = vec![subject.label(Anchor::Value(mount), "its files are here")];
+        let mut labels = vec![context.label(Anchor::Value(mount), "its files are here")];
         labels.extend(self.label);
-        Violation {
-            container: Some(name.into_owned()),
-            confidence: Confidence::Likely,
-            labels,
-            ..subject.violation(self.mark, message)
-        }
+        context
+            .report(self.mark, message)
+            .container(&name)
+            .likely()
+            .labels(labels);
     }
 }
 
 fn remote<'s, 't>(
-    subject: &Subject<'s, 't>,
+    context: &WorkloadContext<'s, 't>,
     workload: Workload<'s, 't>,
     volume: &str,
 ) -> Option<Remote<'t>> {
@@ -99,23 +89,22 @@ fn remote<'s, 't>(
             });
         }
     }
-    let claim = subject.set.graph().claim(workload, volume)?;
+    let claim = context.graph().claim(workload, volume)?;
     let mark = match claim.edge {
         Some(edge) => edge.from.node,
         None => claim.spec.get("storageClassName")?,
     };
-    of_volume(subject, claim, mark).or_else(|| of_class(subject, claim, mark))
+    of_volume(context, claim, mark).or_else(|| of_class(context, claim, mark))
 }
 
 /// A claim of the one volume that the set describes.
 fn of_volume<'t>(
-    subject: &Subject<'_, 't>,
+    context: &WorkloadContext<'_, 't>,
     claim: Claim<'t>,
     mark: Node<'t>,
 ) -> Option<Remote<'t>> {
     let name = claim.spec.get("volumeName")?.text();
-    let (index, volume) = subject
-        .set
+    let (index, volume) = context
         .graph()
         .cluster_wide(("", "PersistentVolume"), &name)?;
     let source = source_of(volume, VolumeTrait::NetworkFileSystem)?;
@@ -126,7 +115,7 @@ fn of_volume<'t>(
     Some(Remote {
         mark: Anchor::Value(mark),
         label: Some(label_in(
-            subject.set,
+            context,
             index,
             of,
             "its volume is on a file server",
@@ -135,18 +124,22 @@ fn of_volume<'t>(
     })
 }
 
-fn of_class<'t>(subject: &Subject<'_, 't>, claim: Claim<'t>, mark: Node<'t>) -> Option<Remote<'t>> {
-    let class = subject.set.graph().storage_class(claim)?;
+fn of_class<'t>(
+    context: &WorkloadContext<'_, 't>,
+    claim: Claim<'t>,
+    mark: Node<'t>,
+) -> Option<Remote<'t>> {
+    let class = context.graph().storage_class(claim)?;
     if !is_of(&class, VolumeTrait::NetworkFileSystem) {
         return None;
     }
     let label = class.edge.map(|edge| {
-        let root = subject.set.objects[edge.to.object].root;
+        let root = context.objects[edge.to.object].root;
         let provisioner = root.get("provisioner").unwrap_or(edge.to.node);
         label_in(
-            subject.set,
+            context,
             edge.to.object,
-            Anchor::Value(provisioner),
+            provisioner,
             "its volumes are on a file server",
         )
     });
@@ -167,7 +160,7 @@ fn files_of(container: Container<'_>, mount: &str) -> Option<&'static str> {
     if role_of_image(&image) == Some(WorkloadRole::Prometheus) && image.contains("/prometheus") {
         return is_below(&prometheus_directory(container)).then_some("Prometheus");
     }
-    let variables = container.node.get("env").into_iter().flat_map(Node::items);
+    let variables = container.node.items_at("env");
     let values = variables.filter_map(|variable| variable.get("value"));
     let mut files = values
         .map(Node::text)
@@ -177,7 +170,7 @@ fn files_of(container: Container<'_>, mount: &str) -> Option<&'static str> {
 
 /// `--storage.tsdb.path`, or the image's working directory with the flag's default.
 fn prometheus_directory(container: Container<'_>) -> String {
-    let arguments = container.node.get("args").into_iter().flat_map(Node::items);
+    let arguments = container.node.items_at("args");
     let mut told = arguments.filter_map(|argument| {
         let text = argument.text();
         text.strip_prefix("--storage.tsdb.path=").map(str::to_owned)

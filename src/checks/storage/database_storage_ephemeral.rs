@@ -1,19 +1,18 @@
 //! Databases whose data goes with the pod.
 
 use super::database::{self, Server, VolumeLifetime};
-use crate::finding::{Confidence, Violation};
-use crate::rule::{Anchor, Subject};
+use crate::rule::{Anchor, WorkloadContext};
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    for server in database::servers(subject) {
+pub(crate) fn check(context: &WorkloadContext) {
+    for server in database::servers(context) {
         // With a lasting volume in the wrong place, that place is the fault.
         if server.lasting().next().is_none() {
-            out.extend(violation(subject, &server));
+            violation(context, &server);
         }
     }
 }
 
-fn violation<'t>(subject: &Subject<'_, 't>, server: &Server<'t>) -> Option<Violation> {
+fn violation<'t>(context: &WorkloadContext<'_, 't>, server: &Server<'t>) -> Option<()> {
     let directory = server.directories.first()?;
     let mounts: Vec<_> = server
         .directories
@@ -22,12 +21,9 @@ fn violation<'t>(subject: &Subject<'_, 't>, server: &Server<'t>) -> Option<Viola
         .collect();
     let (name, container) = (server.database.name, server.container.name());
     let violation = match mounts.first() {
-        None => subject.violation(
-            Anchor::Value(server.image),
-            format!(
+        None => context.report(server.image, format!(
                 "{name} of container `{container}` keeps its data in `{directory}`, where no volume is: it is gone with the container"
-            ),
-        ),
+            )),
         Some(mount) => {
             let VolumeLifetime::Pod(source) = mount.life else {
                 return None;
@@ -36,23 +32,16 @@ fn violation<'t>(subject: &Subject<'_, 't>, server: &Server<'t>) -> Option<Viola
                 "{name} of container `{container}` keeps its data in volume `{}`, which is gone with the pod",
                 mount.volume
             );
-            Violation {
-                labels: vec![subject.label(Anchor::Value(mount.node), "its data is here")],
-                ..subject.violation(Anchor::Key(source), message)
-            }
+            context.report(Anchor::Key(source), message).label(mount.node, "its data is here")
         }
     };
-    Some(Violation {
-        case: Some(
-            if server.database.may_be_lost {
-                "loseable"
-            } else {
-                "store"
-            }
-            .into(),
-        ),
-        container: Some(container.into_owned()),
-        confidence: Confidence::Likely,
-        ..violation
-    })
+    violation
+        .case(if server.database.may_be_lost {
+            "loseable"
+        } else {
+            "store"
+        })
+        .container(&container)
+        .likely();
+    Some(())
 }

@@ -1,27 +1,24 @@
 //! Databases with a lasting volume that their data is not in.
 
 use super::database::{self, Mount, Server};
-use crate::finding::Violation;
-use crate::rule::{Anchor, Subject};
+use crate::rule::{Diagnostic, WorkloadContext};
 use crate::value::path;
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    for server in database::servers(subject) {
+pub(crate) fn check(context: &WorkloadContext) {
+    for server in database::servers(context) {
         // Of a version that is not known, the directory is not.
         if let [directory] = server.directories.as_slice() {
-            out.extend(
-                beside(subject, &server, directory).or_else(|| hidden(subject, &server, directory)),
-            );
+            beside(context, &server, directory).or_else(|| hidden(context, &server, directory));
         }
     }
 }
 
 /// Nothing is mounted where the data is.
-fn beside<'t>(
-    subject: &Subject<'_, 't>,
+fn beside<'c, 't>(
+    context: &'c WorkloadContext<'_, 't>,
     server: &Server<'t>,
     directory: &str,
-) -> Option<Violation> {
+) -> Option<Diagnostic<'c>> {
     if server.mount_of(directory).is_some() || server.has_settings && !server.is_told {
         return None;
     }
@@ -30,15 +27,15 @@ fn beside<'t>(
         "volume `{}` is mounted beside the data of {}, which is in `{directory}`",
         mount.volume, server.database.name
     );
-    Some(violation(subject, server, mount, "beside", message))
+    Some(violation(context, server, mount, "beside", message))
 }
 
 /// The image's own volume lies over the one that is mounted above it.
-fn hidden<'t>(
-    subject: &Subject<'_, 't>,
+fn hidden<'c, 't>(
+    context: &'c WorkloadContext<'_, 't>,
     server: &Server<'t>,
     directory: &str,
-) -> Option<Violation> {
+) -> Option<Diagnostic<'c>> {
     let mount = server.mount_of(directory)?;
     let own = own_volume(server, directory)?;
     let is_above = mount.path != own && path::is_at_or_below(&own, &mount.path);
@@ -49,7 +46,7 @@ fn hidden<'t>(
         "the data of {} is not in volume `{}`: over `{own}` lies a volume of the image itself, which is gone with the container",
         server.database.name, mount.volume
     );
-    Some(violation(subject, server, mount, "hidden", message))
+    Some(violation(context, server, mount, "hidden", message))
 }
 
 /// The directory that the image declares a volume, where it is known: the default one.
@@ -64,20 +61,16 @@ fn own_volume(server: &Server<'_>, directory: &str) -> Option<String> {
     })
 }
 
-fn violation<'t>(
-    subject: &Subject<'_, 't>,
+fn violation<'c, 't>(
+    context: &'c WorkloadContext<'_, 't>,
     server: &Server<'t>,
     mount: &Mount<'t>,
     case: &str,
     message: String,
-) -> Violation {
-    Violation {
-        case: Some(case.into()),
-        container: Some(server.container.name().into_owned()),
-        labels: vec![subject.label(
-            Anchor::Value(server.image),
-            "this image says where the data is",
-        )],
-        ..subject.violation(Anchor::Value(mount.node), message)
-    }
+) -> Diagnostic<'c> {
+    context
+        .report(mount.node, message)
+        .case(case)
+        .container(server.container)
+        .label(server.image, "this image says where the data is")
 }

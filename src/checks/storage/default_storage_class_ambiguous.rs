@@ -1,53 +1,51 @@
 //! Claims that leave their class to a cluster which has two defaults, or none.
 
-use crate::finding::{Confidence, Violation};
-use crate::manifest::ObjectSet;
-use crate::rule::{Anchor, Params, label_in, violation_in};
-use crate::yaml::Node;
+use crate::rule::{Anchor, SetContext};
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
-    let graph = set.graph();
+pub(crate) fn check(context: &SetContext) {
+    let graph = context.graph();
     let mark = |index: usize| {
-        let annotations = set.objects[index].root.at("/metadata/annotations");
-        let mut entries = annotations.into_iter().flat_map(Node::entries);
+        let mut entries = context.objects[index]
+            .root
+            .entries_at("/metadata/annotations");
         let entry = entries.find(|entry| {
             let key = entry.key_text();
             key.is_some_and(|key| key.ends_with("is-default-class"))
         });
-        entry.unwrap_or(set.objects[index].root)
+        entry.unwrap_or(context.objects[index].root)
     };
     match graph.default_classes() {
         // Who runs the cluster may have put a default there.
-        [] if set.cluster.complete && set.cluster.managed.is_none() && !graph.is_patched() => {
-            without_default(set, out);
+        [] if context.cluster.complete
+            && context.cluster.managed.is_none()
+            && !graph.is_patched() =>
+        {
+            without_default(context);
         }
-        [first, rest @ ..] => out.extend(rest.iter().map(|&index| {
-            let (one, other) = (&set.objects[*first].name, &set.objects[index].name);
-            let words = format!("`{one}` is the default here");
-            Violation {
-                case: Some("two-defaults".into()),
-                labels: vec![label_in(set, *first, Anchor::Value(mark(*first)), words)],
-                ..violation_in(
-                    set,
-                    index,
-                    Anchor::Value(mark(index)),
-                    format!(
-                        "`{one}` and `{other}` are both the default class: the newer one is used"
-                    ),
-                )
+        [first, rest @ ..] => {
+            for &index in rest.iter() {
+                let (one, other) = (&context.objects[*first].name, &context.objects[index].name);
+                let words = format!("`{one}` is the default here");
+                let message = format!(
+                    "`{one}` and `{other}` are both the default class: the newer one is used"
+                );
+                context
+                    .report((index, mark(index)), message)
+                    .case("two-defaults")
+                    .label((*first, mark(*first)), words);
             }
-        })),
+        }
         [] => {}
     }
 }
 
 /// Claims of a set that holds everything, classes included.
-fn without_default(set: &ObjectSet<'_>, out: &mut Vec<Violation>) {
-    let mut objects = set.objects.iter();
+fn without_default(context: &SetContext) {
+    let mut objects = context.objects.iter();
     if !objects.any(|object| object.is("storage.k8s.io", "StorageClass")) {
         return;
     }
-    for (index, object) in set.objects.iter().enumerate() {
+    for (index, object) in context.objects.iter().enumerate() {
         let is_claim = object.is("", "PersistentVolumeClaim");
         let Some(spec) = object.root.get("spec").filter(|_| is_claim) else {
             continue;
@@ -56,18 +54,14 @@ fn without_default(set: &ObjectSet<'_>, out: &mut Vec<Violation>) {
         if spec.get("storageClassName").is_some() || spec.get("volumeName").is_some() {
             continue;
         }
-        let mark = Anchor::Missing {
-            parent: spec,
-            field: "storageClassName",
-        };
+        let mark = Anchor::missing(spec, "storageClassName");
         let message = format!(
             "claim `{}` names no class, and cluster `{}` has no default one",
-            object.name, set.cluster.name
+            object.name, context.cluster.name
         );
-        out.push(Violation {
-            case: Some("no-default".into()),
-            confidence: Confidence::Likely,
-            ..violation_in(set, index, mark, message)
-        });
+        context
+            .report((index, mark), message)
+            .case("no-default")
+            .likely();
     }
 }

@@ -4,8 +4,8 @@ use std::borrow::Cow;
 
 use rustc_hash::FxHashMap;
 
-use crate::finding::{Label, Violation};
-use crate::rule::{Anchor, Subject};
+use crate::finding::Label;
+use crate::rule::{Diagnostic, WorkloadContext};
 use crate::value::{path, placeholder};
 use crate::yaml::Node;
 
@@ -47,11 +47,8 @@ pub(super) enum Owner {
 }
 
 /// Every `hostPath` volume of the pod that is asked about.
-pub(in crate::checks) fn of<'t>(subject: &Subject<'_, 't>) -> Vec<HostPath<'t>> {
-    let Some(workload) = subject.workload else {
-        return Vec::new();
-    };
-    let volumes = workload.pod.volumes().filter_map(|volume| {
+pub(in crate::checks) fn of<'t>(context: &WorkloadContext<'_, 't>) -> Vec<HostPath<'t>> {
+    let volumes = context.pod.volumes().filter_map(|volume| {
         let node = volume.get("hostPath")?.get("path")?;
         let text = node
             .as_str()
@@ -61,13 +58,13 @@ pub(in crate::checks) fn of<'t>(subject: &Subject<'_, 't>) -> Vec<HostPath<'t>> 
         Some(HostPath {
             node,
             path: resolved(&text),
-            volume: volume.get("name").map(Node::text).unwrap_or_default(),
+            volume: volume.text_at("name").unwrap_or_default(),
             mounts: Vec::new(),
         })
     });
     let mut volumes: Vec<_> = volumes.collect();
     if !volumes.is_empty() {
-        let mut mounts = mounts(subject);
+        let mut mounts = mounts(context);
         for volume in &mut volumes {
             volume.mounts = mounts.remove(&volume.volume).unwrap_or_default();
         }
@@ -76,22 +73,17 @@ pub(in crate::checks) fn of<'t>(subject: &Subject<'_, 't>) -> Vec<HostPath<'t>> 
 }
 
 /// Every mount of the pod, by the name of its volume.
-fn mounts<'t>(subject: &Subject<'_, 't>) -> FxHashMap<Cow<'t, str>, Vec<Mount<'t>>> {
+fn mounts<'t>(context: &WorkloadContext<'_, 't>) -> FxHashMap<Cow<'t, str>, Vec<Mount<'t>>> {
     let mut found: FxHashMap<_, Vec<_>> = FxHashMap::default();
-    let containers = subject
-        .workload
-        .into_iter()
-        .flat_map(|workload| workload.pod.containers());
-    for container in containers {
-        let mounts = container.node.get("volumeMounts");
-        for node in mounts.into_iter().flat_map(Node::items) {
-            let Some(name) = node.get("name").map(Node::text) else {
+    for container in context.pod.containers() {
+        for node in container.node.items_at("volumeMounts") {
+            let Some(name) = node.text_at("name") else {
                 continue;
             };
             found.entry(name).or_default().push(Mount {
                 node,
                 container: container.name(),
-                is_writable: node.get("readOnly").and_then(Node::as_bool) != Some(true),
+                is_writable: node.bool_at("readOnly") != Some(true),
             });
         }
     }
@@ -120,46 +112,37 @@ impl<'t> HostPath<'t> {
     }
 
     /// A violation at the path, with a label at the first mount: a writable one, if there is one.
-    pub(in crate::checks) fn violation(
+    pub(in crate::checks) fn violation<'c>(
         &self,
-        subject: &Subject<'_, 't>,
+        context: &'c WorkloadContext<'_, 't>,
         case: Option<&str>,
         message: String,
-    ) -> Violation {
+    ) -> Diagnostic<'c> {
         let first = self
             .mounts
             .iter()
             .find(|mount| mount.is_writable)
             .or(self.mounts.first());
-        Violation {
-            case: case.map(Into::into),
-            labels: first
-                .map(|mount| self.label(subject, mount))
-                .into_iter()
-                .collect(),
-            ..subject.violation(Anchor::Value(self.node), message)
-        }
+        context
+            .report(self.node, message)
+            .case(case)
+            .labels(first.map(|mount| self.label(context, mount)))
     }
 
-    fn label(&self, subject: &Subject<'_, 't>, mount: &Mount<'t>) -> Label {
+    fn label(&self, context: &WorkloadContext<'_, 't>, mount: &Mount<'t>) -> Label {
         let place = mount.node.get("mountPath").unwrap_or(mount.node);
         let how = if mount.is_writable {
             "writes to it here"
         } else {
             "reads it here"
         };
-        subject.label(
-            Anchor::Value(place),
-            format!("container `{}` {how}", mount.container),
-        )
+        context.label(place, format!("container `{}` {how}", mount.container))
     }
 }
 
 /// What the pod that is asked about is for.
-pub(super) fn owner(subject: &Subject<'_, '_>) -> Owner {
-    let Some(workload) = subject.workload else {
-        return Owner::Other;
-    };
+pub(super) fn owner(context: &WorkloadContext) -> Owner {
+    let workload = context.workload;
     match &*workload.object.kind {
         "DaemonSet" => Owner::DaemonSet,
         "Job" | "CronJob" | "Workflow" | "CronWorkflow" | "ScaledJob" => Owner::Job,

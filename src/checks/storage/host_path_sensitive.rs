@@ -1,8 +1,7 @@
 //! Directories of the node that give away more than the pod's own business.
 
 use super::host_path::{self, HostPath, Owner};
-use crate::finding::Violation;
-use crate::rule::Subject;
+use crate::rule::WorkloadContext;
 
 /// Directories whose owner owns the node, or reads what other pods keep secret.
 const SENSITIVE: &[&str] = &[
@@ -68,14 +67,14 @@ const DISKS_AND_MEMORY: &[&str] = &[
     "vd", "xvd",
 ];
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let volumes = host_path::of(subject);
+pub(crate) fn check(context: &WorkloadContext) {
+    let volumes = host_path::of(context);
     if volumes.is_empty() {
         return;
     }
-    let owner = host_path::owner(subject);
+    let owner = host_path::owner(context);
     for volume in volumes {
-        if !is_sensitive(&volume) || volume.is_below_any(subject.params.strings("allowed-paths")) {
+        if !is_sensitive(&volume) || volume.is_below_any(context.params.strings("allowed-paths")) {
             continue;
         }
         let (name, path) = (&volume.volume, volume.node.text());
@@ -83,7 +82,7 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
             Some(what) => format!("volume `{name}` opens `{path}` of the node, {what}"),
             None => format!("volume `{name}` opens `{path}`, a part of the node's own system"),
         };
-        out.push(volume.violation(subject, case_of(&volume, owner), message));
+        volume.violation(context, case_of(&volume, owner), message);
     }
 }
 

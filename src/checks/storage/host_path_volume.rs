@@ -1,8 +1,7 @@
 //! Data kept in a directory of one node.
 
 use super::host_path::{self, HostPath, Owner};
-use crate::finding::Violation;
-use crate::rule::Subject;
+use crate::rule::WorkloadContext;
 
 /// Directories that belong to the node itself and hold nobody's data.
 const PLUMBING: &[&str] = &[
@@ -27,18 +26,18 @@ const PLUMBING: &[&str] = &[
     "/var/log",
 ];
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let volumes = host_path::of(subject);
+pub(crate) fn check(context: &WorkloadContext) {
+    let volumes = host_path::of(context);
     if volumes.is_empty() {
         return;
     }
-    let owner = host_path::owner(subject);
+    let owner = host_path::owner(context);
     for volume in volumes {
-        if volume.is_below_any(subject.params.strings("shared-paths")) {
+        if volume.is_below_any(context.params.strings("shared-paths")) {
             continue;
         }
         let case = case_of(&volume, owner);
-        out.push(volume.violation(subject, case, message(&volume, case)));
+        volume.violation(context, case, message(&volume, case));
     }
 }
 

@@ -4,19 +4,18 @@ use std::collections::BTreeMap;
 
 use super::one_node::is_of;
 use super::precious::{ClassUse, KEEPERS, labels, members, uses_by, who};
-use crate::finding::{Confidence, Violation};
 use crate::manifest::graph::{ClaimUse, StorageClass};
 use crate::manifest::{ObjectSet, VolumeTrait};
-use crate::rule::{Anchor, Params, violation_in};
+use crate::rule::SetContext;
 use crate::yaml::Node;
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
+pub(crate) fn check(context: &SetContext) {
     let mut by_name: BTreeMap<&str, Vec<ClassUse<'_, '_>>> = BTreeMap::new();
-    for used in uses_by(set, KEEPERS) {
-        let is_one =
-            members(set, used).is_some_and(|count| count <= 1) && runs_on_one_pod(set, used);
+    for used in uses_by(context, KEEPERS) {
+        let is_one = members(context, used).is_some_and(|count| count <= 1)
+            && runs_on_one_pod(context, used);
         if let Some(class) = used.class.as_ref().filter(|_| is_one)
-            && (is_of(class, VolumeTrait::NodeLocal) || is_told_one_copy(set, class))
+            && (is_of(class, VolumeTrait::NodeLocal) || is_told_one_copy(context, class))
         {
             by_name.entry(&class.name).or_default().push((used, class));
         }
@@ -27,27 +26,18 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
         };
         let message = format!(
             "the only copy of the data of {} is on one node: so are volumes of class `{name}`",
-            who(set, &uses)
+            who(context, &uses)
         );
-        let is_single = set.cluster.nodes == Some(1);
-        out.push(Violation {
-            case: Some(
-                if is_single {
-                    "only-node"
-                } else {
-                    "one-of-many"
-                }
-                .into(),
-            ),
-            confidence: Confidence::Likely,
-            labels: labels(set, uses.get(1..).unwrap_or_default()),
-            ..violation_in(
-                set,
-                class.from.object,
-                Anchor::Value(class.from.node),
-                message,
-            )
-        });
+        let is_single = context.cluster.nodes == Some(1);
+        context
+            .report(class.from, message)
+            .case(if is_single {
+                "only-node"
+            } else {
+                "one-of-many"
+            })
+            .likely()
+            .labels(labels(context, uses.get(1..).unwrap_or_default()));
     }
 }
 

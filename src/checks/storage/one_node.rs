@@ -34,10 +34,7 @@ pub(super) fn is_on_one_node(
         || set.cluster.nodes == Some(1)
         || pod.get("nodeName").is_some()
         || selector.is_some_and(|selector| selector.get("kubernetes.io/hostname").is_some())
-        || terms.any(|term| {
-            let key = term.get("topologyKey").map(Node::text);
-            key.as_deref() == Some("kubernetes.io/hostname")
-        })
+        || terms.any(|term| term.has_text("topologyKey", "kubernetes.io/hostname"))
 }
 
 /// Whether a volume of the set that the claim may get is a folder of a node: nothing holds it back from a second pod.

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use crate::finding::Label;
 use crate::manifest::graph::{ClaimUse, StorageClass};
 use crate::manifest::{ObjectSet, WorkloadRole};
-use crate::rule::{Anchor, label_in};
+use crate::rule::label_in;
 use crate::yaml::Node;
 
 /// A use of a claim, and the class it has.
@@ -70,12 +70,7 @@ const MOST_LABELS: usize = 5;
 pub(super) fn labels<'t>(set: &ObjectSet<'t>, uses: &[ClassUse<'_, 't>]) -> Vec<Label> {
     let label = |(used, class): &ClassUse<'_, 't>| {
         let words = format!("`{}` keeps its data there", set.objects[used.user].name);
-        label_in(
-            set,
-            class.from.object,
-            Anchor::Value(class.from.node),
-            words,
-        )
+        label_in(set, class.from.object, class.from.node, words)
     };
     uses.iter().take(MOST_LABELS).map(label).collect()
 }

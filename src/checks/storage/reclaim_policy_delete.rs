@@ -1,39 +1,37 @@
 //! Classes that delete what somebody would miss.
 
 use super::precious::{KEEPERS, by_class, labels, uses_by, who};
-use crate::finding::{Confidence, Violation};
 use crate::manifest::graph::ClaimUse;
 use crate::manifest::{Object, ObjectSet};
-use crate::rule::{Anchor, Params, violation_in};
+use crate::rule::{Anchor, SetContext};
 use crate::value::Quantity;
 use crate::yaml::Node;
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
-    let graph = set.graph();
-    let is_backed_up = set.objects.iter().any(is_backup);
-    let uses = uses_by(set, KEEPERS).chain(
+pub(crate) fn check(context: &SetContext) {
+    let graph = context.graph();
+    let is_backed_up = context.objects.iter().any(is_backup);
+    let uses = uses_by(context, KEEPERS).chain(
         graph
             .claim_uses()
             .iter()
             .filter(|used| is_large(used) && !graph.plays(used.user, KEEPERS)),
     );
     for (class, uses) in by_class(uses) {
-        let object = &set.objects[class];
+        let object = &context.objects[class];
         let Some(mark) = deletes(object) else {
             continue;
         };
         let message = format!(
             "class `{}` deletes a volume with its claim, and the data of {} is there",
             object.name,
-            who(set, &uses)
+            who(context, &uses)
         );
-        let is_mild = is_backed_up || uses.iter().all(|(used, _)| has_own_backup(set, used));
-        out.push(Violation {
-            case: Some(if is_mild { "backed-up" } else { "kept-data" }.into()),
-            confidence: Confidence::Likely,
-            labels: labels(set, &uses),
-            ..violation_in(set, class, mark, message)
-        });
+        let is_mild = is_backed_up || uses.iter().all(|(used, _)| has_own_backup(context, used));
+        context
+            .report((class, mark), message)
+            .case(if is_mild { "backed-up" } else { "kept-data" })
+            .likely()
+            .labels(labels(context, &uses));
     }
 }
 
@@ -45,10 +43,7 @@ fn deletes<'t>(class: &Object<'t>) -> Option<Anchor<'static, 't>> {
     }
     match class.root.get("reclaimPolicy") {
         Some(policy) => (policy.text() == "Delete").then_some(Anchor::Value(policy)),
-        None => Some(Anchor::Missing {
-            parent: class.root,
-            field: "reclaimPolicy",
-        }),
+        None => Some(Anchor::missing(class.root, "reclaimPolicy")),
     }
 }
 

@@ -1,10 +1,8 @@
 //! The socket of the container runtime, which obeys whoever reaches it.
 
 use super::host_path::{self, Owner};
-use crate::finding::Violation;
-use crate::rule::{Anchor, Subject, of_case};
+use crate::rule::WorkloadContext;
 use crate::value::path;
-use crate::yaml::Node;
 
 /// What the sockets are called, wherever they lie.
 const NAMES: &[&str] = &[
@@ -28,15 +26,15 @@ const SOCKETS: &[&str] = &[
     "/var/snap/microk8s/common/run/containerd.sock",
 ];
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    nameless(subject, out);
-    let volumes = host_path::of(subject);
+pub(crate) fn check(context: &WorkloadContext) {
+    nameless(context);
+    let volumes = host_path::of(context);
     if volumes.is_empty() {
         return;
     }
-    let owner = host_path::owner(subject);
+    let owner = host_path::owner(context);
     for volume in volumes {
-        let Some(reach) = reach(&volume.path, subject.params.strings("sockets")) else {
+        let Some(reach) = reach(&volume.path, context.params.strings("sockets")) else {
             continue;
         };
         let case = match (owner, reach) {
@@ -54,16 +52,14 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
                 "volume `{name}` holds the socket of the node's container runtime (in `{path}`): who reaches it is root on the node"
             ),
         };
-        out.push(volume.violation(subject, case, message));
+        volume.violation(context, case, message);
     }
 }
 
 /// A mount at the place of a socket that does not say of which volume: the server refuses it, and what it is for is plain.
-fn nameless(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let workload = subject.workload.into_iter();
-    for container in workload.flat_map(|workload| workload.pod.containers()) {
-        let mounts = container.node.get("volumeMounts");
-        let mounts = mounts.into_iter().flat_map(Node::items);
+fn nameless(context: &WorkloadContext) {
+    for container in context.pod.containers() {
+        let mounts = container.node.items_at("volumeMounts");
         for mount in mounts.filter(|mount| mount.get("name").is_none()) {
             let Some(place) = mount.get("mountPath") else {
                 continue;
@@ -75,10 +71,7 @@ fn nameless(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
                     "container `{}` wants the node's container runtime (`{path}`): who reaches it is root on the node",
                     container.name()
                 );
-                out.push(of_case(
-                    "nameless",
-                    subject.violation(Anchor::Value(place), message),
-                ));
+                context.report(place, message).case("nameless");
             }
         }
     }

@@ -3,28 +3,28 @@
 use rustc_hash::FxHashMap;
 
 use super::one_node::{is_on_one_node, is_one_pod, one_node_modes};
-use crate::finding::{Severity, Violation};
+use crate::finding::Severity;
+use crate::manifest::Workload;
 use crate::manifest::graph::{ClaimUse, End};
-use crate::manifest::{ObjectSet, Workload};
-use crate::rule::{Anchor, Params, label_in, violation_in};
+use crate::rule::{Anchor, SetContext, label_in};
 use crate::yaml::Node;
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
-    let graph = set.graph();
+pub(crate) fn check(context: &SetContext) {
+    let graph = context.graph();
     let mut first: FxHashMap<usize, (usize, End<'_>)> = FxHashMap::default();
     for used in graph.claim_uses() {
-        let Some(shared) = Shared::of(set, used) else {
+        let Some(shared) = Shared::of(context, used) else {
             continue;
         };
-        if let Some(several) = several(set, shared.workload) {
-            out.push(shared.violation(several));
+        if let Some(several) = several(context, shared.workload) {
+            shared.violation(several);
         } else if is_one(shared.workload) {
             match first.get(&shared.claim) {
                 None => {
                     first.insert(shared.claim, (shared.workload.index, shared.name));
                 }
                 Some(&(other, name)) if other != shared.workload.index => {
-                    out.push(shared.by_two(other, name));
+                    shared.by_two(other, name);
                 }
                 Some(_) => {}
             }
@@ -34,7 +34,7 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
 
 /// A claim for one node, and a workload that mounts it by its name.
 struct Shared<'s, 't> {
-    set: &'s ObjectSet<'t>,
+    context: &'s SetContext<'s, 't>,
     workload: Workload<'s, 't>,
     used: &'s ClaimUse<'t>,
     /// Where the claim stands.
@@ -51,17 +51,20 @@ enum Several<'t> {
     Autoscaled(i64, End<'t>),
 }
 
-fn several<'s, 't>(set: &'s ObjectSet<'t>, workload: Workload<'s, 't>) -> Option<Several<'t>> {
+fn several<'s, 't>(
+    context: &'s SetContext<'s, 't>,
+    workload: Workload<'s, 't>,
+) -> Option<Several<'t>> {
     let object = workload.object;
     if object.is("apps", "DaemonSet") {
         return Some(Several::DaemonSet);
     }
-    let mut scalers = set.graph().autoscalers_of(workload);
+    let mut scalers = context.graph().autoscalers_of(workload);
     if let Some((object, node)) = scalers.find_map(|scaler| Some((scaler.index, scaler.most()?))) {
         let most = node.as_i64().filter(|most| *most > 1)?;
         return Some(Several::Autoscaled(most, End { object, node }));
     }
-    let replicas = set.objects[workload.index].root.at("/spec/replicas")?;
+    let replicas = context.objects[workload.index].root.at("/spec/replicas")?;
     let count = replicas.as_i64().filter(|count| *count > 1)?;
     Some(Several::Replicas(count, replicas))
 }
@@ -73,12 +76,12 @@ fn is_one(workload: Workload<'_, '_>) -> bool {
 }
 
 impl<'s, 't> Shared<'s, 't> {
-    fn of(set: &'s ObjectSet<'t>, used: &'s ClaimUse<'t>) -> Option<Self> {
+    fn of(context: &'s SetContext<'s, 't>, used: &'s ClaimUse<'t>) -> Option<Self> {
         let claim = used.claim?;
         let edge = claim.edge?;
-        let workload = set.workload(used.user)?;
+        let workload = context.workload(used.user)?;
         Some(Self {
-            set,
+            context,
             workload,
             used,
             claim: claim.object,
@@ -87,8 +90,8 @@ impl<'s, 't> Shared<'s, 't> {
         })
     }
 
-    fn violation(&self, several: Several<'t>) -> Violation {
-        let (set, index) = (self.set, self.workload.index);
+    fn violation(&self, several: Several<'t>) {
+        let (context, index) = (self.context, self.workload.index);
         let (who, claim) = (&self.workload.object.name, self.name.node.text());
         let (case, mark, who) = match &several {
             Several::Replicas(count, node) => (
@@ -114,56 +117,42 @@ impl<'s, 't> Shared<'s, 't> {
         };
         let mut labels = vec![self.modes_label(what)];
         match several {
-            Several::Replicas(..) => labels.insert(
-                0,
-                label_in(set, index, Anchor::Value(self.name.node), "the claim"),
-            ),
+            Several::Replicas(..) => {
+                labels.insert(0, label_in(context, index, self.name.node, "the claim"))
+            }
             Several::Autoscaled(_, End { object, node }) => labels.push(label_in(
-                set,
+                context,
                 object,
-                Anchor::Value(node),
+                node,
                 "the autoscaler's upper bound",
             )),
             Several::DaemonSet => {}
         }
-        let is_mild = !is_one_pod && is_on_one_node(set, self.workload, self.used);
-        Violation {
-            case: Some(case.into()),
-            severity: is_mild.then_some(Severity::Warning),
-            labels,
-            ..violation_in(
-                set,
-                index,
-                mark,
-                format!("{who} share claim `{claim}`, which {what}"),
-            )
-        }
+        let is_mild = !is_one_pod && is_on_one_node(context, self.workload, self.used);
+        let message = format!("{who} share claim `{claim}`, which {what}");
+        context
+            .report((index, mark), message)
+            .case(case)
+            .severity(is_mild.then_some(Severity::Warning))
+            .labels(labels);
     }
 
     /// Another workload mounts the same claim.
-    fn by_two(&self, other: usize, name: End<'t>) -> Violation {
-        let (set, claim) = (self.set, self.name.node.text());
+    fn by_two(&self, other: usize, name: End<'t>) {
+        let (context, claim) = (self.context, self.name.node.text());
         let message = format!(
             "`{}` and `{}` both mount claim `{claim}`, which one node mounts at a time",
-            set.objects[other].name, self.workload.object.name
+            context.objects[other].name, self.workload.object.name
         );
-        let words = format!("`{}` mounts it here", set.objects[other].name);
-        Violation {
-            case: Some("two-workloads".into()),
-            labels: vec![
-                label_in(set, other, Anchor::Value(name.node), words),
-                self.modes_label("one node mounts it at a time"),
-            ],
-            ..violation_in(
-                set,
-                self.workload.index,
-                Anchor::Value(self.name.node),
-                message,
-            )
-        }
+        let words = format!("`{}` mounts it here", context.objects[other].name);
+        context
+            .report((self.workload.index, self.name.node), message)
+            .case("two-workloads")
+            .label((other, name.node), words)
+            .labels([self.modes_label("one node mounts it at a time")]);
     }
 
     fn modes_label(&self, words: &str) -> crate::finding::Label {
-        label_in(self.set, self.claim, Anchor::Value(self.modes), words)
+        label_in(self.context, self.claim, self.modes, words)
     }
 }

@@ -1,8 +1,7 @@
 //! StatefulSets that keep nothing.
 
-use crate::finding::{Confidence, Violation};
 use crate::manifest::{PodSpec, WorkloadRole};
-use crate::rule::{Anchor, Subject};
+use crate::rule::{Anchor, WorkloadContext};
 use crate::yaml::Node;
 
 use super::precious::KEEPERS;
@@ -17,11 +16,8 @@ const LASTING: &[&str] = &[
     "persistentVolumeClaim",
 ];
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let (Some((index, object)), Some(workload)) = (subject.object, subject.workload) else {
-        return;
-    };
-    let (Some(spec), pod) = (object.root.get("spec"), workload.pod) else {
+pub(crate) fn check(context: &WorkloadContext) {
+    let (Some(spec), pod) = (context.object.root.get("spec"), context.pod) else {
         return;
     };
     let templates = spec.get("volumeClaimTemplates");
@@ -29,11 +25,11 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
     if templates.is_some_and(|templates| !templates.is_empty()) || pod.volumes().any(lasts) {
         return;
     }
-    let name = &object.name;
+    let name = &context.object.name;
     let is_cache = name.contains("cache") || name.contains("arbiter") || name.contains("mongos");
-    let graph = subject.set.graph();
-    let (case, mark, message) = if graph.plays(index, KEEPERS) && !is_cache {
-        let what = match graph.plays(index, &[WorkloadRole::Database]) {
+    let graph = context.graph();
+    let (case, mark, message) = if graph.plays(context.index, KEEPERS) && !is_cache {
+        let what = match graph.plays(context.index, &[WorkloadRole::Database]) {
             true => "a database",
             false => "what others need",
         };
@@ -49,18 +45,11 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
     } else {
         return;
     };
-    out.push(Violation {
-        case: Some(case.into()),
-        confidence: Confidence::Likely,
-        ..subject.violation(mark, message)
-    });
+    context.report(mark, message).case(case).likely();
 }
 
 fn missing(spec: Node<'_>) -> Anchor<'static, '_> {
-    Anchor::Missing {
-        parent: spec,
-        field: "volumeClaimTemplates",
-    }
+    Anchor::missing(spec, "volumeClaimTemplates")
 }
 
 /// Where an empty directory is mounted that programs keep data in.

@@ -2,9 +2,8 @@
 
 use super::one_node::is_of;
 use super::precious::{by_class, labels, uses_by, who};
-use crate::finding::{Confidence, Violation};
-use crate::manifest::{ObjectSet, VolumeTrait, WorkloadRole};
-use crate::rule::{Anchor, Params, violation_in};
+use crate::manifest::{VolumeTrait, WorkloadRole};
+use crate::rule::{Anchor, SetContext};
 
 /// Who fills a volume until there is no place left.
 const FILLERS: &[WorkloadRole] = &[
@@ -14,14 +13,11 @@ const FILLERS: &[WorkloadRole] = &[
     WorkloadRole::Registry,
 ];
 
-pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>) {
-    for (index, uses) in by_class(uses_by(set, FILLERS)) {
-        let class = set.objects[index].root;
+pub(crate) fn check(context: &SetContext) {
+    for (index, uses) in by_class(uses_by(context, FILLERS)) {
+        let class = context.objects[index].root;
         let mark = match class.get("allowVolumeExpansion") {
-            None => Anchor::Missing {
-                parent: class,
-                field: "allowVolumeExpansion",
-            },
+            None => Anchor::missing(class, "allowVolumeExpansion"),
             Some(allowed) if allowed.as_bool() == Some(false) => Anchor::Value(allowed),
             Some(_) => continue,
         };
@@ -31,13 +27,12 @@ pub(super) fn check(set: &ObjectSet<'_>, _: Params<'_>, out: &mut Vec<Violation>
         }
         let message = format!(
             "volumes of class `{}` cannot be made larger, and the data of {} grows there",
-            set.objects[index].name,
-            who(set, &uses)
+            context.objects[index].name,
+            who(context, &uses)
         );
-        out.push(Violation {
-            confidence: Confidence::Likely,
-            labels: labels(set, &uses),
-            ..violation_in(set, index, mark, message)
-        });
+        context
+            .report((index, mark), message)
+            .likely()
+            .labels(labels(context, &uses));
     }
 }

@@ -1,16 +1,12 @@
 //! Volumes that the API server makes empty directories of, because nothing says what they are.
 
-use crate::finding::Violation;
-use crate::rule::{Anchor, Subject, of_case};
+use crate::rule::{Anchor, WorkloadContext};
 use crate::schema::Problem;
 use crate::value::placeholder;
 use crate::yaml::{Kind, Node};
 
-pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
-    let Some(workload) = subject.workload else {
-        return;
-    };
-    for volume in workload.pod.volumes() {
+pub(crate) fn check(context: &WorkloadContext) {
+    for volume in context.pod.volumes() {
         let Some(name) = volume.get("name") else {
             continue;
         };
@@ -25,9 +21,9 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
         };
         if written.iter().any(is_open)
             || placeholder::is_unknown(&name.text())
-            || is_claimed(workload.object.root, &name.text())
+            || is_claimed(context.object.root, &name.text())
         {
-            out.extend(hollow(subject, volume, name));
+            hollow(context, volume, name);
             continue;
         }
         let (mark, lacks) = match written.first() {
@@ -41,23 +37,16 @@ pub(super) fn check(subject: &Subject<'_, '_>, out: &mut Vec<Violation>) {
             "volume `{}` has {lacks}, so it is an empty directory",
             name.text()
         );
-        let label = mount(subject, &name.text()).map(|path| {
-            subject.label(
-                Anchor::Value(path),
-                "what is written here is gone with the pod",
-            )
-        });
-        out.push(Violation {
-            labels: label.into_iter().collect(),
-            ..subject.violation(mark, message)
-        });
+        context.report(mark, message).label_each(
+            mount(context, &name.text()),
+            "what is written here is gone with the pod",
+        );
     }
 }
 
 /// A projected volume one of whose sources names nothing, or only what the API server throws away.
-fn hollow<'t>(subject: &Subject<'_, 't>, volume: Node<'t>, name: Node<'t>) -> Option<Violation> {
-    let (index, _) = subject.object?;
-    let faults = subject.set.faults(index);
+fn hollow<'t>(context: &WorkloadContext<'_, 't>, volume: Node<'t>, name: Node<'t>) -> Option<()> {
+    let faults = context.faults(context.index);
     let is_dropped = |node: Node<'_>| {
         let mut dropped = faults.iter().filter(|fault| fault.node.id() == node.id());
         dropped.any(|fault| matches!(fault.problem, Problem::Dropped(_)))
@@ -69,25 +58,21 @@ fn hollow<'t>(subject: &Subject<'_, 't>, volume: Node<'t>, name: Node<'t>) -> Op
     let name_text = name.text();
     let message =
         format!("the API server keeps nothing of a source of the projected volume `{name_text}`");
-    Some(of_case(
-        "projected",
-        subject.violation(Anchor::Value(name), message),
-    ))
+    context.report(name, message).case("projected");
+    Some(())
 }
 
 /// Whether a StatefulSet puts the claim of a template in the place of the volume.
 fn is_claimed(object: Node<'_>, volume: &str) -> bool {
-    let templates = object.at("/spec/volumeClaimTemplates");
-    let mut names = templates
-        .into_iter()
-        .flat_map(Node::items)
+    let mut names = object
+        .items_at("/spec/volumeClaimTemplates")
         .filter_map(|template| template.at("/metadata/name"));
     names.any(|name| name.text() == volume)
 }
 
 /// The first place where the pod mounts the volume.
-fn mount<'t>(subject: &Subject<'_, 't>, volume: &str) -> Option<Node<'t>> {
-    let containers = subject.workload?.pod.containers();
+fn mount<'t>(context: &WorkloadContext<'_, 't>, volume: &str) -> Option<Node<'t>> {
+    let containers = context.pod.containers();
     let lists = containers.filter_map(|container| container.node.get("volumeMounts"));
     let mut mounts = lists.flat_map(Node::items);
     let mount = mounts.find(|mount| mount.get("name").is_some_and(|name| name.text() == volume));

@@ -6,43 +6,42 @@
 
 use rustc_hash::{FxHashMap, FxHashSet};
 
-use crate::finding::{Confidence, Severity, Violation};
-use crate::manifest::{Object, ObjectSet, Release};
-use crate::rule::{Anchor, label_at_name, of_case, violation_in};
-use crate::yaml::Node;
+use crate::finding::Severity;
+use crate::manifest::{Object, Release};
+use crate::rule::SetContext;
 
 const DEFINITION: (&str, &str) = ("apiextensions.k8s.io", "CustomResourceDefinition");
 
-pub(super) fn check(set: &ObjectSet<'_>, out: &mut Vec<Violation>) {
-    if set.bringers.is_empty() {
+pub(super) fn check(context: &SetContext) {
+    if context.bringers.is_empty() {
         return;
     }
     let mut defined: FxHashMap<&str, Vec<usize>> = FxHashMap::default();
-    for (index, object) in set.objects.iter().enumerate() {
+    for (index, object) in context.objects.iter().enumerate() {
         let groups = Release::of(object).map(|release| release.defines());
         for group in groups.into_iter().flatten() {
             defined.entry(group).or_default().push(index);
         }
     }
-    let definitions = set.graph().of_kind(DEFINITION, None);
+    let definitions = context.graph().of_kind(DEFINITION, None);
     for group in definitions.filter_map(|(_, one)| one.root.at("/spec/group")) {
         defined.remove(&*group.text());
     }
     let mut said = FxHashSet::default();
-    for (index, object) in set.objects.iter().enumerate() {
+    for (index, object) in context.objects.iter().enumerate() {
         // Where several define it, or a definition stands by itself, one of them may come first.
         let Some([release]) = defined.get(object.group()).map(Vec::as_slice) else {
             continue;
         };
-        let Some(&bringer) = set.bringers.get(&object.source) else {
+        let Some(&bringer) = context.bringers.get(&object.source) else {
             continue;
         };
-        let is_one_step = set.bringers.get(&set.objects[*release].source) == Some(&bringer);
+        let is_one_step = context.bringers.get(&context.objects[*release].source) == Some(&bringer);
         if is_one_step
-            && !skips_trial(&set.objects[bringer], object)
+            && !skips_trial(&context.objects[bringer], object)
             && said.insert((bringer, *release))
         {
-            out.push(violation(set, index, *release, bringer));
+            violation(context, index, *release, bringer);
         }
     }
 }
@@ -51,27 +50,23 @@ pub(super) fn check(set: &ObjectSet<'_>, out: &mut Vec<Violation>) {
 fn skips_trial(bringer: &Object<'_>, object: &Object<'_>) -> bool {
     let option = "SkipDryRunOnMissingResource=true";
     let own = object.annotation("argocd.argoproj.io/sync-options");
-    let all = bringer.root.at("/spec/syncPolicy/syncOptions");
-    let mut all = all.into_iter().flat_map(Node::items);
+    let mut all = bringer.root.items_at("/spec/syncPolicy/syncOptions");
     own.is_some_and(|own| own.contains(option)) || all.any(|one| one.text() == option)
 }
 
-fn violation(set: &ObjectSet<'_>, index: usize, release: usize, bringer: usize) -> Violation {
-    let (object, bringer) = (&set.objects[index], &set.objects[bringer]);
+fn violation(context: &SetContext, index: usize, release: usize, bringer: usize) {
+    let (object, bringer) = (&context.objects[index], &context.objects[bringer]);
     let message = format!(
         "{} `{}` applies this in one step with the release that defines `{}`: on a new cluster neither gets there",
         bringer.kind,
         bringer.name,
         object.group()
     );
-    let name = set.graph().name_of(index).node;
-    Violation {
-        severity: Some(Severity::Info),
-        confidence: Confidence::Likely,
-        labels: vec![label_at_name(set, release, "this defines its kind")],
-        ..of_case(
-            "one-step",
-            violation_in(set, index, Anchor::Value(name), message),
-        )
-    }
+    let name = context.name_of(index).node;
+    context
+        .report((index, name), message)
+        .case("one-step")
+        .severity(Severity::Info)
+        .likely()
+        .label(context.name_of(release), "this defines its kind");
 }

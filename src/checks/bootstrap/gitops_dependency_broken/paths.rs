@@ -1,8 +1,7 @@
 //! Folders that are to be applied and that the repository does not have.
 
-use crate::finding::Violation;
-use crate::manifest::{ObjectSet, every};
-use crate::rule::{Anchor, of_case, violation_in};
+use crate::manifest::every;
+use crate::rule::SetContext;
 use crate::span::Location;
 use crate::yaml::Node;
 
@@ -19,17 +18,19 @@ const PATHS: &[&str] = &[
 /// Where an ApplicationSet is told what to put into its path.
 const ELEMENTS: &str = "/spec/generators/*/list/elements/*/*";
 
-pub(super) fn check(set: &ObjectSet<'_>, out: &mut Vec<Violation>) {
-    out.extend(set.nowhere.iter().filter_map(|place| judge(set, *place)));
+pub(super) fn check(context: &SetContext) {
+    for place in context.nowhere.iter() {
+        judge(context, *place);
+    }
 }
 
-fn judge(set: &ObjectSet<'_>, place: Location) -> Option<Violation> {
+fn judge(context: &SetContext, place: Location) -> Option<()> {
     // In the order of the texts.
-    let after = set.objects.partition_point(|object| {
+    let after = context.objects.partition_point(|object| {
         (object.source, object.root.span().start) <= (place.source, place.span.start)
     });
     let index = after.checked_sub(1)?;
-    let object = &set.objects[index];
+    let object = &context.objects[index];
     let is_meant = |node: &Node<'_>| node.span() == place.span;
     let mut paths = PATHS.iter().flat_map(|pointer| every(object.root, pointer));
     let (path, folder) = match paths.find(is_meant) {
@@ -43,8 +44,6 @@ fn judge(set: &ObjectSet<'_>, place: Location) -> Option<Violation> {
         "{} `{}` has {folder} applied, which this repository does not have",
         object.kind, object.name
     );
-    Some(of_case(
-        "path",
-        violation_in(set, index, Anchor::Value(path), message),
-    ))
+    context.report((index, path), message).case("path");
+    Some(())
 }

@@ -67,12 +67,7 @@ pub(super) fn waits(registries: &Registries<'_, '_>, registry: &Registry<'_>) ->
             "the registry waits for this Secret, which {} becomes",
             title(maker)
         );
-        let label = label_in(
-            graph.set,
-            member.index,
-            Anchor::Value(reference.name),
-            words,
-        );
+        let label = label_in(graph.set, member.index, reference.name, words);
         Some(Need::likely("the operator of its Secret", Some(label)))
     })
 }

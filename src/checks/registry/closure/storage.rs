@@ -4,8 +4,7 @@ use std::borrow::Cow;
 
 use super::{Need, Registries, Registry};
 use crate::manifest::{Workload, graph};
-use crate::rule::{Anchor, label_in};
-use crate::yaml::Node;
+use crate::rule::label_in;
 
 /// The driver of a volume that the registry mounts: its name stands in the driver's arguments, or a word of it in the
 /// driver's image.
@@ -36,7 +35,7 @@ pub(super) fn drives(
         let because = label_in(
             graph.set,
             claim.object,
-            Anchor::Value(node),
+            node,
             "the registry's volume is of this class",
         );
         Some(Need {
@@ -49,13 +48,7 @@ pub(super) fn drives(
 
 fn volume_names<'t>(workload: Workload<'_, 't>) -> Vec<Cow<'t, str>> {
     let containers = workload.pod.containers();
-    let mounts = containers.flat_map(|container| {
-        container
-            .node
-            .get("volumeMounts")
-            .into_iter()
-            .flat_map(Node::items)
-    });
+    let mounts = containers.flat_map(|container| container.node.items_at("volumeMounts"));
     mounts
         .filter_map(|mount| Some(mount.get("name")?.text()))
         .collect()

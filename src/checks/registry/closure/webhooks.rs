@@ -1,7 +1,7 @@
 //! Admission webhooks that must answer before the registry's pods are taken.
 
 use super::{Need, Registries, Registry, title};
-use crate::rule::{Anchor, label_in};
+use crate::rule::label_in;
 
 /// The webhook that the object serves, that takes pods of the registry, and without whose answer they are refused.
 pub(super) fn admits(
@@ -39,6 +39,6 @@ pub(super) fn admits(
         "{} refuses the registry's pods until it answers",
         title(&set.objects[configuration])
     );
-    let label = label_in(set, configuration, Anchor::Value(webhook.name()), words);
+    let label = label_in(set, configuration, webhook.name(), words);
     Some(Need::likely("this admission webhook", Some(label)))
 }

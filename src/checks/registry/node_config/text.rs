@@ -1,15 +1,15 @@
 //! Files that a ConfigMap brings onto nodes.
 
 use super::{Mirror, NodeConfig};
-use crate::rule::{Anchor, ViolationSite};
+use crate::rule::{Anchor, Site};
 use crate::span::Span;
 use crate::yaml::{Node, Syntax, Tree};
 
 /// Reads one value of a ConfigMap: a `registries.yaml`, or a `hosts.toml`.
 pub(super) fn read<'t>(
     value: Node<'t>,
-    switch: Option<ViolationSite<'t>>,
-    at: &dyn Fn(Anchor<'static, 't>) -> ViolationSite<'t>,
+    switch: Option<Site<'t>>,
+    at: &dyn Fn(Anchor<'static, 't>) -> Site<'t>,
     config: &mut NodeConfig<'t>,
 ) {
     let key = value.key_text().unwrap_or_default();
@@ -22,8 +22,8 @@ pub(super) fn read<'t>(
 
 fn registries<'t>(
     value: Node<'t>,
-    switch: Option<ViolationSite<'t>>,
-    at: &dyn Fn(Anchor<'static, 't>) -> ViolationSite<'t>,
+    switch: Option<Site<'t>>,
+    at: &dyn Fn(Anchor<'static, 't>) -> Site<'t>,
     config: &mut NodeConfig<'t>,
 ) {
     let text = value.text();
@@ -49,7 +49,7 @@ fn registries<'t>(
 /// words are about builds.
 fn toml<'t>(
     value: Node<'t>,
-    at: &dyn Fn(Anchor<'static, 't>) -> ViolationSite<'t>,
+    at: &dyn Fn(Anchor<'static, 't>) -> Site<'t>,
     config: &mut NodeConfig<'t>,
 ) {
     let text = value.text();

@@ -2,17 +2,16 @@
 //! <https://kubernetes.io/docs/concepts/security/pod-security-admission/>.
 
 use super::Namespace;
-use crate::finding::Violation;
 use crate::manifest::{Level, ObjectSet};
-use crate::rule::{Anchor, label_in, violation_in};
+use crate::rule::{Anchor, SetContext, label_in};
 use crate::value::Version;
 use crate::yaml::Node;
 
-pub(super) fn check(set: &ObjectSet<'_>, namespace: &Namespace, out: &mut Vec<Violation>) {
+pub(super) fn check(context: &SetContext, namespace: &Namespace) {
     let Some(index) = namespace.object else {
         return;
     };
-    let labels = set.objects[index].root.at("/metadata/labels");
+    let labels = context.objects[index].root.at("/metadata/labels");
     let label = |name| labels.and_then(|labels| labels.get(name));
     let Some(enforced) = label("pod-security.kubernetes.io/enforce") else {
         return;
@@ -20,9 +19,9 @@ pub(super) fn check(set: &ObjectSet<'_>, namespace: &Namespace, out: &mut Vec<Vi
     let Ok(level) = enforced.text().parse::<Level>() else {
         return;
     };
-    let minor = minor(set, label("pod-security.kubernetes.io/enforce-version"));
+    let minor = minor(context, label("pod-security.kubernetes.io/enforce-version"));
     for &object in &namespace.objects {
-        let Some(workload) = set.workload(object) else {
+        let Some(workload) = context.workload(object) else {
             continue;
         };
         let breaches = workload.pod.breaches(level, minor);
@@ -37,17 +36,21 @@ pub(super) fn check(set: &ObjectSet<'_>, namespace: &Namespace, out: &mut Vec<Vi
             "pods of `{}` are refused: {}, which the level `{level}` of their namespace forbids{more}",
             workload.object.name, first.what
         );
-        let mut labels = vec![label_in(set, index, Anchor::Value(enforced), "the level")];
+        let mut labels = vec![label_in(
+            context,
+            index,
+            Anchor::Value(enforced),
+            "the level",
+        )];
         labels.extend(others.iter().map(|breach| {
             let mark = Anchor::of(breach.node, breach.missing);
-            label_in(set, object, mark, breach.what.as_str())
+            label_in(context, object, mark, breach.what.as_str())
         }));
-        out.push(Violation {
-            case: Some("pod-security".into()),
-            container: first.container.map(|it| it.name().into_owned()),
-            labels,
-            ..violation_in(set, object, Anchor::of(first.node, first.missing), message)
-        });
+        context
+            .report((object, Anchor::of(first.node, first.missing)), message)
+            .case("pod-security")
+            .container(first.container)
+            .labels(labels);
     }
 }
 

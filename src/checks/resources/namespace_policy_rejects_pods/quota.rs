@@ -4,16 +4,15 @@ use std::borrow::Cow;
 
 use super::Namespace;
 use crate::checks::resources::amount::{Amount, amount, amounts};
-use crate::finding::Violation;
 use crate::manifest::{Container, Object, ObjectSet, Role, Workload};
-use crate::rule::{Anchor, label_in, violation_in};
+use crate::rule::{Anchor, Diagnostic, SetContext};
 use crate::schema::{Resource, resources};
 use crate::value::Quantity;
 use crate::yaml::Node;
 
-pub(super) fn check(set: &ObjectSet<'_>, namespace: &Namespace, out: &mut Vec<Violation>) {
+pub(super) fn check(context: &SetContext, namespace: &Namespace) {
     for &quota in &namespace.quotas {
-        let spec = set.objects[quota].root.get("spec");
+        let spec = context.objects[quota].root.get("spec");
         // One of some pods alone is not followed.
         let is_scoped =
             |spec: &Node<'_>| spec.get("scopes").is_some() || spec.get("scopeSelector").is_some();
@@ -22,16 +21,16 @@ pub(super) fn check(set: &ObjectSet<'_>, namespace: &Namespace, out: &mut Vec<Vi
         };
         let hard: Vec<_> = amounts(spec.get("hard")).collect();
         let demands: Vec<_> = hard.iter().filter_map(Demand::of).collect();
-        for workload in workloads(set, namespace) {
+        for workload in workloads(context, namespace) {
             for container in workload.pod.containers() {
-                out.extend(unset(set, quota, (workload, container), &demands));
+                unset(context, quota, (workload, container), &demands);
             }
         }
         for demand in &demands {
-            out.extend(sum(set, namespace, quota, demand));
+            sum(context, namespace, quota, demand);
         }
         for row in &hard {
-            out.extend(count(set, namespace, quota, row));
+            count(context, namespace, quota, row);
         }
     }
 }
@@ -93,11 +92,11 @@ impl<'h, 't> Demand<'h, 't> {
 
 /// A container without a value that the quota asks for.
 fn unset<'t>(
-    set: &ObjectSet<'t>,
+    context: &SetContext<'_, 't>,
     quota: usize,
     (workload, container): (Workload<'_, 't>, Container<'t>),
     demands: &[Demand<'_, 't>],
-) -> Option<Violation> {
+) -> Option<()> {
     if container.role == Role::Ephemeral {
         return None;
     }
@@ -106,49 +105,44 @@ fn unset<'t>(
         .filter(|demand| {
             demand.value(container.node).is_none()
                 && demand.value(workload.pod.spec).is_none()
-                && !demand.is_given(set, quota)
+                && !demand.is_given(context, quota)
         })
         .collect();
     let first = unset.first()?;
     let keys: Vec<_> = unset.iter().map(|demand| demand.key).collect();
     let resources = container.node.get("resources");
-    let mark = Anchor::Missing {
-        parent: resources.unwrap_or(container.node),
-        field: if resources.is_some() {
+    let mark = Anchor::missing(
+        resources.unwrap_or(container.node),
+        if resources.is_some() {
             first.list
         } else {
             "resources"
         },
-    };
-    let (name, owner) = (container.name(), &set.objects[quota].name);
+    );
+    let (name, owner) = (container.name(), &context.objects[quota].name);
     let message = format!(
         "pods of `{}` are refused: container `{name}` says nothing of {}, which quota `{owner}` asks for",
         workload.object.name,
         keys.join(", ")
     );
-    Some(Violation {
-        case: Some("quota-unset".into()),
-        container: Some(name.into_owned()),
-        labels: vec![label_in(
-            set,
-            quota,
-            Anchor::Key(first.most.node),
-            "asked for here",
-        )],
-        ..violation_in(set, workload.index, mark, message)
-    })
+    context
+        .report((workload.index, mark), message)
+        .case("quota-unset")
+        .container(&name)
+        .label((quota, Anchor::Key(first.most.node)), "asked for here");
+    Some(())
 }
 
 /// What the pods of the files want together, more than the quota has.
 fn sum<'t>(
-    set: &ObjectSet<'t>,
+    context: &SetContext<'_, 't>,
     namespace: &Namespace,
     quota: usize,
     demand: &Demand<'_, 't>,
-) -> Option<Violation> {
+) -> Option<()> {
     let mut total = Quantity::from_units(0);
     let mut largest: Option<(Quantity, usize)> = None;
-    for workload in workloads(set, namespace) {
+    for workload in workloads(context, namespace) {
         let Some(count) = pods(workload) else {
             continue;
         };
@@ -167,19 +161,14 @@ fn sum<'t>(
     let (_, largest) = largest.filter(|_| total > demand.most.value)?;
     let message = format!(
         "the pods here want more {} together than the `{}` of quota `{}`: some of them are refused",
-        demand.key, demand.most.text, set.objects[quota].name
+        demand.key, demand.most.text, context.objects[quota].name
     );
-    let name = set.graph().name_of(largest);
-    Some(Violation {
-        case: Some("quota-sum".into()),
-        labels: vec![label_in(
-            set,
-            largest,
-            Anchor::Value(name.node),
-            "it wants most",
-        )],
-        ..violation_in(set, quota, Anchor::Value(demand.most.node), message)
-    })
+    let name = context.name_of(largest);
+    context
+        .report((quota, demand.most.node), message)
+        .case("quota-sum")
+        .label((largest, name.node), "it wants most");
+    Some(())
 }
 
 /// How many pods a workload keeps running; `None` where nobody can say, or it depends on the nodes.
@@ -196,14 +185,17 @@ fn pods(workload: Workload<'_, '_>) -> Option<i64> {
 }
 
 /// More objects in the files than the quota lets be.
-fn count<'t>(
-    set: &ObjectSet<'t>,
+fn count<'c, 't>(
+    context: &'c SetContext<'_, 't>,
     namespace: &Namespace,
     quota: usize,
     (key, most): &(Cow<'t, str>, Amount<'t>),
-) -> Option<Violation> {
+) -> Option<Diagnostic<'c>> {
     let counted = Counted::of(key)?;
-    let objects = namespace.objects.iter().map(|&index| &set.objects[index]);
+    let objects = namespace
+        .objects
+        .iter()
+        .map(|&index| &context.objects[index]);
     let count = objects.map(|object| counted.count(object)).sum::<usize>();
     let count = i64::try_from(count).ok()?;
     if Quantity::from_units(count) <= most.value {
@@ -211,12 +203,13 @@ fn count<'t>(
     }
     let message = format!(
         "quota `{}` lets {} of `{key}` be, and there are {count}: some of them are refused",
-        set.objects[quota].name, most.text
+        context.objects[quota].name, most.text
     );
-    Some(Violation {
-        case: Some("quota-count".into()),
-        ..violation_in(set, quota, Anchor::Value(most.node), message)
-    })
+    Some(
+        context
+            .report((quota, most.node), message)
+            .case("quota-count"),
+    )
 }
 
 /// What a key of a quota counts.
@@ -265,9 +258,8 @@ fn service_type<'t>(object: &Object<'t>) -> Cow<'t, str> {
 
 /// The ports of nodes that a Service takes: one for each of its own, unless a load balancer does without.
 fn node_ports(object: &Object<'_>) -> usize {
-    let ports = object.root.at("/spec/ports").into_iter();
-    let ports = ports.flat_map(Node::items);
-    let is_off = |pointer| object.root.at(pointer).and_then(Node::as_bool) == Some(false);
+    let ports = object.root.items_at("/spec/ports");
+    let is_off = |pointer| object.root.is_false(pointer);
     match &*service_type(object) {
         "LoadBalancer" if is_off("/spec/allocateLoadBalancerNodePorts") => {
             let is_written = |port: &Node<'_>| {

@@ -2,21 +2,23 @@
 
 use super::Namespace;
 use crate::checks::resources::amount::{Amount, amount, amounts};
-use crate::finding::Violation;
-use crate::manifest::{Object, ObjectSet, Role};
-use crate::rule::{Anchor, label_in, violation_in};
+use crate::manifest::{Object, Role};
+use crate::rule::{SetContext, label_in};
 use crate::yaml::Node;
 
-pub(super) fn check(set: &ObjectSet<'_>, namespace: &Namespace, out: &mut Vec<Violation>) {
+pub(super) fn check(context: &SetContext, namespace: &Namespace) {
     for &range in &namespace.ranges {
-        let limits = set.objects[range].root.at("/spec/limits");
-        for limit in limits.into_iter().flat_map(Node::items) {
-            let item = Item { set, range, limit };
-            let kind = limit.get("type").map(Node::text);
+        for limit in context.objects[range].root.items_at("/spec/limits") {
+            let item = Item {
+                context,
+                range,
+                limit,
+            };
+            let kind = limit.text_at("type");
             for &index in &namespace.objects {
                 match kind.as_deref() {
-                    Some("Container") => item.containers(index, out),
-                    Some("PersistentVolumeClaim") => item.claims(index, out),
+                    Some("Container") => item.containers(index),
+                    Some("PersistentVolumeClaim") => item.claims(index),
                     _ => {}
                 }
             }
@@ -26,14 +28,14 @@ pub(super) fn check(set: &ObjectSet<'_>, namespace: &Namespace, out: &mut Vec<Vi
 
 /// One entry of a LimitRange.
 struct Item<'s, 't> {
-    set: &'s ObjectSet<'t>,
+    context: &'s SetContext<'s, 't>,
     range: usize,
     limit: Node<'t>,
 }
 
 impl<'t> Item<'_, 't> {
-    fn containers(&self, index: usize, out: &mut Vec<Violation>) {
-        let Some(workload) = self.set.workload(index) else {
+    fn containers(&self, index: usize) {
+        let Some(workload) = self.context.workload(index) else {
             return;
         };
         for container in workload.pod.containers() {
@@ -44,21 +46,22 @@ impl<'t> Item<'_, 't> {
                 continue;
             }
             let who = format!("container `{}`", container.name());
-            let first = out.len();
-            for list in ["requests", "limits"] {
-                for (resource, own) in amounts(resources.get(list)) {
-                    out.extend(self.beyond(index, &who, list, &resource, &own));
+            let violations = self.context.reported_by(|| {
+                for list in ["requests", "limits"] {
+                    for (resource, own) in amounts(resources.get(list)) {
+                        self.beyond(index, &who, list, &resource, &own);
+                    }
                 }
-            }
-            out.extend(self.ratio(index, &who, resources));
-            for violation in &mut out[first..] {
-                violation.container = Some(container.name().into_owned());
+                self.ratio(index, &who, resources);
+            });
+            for violation in violations {
+                violation.container(container);
             }
         }
     }
 
-    fn claims(&self, index: usize, out: &mut Vec<Violation>) {
-        let object = &self.set.objects[index];
+    fn claims(&self, index: usize) {
+        let object = &self.context.objects[index];
         for claim in claims(object) {
             let Some(own) = claim
                 .at("/spec/resources/requests/storage")
@@ -66,31 +69,21 @@ impl<'t> Item<'_, 't> {
             else {
                 continue;
             };
-            let name = claim
-                .at("/metadata/name")
-                .map(Node::text)
-                .unwrap_or_default();
+            let name = claim.text_at("/metadata/name").unwrap_or_default();
             let who = format!("claim `{name}`");
-            out.extend(self.beyond(index, &who, "requests", "storage", &own));
+            self.beyond(index, &who, "requests", "storage", &own);
         }
     }
 
     /// An amount above the greatest, or below the least.
-    fn beyond(
-        &self,
-        index: usize,
-        who: &str,
-        list: &str,
-        resource: &str,
-        own: &Amount<'t>,
-    ) -> Option<Violation> {
+    fn beyond(&self, index: usize, who: &str, list: &str, resource: &str, own: &Amount<'t>) {
         let bound = |field| amount(self.limit.get(field)?.get(resource)?);
         let above = bound("max").filter(|most| own.value > most.value);
         let below = bound("min").filter(|least| own.value < least.value);
         let (bound, than) = match (above, below) {
             (Some(bound), _) => (bound, "more than the most"),
             (None, Some(bound)) => (bound, "less than the least"),
-            (None, None) => return None,
+            (None, None) => return,
         };
         let what = match list {
             "limits" => "is limited to",
@@ -98,35 +91,30 @@ impl<'t> Item<'_, 't> {
         };
         let message = format!(
             "{who} {what} `{}` of {resource}, {than} that LimitRange `{}` lets pass: it is refused",
-            own.text, self.set.objects[self.range].name
+            own.text, self.context.objects[self.range].name
         );
-        Some(Violation {
-            case: Some("limit-range".into()),
-            labels: vec![self.label(&bound)],
-            ..violation_in(self.set, index, Anchor::Value(own.node), message)
-        })
+        self.context
+            .report((index, own.node), message)
+            .case("limit-range")
+            .labels([self.label(&bound)]);
     }
 
     /// A limit too many times above the request.
-    fn ratio(&self, index: usize, who: &str, resources: Node<'t>) -> Option<Violation> {
+    fn ratio(&self, index: usize, who: &str, resources: Node<'t>) {
         let mut ratios = amounts(self.limit.get("maxLimitRequestRatio"));
         ratios.find_map(|(resource, ratio)| {
             let of = |list| amount(resources.get(list)?.get(&resource)?);
             let (limit, request) = (of("limits")?, of("requests")?);
             let message = format!(
                 "the limit of {who} is `{}` of {resource}, more than {} times its request: LimitRange `{}` refuses it",
-                limit.text, ratio.text, self.set.objects[self.range].name
+                limit.text, ratio.text, self.context.objects[self.range].name
             );
-            limit.value.is_above(ratio.value, request.value).then(|| Violation {
-                case: Some("limit-range".into()),
-                labels: vec![self.label(&ratio)],
-                ..violation_in(self.set, index, Anchor::Value(limit.node), message)
-            })
-        })
+            limit.value.is_above(ratio.value, request.value).then(|| self.context.report((index, limit.node), message).case("limit-range").labels([self.label(&ratio)]))
+        });
     }
 
     fn label(&self, bound: &Amount<'t>) -> crate::finding::Label {
-        label_in(self.set, self.range, Anchor::Value(bound.node), "the bound")
+        label_in(self.context, self.range, bound.node, "the bound")
     }
 }
 

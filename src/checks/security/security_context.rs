@@ -1,8 +1,7 @@
 //! Security contexts of a pod: what each of its containers says, and what the pod says for those that say nothing.
 
-use crate::finding::Violation;
 use crate::manifest::{Container, PodSpec};
-use crate::rule::{Anchor, Subject};
+use crate::rule::{Diagnostic, WorkloadContext};
 use crate::yaml::Node;
 
 /// A field of a security context where it is written: once, however many containers it counts for.
@@ -70,42 +69,38 @@ fn context(node: Node<'_>) -> Option<Node<'_>> {
 }
 
 /// The case of a pod that is there for its node, or whose users are nobody outside.
-pub(super) fn milder_case(subject: &Subject<'_, '_>) -> Option<&'static str> {
-    let workload = subject.workload?;
-    if workload.object.kind == "DaemonSet" {
+pub(super) fn milder_case(context: &WorkloadContext) -> Option<&'static str> {
+    if context.object.kind == "DaemonSet" {
         Some("daemon-set")
-    } else if workload.pod.is_storage_driver() {
+    } else if context.pod.is_storage_driver() {
         Some("storage-driver")
     } else {
-        let users = workload.pod.spec.get("hostUsers").and_then(Node::as_bool);
-        (users == Some(false)).then_some("user-namespace")
+        (context.pod.spec.is_false("hostUsers")).then_some("user-namespace")
     }
 }
 
 impl<'t> Setting<'t> {
     /// Who says it: ``container `app` ``, ``Deployment `web` ``.
-    pub(super) fn speaker(&self, subject: &Subject<'_, '_>) -> String {
-        match (self.container, subject.object) {
-            (Some(container), _) => container.to_string(),
-            (None, Some((_, object))) => format!("{} `{}`", object.kind, object.name),
-            (None, None) => String::new(),
+    pub(super) fn speaker(&self, context: &WorkloadContext) -> String {
+        match self.container {
+            Some(container) => container.to_string(),
+            None => format!("{} `{}`", context.object.kind, context.object.name),
         }
     }
 
     /// A violation at the field.
-    pub(super) fn violation(
+    pub(super) fn violation<'c>(
         &self,
-        subject: &Subject<'_, 't>,
+        context: &'c WorkloadContext<'_, 't>,
         case: Option<&str>,
         message: String,
-    ) -> Violation {
+    ) -> Diagnostic<'c> {
         let container = self
             .container
             .map(|container| container.name().into_owned());
-        Violation {
-            case: case.map(Into::into),
-            container,
-            ..subject.violation(Anchor::Value(self.node), message)
-        }
+        context
+            .report(self.node, message)
+            .case(case)
+            .container(container)
     }
 }

@@ -1,0 +1,19 @@
+//! Pods that a level of the Pod Security Standards forbids.
+
+use crate::manifest::Level;
+use crate::rule::{Anchor, WorkloadContext};
+
+pub(crate) fn check(context: &WorkloadContext) {
+    check_level(context, Level::Baseline);
+}
+
+pub(super) fn check_level(context: &WorkloadContext, level: Level) {
+    for breach in context.pod.breaches(level, context.cluster.minor()) {
+        let mark = Anchor::of(breach.node, breach.missing);
+        let message = format!("{}, which the level `{level}` forbids", breach.what);
+        context
+            .report(mark, message)
+            .case(breach.control)
+            .container(breach.container);
+    }
+}
