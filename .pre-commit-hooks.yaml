@@ -1,13 +1,12 @@
 - id: seaworthy
   name: seaworthy
-  description: Lint Kubernetes manifests and rendered Helm output; what a commit brings, in whatever file
+  description: Report the problems that a commit introduces in Kubernetes manifests, charts and kustomizations
   entry: seaworthy check
   args: [--since, HEAD, --format, full, --no-progress, --quiet]
   language: rust
-  # Shows warnings even if `fail-on: error` lets the commit pass.
+  # Shows findings that do not stop the commit.
   verbose: true
-  # What is right in one file depends on its neighbours, those that are deleted too, so the whole project is linted, once; where no
-  # manifest has changed, that ends at once.
+  # A changed or deleted file can break other files, so the hook checks the project once instead of file by file.
   always_run: true
   pass_filenames: false
   require_serial: true
@@ -15,7 +14,7 @@
   minimum_pre_commit_version: "3.2.0"
 - id: seaworthy-all
   name: seaworthy on everything
-  description: Lint Kubernetes manifests and rendered Helm output; the whole project
+  description: Check all Kubernetes manifests, charts and kustomizations
   entry: seaworthy check
   args: [--format, full, --no-progress]
   language: rust

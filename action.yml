@@ -1,5 +1,5 @@
 name: seaworthy
-description: Say whether Kubernetes manifests and Helm output are fit for production, and point at the exact characters that are not
+description: Check Kubernetes manifests, Helm charts and kustomizations for production readiness
 author: the seaworthy maintainers
 branding:
   icon: anchor
@@ -7,48 +7,48 @@ branding:
 
 inputs:
   paths:
-    description: Files and folders to lint, separated by spaces or lines. Quotes and `*` mean nothing here.
+    description: Files and directories to check, separated by spaces or lines. Quotes and `*` are not expanded.
     default: .
   args:
-    description: More words for `seaworthy check`, such as `--select security --show info`, separated by spaces or lines.
+    description: More arguments for `seaworthy check`, such as `--select security --show info`, separated by spaces or lines.
     default: ""
   config:
-    description: The configuration to read. Without it, the nearest `seaworthy.yaml` upwards.
+    description: A central configuration. The repository's `seaworthy.yaml` extends it.
     default: ""
   fail-on:
-    description: The severity from which on the job fails, `error`, `warning` or `info`; or `never`. By default errors fail, and with `--diff-base` or `--since` also warnings.
+    description: The lowest severity that fails the job (`error`, `warning`, `info` or `never`). The default is that of `seaworthy check`.
     default: ""
   annotations:
     description: Whether to annotate the changed lines of a pull request.
     default: "true"
   advanced-security:
-    description: Whether to send the findings to code scanning, which wants the permission `security-events` set to `write`.
+    description: Whether to send the findings to code scanning. The job needs the permission `security-events` set to `write`.
     default: "false"
   category:
     description: The category of the findings in code scanning. Give each run of a workflow its own.
     default: seaworthy
   version:
-    description: The release to run, `1.2.3`. Without it, the one that this action was made for.
+    description: The release to run, such as `1.2.3`. The default is the version of this action.
     default: ""
   checksum:
-    description: The SHA-256 that the archive of the release must have. Without it, the one published beside the archive.
+    description: The expected SHA-256 of the release archive. The default is the published checksum.
     default: ""
   releases:
-    description: Where the folders of the releases are, if they are mirrored, as a URL. Without it, the releases of the repository this action comes from.
+    description: The URL of a mirror of the releases. The default is this action's repository.
     default: ""
 
 outputs:
   findings:
-    description: How many findings there are.
+    description: The number of findings.
     value: ${{ steps.run.outputs.findings }}
   exit-code:
-    description: What `seaworthy check` exited with, 0 or 1.
+    description: The exit code of `seaworthy check`, 0 or 1.
     value: ${{ steps.run.outputs.exit-code }}
   sarif-file:
     description: The path of the findings in SARIF.
     value: ${{ steps.run.outputs.sarif-file }}
   json-file:
-    description: The path of the findings in JSON, one a line.
+    description: The path of the findings in JSON, one per line.
     value: ${{ steps.run.outputs.json-file }}
   version:
     description: The version that ran.
@@ -81,7 +81,7 @@ runs:
       with:
         sarif_file: ${{ steps.run.outputs.sarif-file }}
         category: ${{ inputs.category }}
-    # Last, so that what was found is shown before the job fails.
+    # Last, so that the findings are shown before the job fails.
     - name: Fail on findings
       if: ${{ steps.run.outputs.exit-code != '0' }}
       shell: bash

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Lints once, in every form that the job wants. Inputs come as environment variables, see action.yml.
+# Runs one check and writes all reports that the job needs. Inputs come as environment variables, see action.yml.
 set -euo pipefail
 
 # Words are split and nothing else is read into them: no patterns, no quotes, no commands. `read` ends with 1 at the end of the text.

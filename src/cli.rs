@@ -2,13 +2,17 @@
 
 mod check;
 
+use std::collections::BTreeSet;
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 
+use clap::builder::PossibleValuesParser;
 use clap::error::ErrorKind;
 use clap::{Args, CommandFactory, FromArgMatches, Parser, Subcommand, ValueEnum};
 
 use crate::config;
+use crate::report::Format;
+use crate::rule::embedded;
 use crate::schema::Location;
 use crate::survey;
 use check::{AFTER_CHECK, Check, Color, versions};
@@ -79,7 +83,7 @@ pub fn parse(arguments: impl IntoIterator<Item = OsString>) -> Result<Request, F
         Command::Init => Request::Init,
         Command::Completions { shell } => {
             let mut script = Vec::new();
-            clap_complete::generate(shell, &mut Cli::command(), "seaworthy", &mut script);
+            clap_complete::generate(shell, &mut with_completions(), "seaworthy", &mut script);
             Request::Print(script)
         }
         Command::Man { command } => Request::Print(manual(command.as_deref()).map_err(Failure)?),
@@ -96,6 +100,35 @@ fn program(called: Option<&OsString>) -> clap::Command {
         Some("kubectl-seaworthy" | "kubectl_seaworthy") => program.bin_name("kubectl seaworthy"),
         _ => program,
     }
+}
+
+/// Returns the program with the rule IDs, groups, profiles and formats as possible values.
+///
+/// Only completion scripts use them: the parser must also accept custom rules.
+fn with_completions() -> clap::Command {
+    let rules = embedded::all().unwrap_or_default();
+    let ids = || rules.iter().map(|rule| rule.id.clone());
+    let profiles = || config::profiles().map(|profile| profile.name.to_owned());
+    let groups = rules.iter().map(|rule| rule.group.clone());
+    let selectors: BTreeSet<_> = ids()
+        .chain(groups)
+        .chain(profiles())
+        .chain(["all".to_owned()])
+        .collect();
+    let formats = Format::ALL.iter().map(|format| format.name());
+    let offer =
+        |values: PossibleValuesParser| move |argument: clap::Arg| argument.value_parser(values);
+    Cli::command()
+        .mut_subcommand("explain", |explain| {
+            explain.mut_arg("rule", offer(ids().into()))
+        })
+        .mut_subcommand("check", |check| {
+            check
+                .mut_arg("select", offer(selectors.clone().into()))
+                .mut_arg("ignore", offer(selectors.into()))
+                .mut_arg("profile", offer(profiles().into()))
+                .mut_arg("format", offer(formats.into()))
+        })
 }
 
 /// A manual page, of one command or of all.
@@ -119,7 +152,10 @@ fn unknown(program: &mut clap::Command, name: &str) -> clap::Error {
         .get_subcommands()
         .map(clap::Command::get_name)
         .collect();
-    let message = format!("`{name}` is no command; these are: {}", names.join(", "));
+    let message = format!(
+        "unknown command `{name}`; the commands are: {}",
+        names.join(", ")
+    );
     program.error(ErrorKind::InvalidSubcommand, message)
 }
 
@@ -137,7 +173,7 @@ impl Failure {
     }
 }
 
-/// Says whether Kubernetes manifests are fit for production, and points at the exact characters that are not.
+/// Check Kubernetes manifests, Helm charts and kustomizations for production readiness.
 #[derive(Debug, Parser)]
 #[command(
     name = "seaworthy",
@@ -152,35 +188,35 @@ struct Cli {
 
 #[derive(Debug, Subcommand)]
 enum Command {
-    /// Lint manifests.
+    /// Check manifests and report problems.
     #[command(after_help = AFTER_CHECK)]
     Check(Box<Check>),
-    /// Write one page for a person who decides whether a cluster can go to production.
+    /// Write a one-page production-readiness report for a cluster.
     ///
-    /// What the manifests say of installation, control plane, monitoring, backup, registry, CI and Git, storage, Ceph, debugging
-    /// and workloads; what is wrong; and what could not be seen.
+    /// The report covers installation, control plane, monitoring, backup, registry, CI and Git, storage, Ceph, debugging and
+    /// workloads. It also lists what the files do not show.
     #[command(after_help = AFTER_SURVEY)]
     Survey(Box<Survey>),
-    /// Show the page of a rule: what happens, when it hurts, what to write instead.
+    /// Explain a rule: the problem, its impact and the fix.
     Explain {
-        /// The rule's id, or another linter's id for the same question (`CKV_K8S_16`).
+        /// A rule ID, or another linter's ID such as `CKV_K8S_16`.
         rule: String,
 
-        /// How.
+        /// Output format.
         #[arg(long, value_enum, default_value_t = Page::Markdown)]
         format: Page,
 
         #[command(flatten)]
         rules: RuleSource,
     },
-    /// Write a first `seaworthy.yaml` for the current folder, and say what is found in it.
+    /// Create `seaworthy.yaml` in the current directory.
     Init,
-    /// Make a `seaworthy.yaml` of the configurations of other linters, and say what has no counterpart.
+    /// Convert another linter's configuration to `seaworthy.yaml`.
     Import(Import),
-    /// List every rule, or begin one of your own.
+    /// List all rules, or create a custom rule.
     #[command(args_conflicts_with_subcommands = true)]
     Rules {
-        /// How.
+        /// Output format.
         #[arg(long, value_enum, default_value_t = Listing::Text)]
         format: Listing,
 
@@ -190,34 +226,34 @@ enum Command {
         #[command(subcommand)]
         command: Option<OfRules>,
     },
-    /// Try the examples of your own rules.
+    /// Test rules against their examples.
     #[command(after_help = AFTER_TEST)]
     Test {
-        /// Files and folders with rules [default: the folders of the configuration and of `--rules`].
+        /// Rule files or directories [default: `custom-rules` and `--rules`].
         #[arg(value_name = "PATH")]
         paths: Vec<PathBuf>,
 
         #[command(flatten)]
         rules: RuleSource,
     },
-    /// Write a completion script for a shell to standard output.
+    /// Generate a shell completion script.
     Completions {
         /// The shell.
         #[arg(value_enum)]
         shell: clap_complete::Shell,
     },
-    /// Write a manual page to standard output, for `man -l -`.
+    /// Generate a manual page; read it with `man -l -`.
     Man {
-        /// The command it is about, such as `check`; of all without it.
+        /// The command to describe, such as `check` [default: the overview].
         command: Option<String>,
     },
 }
 
 #[derive(Debug, Subcommand)]
 enum OfRules {
-    /// Write the file of a new rule into the first folder of `--rules`, or of the configuration's `custom-rules`.
+    /// Create a custom rule in the first directory of `--rules` or `custom-rules`.
     New {
-        /// Its id, such as `acme-owner-missing`.
+        /// The rule ID, such as `acme-owner-missing`.
         id: String,
 
         #[command(flatten)]
@@ -227,55 +263,56 @@ enum OfRules {
 
 #[derive(Args, Debug)]
 struct RuleSource {
-    /// Take rules of your own from a folder, too.
+    /// Also load custom rules from this directory.
     #[arg(long, value_name = "DIR")]
     rules: Vec<PathBuf>,
 
-    /// Read this configuration [default: the nearest `seaworthy.yaml` upwards].
+    /// Use this central configuration; the repository's `seaworthy.yaml` extends it.
     #[arg(long, value_name = "FILE")]
     config: Option<PathBuf>,
 
-    /// Read no configuration.
-    #[arg(long, conflicts_with = "config")]
+    /// Ignore the repository's configuration files.
+    #[arg(long)]
     no_config: bool,
 }
 
-const AFTER_TEST: &str = "Exit code: 0 when every example is as its carets say, 1 when one is not, 2 when a rule cannot be read.";
+const AFTER_TEST: &str =
+    "Exit codes: 0 = all examples pass, 1 = an example fails, 2 = a rule file is invalid";
 
 #[derive(Args, Debug)]
 struct Import {
-    /// `.kube-linter.yaml`, `.checkov.yaml`, `polaris.yaml`, `.trivyignore`, `.trivyignore.yaml`, exceptions of kubescape
-    /// [default: those in the current folder].
+    /// `.kube-linter.yaml`, `.checkov.yaml`, `polaris.yaml`, `.trivyignore`, `.trivyignore.yaml` or Kubescape exceptions
+    /// [default: those in the current directory].
     #[arg(value_name = "FILE")]
     files: Vec<PathBuf>,
 
-    /// Flags of kubeconform, as one word: `'-strict -skip CustomResourceDefinition'`.
+    /// Convert these kubeconform flags, in quotes: `'-strict -skip CustomResourceDefinition'`.
     #[arg(long, value_name = "FLAGS", allow_hyphen_values = true)]
     kubeconform: Option<String>,
 
-    /// Write `seaworthy.yaml`, unless there is one.
+    /// Create `seaworthy.yaml` instead of printing it.
     #[arg(long)]
     write: bool,
 }
 
-const AFTER_SURVEY: &str = "Exit code: 0 when the page was written and nothing is broken or dangerous as written, 1 when something \
-is or when nothing was linted, 2 when seaworthy could not do its work.";
+const AFTER_SURVEY: &str =
+    "Exit codes: 0 = no errors, 1 = errors, or nothing to check, 2 = seaworthy could not run";
 
 #[derive(Args, Debug)]
 struct Survey {
-    /// Files and folders; `-` is standard input.
+    /// Files and directories; `-` is standard input.
     #[arg(value_name = "PATH", default_value = ".")]
     paths: Vec<PathBuf>,
 
-    /// How to write the page.
+    /// Output format.
     #[arg(long, value_enum, value_name = "FORMAT", default_value_t = SurveyFormat::Text)]
     format: SurveyFormat,
 
-    /// Write the page to a file.
+    /// Write the report to a file.
     #[arg(long, short, value_name = "FILE")]
     output: Option<PathBuf>,
 
-    /// Judge for these versions of Kubernetes: `1.34`, `1.31..1.34` [default: the newest one known].
+    /// Target Kubernetes versions: `1.34`, `1.31..1.34` [default: latest supported version].
     #[arg(long, value_name = "X.Y,..", value_delimiter = ',', value_parser = versions)]
     kubernetes_version: Vec<config::Versions>,
 
@@ -283,26 +320,26 @@ struct Survey {
     #[arg(long, value_name = "PATH")]
     schema_location: Vec<Location>,
 
-    /// Pass over paths that match.
+    /// Skip paths that match this glob.
     #[arg(long, value_name = "GLOB")]
     exclude: Vec<String>,
 
-    /// The name standard input goes by on the page.
+    /// File name to report for standard input.
     #[arg(long, value_name = "PATH")]
     stdin_filename: Option<String>,
 
     #[command(flatten)]
     rules: RuleSource,
 
-    /// How many threads to use; 0 for one a core.
+    /// Number of threads; 0 uses one per CPU core.
     #[arg(long, short, value_name = "N", default_value_t = 0)]
     jobs: usize,
 
-    /// When to paint.
+    /// When to use color.
     #[arg(long, value_enum, value_name = "WHEN", default_value_t = Color::Auto)]
     color: Color,
 
-    /// Show no progress bar.
+    /// Hide the progress bar.
     #[arg(long)]
     no_progress: bool,
 }
@@ -311,9 +348,9 @@ struct Survey {
 enum SurveyFormat {
     /// For a terminal.
     Text,
-    /// For a page among others.
+    /// For a wiki or a pull request.
     Markdown,
-    /// One self-contained file with the graph drawn.
+    /// One self-contained file with a dependency graph.
     Html,
     /// For programs.
     Json,
@@ -321,7 +358,7 @@ enum SurveyFormat {
 
 #[derive(Clone, Copy, Debug, ValueEnum)]
 enum Listing {
-    /// A line a rule.
+    /// One line per rule.
     Text,
     /// For programs.
     Json,

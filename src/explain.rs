@@ -4,10 +4,9 @@ use std::fmt::Write as _;
 
 use serde_json::Value;
 
-use crate::finding::Severity;
-use crate::report::rule_url;
+use crate::report::{rule_url, severity_word};
 use crate::rule::embedded::{self, Embedded};
-use crate::rule::{Default, Example, OwnRule, RuleFile};
+use crate::rule::{Default, Example, OwnRule, RuleFile, has_peer_id};
 use crate::value::near::nearest;
 
 /// The page of the rule that a word names, among the built-in ones and the user's own: its id, `id/case`, a former id; or of every rule
@@ -28,9 +27,7 @@ pub fn json_of(word: &str, own: &[OwnRule]) -> Result<String, String> {
     let rules = whole(word, own)?;
     let rules = rules.iter().map(|rule| {
         let mut row = serde_json::json!({"id": rule.id, "group": rule.group});
-        if embedded::has(&rule.id) {
-            row["url"] = rule_url(&rule.id).into();
-        }
+        row["url"] = url(&rule.id, &rule.file).into();
         if let (Some(row), Ok(Value::Object(file))) =
             (row.as_object_mut(), serde_json::to_value(&rule.file))
         {
@@ -40,6 +37,34 @@ pub fn json_of(word: &str, own: &[OwnRule]) -> Result<String, String> {
     });
     let document = serde_json::json!({"version": 1, "rules": rules.collect::<Vec<_>>()});
     Ok(format!("{document:#}\n"))
+}
+
+/// Returns the Markdown page of a loaded rule. Built-in rules are loaded without their page, so this parses their file.
+#[must_use]
+pub fn page_of(id: &str, group: &str, file: &RuleFile) -> String {
+    let whole = file
+        .docs
+        .is_empty()
+        .then(|| embedded::whole(id).ok())
+        .flatten();
+    page(&Embedded {
+        id: id.to_owned(),
+        group: group.to_owned(),
+        file: whole.unwrap_or_else(|| file.clone()),
+    })
+}
+
+/// Returns the web address of a rule's page, if it has one. For a custom rule, this is its first link.
+#[must_use]
+pub fn url(id: &str, file: &RuleFile) -> Option<String> {
+    if embedded::has(id) {
+        return rule_url(id);
+    }
+    let is_address = |link: &&String| {
+        (link.starts_with("https://") || link.starts_with("http://"))
+            && !link.contains(|c: char| c.is_whitespace() || c.is_control())
+    };
+    file.links.iter().find(is_address).cloned()
 }
 
 /// The rules that a word names, each with its page and its examples.
@@ -59,7 +84,7 @@ fn whole(word: &str, own: &[OwnRule]) -> Result<Vec<Embedded>, String> {
         let near = nearest(word, rules.iter().map(|rule| &*rule.id))
             .map(|near| format!("; did you mean `{near}`?"))
             .unwrap_or_default();
-        return Err(format!("no rule is called `{word}`{near}"));
+        return Err(format!("unknown rule `{word}`{near}"));
     }
     Ok(named)
 }
@@ -72,14 +97,10 @@ fn named<'r>(rules: &'r [Embedded], word: &str) -> Vec<&'r Embedded> {
     if !found.is_empty() {
         return found;
     }
-    let asks = |rule: &&Embedded| {
-        rule.file
-            .peers
-            .values()
-            .flatten()
-            .any(|peer| peer.eq_ignore_ascii_case(word))
-    };
-    rules.iter().filter(asks).collect()
+    rules
+        .iter()
+        .filter(|rule| has_peer_id(&rule.file, word))
+        .collect()
 }
 
 /// The page, Markdown.
@@ -87,35 +108,34 @@ fn page(rule: &Embedded) -> String {
     let file = &rule.file;
     let mut page = format!("# {}\n\n{}.\n\n", rule.id, file.summary);
     let on = match file.default {
-        Default::On => "on by default",
+        Default::On => "enabled by default",
         Default::OptIn => "opt-in",
     };
     let since = match &*file.since {
         "" => String::new(),
         version => format!(" · since {version}"),
     };
-    let severity = word_of(file.severity);
+    let severity = severity_word(file.severity);
     let _ = writeln!(page, "{severity} · group `{}` · {on}{since}\n", rule.group);
     let _ = writeln!(page, "{}\n", file.docs.trim());
+    if let Some(preview) = file.preview.as_ref().filter(|preview| preview.is_active()) {
+        let (until, severity) = (&preview.until, severity_word(preview.severity));
+        let _ = writeln!(
+            page,
+            "Before version {until}, this rule reports as `{severity}` unless you pass `--preview`.\n"
+        );
+    }
     cases(&mut page, file);
     help(&mut page, file);
-    examples(&mut page, "Found", file.examples.bad.first());
-    examples(&mut page, "Fine", file.examples.good.first());
+    examples(&mut page, "Bad example", file.examples.bad.first());
+    examples(&mut page, "Good example", file.examples.good.first());
     let _ = writeln!(
         page,
-        "## Silence\n\nOn the line or above it: `# seaworthy: ignore[{}] reason`\n",
+        "## Suppress\n\nAdd this comment on the line or above it: `# seaworthy: ignore[{}] reason`\n",
         rule.id
     );
     links(&mut page, rule, file);
     page
-}
-
-fn word_of(severity: Severity) -> &'static str {
-    match severity {
-        Severity::Error => "error",
-        Severity::Warning => "warning",
-        Severity::Info => "info",
-    }
 }
 
 fn cases(page: &mut String, file: &RuleFile) {
@@ -124,7 +144,7 @@ fn cases(page: &mut String, file: &RuleFile) {
     }
     page.push_str("## Cases\n\n");
     for (name, case) in &file.cases.0 {
-        let severity = word_of(case.severity.unwrap_or(file.severity));
+        let severity = severity_word(case.severity.unwrap_or(file.severity));
         let opt_in = if case.default == Some(Default::OptIn) && file.default == Default::On {
             ", opt-in"
         } else {
@@ -146,7 +166,7 @@ fn help(page: &mut String, file: &RuleFile) {
         .trim_end()
         .split_once('\n')
         .unwrap_or((help.trim_end(), ""));
-    let _ = writeln!(page, "## Instead\n\n{words}\n");
+    let _ = writeln!(page, "## How to fix\n\n{words}\n");
     if !yaml.is_empty() {
         let _ = writeln!(page, "```yaml\n{yaml}\n```\n");
     }
@@ -162,8 +182,8 @@ fn examples(page: &mut String, title: &str, example: Option<&Example>) {
 }
 
 fn links(page: &mut String, rule: &Embedded, file: &RuleFile) {
-    let is_built_in = embedded::has(&rule.id);
-    if !is_built_in && file.links.is_empty() && file.peers.is_empty() {
+    let url = rule_url(&rule.id).filter(|_| embedded::has(&rule.id));
+    if url.is_none() && file.links.is_empty() && file.peers.is_empty() {
         return;
     }
     page.push_str("## More\n\n");
@@ -173,7 +193,7 @@ fn links(page: &mut String, rule: &Embedded, file: &RuleFile) {
     for (linter, ids) in &file.peers {
         let _ = writeln!(page, "- {linter}: {}", ids.join(", "));
     }
-    if is_built_in {
-        let _ = writeln!(page, "- {}", rule_url(&rule.id));
+    if let Some(url) = url {
+        let _ = writeln!(page, "- {url}");
     }
 }

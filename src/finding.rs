@@ -237,7 +237,7 @@ pub struct Finding {
     /// The rule's group.
     pub group: Arc<str>,
     /// The address of the rule's page.
-    pub url: Arc<str>,
+    pub url: Option<Arc<str>>,
     /// After everything that lowers it.
     pub severity: Severity,
     /// How sure the rule is.
@@ -366,7 +366,7 @@ pub struct RuleInfo {
     /// The page, Markdown.
     pub docs: String,
     /// Its address.
-    pub url: Arc<str>,
+    pub url: Option<Arc<str>>,
     /// The highest severity it can have in this run.
     pub severity: Severity,
 }

@@ -5,6 +5,7 @@ mod applied;
 mod charts;
 mod coverage;
 mod directives;
+mod enforce;
 mod example;
 mod file_policy;
 mod file_set;
@@ -20,12 +21,13 @@ mod set;
 use std::collections::BTreeMap;
 use std::mem;
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 use std::sync::atomic::AtomicUsize;
-use std::sync::{Arc, OnceLock};
 
 use rayon::prelude::*;
 
 use crate::config::{DeclaredCluster, Policy};
+use crate::explain;
 use crate::finding::{Entry, FileSetInfo, Finding, ObjectName, Report, ResolvedLocation, RuleInfo};
 use crate::manifest::{Cluster, ObjectSet};
 use crate::rule::Rule;
@@ -46,7 +48,6 @@ use set::TreePool;
 
 pub use example::run_example;
 pub use file_policy::Variant;
-pub use finding_builder::url;
 
 /// The rules of a run, and which of them are wanted.
 #[derive(Debug)]
@@ -59,8 +60,7 @@ pub struct Linter<'r> {
     today: Date,
     compat: bool,
     engine: Engine<'r>,
-    /// Where the page of each rule stands, once it has found something.
-    urls: Vec<OnceLock<Arc<str>>>,
+
     hashes_lines: bool,
     charts_in: Option<PathBuf>,
 }
@@ -134,7 +134,7 @@ impl<'r> Linter<'r> {
             today: Date::today(),
             compat: true,
             engine: Engine::new(rules, wanted),
-            urls: vec![OnceLock::new(); rules.len()],
+
             hashes_lines: false,
             charts_in: None,
         }
@@ -154,7 +154,7 @@ impl<'r> Linter<'r> {
         self
     }
 
-    /// Fills in [`Report::line_hashes`], which takes reading each text with a finding once more.
+    /// Fills in [`Report::line_hashes`] and [`RuleInfo::docs`]. Only SARIF needs them, and they take time.
     #[must_use]
     pub fn hashing_lines(mut self, hashes_lines: bool) -> Self {
         self.hashes_lines = hashes_lines;
@@ -246,7 +246,9 @@ impl<'r> Linter<'r> {
                 .for_each(|existing| gathered.add_existing(existing));
         }
         gathered.add(coverage::of_unread(self, discovery));
-        (gathered.report(self), seen)
+        let mut report = gathered.report(self);
+        self.enforce(&mut report);
+        (report, seen)
     }
 
     /// The report of a run that looks at nothing.
@@ -332,8 +334,12 @@ impl<'r> Linter<'r> {
                 group: rule.group.clone(),
                 summary: rule.file.summary.clone(),
                 severity: severities.max().unwrap_or(rule.file.severity),
-                docs: rule.file.docs.clone(),
-                url: finding_builder::url(rule),
+                docs: if self.hashes_lines {
+                    explain::page_of(&rule.id, &rule.group, &rule.file)
+                } else {
+                    String::new()
+                },
+                url: explain::url(&rule.id, &rule.file).map(Arc::from),
             }
         };
         ran.map(info).collect()

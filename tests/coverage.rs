@@ -95,7 +95,7 @@ fn the_page_is_what_the_rules_say() {
 fn page(peers: &BTreeMap<String, Peer>, answers: &BTreeMap<String, Answers>) -> String {
     let mut page = "# Checks of other linters\n\n\
         Which rule answers which check, and why the others have none. `seaworthy explain` takes these ids, too; \
-        `--profile` with the name of a linter runs the rules that answer what it runs by itself. \
+        `--profile` with the name of a linter runs the rules that answer the default checks of it. \
         Where the answers are not the same is in [differences](differences.md).\n\n\
         | | checks | answered |\n|---|--:|--:|\n"
         .to_owned();

@@ -93,6 +93,9 @@ fn commands(line: &str) -> Vec<Vec<&str>> {
             "man",
             "import",
             "init",
+            "render",
+            "charts",
+            "server",
         ];
         words[0].ends_with("seaworthy") && known.contains(&words[1])
     });
@@ -275,11 +278,28 @@ mod real_output {
     }
 
     #[test]
+    fn the_index_lists_every_rule() {
+        let table = output("seaworthy rules --format markdown");
+        let page = format!(
+            "# Rule index\n\nSearch this page for a field or topic. `seaworthy explain ID` shows a rule's page.\n\n{table}"
+        );
+        assert_eq!(compare(Path::new("docs/rule-index.md"), &page), None);
+    }
+
+    #[test]
     fn the_picture_is_drawn_from_real_output() {
         let command = "seaworthy check fixtures/shop/web.yaml";
         let painted = output(&format!("{command} --format full --color always"));
         let screen = format!("$ {command}\n{painted}");
+        let plain = output(&format!("{command} --format full"));
+        let longest = plain
+            .lines()
+            .map(|line| line.chars().count())
+            .max()
+            .unwrap();
         let picture = anstyle_svg::Term::new()
+            // Some monospace fonts are wider than the library assumes.
+            .min_width_px(longest * 9 + 40)
             .palette(anstyle_svg::WIN10_CONSOLE)
             .render_svg(&screen);
         assert_eq!(compare(Path::new("docs/seaworthy.svg"), &picture), None);

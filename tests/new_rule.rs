@@ -48,6 +48,10 @@ examples:
 const POD: &str = "apiVersion: v1\nkind: Pod\nmetadata: {name: web}\nspec:\n  containers:\n    - name: app\n      image: web:1.0\n      workingDir: /late\n";
 
 #[test]
+#[cfg_attr(
+    debug_assertions,
+    ignore = "builds the program again; the weekly run includes it"
+)]
 fn a_rule_is_one_file() {
     let disk = tempfile::tempdir().unwrap();
     let pod = disk.path().join("pod.yaml");

@@ -21,25 +21,28 @@ use seaworthy::rule::{Default, schema};
 /// that people come from, stand behind them.
 const CHAPTERS: &[(&str, &[(&str, &str)])] = &[
     (
-        "Using it",
+        "Guides",
         &[
-            ("Start", "start"),
-            ("The command line", "command-line"),
-            ("Configuration", "configuration"),
-            ("What a change brings", "changed-files"),
-            ("CI and hooks", "ci"),
+            ("Quick start", "start"),
+            ("Run in CI and hooks", "ci"),
+            ("Start with a baseline", "baseline"),
+            ("Suppress a finding", "suppress"),
+            ("Check changes", "changed-files"),
             ("Editors", "editors"),
-            ("Formats", "formats"),
-            ("Versions of Kubernetes", "versions"),
-            ("A platform on one page", "survey"),
-            ("How findings are made", "how-findings-are-made"),
+            ("Write a custom rule", "own-rules"),
+            ("Share a configuration", "central-configuration"),
+            ("Production-readiness report", "survey"),
         ],
     ),
     (
-        "Rules of your own",
+        "Reference",
         &[
-            ("Rules of your own", "own-rules"),
-            ("The format of a rule", "rules"),
+            ("The command line", "command-line"),
+            ("Configuration", "configuration"),
+            ("Output formats", "formats"),
+            ("Kubernetes versions", "versions"),
+            ("The rule format", "rules"),
+            ("How findings are made", "how-findings-are-made"),
         ],
     ),
 ];
@@ -305,7 +308,7 @@ fn other_pages() -> Vec<(String, String)> {
 }
 
 fn all_rules(rules: &[Embedded]) -> String {
-    let mut text = "# Rules\n\n`seaworthy rules` prints them, `seaworthy explain ID` a page. Each group is a word for `--select`.\n".to_owned();
+    let mut text = "# Rules\n\nPass a rule or group to `--select` to run it.\n".to_owned();
     for (group, rules) in by_group(rules) {
         let _ = write!(text, "\n## {group}\n\n{}", table(&rules, "../rules"));
     }
@@ -314,7 +317,7 @@ fn all_rules(rules: &[Embedded]) -> String {
 
 fn group_page(group: &str, rules: &[&Embedded]) -> String {
     format!(
-        "# {group}\n\n`seaworthy check --select {group}` asks these, opt-in ones too.\n\n{}",
+        "# {group}\n\n`seaworthy check --select {group}` runs all of these rules.\n\n{}",
         table(rules, "../rules")
     )
 }
@@ -362,19 +365,18 @@ fn migration(peer: &str, name: &str, rules: &[Embedded]) -> String {
     let is_linter = LINTERS.iter().any(|(linter, _)| *linter == peer);
     let mut text = if is_linter {
         format!(
-            "# From {name}\n\nWhat asks the same question here, by the id that {name} has for it. `seaworthy explain {first}` knows these ids, too; \
-             [where the answers differ](../differences.md) is written down. Marks by which other linters are told to keep quiet count for the rules that ask the same, \
-             unless `--no-compat` is said ([which ones](../command-line.md#silence-a-finding)).\n"
+            "# From {name}\n\nThis table maps the checks of {name} to rules. You can use its IDs directly: `seaworthy explain {first}`. \
+             See also [the differences](../differences.md) and [existing suppressions](../suppress.md#suppressions-for-other-linters).\n"
         )
     } else {
         format!(
-            "# {name}\n\nThe rules that ask what it asks for. `seaworthy explain {first}` knows these numbers, too.\n"
+            "# {name}\n\nThis table maps the standard to rules. You can use its IDs directly: `seaworthy explain {first}`.\n"
         )
     };
     if IMPORTED.contains(&peer) {
-        text.push_str("\n[`seaworthy import`](../command-line.md#begin-or-come-from-another-linter) makes a `seaworthy.yaml` of its configuration.\n");
+        text.push_str("\n[`seaworthy import`](../comparison.md#import-your-configuration) converts its configuration.\n");
     }
-    text.push_str("\n| there | here | severity | what is wrong |\n|---|---|---|---|\n");
+    text.push_str("\n| check | rule | severity | what is wrong |\n|---|---|---|---|\n");
     for (id, rules) in checks {
         for rule in rules {
             let (severity, summary) = (severity(rule), cell(&rule.file.summary));

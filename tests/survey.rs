@@ -66,9 +66,7 @@ fn dangers(document: &Document<'_>) -> Vec<String> {
         for attribute in node.attributes() {
             let (key, value) = (attribute.name(), attribute.value());
             let is_bad = match key {
-                "href" => {
-                    !value.starts_with('#') && !value.starts_with("https://seaworthy.dev/rules/")
-                }
+                "href" => !value.starts_with('#'),
                 "src" | "style" | "srcset" | "xlink:href" => true,
                 "http-equiv" => value != "Content-Security-Policy",
                 _ => {

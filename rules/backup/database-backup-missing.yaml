@@ -17,7 +17,7 @@ docs: |
   declares the cluster complete. A dump CronJob in the namespace counts as a backup, including one in a release's
   values. A K8up file backup lowers the severity to `info`.
 
-  If you back up the database another way, annotate it with `seaworthy.dev/backup: external`.
+  If you back up the database another way, annotate it with `seaworthy/backup: external`.
 links:
   - https://cloudnative-pg.io/documentation/current/backup/
   - https://docs.percona.com/percona-operators/

@@ -17,14 +17,14 @@ docs: |
   The rule skips cache and scratch claims, file server shares, and claims of CI runners, registry mirrors and
   Prometheus.
 
-  If the storage system makes its own backups, annotate the claim with `seaworthy.dev/backup: external`. For disposable
-  data, use `seaworthy.dev/backup: none`.
+  If the storage system makes its own backups, annotate the claim with `seaworthy/backup: external`. For disposable
+  data, use `seaworthy/backup: none`.
 links:
   - https://velero.io/docs/main/api-types/schedule/
   - https://volsync.readthedocs.io/en/stable/usage/restic/index.html
   - https://docs.k8up.io/k8up/how-tos/backup.html
   - https://longhorn.io/docs/latest/snapshots-and-backups/scheduling-backups-and-snapshots/
-help: add the claim to a backup schedule, or annotate it with `seaworthy.dev/backup`
+help: add the claim to a backup schedule, or annotate it with `seaworthy/backup`
 examples:
   bad:
     - |
@@ -134,7 +134,7 @@ examples:
       ---
       apiVersion: v1
       kind: PersistentVolumeClaim
-      metadata: {name: declared, namespace: other, annotations: {seaworthy.dev/backup: external}}
+      metadata: {name: declared, namespace: other, annotations: {seaworthy/backup: external}}
       spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 20Gi}}}
       ---
       apiVersion: v1

@@ -7,7 +7,7 @@ docs: |
   never works. Stale suppressions mislead readers and can hide the next real finding at that location.
 
   Remove the suppression or correct the ID. The rule checks `# seaworthy: ignore[…]` comments, the
-  `seaworthy.dev/ignore` annotation, and `ignore` under `overrides` in `seaworthy.yaml`.
+  `seaworthy/ignore` annotation, and `ignore` under `overrides` in `seaworthy.yaml`.
 
   It skips suppressions for other linters, and for rules that did not run (for example with `--select`).
 cases:
@@ -34,7 +34,7 @@ examples:
         # seaworthy: ignore-object[host-pid] until=2020-02-30 the agent reads /proc
       # ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ `2020-02-30` is no date such as `2030-12-31`, so this silences nothing
         annotations:
-          seaworthy.dev/ignore: host-pid until=2020-02-28 the agent reads /proc
+          seaworthy/ignore: host-pid until=2020-02-28 the agent reads /proc
           #                     ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ silences nothing since `2020-02-28` is over
   good:
     - |
@@ -51,7 +51,7 @@ examples:
       metadata:
         name: web
         annotations:
-          seaworthy.dev/ignore: suppression-ineffective until=2999-12-31 the agent reads /proc
+          seaworthy/ignore: suppression-ineffective until=2999-12-31 the agent reads /proc
       data:
         policy.yaml: |
           hostPID: true # seaworthy: ignore[host-pdi] the agent reads /proc

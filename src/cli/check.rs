@@ -13,36 +13,41 @@ use crate::source::{Buffers, Since};
 use crate::value::version;
 
 /// What `check --help` ends with.
-pub(super) const AFTER_CHECK: &str = "Exit code: 0 when nothing at or above `--fail-on` was found, 1 when something was or when nothing \
-was linted, 2 when seaworthy could not do its work.";
+pub(super) const AFTER_CHECK: &str = "Exit codes: 0 = no findings at or above `--fail-on`, 1 = findings, or nothing to check in the given paths, 2 = seaworthy could not run";
 
 #[derive(Args, Debug)]
 pub(super) struct Check {
-    /// Files and folders; `-` is standard input [default: .].
+    /// Files and directories; `-` is standard input [default: .].
     #[arg(value_name = "PATH")]
     paths: Vec<PathBuf>,
 
-    /// How to write the report [default: full on a terminal, github in GitHub Actions, else concise].
+    /// Output format [default: full on a terminal, github in GitHub Actions, otherwise concise].
     #[arg(long, value_name = "FORMAT", value_parser = format)]
     format: Option<Format>,
 
-    /// Also or only write a report to a file: `sarif=out.sarif`, or `out.txt` in the format of `--format`.
+    /// Write the report to a file instead of standard output: `out.txt` or `sarif=out.sarif` (repeatable; `-` is standard
+    /// output).
     #[arg(long, short, value_name = "[FORMAT=]FILE", value_parser = output)]
     output: Vec<String>,
 
-    /// Run what is in these profiles: `default`, `strict`, `pss-baseline`, `pss-restricted`, `nsa`, `cis`, or another linter's name.
+    /// Run the rules of these profiles: `default`, `strict`, `pss-baseline`, `pss-restricted`, `nsa`, `cis`, or another linter's
+    /// name.
     #[arg(long, value_name = "NAME,..", value_delimiter = ',')]
     profile: Vec<String>,
 
-    /// Run only these: ids, `id/case`, groups, profiles, `default`, `all`.
+    /// Run only these rules: IDs, `id/case`, groups, profiles, `default` or `all`.
     #[arg(long, value_name = "ID,..", value_delimiter = ',')]
     select: Vec<String>,
 
-    /// Run all but these.
+    /// Skip these rules.
     #[arg(long, value_name = "ID,..", value_delimiter = ',')]
     ignore: Vec<String>,
 
-    /// Judge for these versions of Kubernetes: `1.34`, `1.31..1.34` [default: the newest one known].
+    /// Use the rules and severities of the next minor release.
+    #[arg(long)]
+    preview: bool,
+
+    /// Target Kubernetes versions: `1.34`, `1.31..1.34` [default: latest supported version].
     #[arg(long, value_name = "X.Y,..", value_delimiter = ',', value_parser = versions)]
     kubernetes_version: Vec<config::Versions>,
 
@@ -50,31 +55,31 @@ pub(super) struct Check {
     #[arg(long, value_name = "PATH")]
     schema_location: Vec<Location>,
 
-    /// Report what is new since this commit, in whatever file: `HEAD` for what is not committed yet.
+    /// Report only findings introduced since this commit; `HEAD` checks uncommitted changes.
     #[arg(long, value_name = "REV", conflicts_with = "write_baseline")]
     since: Option<String>,
 
-    /// The same, since the last commit that this one and `HEAD` have in common: `origin/main` for what a branch brings.
+    /// Like `--since`, but compare with the merge base of this commit and `HEAD`; use `origin/main` for a pull request.
     #[arg(long, value_name = "REV", conflicts_with_all = ["since", "write_baseline"])]
     diff_base: Option<String>,
 
-    /// Pass over paths that match.
+    /// Skip paths that match this glob.
     #[arg(long, value_name = "GLOB")]
     exclude: Vec<String>,
 
-    /// The severity from which on the exit code is 1 [default: error; warning with `--since` or `--diff-base`].
+    /// Exit with code 1 if a finding has this severity or higher [default: error; warning with `--since` or `--diff-base`].
     #[arg(long, value_enum, value_name = "SEVERITY")]
     fail_on: Option<FailOn>,
 
-    /// Show what is hidden otherwise.
+    /// Include output that is hidden by default.
     #[arg(long, value_enum, value_name = "WHAT", value_delimiter = ',')]
     show: Vec<Show>,
 
-    /// Count what comments and annotations for other linters silence.
+    /// Ignore suppressions written for other linters.
     #[arg(long)]
     no_compat: bool,
 
-    /// Show every one of many like findings.
+    /// Show all findings instead of grouping similar ones.
     #[arg(long)]
     all: bool,
 
@@ -82,50 +87,51 @@ pub(super) struct Check {
     #[arg(long)]
     statistics: bool,
 
-    /// Say what was linted together as one set, and why.
+    /// Show which files were checked together, and why.
     #[arg(long)]
     explain_set: bool,
 
-    /// The name standard input goes by in the report.
+    /// File name to report for standard input.
     #[arg(long, value_name = "PATH")]
     stdin_filename: Option<String>,
 
-    /// Treat a run that linted nothing as a good one.
+    /// Exit with code 0 even if no Kubernetes objects are found.
     #[arg(long)]
     allow_empty: bool,
 
     #[command(flatten)]
     rules: RuleSource,
 
-    /// Look at nothing but the paths named, not at the project around them.
+    /// Check the given paths without reading the rest of the project.
     #[arg(long)]
     isolated: bool,
 
-    /// Let the findings that this file knows not count [default: the configuration's `baseline`, or `seaworthy-baseline.json` beside it].
+    /// Suppress the findings listed in this baseline file [default: `baseline` in the configuration, or
+    /// `seaworthy-baseline.json`].
     #[arg(long, value_name = "FILE")]
     baseline: Option<PathBuf>,
 
-    /// Write that file, with all that is shown now, and report nothing.
+    /// Write the findings of this run to the baseline file and exit.
     #[arg(long)]
     write_baseline: bool,
 
-    /// Fail where the baseline knows what is found no more.
+    /// Exit with code 1 if the baseline lists findings that no longer occur.
     #[arg(long)]
     locked: bool,
 
-    /// How many threads to use; 0 for one a core.
+    /// Number of threads; 0 uses one per CPU core.
     #[arg(long, short, value_name = "N", default_value_t = 0)]
     jobs: usize,
 
-    /// When to paint.
+    /// When to use color.
     #[arg(long, value_enum, value_name = "WHEN", default_value_t = Color::Auto)]
     color: Color,
 
-    /// Show no progress bar.
+    /// Hide the progress bar.
     #[arg(long)]
     no_progress: bool,
 
-    /// Write findings and nothing else.
+    /// Print only the findings.
     #[arg(long, short)]
     quiet: bool,
 }
@@ -140,13 +146,13 @@ pub(super) enum FailOn {
 
 #[derive(Clone, Copy, Debug, ValueEnum)]
 enum Show {
-    /// Every input, and what became of it.
+    /// Every input, and whether it was checked.
     Coverage,
-    /// Advice.
+    /// Findings of severity `info`.
     Info,
-    /// Findings that a comment or annotation silences.
+    /// Suppressed findings.
     Suppressed,
-    /// Findings that may well be wrong.
+    /// Findings with low confidence.
     Possible,
 }
 
@@ -212,6 +218,7 @@ impl Check {
             baseline: self.baseline,
             write_baseline: self.write_baseline,
             locked: self.locked,
+            preview: self.preview,
             jobs: self.jobs,
             color: self.color.into(),
             allow_empty: self.allow_empty,

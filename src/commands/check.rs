@@ -1,6 +1,5 @@
 //! `seaworthy check`: lint, report, and say by the exit code whether all is well.
 
-use std::fs::File;
 use std::io::{self, BufWriter, Write};
 
 use super::run::{Run, nothing_linted};
@@ -41,6 +40,7 @@ fn run(options: &Options) -> Result<u8, u8> {
         return renew(baseline, options, discovery, &report, &view, configuration);
     }
     let gone = baseline.map_or_else(Vec::new, |baseline| baseline.apply(&mut report));
+    linter.enforce(&mut report);
     if let Some(past) = changed {
         since::keep_new(&mut report, options, &linter, &run, past)?;
     }
@@ -81,17 +81,19 @@ fn renew(
     };
     let baseline = baseline.renewed(report, view);
     let file = baseline.path();
-    std::fs::write(file, baseline.to_string()).map_err(|error| fail(cannot_write(file, &error)))?;
+    source::create_file(file)
+        .and_then(|mut out| out.write_all(baseline.to_string().as_bytes()))
+        .map_err(|error| fail(cannot_write(file, &error)))?;
     let shown = source::shown(file);
     let count = baseline.count();
     let standing = configuration.standing_baseline(options);
     if standing.is_some_and(|standing| resolved(&standing) == resolved(file)) {
         terminal::say(format_args!(
-            "`{shown}` knows {count} findings: commit it, and only new ones count"
+            "wrote {count} findings to `{shown}`; commit it, and later runs report only new findings"
         ));
     } else {
         terminal::say(format_args!(
-            "`{shown}` knows {count} findings: with `baseline: {shown}` in seaworthy.yaml, or `--baseline {shown}`, only new ones count"
+            "wrote {count} findings to `{shown}`; to use it, set `baseline: {shown}` in seaworthy.yaml or pass `--baseline {shown}`"
         ));
     }
     Ok(CLEAN)
@@ -110,7 +112,7 @@ fn tell_gone(gone: &[Problem], options: &Options) {
         ));
     }
     terminal::say(format_args!(
-        "`--write-baseline` takes that out of `{}`",
+        "run `--write-baseline` to remove stale entries from `{}`",
         first.place.path
     ));
 }
@@ -152,7 +154,8 @@ pub(super) fn write(output: &Output, report: &Report, view: &View) -> Result<(),
         width: 0,
         ..view.clone()
     };
-    let mut out = BufWriter::new(File::create(file).map_err(|error| cannot_write(file, &error))?);
+    let mut out =
+        BufWriter::new(source::create_file(file).map_err(|error| cannot_write(file, &error))?);
     let written = report::write(output.format, report, &plain, &mut out).and_then(|()| out.flush());
     written.map_err(|error| cannot_write(file, &error))
 }

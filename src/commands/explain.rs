@@ -1,7 +1,7 @@
 //! `seaworthy explain`: the page of a rule.
 
 use super::rulebook::{configuration, own_rules};
-use super::{fail, print};
+use super::{fail, print_text};
 use crate::config::{Page, RuleSource};
 use crate::explain;
 
@@ -18,7 +18,7 @@ pub fn explain(word: &str, page: Page, source: &RuleSource) -> u8 {
         Page::Json => explain::json_of(word, &own),
     };
     match pages {
-        Ok(pages) => print(pages.as_bytes()),
+        Ok(pages) => print_text(&pages),
         Err(error) => {
             let code = fail(error);
             super::terminal::say("`seaworthy rules` lists every rule and group");

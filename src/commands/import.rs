@@ -2,7 +2,7 @@
 
 use std::path::{Path, PathBuf};
 
-use super::{CLEAN, fail, print, terminal};
+use super::{CLEAN, fail, print_text, terminal};
 use crate::config::ImportOptions;
 use crate::import::Imported;
 use crate::rule::embedded;
@@ -40,13 +40,13 @@ fn run(importing: &ImportOptions) -> Result<u8, String> {
     if files.is_empty() && importing.kubeconform.is_none() {
         let names = OTHERS.map(|name| format!("`{name}`")).join(", ");
         return Err(format!(
-            "nothing to import: name a file; here is none of {names}"
+            "nothing to import: pass a file, or run this in a directory with one of {names}"
         ));
     }
     let rules = embedded::all()?;
     let mut imported = Imported::default();
     for file in &files {
-        let text = source::read_file(file);
+        let text = source::confine_link(file).and_then(|()| source::read_file(file));
         let name = source::shown(file);
         let text = text.map_err(|error| format!("`{name}` {error}"))?;
         imported.add(&name, &text, &rules)?;
@@ -58,10 +58,10 @@ fn run(importing: &ImportOptions) -> Result<u8, String> {
         write(&imported.to_string())?;
         CLEAN
     } else {
-        print(imported.to_string().as_bytes())
+        print_text(&imported.to_string())
     };
     for left in &imported.left {
-        terminal::say(format_args!("no counterpart: {left}"));
+        terminal::say(format_args!("not converted: {left}"));
     }
     Ok(code)
 }
@@ -79,11 +79,11 @@ pub(super) fn write(text: &str) -> Result<(), String> {
         .find(|name| Path::new(name).symlink_metadata().is_ok())
     {
         return Err(format!(
-            "`{there}` is there already, and is not written over"
+            "`{there}` already exists; remove it first to create a new one"
         ));
     }
     let [file, _] = CONFIGURATION;
     std::fs::write(file, text).map_err(|error| format!("cannot write `{file}`: {error}"))?;
-    terminal::say(format_args!("`{file}` is written"));
+    terminal::say(format_args!("created `{file}`"));
     Ok(())
 }

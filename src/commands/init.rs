@@ -8,7 +8,7 @@ use super::{CLEAN, fail, import, terminal};
 use crate::config::Policy;
 use crate::finding::{Coverage, Entry, Outcome};
 use crate::lint::Linter;
-use crate::report::HOME;
+use crate::report::schema_comment;
 use crate::source::{self, Discovery, Excludes, shown};
 
 /// Names of folders that hold what other people wrote.
@@ -72,14 +72,13 @@ impl Found {
 
     /// The file.
     fn text(&self) -> String {
-        let mut text = format!(
-            "# yaml-language-server: $schema={HOME}/seaworthy.schema.json\n\
-             # Every key: {HOME}/configuration\n\n\
-             # From which severity on a run fails; without it, `error`.\n\
+        let mut text = schema_comment("seaworthy");
+        text.push_str(
+            "# The lowest severity that fails the run.\n\
              fail-on: warning\n\n\
-             # How severe a rule, a case of one or a group is, and the parameters of a rule.\n\
+             # Change the severity of a rule or group, or set the parameters of a rule.\n\
              # rules:\n#   cpu-limit-set: off\n#   security: error\n\n\
-             # What is passed over.\n"
+             # Skip these paths.\n",
         );
         let vendored: Vec<_> = self
             .vendored
@@ -94,9 +93,9 @@ impl Found {
         };
         comment_list(&mut text, "exclude", &vendored);
         text.push_str(
-            "\n# What is known and accepted, and why.\n# overrides:\n#   - paths: [vendor/**]\n#     ignore:\n\
+            "\n# Suppress findings, with a reason.\n# overrides:\n#   - paths: [vendor/**]\n#     ignore:\n\
              #       - rules: [host-network]\n#         reason: it is not ours\n\n\
-             # What is applied together, so that what is missing can be named.\n# clusters:\n\
+             # Check the files of a cluster together, to find missing objects.\n# clusters:\n\
              #   - name: production\n#     paths: [clusters/production/**]\n",
         );
         text
@@ -118,11 +117,11 @@ impl Found {
         if !self.others.is_empty() {
             let names = self.others.join(" ");
             terminal::say(format_args!(
-                "found {names}: `seaworthy import {names}` says what it would be here"
+                "found {names}: run `seaworthy import {names}` to convert it"
             ));
         }
         terminal::say(
-            "next: `seaworthy check`, and `seaworthy check --write-baseline` to put aside what is old",
+            "next: run `seaworthy check`; to accept the existing findings, add `--write-baseline`",
         );
     }
 }

@@ -18,6 +18,8 @@ use std::fmt::Display;
 use std::io::{self, Write};
 use std::path::Path;
 
+use crate::report::{Format, LogSafe, visible};
+
 pub use check::check;
 pub use explain::explain;
 pub use import::import;
@@ -41,6 +43,14 @@ pub fn print(bytes: &[u8]) -> u8 {
         Ok(()) => CLEAN,
         Err(error) => fail(format_args!("cannot write to standard output: {error}")),
     }
+}
+
+/// Prints text that can contain parts of an untrusted file.
+fn print_text(text: &str) -> u8 {
+    let mut safe = Vec::new();
+    // Writing to memory cannot fail.
+    let _ = LogSafe::new(&mut safe, Format::Full).write_all(visible::lines(text).as_bytes());
+    print(&safe)
 }
 
 fn write(out: &mut impl Write, bytes: &[u8]) -> io::Result<()> {

@@ -8,6 +8,7 @@ use super::rulebook::{clashes, configuration};
 use super::terminal::say;
 use super::{CLEAN, fail};
 use crate::config::RuleSource;
+use crate::report::schema_comment;
 use crate::rule::OwnRule;
 use crate::source::shown;
 
@@ -28,9 +29,10 @@ fn run(id: &str, source: &RuleSource) -> Result<u8, u8> {
     let named = source.folders.first().cloned();
     let configured = || configuration.rule_folders().into_iter().next();
     let Some(folder) = named.clone().or_else(configured) else {
-        let way =
-            "name one with `--rules FOLDER`, or say `custom-rules: [FOLDER]` in seaworthy.yaml";
-        return Err(fail(format_args!("no folder for rules is known: {way}")));
+        let way = "pass `--rules DIR`, or set `custom-rules: [DIR]` in seaworthy.yaml";
+        return Err(fail(format_args!(
+            "no directory for custom rules is set: {way}"
+        )));
     };
     let file = folder.join(format!("{id}.yaml"));
     let path = shown(&file);
@@ -41,13 +43,13 @@ fn run(id: &str, source: &RuleSource) -> Result<u8, u8> {
     }
     write(&folder, &file).map_err(|error| fail(format_args!("cannot write `{path}`: {error}")))?;
     say(format_args!(
-        "`{path}` is there; `seaworthy test {path}` tries its examples"
+        "created `{path}`; run `seaworthy test {path}` to test its examples"
     ));
     let is_known = configuration.rule_folders().contains(&folder);
     if !is_known {
         let folder = shown(&folder);
         say(format_args!(
-            "say `custom-rules: [{folder}]` in seaworthy.yaml, or `--rules {folder}`, and it runs"
+            "to enable it, set `custom-rules: [{folder}]` in seaworthy.yaml or pass `--rules {folder}`"
         ));
     }
     Ok(CLEAN)
@@ -57,7 +59,7 @@ fn run(id: &str, source: &RuleSource) -> Result<u8, u8> {
 fn write(folder: &Path, file: &PathBuf) -> std::io::Result<()> {
     fs::create_dir_all(folder)?;
     let mut file = OpenOptions::new().write(true).create_new(true).open(file)?;
-    file.write_all(SKELETON.as_bytes())
+    write!(file, "{}{SKELETON}", schema_comment("seaworthy-rule"))
 }
 
 fn words(problem: &crate::finding::Problem) -> String {

@@ -1,18 +1,17 @@
-# yaml-language-server: $schema=https://seaworthy.dev/seaworthy-rule.schema.json
-summary: A workload does not say whose it is
+summary: Workload has no owner label
 severity: warning # error, warning, info
-default: on # or opt-in: it runs when it is selected
+default: on # or opt-in: runs only when selected
 docs: |
-  What happens, when it hurts, and what to write instead, for somebody who meets this at work.
+  Explain why the problem matters and how to fix it.
 
 target: workload # document, object, workload, pod, container, rbac-rule, component
 message: "{kind} `{object}` has no label `owner`"
 help: |
-  say whose it is:
+  add the team that owns it:
   metadata:
     labels:
       owner: team-shop
-assert: # JSON Schema of what a good one satisfies; what fails is marked
+assert: # a JSON Schema that good objects satisfy
   properties:
     metadata:
       required: [labels]
@@ -20,7 +19,7 @@ assert: # JSON Schema of what a good one satisfies; what fails is marked
         labels: { required: [owner] }
 
 examples:
-  bad: # carets mark what is found in the line above them
+  bad: # carets mark the expected finding in the line above
     - |
       apiVersion: apps/v1
       kind: Deployment

@@ -26,6 +26,18 @@ impl ResolvedRules {
         options: &Options,
     ) -> Result<Self, u8> {
         let mut files = rulebook::files(&own.rules)?;
+        for Embedded { file, .. } in &mut files {
+            if let Some(preview) = file
+                .preview
+                .as_ref()
+                .filter(|preview| !options.preview && preview.is_active())
+            {
+                file.severity = file.severity.min(preview.severity);
+                for (_, case) in &mut file.cases.0 {
+                    case.severity = case.severity.min(Some(preview.severity));
+                }
+            }
+        }
         let as_written = if nested.is_empty() {
             Vec::new()
         } else {

@@ -5,25 +5,19 @@ use std::path::{Path, PathBuf};
 
 use super::fail;
 use super::terminal::refuse;
-use crate::config::{ConfigError, Configuration, RuleSource};
+use crate::config::{ConfigError, Configuration, Options, RuleSource};
 use crate::finding::Problem;
 use crate::rule::OwnRule;
 use crate::rule::embedded::{self, Embedded};
-use crate::source::{FolderError, read_file, resolved, shown, yaml_files};
+use crate::source::{FolderError, confine_link, read_file, resolved, shown, yaml_files};
 
 /// The file that the command line names, or the nearest one upwards; an empty one where there is none.
 pub(super) fn configuration(source: &RuleSource) -> Result<Configuration, u8> {
-    let read = || {
-        if source.no_config {
-            return Ok(Configuration::default());
-        }
-        if let Some(file) = &source.config {
-            return Configuration::load(file);
-        }
-        let here = std::env::current_dir().unwrap_or_default();
-        Ok(Configuration::find(&here)?.unwrap_or_default())
+    let options = Options {
+        rules: source.clone(),
+        ..Options::default()
     };
-    read().map_err(refuse)
+    Configuration::for_options(&options).map_err(refuse)
 }
 
 /// The file of every rule, sorted by id.
@@ -157,7 +151,9 @@ pub(super) fn own_rules(
 /// One file below a folder of rules; a rule, or what is wrong with it.
 pub(super) fn own_rule(folder: &Path, file: &Path) -> Result<Result<OwnRule, Box<Problem>>, u8> {
     let path = shown(file);
-    let text = read_file(file).map_err(|error| fail(format_args!("`{path}` {error}")))?;
+    let text = confine_link(file)
+        .and_then(|()| read_file(file))
+        .map_err(|error| fail(format_args!("`{path}` {error}")))?;
     let below = shown(file.strip_prefix(folder).unwrap_or(file));
     Ok(OwnRule::read(&path, &below, text))
 }

@@ -3,10 +3,11 @@
 use std::fmt::Write as _;
 
 use super::rulebook::{self, configuration, own_rules};
-use super::{print, resolved_rules};
+use super::{print_text, resolved_rules};
 use crate::config::{Configuration, Listing, Profile, RuleSource, profiles};
+use crate::explain;
 use crate::finding::Severity;
-use crate::lint;
+use crate::report::visible;
 use crate::rule::{Default, Rule};
 
 /// Writes every rule to standard output.
@@ -24,7 +25,7 @@ pub fn rules(listing: Listing, source: &RuleSource) -> u8 {
         Listing::Json => json(&rules),
         Listing::Markdown => markdown(&rules),
     };
-    print(text.as_bytes())
+    print_text(&text)
 }
 
 fn text(rules: &[Rule]) -> String {
@@ -39,7 +40,9 @@ fn text(rules: &[Rule]) -> String {
         let _ = writeln!(
             text,
             "{:width$}  {:11}  {severity:7}  {on:6}  {}",
-            rule.id, rule.group, rule.file.summary
+            rule.id,
+            rule.group,
+            visible::line(&rule.file.summary)
         );
     }
     text.push_str("\nprofiles\n");
@@ -99,7 +102,7 @@ fn json(rules: &[Rule]) -> String {
             "since": rule.file.since,
             "cases": cases.collect::<Vec<_>>(),
             "peers": rule.file.peers,
-            "url": *lint::url(rule),
+            "url": explain::url(&rule.id, &rule.file),
         })
     });
     let document = serde_json::json!({

@@ -8,7 +8,7 @@ use super::resolved_rules::ResolvedRules;
 use super::rulebook::OwnRules;
 use super::terminal::{self, refuse};
 use super::{CLEAN, FOUND, fail, since};
-use crate::config::{ConfigError, Configuration, Options};
+use crate::config::{Configuration, Options};
 use crate::finding::{Outcome, Report};
 use crate::lint::{self, Linter};
 use crate::rule;
@@ -33,7 +33,7 @@ impl Run {
     /// Reads the configurations, makes the rules, and finds the files. The exit code where that cannot be done.
     pub(super) fn of(options: &Options) -> Result<Self, u8> {
         let told = |configuration: Configuration| told(configuration, options);
-        let configuration = told(configuration(options).map_err(refuse)?);
+        let configuration = told(Configuration::for_options(options).map_err(refuse)?);
         let past = since::past(options)?;
         let projects = configuration.projects(options);
         let Found {
@@ -97,17 +97,6 @@ impl Run {
     }
 }
 
-/// The file that the command line names, or the nearest one upwards; an empty one where there is none.
-fn configuration(options: &Options) -> Result<Configuration, ConfigError> {
-    if options.rules.no_config {
-        return Ok(Configuration::default());
-    }
-    if let Some(file) = &options.rules.config {
-        return Configuration::load(file);
-    }
-    Ok(Configuration::of_run(options)?.unwrap_or_default())
-}
-
 /// A configuration with what the command line says of all.
 fn told(mut configuration: Configuration, options: &Options) -> Configuration {
     configuration.pin(&options.kubernetes);
@@ -156,7 +145,7 @@ fn tell_of_unknown(configuration: &Configuration, nested: &[Configuration]) {
     unknown.dedup();
     for version in unknown {
         let nearest = version.clamp(&known[0], &known[1]);
-        let words = "is not among the versions known here; its fields are judged as those of";
+        let words = "is not supported; using the API of";
         terminal::say(format!("Kubernetes {version} {words} {nearest}"));
     }
 }

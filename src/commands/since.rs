@@ -90,13 +90,9 @@ pub(super) fn keep_new(
     let count = config::keep_new(report, &before);
     judge_broken(report, &before, past, linter);
     if count > 0 && !options.quiet {
-        let findings = if count == 1 {
-            "finding is"
-        } else {
-            "findings are"
-        };
+        let findings = if count == 1 { "finding" } else { "findings" };
         terminal::say(format_args!(
-            "{count} {findings} no news since {}",
+            "{count} {findings} already existed at {}",
             name(options)
         ));
     }
@@ -136,7 +132,7 @@ fn judge_broken(report: &mut Report, before: &Report, past: &GitSnapshot, linter
 fn name(options: &Options) -> String {
     match &options.since {
         Some(Since::Revision(word)) => format!("`{word}`"),
-        Some(Since::MergeBase(word)) => format!("what `{word}` and `HEAD` have in common"),
+        Some(Since::MergeBase(word)) => format!("the merge base of `{word}` and `HEAD`"),
         None => String::new(),
     }
 }

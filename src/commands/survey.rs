@@ -1,6 +1,6 @@
 //! `seaworthy survey`: lint, look, and write one page for a person who decides.
 
-use std::io;
+use std::io::{self, Write};
 use std::path::Path;
 
 use super::run::{Run, nothing_linted};
@@ -8,6 +8,8 @@ use super::terminal::{self, Progress};
 use super::{CLEAN, FOUND, cannot_write, fail, print};
 use crate::config::Options;
 use crate::finding::Report;
+use crate::report::{self, LogSafe};
+use crate::source::create_file;
 use crate::survey::{self, Format, Screen, Survey, Verdict};
 
 /// Surveys what the options name, and writes the page to standard output or to a file.
@@ -47,7 +49,17 @@ fn write(
         Some(_) => Screen::default(),
     };
     let mut page = Vec::new();
-    let written = survey::write(format, survey, screen, &mut page);
+    let escaping = match format {
+        Format::Json => report::Format::Json,
+        Format::Html => report::Format::Html,
+        Format::Text | Format::Markdown => report::Format::Full,
+    };
+    let written = survey::write(
+        format,
+        survey,
+        screen,
+        &mut LogSafe::new(&mut page, escaping),
+    );
     written.map_err(|error: io::Error| fail(error))?;
     let Some(file) = file else {
         return match print(&page) {
@@ -55,7 +67,9 @@ fn write(
             code => Err(code),
         };
     };
-    std::fs::write(file, page).map_err(|error| fail(cannot_write(file, &error)))?;
+    create_file(file)
+        .and_then(|mut out| out.write_all(&page))
+        .map_err(|error| fail(cannot_write(file, &error)))?;
     let judgement = &survey.judgement;
     let sentence = judgement.verdict.sentence();
     terminal::say(format_args!("{sentence}: {}", judgement.reason));

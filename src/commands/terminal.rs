@@ -8,7 +8,7 @@ use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
 
 use super::{FAILED, fail};
 use crate::config::{Color, ConfigError};
-use crate::report::View;
+use crate::report::{Format, LogSafe, View, visible};
 
 /// Whether standard output is painted. `NO_COLOR`, `CLICOLOR`, `CLICOLOR_FORCE`, `FORCE_COLOR` and `TERM=dumb` have their say.
 pub(super) fn paints(color: Color) -> bool {
@@ -42,7 +42,7 @@ pub(super) fn width() -> usize {
 /// Says something to people.
 pub(super) fn say(words: impl Display) {
     // Where standard error is gone there is nobody to tell.
-    let _ = writeln!(io::stderr(), "{words}");
+    let _ = writeln!(stderr(), "{}", visible::lines(&words.to_string()));
 }
 
 /// How far a run is, on standard error, from half a second on, on a terminal.
@@ -57,7 +57,7 @@ impl Progress {
             return Self(None);
         }
         let bar = ProgressBar::with_draw_target(Some(sources as u64), ProgressDrawTarget::hidden());
-        if let Ok(style) = ProgressStyle::with_template("linting {bar:30} {pos}/{len} files") {
+        if let Ok(style) = ProgressStyle::with_template("checking {bar:30} {pos}/{len} files") {
             bar.set_style(style);
         }
         Self(Some(bar))
@@ -87,7 +87,7 @@ pub(super) fn refuse(error: ConfigError) -> u8 {
         ..View::default()
     };
     // Where standard error is gone there is nobody to tell.
-    let _ = error.write(&view, &mut io::stderr());
+    let _ = error.write(&view, &mut stderr());
     FAILED
 }
 
@@ -96,4 +96,8 @@ pub(super) fn with_hint(error: impl Display) -> u8 {
     let code = fail(error);
     say("`seaworthy rules` lists every rule, group and profile");
     code
+}
+
+fn stderr() -> impl Write {
+    LogSafe::new(io::stderr(), Format::Full)
 }

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 
 use super::rulebook::{clashes, configuration, own_rule, own_rules};
 use super::terminal::refuse;
-use super::{CLEAN, FOUND, fail, print};
+use super::{CLEAN, FOUND, fail, print_text};
 use crate::config::{ConfigError, RuleSource};
 use crate::lint::run_example;
 use crate::rule::{OwnRule, Rule};
@@ -27,7 +27,8 @@ fn run(paths: &[PathBuf], source: &RuleSource) -> Result<u8, u8> {
         rules_at(paths)?
     };
     if rules.is_empty() {
-        let where_from = "name files or folders, or say `custom-rules: [FOLDER]` in seaworthy.yaml";
+        let where_from =
+            "pass files or directories, or set `custom-rules: [DIR]` in seaworthy.yaml";
         return Err(fail(format_args!("no rule was found: {where_from}")));
     }
     let (mut out, mut tally) = (String::new(), Tally::default());
@@ -37,13 +38,13 @@ fn run(paths: &[PathBuf], source: &RuleSource) -> Result<u8, u8> {
     }
     let Tally { tried, wrong } = tally;
     let verdict = match wrong {
-        0 => "all hold".to_owned(),
-        1 => "1 does not hold".to_owned(),
-        _ => format!("{wrong} do not hold"),
+        0 => "all passed".to_owned(),
+        1 => "1 failed".to_owned(),
+        _ => format!("{wrong} failed"),
     };
     let rules = counted(rules.len(), "rule");
     let _ = writeln!(out, "{rules}, {}: {verdict}", counted(tried, "example"));
-    let printed = print(out.as_bytes());
+    let printed = print_text(&out);
     let code = if wrong == 0 { CLEAN } else { FOUND };
     Ok(printed.max(code))
 }
@@ -83,7 +84,7 @@ struct Tally {
 fn try_rule(own: &OwnRule, rule: &Rule, out: &mut String, tally: &mut Tally) {
     let path = &own.path;
     if rule.is_beyond_plan() {
-        let why = "its schema is beyond what all rules are judged by at once, so it takes longer";
+        let why = "this rule uses JSON Schema keywords that make it slower than other rules";
         let _ = writeln!(out, "{path}: note: {why}");
     }
     let examples = &own.file.examples;
@@ -97,10 +98,7 @@ fn try_rule(own: &OwnRule, rule: &Rule, out: &mut String, tally: &mut Tally) {
             if let Err(why) = run_example(rule, kind == "bad", example) {
                 tally.wrong += 1;
                 let line = own.line_of(&format!("/examples/{kind}/{}", n - 1));
-                let _ = writeln!(
-                    out,
-                    "{path}:{line}: {kind} example {n} is not as it says\n{why}"
-                );
+                let _ = writeln!(out, "{path}:{line}: {kind} example {n} failed\n{why}");
             }
         }
     }

@@ -1,5 +1,6 @@
 //! The configuration and the rules: words that must name something, values that must fit their parameters.
 
+use rustc_hash::FxHashSet;
 use serde_json::Value;
 
 use super::file::Configuration;
@@ -26,7 +27,15 @@ impl Configuration {
     /// Every word of the configuration that names no rule, case, group, profile or parameter, and every value that is not
     /// what its parameter is.
     pub fn apply(&self, rules: &mut [Embedded]) -> Result<(), ConfigError> {
-        let registries = self.chain().into_iter().flat_map(|file| &file.registries);
+        let (chain, names) = (self.chain(), Names::of_files(rules));
+        let enforced: Vec<_> = (0..chain.len())
+            .map(|index| names.enforced(&chain[..index]))
+            .collect();
+        let files = || chain.iter().zip(&enforced);
+        let registry_rule = names.rule(ALLOWING.0);
+        let free = files()
+            .filter(|(_, enforced)| !registry_rule.is_some_and(|rule| is_among(rule, enforced)));
+        let registries = free.flat_map(|(file, _)| &file.registries);
         let registries: Vec<Value> = registries.map(|one| Value::from(&**one)).collect();
         let mut allowing = rules.iter_mut().filter(|rule| rule.id == ALLOWING.0);
         if let Some(rule) = allowing.next().filter(|_| !registries.is_empty()) {
@@ -34,8 +43,12 @@ impl Configuration {
             params.insert(ALLOWING.1.to_owned(), Value::Array(registries));
         }
         let mut all = Vec::new();
-        for file in self.chain() {
-            all.extend(file.own_values(rules).map_err(ConfigError::Wrong)?);
+        for (file, enforced) in files() {
+            let values = file
+                .own_values(rules)
+                .map_err(ConfigError::Wrong)?
+                .into_iter();
+            all.extend(values.filter(|(rule, _)| !is_among(*rule, enforced)));
         }
         for (rule, params) in all {
             rules[rule].file.params.extend(params);
@@ -48,12 +61,15 @@ impl Configuration {
     #[must_use]
     pub fn overridden(&self, rules: &[Embedded]) -> Vec<(usize, Vec<(usize, Embedded)>)> {
         let names = Names::of_files(rules);
-        let chain = self.chain().into_iter();
-        let all = chain.flat_map(|file| {
+        let chain = self.chain();
+        let all = chain.iter().enumerate().flat_map(|(index, file)| {
+            let enforced = names.enforced(&chain[..index]);
             let places = Places::new(file.path.clone(), &file.text);
             let values = file.overrides.iter().map(|own| {
                 let values = of_table(&own.rules, &names, rules, &places);
-                values.unwrap_or_default()
+                let mut values = values.unwrap_or_default();
+                values.retain(|(rule, _)| !is_among(*rule, &enforced));
+                values
             });
             values.collect::<Vec<_>>()
         });
@@ -71,7 +87,7 @@ impl Configuration {
     fn own_values(&self, rules: &[Embedded]) -> Result<Values, Vec<Problem>> {
         let places = Places::new(self.path.clone(), &self.text);
         let names = Names::of_files(rules);
-        let words = self.select.iter().chain(&self.ignore);
+        let words = self.select.iter().chain(&self.ignore).chain(&self.enforce);
         let mut problems: Vec<_> = words
             .filter_map(|word| unknown_word(names.find(&word.text), word, &places))
             .collect();
@@ -101,7 +117,7 @@ impl Configuration {
     pub fn refused(&self, id: &str, formerly: &[String], why: &str) -> Option<ConfigError> {
         let (file, word) = self.giver(id, formerly)?;
         let places = Places::new(file.path.clone(), &file.text);
-        let message = format!("`{id}` cannot work with these values: {why}");
+        let message = format!("invalid parameters for `{id}`: {why}");
         Some(ConfigError::Wrong(vec![places.problem(word.span, message)]))
     }
 
@@ -187,7 +203,7 @@ fn unknown_rule(names: &Names<'_>, id: &Word, places: &Places<'_>) -> Problem {
     let help = help.unwrap_or_else(|| "`seaworthy rules` lists every rule".to_owned());
     Problem {
         help: Some(help),
-        ..places.problem(id.span, format!("`{}` is no rule", id.text))
+        ..places.problem(id.span, format!("unknown rule `{}`", id.text))
     }
 }
 
@@ -208,7 +224,7 @@ fn fitting(
                 let (given, wanted) = (type_of(&param.value), type_of(own));
                 let message = format!("`{}` is {given}, not {wanted}", name.text);
                 problems.push(Problem {
-                    help: Some(format!("without a word it is `{own}`")),
+                    help: Some(format!("the default is `{own}`")),
                     ..places.problem(param.span, message)
                 });
             }
@@ -225,7 +241,7 @@ fn unknown_param(rule: &Embedded, name: &Word, places: &Places<'_>) -> Problem {
     let known = rule.file.params.keys().map(String::as_str);
     let help = match suggestion(&name.text, known.clone()) {
         None if known.len() == 0 => "it has no parameters".to_owned(),
-        None => format!("it has {}", listed(known)),
+        None => format!("its parameters are {}", listed(known)),
         Some(near) => near,
     };
     let message = format!("`{}` has no parameter `{}`", rule.id, name.text);
@@ -273,4 +289,8 @@ fn list_of(items: &[Value]) -> String {
         }
         _ => "a list".to_owned(),
     }
+}
+
+fn is_among(rule: usize, parts: &FxHashSet<Part>) -> bool {
+    parts.iter().any(|part| part.0 == rule)
 }

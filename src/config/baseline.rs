@@ -17,7 +17,7 @@ use super::places::Places;
 use super::read::{Key, Keyed, Noun, Read, Reader, key, mark};
 use crate::finding::{Finding, Outcome, Problem, Report, ResolvedLocation};
 use crate::report::{self, View};
-use crate::source::{read_file, shown};
+use crate::source::{confine_link, read_file, shown};
 use crate::span::Span;
 use crate::yaml::{Node, Syntax, Tree};
 use known::{Keys, Known};
@@ -46,16 +46,19 @@ impl Baseline {
     /// # Errors
     /// When there is none, or something else is in it.
     pub fn load(file: &Path) -> Result<Self, ConfigError> {
-        let text = read_file(file).map_err(|error| ConfigError::of_text(file, error))?;
+        let text = confine_link(file)
+            .and_then(|()| read_file(file))
+            .map_err(|error| ConfigError::of_text(file, error))?;
         let mut tree = Tree::default();
         tree.parse(&text, Syntax::Json);
         let mut reader = Reader::new(Places::new(shown(file).into(), &text));
         let baseline: Self = reader.root(&tree, &text).unwrap_or_default();
         if reader.problems.is_empty() && baseline.version != Some(VERSION) {
-            let message = format!("this seaworthy reads version {VERSION} of a baseline");
+            let message =
+                format!("unsupported baseline version; this release reads version {VERSION}");
             let problem = reader.problem(Span::default(), message);
             problem.help =
-                Some("take it away, and write it anew with `--write-baseline`".to_owned());
+                Some("delete the file and create it again with `--write-baseline`".to_owned());
         }
         match reader.problems {
             problems if problems.is_empty() => Ok(Self {
@@ -188,7 +191,7 @@ impl Entry {
         } = &self.known;
         let of = object.as_deref().unwrap_or(path);
         Some(Problem {
-            message: format!("`{rule}` is found no more in `{of}`"),
+            message: format!("`{rule}` no longer occurs in `{of}`"),
             help: None,
             place: self.place.clone()?,
             related: Vec::new(),
@@ -207,7 +210,7 @@ impl Keyed for Baseline {
                 |own: &mut Self| &mut own.version,
             )
             .required(),
-            key("findings", "What is known.", |own: &mut Self| {
+            key("findings", "The accepted findings.", |own: &mut Self| {
                 &mut own.entries
             })
             .required(),

@@ -39,46 +39,48 @@ impl Keyed for DeclaredCluster {
         vec![
             key(
                 "name",
-                "What it is called in findings.",
+                "The cluster's name in findings.",
                 |own: &mut Self| &mut own.name,
             )
             .required(),
             key(
                 "paths",
-                "The files that are applied to it.",
+                "The files that are applied to the cluster.",
                 |own: &mut Self| &mut own.paths,
             )
             .required(),
             key(
                 "complete",
-                "Whether the files are all that runs there, so that what is not in them does not exist.",
+                "Set this if the files define everything in the cluster. A reference to any other object is then an error.",
                 |own| &mut own.cluster.complete,
             ),
-            key("role", "What it is for.", |own| &mut own.cluster.role),
-            key("nodes", "How many nodes it has.", |own| {
+            key("role", "The purpose of the cluster.", |own| {
+                &mut own.cluster.role
+            }),
+            key("nodes", "The number of nodes.", |own| {
                 &mut own.cluster.nodes
             }),
-            key("zones", "How many zones its nodes stand in.", |own| {
+            key("zones", "The number of availability zones.", |own| {
                 &mut own.cluster.zones
             }),
             key(
                 "managed",
-                "Who runs its control plane: `eks`, `gke`, `aks` and so on.",
+                "The provider of the control plane, such as `eks`, `gke` or `aks`.",
                 |own| &mut own.cluster.managed,
             ),
             key(
                 "kubernetes",
-                "Its versions of Kubernetes, in place of the ones for all clusters.",
+                "The target Kubernetes versions. Replaces the top-level `kubernetes`.",
                 |own| &mut own.versions,
             ),
             key(
                 "namespace",
-                "The namespace of its objects that name none.",
+                "The namespace for objects that do not set one.",
                 |own| &mut own.namespace,
             ),
             key(
                 "external",
-                "Objects that exist there although no file holds them, besides the ones for all clusters.",
+                "Objects that exist in the cluster but not in the files. Adds to the top-level `external`.",
                 |own| &mut own.external,
             ),
         ]

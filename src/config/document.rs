@@ -25,8 +25,8 @@ impl Reader<'_> {
         }
         for (key, again) in first.duplicate_keys() {
             let name = again.text();
-            let place = self.places.related(key.span(), "here first");
-            let problem = self.problem(again.span(), format!("`{name}` is there twice"));
+            let place = self.places.related(key.span(), "first defined here");
+            let problem = self.problem(again.span(), format!("duplicate key `{name}`"));
             problem.related.push(place);
         }
         K::read_keys(first.root()?, self)
@@ -36,7 +36,7 @@ impl Reader<'_> {
         if !self.is_broken(document)
             && let Some(root) = document.root()
         {
-            let message = format!("a second document, and {} is one", self.name);
+            let message = format!("{} must be a single YAML document", self.name);
             let first = root.entries_written().next();
             let key = first.and_then(|value| value.key());
             self.problem(key.unwrap_or(root).span(), message);
@@ -95,8 +95,8 @@ fn tell_apart(names: &[&Word], reader: &mut Reader<'_>) {
     for &name in names {
         let first = *known.entry(&name.text).or_insert(name);
         if first.span != name.span {
-            let place = reader.places.related(first.span, "here first");
-            let message = format!("two clusters are called `{}`", name.text);
+            let place = reader.places.related(first.span, "first defined here");
+            let message = format!("duplicate cluster name `{}`", name.text);
             reader.problem(name.span, message).related.push(place);
         }
     }

@@ -7,12 +7,16 @@ use serde_json::{Value, json};
 
 use super::file::Configuration;
 use super::find::{ConfigError, seen_from};
+use super::options::Options;
 use super::places::Places;
 use super::read::{Noun, Read, Reader, mark};
 use super::values::Word;
 use crate::finding::Problem;
-use crate::source::{read_file, resolved, shown};
+use crate::source::{confine, confine_link, read_file, resolved, shown};
 use crate::yaml::{Kind, Node};
+
+/// The most files that one configuration can extend, directly or not. This bounds the work on hostile input.
+const MAX_BASES: usize = 64;
 
 /// Paths of configurations, seen from the folder of the one that names them; the later counts before the earlier.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -39,9 +43,9 @@ impl Read for Extends {
         };
         for word in &words {
             if word.text.contains("://") {
-                let message = format!("`{}` is no path of a file", word.text);
+                let message = format!("`{}` is not a file path", word.text);
                 reader.problem(word.span, message).help = Some(
-                    "nothing is read from the network: put the file beside this one".to_owned(),
+                    "seaworthy does not use the network; download the file and pass it with `--config`".to_owned(),
                 );
             }
         }
@@ -55,14 +59,22 @@ impl Configuration {
     /// # Errors
     /// When there is no text in one of them, the text is not a configuration, or they extend each other in a circle.
     pub fn load(file: &Path) -> Result<Self, ConfigError> {
-        let text = read_file(file).map_err(|error| ConfigError::of_text(file, error))?;
-        Self::with_bases(file, text, &mut vec![resolved(file)])
+        let text = confine_link(file)
+            .and_then(|()| read_file(file))
+            .map_err(|error| ConfigError::of_text(file, error))?;
+        Self::with_bases(file, text, &mut vec![resolved(file)], &mut 0)
     }
 
     /// `open` are the files that are being read, each extended by the one ahead of it, and this one last.
-    fn with_bases(file: &Path, text: String, open: &mut Vec<PathBuf>) -> Result<Self, ConfigError> {
+    fn with_bases(
+        file: &Path,
+        text: String,
+        open: &mut Vec<PathBuf>,
+        count: &mut usize,
+    ) -> Result<Self, ConfigError> {
         let mut own = Self::read(file, text).map_err(ConfigError::Wrong)?;
         let current = env::current_dir().unwrap_or_default();
+        own.confine_paths(file)?;
         for word in own.extends.0.clone() {
             let wrong = |message: String, help: Option<String>| {
                 let places = Places::new(own.path.clone(), &own.text);
@@ -77,18 +89,60 @@ impl Configuration {
                 let circle = open[first..].iter().chain([&base]);
                 let names = circle.map(|file| format!("`{}`", shown(&seen_from(&current, file))));
                 let names = names.collect::<Vec<_>>().join(" extends ");
-                let help = Some("take this `extends` out".to_owned());
-                return Err(wrong(format!("a circle: {names}"), help));
+                let help = Some("remove this `extends`".to_owned());
+                return Err(wrong(format!("circular `extends`: {names}"), help));
+            }
+            *count += 1;
+            if *count > MAX_BASES {
+                let message = format!("the configuration extends more than {MAX_BASES} files");
+                return Err(wrong(message, Some("merge some of them".to_owned())));
             }
             let text = read_file(&base)
                 .map_err(|error| wrong(format!("`{}` {}", word.text, error.message), error.help))?;
             open.push(base.clone());
-            let base = Self::with_bases(&seen_from(&current, &base), text, open)?;
+            let base = Self::with_bases(&seen_from(&current, &base), text, open, count)?;
             open.pop();
             own.bases.push(base);
         }
         own.inherit();
         Ok(own)
+    }
+
+    /// Makes the file of `--config` the first one that this configuration extends.
+    pub(super) fn on_central(mut self, options: &Options) -> Result<Self, ConfigError> {
+        let Some(file) = &options.rules.config else {
+            return Ok(self);
+        };
+        let central = Self::load(file)?;
+        let contains = |outer: &Self, inner: &Self| {
+            outer
+                .chain()
+                .iter()
+                .any(|base| resolved(Path::new(&*base.path)) == resolved(Path::new(&*inner.path)))
+        };
+        if !self.is_file() || contains(&central, &self) {
+            return Ok(central);
+        }
+        self.bases.retain(|base| !contains(&central, base));
+        self.bases.insert(0, central);
+        self.inherit();
+        Ok(self)
+    }
+
+    /// Refuses paths that lead out of the repository of `file`.
+    fn confine_paths(&self, file: &Path) -> Result<(), ConfigError> {
+        let rules = self.custom_rules.iter().map(|directory| &directory.0);
+        for path in self.extends.0.iter().chain(rules).chain(&self.baseline) {
+            if let Err(error) = confine(&file.with_file_name("").join(&path.text), file) {
+                let places = Places::new(self.path.clone(), &self.text);
+                let problem = places.problem(path.span, format!("`{}` {error}", path.text));
+                return Err(ConfigError::Wrong(vec![Problem {
+                    help: error.help,
+                    ..problem
+                }]));
+            }
+        }
+        Ok(())
     }
 
     /// Takes over what it does not say itself of versions and clusters.

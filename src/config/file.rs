@@ -35,6 +35,8 @@ pub struct Configuration {
     pub select: Vec<Word>,
     /// Words of what does not run.
     pub ignore: Vec<Word>,
+    /// Rules that always run, and that only this file can suppress or weaken.
+    pub enforce: Vec<Word>,
     /// How severe rules, cases and groups are, and the parameters of rules.
     pub rules: Table<Setting>,
     /// What is different for some files and objects, in the order written.
@@ -48,7 +50,7 @@ pub struct Configuration {
     /// The severity from which on the exit code is 1.
     pub fail_on: Option<FailOn>,
     /// The file of known findings, seen from the folder of this one.
-    pub baseline: Option<Arc<str>>,
+    pub baseline: Option<Word>,
     /// Versions of Kubernetes, where a cluster has none of its own.
     pub kubernetes: Versions,
     /// The clusters, in the order written.
@@ -74,77 +76,80 @@ impl Keyed for Configuration {
         vec![
             key(
                 "extends",
-                "Other configurations, which count where this one says nothing; the later before the earlier. Seen from the folder of this file.",
+                "Configurations to inherit from, relative to this file and inside the repository. Later ones take precedence.",
                 |file| &mut file.extends,
             ),
             key(
                 "profile",
-                "What runs, in place of the default: `default`, `strict`, `pss-baseline`, `pss-restricted`, `nsa`, `cis`, or another linter's name. `--profile` or `--select` replaces it.",
+                "The profile to run: `default`, `strict`, `pss-baseline`, `pss-restricted`, `nsa`, `cis`, or another linter's name. `--profile` or `--select` replaces it.",
                 |file| &mut file.profile,
             ),
             key(
                 "select",
-                "What runs, in place of the default, or besides the profile: ids of rules, `id/case`, groups, profiles, `default`, `all`. `--profile` or `--select` replaces it.",
+                "The rules to run instead of the default, or in addition to `profile`: IDs, `id/case`, groups, profiles, `default` or `all`. `--profile` or `--select` replaces it.",
                 |file| &mut file.select,
             ),
             key(
                 "ignore",
-                "What does not run, in the words of `select`. `--ignore` adds to it.",
+                "The rules to skip, written as in `select`. `--ignore` adds to it.",
                 |file| &mut file.ignore,
             ),
             key(
+                "enforce",
+                "Rules that always run, written as in `select`. Comments, annotations, baselines and configurations that extend this file cannot suppress or weaken them.",
+                |file| &mut file.enforce,
+            ),
+            key(
                 "rules",
-                "How severe the findings of a rule, a case or a group are, whatever the rule says; `off` is the same as `ignore`. A case goes before its rule, a rule before its group. Of a rule also values for its parameters, beside `severity`.",
+                "The severity of a rule, case or group, and the parameters of a rule. `off` works like `ignore`. A case takes precedence over its rule, and a rule over its group.",
                 |file| &mut file.rules,
             ),
             key(
                 "overrides",
-                "What is different for some files and objects. Of several that hold the later one counts.",
+                "Different settings for some files or objects. If several overrides match, the last one wins.",
                 |file| &mut file.overrides,
             ),
             key(
                 "custom-rules",
-                "Folders with rules of your own, seen from the folder of this file. `--rules` adds to it.",
+                "Directories with custom rules, relative to this file. `--rules` adds to it.",
                 |file| &mut file.custom_rules,
             ),
             key(
                 "registries",
-                "The registries that images may come from: how their names begin, as `allowed` of the rule `image-registry-not-allowed`, which goes before it.",
+                "The allowed prefixes of image names. This is the default for the parameter `allowed` of `image-registry-not-allowed`.",
                 |file| &mut file.registries,
             ),
             key(
                 "exclude",
-                "Files and folders to pass over. `--exclude` adds to it.",
+                "Files and directories to skip. `--exclude` adds to it.",
                 |file| &mut file.exclude,
             ),
             key(
                 "fail-on",
-                "The severity from which on the exit code is 1; `error` unless said. `--fail-on` replaces it.",
+                "The lowest severity that fails the run. The default is `error`, or `warning` with `--since` and `--diff-base`. `--fail-on` replaces it.",
                 |file| &mut file.fail_on,
             ),
             key(
                 "baseline",
-                "The file of known findings, which do not count; `seaworthy-baseline.json` beside this file unless said. `--write-baseline` writes it, `--baseline` replaces it.",
+                "The baseline file. The default is `seaworthy-baseline.json` next to this file. `--baseline` replaces it.",
                 |file| &mut file.baseline,
             ),
-            key(
-                "kubernetes",
-                "The versions of Kubernetes that the manifests are for.",
-                |file| &mut file.kubernetes,
-            ),
+            key("kubernetes", "The target Kubernetes versions.", |file| {
+                &mut file.kubernetes
+            }),
             key(
                 "clusters",
-                "The clusters, and which files are applied to each: these files are one set, whatever folders they lie in.",
+                "Your clusters. All files of a cluster are checked together, even if they are in different directories.",
                 |file| &mut file.clusters,
             ),
             key(
                 "external",
-                "Objects that exist in every cluster although no file holds them, so that nothing is said of references to them: `Kind/namespace/name`, `*` for any run of characters.",
+                "Objects that exist in every cluster but not in the files, as `Kind/namespace/name` with `*` as a wildcard. References to them are not reported.",
                 |file| &mut file.external,
             ),
             key(
                 "roles",
-                "What workloads are for that seaworthy does not know, by role: ends of images (`team/registry`), names of charts, kinds (`example.com/Registry`).",
+                "The roles of workloads that seaworthy does not recognize. List image suffixes (`team/registry`), chart names or kinds (`example.com/Registry`).",
                 |file| &mut file.roles,
             ),
         ]
@@ -182,6 +187,27 @@ impl Configuration {
     pub(super) fn chain(&self) -> Vec<&Self> {
         let bases = self.bases.iter().flat_map(Self::chain);
         bases.chain([self]).collect()
+    }
+
+    /// The number of files in [`Self::chain`] that no `enforce` restricts: those up to the first file that has the key.
+    pub(super) fn unrestricted(&self) -> usize {
+        let chain = self.chain();
+        let first = chain.iter().position(|file| !file.enforce.is_empty());
+        first.map_or(chain.len(), |index| index + 1)
+    }
+
+    /// Returns `fail-on`. A file that `enforce` restricts can only make it stricter.
+    fn configured_fail_on(&self) -> Option<FailOn> {
+        let chain = self.chain();
+        let (free, restricted) = chain.split_at(self.unrestricted());
+        let last = |files: &[&Self]| files.iter().rev().find_map(|file| file.fail_on);
+        match (last(free), last(restricted)) {
+            (Some(FailOn::At(central)), Some(FailOn::At(own))) => {
+                Some(FailOn::At(central.min(own)))
+            }
+            (central, None | Some(FailOn::Never)) => central,
+            (_, own) => own,
+        }
     }
 
     /// What runs in place of the default, if the file or one that it extends says so.
@@ -228,7 +254,7 @@ impl Configuration {
     /// The same, besides what is passed over already.
     #[must_use]
     pub fn add_excludes(&self, excludes: Excludes) -> Excludes {
-        let chain = self.chain().into_iter();
+        let chain = self.chain().into_iter().take(self.unrestricted());
         chain.fold(excludes, |all, file| all.and(file.excluded.clone()))
     }
 
@@ -256,8 +282,7 @@ impl Configuration {
     /// The severity from which on the exit code is 1; `None` for never. The command line goes before the file.
     #[must_use]
     pub fn threshold(&self, options: &Options) -> Option<Severity> {
-        let mut chain = self.chain().into_iter().rev();
-        let own = || chain.find_map(|file| file.fail_on);
+        let own = || self.configured_fail_on();
         match options.fail_on.or_else(own) {
             // A comparison shows only new findings, so a warning is the change's own.
             None if options.since.is_some() => Some(Severity::Warning),
@@ -281,7 +306,7 @@ impl Configuration {
     #[must_use]
     pub fn standing_baseline(&self, options: &Options) -> Option<PathBuf> {
         let mut chain = self.chain().into_iter().rev();
-        let named = chain.find_map(|file| Some(file.folder().join(&**file.baseline.as_ref()?)));
+        let named = chain.find_map(|file| Some(file.folder().join(&file.baseline.as_ref()?.text)));
         let beside = || {
             let file = self.folder().join(BASELINE);
             (self.is_file() && file.exists()).then_some(file)
@@ -289,7 +314,12 @@ impl Configuration {
         let above = || {
             let current = env::current_dir().ok()?;
             let found = nearest(&current, &[BASELINE]).pop()?;
-            let is_wanted = !self.is_file() && !options.rules.no_config;
+            let is_central = options
+                .rules
+                .config
+                .as_deref()
+                .is_some_and(|file| shown(file) == *self.path);
+            let is_wanted = (!self.is_file() || is_central) && !options.rules.no_config;
             is_wanted.then(|| seen_from(&current, &found))
         };
         named.or_else(beside).or_else(above)

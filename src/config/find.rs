@@ -7,14 +7,14 @@ use std::path::{Path, PathBuf};
 use super::file::Configuration;
 use super::options::Options;
 use crate::finding::{Problem, ResolvedLocation};
-use crate::report::{self, View};
+use crate::report::{self, View, visible};
 use crate::source::{CONFIGURATION, ReadError, nearest, resolved, shown};
 
 /// Why there is no configuration to work by.
 #[derive(Debug, thiserror::Error)]
 pub enum ConfigError {
     /// One folder has two files.
-    #[error("`{}` and `{}` are both there, and which one counts?", shown(.0), shown(.1))]
+    #[error("found both `{}` and `{}`; remove one of them", shown(.0), shown(.1))]
     Two(PathBuf, PathBuf),
     /// The file has no text.
     #[error("`{}` {}", shown(.0), .1)]
@@ -25,6 +25,20 @@ pub enum ConfigError {
 }
 
 impl Configuration {
+    /// Reads the repository's configuration on top of the file of `--config`. It is empty if there is neither.
+    ///
+    /// # Errors
+    ///
+    /// When one of the files is invalid.
+    pub fn for_options(options: &Options) -> Result<Self, ConfigError> {
+        let own = if options.rules.no_config {
+            None
+        } else {
+            Self::of_run(options)?
+        };
+        own.unwrap_or_default().on_central(options)
+    }
+
     /// Reads the configuration of a run: the nearest one upwards from the folder that holds all that is linted, or else from the
     /// current one. Standard input stands where its name says, or here.
     ///
@@ -98,7 +112,7 @@ impl ConfigError {
     /// Only those of `out`.
     pub fn write(&self, view: &View, out: &mut dyn io::Write) -> io::Result<()> {
         let Self::Wrong(problems) = self else {
-            return writeln!(out, "error: {self}");
+            return writeln!(out, "error: {}", visible::line(&self.to_string()));
         };
         for (index, problem) in problems.iter().take(SHOWN).enumerate() {
             if index > 0 {

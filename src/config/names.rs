@@ -1,8 +1,11 @@
 //! The words by which rules are chosen, and what each stands for.
 
+use rustc_hash::FxHashSet;
+
+use super::file::Configuration;
 use super::profiles::{Profile, profiles};
 use crate::rule::embedded::Embedded;
-use crate::rule::{Default, Rule, RuleFile};
+use crate::rule::{Default, Rule, RuleFile, has_peer_id};
 use crate::value::near::nearest;
 
 /// Every rule by name.
@@ -31,7 +34,7 @@ pub(super) const ALL: &str = "all";
 
 /// A word that names no rule, case, group or profile.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("`{word}` is no {}{}", if *.is_profile { "profile" } else { "rule, case, group or profile" }, .near.as_ref().map(|near| format!("; did you mean `{near}`?")).unwrap_or_default())]
+#[error("unknown {} `{word}`{}", if *.is_profile { "profile" } else { "rule, case, group or profile" }, .near.as_ref().map(|near| format!("; did you mean `{near}`?")).unwrap_or_default())]
 pub struct UnknownWord {
     /// The word.
     pub word: String,
@@ -100,6 +103,14 @@ impl<'r> Names<'r> {
             return Err(self.unknown(word));
         }
         Ok(found)
+    }
+
+    /// Returns the rules and cases that these files list under `enforce`. Unknown names are reported elsewhere.
+    pub(super) fn enforced(&self, files: &[&Configuration]) -> FxHashSet<Part> {
+        let selectors = files.iter().flat_map(|file| &file.enforce);
+        selectors
+            .flat_map(|selector| self.find(&selector.text).unwrap_or_default())
+            .collect()
     }
 
     /// What a profile holds.
@@ -174,7 +185,9 @@ fn near_profile(word: &str) -> Option<&'static str> {
 
 impl Named<'_> {
     fn is_called(&self, id: &str) -> bool {
-        self.id == id || self.file.formerly.iter().any(|former| former == id)
+        self.id == id
+            || self.file.formerly.iter().any(|former| former == id)
+            || has_peer_id(self.file, id)
     }
 
     fn is_in(&self, group: &str) -> bool {

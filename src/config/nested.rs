@@ -52,7 +52,7 @@ impl Configuration {
         options: &Options,
         discovery: &Discovery,
     ) -> Result<Vec<Self>, ConfigError> {
-        if options.rules.no_config || options.rules.config.is_some() {
+        if options.rules.no_config {
             return Ok(Vec::new());
         }
         let current = std::env::current_dir().unwrap_or_default();
@@ -77,6 +77,8 @@ impl Configuration {
         }
         let own = resolved(Path::new(&*self.path));
         let nested = files.into_iter().filter(|(place, _)| *place != own);
-        nested.map(|(_, file)| Self::load(&file)).collect()
+        nested
+            .map(|(_, file)| Self::load(&file)?.on_central(options))
+            .collect()
     }
 }

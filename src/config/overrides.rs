@@ -51,6 +51,15 @@ pub struct Day {
 }
 
 impl Override {
+    /// Returns an override without settings for the files that `globs` match.
+    pub(super) fn for_paths(globs: &[Glob], files: &Globs) -> Self {
+        Self {
+            paths: Paths(globs.to_vec()),
+            files: files.clone(),
+            ..Self::default()
+        }
+    }
+
     /// Whether it holds for the file, whatever the object.
     #[must_use]
     pub fn holds_for_file(&self, file: &Path) -> bool {
@@ -100,27 +109,27 @@ impl Keyed for Override {
             }),
             key(
                 "namespace",
-                "The namespaces of the objects, as their manifests name them.",
+                "The namespaces of the objects.",
                 |own: &mut Self| &mut own.namespace,
             ),
             key(
                 "labels",
-                "Labels of the objects, all of them, `*` in the values for any run of characters.",
+                "Labels that the objects must all have. Values can use `*` as a wildcard.",
                 |own: &mut Self| &mut own.labels,
             ),
             key(
                 "container",
-                "The names of the containers; what is found in the pod around them is not meant.",
+                "The names of the containers. Findings about the whole pod do not match.",
                 |own: &mut Self| &mut own.container,
             ),
             key(
                 "rules",
-                "As `rules` of the whole file. What does not run is not switched on.",
+                "Works like the top-level `rules`, but cannot enable a rule.",
                 |own: &mut Self| &mut own.rules,
             ),
             key(
                 "ignore",
-                "What is found there, known and accepted: it is suppressed, and `--show suppressed` shows it.",
+                "The findings to suppress. `--show suppressed` lists them.",
                 |own: &mut Self| &mut own.ignore,
             ),
         ]
@@ -143,9 +152,9 @@ impl Read for Override {
         if PLACES.iter().all(|place| node.get(place).is_none()) {
             let first = node.entries_written().find_map(Node::key);
             let span = first.map_or_else(|| mark(node), Node::span);
-            let problem = reader.problem(span, "the override does not say where it holds");
+            let problem = reader.problem(span, "the override has no conditions");
             problem.help = Some(
-                "add `paths`, `kind`, `name`, `namespace`, `labels` or `container`; what holds everywhere needs no override"
+                "add `paths`, `kind`, `name`, `namespace`, `labels` or `container`, or move the settings to the top level"
                     .to_owned(),
             );
         }
@@ -154,23 +163,25 @@ impl Read for Override {
 }
 
 impl Keyed for Ignore {
-    const NAME: &'static str = "the ignored";
+    const NAME: &'static str = "the `ignore` entry";
 
     fn keys() -> Vec<Key<Self>> {
         vec![
             key(
                 "rules",
-                "Ids of rules, `id/case`, groups.",
+                "Rule IDs, `id/case` or groups.",
                 |own: &mut Self| &mut own.rules,
             )
             .required(),
-            key("reason", "Why it is accepted.", |own: &mut Self| {
-                &mut own.reason
-            })
+            key(
+                "reason",
+                "Why you accept the findings.",
+                |own: &mut Self| &mut own.reason,
+            )
             .required(),
             key(
                 "until",
-                "The last day on which it is, such as `2030-12-31`.",
+                "The last day of the suppression, such as `2030-12-31`.",
                 |own: &mut Self| &mut own.until,
             ),
         ]
@@ -209,7 +220,7 @@ impl Read for Day {
         let span = mark(node);
         let date = Date::parse(&text);
         if date.is_none() {
-            reader.problem(span, format!("`{text}` is no {}", &wanted[2..]));
+            reader.problem(span, format!("`{text}` is not a {}", &wanted[2..]));
         }
         date.map(|date| Self { date, span })
     }
@@ -229,7 +240,7 @@ impl Patterns {
 
 impl Read for Patterns {
     fn noun() -> Noun {
-        let one = "a name with `*` for any run of characters, or a list of them";
+        let one = "a name with `*` as a wildcard, or a list of them";
         Noun::new(one, one)
     }
 
@@ -246,7 +257,7 @@ impl Read for Patterns {
         if node.is_empty() {
             let key = node.key_text().unwrap_or_default();
             let problem = reader.problem(mark(node), format!("`{key}` is empty"));
-            problem.help = Some("name at least one; `*` is every name".to_owned());
+            problem.help = Some("add at least one name; `*` matches every name".to_owned());
         }
         Some(Self(names))
     }
@@ -259,8 +270,8 @@ struct Pattern(Arc<str>);
 impl Read for Pattern {
     fn noun() -> Noun {
         Noun::new(
-            "a value with `*` for any run of characters",
-            "values with `*` for any run of characters",
+            "a value with `*` as a wildcard",
+            "values with `*` as a wildcard",
         )
     }
 

@@ -13,7 +13,9 @@ use super::places::Places;
 use super::selection::Selection;
 use super::severities::{Severities, add_levels};
 use super::values::{Level, Word};
-use crate::finding::{ApiServerAction, ProblemKind, ResolvedLocation, Severity, Violation};
+use crate::finding::{
+    ApiServerAction, Finding, ProblemKind, ResolvedLocation, Severity, Violation,
+};
 use crate::manifest::{Cluster, Object};
 use crate::rule::Rule;
 use crate::source::{FilePurpose, absolute};
@@ -54,6 +56,7 @@ pub struct Policy {
     /// How severe their findings are where no override says otherwise.
     pub severities: Severities,
     overrides: Vec<ResolvedOverride>,
+    enforced: FxHashSet<Part>,
     /// The folder that it governs, from the root of the file system; nothing where there is no file.
     folder: Option<PathBuf>,
 }
@@ -126,21 +129,45 @@ impl Policy {
     ) -> Result<Self, UnknownWord> {
         let names = Names::of_rules(rules);
         let mut overrides = Vec::new();
-        for file in configuration.chain() {
+        let chain = configuration.chain();
+        for (index, file) in chain.iter().enumerate() {
+            let enforced = names.enforced(&chain[..index]);
             let places = Places::new(file.path.clone(), &file.text);
             let is_whole = file.is_within(&options.paths);
             for own in &file.overrides {
-                overrides.push(ResolvedOverride::new(&names, own, &places, is_whole)?);
+                overrides.push(
+                    ResolvedOverride::new(&names, own, &places, is_whole)?.without(&enforced),
+                );
             }
+        }
+        let enforced = names.enforced(&chain);
+        // Files that a restricted configuration excludes are still read, for the enforced rules only.
+        let restricted = chain[configuration.unrestricted()..].iter();
+        for file in restricted.filter(|file| !file.exclude.is_empty()) {
+            let excluded = ResolvedOverride {
+                own: Override::for_paths(&file.exclude, &file.excluded),
+                levels: names.parts().map(|part| (part, Level::Off)).collect(),
+                accepted: Vec::new(),
+            };
+            overrides.push(excluded.without(&enforced));
         }
         Ok(Self {
             cluster: configuration.undeclared(),
+            enforced,
             folder: configuration
                 .is_file()
                 .then(|| absolute(configuration.folder())),
             selection: Selection::configured(rules, configuration, options)?,
             severities: Severities::new(rules, configuration)?,
             overrides,
+        })
+    }
+
+    /// Whether `enforce` lists the rule or case of a finding.
+    #[must_use]
+    pub fn enforces(&self, finding: &Finding, rules: &[Rule]) -> bool {
+        self.enforced.iter().any(|&(rule, case)| {
+            rules[rule].id == finding.rule && part(rule, rules, finding.case.as_deref()).1 == case
         })
     }
 
@@ -195,7 +222,7 @@ impl Policy {
             return severity;
         }
         let severity = self.severities.of(rule, rules, about.violation);
-        if self.severities.say(part) {
+        if self.severities.say(part) || self.enforced.contains(&part) {
             return severity;
         }
         about.usage.severity(severity, concern(&rules[rule]))
@@ -282,6 +309,14 @@ impl ResolvedOverride {
                 .map(|ignore| IgnoreEntry::new(names, ignore, places, is_whole))
                 .collect(),
         })
+    }
+
+    fn without(mut self, enforced: &FxHashSet<Part>) -> Self {
+        self.levels.retain(|part, _| !enforced.contains(part));
+        for selector in self.accepted.iter_mut().flat_map(|entry| &mut entry.words) {
+            selector.parts.retain(|part| !enforced.contains(part));
+        }
+        self
     }
 
     fn holds(&self, about: ViolationContext<'_, '_>) -> bool {

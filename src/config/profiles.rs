@@ -37,12 +37,12 @@ enum Holds {
 const STANDARDS: &[(&str, &str, Holds)] = &[
     (
         "pss-baseline",
-        "what Pod Security Admission refuses at the level `baseline`",
+        "the Pod Security Standard `baseline`",
         Holds::Named,
     ),
     (
         "pss-restricted",
-        "what Pod Security Admission refuses at the level `restricted`",
+        "the Pod Security Standard `restricted`",
         Holds::Named,
     ),
     (
@@ -65,12 +65,12 @@ pub fn profiles() -> impl Iterator<Item = Profile> + Clone {
     let own = [
         (
             "default",
-            "what runs when nothing is asked for",
+            "the rules that are enabled by default",
             Holds::Default,
         ),
         (
             "strict",
-            "the default, and every other warning and error",
+            "the default rules, plus all opt-in warnings and errors",
             Holds::Strict,
         ),
     ];
@@ -89,7 +89,7 @@ pub fn profiles() -> impl Iterator<Item = Profile> + Clone {
         .filter(|(key, ..)| !NO_LINTERS.contains(key));
     let peers = peers.map(|(key, name, off)| Profile {
         name: key,
-        about: format!("what {name} runs by itself"),
+        about: format!("the default checks of {name}"),
         holds: Holds::Peer(key, off),
     });
     own.into_iter().chain(standards).chain(peers)

@@ -208,7 +208,8 @@ impl<'t> Reader<'t> {
         let span = value.key().map_or(value.span(), Node::span);
         let help = suggestion(&name, known.clone())
             .unwrap_or_else(|| format!("the keys are {}", listed(known)));
-        self.problem(span, format!("{of} has no key `{name}`")).help = Some(help);
+        self.problem(span, format!("unknown key `{name}` in {of}"))
+            .help = Some(help);
     }
 }
 
@@ -368,7 +369,7 @@ impl Read for bool {
 
 impl Read for u32 {
     fn noun() -> Noun {
-        Noun::new("a number from 1", "numbers from 1")
+        Noun::new("a positive integer", "positive integers")
     }
 
     fn schema() -> Value {

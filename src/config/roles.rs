@@ -36,9 +36,7 @@ impl Read for Roles {
             let Some(role) = WorkloadRole::named(&name) else {
                 let span = value.key().map_or(value.span(), Node::span);
                 let help = suggestion(&name, WorkloadRole::names());
-                reader
-                    .problem(span, format!("there is no role `{name}`"))
-                    .help = help;
+                reader.problem(span, format!("unknown role `{name}`")).help = help;
                 continue;
             };
             let signs = Vec::<Sign>::read(value, reader).into_iter().flatten();

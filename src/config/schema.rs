@@ -8,14 +8,12 @@ use super::cluster::DeclaredCluster;
 use super::file::Configuration;
 use super::overrides::{Ignore, Override};
 use super::read::Keyed;
-use crate::report::HOME;
 
 /// The JSON Schema (draft-07) of `seaworthy.yaml`.
 #[must_use]
 pub fn schema() -> Value {
     let mut schema = json!({
         "$schema": "http://json-schema.org/draft-07/schema#",
-        "$id": format!("{HOME}/seaworthy.schema.json"),
         "title": "seaworthy.yaml",
         "description": "The configuration of seaworthy",
     });
@@ -35,7 +33,7 @@ pub fn reference() -> String {
     let override_ = table::<Override>();
     let ignore = table::<Ignore>();
     format!(
-        "{file}\nEach of `overrides`:\n\n{override_}\nEach of its `ignore`:\n\n{ignore}\nEach of `clusters`:\n\n{cluster}"
+        "{file}\nKeys of an entry in `overrides`:\n\n{override_}\nKeys of an entry in an override's `ignore`:\n\n{ignore}\nKeys of an entry in `clusters`:\n\n{cluster}"
     )
 }
 

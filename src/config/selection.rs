@@ -96,6 +96,7 @@ impl Selection {
         for part in parts(names, words(ignore))? {
             chosen.remove(&part);
         }
+        chosen.extend(names.enforced(&file.chain()));
         Ok(Self {
             chosen,
             is_all: wanted.contains(&ALL),

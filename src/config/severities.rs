@@ -63,8 +63,11 @@ pub(super) fn levels(
     file: &Configuration,
 ) -> Result<FxHashMap<Part, Level>, UnknownWord> {
     let mut levels = FxHashMap::default();
-    for file in file.chain() {
-        add_levels(names, &file.rules, &mut levels)?;
+    let chain = file.chain();
+    for (index, file) in chain.iter().enumerate() {
+        let (mut own, enforced) = (FxHashMap::default(), names.enforced(&chain[..index]));
+        add_levels(names, &file.rules, &mut own)?;
+        levels.extend(own.into_iter().filter(|(part, _)| !enforced.contains(part)));
     }
     Ok(levels)
 }

@@ -193,7 +193,7 @@ impl Read for Paths {
         if node.is_empty() {
             let key = node.key_text().unwrap_or_default();
             let problem = reader.problem(mark(node), format!("`{key}` is empty"));
-            problem.help = Some("name at least one glob; `**` is everything".to_owned());
+            problem.help = Some("add at least one glob; `**` matches everything".to_owned());
         }
         Some(Self(globs))
     }
@@ -202,16 +202,19 @@ impl Read for Paths {
 /// Why a glob cannot match what its author meant, and the way out.
 fn fault(glob: &str) -> Option<(String, Option<&'static str>)> {
     if glob.starts_with('!') {
-        let message = format!("`{glob}` takes something back, which globs here cannot do");
-        return Some((message, Some("name what is meant, not what is not")));
+        let message = format!("negated globs such as `{glob}` are not supported");
+        return Some((message, Some("list the paths that should match")));
     }
     if glob.starts_with('/') {
         let message = format!("`{glob}` is an absolute path");
-        return Some((message, Some("globs begin at the folder of this file")));
+        return Some((message, Some("write the glob relative to this file")));
     }
     if glob.trim_start_matches("./").split('/').next() == Some("..") {
-        let message = format!("`{glob}` leads out of the folder of this file");
-        return Some((message, Some("globs match below the folder of this file")));
+        let message = format!("`{glob}` is outside the directory of this file");
+        return Some((
+            message,
+            Some("move the setting to a configuration in a parent directory"),
+        ));
     }
     let error = Globs::new(Path::new(""), &[glob]).err()?;
     Some((error.to_string(), None))
@@ -294,7 +297,7 @@ impl Read for External {
             _ => ("", "", ""),
         };
         if !is_kind(kind) || namespace.is_empty() || name.is_empty() {
-            let message = format!("`{text}` names no objects");
+            let message = format!("invalid object pattern `{text}`");
             reader.problem(mark(node), message).help =
                 Some("write `Kind/namespace/name` or `Kind/name`, `*` for any".to_owned());
             return None;
@@ -331,9 +334,9 @@ impl Read for Namespace {
         let is_inner = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-';
         let is_label = text.len() <= 63 && text.chars().all(is_inner);
         if !is_label || text.starts_with('-') || text.ends_with('-') {
-            let message = format!("`{text}` is no name of a namespace");
+            let message = format!("invalid namespace name `{text}`");
             reader.problem(mark(node), message).help =
-                Some("up to 63 small letters, digits and inner dashes".to_owned());
+                Some("use up to 63 lowercase letters, digits and inner dashes".to_owned());
             return None;
         }
         Some(Self(text.into()))

@@ -1,7 +1,7 @@
 //! `.checkov.yaml`: <https://www.checkov.io/2.Basics/CLI%20Command%20Reference.html>, whose flags are its keys.
 
 use super::peer::Peer;
-use super::{File, Imported, pattern, strings};
+use super::{File, Imported, Word, pattern, strings};
 use crate::yaml::Node;
 
 /// Frameworks with manifests in them.
@@ -17,6 +17,21 @@ const WRITING: [&str; 6] = [
 ];
 
 pub(super) fn read(file: &File<'_>, root: Node<'_>, peer: &Peer<'_>, into: &mut Imported) {
+    let has = |key: &str| root.get(key).or(root.get(&key.replace('-', "_"))).is_some();
+    if !has("hard-fail-on") {
+        let note = "checkov fails on every finding".to_owned();
+        into.rules.push((
+            Word {
+                text: "checkov".to_owned(),
+                note,
+            },
+            "error",
+        ));
+    }
+    if !has("check") {
+        into.select("default", "");
+        into.select("checkov", "");
+    }
     for entry in root.entries() {
         let key = entry.key_text().unwrap_or_default().replace('_', "-");
         let words = || strings(Some(entry)).into_iter();
@@ -34,7 +49,7 @@ pub(super) fn read(file: &File<'_>, root: Node<'_>, peer: &Peer<'_>, into: &mut 
                 None => into.leave(
                     file,
                     node,
-                    &format!("`{regex}` is no glob: write `exclude` yourself"),
+                    &format!("cannot convert `{regex}` to a glob; add it to `exclude` yourself"),
                 ),
             }),
             "soft-fail" if entry.as_bool() == Some(true) => into.fail_on = Some("never"),
@@ -42,26 +57,20 @@ pub(super) fn read(file: &File<'_>, root: Node<'_>, peer: &Peer<'_>, into: &mut 
             "framework" => words()
                 .filter(|(name, _)| !FRAMEWORKS.contains(&&**name))
                 .for_each(|(name, node)| {
-                    into.leave(
-                        file,
-                        node,
-                        &format!("`{name}` is nothing that is looked at here"),
-                    );
+                    into.leave(file, node, &format!("seaworthy does not check `{name}`"));
                 }),
             "directory" | "file" => {
                 into.leave(
                     file,
                     entry,
-                    &format!("`{key}`: name it on the command line, `seaworthy check PATH`"),
+                    &format!("`{key}`: pass it on the command line, `seaworthy check PATH`"),
                 );
             }
             key if WRITING.contains(&key) => {
                 into.leave(
                     file,
                     entry,
-                    &format!(
-                        "`{key}`: `--format`, `--output` and `--quiet` say how a report is written"
-                    ),
+                    &format!("`{key}`: use `--format`, `--output` or `--quiet`"),
                 );
             }
             key => into.leave(file, entry, &format!("`{key}`")),

@@ -11,7 +11,7 @@ pub(super) fn read(file: &File<'_>, root: Node<'_>, peer: &Peer<'_>, into: &mut 
     let (all, only) = (is_set("addAllBuiltIn"), is_set("doNotAutoAddDefaults"));
     let include = list("include");
     if !only || all {
-        into.select("default", "");
+        into.gate("kube-linter", "kube-linter fails on every finding");
     }
     let exclude = list("exclude");
     let is_excluded = |id: &str| {
@@ -19,13 +19,13 @@ pub(super) fn read(file: &File<'_>, root: Node<'_>, peer: &Peer<'_>, into: &mut 
         excluded.any(|own| own == id)
     };
     if all {
-        for rule in peer.opt_in().filter(|rule| !is_excluded(&rule.id)) {
-            into.select(&rule.id, "addAllBuiltIn");
+        for rule in peer.all().filter(|rule| !is_excluded(&rule.id)) {
+            into.fail(&rule.id, "addAllBuiltIn");
         }
     }
     for (id, node) in &include {
         for rule in peer.rules_of(id) {
-            into.select(&rule.id, id);
+            into.fail(&rule.id, id);
         }
         into.unknown(file, *node, peer, id);
     }
@@ -39,7 +39,7 @@ pub(super) fn read(file: &File<'_>, root: Node<'_>, peer: &Peer<'_>, into: &mut 
     for (path, node) in list("ignorePaths") {
         let below = path.strip_prefix("./").unwrap_or(&path);
         if path.starts_with(['~', '/', '!']) || below.starts_with("..") {
-            into.leave(file, node, &format!("`{path}` leads out of the project"));
+            into.leave(file, node, &format!("`{path}` is outside the project"));
         } else {
             into.exclude(below, "ignorePaths");
         }
@@ -47,9 +47,7 @@ pub(super) fn read(file: &File<'_>, root: Node<'_>, peer: &Peer<'_>, into: &mut 
     for check in root.get("customChecks").into_iter().flat_map(Node::items) {
         let name = check.get("name").map(Node::text).unwrap_or_default();
         let template = check.get("template").map(Node::text).unwrap_or_default();
-        let words = format!(
-            "the check `{name}` of your own, from the template `{template}`: write a rule of your own"
-        );
+        let words = format!("custom check `{name}` (template `{template}`): write a custom rule");
         into.leave(file, check, &words);
     }
     for key in root.entries() {

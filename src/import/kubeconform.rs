@@ -17,7 +17,7 @@ const WITH_VALUE: [&str; 9] = [
 ];
 
 pub(super) fn read(flags: &str, into: &mut Imported) {
-    into.select("schema", "what kubeconform asks");
+    into.select("schema", "the checks of kubeconform");
     let (mut is_strict, mut ignores_missing) = (false, false);
     let words = words(flags);
     let mut words = words.iter().map(String::as_str);
@@ -28,7 +28,7 @@ pub(super) fn read(flags: &str, into: &mut Imported) {
             .filter(|flag| !flag.is_empty())
         else {
             into.left.push(format!(
-                "`{word}`: name it on the command line, `seaworthy check {word}`"
+                "`{word}`: pass it on the command line, `seaworthy check {word}`"
             ));
             continue;
         };
@@ -43,11 +43,16 @@ pub(super) fn read(flags: &str, into: &mut Imported) {
             _ => with_value(flag, value, into),
         }
     }
+    into.fail_on = Some("warning");
     if !is_strict {
         into.ignore("field-unknown", "without -strict");
         into.ignore("yaml-key-duplicate", "without -strict");
     }
     if !ignores_missing {
+        into.fail(
+            "api-version-removed",
+            "kubeconform has no schema for a removed API",
+        );
         let word = Word {
             text: "schema-not-found".to_owned(),
             note: "without -ignore-missing-schemas".to_owned(),
@@ -75,28 +80,28 @@ fn with_value(flag: &str, value: &str, into: &mut Imported) {
         "ignore-filename-pattern" => match pattern::path_of(value) {
             Some(glob) => into.exclude(&glob, &format!("-ignore-filename-pattern {value}")),
             None => into.left.push(format!(
-                "`-ignore-filename-pattern {value}`: `{value}` is no glob: write `exclude` yourself"
+                "`-ignore-filename-pattern {value}`: cannot convert it to a glob; add it to `exclude` yourself"
             )),
         },
         "schema-location" if value == "default" => {}
         "schema-location" if value.contains("://") => {
-            into.left.push(format!("`-schema-location {value}`: nothing is fetched; clone it, and say `--schema-location FOLDER`"));
+            into.left.push(format!("`-schema-location {value}`: seaworthy does not use the network; clone it and pass `--schema-location DIR`"));
         }
         "schema-location" => into.left.push(format!(
-            "`-schema-location {value}`: say it on the command line, `--schema-location {value}`"
+            "`-schema-location {value}`: pass it on the command line, `--schema-location {value}`"
         )),
         "reject" => into.left.push(format!(
-            "`-reject {value}`: a rule of policy, and none of a schema"
+            "`-reject {value}`: write a custom rule"
         )),
         "output" => into.left.push(format!(
-            "`-output {value}`: `--format` says how a report is written"
+            "`-output {value}`: use `--format`"
         )),
         "n" => into.left.push(format!("`-n {value}`: `--jobs {value}`")),
         "summary" | "verbose" => into.left.push(format!(
-            "`-{flag}`: the last line says what was linted, `--show coverage` of what"
+            "`-{flag}`: the summary is always shown; `--show coverage` lists the files"
         )),
         "cache" | "insecure-skip-tls-verify" => {
-            into.left.push(format!("`-{flag}`: nothing is fetched"))
+            into.left.push(format!("`-{flag}`: seaworthy does not use the network"))
         }
         _ => into.left.push(format!("`-{flag}`")),
     }

@@ -47,7 +47,7 @@ fn controls(
             None => into.leave(
                 file,
                 policy,
-                "a policy without `controlID`: name the rules in `overrides` yourself",
+                "policy without `controlID`: add the rules to `overrides` yourself",
             ),
         }
     }
@@ -69,7 +69,7 @@ fn place(file: &File<'_>, attributes: Node<'_>, into: &mut Imported) -> Option<E
                 into.leave(
                     file,
                     attribute,
-                    &format!("`{value}` is more than a name with `*`"),
+                    &format!("cannot convert `{value}` to a name with `*`"),
                 );
                 return None;
             }
@@ -77,7 +77,7 @@ fn place(file: &File<'_>, attributes: Node<'_>, into: &mut Imported) -> Option<E
                 into.leave(
                     file,
                     attribute,
-                    "`cluster`: a manifest does not say which one it is for",
+                    "`cluster`: use `paths` in `overrides` instead",
                 );
                 return None;
             }

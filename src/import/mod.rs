@@ -92,7 +92,7 @@ impl Imported {
             Some(_) => kubescape::read(&file, root, &Peer::new("kubescape", rules), self),
             None => {
                 return Err(format!(
-                    "`{name}` is no configuration of kube-linter, checkov, polaris or trivy, and no exceptions of kubescape"
+                    "`{name}` is not a configuration of kube-linter, checkov, polaris, trivy or kubescape"
                 ));
             }
         }
@@ -109,6 +109,25 @@ impl Imported {
         add(&mut self.select, word, note);
     }
 
+    /// Runs a rule or profile next to the default rules, and lets each of its findings fail the run.
+    fn gate(&mut self, selector: &str, note: &str) {
+        self.select("default", "");
+        self.fail(selector, note);
+    }
+
+    /// Runs a rule or profile, and lets each of its findings fail the run.
+    fn fail(&mut self, selector: &str, note: &str) {
+        self.select(selector, note);
+        let note = if note == selector { "" } else { note };
+        self.rules.push((
+            Word {
+                text: selector.to_owned(),
+                note: note.to_owned(),
+            },
+            "error",
+        ));
+    }
+
     fn ignore(&mut self, word: &str, note: &str) {
         add(&mut self.ignore, word, note);
     }
@@ -120,7 +139,7 @@ impl Imported {
     /// Says so when no rule asks the question of an id.
     fn unknown(&mut self, file: &File<'_>, at: Node<'_>, peer: &Peer<'_>, id: &str) {
         if peer.rules_of(id).is_empty() {
-            let words = format!("no rule asks what {} calls `{id}`", peer.name);
+            let words = format!("no rule matches the {} check `{id}`", peer.name);
             self.leave(file, at, &words);
         }
     }

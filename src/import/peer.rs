@@ -1,6 +1,5 @@
 //! What another linter's ids are called here.
 
-use crate::rule::Default;
 use crate::rule::embedded::Embedded;
 use crate::value::glob;
 
@@ -51,14 +50,14 @@ impl<'r> Peer<'r> {
         if others.is_empty() {
             id.to_owned()
         } else {
-            format!("{id}; {} too", others.join(", "))
+            format!("{id}; also covers {}", others.join(", "))
         }
     }
 
-    /// The rules that do not run unless they are selected, and that ask a question of the linter's.
-    pub(super) fn opt_in(&self) -> impl Iterator<Item = &'r Embedded> {
-        let rules = self.rules.iter();
-        let known = rules.filter(|rule| rule.file.peers.contains_key(self.name));
-        known.filter(|rule| rule.file.default == Default::OptIn)
+    /// Returns every rule that matches a check of the linter.
+    pub(super) fn all(&self) -> impl Iterator<Item = &'r Embedded> {
+        self.rules
+            .iter()
+            .filter(|rule| rule.file.peers.contains_key(self.name))
     }
 }

@@ -13,7 +13,7 @@ pub(super) fn read(file: &File<'_>, root: Node<'_>, peer: &Peer<'_>, into: &mut 
             "warning" => "warning",
             "ignore" => "off",
             other => {
-                into.leave(file, check, &format!("`{other}` is no severity of polaris"));
+                into.leave(file, check, &format!("unknown polaris severity `{other}`"));
                 continue;
             }
         };
@@ -30,7 +30,7 @@ pub(super) fn read(file: &File<'_>, root: Node<'_>, peer: &Peer<'_>, into: &mut 
         into.leave(
             file,
             check,
-            &format!("the check `{name}` of your own: write a rule of your own"),
+            &format!("custom check `{name}`: write a custom rule"),
         );
     }
     for entry in root.entries() {
@@ -70,7 +70,7 @@ fn exempt(file: &File<'_>, exemption: Node<'_>, peer: &Peer<'_>, into: &mut Impo
         accepted = vec!["all".to_owned()];
     }
     if places.is_empty() {
-        into.leave(file, exemption, "an exemption that does not say of what");
+        into.leave(file, exemption, "the exemption has no conditions");
     } else if !accepted.is_empty() {
         into.overrides.push(Exception {
             places,

@@ -2,11 +2,16 @@
 
 use super::peer::Peer;
 use super::{Exception, File, Imported, strings};
+use crate::rule::canonical_peer_id;
 use crate::value::Date;
 use crate::yaml::Node;
 
+/// An ignore file does not say how Trivy was called, so the import assumes the strictest gate.
+const GATE: &str = "as with `trivy config --exit-code 1`; remove this line for a milder gate";
+
 /// A line an id, `exp:2030-12-31` behind it for the day on which it ends; a comment above says why.
 pub(super) fn lines(file: &File<'_>, peer: &Peer<'_>, into: &mut Imported) {
+    into.gate("trivy", GATE);
     let mut why = String::new();
     for (number, line) in file.text.lines().enumerate() {
         let (words, comment) = line.split_once('#').unwrap_or((line, ""));
@@ -20,7 +25,7 @@ pub(super) fn lines(file: &File<'_>, peer: &Peer<'_>, into: &mut Imported) {
         let own = comment.trim();
         let reason = if own.is_empty() { &why } else { own };
         let at = format!("{}:{}", file.name, number + 1);
-        let accepted = peer.words(&canonical(id));
+        let accepted = peer.words(&canonical_peer_id(id));
         if accepted.is_empty() {
             into.left.push(format!("{at}: {}", not_here(id)));
             continue;
@@ -30,6 +35,7 @@ pub(super) fn lines(file: &File<'_>, peer: &Peer<'_>, into: &mut Imported) {
 }
 
 pub(super) fn read(file: &File<'_>, root: Node<'_>, peer: &Peer<'_>, into: &mut Imported) {
+    into.gate("trivy", GATE);
     for entry in root
         .get("misconfigurations")
         .into_iter()
@@ -37,7 +43,7 @@ pub(super) fn read(file: &File<'_>, root: Node<'_>, peer: &Peer<'_>, into: &mut 
     {
         let text = |key: &str| entry.get(key).map(Node::text).unwrap_or_default();
         let id = text("id");
-        let accepted = peer.words(&canonical(&id));
+        let accepted = peer.words(&canonical_peer_id(&id));
         if accepted.is_empty() {
             into.leave(file, entry, &not_here(&id));
             continue;
@@ -77,7 +83,8 @@ impl Imported {
     ) {
         let day = until.map(|until| until.get(..10).unwrap_or(until));
         if let Some(day) = day.filter(|day| Date::parse(day).is_none()) {
-            self.left.push(format!("{}: `{day}` is no date", file.name));
+            self.left
+                .push(format!("{}: invalid date `{day}`", file.name));
         }
         let reason = if reason.is_empty() {
             format!("accepted in {}", file.name)
@@ -96,23 +103,10 @@ impl Imported {
     }
 }
 
-/// `AVD-KSV-0014` and `KSV014` are `KSV-0014`.
-fn canonical(id: &str) -> String {
-    let id = id.strip_prefix("AVD-").unwrap_or(id);
-    let beginning = id.find(|c: char| c == '-' || c.is_ascii_digit());
-    let (letters, number) = id.split_at(beginning.unwrap_or(id.len()));
-    match number.trim_start_matches('-') {
-        digits if !digits.is_empty() && digits.bytes().all(|b| b.is_ascii_digit()) => {
-            format!("{letters}-{digits:0>4}")
-        }
-        _ => id.to_owned(),
-    }
-}
-
 fn not_here(id: &str) -> String {
-    let id_ = canonical(id);
+    let id_ = canonical_peer_id(id);
     if id_.starts_with("KSV-") || id_.starts_with("KCV-") {
-        format!("no rule asks what trivy calls `{id}`")
+        format!("no rule matches the trivy check `{id}`")
     } else {
         format!("`{id}` is not about manifests")
     }

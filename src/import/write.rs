@@ -3,15 +3,12 @@
 use std::fmt;
 
 use super::{Exception, Imported, Word};
-use crate::report::HOME;
+use crate::report::{schema_comment, visible};
 
 impl fmt::Display for Imported {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        writeln!(
-            out,
-            "# yaml-language-server: $schema={HOME}/seaworthy.schema.json"
-        )?;
-        writeln!(out, "# From {}.", self.from.join(", "))?;
+        out.write_str(&schema_comment("seaworthy"))?;
+        writeln!(out, "# From {}.", one_line(&self.from.join(", ")))?;
         list(out, "select", &self.select)?;
         list(out, "ignore", &self.ignore)?;
         self.write_rules(out)?;
@@ -29,7 +26,7 @@ impl fmt::Display for Imported {
             write_override(out, exception)?;
         }
         if !self.left.is_empty() {
-            writeln!(out, "# Without a counterpart:")?;
+            writeln!(out, "# Not converted:")?;
         }
         for left in &self.left {
             writeln!(out, "# - {}", one_line(left))?;
@@ -124,8 +121,7 @@ fn comment(note: &str) -> String {
 
 /// A text without what ends a line or is not to be seen.
 fn one_line(text: &str) -> String {
-    let visible = |c: char| if c.is_control() { ' ' } else { c };
-    text.chars().map(visible).collect()
+    visible::line(&text.replace(char::is_control, " ")).into_owned()
 }
 
 /// A string as YAML has it, in quotes unless it is plainly one.

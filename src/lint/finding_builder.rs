@@ -15,12 +15,12 @@ use crate::finding::{
     Related, ResolvedLocation, Severity, Suppression, SuppressionKind, Violation,
 };
 use crate::manifest::{Object, ObjectSet, pointer_to, push_field};
-use crate::report;
 use crate::rule::{Rule, RuleViolation, embedded};
 use crate::source::{Lines, line_hashes};
 use crate::span::{Location, SourceId};
 use crate::suppress;
 use crate::yaml::{Kind, Tree};
+use crate::{explain, report};
 
 /// Lines shown above and below the marked one.
 const CONTEXT: usize = 1;
@@ -89,8 +89,9 @@ impl<'a, 'r> FindingBuilder<'a, 'r> {
     pub(super) fn finding(
         &self,
         set: &ObjectSet<'_>,
-        (index, violation): RuleViolation,
+        (index, mut violation): RuleViolation,
     ) -> Finding {
+        self.hide_secrets(index, &mut violation);
         let rule = &self.linter.rules[index];
         let object = violation.object.map(|index| &set.objects[index]);
         let related = violation.labels.iter().map(|label| Related {
@@ -113,6 +114,20 @@ impl<'a, 'r> FindingBuilder<'a, 'r> {
             fix: violation.fix.as_ref().map(|fix| Box::new(self.placed(fix))),
             suppressed: self.suppression(set, index, &violation).map(Box::new),
             ..of_rule(self.linter, index, violation, severity, place)
+        }
+    }
+
+    /// A custom rule can quote any value. Built-in rules do not quote secrets.
+    fn hide_secrets(&self, rule: usize, violation: &mut Violation) {
+        if !embedded::has(&self.linter.rules[rule].id) {
+            let text = &self.texts[violation.location.source.0 as usize];
+            for message in [&mut violation.message]
+                .into_iter()
+                .chain(&mut violation.help)
+            {
+                text.masks
+                    .hide_in(message, text.text, violation.location.span);
+            }
         }
     }
 
@@ -200,7 +215,7 @@ impl<'a, 'r> FindingBuilder<'a, 'r> {
             kind: SuppressionKind::InSource,
         });
         let accepted = self.accepted(set, index, violation);
-        by_mark.or(accepted)
+        accepted.or(by_mark)
     }
 
     /// What the configuration says of it.
@@ -355,7 +370,7 @@ pub(super) fn of_rule(
     Finding {
         rule: rule.id.clone(),
         group: rule.group.clone(),
-        url: linter.urls[index].get_or_init(|| url(rule)).clone(),
+        url: explain::url(&rule.id, &rule.file).map(Arc::from),
         severity,
         confidence: violation.confidence,
         server: server(rule, &violation),
@@ -374,20 +389,6 @@ pub(super) fn of_rule(
         fix: None,
         suppressed: None,
     }
-}
-
-/// Where the page of a rule stands; of one of the user's own, the first place to read more.
-#[must_use]
-pub fn url(rule: &Rule) -> Arc<str> {
-    if embedded::has(&rule.id) {
-        return report::rule_url(&rule.id).into();
-    }
-    let is_address = |link: &&String| {
-        (link.starts_with("https://") || link.starts_with("http://"))
-            && !link.contains(|c: char| c.is_whitespace() || c.is_control())
-    };
-    let link = rule.file.links.iter().find(is_address);
-    link.map_or_else(report::own_rule_url, String::clone).into()
 }
 
 /// The rule, and the case of it, that names an input without a text.
@@ -411,7 +412,7 @@ pub(super) fn unread(rules: &[Rule], path: &Arc<str>, error: &crate::source::Rea
         rule: UNREAD.0.into(),
         case: Some(UNREAD.1.into()),
         group: group.unwrap_or_else(|| "schema".into()),
-        url: report::rule_url(UNREAD.0).into(),
+        url: report::rule_url(UNREAD.0).map(Arc::from),
         severity: Severity::Error,
         confidence: Confidence::Certain,
         server: Some(ApiServerAction::Refuses),

@@ -1,9 +1,20 @@
 //! Secret values, which are never shown.
 
 use crate::finding::Excerpt;
-use crate::manifest::{Object, ObjectSet};
+use crate::manifest::ObjectSet;
 use crate::span::Span;
 use crate::yaml::{Document, Kind, Node};
+
+/// The fields of a Secret that are not secret.
+const PUBLIC: [&str; 5] = ["apiVersion", "kind", "metadata", "type", "immutable"];
+/// Secret values in the metadata: the copy that `kubectl apply` keeps, and data that is indented too far.
+const IN_METADATA: [&str; 3] = [
+    "/metadata/annotations/kubectl.kubernetes.io~1last-applied-configuration",
+    "/metadata/data",
+    "/metadata/stringData",
+];
+/// Shorter values occur in messages by chance.
+const MIN_QUOTED: usize = 6;
 
 /// The bytes of one text that are never shown, in order.
 #[derive(Clone, Debug, Default)]
@@ -14,20 +25,31 @@ pub(super) struct Masks {
 impl Masks {
     /// The masks of every text of a set.
     ///
-    /// Of a `Secret` all values under `data` and `stringData` are masked, and the annotation in which `kubectl apply` keeps
+    /// In a `Secret`, all values outside its metadata are masked, even under a misspelled field. So is the annotation in which `kubectl apply` keeps
     /// a copy of them. Of a document that does not parse and says `kind: Secret`, everything.
     pub(super) fn of(set: &ObjectSet<'_>, texts: usize) -> Vec<Self> {
         let mut masks = vec![Self::default(); texts];
         for object in set.objects.iter().filter(|object| object.is("", "Secret")) {
-            masks[object.source.0 as usize].add_secret(object);
+            masks[object.source.0 as usize].add_secret(object.root);
         }
         for (source, document) in &set.documents {
-            if document.error().is_some() && says_secret(*document) {
-                masks[source.0 as usize].spans.push(document.span());
+            let masks = &mut masks[source.0 as usize];
+            match document.root().filter(|_| document.error().is_none()) {
+                // Patches and manifests without `apiVersion` are not objects.
+                Some(root)
+                    if root
+                        .get("kind")
+                        .is_some_and(|kind| kind.text().eq_ignore_ascii_case("Secret")) =>
+                {
+                    masks.add_secret(root)
+                }
+                None if says_secret(*document) => masks.spans.push(document.span()),
+                _ => {}
             }
         }
         for mask in &mut masks {
             mask.spans.sort();
+            mask.spans.dedup();
         }
         masks
     }
@@ -45,17 +67,41 @@ impl Masks {
             .any(|masked| masked.end > span.start)
     }
 
-    fn add_secret(&mut self, secret: &Object<'_>) {
-        let maps = ["data", "stringData"]
-            .into_iter()
-            .filter_map(|field| secret.root.get(field));
-        let copy = secret
-            .root
-            .at("/metadata/annotations/kubectl.kubernetes.io~1last-applied-configuration");
-        let values = maps.flat_map(Node::entries_written).chain(copy);
-        let scalars =
-            values.filter(|value| value.kind() == Kind::Scalar && !value.span().is_empty());
-        self.spans.extend(scalars.map(Node::span));
+    /// Replaces the secret value at `span` wherever a message quotes it.
+    pub(super) fn hide_in(&self, message: &mut String, text: &str, span: Span) {
+        let first = self
+            .spans
+            .partition_point(|masked| masked.end <= span.start);
+        for masked in self.spans[first..]
+            .iter()
+            .take_while(|masked| masked.start < span.end)
+        {
+            let lines = text.get(masked.range()).unwrap_or_default().lines();
+            for value in lines
+                .map(|line| line.trim().trim_matches(['"', '\'']))
+                .filter(|value| value.len() >= MIN_QUOTED)
+            {
+                *message = message.replace(value, "***");
+            }
+        }
+    }
+
+    fn add_secret(&mut self, root: Node<'_>) {
+        let is_public =
+            |field: &Node<'_>| field.key_text().is_some_and(|key| PUBLIC.contains(&&*key));
+        let mut pending: Vec<_> = root
+            .entries_written()
+            .filter(|field| !is_public(field))
+            .collect();
+        pending.extend(IN_METADATA.iter().filter_map(|pointer| root.at(pointer)));
+        while let Some(node) = pending.pop() {
+            if node.kind() == Kind::Scalar {
+                self.spans
+                    .extend(Some(node.span()).filter(|span| !span.is_empty()));
+            } else {
+                pending.extend(node.entries_written().chain(node.items()));
+            }
+        }
     }
 
     /// Puts a `*` for every byte of a masked character, line ends and indentation aside.

@@ -82,7 +82,7 @@ fn write_topic<'a>(
         let note = paint.word("note:");
         writeln!(
             out,
-            "  {note} {left_out} more places are in `--format json`"
+            "  {note} {left_out} more locations are in `--format json`"
         )?;
     }
     if let Some(object) = rendered(finding) {
@@ -101,7 +101,7 @@ fn write_topic<'a>(
         writeln!(out, "  {note} {}", ending::suppression_note(suppression))?;
     }
     // The address of the rule's page is a link behind its name, or else written out at its first finding.
-    if told.rules.insert(&finding.rule) && !view.hyperlinks {
+    if told.rules.insert(&finding.rule) && !(view.hyperlinks && finding.url.is_some()) {
         writeln!(out, "  {}", paint.dim(&format!("docs: {}", page(finding))))?;
     }
     Ok(())
@@ -199,7 +199,7 @@ fn write_more(more: &CollapsedFindings, out: &mut dyn io::Write) -> io::Result<(
 
 fn linked(finding: &Finding, view: &View) -> String {
     let title = title(finding);
-    if view.hyperlinks {
+    if view.hyperlinks && finding.url.is_some() {
         let url = page(finding);
         format!("\x1b]8;;{url}\x1b\\{title}\x1b]8;;\x1b\\")
     } else {
@@ -208,7 +208,8 @@ fn linked(finding: &Finding, view: &View) -> String {
 }
 
 fn page(finding: &Finding) -> String {
-    visible::line(&finding.url).into_owned()
+    let command = format!("seaworthy explain {}", finding.rule);
+    visible::line(finding.url.as_deref().unwrap_or(&command)).into_owned()
 }
 
 /// Writes what is wrong with a file that says how to lint.

@@ -4,7 +4,9 @@
 
 use std::{cmp::Reverse, io};
 
-use super::{View, ending, message_with_template, relative, shown, title, visible};
+use super::{
+    Format, LogSafe, View, ending, message_with_template, relative, shown, title, visible,
+};
 use crate::finding::{Finding, Report, Severity};
 
 /// Writes a command for each finding, then the counts and what was covered in plain lines.
@@ -16,18 +18,9 @@ pub(super) fn write(report: &Report, view: &View, out: &mut dyn io::Write) -> io
     for finding in findings {
         write_command(finding, out)?;
     }
-    let mut ending = Vec::new();
-    ending::write_tables(report, &plain(view), &mut ending)?;
-    ending::write_ending(report, &plain(view), &mut ending)?;
-    out.write_all(without_commands(&String::from_utf8_lossy(&ending)).as_bytes())
-}
-
-/// Plain lines for the log. The runner takes `##[` anywhere in a line for a command of its older kind.
-///
-/// `TryParse` in <https://github.com/actions/runner/blob/main/src/Runner.Common/ActionCommand.cs>; the newer kind begins a line, as
-/// no line of ours does.
-fn without_commands(lines: &str) -> String {
-    lines.replace("##[", "## [")
+    let out = &mut LogSafe::new(out, Format::Concise);
+    ending::write_tables(report, &plain(view), out)?;
+    ending::write_ending(report, &plain(view), out)
 }
 
 fn write_command(finding: &Finding, out: &mut dyn io::Write) -> io::Result<()> {

@@ -110,11 +110,10 @@ fn write_finding(finding: &Finding, out: &mut dyn io::Write) -> io::Result<()> {
     let severity = severity_word(finding.severity);
     writeln!(
         out,
-        "<article>\n<h3><span class=\"{severity}\">{severity}</span> {}:{} <a href=\"{}\">{}</a></h3>\n<p>{}</p>",
+        "<article>\n<h3><span class=\"{severity}\">{severity}</span> {}:{} {}</h3>\n<p>{}</p>",
         start.line,
         start.column,
-        xml::line(&finding.url),
-        xml::line(&title(finding)),
+        xml::link(&title(finding), finding.url.as_deref()),
         xml::prose(&message_with_template(finding)),
     )?;
     if let Some(suppression) = &finding.suppressed {

@@ -79,7 +79,7 @@ struct FindingRow<'a> {
     /// What to write instead, or null; may have several lines.
     help: Option<&'a str>,
     /// The rule's page.
-    url: &'a str,
+    url: Option<&'a str>,
     /// Where to point at.
     #[serde(flatten)]
     at: At<'a>,
@@ -185,7 +185,7 @@ fn finding_row(finding: &Finding, fingerprint: String) -> FindingRow<'_> {
         server: finding.server,
         message: &finding.message,
         help: finding.help.as_deref(),
-        url: &finding.url,
+        url: finding.url.as_deref(),
         at: at(&finding.place),
         pointer: &finding.pointer,
         object: finding.object.as_deref(),

@@ -52,14 +52,21 @@ fn row(finding: &Finding) -> String {
         what = format!("{what} ({})", cell(&ending::suppression_note(suppression)));
     }
     format!(
-        "| {} | {}:{}:{} | [{}]({}) | {what} |",
+        "| {} | {}:{}:{} | {} | {what} |",
         severity_word(finding.severity),
         cell(&place.path),
         place.start.line,
         place.start.column,
-        cell(&title(finding)),
-        address(&finding.url),
+        link(&title(finding), finding.url.as_deref()),
     )
+}
+
+/// Returns a link, or only its text if there is no address.
+pub(crate) fn link(text: &str, url: Option<&str>) -> String {
+    match url {
+        Some(url) => format!("[{}]({})", cell(text), address(url)),
+        None => cell(text),
+    }
 }
 
 /// An address inside parentheses, in a cell.

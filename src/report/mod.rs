@@ -14,6 +14,7 @@ mod gitlab;
 mod html;
 mod json;
 mod junit;
+mod log_safe;
 pub(crate) mod markdown;
 mod merge;
 pub(crate) mod paint;
@@ -32,25 +33,31 @@ use std::{collections::BTreeMap, fmt, io, str::FromStr};
 
 use serde::Serialize;
 
+pub(crate) use self::log_safe::LogSafe;
 use self::topic::Topic;
 use crate::finding::{Confidence, Finding, Problem, Report, Severity};
 
-/// The project's home; the pages of the rules lie below it.
-pub const HOME: &str = "https://seaworthy.dev";
+/// The address of the documentation site: `homepage` in `Cargo.toml`. Reports have no links while it is not set.
+pub const HOME: Option<&str> = match env!("CARGO_PKG_HOMEPAGE") {
+    address if address.is_empty() => None,
+    address => Some(address),
+};
 
 /// Standard input has no file name; its path is this.
 const STDIN: &str = "<stdin>";
 
 /// The page of a rule that comes with seaworthy.
 #[must_use]
-pub fn rule_url(id: &str) -> String {
-    format!("{HOME}/rules/{id}")
+pub fn rule_url(id: &str) -> Option<String> {
+    HOME.map(|home| format!("{home}/rules/{id}"))
 }
 
-/// The page about rules of the user's own, for one that links to nothing.
+/// Returns the comment line that gives editors the JSON Schema `name`. It is empty without a [`HOME`].
 #[must_use]
-pub fn own_rule_url() -> String {
-    format!("{HOME}/own-rules")
+pub fn schema_comment(name: &str) -> String {
+    HOME.map_or_else(String::new, |home| {
+        format!("# yaml-language-server: $schema={home}/{name}.schema.json\n")
+    })
 }
 
 /// A form a report can be written in.
@@ -132,7 +139,7 @@ impl fmt::Display for Format {
 
 /// A word that names no format.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("`{word}` is not a format; there are {}", names())]
+#[error("unknown format `{word}`; the formats are {}", names())]
 pub struct UnknownFormat {
     /// The word.
     pub word: String,
@@ -248,6 +255,7 @@ pub fn write(
     view: &View,
     out: &mut dyn io::Write,
 ) -> io::Result<()> {
+    let out = &mut LogSafe::new(out, format);
     match format {
         Format::Full => full::write(report, view, out),
         Format::Concise => concise::write(report, view, out),

@@ -32,7 +32,8 @@ struct Document<'a> {
 #[derive(Serialize)]
 struct Source {
     name: &'static str,
-    url: &'static str,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    url: Option<&'static str>,
 }
 
 #[derive(Serialize)]
@@ -48,7 +49,8 @@ struct Diagnostic<'a> {
 #[derive(Serialize)]
 struct Code<'a> {
     value: String,
-    url: &'a str,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    url: Option<&'a str>,
 }
 
 #[derive(Serialize)]
@@ -93,7 +95,7 @@ fn diagnostic(finding: &Finding) -> Diagnostic<'_> {
         },
         code: Code {
             value: title(finding),
-            url: &finding.url,
+            url: finding.url.as_deref(),
         },
         suggestions: suggestions(finding),
     }

@@ -53,9 +53,9 @@ fn write_finding(number: usize, finding: &Finding, out: &mut dyn io::Write) -> i
         ("file", json!(&*place.path)),
         ("line", place.start.line.into()),
         ("column", place.start.column.into()),
-        ("url", json!(&*finding.url)),
     ];
-    for (key, value) in lines {
+    let url = finding.url.as_deref().map(|url| ("url", json!(url)));
+    for (key, value) in lines.into_iter().chain(url) {
         // A JSON value is a YAML one.
         writeln!(out, "  {key}: {}", visible::line(&value.to_string()))?;
     }

@@ -10,7 +10,7 @@ pub(crate) fn line(text: &str) -> Cow<'_, str> {
 }
 
 /// Several lines, or a line of source: line feeds and tabs stay.
-pub(super) fn lines(text: &str) -> Cow<'_, str> {
+pub(crate) fn lines(text: &str) -> Cow<'_, str> {
     replaced(text, |c| match c {
         '\n' | '\t' => None,
         c => symbol(c),

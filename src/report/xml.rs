@@ -40,3 +40,11 @@ fn escaped(text: &str) -> String {
     };
     text.chars().map(one).collect()
 }
+
+/// Returns an HTML link, or only its text if there is no address.
+pub(crate) fn link(text: &str, url: Option<&str>) -> String {
+    match url {
+        Some(url) => format!("<a href=\"{}\">{}</a>", line(url), line(text)),
+        None => line(text),
+    }
+}

@@ -26,6 +26,9 @@ pub struct RuleFile {
     /// The version that brought it; a rule of the user's own may leave it out.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub since: String,
+    /// A milder severity for a rule that is new or has become stricter.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub preview: Option<Preview>,
     /// The page, Markdown: what happens, when it hurts, what to write instead.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub docs: String,
@@ -353,4 +356,14 @@ pub struct Folder {
     /// The versions of Kubernetes that it is for, as on the command line.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub kubernetes: Option<String>,
+}
+
+/// The severity of a rule before a minor release, unless the run has `--preview`.
+#[derive(Clone, Debug, PartialEq, Deserialize, Serialize)]
+#[serde(deny_unknown_fields)]
+pub struct Preview {
+    /// The first release with the real severity, such as `0.2`.
+    pub until: String,
+    /// The highest severity before that release.
+    pub severity: Severity,
 }

@@ -15,6 +15,7 @@ mod matcher;
 mod message;
 mod own;
 mod params;
+mod peer_id;
 mod place;
 mod plan;
 mod predicate;
@@ -36,6 +37,7 @@ pub use file::{
 };
 pub use own::OwnRule;
 pub use params::Params;
+pub use peer_id::{canonical_peer_id, has_peer_id};
 pub use place::{
     Place, SetPlace, Site, label_at_name, label_in, label_of, origin_in, violation_at,
 };
@@ -207,5 +209,20 @@ impl CompiledRule {
         }
         let scope = Scope::of_rule(file)?;
         Ok(Self { scope, logic })
+    }
+}
+
+impl file::Preview {
+    /// Whether this program is older than the release that ends the preview.
+    #[must_use]
+    pub fn is_active(&self) -> bool {
+        let numbers = |version: &str| {
+            version
+                .split('.')
+                .take(2)
+                .map(|part| part.parse().ok())
+                .collect::<Vec<Option<u32>>>()
+        };
+        numbers(env!("CARGO_PKG_VERSION")) < numbers(&self.until)
     }
 }

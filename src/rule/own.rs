@@ -170,7 +170,7 @@ fn syntax_error(path: &str, text: &str) -> Option<Problem> {
         path,
         text,
         span,
-        "a second document, and a rule is one",
+        "a rule must be a single YAML document",
     ))
 }
 

@@ -7,7 +7,6 @@ use serde_json::{Map, Value, json};
 pub fn schema() -> Value {
     let mut whole = mapping(&[WHOLE, SCOPE, WORDS], &["summary", "severity", "default"]);
     whole["$schema"] = "http://json-schema.org/draft-07/schema#".into();
-    whole["$id"] = "https://seaworthy.dev/seaworthy-rule.schema.json".into();
     whole["title"] = "A rule of seaworthy".into();
     whole["definitions"] = json!({
         "case": mapping(&[CASE, SCOPE, WORDS], &[]),
@@ -61,6 +60,11 @@ const WHOLE: &[Word] = &[
         "`on`, or `opt-in`: it runs when selected by id, group or profile.",
     ),
     ("since", text, "The version that brought it."),
+    (
+        "preview",
+        || json!({"type": "object"}),
+        "A milder severity until a release.",
+    ),
     (
         "docs",
         text,

@@ -151,9 +151,19 @@ impl Git {
             PathBuf::new(),
             found.tree_id().map_err(incomplete)?.detach(),
         )];
+        // Trees can share subtrees, so a few objects can describe billions of files.
+        let mut left = MAX_ENTRIES + 4 * self.index.entries().len();
         while let Some((folder, tree)) = pending.pop() {
             let tree = repository.find_tree(tree).map_err(incomplete)?;
             for entry in tree.iter() {
+                left = left
+                    .checked_sub(1 + folder.as_os_str().len() / 256)
+                    .ok_or_else(|| {
+                        PastError::new(
+                            format!("commit {commit} has too many files"),
+                            "compare with another commit",
+                        )
+                    })?;
                 let entry = entry.map_err(incomplete)?;
                 let path = folder.join(name_of(entry.filename()));
                 let id = Id(entry.object_id());
@@ -246,6 +256,9 @@ fn git_path(path: &Path) -> BString {
     let path = gix::path::into_bstr(path).unwrap_or_default();
     gix::path::to_unix_separators_on_windows(path).into_owned()
 }
+
+/// How many entries a commit can have beyond four times those of the work tree.
+const MAX_ENTRIES: usize = 500_000;
 
 const DEEPEN: &str = "fetch more of it: `git fetch --unshallow`; in GitHub Actions `fetch-depth: 0` for actions/checkout, in GitLab `GIT_DEPTH: 0`";
 

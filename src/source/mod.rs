@@ -1,6 +1,7 @@
 //! The only room that touches the disk: which files there are, what they are by name and place, their text, and where
 //! a byte of it stands.
 
+mod boundary;
 mod buffers;
 mod change;
 mod chart;
@@ -37,6 +38,7 @@ use crate::{finding::Outcome, span::SourceId, yaml::Syntax};
 
 use files::Files;
 
+pub use boundary::{confine, confine_link, create_file};
 pub use buffers::Buffers;
 pub use change::{Change, Way};
 pub(crate) use decode::decode;

@@ -7,7 +7,11 @@ use std::{
     path::Path,
 };
 
-use super::{decode::decode, path::shown};
+use super::{
+    boundary::{confine_link, is_in_repository},
+    decode::decode,
+    path::shown,
+};
 use crate::finding::{Excerpt, Position};
 
 /// The most that is read of one source: 256 MiB.
@@ -107,7 +111,13 @@ pub(super) fn read_small(path: &Path) -> Option<Vec<u8>> {
 
 /// The bytes of a regular file. Anything else is refused before it is opened: opening a pipe waits for its other end.
 fn file_bytes(path: &Path) -> Result<Vec<u8>, ReadError> {
-    let metadata = fs::metadata(path).map_err(|error| missing(path, &error))?;
+    let mut metadata = fs::symlink_metadata(path).map_err(|error| missing(path, &error))?;
+    if metadata.is_symlink() {
+        metadata = fs::metadata(path).map_err(|error| missing(path, &error))?;
+        if is_in_repository(path) {
+            confine_link(path)?;
+        }
+    }
     if !metadata.is_file() {
         return Err(irregular(path, &metadata));
     }
@@ -132,7 +142,7 @@ fn bounded(stream: impl Read, mut buffer: Vec<u8>) -> Result<Vec<u8>, ReadError>
     Ok(buffer)
 }
 
-fn missing(path: &Path, error: &io::Error) -> ReadError {
+pub(super) fn missing(path: &Path, error: &io::Error) -> ReadError {
     match fs::read_link(path) {
         Ok(target) if error.kind() == io::ErrorKind::NotFound => ReadError::input(format!(
             "is a link to `{}`, which does not exist",

@@ -9,11 +9,12 @@ use std::{
 
 use super::{
     Skipped, Unlisted,
+    boundary::is_inside,
     discover::DiscoveryError,
     entries::{Entries, Entry, Kind, Unlistable},
     exclude::Excludes,
     files::Files,
-    gitignore::{GIT, Rules, TrackedFiles},
+    gitignore::{GIT, Rules, TrackedFiles, repository},
     kustomization::is_kustomization,
     path::{clean, has_extension, shown},
     scripts::Scripts,
@@ -47,6 +48,8 @@ pub(super) struct Walk<'a> {
     entered: HashSet<PathBuf>,
     /// Links that were met and not followed yet: as met, and with the links on the way resolved.
     links: Vec<(PathBuf, PathBuf)>,
+    /// The directories that links can lead into: the named ones, or their repositories.
+    roots: Vec<PathBuf>,
     pub(super) found: Vec<Found>,
     /// The folders above and around what the user named, links resolved.
     pub(super) contexts: BTreeSet<PathBuf>,
@@ -102,6 +105,7 @@ impl<'a> Walk<'a> {
             excludes,
             entered: HashSet::new(),
             links: Vec::new(),
+            roots: Vec::new(),
             found: Vec::new(),
             contexts: BTreeSet::new(),
             skipped: Vec::new(),
@@ -167,6 +171,8 @@ impl<'a> Walk<'a> {
         }
         match (is_folder, &named.identity) {
             (Ok(true), Some(identity)) => {
+                self.roots
+                    .push(repository(identity).unwrap_or(identity).to_owned());
                 if !identity.join(GIT).exists() {
                     self.contexts.extend(identity.parent().map(Path::to_owned));
                 }
@@ -192,9 +198,15 @@ impl<'a> Walk<'a> {
         };
         let target = self.files.canonicalize(path);
         let is_folder = target.is_ok() && self.files.is_folder(path).unwrap_or_default();
+        let is_outside = |target: &Path| !self.roots.iter().any(|root| is_inside(target, root));
         match target {
+            _ if !is_folder && !is_manifest_name(path) => {}
+            Ok(target) if is_outside(&target) && !place.starts_with(&target) => self.skipped.push(Skipped {
+                path: shown(path).into(),
+                outcome: Outcome::NotUnderstood,
+                reason: "link leads outside the project: pass its target on the command line to check it".to_owned(),
+            }),
             Ok(target) if is_folder => self.follow_folder(path, &place, target),
-            _ if !is_manifest_name(path) => {}
             Ok(target) => self.found.push(found(target)),
             // Reading it says what is wrong with it.
             Err(_) => self.found.push(found(place.clone())),

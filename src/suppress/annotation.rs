@@ -6,9 +6,9 @@ use crate::span::{Location, SourceId, Span};
 use crate::yaml::Node;
 
 /// Silences in the whole object.
-const OBJECT: &str = "seaworthy.dev/ignore";
+const OBJECT: &str = "seaworthy/ignore";
 /// Silences in the container whose name follows.
-const CONTAINER: &str = "container.ignore.seaworthy.dev/";
+const CONTAINER: &str = "container.ignore.seaworthy/";
 
 /// The marks among the annotations of an object and of the pod template in it.
 pub(super) fn marks(set: &ObjectSet<'_>, index: usize, marks: &mut Vec<Directive>) {

@@ -2,6 +2,7 @@
 
 use super::{Directive, DirectiveScope, RuleSelector, wording};
 use crate::manifest::ObjectSet;
+use crate::rule::canonical_peer_id;
 use crate::span::{Location, SourceId, Span};
 use crate::value::near;
 use crate::yaml::Tree;
@@ -104,7 +105,10 @@ impl Comment<'_> {
         }
         if let Some(id) = self.text.strip_prefix("trivy:ignore:") {
             let (id, reason) = id.split_once(char::is_whitespace).unwrap_or((id, ""));
-            return Some((Reach::Line, self.peer("trivy", &of_trivy(id), reason)));
+            return Some((
+                Reach::Line,
+                self.peer("trivy", &canonical_peer_id(id), reason),
+            ));
         }
         if self.text.starts_with("gitleaks:allow") {
             return Some((Reach::Line, self.everything(super::GITLEAKS)));
@@ -144,18 +148,6 @@ impl Comment<'_> {
             until: None,
             peer,
         }
-    }
-}
-
-/// `AVD-KSV-0014` and `KSV014` are `KSV-0014`.
-fn of_trivy(id: &str) -> String {
-    let id = id.strip_prefix("AVD-").unwrap_or(id);
-    let number = id
-        .strip_prefix("KSV")
-        .map(|number| number.trim_start_matches('-'));
-    match number {
-        Some(number) => format!("KSV-{number:0>4}"),
-        None => id.to_owned(),
     }
 }
 

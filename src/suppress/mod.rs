@@ -6,7 +6,7 @@ mod wording;
 
 use crate::finding::Violation;
 use crate::manifest::ObjectSet;
-use crate::rule::Rule;
+use crate::rule::{Rule, has_peer_id};
 use crate::span::{Location, SourceId, Span};
 use crate::value::Date;
 use crate::yaml::Tree;
@@ -118,7 +118,9 @@ pub fn names(word: &str, rule: &Rule) -> bool {
 }
 
 fn is_called(rule: &Rule, id: &str) -> bool {
-    *rule.id == *id || rule.file.formerly.iter().any(|former| former == id)
+    *rule.id == *id
+        || rule.file.formerly.iter().any(|former| former == id)
+        || has_peer_id(&rule.file, id)
 }
 
 fn split(word: &str) -> (&str, Option<&str>) {

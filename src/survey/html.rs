@@ -171,9 +171,8 @@ fn write_concern(concern: &Concern<'_>, out: &mut dyn io::Write) -> io::Result<(
     let severity = severity_word(concern.severity);
     writeln!(
         out,
-        "<h3><span class=\"{severity}\">{severity}</span> <a href=\"{}\">{}</a>: {}</h3>\n<ul>",
-        xml::line(&rule_url(concern.rule)),
-        xml::line(concern.rule),
+        "<h3><span class=\"{severity}\">{severity}</span> {}: {}</h3>\n<ul>",
+        xml::link(concern.rule, rule_url(concern.rule).as_deref()),
         xml::prose(concern.summary)
     )?;
     for finding in &concern.findings {

@@ -8,7 +8,7 @@ use super::set_survey::Answer;
 use super::text::{NOTHING, place, spots};
 use super::verdict::Verdict;
 use crate::report::markdown::cell;
-use crate::report::{rule_url, severity_word, title};
+use crate::report::{markdown::link, rule_url, severity_word, title};
 
 /// Writes the verdict, a table of the areas, the chapters, what was not seen, and the graph as a table.
 pub(super) fn write(survey: &Survey<'_>, out: &mut dyn io::Write) -> io::Result<()> {
@@ -78,10 +78,9 @@ fn write_answers(answers: &[Answer], out: &mut dyn io::Write) -> io::Result<()> 
 fn write_concern(concern: &Concern<'_>, out: &mut dyn io::Write) -> io::Result<()> {
     writeln!(
         out,
-        "\n{} [{}]({}): {}\n",
+        "\n{} {}: {}\n",
         severity_word(concern.severity),
-        cell(concern.rule),
-        rule_url(concern.rule),
+        link(concern.rule, rule_url(concern.rule).as_deref()),
         cell(concern.summary)
     )?;
     for finding in &concern.findings {

@@ -3,7 +3,7 @@
 use std::borrow::Cow;
 use std::sync::{LazyLock, Mutex, OnceLock, PoisonError};
 
-use regex::Regex;
+use regex::{Regex, RegexBuilder};
 use rustc_hash::FxHashMap;
 
 /// A pattern, compiled at its first match: of all patterns a run meets few, and one can cost half a millisecond.
@@ -16,13 +16,19 @@ pub struct Pattern {
 /// What was built of each text: many rules ask the same.
 static BUILT: LazyLock<Mutex<Built>> = LazyLock::new(Mutex::default);
 
+/// The largest compiled pattern. A few characters of hostile input can ask for much more.
+const MAX_BYTES: usize = 2 << 20;
+
 type Built = FxHashMap<Box<str>, Option<Regex>>;
 
 fn built(text: &str) -> Option<Regex> {
     let lock = || BUILT.lock().unwrap_or_else(PoisonError::into_inner);
     let known = lock().get(text).cloned();
     known.unwrap_or_else(|| {
-        let regex = Regex::new(&as_go_reads_it(text)).ok();
+        let regex = RegexBuilder::new(&as_go_reads_it(text))
+            .size_limit(MAX_BYTES)
+            .build()
+            .ok();
         lock().insert(text.into(), regex.clone());
         regex
     })
@@ -47,7 +53,11 @@ pub fn is_broken(text: &str) -> bool {
 /// The pattern with the signs escaped that Go takes as they stand, and `regex` as a class in a class, or an operation on two: `[^()[=]`.
 fn as_go_reads_it(text: &str) -> Cow<'_, str> {
     // Without a second bracket there is no class in a class.
-    if text.matches('[').count() < 2 && !text.contains("&&") && !text.contains("~~") {
+    if text.matches('[').count() < 2
+        && !text.contains('\\')
+        && !text.contains("&&")
+        && !text.contains("~~")
+    {
         return Cow::Borrowed(text);
     }
     let mut written = String::with_capacity(text.len() + 4);
@@ -56,8 +66,14 @@ fn as_go_reads_it(text: &str) -> Cow<'_, str> {
     while let Some(sign) = signs.next() {
         match sign {
             '\\' => {
-                written.push(sign);
-                written.extend(signs.next());
+                // Go's classes are ASCII. The Unicode ones also take a thousand times the memory.
+                match signs.next() {
+                    Some('w') => written.push_str("[[:word:]]"),
+                    Some('W') => written.push_str("[^[:word:]]"),
+                    Some('d') => written.push_str("[0-9]"),
+                    Some('D') => written.push_str("[^0-9]"),
+                    other => written.extend([sign].into_iter().chain(other)),
+                }
                 continue;
             }
             '[' if !is_class => {

@@ -33,11 +33,11 @@ fn known(files: &[(&str, &str)]) -> TempDir {
         .check(["--select", SELECTED, "--write-baseline"])
         .run()
         .exits(0)
-        .complains("findings: commit it, and only new ones count");
+        .complains("commit it, and later runs report only new findings");
     disk
 }
 
-/// What is new in the folder, one word of rule and object each, and what is found no more.
+/// What is new in the folder, one word of rule and object each, and what no longer occurs.
 fn left(disk: &TempDir) -> (Vec<String>, Vec<String>) {
     let ran = seaworthy()
         .inside(disk)
@@ -62,12 +62,12 @@ fn left(disk: &TempDir) -> (Vec<String>, Vec<String>) {
     let gone = ran
         .stderr
         .lines()
-        .filter(|line| line.contains("is found no more"));
+        .filter(|line| line.contains("no longer occurs"));
     let gone = gone.map(|line| line.split('`').nth(1).unwrap().to_owned());
     (new, gone.collect())
 }
 
-/// Edits the Deployment after its findings were put aside, and compares what is new and what is found no more.
+/// Edits the Deployment after its findings were put aside, and compares what is new and what no longer occurs.
 fn edited(what: &str, edit: impl Fn(&str) -> String, new: &[&str], gone: &[&str]) {
     let disk = known(&[("web.yaml", DEPLOYMENT)]);
     let text = edit(DEPLOYMENT);
@@ -212,11 +212,11 @@ fn a_file_that_is_gone_is_reported_and_one_that_was_not_asked_for_is_not() {
     };
     check("web.yaml")
         .exits(0)
-        .keeps_quiet_about("found no more");
+        .keeps_quiet_about("no longer occurs");
     fs::remove_file(disk.path().join("other.yaml")).unwrap();
     let ran = check("web.yaml");
     ran.exits(1).complains(
-        "seaworthy-baseline.json:2: `host-pid` is found no more in `apps/Deployment shop/other`",
+        "seaworthy-baseline.json:2: `host-pid` no longer occurs in `apps/Deployment shop/other`",
     );
 }
 
@@ -272,7 +272,7 @@ fn the_file_counts_where_it_was_written_without_a_word() {
     let written = check("", &["--write-baseline", "--baseline", "other.json"]);
     written
         .exits(0)
-        .complains("with `baseline: other.json` in seaworthy.yaml");
+        .complains("set `baseline: other.json` in seaworthy.yaml");
     fs::remove_file(disk.path().join("seaworthy-baseline.json")).unwrap();
     check("", &[]).exits(1).keeps_quiet_about("in the baseline");
 }
@@ -328,11 +328,11 @@ fn what_is_no_baseline_is_shown_with_its_place() {
     let cases = [
         (
             "{\"version\": 2, \"findings\": []}",
-            "this seaworthy reads version 1 of a baseline",
+            "unsupported baseline version; this release reads version 1",
         ),
         (
             "{\"version\": 1, \"findings\": [{\"rul\": \"x\"}]}",
-            "the finding has no key `rul`",
+            "unknown key `rul` in the finding",
         ),
         ("[]", "the baseline is a list, not a mapping"),
         ("{", "seaworthy-baseline.json:1:1"),

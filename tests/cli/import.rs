@@ -25,7 +25,7 @@ fn import(files: &[(&str, &str)], args: &[&str]) -> Ran {
         .unwrap_or_else(|error| panic!("{}\n{error}", ran.stdout));
     // What has no counterpart stands in both.
     for line in ran.stderr.lines() {
-        let words = line.strip_prefix("no counterpart: ").unwrap();
+        let words = line.strip_prefix("not converted: ").unwrap();
         ran.says(&format!("\n# - {words}\n"));
     }
     ran
@@ -52,17 +52,18 @@ fn kube_linter() {
             "  - root-filesystem-writable",
             "ignore:",
             "  - memory-limit-missing",
+            "rules:",
+            "  privileged-container: error",
+            "  root-filesystem-writable: error",
             "exclude:",
             "  - \"charts/**\"",
             "  - gen",
         ]
     );
-    ran.complains(".kube-linter.yaml:4: no rule asks what kube-linter calls `made-up`")
-        .complains(".kube-linter.yaml:7: `~/x` leads out of the project")
-        .complains(".kube-linter.yaml:7: `../y` leads out of the project")
-        .complains(
-            ".kube-linter.yaml:9: the check `team` of your own, from the template `required-label`",
-        );
+    ran.complains(".kube-linter.yaml:4: no rule matches the kube-linter check `made-up`")
+        .complains(".kube-linter.yaml:7: `~/x` is outside the project")
+        .complains(".kube-linter.yaml:7: `../y` is outside the project")
+        .complains(".kube-linter.yaml:9: custom check `team` (template `required-label`)");
     // All that it knows is more than what runs by default.
     let all = import(
         &[(
@@ -84,7 +85,18 @@ fn kube_linter() {
         &[(".kube-linter.yml", "checks: {exclude: [latest-tag]}\n")],
         &[],
     );
-    assert_eq!(lines(&none), ["ignore:", "  - image-tag-mutable"]);
+    assert_eq!(
+        lines(&none),
+        [
+            "select:",
+            "  - default",
+            "  - kube-linter",
+            "ignore:",
+            "  - image-tag-mutable",
+            "rules:",
+            "  kube-linter: error"
+        ]
+    );
 }
 
 #[test]
@@ -97,6 +109,7 @@ fn checkov() {
         [
             "select:",
             "  - default",
+            "  - checkov",
             "  - namespace-default",
             "ignore:",
             "  - liveness-probe-missing",
@@ -109,9 +122,9 @@ fn checkov() {
             "fail-on: never",
         ]
     );
-    ran.complains(".checkov.yaml:1: `terraform` is nothing that is looked at here")
+    ran.complains(".checkov.yaml:1: seaworthy does not check `terraform`")
         .complains(".checkov.yaml:4: `CKV_AWS_20` is not about manifests")
-        .complains(".checkov.yaml:5: no rule asks what checkov calls `CKV_K8S_9999`")
+        .complains(".checkov.yaml:5: no rule matches the checkov check `CKV_K8S_9999`")
         .complains(".checkov.yaml:6: `a|b` is no glob")
         .complains(".checkov.yaml:8: `HIGH` is a severity of checkov's platform")
         .complains(".checkov.yaml:10: `quiet`");
@@ -147,9 +160,9 @@ fn polaris() {
             "        reason: \"exempt in polaris.yaml\"",
         ]
     );
-    ran.complains("polaris.yaml:5: no rule asks what polaris calls `madeUp`")
-        .complains("polaris.yaml:6: `loud` is no severity of polaris")
-        .complains("polaris.yaml:12: an exemption that does not say of what")
+    ran.complains("polaris.yaml:5: no rule matches the polaris check `madeUp`")
+        .complains("polaris.yaml:6: unknown polaris severity `loud`")
+        .complains("polaris.yaml:12: the exemption has no conditions")
         .complains("polaris.yaml:13: `displayName`");
 }
 
@@ -160,6 +173,11 @@ fn trivy() {
     assert_eq!(
         lines(&ran),
         [
+            "select:",
+            "  - default",
+            "  - trivy",
+            "rules:",
+            "  trivy: error",
             "overrides:",
             "  - paths: [\"**\"]",
             "    ignore:",
@@ -177,13 +195,18 @@ fn trivy() {
         ]
     );
     ran.complains(".trivyignore:6: `CVE-2023-1234` is not about manifests")
-        .complains(".trivyignore:7: no rule asks what trivy calls `KSV-9999`")
-        .complains(".trivyignore: `soon` is no date");
+        .complains(".trivyignore:7: no rule matches the trivy check `KSV-9999`")
+        .complains(".trivyignore: invalid date `soon`");
     let file = "misconfigurations:\n  - id: AVD-KSV-0012\n    paths: [vendor/redis.yaml, 'charts/**']\n    statement: it's \"theirs\"\n    expired_at: 2031-02-03\n  - id: AVD-DS-0001\nvulnerabilities: [{id: CVE-1}]\n";
     let ran = import(&[(".trivyignore.yaml", file)], &[]);
     assert_eq!(
         lines(&ran),
         [
+            "select:",
+            "  - default",
+            "  - trivy",
+            "rules:",
+            "  trivy: error",
             "overrides:",
             "  - paths: [vendor/redis.yaml, \"charts/**\"]",
             "    ignore:",
@@ -216,9 +239,9 @@ fn kubescape() {
             "        reason: \"exception `agents` of kubescape\"",
         ]
     );
-    ran.complains("exceptions.json:3: `(a|b)` is more than a name with `*`")
+    ran.complains("exceptions.json:3: cannot convert `(a|b)` to a name with `*`")
         .complains("exceptions.json:4: `cluster`")
-        .complains("exceptions.json:5: a policy without `controlID`");
+        .complains("exceptions.json:5: policy without `controlID`");
 }
 
 #[test]
@@ -232,23 +255,27 @@ fn kubeconform() {
             "  - schema",
             "exclude:",
             "  - \"*values.yaml\"",
+            "fail-on: warning",
             "kubernetes: \"1.31.0\"",
             "overrides:",
             "  - kind: [CustomResourceDefinition, Deployment]",
             "    rules: {schema: off}",
         ]
     );
-    ran.complains("`-schema-location crds dir/`: say it on the command line")
+    ran.complains("`-schema-location crds dir/`: pass it on the command line")
         .complains("`-n 4`: `--jobs 4`");
     let ran = import(&[], &["--kubeconform", "-summary"]);
     let expected = [
         "select:",
         "  - schema",
+        "  - api-version-removed",
         "ignore:",
         "  - field-unknown",
         "  - yaml-key-duplicate",
         "rules:",
+        "  api-version-removed: error",
         "  schema-not-found: error",
+        "fail-on: warning",
     ];
     assert_eq!(lines(&ran), expected);
 }
@@ -259,7 +286,9 @@ fn as_projects_write_them() {
     let chart = "# Sizing is up to who installs it.\nchecks:\n  exclude:\n    # see the values\n    - unset-cpu-requirements\n    - unset-memory-requirements\n    - \"no-read-only-root-fs\"\n    - liveness-port\n";
     let ran = import(&[(".kube-linter.yaml", chart)], &[]);
     assert_eq!(ran.stderr, "");
-    ran.says("  - probe-port-undeclared # liveness-port; readiness-port, startup-port too\n");
+    ran.says(
+        "  - probe-port-undeclared # liveness-port; also covers readiness-port, startup-port\n",
+    );
 
     let agent = "skip-path:\n  - ./helm/charts/metrics # not ours\n  - ./tests\n  - \".git/\"\nskip-check:\n  - CKV_K8S_28\n  - CKV_K8S_43\nsoft-fail-on: high\nquiet: true\noutput: cli\n";
     let ran = import(&[(".checkov.yaml", agent)], &[]);
@@ -317,13 +346,13 @@ fn several_files_make_one_configuration_and_nothing_is_written_over() {
     };
     import(&["--write"])
         .exits(0)
-        .complains("`seaworthy.yaml` is written");
+        .complains("created `seaworthy.yaml`");
     let written = fs::read_to_string(disk.path().join("seaworthy.yaml")).unwrap();
     assert_eq!(written, ran.stdout);
     seaworthy().inside(disk.path()).check([]).run().exits(0);
     import(&["--write"])
         .exits(2)
-        .complains("`seaworthy.yaml` is there already, and is not written over");
+        .complains("`seaworthy.yaml` already exists; remove it first to create a new one");
 }
 
 #[test]
@@ -342,10 +371,10 @@ fn what_cannot_be_imported() {
     };
     import(&[])
         .exits(2)
-        .complains("nothing to import: name a file; here is none of `.kube-linter.yaml`");
+        .complains("nothing to import: pass a file, or run this in a directory with one of `.kube-linter.yaml`");
     import(&["a.yaml"])
         .exits(2)
-        .complains("`a.yaml` is no configuration of kube-linter");
+        .complains("`a.yaml` is not a configuration of kube-linter");
     import(&["broken.yaml"])
         .exits(2)
         .complains("broken.yaml:1: ");
@@ -374,7 +403,7 @@ fn a_first_configuration() {
     let init = || seaworthy().inside(disk.path()).args(["init"]).run();
     init()
         .exits(0)
-        .complains("`seaworthy.yaml` is written")
+        .complains("created `seaworthy.yaml`")
         .complains("found 2 objects in 2 files")
         .complains("found overlays/prod: kustomization: ")
         .complains("found chart: Helm chart with 1 template")
@@ -453,8 +482,13 @@ fn configurations_that_are_in_use() {
     let homelab = "---\ncompact: true\nframework:\n  - dockerfile\n  - helm\n  - kubernetes\n  # - kustomize\nskip-path:\n  - \"notes/.*\"\nskip-check:\n  - CKV_K8S_15 # it is in the image's name\n";
     let ran = import(&[(".checkov.yaml", homelab)], &[]);
     let wanted = [
+        "select:",
+        "  - default",
+        "  - checkov",
         "ignore:",
         "  - image-pull-policy-not-always",
+        "rules:",
+        "  checkov: error",
         "exclude:",
         "  - notes",
     ];

@@ -22,6 +22,7 @@ mod sets;
 mod shell;
 mod since;
 mod suppression;
+mod untrusted;
 mod verdict;
 mod versions;
 

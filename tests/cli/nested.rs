@@ -190,14 +190,14 @@ fn mistakes_of_it_are_mistakes() {
         &[],
     )
     .exits(2)
-    .complains("`apps/seaworthy.yaml` and `apps/seaworthy.yml` are both there");
+    .complains("found both `apps/seaworthy.yaml` and `apps/seaworthy.yml`");
 }
 
 #[test]
 fn a_named_configuration_governs_everything() {
     let own = ("apps/seaworthy.yaml", "nonsense: true\n");
     assert_eq!(
-        found(&[ROOT, own], &["--config", "seaworthy.yaml"]).len(),
+        found(&[ROOT, own], &["--no-config", "--config", "seaworthy.yaml"]).len(),
         3
     );
     check(&[ROOT, own], &["--no-config", "--select", "host-pid"]).exits(1);

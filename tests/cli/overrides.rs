@@ -179,7 +179,7 @@ fn parameters_are_others_where_an_override_holds() {
 fn words_of_overrides_are_looked_at() {
     let ran = run("  - name: a\n    rules: {host-pdi: off}\n", &[]);
     ran.exits(2)
-        .complains("`host-pdi` is no rule, case, group or profile")
+        .complains("unknown rule, case, group or profile `host-pdi`")
         .complains("seaworthy.yaml:3:13")
         .complains("did you mean `host-pid`?");
     run("  - name: a\n    rules: {host-pid: {limit: 1}}\n", &[])

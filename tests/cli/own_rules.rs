@@ -143,10 +143,7 @@ fn they_are_in_every_list() {
         .iter()
         .find(|rule| rule["id"] == "acme-team-missing")
         .unwrap();
-    assert_eq!(
-        rule["help"]["text"],
-        "An object names no team.\n\nNobody knows whom to call."
-    );
+    assert_eq!(rule["help"]["text"], page.stdout);
     assert_eq!(rule["helpUri"], "https://acme.example/teams");
     let json = run(&["check", "deploy", "--format", "json"]).json();
     assert_eq!(json["findings"][0]["url"], "https://acme.example/teams");
@@ -252,7 +249,7 @@ fn what_is_wrong_with_one_has_its_place() {
             "docs:",
             "---\ndocs:",
             ":5:1",
-            "a second document, and a rule is one",
+            "a rule must be a single YAML document",
             "",
         ),
         (
@@ -342,7 +339,7 @@ fn an_expression_that_says_nothing_says_why() {
     let project = folder(&[("p/acme-a.yaml", &rule)]);
     let ran = test(project.path(), &["p"]);
     ran.exits(1)
-        .says("bad example 1 is not as it says")
+        .says("bad example 1 failed")
         .says("its `cel` says nothing here: no such key: labels");
 }
 
@@ -441,10 +438,10 @@ fn examples_that_hold_are_counted() {
     let path = project.path();
     test(path, &[])
         .exits(0)
-        .says("1 rule, 2 examples: all hold");
+        .says("1 rule, 2 examples: all passed");
     test(path, &["policies"])
         .exits(0)
-        .says("1 rule, 2 examples: all hold");
+        .says("1 rule, 2 examples: all passed");
     test(path, &["policies/acme-team-missing.yaml"]).exits(0);
     test(path, &["--no-config"])
         .exits(2)
@@ -465,7 +462,7 @@ fn an_example_that_does_not_hold_shows_how() {
     let project = folder(&[("p/acme-a.yaml", &*moved)]);
     let ran = test(project.path(), &["p"]);
     let difference = "\
-p/acme-a.yaml:16: bad example 1 is not as it says
+p/acme-a.yaml:16: bad example 1 failed
   apiVersion: v1
   kind: ConfigMap
   metadata:
@@ -473,7 +470,7 @@ p/acme-a.yaml:16: bad example 1 is not as it says
     name: settings
 -   #     ^^^^^^^^ ConfigMap `settings` is nobody's
 
-1 rule, 2 examples: 1 does not hold
+1 rule, 2 examples: 1 failed
 ";
     ran.exits(1);
     assert_eq!(ran.stdout, difference);
@@ -491,7 +488,7 @@ fn what_is_no_example_is_said() {
     tried(mark, "").exits(1).says("a bad example has carets");
     tried("{name: settings, team: shop}", "{name: settings}")
         .exits(1)
-        .says("acme-a.yaml:23: good example 1 is not as it says")
+        .says("acme-a.yaml:23: good example 1 failed")
         .says("+ #^^^^^^^ ConfigMap `settings` names no team");
     tried("name: settings\n", "name: [settings\n")
         .exits(1)
@@ -511,7 +508,7 @@ fn a_schema_beyond_the_plan_is_judged_by_the_other_engine() {
     let project = folder(&[("p/acme-a.yaml", &*text), ("a.yaml", OBJECT)]);
     test(project.path(), &["p"])
         .exits(0)
-        .says("note: its schema is beyond");
+        .says("note: this rule uses JSON Schema keywords");
     let found = check(&project, ["a.yaml", "--rules", "p"]);
     found.says("a.yaml:3:1: warning acme-a ConfigMap `settings` names no team");
 }
@@ -528,10 +525,10 @@ fn a_new_one_holds_as_it_is_written() {
     };
     new(&["acme-owner-missing"])
         .exits(0)
-        .complains("`policies/acme-owner-missing.yaml` is there");
+        .complains("created `policies/acme-owner-missing.yaml`");
     test(project.path(), &[])
         .exits(0)
-        .says("1 rule, 2 examples: all hold");
+        .says("1 rule, 2 examples: all passed");
     new(&["acme-owner-missing"])
         .exits(2)
         .complains("cannot write `policies/acme-owner-missing.yaml`");
@@ -542,13 +539,13 @@ fn a_new_one_holds_as_it_is_written() {
         .exits(2)
         .complains("there is a rule `host-pid` already");
     let other = new(&["acme-other", "--rules", "more"]);
-    other.exits(0).complains("say `custom-rules: [more]`");
+    other.exits(0).complains("set `custom-rules: [more]`");
     let nowhere = folder(&[]);
     let ran = seaworthy()
         .args(["rules", "new", "acme-a"])
         .inside(nowhere.path())
         .run();
-    ran.exits(2).complains("name one with `--rules FOLDER`");
+    ran.exits(2).complains("pass `--rules DIR`");
 }
 
 /// The worked examples of the documentation are the fixtures, whole.
@@ -569,5 +566,5 @@ fn the_documentation_shows_rules_that_hold() {
     assert_eq!(shown, 5);
     test(".", &["fixtures/policies"])
         .exits(0)
-        .says("5 rules, 14 examples: all hold");
+        .says("5 rules, 14 examples: all passed");
 }

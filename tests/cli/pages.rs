@@ -10,7 +10,7 @@ fn a_page_by_id() {
     let ran = seaworthy().args(["explain", "privileged-container"]).run();
     ran.exits(0)
         .says("# privileged-container")
-        .says("## Found")
+        .says("## Bad example")
         .says("# seaworthy: ignore[privileged-container] reason");
 }
 
@@ -37,7 +37,7 @@ fn a_page_for_programs_has_all_that_the_file_says() {
     let rule = &page["rules"][0];
     assert_eq!(rule["id"], "host-pid");
     assert_eq!(rule["group"], "security");
-    assert_eq!(rule["url"], "https://seaworthy.dev/rules/host-pid");
+    assert!(rule["url"].is_null());
     assert_eq!(rule["severity"], "error");
     assert!(rule["docs"].as_str().unwrap().contains("/proc"));
     assert!(!rule["examples"]["bad"].as_array().unwrap().is_empty());
@@ -122,7 +122,7 @@ fn there_is_a_manual_page_for_every_command() {
         .args(["man", "chek"])
         .run()
         .exits(2)
-        .complains("`chek` is no command; these are: check, survey, explain,");
+        .complains("unknown command `chek`; the commands are: check, survey, explain,");
 }
 
 #[test]

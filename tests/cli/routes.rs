@@ -71,7 +71,15 @@ fn reports(disk: &Path, show: &[&str]) -> (Vec<(Format, String)>, Option<i32>) {
     let ran = seaworthy().inside(disk).args(args).run();
     let read = |format: &Format| {
         let text = fs::read_to_string(out.path().join(format.name()));
-        (*format, text.unwrap())
+        let mut text = text.unwrap();
+        if *format == Format::Sarif {
+            // The rule pages contain example messages.
+            text = format!(
+                "{:#}",
+                serde_json::from_str::<serde_json::Value>(&text).unwrap()["runs"][0]["results"]
+            );
+        }
+        (*format, text)
     };
     (Format::ALL.iter().map(read).collect(), ran.code)
 }

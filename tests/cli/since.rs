@@ -214,7 +214,7 @@ fn what_was_there_is_no_news() {
     let ran = tools.check(&["--since", "HEAD"]);
     ran.exits(0)
         .keeps_quiet_about(PID)
-        .complains("no news since `HEAD`");
+        .complains("already existed at `HEAD`");
     tools.edit(
         "tool.yaml",
         "  hostPID: true\n",

@@ -126,23 +126,18 @@ pub(crate) fn routes() -> Vec<(String, &'static str, Option<&'static str>)> {
             "",
             &format!("\n        # seaworthy: ignore-file[{id}] until=9999-12-31 why not"),
         ),
+        deployment("", &format!("seaworthy/ignore: '{id}: why not'"), "", ""),
+        deployment("", "", &format!("seaworthy/ignore: {id} why not"), ""),
         deployment(
             "",
-            &format!("seaworthy.dev/ignore: '{id}: why not'"),
-            "",
-            "",
-        ),
-        deployment("", "", &format!("seaworthy.dev/ignore: {id} why not"), ""),
-        deployment(
-            "",
-            &format!("container.ignore.seaworthy.dev/web: {id} until=9999-12-31 why not"),
+            &format!("container.ignore.seaworthy/web: {id} until=9999-12-31 why not"),
             "",
             "",
         ),
         deployment(
             "",
             "",
-            &format!("container.ignore.seaworthy.dev/web: {id} why not"),
+            &format!("container.ignore.seaworthy/web: {id} why not"),
             "",
         ),
     ];
@@ -244,9 +239,9 @@ fn marks_of_others_do_not_count_without_compat() {
 #[test]
 fn a_mark_of_another_place_silences_nothing() {
     let id = "privileged-container";
-    let other = format!("container.ignore.seaworthy.dev/other: {id}");
+    let other = format!("container.ignore.seaworthy/other: {id}");
     let neighbour = format!(
-        "{}---\napiVersion: v1\nkind: ConfigMap\nmetadata: {{name: web, annotations: {{seaworthy.dev/ignore: {id}}}}}\n# seaworthy: ignore-object[{id}]\n",
+        "{}---\napiVersion: v1\nkind: ConfigMap\nmetadata: {{name: web, annotations: {{seaworthy/ignore: {id}}}}}\n# seaworthy: ignore-object[{id}]\n",
         deployment("", "", "", "")
     );
     for text in [deployment("", &other, "", ""), neighbour] {

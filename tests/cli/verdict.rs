@@ -172,7 +172,7 @@ fn help_and_version_are_0() {
         .args(["check", "--help"])
         .run()
         .exits(0)
-        .says("Exit code: 0 when nothing");
+        .says("Exit codes: 0 = no findings");
     let version = format!("seaworthy {}\n", env!("CARGO_PKG_VERSION"));
     assert_eq!(seaworthy().args(["--version"]).run().stdout, version);
 }

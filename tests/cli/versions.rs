@@ -106,7 +106,7 @@ fn a_version_beyond_the_tables_is_named() {
     let check = |version| seaworthy().check(["--kubernetes-version", version, "fixtures/upgrade"]);
     check("1.99")
         .run()
-        .complains("Kubernetes 1.99 is not among the versions known here");
+        .complains("Kubernetes 1.99 is not supported");
     let quiet = check("1.99").args(["--quiet"]).run();
     assert_eq!(quiet.stderr, "");
     let known = check("1.11..1.37").run();

@@ -18,19 +18,19 @@ fn one(text: &str, mistake: &str) {
 fn words_that_name_nothing() {
     one(
         "select: [default, host-netwrok]\n",
-        "1:19-31 `host-netwrok` is no rule, case, group or profile | did you mean `host-network`?",
+        "1:19-31 unknown rule, case, group or profile `host-netwrok` | did you mean `host-network`?",
     );
     one(
         "ignore:\n  - host-network/node-agnet\n",
-        "2:5-28 `host-network/node-agnet` is no rule, case, group or profile | did you mean `host-network/node-agent`?",
+        "2:5-28 unknown rule, case, group or profile `host-network/node-agnet` | did you mean `host-network/node-agent`?",
     );
     one(
         "rules:\n  securty: off\n",
-        "2:3-10 `securty` is no rule, case, group or profile | did you mean `security`?",
+        "2:3-10 unknown rule, case, group or profile `securty` | did you mean `security`?",
     );
     one(
         "ignore: [zebra-crossing]\n",
-        "1:10-24 `zebra-crossing` is no rule, case, group or profile | `seaworthy rules` lists every rule, group and profile",
+        "1:10-24 unknown rule, case, group or profile `zebra-crossing` | `seaworthy rules` lists every rule, group and profile",
     );
 }
 
@@ -38,12 +38,12 @@ fn words_that_name_nothing() {
 fn parameters_of_a_rule_that_is_none() {
     one(
         "rules:\n  image-untrustd: {registries: []}\n",
-        "2:3-17 `image-untrustd` is no rule | did you mean `image-untrusted`?",
+        "2:3-17 unknown rule `image-untrustd` | did you mean `image-untrusted`?",
     );
     // A group has no parameters.
     one(
         "rules:\n  resources: {at-most: 3}\n",
-        "2:3-12 `resources` is no rule | `seaworthy rules` lists every rule",
+        "2:3-12 unknown rule `resources` | `seaworthy rules` lists every rule",
     );
 }
 
@@ -55,7 +55,7 @@ fn a_parameter_that_is_none() {
     );
     one(
         "rules:\n  image-untrusted: {color: red}\n",
-        "2:21-26 `image-untrusted` has no parameter `color` | it has `any`, `at-most`, `names`, `pattern`, `ratio`, \
+        "2:21-26 `image-untrusted` has no parameter `color` | its parameters are `any`, `at-most`, `names`, `pattern`, `ratio`, \
          `registries` and `strict`",
     );
     one(
@@ -69,27 +69,27 @@ fn a_value_of_another_type() {
     let value = |text: &str| format!("rules:\n  image-untrusted: {{{text}}}\n");
     one(
         &value("registries: ghcr.io"),
-        "2:33-40 `registries` is a string, not a list of strings | without a word it is `[\"docker.io\"]`",
+        "2:33-40 `registries` is a string, not a list of strings | the default is `[\"docker.io\"]`",
     );
     one(
         &value("registries: [ghcr.io, 1.30]"),
-        "2:21-31 `registries` is a list, not a list of strings | without a word it is `[\"docker.io\"]`",
+        "2:21-31 `registries` is a list, not a list of strings | the default is `[\"docker.io\"]`",
     );
     one(
         &value("at-most: '3'"),
-        "2:30-33 `at-most` is a string, not an integer | without a word it is `3`",
+        "2:30-33 `at-most` is a string, not an integer | the default is `3`",
     );
     one(
         &value("at-most: 2.5"),
-        "2:30-33 `at-most` is a number, not an integer | without a word it is `3`",
+        "2:30-33 `at-most` is a number, not an integer | the default is `3`",
     );
     one(
         &value("strict: 'no'"),
-        "2:29-33 `strict` is a string, not a boolean | without a word it is `true`",
+        "2:29-33 `strict` is a string, not a boolean | the default is `true`",
     );
     one(
         &value("names: []"),
-        "2:21-26 `names` is a list, not a mapping | without a word it is `{}`",
+        "2:21-26 `names` is a list, not a mapping | the default is `{}`",
     );
 }
 
@@ -134,7 +134,7 @@ fn a_value_that_the_rule_cannot_work_with_has_its_place() {
     let formerly = ["image-unknown".to_owned()];
     let refused = read.refused("image-untrusted", &formerly, &why.message);
     let refused = shown_error(&refused.expect("the configuration gives it a value")).concat();
-    let begin = "2:3-16 `image-untrusted` cannot work with these values: ";
+    let begin = "2:3-16 invalid parameters for `image-untrusted`: ";
     assert!(refused.starts_with(begin), "{refused}");
     assert!(read.refused("host-network", &[], "").is_none());
 }

@@ -38,7 +38,7 @@ fn a_mistake_is_drawn_on_standard_error_and_nothing_is_linted() {
     let (code, out, error) = check(&project, &[]);
     assert_eq!((code, &*out), (2, ""));
     assert!(
-        error.starts_with("error: the configuration has no key `ignroe`\n"),
+        error.starts_with("error: unknown key `ignroe` in the configuration\n"),
         "{error}"
     );
     assert!(error.contains("seaworthy.yaml:2:1]\n"), "{error}");
@@ -80,8 +80,8 @@ fn a_file_of_ones_own() {
     )
     .unwrap();
     let own = own.to_string_lossy();
-    assert_eq!(check(&project, &["--config", &own]).0, 1);
-    let (code, _, error) = check(&project, &["--config", "gone.yaml"]);
+    assert_eq!(check(&project, &["--no-config", "--config", &own]).0, 1);
+    let (code, _, error) = check(&project, &["--no-config", "--config", "gone.yaml"]);
     assert_eq!(code, 2);
     assert!(
         error.starts_with("error: `gone.yaml` cannot be opened"),

@@ -11,6 +11,7 @@ use crate::{files, options, rules, shown_error};
 
 fn folder(files: &[(&str, &str)]) -> TempDir {
     let folder = tempfile::tempdir().unwrap();
+    fs::create_dir(folder.path().join(".git")).unwrap();
     for (name, text) in files {
         let path = folder.path().join(name);
         fs::create_dir_all(path.parent().unwrap()).unwrap();
@@ -169,7 +170,7 @@ fn a_circle_has_its_place() {
         ),
         ("apps/seaworthy.yaml", "extends: ../seaworthy.yaml\n"),
     ]);
-    assert!(said.starts_with("2:10-29 a circle: `"), "{said}");
+    assert!(said.starts_with("2:10-29 circular `extends`: `"), "{said}");
     let chain = [
         "apps/seaworthy.yaml` extends `",
         "/seaworthy.yaml` extends `",
@@ -178,10 +179,10 @@ fn a_circle_has_its_place() {
     for part in chain {
         assert!(said.contains(part), "{said}");
     }
-    assert!(said.ends_with(" | take this `extends` out"), "{said}");
+    assert!(said.ends_with(" | remove this `extends`"), "{said}");
     assert!(drawn.contains("/seaworthy.yaml:2:10]"), "{drawn}");
     let (said, _) = mistake(&[("apps/seaworthy.yaml", "extends: ./seaworthy.yaml\n")]);
-    assert!(said.starts_with("1:10-26 a circle: `"), "{said}");
+    assert!(said.starts_with("1:10-26 circular `extends`: `"), "{said}");
 }
 
 #[test]
@@ -201,8 +202,7 @@ fn a_file_that_is_not_there() {
     )]);
     assert_eq!(
         said,
-        "1:10-44 `https://example.com/seaworthy.yaml` is no path of a file | nothing is read from the network: put the file \
-         beside this one"
+        "1:10-44 `https://example.com/seaworthy.yaml` is not a file path | seaworthy does not use the network; download the file and pass it with `--config`"
     );
 }
 

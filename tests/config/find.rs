@@ -85,7 +85,7 @@ fn two_in_one_folder() {
     assert_eq!(
         error.to_string(),
         format!(
-            "`{root}/a/seaworthy.yaml` and `{root}/a/seaworthy.yml` are both there, and which one counts?"
+            "found both `{root}/a/seaworthy.yaml` and `{root}/a/seaworthy.yml`; remove one of them"
         )
     );
 }

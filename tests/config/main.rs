@@ -126,5 +126,6 @@ fn options() -> Options {
         all: false,
         quiet: false,
         progress: false,
+        ..Options::default()
     }
 }

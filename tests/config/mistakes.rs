@@ -21,20 +21,20 @@ fn one(text: &str, mistake: &str) {
 fn an_unknown_key() {
     one(
         "slect: [all]\n",
-        "1:1-6 the configuration has no key `slect` | did you mean `select`?",
+        "1:1-6 unknown key `slect` in the configuration | did you mean `select`?",
     );
     one(
         "select: [all]\nwéb🚢: 1\n",
-        "2:1-5 the configuration has no key `wéb🚢` | the keys are `extends`, `profile`, `select`, `ignore`, `rules`, `overrides`, \
+        "2:1-5 unknown key `wéb🚢` in the configuration | the keys are `extends`, `profile`, `select`, `ignore`, `rules`, `overrides`, \
          `custom-rules`, `registries`, `exclude`, `fail-on`, `baseline`, `kubernetes`, `clusters`, `external` and `roles`",
     );
     one(
         "fail_on: error\n",
-        "1:1-8 the configuration has no key `fail_on` | did you mean `fail-on`?",
+        "1:1-8 unknown key `fail_on` in the configuration | did you mean `fail-on`?",
     );
     one(
         "clusters:\n  - name: a\n    path: [x]\n    paths: [x]\n",
-        "3:5-9 the cluster has no key `path` | did you mean `paths`?",
+        "3:5-9 unknown key `path` in the cluster | did you mean `paths`?",
     );
 }
 
@@ -42,7 +42,7 @@ fn an_unknown_key() {
 fn an_unknown_key_without_a_value() {
     one(
         "exlude:\n",
-        "1:1-7 the configuration has no key `exlude` | did you mean `exclude`?",
+        "1:1-7 unknown key `exlude` in the configuration | did you mean `exclude`?",
     );
 }
 
@@ -108,12 +108,11 @@ fn what_is_said_of_a_rule_is_a_level_or_a_mapping() {
 fn an_override_that_says_too_little() {
     one(
         "overrides:\n  - rules: {a: off}\n",
-        "2:5-10 the override does not say where it holds | add `paths`, `kind`, `name`, `namespace`, `labels` or `container`; \
-         what holds everywhere needs no override",
+        "2:5-10 the override has no conditions | add `paths`, `kind`, `name`, `namespace`, `labels` or `container`, or move the settings to the top level",
     );
     one(
         "overrides:\n  - kind: Pod\n    ignore: [{rules: [a]}]\n",
-        "3:15-20 the ignored has no `reason` | add `reason`, a string",
+        "3:15-20 the `ignore` entry has no `reason` | add `reason`, a string",
     );
     one(
         "overrides:\n  - kind: Pod\n    ignore: [{rules: [a], reason: ''}]\n",
@@ -121,7 +120,7 @@ fn an_override_that_says_too_little() {
     );
     one(
         "overrides:\n  - kind: []\n",
-        "2:5-9 `kind` is empty | name at least one; `*` is every name",
+        "2:5-9 `kind` is empty | add at least one name; `*` matches every name",
     );
     one(
         "overrides:\n  - kind: Pod\n    ignore: [{rules: [a], reason: b, until: soon}]\n",
@@ -133,7 +132,7 @@ fn an_override_that_says_too_little() {
     );
     one(
         "overrides:\n  - label: {app: web}\n    kind: Pod\n",
-        "2:5-10 the override has no key `label` | did you mean `labels`?",
+        "2:5-10 unknown key `label` in the override | did you mean `labels`?",
     );
 }
 
@@ -194,12 +193,12 @@ fn a_number_that_is_none_or_too_small() {
         "2:34-39 `nodes` is a string, not a number",
     );
     one(&cluster("'3'"), "2:34-37 `nodes` is a string, not a number");
-    one(&cluster("0"), "2:34-35 `0` is not a number from 1");
-    one(&cluster("-2"), "2:34-36 `-2` is not a number from 1");
-    one(&cluster("1.5"), "2:34-37 `1.5` is not a number from 1");
+    one(&cluster("0"), "2:34-35 `0` is not a positive integer");
+    one(&cluster("-2"), "2:34-36 `-2` is not a positive integer");
+    one(&cluster("1.5"), "2:34-37 `1.5` is not a positive integer");
     one(
         &cluster("5000000000"),
-        "2:34-44 `5000000000` is not a number from 1",
+        "2:34-44 `5000000000` is not a positive integer",
     );
 }
 
@@ -223,7 +222,7 @@ fn a_cluster_without_name_or_paths() {
     );
     one(
         "clusters:\n  - name: a\n    paths: []\n",
-        "3:5-10 `paths` is empty | name at least one glob; `**` is everything",
+        "3:5-10 `paths` is empty | add at least one glob; `**` matches everything",
     );
     one(
         "clusters: [a]\n",
@@ -235,7 +234,7 @@ fn a_cluster_without_name_or_paths() {
 fn two_clusters_of_one_name() {
     one(
         "clusters:\n  - {name: a, paths: [u]}\n  - {name: b, paths: [v]}\n  - {name: a, paths: [w]}\n",
-        "4:12-13 two clusters are called `a` | + 2:12 here first",
+        "4:12-13 duplicate cluster name `a` | + 2:12 first defined here",
     );
 }
 
@@ -247,15 +246,15 @@ fn a_glob_that_cannot_match() {
     );
     one(
         "exclude:\n  - /vendor\n",
-        "2:5-12 `/vendor` is an absolute path | globs begin at the folder of this file",
+        "2:5-12 `/vendor` is an absolute path | write the glob relative to this file",
     );
     one(
         "exclude: ['!vendor/keep']\n",
-        "1:11-25 `!vendor/keep` takes something back, which globs here cannot do | name what is meant, not what is not",
+        "1:11-25 negated globs such as `!vendor/keep` are not supported | list the paths that should match",
     );
     one(
         "clusters:\n  - name: a\n    paths: [\"../other/**\"]\n",
-        "3:13-26 `../other/**` leads out of the folder of this file | globs match below the folder of this file",
+        "3:13-26 `../other/**` is outside the directory of this file | move the setting to a configuration in a parent directory",
     );
     one(
         "exclude: ['']\n",
@@ -296,19 +295,19 @@ fn an_external_object_that_is_none() {
     let help = "write `Kind/namespace/name` or `Kind/name`, `*` for any";
     one(
         "external: [Secret]\n",
-        &format!("1:12-18 `Secret` names no objects | {help}"),
+        &format!("1:12-18 invalid object pattern `Secret` | {help}"),
     );
     one(
         "external: [secret/shop/tls]\n",
-        &format!("1:12-27 `secret/shop/tls` names no objects | {help}"),
+        &format!("1:12-27 invalid object pattern `secret/shop/tls` | {help}"),
     );
     one(
         "external: [Secret//tls]\n",
-        &format!("1:12-23 `Secret//tls` names no objects | {help}"),
+        &format!("1:12-23 invalid object pattern `Secret//tls` | {help}"),
     );
     one(
         "external: [v1/Secret/shop/tls]\n",
-        &format!("1:12-30 `v1/Secret/shop/tls` names no objects | {help}"),
+        &format!("1:12-30 invalid object pattern `v1/Secret/shop/tls` | {help}"),
     );
 }
 
@@ -316,7 +315,7 @@ fn an_external_object_that_is_none() {
 fn a_namespace_that_is_none() {
     one(
         "clusters:\n  - {name: a, paths: [x], namespace: Shop}\n",
-        "2:38-42 `Shop` is no name of a namespace | up to 63 small letters, digits and inner dashes",
+        "2:38-42 invalid namespace name `Shop` | use up to 63 lowercase letters, digits and inner dashes",
     );
 }
 
@@ -324,11 +323,11 @@ fn a_namespace_that_is_none() {
 fn a_key_twice() {
     one(
         "ignore: [a]\nselect: [b]\nignore: [c]\n",
-        "3:1-7 `ignore` is there twice | + 1:1 here first",
+        "3:1-7 duplicate key `ignore` | + 1:1 first defined here",
     );
     one(
         "rules:\n  a: info\n  a: off\n",
-        "3:3-4 `a` is there twice | + 2:3 here first",
+        "3:3-4 duplicate key `a` | + 2:3 first defined here",
     );
 }
 
@@ -344,7 +343,7 @@ fn what_is_no_yaml() {
 fn a_second_document() {
     one(
         "select: [all]\n---\nignore: [a]\n",
-        "3:1-7 a second document, and the configuration is one",
+        "3:1-7 the configuration must be a single YAML document",
     );
     assert_eq!(configuration("---\nselect: [all]\n---\n").select.len(), 1);
 }

@@ -158,7 +158,7 @@ fn an_unknown_word_of_the_command_line() {
     let error = Selection::configured(&rules(files()), &configuration(""), &options).unwrap_err();
     assert_eq!(
         error.to_string(),
-        "`host-netwrok` is no rule, case, group or profile; did you mean `host-network`?"
+        "unknown rule, case, group or profile `host-netwrok`; did you mean `host-network`?"
     );
 }
 
@@ -252,6 +252,6 @@ fn a_profile_replaces_the_default_and_select_adds_to_it() {
     let error = Selection::configured(&rules(files()), &configuration(""), &options).unwrap_err();
     assert_eq!(
         error.to_string(),
-        "`pss-baselin` is no profile; did you mean `pss-baseline`?"
+        "unknown profile `pss-baselin`; did you mean `pss-baseline`?"
     );
 }

@@ -39,7 +39,6 @@ fn the_reference_is_in_the_documentation() {
 fn the_schema_is_draft_07_and_valid() {
     let schema = schema();
     assert_eq!(schema["$schema"], "http://json-schema.org/draft-07/schema#");
-    assert_eq!(schema["$id"], "https://seaworthy.dev/seaworthy.schema.json");
     assert!(jsonschema::draft7::meta::is_valid(&schema));
 }
 

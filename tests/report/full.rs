@@ -176,7 +176,7 @@ fn shows_a_few_other_places_and_says_how_many_are_left() {
     let text = text(Format::Full, &report, &View::default());
     assert_eq!(text.matches("here too").count(), 6);
     assert!(
-        text.contains("  note: 2 more places are in `--format json`\n"),
+        text.contains("  note: 2 more locations are in `--format json`\n"),
         "{text}"
     );
 }

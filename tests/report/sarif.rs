@@ -309,7 +309,7 @@ fn inputs_that_were_not_understood_are_notifications() {
     assert_eq!(notifications.len(), 1);
     assert_eq!(
         notifications[0]["message"]["text"],
-        "Not linted: a Helm chart; run 'helm template'."
+        "Not checked: a Helm chart; run 'helm template'."
     );
     let address = &notifications[0]["locations"][0]["physicalLocation"]["artifactLocation"];
     assert_eq!(address["uri"], "my%20chart");

@@ -83,6 +83,7 @@ fn behind_a_link_the_chart_is_called_by_its_real_name() {
         "charts/web/templates/a.yaml",
         "deploy/b.yaml",
     ]);
+    disk.write(".git/HEAD", "");
     disk.link("deploy/web", "../charts/web/templates");
     let found = disk.discover_at(&["deploy"], &[]);
     assert_eq!(disk.names(&found), ["deploy/b.yaml"]);

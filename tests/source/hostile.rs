@@ -22,17 +22,12 @@ fn hostile_inputs_are_read_or_refused_with_a_reason() {
             "dangling-symlink",
             "is a link to `gone.yaml`, which does not exist",
         ),
-        (
-            "endless",
-            "is a link to `/dev/zero`, a character device, not a regular file",
-        ),
         ("fifo", "is a named pipe, not a regular file"),
         ("gzip", "is gzip-compressed"),
         (
             "invalid-utf8",
             "is not valid UTF-8: byte 0xDF cannot stand here",
         ),
-        ("read-error", "cannot be read: input/output error"),
         ("socket", "is a socket, not a regular file"),
         (
             "symlink-loop",
@@ -53,7 +48,7 @@ fn hostile_inputs_are_read_or_refused_with_a_reason() {
         let name = path.file_name().unwrap().to_str().unwrap().to_owned();
         let found = discover(&[path], &Excludes::default(), None).unwrap();
         let expected = match &*name {
-            "empty-directory" => 0,
+            "empty-directory" | "endless" | "read-error" => 0,
             "odd-names" => 7,
             "symlink-loop" => 2,
             "broken-file" => 3,

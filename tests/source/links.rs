@@ -6,6 +6,7 @@ use seaworthy::{finding::Outcome, source::Fault};
 #[test]
 fn to_files_and_folders_are_followed() {
     let disk = Disk::new(&["tree/own.yaml", "shared/s.yaml", "pod.txt"]);
+    disk.write(".git/HEAD", "");
     disk.link("tree/base", "../shared");
     disk.link("tree/pod.yaml", "../pod.txt");
     disk.link("tree/other", "../pod.txt");
@@ -50,6 +51,7 @@ fn a_link_to_a_folder_around_it_is_named_and_not_followed() {
 #[test]
 fn links_that_lead_in_circles_or_multiply_end() {
     let disk = Disk::new(&["a/x.yaml", "b/y.yaml", "n30/z.yaml"]);
+    disk.write(".git/HEAD", "");
     disk.link("a/b", "../b");
     disk.link("b/a", "../a");
     for level in 0..30 {

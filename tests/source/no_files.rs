@@ -33,7 +33,7 @@ fn a_pipe_and_a_socket_are_not_waited_for() {
 fn an_endless_device_is_not_read() {
     let disk = Disk::new(&[]);
     disk.link("m.yaml", "/dev/zero");
-    let error = disk.refusal();
+    let error = seaworthy::source::read_file(&disk.path("m.yaml")).unwrap_err();
     assert_eq!(
         error.message,
         "is a link to `/dev/zero`, a character device, not a regular file"
@@ -94,7 +94,7 @@ fn what_the_system_withholds_is_its_own_fault() {
 fn a_file_that_opens_but_cannot_be_read_says_so() {
     let disk = Disk::new(&[]);
     disk.link("m.yaml", "/proc/self/mem");
-    let error = disk.refusal();
+    let error = seaworthy::source::read_file(&disk.path("m.yaml")).unwrap_err();
     assert!(error.message.starts_with("cannot be read: "), "{error}");
     assert_eq!(error.fault, Fault::Machine);
 }

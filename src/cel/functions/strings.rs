@@ -202,6 +202,14 @@ fn by_pattern<'v>(
     if budget.spend_bytes(text.len() * 4).is_err() {
         return Some(Err(Fail::Unknown));
     }
+    // Each search can read the rest of the text, so finding all matches is quadratic at worst.
+    if function == "findAll"
+        && budget
+            .spend_bytes(text.len().saturating_mul(text.len()) / 256)
+            .is_err()
+    {
+        return Some(Err(Fail::Unknown));
+    }
     let found = match function {
         "matches" => pattern.matches(text).map(Value::Bool),
         "find" => pattern

@@ -51,7 +51,7 @@ const REBUILT: &[WorkloadRole] = &[
 ];
 
 /// The annotation that says that somebody outside saves the data, or that nobody needs to.
-const DECLARATION: &str = "seaworthy.dev/backup";
+const DECLARATION: &str = "seaworthy/backup";
 
 /// K8up's own: <https://docs.k8up.io/k8up/references/annotations.html>.
 const K8UP: &str = "k8up.io/backup";

@@ -52,7 +52,7 @@ fn is_excused(object: &Object<'_>, database: &Database) -> bool {
     let replica = Some(database.replica).filter(|pointer| !pointer.is_empty());
     let replica = replica.and_then(|pointer| object.root.at(pointer));
     replica.is_some_and(|node| node.as_bool() != Some(false))
-        || object.annotation("seaworthy.dev/backup").is_some()
+        || object.annotation("seaworthy/backup").is_some()
 }
 
 /// What makes backups of databases, by kind and by the database's name.

@@ -121,7 +121,7 @@ fn is_lost(
         && coverage.of_names(names.into_iter(), namespace).is_none()
         && coverage.of_namespace(namespace).is_none()
         && set.objects[schedule.object]
-            .annotation("seaworthy.dev/backup")
+            .annotation("seaworthy/backup")
             .is_none()
 }
 

@@ -51,7 +51,7 @@ impl Keyed for Known {
         vec![
             key(
                 "path",
-                "The file, seen from the folder of this one.",
+                "The file, relative to the baseline.",
                 |own: &mut Self| &mut own.path,
             )
             .required(),
@@ -65,10 +65,10 @@ impl Keyed for Known {
             }),
             key(
                 "field",
-                "The field, a JSON pointer with `*` for places in lists.",
+                "The field, as a JSON pointer with `*` for list indexes.",
                 |own: &mut Self| &mut own.field,
             ),
-            key("value", "What stands there.", |own: &mut Self| {
+            key("value", "The value of the field.", |own: &mut Self| {
                 &mut own.value
             }),
         ]

@@ -70,7 +70,7 @@ fn run(report: &Report, results: impl Iterator<Item = ResultRow>) -> Run {
         }],
         original_uri_base_ids: OriginalUriBaseIds {
             root: Description {
-                description: Message::text("The folder seaworthy was run in."),
+                description: Message::text("The directory in which seaworthy ran."),
             },
         },
         column_kind: "utf16CodeUnits",
@@ -93,7 +93,7 @@ fn notifications(coverage: &Coverage) -> Vec<Notification> {
 fn not_understood_notification(entry: &Entry) -> Notification {
     Notification {
         level: Level::Warning,
-        message: Message::text(results::sentence(&format!("not linted: {}", entry.reason))),
+        message: Message::text(results::sentence(&format!("not checked: {}", entry.reason))),
         locations: vec![Location {
             id: None,
             physical_location: Physical {

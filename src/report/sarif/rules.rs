@@ -17,14 +17,10 @@ pub(super) fn rule(rule: &RuleInfo) -> Rule {
         short_description: Message::text(shortened(&sentence(&rule.summary))),
         full_description: Message::text(shortened(&full_description(rule))),
         help: Message {
-            text: format!("{}\n\n{}", sentence(&rule.summary), rule.docs.trim_end()),
-            markdown: Some(format!(
-                "{}\n\n{}",
-                sentence(&rule.summary),
-                rule.docs.trim_end()
-            )),
+            text: rule.docs.clone(),
+            markdown: Some(rule.docs.clone()),
         },
-        help_uri: rule.url.to_string(),
+        help_uri: rule.url.as_deref().map(str::to_owned),
         default_configuration: Configuration {
             level: level(rule.severity),
         },
@@ -48,7 +44,9 @@ fn properties(rule: &RuleInfo) -> RuleProperties {
 
 /// The first paragraph of the page.
 fn full_description(rule: &RuleInfo) -> String {
-    let first = rule.docs.trim().split("\n\n").next().unwrap_or_default();
+    // The explanation follows the heading, the title and the line with the severity.
+    let skipped = if rule.docs.starts_with("# ") { 3 } else { 0 };
+    let first = rule.docs.split("\n\n").nth(skipped).unwrap_or_default();
     let words: Vec<_> = first.split_whitespace().collect();
     if words.is_empty() {
         sentence(&rule.summary)

@@ -1,0 +1,27 @@
+//! The check IDs of other linters, which work wherever a rule ID does.
+
+use super::{RuleFile, embedded};
+
+/// Whether a rule lists `id` under `peers`, in any letter case. The ID of a built-in rule never counts: it means only that rule.
+#[must_use]
+pub fn has_peer_id(file: &RuleFile, id: &str) -> bool {
+    if file.peers.is_empty() || embedded::has(id) {
+        return false;
+    }
+    let id = canonical_peer_id(id);
+    file.peers
+        .values()
+        .flatten()
+        .any(|peer| peer.eq_ignore_ascii_case(&id))
+}
+
+/// Returns an ID as `peers` spells it. Trivy also writes `KSV-0014` as `AVD-KSV-0014` and `KSV014`.
+#[must_use]
+pub fn canonical_peer_id(id: &str) -> String {
+    match id.trim_start_matches("AVD-").split_at_checked(3) {
+        Some((family @ ("KSV" | "KCV"), number)) => {
+            format!("{family}-{:0>4}", number.trim_start_matches('-'))
+        }
+        _ => id.to_owned(),
+    }
+}
