@@ -1,6 +1,7 @@
 //! Every flag, turned into plain options. The only module that names clap.
 
 mod check;
+mod render;
 
 use std::collections::BTreeSet;
 use std::ffi::OsString;
@@ -22,6 +23,8 @@ use check::{AFTER_CHECK, Check, Color, versions};
 pub enum Request {
     /// Lint.
     Check(Box<config::Options>),
+    /// Print rendered objects.
+    Render(Box<config::RenderOptions>),
     /// Write one page about a platform.
     Survey {
         /// What is linted for it.
@@ -80,6 +83,7 @@ pub fn parse(arguments: impl IntoIterator<Item = OsString>) -> Result<Request, F
             kubeconform: import.kubeconform,
             write: import.write,
         }),
+        Command::Render(render) => Request::Render(Box::new(render.into_options())),
         Command::Init => Request::Init,
         Command::Completions { shell } => {
             let mut script = Vec::new();
@@ -191,6 +195,9 @@ enum Command {
     /// Check manifests and report problems.
     #[command(after_help = AFTER_CHECK)]
     Check(Box<Check>),
+    /// Print the objects of a kustomization, or those that a Flux or Argo CD object deploys
+    #[command(after_help = render::AFTER_RENDER)]
+    Render(Box<render::Render>),
     /// Write a one-page production-readiness report for a cluster.
     ///
     /// The report covers installation, control plane, monitoring, backup, registry, CI and Git, storage, Ceph, debugging and

@@ -264,6 +264,8 @@ pub struct Finding {
     pub container: Option<String>,
     /// The template that wrote the object, from Helm's `# Source:` comment.
     pub template: Option<Arc<str>>,
+    /// The overlays or releases that have it, if others that use its file do not. The message names them.
+    pub only_in: Vec<Arc<str>>,
     /// People are shown one finding for all findings of one topic in one object.
     pub topic: Option<Arc<str>>,
     /// A change that would resolve it.

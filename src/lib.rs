@@ -7,7 +7,7 @@
 //! | 8 | [`cli`] [`commands`] | flags to options, options to an exit code |
 //! | 7 | [`lint`] [`survey`] | the pipeline: sources to sets, sets to findings, findings to a report; what a platform is made of, on one page |
 //! | 6 | [`checks`] [`explain`] [`config`] [`suppress`] [`import`] | the code of rules, their pages, what the user wants, and what he told other linters |
-//! | 5 | [`rule`] [`report`] | what a rule is; findings to text |
+//! | 5 | [`render`] [`rule`] [`report`] | kustomizations, releases and applications to objects with origins; what a rule is; findings to text |
 //! | 4 | [`manifest`] [`kustomize`] | what the YAML means to Kubernetes; building kustomizations |
 //! | 3 | [`schema`] | the Kubernetes API as tables, and the walk over them |
 //! | 2 | [`source`] [`json_schema`] [`cel`] | files to text; schemas and expressions over nodes |
@@ -27,6 +27,7 @@ pub mod json_schema;
 pub mod kustomize;
 pub mod lint;
 pub mod manifest;
+pub mod render;
 pub mod report;
 pub mod rule;
 pub mod schema;

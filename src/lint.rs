@@ -1,9 +1,9 @@
 //! The pipeline, on one screen: sources to sets, sets to findings, findings to one sorted report.
 
 mod accepted;
-mod applied;
 mod charts;
 mod coverage;
+mod diagnostics;
 mod directives;
 mod enforce;
 mod example;
@@ -12,11 +12,13 @@ mod file_set;
 mod finding_builder;
 mod kinds;
 mod mask;
+mod merge;
 mod object_index;
-mod overlays;
+mod rendered;
 mod report_builder;
 mod requested;
 mod set;
+mod source_map;
 
 use std::collections::BTreeMap;
 use std::mem;
@@ -30,18 +32,19 @@ use crate::config::{DeclaredCluster, Policy};
 use crate::explain;
 use crate::finding::{Entry, FileSetInfo, Finding, ObjectName, Report, ResolvedLocation, RuleInfo};
 use crate::manifest::{Cluster, ObjectSet};
+use crate::render::RenderCache;
 use crate::rule::Rule;
 use crate::rule::engine::Engine;
-use crate::source::{Discovery, FilePurpose, ReadError, SourceKind, absolute};
+use crate::source::{Discovery, FilePurpose, Project, ReadError, SourceKind, absolute};
 use crate::span::{Location, SourceId};
 use crate::value::Date;
 use crate::yaml::{Syntax, Tree};
 use charts::Charts;
 use file_policy::VariantEngine;
-use file_set::FileSet;
+use file_set::{FileSet, GroupedBy};
 use kinds::DefinitionScan;
 use object_index::ObjectIndex;
-use overlays::Overlays;
+use rendered::{KnownFile, Rendered};
 use report_builder::ReportBuilder;
 use requested::RequestedPaths;
 use set::TreePool;
@@ -63,6 +66,7 @@ pub struct Linter<'r> {
 
     hashes_lines: bool,
     charts_in: Option<PathBuf>,
+    cache: Option<&'r RenderCache>,
 }
 
 /// One text of a set, or why there is none.
@@ -101,6 +105,8 @@ struct SetResult {
     /// Words of marks that silenced something.
     used: Vec<directives::Used>,
     together: Option<FileSetInfo>,
+    /// Each file that a rendering uses, with the name of that rendering.
+    users: Vec<(Arc<str>, Arc<str>)>,
 }
 
 /// Sets how many threads lint; 0 for one a core. Once a process, before the first run.
@@ -137,6 +143,7 @@ impl<'r> Linter<'r> {
 
             hashes_lines: false,
             charts_in: None,
+            cache: None,
         }
     }
 
@@ -168,6 +175,13 @@ impl<'r> Linter<'r> {
         self
     }
 
+    /// Reuses the renderings of earlier runs whose files have not changed.
+    #[must_use]
+    pub fn caching(mut self, cache: &'r RenderCache) -> Self {
+        self.cache = Some(cache);
+        self
+    }
+
     /// Without the marks by which other linters are told to keep quiet.
     #[must_use]
     pub fn without_compat(mut self) -> Self {
@@ -190,24 +204,18 @@ impl<'r> Linter<'r> {
         progress: &(dyn Fn(usize) + Sync),
         observer: &Observer<'_, T>,
     ) -> (Report, Vec<T>) {
-        let bytes = AtomicUsize::new(0);
-        let readings = discovery.sources.par_iter();
-        let readings = readings.map(|source| kinds::reading(source, &bytes));
-        let mut first = DefinitionScan::of(readings.collect());
-        let deliveries = mem::take(&mut first.deliveries);
-        let undeclared = |file: &str| self.undeclared(file);
-        let file_sets = FileSet::all(discovery, self.clusters, deliveries, undeclared);
-        let asked = RequestedPaths::of(discovery);
-        let overlays = Overlays::of(&discovery.kustomizations);
-        let (file_sets, around): (Vec<_>, Vec<_>) = file_sets
-            .into_iter()
-            .partition(|file_set| asked.count(file_set) > 0);
+        let (rendered, first) = self.render(discovery);
+        let asked = RequestedPaths::of(discovery, &rendered);
+        let file_sets = FileSet::all(self, discovery, &rendered).into_iter();
+        let (file_sets, around): (Vec<_>, Vec<_>) =
+            file_sets.partition(|file_set| asked.includes(file_set));
         let charts = Charts::of(discovery, self.charts_in.as_deref());
         let lint = |arena: &mut TreePool, file_set: &FileSet| {
-            let (inputs, parsed) = read(discovery, file_set, &first);
+            let (inputs, parsed) = read(discovery, file_set, &first, &rendered);
             let file_set = &*charts.tell(file_set, &inputs);
             let mut sources = file_set.sources.iter().map(|&id| &discovery[id]);
-            let is_apart = sources.any(kinds::defines_for_itself);
+            let is_apart = sources.any(kinds::defines_for_itself)
+                || file_set.parts.iter().any(|part| part.purpose.is_kept);
             let trees = arena.parse(&inputs, parsed);
             let mut seen = Vec::new();
             let mut show = |set: &ObjectSet<'_>, name: &str, place: &PlaceOf<'_>| {
@@ -216,11 +224,11 @@ impl<'r> Linter<'r> {
             let own = if is_apart { inputs.as_slice() } else { &[] };
             let custom = kinds::and_those_of(own, &trees, &first.kinds);
             let outcome = set::lint(
-                self, file_set, &inputs, &trees, custom, &overlays, &mut show,
+                self, file_set, &inputs, &trees, custom, &rendered, &mut show,
             );
             arena.take_back(trees);
-            progress(asked.tell(file_set));
-            (asked.said(outcome), seen)
+            progress(asked.count_new(file_set));
+            (asked.filter(file_set, outcome), seen)
         };
         let (mut gathered, mut seen) = (ReportBuilder::default(), Vec::new());
         for file_sets in file_sets.chunks(AT_ONCE) {
@@ -234,7 +242,7 @@ impl<'r> Linter<'r> {
             let around = around
                 .par_iter()
                 .map_init(TreePool::default, |arena, file_set| {
-                    let (inputs, parsed) = read(discovery, file_set, &first);
+                    let (inputs, parsed) = read(discovery, file_set, &first, &rendered);
                     let trees = arena.parse(&inputs, parsed);
                     let existing = set::existing(file_set, &inputs, &trees);
                     arena.take_back(trees);
@@ -251,6 +259,44 @@ impl<'r> Linter<'r> {
         (report, seen)
     }
 
+    /// Reads the files for the first time, and renders what they deploy.
+    fn render<'d>(&self, discovery: &'d Discovery) -> (Rendered<'d>, DefinitionScan) {
+        for source in discovery.sources.iter().filter(|source| source.is_stdin()) {
+            if let Some(path) = &source.project_path
+                && let Ok(text) = source.read()
+            {
+                discovery.project.insert(path, &text);
+            }
+        }
+        let bytes = AtomicUsize::new(0);
+        let mut readings: Vec<_> = discovery
+            .sources
+            .par_iter()
+            .map(|source| kinds::reading(source, &bytes))
+            .collect();
+        let files = discovery
+            .sources
+            .iter()
+            .zip(&mut readings)
+            .zip(0..)
+            .filter_map(|((source, reading), id)| {
+                let file = KnownFile {
+                    id: SourceId(id),
+                    path: source.path.clone(),
+                    kind: source.kind,
+                    purpose: source.usage,
+                };
+                Some((
+                    source.project_path.clone()?,
+                    file,
+                    mem::take(&mut reading.resources),
+                ))
+            });
+        let rendered = Rendered::new(self, &discovery.project, files);
+        let scan = DefinitionScan::of(readings, &rendered);
+        (rendered, scan)
+    }
+
     /// The report of a run that looks at nothing.
     #[must_use]
     pub fn nothing(&self) -> Report {
@@ -264,18 +310,22 @@ impl<'r> Linter<'r> {
     }
 
     /// The same, and shows the set before its texts are dropped.
-    fn show_texts(&self, inputs: Vec<Input>, show: &mut dyn FnMut(&ObjectSet<'_>)) -> Report {
+    fn show_texts(&self, mut inputs: Vec<Input>, show: &mut dyn FnMut(&ObjectSet<'_>)) -> Report {
+        let project = Project::default();
+        let rendered = Rendered::of_texts(self, &project, &inputs);
+        let sources = (0..inputs.len() as u32).map(SourceId).collect();
+        let mut file_set = FileSet::new(GroupedBy::Stream, "", sources, self.undeclared(""));
+        file_set.parts = rendered.parts().cloned().collect();
+        rendered.complete(&file_set, &mut inputs);
         let trees = TreePool::default().parse(&inputs, Vec::new());
-        let file_set = FileSet::of_texts(&inputs, &trees, self.undeclared(""));
         let custom = kinds::and_those_of(&inputs, &trees, &Arc::default());
-        let overlays = Overlays::default();
         let outcome = set::lint(
             self,
             &file_set,
             &inputs,
             &trees,
             custom,
-            &overlays,
+            &rendered,
             &mut |set, _, _| show(set),
         );
         let mut gathered = ReportBuilder::default();
@@ -351,6 +401,7 @@ fn read(
     discovery: &Discovery,
     file_set: &FileSet,
     first: &DefinitionScan,
+    rendered: &Rendered<'_>,
 ) -> (Vec<Input>, Vec<Option<Tree>>) {
     let input = |&id: &SourceId| {
         let (source, kept) = (&discovery[id], first.take(id));
@@ -363,5 +414,7 @@ fn read(
         };
         (input, kept.tree.map(|tree| *tree))
     };
-    file_set.sources.iter().map(input).unzip()
+    let (mut inputs, trees) = file_set.sources.iter().map(input).unzip();
+    rendered.complete(file_set, &mut inputs);
+    (inputs, trees)
 }

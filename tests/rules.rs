@@ -82,6 +82,11 @@ fn every_file_is_a_rule(rules: &[Rule]) -> Result<(), Failed> {
 
 /// Rules that no other linter has, and why the catalogue, which is made of theirs, does not either.
 const OWN: &[(&str, &str)] = &[
+    ("build-failed", "others do not build"),
+    (
+        "flux-variable-undefined",
+        "others do not substitute the variables of Flux",
+    ),
     (
         "image-reference-invalid",
         "the catalogue has it with `image-missing`, though there is an image, and another thing to do",

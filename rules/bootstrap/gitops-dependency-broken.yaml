@@ -118,7 +118,7 @@ examples:
         kind: Kustomization
         metadata: {name: tools, namespace: flux-system}
         spec: {interval: 1h, path: ./apps/tools, prune: true, sourceRef: {kind: GitRepository, name: flux-system}}
-        #                          ^^^^^^^^^^^^ Kustomization `tools` has `./apps/tools` applied, which this repository does not have
+        #                          ^^^^^^^^^^^^ path `./apps/tools` of Kustomization `tools` does not exist
         ---
         # A placeholder in a template repository.
         apiVersion: kustomize.toolkit.fluxcd.io/v1
@@ -155,7 +155,7 @@ examples:
                   - {name: north}
                   - {name: south}
                   - {name: west}
-                  #        ^^^^ ApplicationSet `shops` has a folder for `west` applied, which this repository does not have
+                  #        ^^^^ path `shops/west` of Application `west` does not exist
           template:
             metadata: {name: "{{.name}}"}
             spec:

@@ -24,7 +24,8 @@ fn run(options: &Options) -> Result<u8, u8> {
     let baseline = baseline(options, &run.configuration)?;
     let (configuration, discovery) = (&run.configuration, &run.discovery);
     let is_sarif = |output: &Output| output.format == Format::Sarif;
-    let linter = run.linter(options);
+    let cache = crate::render::RenderCache::default();
+    let linter = run.linter(options).caching(&cache);
     let linter = linter.hashing_lines(options.outputs.iter().any(is_sarif));
     let threshold = configuration.threshold(options);
     let view = view(options, threshold);
@@ -48,6 +49,12 @@ fn run(options: &Options) -> Result<u8, u8> {
         write(output, &report, &view).map_err(fail)?;
     }
     let code = verdict(options, threshold, discovery, &report, &view);
+    let has_gaps =
+        configuration.fails_on_gaps() && report.coverage.count(Outcome::NotUnderstood) > 0;
+    if has_gaps {
+        terminal::say("`fail-on-gaps` is set, and some inputs could not be checked");
+    }
+    let code = if has_gaps { FOUND.max(code) } else { code };
     tell_gone(&gone, options);
     Ok(if options.locked && !gone.is_empty() {
         FOUND.max(code)

@@ -127,7 +127,10 @@ impl Baseline {
 #[must_use]
 pub fn keep_new(report: &mut Report, before: &Report) -> usize {
     let keys = Keys::new(Path::new(""));
-    let old = before.findings.iter();
+    let old = before
+        .findings
+        .iter()
+        .filter(|old| !has_spread(old, report));
     let old = old.filter(|finding| finding.suppressed.is_none());
     let old = old.map(|finding| Entry {
         known: keys.known(finding),
@@ -145,6 +148,15 @@ pub fn keep_new(report: &mut Report, before: &Report) -> usize {
     let is_kept = |finding: &Finding| before.next() == Some(true) || finding.suppressed.is_none();
     report.findings.retain(is_kept);
     count - report.findings.len()
+}
+
+/// Whether a finding that only some overlays had is now in another one.
+fn has_spread(old: &Finding, now: &Report) -> bool {
+    let is_same = |new: &&Finding| {
+        new.rule == old.rule && new.place.path == old.place.path && new.pointer == old.pointer
+    };
+    let is_wider = |new: &Finding| new.only_in.is_empty() || new.only_in.len() > old.only_in.len();
+    !old.only_in.is_empty() && now.findings.iter().filter(is_same).map(is_wider).min() == Some(true)
 }
 
 impl fmt::Display for Baseline {

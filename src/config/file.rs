@@ -49,6 +49,8 @@ pub struct Configuration {
     pub exclude: Vec<Glob>,
     /// The severity from which on the exit code is 1.
     pub fail_on: Option<FailOn>,
+    /// Whether the run fails if something could not be checked.
+    pub fail_on_gaps: Option<bool>,
     /// The file of known findings, seen from the folder of this one.
     pub baseline: Option<Word>,
     /// Versions of Kubernetes, where a cluster has none of its own.
@@ -128,6 +130,11 @@ impl Keyed for Configuration {
                 "fail-on",
                 "The lowest severity that fails the run. The default is `error`, or `warning` with `--since` and `--diff-base`. `--fail-on` replaces it.",
                 |file| &mut file.fail_on,
+            ),
+            key(
+                "fail-on-gaps",
+                "Exit with code 1 if something could not be checked, such as a remote base or a chart that is not downloaded. Default: `false`.",
+                |file| &mut file.fail_on_gaps,
             ),
             key(
                 "baseline",
@@ -290,6 +297,16 @@ impl Configuration {
             Some(FailOn::At(severity)) => Some(severity),
             Some(FailOn::Never) => None,
         }
+    }
+
+    /// Whether the run fails if something could not be checked.
+    #[must_use]
+    pub fn fails_on_gaps(&self) -> bool {
+        self.chain()
+            .into_iter()
+            .rev()
+            .find_map(|file| file.fail_on_gaps)
+            .unwrap_or_default()
     }
 
     /// The file of known findings: the one that the command line names, or else the standing one. Where there is neither, one is

@@ -28,7 +28,8 @@ pub use file::Configuration;
 pub use find::ConfigError;
 pub use names::UnknownWord;
 pub use options::{
-    Color, ImportOptions, Listing, Options, Output, Page, RuleSource, Show, format_for_here,
+    Color, ImportOptions, Listing, Options, Output, Page, RenderOptions, RuleSource, Show,
+    format_for_here,
 };
 pub use overrides::{Day, Ignore, Override};
 pub use policy::{AcceptedWord, IgnoreEntry, Policy, ViolationContext};

@@ -181,3 +181,18 @@ pub enum Color {
     /// Never.
     Never,
 }
+
+/// What `seaworthy render` prints.
+#[derive(Clone, Debug)]
+pub struct RenderOptions {
+    /// A directory with a kustomization, or a file with Flux or Argo CD objects.
+    pub path: PathBuf,
+    /// The root of the repository, if it is not the Git work tree.
+    pub root: Option<PathBuf>,
+    /// Files with objects that the cluster has.
+    pub cluster: Vec<PathBuf>,
+    /// The URLs of other repositories, each with its directory below the root.
+    pub repositories: Vec<(String, String)>,
+    /// How the tools are configured.
+    pub settings: crate::render::Settings,
+}

@@ -171,7 +171,8 @@ impl<'f> Builder<'f> {
         }
     }
 
-    pub(super) fn source(&mut self, path: &str) -> SourceId {
+    /// The index of a file in the output, where it is added if necessary.
+    pub fn source(&mut self, path: &str) -> SourceId {
         if let Some(&source) = self.sources.get(path) {
             return source;
         }
@@ -181,7 +182,9 @@ impl<'f> Builder<'f> {
         source
     }
 
-    pub(super) fn location(&self, origin: OriginId) -> Location {
+    /// Where a value was written.
+    #[must_use]
+    pub fn location(&self, origin: OriginId) -> Location {
         let origin = self.output.origins.chain(origin).next();
         origin.map(|origin| origin.location).unwrap_or_default()
     }

@@ -43,7 +43,7 @@ impl Charts {
 
     /// The frame with what the chart asks for whose output all of its texts are, where nobody has named a version.
     pub(super) fn tell<'f>(&self, file_set: &'f FileSet, inputs: &[Input]) -> Cow<'f, FileSet> {
-        let is_stream = file_set.why == GroupedBy::Stream;
+        let is_stream = file_set.grouped_by == GroupedBy::Stream;
         if file_set.cluster.is_pinned() || self.known.is_empty() && !is_stream {
             return Cow::Borrowed(file_set);
         }

@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use super::object_index::ObjectIndex;
 use super::set::is_ytt_template;
+use super::source_map::SourceMap;
 use super::{Input, Linter, SetResult, finding_builder};
 use crate::finding::{Entry, Outcome};
 use crate::manifest::{
@@ -21,6 +22,7 @@ pub(super) fn of_set(
     set: &ObjectSet<'_>,
     not_judged: &[SourceId],
     why: &Arc<str>,
+    map: &SourceMap<'_>,
 ) -> Vec<Entry> {
     let mut tallies = vec![FileStats::default(); inputs.len()];
     for source in not_judged {
@@ -38,13 +40,24 @@ pub(super) fn of_set(
         let is_settings = document.root().is_some_and(says_nodes);
         tallies[source.0 as usize].settings += usize::from(is_settings);
     }
-    for object in &set.objects {
-        tallies[object.source.0 as usize].objects += 1;
-        tallies[object.source.0 as usize].live += usize::from(object.is_live());
-        let is_release = Release::of(object).is_some();
-        tallies[object.source.0 as usize].releases += usize::from(is_release);
+    let built = map.texts.iter().filter(|text| {
+        text.rendering.remote_charts.is_empty() || text.rendering.output.gaps.is_empty()
+    });
+    let built = built.filter(|text| !text.rendering.output.text.is_empty());
+    let built: rustc_hash::FxHashSet<_> = built
+        .filter_map(|text| set.bringers.get(&text.source))
+        .collect();
+    for (index, object) in set.objects.iter().enumerate() {
+        let file = map
+            .owner(object.source)
+            .map_or(object.source, |text| text.file_of(object.root));
+        let stats = &mut tallies[file.0 as usize];
+        stats.objects += 1;
+        stats.live += usize::from(object.is_live());
+        let is_release = Release::of(object).is_some() && !built.contains(&index);
+        stats.releases += usize::from(is_release);
         let is_undescribed = !set.is_described(object);
-        tallies[object.source.0 as usize].undescribed += usize::from(is_undescribed);
+        stats.undescribed += usize::from(is_undescribed);
     }
     for (source, document) in &set.documents {
         let tally = &mut tallies[source.0 as usize];
@@ -55,7 +68,9 @@ pub(super) fn of_set(
         .iter()
         .zip(trees)
         .zip(&tallies)
-        .map(|((input, tree), tally)| entry(input, tree, tally, why))
+        .zip(0..)
+        .filter(|((_, tally), index)| tally.objects > 0 || map.owner(SourceId(*index)).is_none())
+        .map(|(((input, tree), tally), _)| entry(input, tree, tally, why))
         .collect()
 }
 
@@ -172,6 +187,8 @@ fn fate(kind: SourceKind, tally: &FileStats, text: &str) -> (Outcome, String) {
             };
             (Outcome::NotUnderstood, reason.to_owned())
         }
+        (SourceKind::Origin, _) => (Outcome::Linted, remarks(tally)),
+        (SourceKind::Consumed, _) => nothing("checked as part of what is built from it"),
         (SourceKind::Chart, _) => nothing("the description of a chart"),
         (SourceKind::Values, _) => nothing("values of a chart"),
         (SourceKind::Kustomization, _) => nothing("a kustomization"),

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use rustc_hash::FxHashSet;
 
 use super::Linter;
-use super::file_policy::FilePolicy;
+use super::file_policy::SetPolicies;
 use crate::config::Policy;
 use crate::finding::{Finding, Violation};
 use crate::rule::{Rule, RuleViolation, violation_at};
@@ -35,12 +35,18 @@ impl TrackedDirective {
     }
 
     /// Whether it silences the violation today; remembers by which words.
-    pub(super) fn silences(&mut self, rule: &Rule, violation: &Violation, today: Date) -> bool {
+    pub(super) fn silences(
+        &mut self,
+        rule: &Rule,
+        violation: &Violation,
+        covered: &[Location],
+        today: Date,
+    ) -> bool {
         if self.mark.is_expired(today) {
             return false;
         }
         let mut silences = false;
-        for word in self.mark.silencing(rule, violation) {
+        for word in self.mark.silencing(rule, violation, covered) {
             self.used[word] = true;
             silences = true;
         }
@@ -62,15 +68,23 @@ pub(super) fn is_used_elsewhere(finding: &Finding, used: &FxHashSet<Used>) -> bo
 /// What is wrong with our own marks; those of other linters are theirs to judge.
 pub(super) fn violations(
     linter: &Linter<'_>,
-    governed: &[FilePolicy<'_>],
+    governed: &SetPolicies<'_>,
     marks: Vec<TrackedDirective>,
 ) -> Vec<RuleViolation> {
     let Some(rule) = rule(linter) else {
         return Vec::new();
     };
     let own = marks.iter().filter(|judged| judged.mark.peer.is_none());
+    // The files that rendered text comes from are checked in their own sets.
+    let is_in_origin = |at: Location| {
+        governed
+            .map
+            .owner(at.source)
+            .is_some_and(|text| text.source != at.source)
+    };
+    let own = own.filter(|judged| !is_in_origin(judged.mark.location));
     let found = own.flat_map(|judged| {
-        let policy = governed[judged.mark.location.source.0 as usize].policy;
+        let policy = governed.at(judged.mark.location).policy;
         of_mark(linter, policy, judged)
     });
     found.map(|violation| (rule, violation)).collect()

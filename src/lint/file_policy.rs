@@ -2,6 +2,7 @@
 
 use std::path::Path;
 
+use super::source_map::SourceMap;
 use super::{Input, Linter};
 use crate::config::{Policy, ViolationContext};
 use crate::finding::Violation;
@@ -9,6 +10,7 @@ use crate::manifest::{ClusterRole, ObjectSet};
 use crate::rule::engine::Engine;
 use crate::rule::{Rule, RuleViolation};
 use crate::source::FilePurpose;
+use crate::span::{Location, SourceId};
 
 /// Rules with other parameters than those of all: where a policy's override holds, or everywhere in a policy.
 #[derive(Debug)]
@@ -48,6 +50,19 @@ pub(super) struct FilePolicy<'l> {
     usage: FilePurpose,
 }
 
+/// The policies of all texts of a set.
+pub(super) struct SetPolicies<'l> {
+    files: Vec<FilePolicy<'l>>,
+    pub(super) map: &'l SourceMap<'l>,
+}
+
+impl<'l> SetPolicies<'l> {
+    /// The policy of the file in which a location was written.
+    pub(super) fn at(&self, location: Location) -> &FilePolicy<'l> {
+        &self.files[self.map.resolve(location).source.0 as usize]
+    }
+}
+
 impl FilePolicy<'_> {
     /// What a violation in the text is about.
     pub(super) fn about<'a, 't>(
@@ -69,30 +84,44 @@ impl FilePolicy<'_> {
 
 impl Linter<'_> {
     /// What governs the texts, in their order.
-    pub(super) fn governing(&self, inputs: &[Input]) -> Vec<FilePolicy<'_>> {
-        let governed = |input: &Input| {
+    pub(super) fn governing<'l>(
+        &'l self,
+        inputs: &[Input],
+        map: &'l SourceMap<'l>,
+    ) -> SetPolicies<'l> {
+        let governed = |(input, source): (&Input, u32)| {
             let file = Path::new(&*input.path);
             let index = self.policy_of(file);
             let policy = &self.policies[index];
+            let mut overrides = policy.overrides_for(file);
+            // An override for an overlay also covers what the overlay takes from its bases.
+            if let Some(text) = map.owner(SourceId(source)) {
+                overrides.extend(policy.overrides_for(Path::new(&*text.part.file)));
+                overrides.sort_unstable();
+                overrides.dedup();
+            }
             FilePolicy {
                 index,
                 policy,
-                overrides: policy.overrides_for(file),
+                overrides,
                 usage: input.usage,
             }
         };
-        inputs.iter().map(governed).collect()
+        SetPolicies {
+            files: inputs.iter().zip(0..).map(governed).collect(),
+            map,
+        }
     }
 
     /// Whether any of them wants the violation.
     pub(super) fn wants(
         &self,
-        governed: &[FilePolicy<'_>],
+        governed: &SetPolicies<'_>,
         set: &ObjectSet<'_>,
         rule: usize,
         violation: &Violation,
     ) -> bool {
-        let own = &governed[violation.location.source.0 as usize];
+        let own = governed.at(violation.location);
         own.policy
             .wants(rule, self.rules, own.about(set, violation))
     }
@@ -101,14 +130,18 @@ impl Linter<'_> {
     pub(super) fn judged(
         &self,
         set: &ObjectSet<'_>,
-        governed: &[FilePolicy<'_>],
+        governed: &SetPolicies<'_>,
     ) -> Vec<RuleViolation> {
         let wants = |rule: usize, found: &Violation| self.wants(governed, set, rule, found);
         let mut found = self.engine.check(set, &wants);
         if !self.variants.is_empty() {
             found.retain(|found| self.varying(governed, set, found).is_none());
             for (index, varied) in self.variants.iter().enumerate() {
-                if !governed.iter().any(|own| own.index == varied.own.policy) {
+                if !governed
+                    .files
+                    .iter()
+                    .any(|own| own.index == varied.own.policy)
+                {
                     continue;
                 }
                 let places = &varied.own.places;
@@ -124,12 +157,12 @@ impl Linter<'_> {
     /// The variant of a rule that holds where the violation is.
     fn varying(
         &self,
-        governed: &[FilePolicy<'_>],
+        governed: &SetPolicies<'_>,
         set: &ObjectSet<'_>,
         found: &RuleViolation,
     ) -> Option<usize> {
         let (rule, violation) = found;
-        let own = &governed[violation.location.source.0 as usize];
+        let own = governed.at(violation.location);
         let variants = self.variants.iter().enumerate();
         let of_rule = variants.filter(|(_, varied)| {
             varied.own.policy == own.index && varied.own.places.contains(rule)

@@ -1,304 +1,309 @@
-//! Which sources are one set, and why.
+//! Groups files and renderings into the sets that are applied together.
 
+use std::collections::BTreeMap;
 use std::path::Path;
 use std::sync::Arc;
 
-use rustc_hash::FxHashSet;
-
-use super::applied::{Applied, AppliedFiles, Part};
-use super::{Input, kinds};
+use super::Linter;
+use super::rendered::{Part, Rendered};
 use crate::config::DeclaredCluster;
-use crate::manifest::{Cluster, Delivery, ValuesFiles};
-use crate::source::{Discovery, SourceKind, Transform};
-use crate::span::{Location, SourceId};
-use crate::yaml::Tree;
+use crate::manifest::Cluster;
+use crate::render::{Root, Start};
+use crate::source::{Discovery, SourceKind};
+use crate::span::SourceId;
 
-/// A set before its texts are read: which sources, why they belong together, and what is known of their cluster.
+/// A set before its texts are read.
 #[derive(Clone, Debug)]
 pub(super) struct FileSet {
-    pub(super) why: GroupedBy,
-    /// What holds them together: a folder, or the name of a cluster.
+    pub(super) grouped_by: GroupedBy,
+    /// A directory, or the name of a cluster.
     name: Arc<str>,
-    /// In the order of their paths.
+    /// The files that are checked as they are written. Sorted.
     pub(super) sources: Vec<SourceId>,
-    /// What becomes of the objects of each source, and the path in an object that has it applied.
-    pub(super) ways: Vec<(Transform, Option<Location>)>,
-    /// The sources that hold values of charts.
-    pub(super) values: ValuesFiles,
-    /// Paths in the sources that lead nowhere.
-    pub(super) nowhere: Vec<Location>,
+    pub(super) parts: Vec<Part>,
     pub(super) cluster: Cluster,
-    /// Whether the project has kustomizations: their patches may stand where none of them lists them.
+    /// Whether the project has kustomizations. A file that none of them lists might then be a patch.
     pub(super) may_hold_patches: bool,
 }
 
-/// Why sources are one set.
+/// Why files are one set.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum GroupedBy {
-    /// Somebody rendered or read them as one stream.
     Stream,
-    /// They stand in one folder.
     Folder,
-    /// They stand in a folder in which an object stands twice: each file is applied alone.
+    /// Two files of the directory define the same object, so each file is checked alone.
     Alternative,
-    /// A kustomization lists them.
     Kustomization,
-    /// A GitOps controller applies them.
-    Delivery,
-    /// The configuration says that they make a cluster.
+    /// A kustomization lists them, but it cannot be built.
+    Unbuilt,
+    /// Flux or Argo CD deploys them to one cluster.
+    GitOps,
+    /// The configuration declares them as a cluster.
     Cluster,
 }
 
+/// An object that two files define.
+#[derive(Clone, Debug)]
+pub(super) struct DuplicateObject {
+    /// Its kind and name.
+    pub(super) object: String,
+    pub(super) files: [Arc<str>; 2],
+}
+
 impl FileSet {
-    /// The sets of a run: what the configuration calls a cluster; of the rest what GitOps controllers apply to one; of the rest what a
-    /// kustomization lists, a file in every one that lists it; of the rest each folder.
+    /// The sets of a run: declared clusters, then what is deployed from each starting point, then the remaining directories.
     pub(super) fn all(
+        linter: &Linter<'_>,
         discovery: &Discovery,
-        clusters: &[DeclaredCluster],
-        deliveries: Vec<(SourceId, Delivery)>,
-        undeclared: impl Fn(&str) -> Cluster,
+        rendered: &Rendered<'_>,
     ) -> Vec<Self> {
-        let mut free = vec![true; discovery.sources.len()];
-        let mut file_sets: Vec<_> = clusters
+        let mut sets: Vec<_> = linter
+            .clusters
             .iter()
-            .map(|declared| Self::declared(discovery, declared))
+            .map(|declared| Self::declared(discovery, rendered, declared))
             .collect();
-        take(&file_sets, &mut free);
-        let applied = applied(discovery, deliveries, &free);
-        let is_free = |id: &SourceId| free[id.0 as usize];
-        let known = |name: &Arc<str>, first: Option<&SourceId>| {
-            undeclared(first.map_or(&**name, |&id| &*discovery[id].path))
-        };
-        let lists = discovery.kustomizations.iter().enumerate();
-        let lists = lists.filter(|(_, list)| list.is_root);
-        let mut others: Vec<_> = lists
-            .map(|(index, list)| {
-                let start = (Part::Listing(index), Transform::default());
-                let mut gathered = applied.gather([start].into_iter(), false);
-                gathered.files.retain(|id, _| is_free(id));
-                let cluster = known(&list.path, gathered.files.keys().next());
-                Self::gathered(GroupedBy::Kustomization, &list.path, gathered, cluster)
-            })
-            .collect();
-        take(&others, &mut free);
-        others.extend(discovery.folders.iter().map(|folder| {
-            let sources = folder.sources.iter().copied();
-            let sources = sources.filter(|id| free[id.0 as usize]);
+        let mut is_free = vec![true; discovery.sources.len()];
+        mark_taken(&sets, &mut is_free);
+        for (root, parts) in &rendered.roots {
+            let mut own = Self::of_root(linter, discovery, rendered, root, parts);
+            own.sources
+                .retain(|&id| is_free[id.0 as usize] && !rendered.is_consumed(id));
+            let start = rendered.shown(&root.files[0]);
+            let mut remote = BTreeMap::new();
+            for part in parts {
+                let directory = part
+                    .unit
+                    .rendering
+                    .directory
+                    .as_ref()
+                    .map(|directory| rendered.project.shown(directory));
+                let paths = [
+                    part.unit.destination.is_none().then_some(&*start),
+                    directory.as_deref(),
+                    part.unit.destination.is_none().then_some(&*part.file),
+                ];
+                let holders = |path: &str| {
+                    (0..linter.clusters.len())
+                        .filter(|&index| linter.clusters[index].holds(Path::new(path)))
+                        .collect::<Vec<_>>()
+                };
+                match (
+                    paths
+                        .into_iter()
+                        .flatten()
+                        .map(holders)
+                        .find(|found| !found.is_empty()),
+                    &part.unit.destination,
+                ) {
+                    (Some(declared), _) => declared
+                        .into_iter()
+                        .for_each(|index| sets[index].parts.push(part.clone())),
+                    (None, Some(name)) => {
+                        let new = || {
+                            Self::new(
+                                GroupedBy::GitOps,
+                                &format!("{} to {name}", own.name),
+                                Vec::new(),
+                                own.cluster.clone(),
+                            )
+                        };
+                        remote
+                            .entry(name)
+                            .or_insert_with(new)
+                            .parts
+                            .push(part.clone());
+                    }
+                    (None, None) => own.parts.push(part.clone()),
+                }
+            }
+            sets.push(own);
+            sets.extend(remote.into_values());
+        }
+        mark_taken(&sets, &mut is_free);
+        for folder in &discovery.folders {
             let is_stream = matches!(folder.sources[..], [id] if discovery[id].is_stdin());
-            let why = if is_stream {
-                GroupedBy::Stream
-            } else {
-                GroupedBy::Folder
-            };
-            let cluster = known(&folder.path, folder.sources.first());
-            Self::new(why, &folder.path, sources, cluster)
-        }));
-        file_sets.extend(delivered(&applied, &mut others, known));
-        file_sets.extend(others);
-        file_sets.retain(|file_set| !file_set.sources.is_empty());
-        for file_set in &mut file_sets {
-            file_set.may_hold_patches = !discovery.kustomizations.is_empty();
+            let sources = folder
+                .sources
+                .iter()
+                .copied()
+                .filter(|id| is_free[id.0 as usize])
+                .collect();
+            let cluster = linter.undeclared(
+                folder
+                    .sources
+                    .first()
+                    .map_or(&folder.path, |&id| &discovery[id].path),
+            );
+            sets.push(Self::new(
+                if is_stream {
+                    GroupedBy::Stream
+                } else {
+                    GroupedBy::Folder
+                },
+                &folder.path,
+                sources,
+                cluster,
+            ));
         }
-        file_sets
+        sets.retain(|set| !set.sources.is_empty() || !set.parts.is_empty());
+        let has_kustomizations = discovery
+            .sources
+            .iter()
+            .any(|source| source.kind == SourceKind::Kustomization);
+        for set in &mut sets {
+            set.may_hold_patches = has_kustomizations;
+            let values_files = set
+                .parts
+                .iter()
+                .flat_map(|part| &part.unit.rendering.values_files);
+            set.sources
+                .extend(values_files.filter_map(|(_, path)| Some(rendered.file(path)?.id)));
+            set.sources.sort_unstable();
+            set.sources.dedup();
+        }
+        sets
     }
 
-    fn declared(discovery: &Discovery, declared: &DeclaredCluster) -> Self {
-        let ids = (0..discovery.sources.len() as u32).map(SourceId);
-        let sources = ids.filter(|&id| declared.holds(Path::new(&*discovery[id].path)));
-        let namespace = declared.namespace.as_ref();
-        let cluster = Cluster {
-            namespace: namespace.map(|namespace| namespace.0.clone()),
-            ..declared.cluster.clone()
-        };
-        Self::new(GroupedBy::Cluster, &cluster.name.clone(), sources, cluster)
-    }
-
-    /// A set of texts that are handed over together.
-    pub(super) fn of_texts(inputs: &[Input], trees: &[Tree], cluster: Cluster) -> Self {
-        let ids = || (0..inputs.len() as u32).map(SourceId);
-        let file_set = Self::new(GroupedBy::Stream, &Arc::from(""), ids(), cluster);
-        if inputs.len() < 2 {
-            return file_set;
-        }
-        let texts = ids().zip(inputs.iter().zip(trees));
-        let deliveries = texts.flat_map(|(id, (input, tree))| {
-            let text = input.text.as_deref().unwrap_or_default();
-            let found = kinds::deliveries(text, tree).into_iter();
-            found.map(move |delivery| (id, delivery))
-        });
-        let files = ids().zip(inputs);
-        let files = files.map(|(id, input)| (Path::new(&*input.path), id));
-        let applied = Applied::new(&[], files, deliveries.collect(), |_| false);
-        let parts = ids().map(|id| (Part::File(id), Transform::default()));
-        Self {
-            nowhere: applied.nowhere.clone(),
-            ..Self::gathered(
-                GroupedBy::Stream,
-                &file_set.name,
-                applied.gather(parts, true),
-                file_set.cluster,
-            )
-        }
-    }
-
-    fn new(
-        why: GroupedBy,
-        name: &Arc<str>,
-        sources: impl Iterator<Item = SourceId>,
+    pub(super) fn new(
+        grouped_by: GroupedBy,
+        name: &str,
+        sources: Vec<SourceId>,
         cluster: Cluster,
     ) -> Self {
         Self {
-            why,
-            name: name.clone(),
-            sources: sources.collect(),
-            ways: Vec::new(),
-            values: ValuesFiles::default(),
-            nowhere: Vec::new(),
+            grouped_by,
+            name: name.into(),
+            sources,
+            parts: Vec::new(),
             cluster,
             may_hold_patches: false,
         }
     }
 
-    fn gathered(why: GroupedBy, name: &Arc<str>, gathered: AppliedFiles, cluster: Cluster) -> Self {
-        let AppliedFiles {
-            files,
-            bringers,
-            values,
-        } = gathered;
-        let way = |(id, treatment)| (treatment, bringers.get(&id).copied());
-        let sources = files.keys().copied().collect::<Vec<_>>().into_iter();
-        Self {
-            ways: files.into_iter().map(way).collect(),
-            values,
-            ..Self::new(why, name, sources, cluster)
-        }
+    fn declared(
+        discovery: &Discovery,
+        rendered: &Rendered<'_>,
+        declared: &DeclaredCluster,
+    ) -> Self {
+        let ids = (0..discovery.sources.len() as u32).map(SourceId);
+        let sources = ids.filter(|&id| {
+            !rendered.is_consumed(id) && declared.holds(Path::new(&*discovery[id].path))
+        });
+        let cluster = Cluster {
+            namespace: declared
+                .namespace
+                .as_ref()
+                .map(|namespace| namespace.0.clone()),
+            ..declared.cluster.clone()
+        };
+        Self::new(
+            GroupedBy::Cluster,
+            &declared.cluster.name,
+            sources.collect(),
+            cluster,
+        )
     }
 
-    fn drop_sources(&mut self, taken: &FxHashSet<SourceId>) {
-        let mut kept = self.sources.iter().map(|id| !taken.contains(id));
-        self.ways.retain(|_| kept.next().unwrap_or(true));
-        self.sources.retain(|id| !taken.contains(id));
+    /// The set of a starting point, without its parts.
+    fn of_root(
+        linter: &Linter<'_>,
+        discovery: &Discovery,
+        rendered: &Rendered<'_>,
+        root: &Root,
+        parts: &[Part],
+    ) -> Self {
+        let id = |path: &Arc<str>| Some(rendered.file(path)?.id);
+        let is_built = |part: &Part| !part.unit.rendering.consumed().is_empty();
+        let is_gitops = parts
+            .iter()
+            .any(|part| part.unit.owner.is_some() && is_built(part));
+        let (grouped_by, sources) = match root.start {
+            Start::Kustomization if parts.iter().any(is_built) => {
+                (GroupedBy::Kustomization, Vec::new())
+            }
+            Start::Kustomization => (
+                GroupedBy::Unbuilt,
+                root.listed.iter().filter_map(id).collect(),
+            ),
+            Start::Manifests => {
+                let first = id(&root.files[0]).unwrap_or_default();
+                let folder = discovery
+                    .folders
+                    .iter()
+                    .find(|folder| folder.sources.binary_search(&first).is_ok());
+                (
+                    GroupedBy::Folder,
+                    folder
+                        .map(|folder| folder.sources.clone())
+                        .unwrap_or_default(),
+                )
+            }
+        };
+        let directory = rendered.project.shown(root.directory());
+        // Where Flux puts its own manifests: <https://fluxcd.io/flux/installation/bootstrap/>.
+        let name = directory
+            .strip_suffix("/flux-system")
+            .filter(|_| is_gitops)
+            .unwrap_or(&directory);
+        let cluster = linter.undeclared(&rendered.shown(&root.files[0]));
+        Self::new(
+            if is_gitops {
+                GroupedBy::GitOps
+            } else {
+                grouped_by
+            },
+            name,
+            sources,
+            cluster,
+        )
     }
 
-    /// What holds the set together, in words.
-    pub(super) fn words(&self, why: GroupedBy) -> Arc<str> {
+    /// What reports call the set.
+    pub(super) fn title(&self, grouped_by: GroupedBy) -> Arc<str> {
         let name = &self.name;
-        match why {
+        match grouped_by {
             GroupedBy::Stream => "one stream".into(),
             GroupedBy::Folder => format!("folder {name}").into(),
             GroupedBy::Alternative => {
                 format!("each file of folder {name} alone, since some hold the same object").into()
             }
-            GroupedBy::Kustomization => format!("kustomization {name}").into(),
-            GroupedBy::Delivery => format!("what GitOps applies from {name}").into(),
+            GroupedBy::Kustomization | GroupedBy::Unbuilt => format!("kustomization {name}").into(),
+            GroupedBy::GitOps => format!("what GitOps applies from {name}").into(),
             GroupedBy::Cluster => format!("cluster {name}").into(),
         }
     }
 
-    /// Why these inputs are one set, in a sentence; `twice` is what stands in two files of a folder.
-    pub(super) fn sentence(&self, twice: Option<&Twice>) -> String {
-        match (self.why, twice) {
-            (_, Some(twice)) => format!(
-                "{} stands in `{}` and in `{}`: such files are alternatives, and nobody applies them together",
-                twice.object, twice.files[0], twice.files[1]
-            ),
-            (GroupedBy::Stream, _) => "they came as one stream".to_owned(),
-            (GroupedBy::Folder | GroupedBy::Alternative, _) => {
-                "the files of a folder are applied together, where no cluster is declared, no kustomization lists them, and no object \
-                 stands in two of them"
-                    .to_owned()
-            }
-            (GroupedBy::Kustomization, _) => {
-                "the kustomization is built from them, and no other one includes it".to_owned()
-            }
-            (GroupedBy::Delivery, _) => {
-                "Kustomizations of Flux or Applications of Argo CD have their folders applied to one cluster".to_owned()
-            }
-            (GroupedBy::Cluster, _) => "`paths` of the cluster in `clusters` match them".to_owned(),
+    /// Why the files are one set, as a clause after "because".
+    pub(super) fn reason(&self, duplicate: Option<&DuplicateObject>) -> String {
+        if let Some(DuplicateObject {
+            object,
+            files: [first, second],
+        }) = duplicate
+        {
+            return format!(
+                "`{first}` and `{second}` both define {object}, so they are alternatives"
+            );
         }
+        let reason = match self.grouped_by {
+            GroupedBy::Stream => "they came as one stream",
+            GroupedBy::Folder | GroupedBy::Alternative => {
+                "they are in one directory, and no cluster or kustomization includes them"
+            }
+            GroupedBy::Kustomization => {
+                "the kustomization is built from them, and no other one includes it"
+            }
+            GroupedBy::Unbuilt => {
+                "the kustomization lists them; it is not built, so they are checked as written"
+            }
+            GroupedBy::GitOps => "Flux or Argo CD deploys them to one cluster",
+            GroupedBy::Cluster => "`paths` of the cluster in `clusters` match them",
+        };
+        reason.to_owned()
     }
 }
 
-/// An object that stands in two files.
-#[derive(Clone, Debug)]
-pub(super) struct Twice {
-    /// What it is called.
-    pub(super) object: String,
-    /// The first two files.
-    pub(super) files: [Arc<str>; 2],
-}
-
-fn take(file_sets: &[FileSet], free: &mut [bool]) {
-    for id in file_sets.iter().flat_map(|file_set| &file_set.sources) {
-        free[id.0 as usize] = false;
+fn mark_taken(sets: &[FileSet], is_free: &mut [bool]) {
+    for id in sets.iter().flat_map(|set| &set.sources) {
+        is_free[id.0 as usize] = false;
     }
-}
-
-/// What is applied together of the sources that no declared cluster has.
-fn applied<'d>(
-    discovery: &'d Discovery,
-    mut deliveries: Vec<(SourceId, Delivery)>,
-    free: &[bool],
-) -> Applied<'d> {
-    deliveries.retain(|(id, _)| free[id.0 as usize]);
-    let files = discovery.sources.iter().zip(0..);
-    let files = files.filter(|(source, id)| {
-        let is_object = source.kind == SourceKind::Manifest && !source.is_chart_crd;
-        free[*id as usize] && is_object && !source.is_stdin()
-    });
-    let files = files.map(|(source, id)| (Path::new(&*source.path), SourceId(id)));
-    Applied::new(&discovery.kustomizations, files, deliveries, |path| {
-        discovery.is_there(path)
-    })
-}
-
-/// One set for each cluster that GitOps controllers build; what is in one is taken from the other sets.
-fn delivered(
-    applied: &Applied<'_>,
-    others: &mut Vec<FileSet>,
-    known: impl Fn(&Arc<str>, Option<&SourceId>) -> Cluster,
-) -> Vec<FileSet> {
-    let groups: Vec<_> = others
-        .iter()
-        .map(|file_set| file_set.sources.clone())
-        .collect();
-    let mut file_sets = Vec::new();
-    for first in applied.first_ones(&groups) {
-        let first = &others[first];
-        let ways = first.ways.iter().map(|(treatment, _)| treatment.clone());
-        let ways = ways.chain(std::iter::repeat_with(Transform::default));
-        let files = first.sources.iter().copied().map(Part::File);
-        let gathered = applied.gather(files.zip(ways), true);
-        // Where Flux puts its own: <https://fluxcd.io/flux/installation/bootstrap/>.
-        let name = first.name.strip_suffix("/flux-system").map(Arc::from);
-        let name = name.unwrap_or_else(|| first.name.clone());
-        let mut file_set =
-            FileSet::gathered(GroupedBy::Delivery, &name, gathered, first.cluster.clone());
-        let generated = first.values.generated.iter().cloned();
-        file_set.values.generated.extend(generated);
-        file_sets.push(file_set);
-    }
-    for (name, parts) in applied.elsewhere() {
-        let gathered = applied.gather(parts.into_iter(), true);
-        let cluster = known(&name, gathered.files.keys().next());
-        file_sets.push(FileSet::gathered(
-            GroupedBy::Delivery,
-            &name,
-            gathered,
-            cluster,
-        ));
-    }
-    let taken: FxHashSet<_> = file_sets
-        .iter()
-        .flat_map(|file_set| &file_set.sources)
-        .copied()
-        .collect();
-    for file_set in &mut file_sets {
-        let own = |location: &&Location| file_set.sources.binary_search(&location.source).is_ok();
-        file_set.nowhere = applied.nowhere.iter().filter(own).copied().collect();
-    }
-    for file_set in others {
-        file_set.drop_sources(&taken);
-    }
-    file_sets
 }

@@ -7,16 +7,16 @@ use std::sync::Arc;
 use rustc_hash::{FxHashMap, FxHashSet};
 
 use super::directives::{TrackedDirective, Used};
-use super::file_policy::FilePolicy;
+use super::file_policy::SetPolicies;
 use super::mask::Masks;
 use super::{Input, Linter};
 use crate::finding::{
     ApiServerAction, Confidence, Edit, Excerpt, Finding, Fix, ObjectName, Position, ProblemKind,
     Related, ResolvedLocation, Severity, Suppression, SuppressionKind, Violation,
 };
-use crate::manifest::{Object, ObjectSet, pointer_to, push_field};
+use crate::manifest::{Object, ObjectSet, objects, pointer_to, push_field};
 use crate::rule::{Rule, RuleViolation, embedded};
-use crate::source::{Lines, line_hashes};
+use crate::source::{Lines, SourceKind, line_hashes};
 use crate::span::{Location, SourceId};
 use crate::suppress;
 use crate::yaml::{Kind, Tree};
@@ -28,7 +28,7 @@ const CONTEXT: usize = 1;
 /// What is known of a set while its violations become findings.
 pub(super) struct FindingBuilder<'a, 'r> {
     linter: &'a Linter<'r>,
-    governed: &'a [FilePolicy<'a>],
+    governed: &'a SetPolicies<'a>,
     texts: Vec<Text<'a>>,
     marks: RefCell<Vec<TrackedDirective>>,
     /// Words of the configuration that have silenced something.
@@ -55,9 +55,10 @@ impl<'a, 'r> FindingBuilder<'a, 'r> {
         inputs: &'a [Input],
         trees: &'a [Tree],
         set: &'a ObjectSet<'a>,
-        governed: &'a [FilePolicy<'a>],
+        governed: &'a SetPolicies<'a>,
     ) -> Self {
-        let mut masks = Masks::of(set, inputs.len()).into_iter();
+        let origins = origin_files(inputs, trees);
+        let mut masks = Masks::of([set, &origins], inputs.len(), governed.map).into_iter();
         let text = |input: &'a Input| {
             let text = input.text.as_deref().unwrap_or_default();
             Text {
@@ -67,12 +68,19 @@ impl<'a, 'r> FindingBuilder<'a, 'r> {
                 masks: masks.next().unwrap_or_default(),
             }
         };
-        let written: Vec<_> = inputs
-            .iter()
-            .zip(trees)
-            .map(|(input, tree)| (input.text.as_deref().unwrap_or_default(), tree))
-            .collect();
-        let marks = suppress::marks(set, &written, linter.compat).into_iter();
+        let marks = [(set, false), (&origins, true)]
+            .into_iter()
+            .flat_map(|(set, of_origins)| {
+                let texts = inputs.iter().map(|input| {
+                    input
+                        .text
+                        .as_deref()
+                        .ok()
+                        .filter(|_| of_origins == (input.kind == SourceKind::Origin))
+                });
+                let texts: Vec<_> = texts.map(Option::unwrap_or_default).zip(trees).collect();
+                suppress::marks(set, &texts, linter.compat)
+            });
         Self {
             linter,
             governed,
@@ -85,36 +93,49 @@ impl<'a, 'r> FindingBuilder<'a, 'r> {
         }
     }
 
-    /// The finding that a violation makes.
+    /// The finding for a violation; `None` if it is in a file that the user has excluded.
     pub(super) fn finding(
         &self,
         set: &ObjectSet<'_>,
         (index, mut violation): RuleViolation,
-    ) -> Finding {
+    ) -> Option<Finding> {
         self.hide_secrets(index, &mut violation);
-        let rule = &self.linter.rules[index];
+        let (rule, map) = (&self.linter.rules[index], self.governed.map);
+        let pointer = pointer(set, &violation);
+        let is_about_name = pointer.ends_with("/name")
+            && (pointer != "/metadata/name" || rule.id.contains("name-"));
+        let covered = map.relocate(set, &mut violation, is_about_name);
+        if map.is_excluded(violation.location) {
+            return None;
+        }
+        let rendering = map
+            .owner(violation.location.source)
+            .map(|text| text.part.name.clone());
         let object = violation.object.map(|index| &set.objects[index]);
         let related = violation.labels.iter().map(|label| Related {
             place: self.place(label.location),
             message: label.message.clone(),
         });
-        let own = &self.governed[violation.location.source.0 as usize];
+        let own = self.governed.at(violation.location);
         let about = own.about(set, &violation);
         let severity = own.policy.severity(index, self.linter.rules, about);
         let place = self.hidden_place(rule, violation.location);
         let common = |text: Option<&str>| text.map(|text| self.text(text));
-        Finding {
+        Some(Finding {
+            only_in: rendering.into_iter().collect(),
             case: common(violation.case.as_deref()),
             help: common(violation.help.as_deref()),
             topic: common(rule.file.topic.as_deref()),
             related: related.collect(),
-            pointer: pointer(set, &violation),
+            pointer,
             object: object.map(|object| self.name_of(object)),
             template: object.and_then(|object| object.template).map(Arc::from),
             fix: violation.fix.as_ref().map(|fix| Box::new(self.placed(fix))),
-            suppressed: self.suppression(set, index, &violation).map(Box::new),
+            suppressed: self
+                .suppression(set, index, &violation, &covered)
+                .map(Box::new),
             ..of_rule(self.linter, index, violation, severity, place)
-        }
+        })
     }
 
     /// A custom rule can quote any value. Built-in rules do not quote secrets.
@@ -188,7 +209,18 @@ impl<'a, 'r> FindingBuilder<'a, 'r> {
             let hashes = hashes.into_iter().map(|(line, hash)| (line, hash.text));
             Some((text.path.clone(), hashes.collect()))
         };
-        self.texts.iter().filter_map(of_text).collect()
+        let is_file = |source| {
+            self.governed
+                .map
+                .owner(source)
+                .is_none_or(|text| text.source != source)
+        };
+        let files = self
+            .texts
+            .iter()
+            .zip(0..)
+            .filter(|(_, source)| is_file(SourceId(*source)));
+        files.filter_map(|(text, _)| of_text(text)).collect()
     }
 
     /// What silences a violation: a mark beside it, or else the configuration.
@@ -197,13 +229,15 @@ impl<'a, 'r> FindingBuilder<'a, 'r> {
         set: &ObjectSet<'_>,
         index: usize,
         violation: &Violation,
+        covered: &[Location],
     ) -> Option<Suppression> {
         let linter = self.linter;
         let mut marks = self.marks.borrow_mut();
         let mut first = None;
         // Every mark that silences it has its use: no other is called useless.
         for judged in marks.iter_mut() {
-            let is_silenced = judged.silences(&linter.rules[index], violation, linter.today);
+            let is_silenced =
+                judged.silences(&linter.rules[index], violation, covered, linter.today);
             if is_silenced && first.is_none() {
                 first = Some(&judged.mark);
             }
@@ -226,7 +260,7 @@ impl<'a, 'r> FindingBuilder<'a, 'r> {
         violation: &Violation,
     ) -> Option<Suppression> {
         let linter = self.linter;
-        let own = &self.governed[violation.location.source.0 as usize];
+        let own = self.governed.at(violation.location);
         let about = own.about(set, violation);
         let mut accepting = own
             .policy
@@ -252,10 +286,13 @@ impl<'a, 'r> FindingBuilder<'a, 'r> {
     pub(super) fn used(&self) -> Vec<Used> {
         let marks = self.marks.borrow();
         let used = marks.iter().flat_map(|judged| {
-            let path = &self.texts[judged.mark.location.source.0 as usize].path;
-            judged
-                .used_words()
-                .map(move |word| (path.clone(), word.span.start))
+            judged.used_words().map(|word| {
+                let at = self.governed.map.resolve(Location {
+                    span: word.span,
+                    ..judged.mark.location
+                });
+                (self.texts[at.source.0 as usize].path.clone(), at.span.start)
+            })
         });
         used.chain(self.accepting.take()).collect()
     }
@@ -300,6 +337,7 @@ impl<'a, 'r> FindingBuilder<'a, 'r> {
 
     /// Where a location is, with its lines.
     pub(super) fn place(&self, location: Location) -> ResolvedLocation {
+        let location = self.governed.map.resolve(location);
         let text = &self.texts[location.source.0 as usize];
         let (start, end) = text.lines.positions(location.span);
         let mut excerpt = text.lines.excerpt(location.span, CONTEXT);
@@ -311,6 +349,21 @@ impl<'a, 'r> FindingBuilder<'a, 'r> {
             excerpt: self.shared(location.source, excerpt),
         }
     }
+}
+
+/// What is written in the files that rendered text comes from. Their comments apply, and their secrets are masked.
+fn origin_files<'t>(inputs: &'t [Input], trees: &'t [Tree]) -> ObjectSet<'t> {
+    let mut set = ObjectSet::default();
+    let files = inputs.iter().zip(trees).zip((0..).map(SourceId));
+    for ((input, tree), source) in files.filter(|((input, _), _)| input.kind == SourceKind::Origin)
+    {
+        let documents = tree.documents(input.text.as_deref().unwrap_or_default());
+        for document in documents.filter(|document| !crate::manifest::is_template(document)) {
+            set.documents.push((source, document));
+            set.objects.extend(objects(source, document, None));
+        }
+    }
+    set
 }
 
 /// The JSON pointer of what is marked, from its object, or else its document; of a missing field, of the field that is not there.
@@ -385,6 +438,7 @@ pub(super) fn of_rule(
         object: None,
         container: violation.container,
         template: None,
+        only_in: Vec::new(),
         topic: None,
         fix: None,
         suppressed: None,
@@ -431,6 +485,7 @@ pub(super) fn unread(rules: &[Rule], path: &Arc<str>, error: &crate::source::Rea
         object: None,
         container: None,
         template: None,
+        only_in: Vec::new(),
         topic: None,
         fix: None,
         suppressed: None,

@@ -6,7 +6,8 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
 
 use super::Input;
-use crate::manifest::{Delivery, objects};
+use super::rendered::Rendered;
+use crate::render::Resource;
 use crate::schema::CustomKinds;
 use crate::source::{Source, SourceKind};
 use crate::span::SourceId;
@@ -19,8 +20,6 @@ const MOST_KEPT: usize = 32 << 20;
 pub(super) struct DefinitionScan {
     /// The kinds that they define.
     pub(super) kinds: Arc<CustomKinds>,
-    /// What they have applied, in the order of the sources.
-    pub(super) deliveries: Vec<(SourceId, Delivery)>,
     /// Their texts, in the order of the sources.
     texts: Vec<Mutex<CachedFile>>,
 }
@@ -30,7 +29,7 @@ pub(super) struct DefinitionScan {
 pub(super) struct Reading {
     kept: CachedFile,
     kinds: CustomKinds,
-    deliveries: Vec<Delivery>,
+    pub(super) resources: Vec<Resource>,
 }
 
 /// A text that is kept, and its tree where it had to be parsed.
@@ -43,19 +42,27 @@ pub(super) struct CachedFile {
 
 impl DefinitionScan {
     /// Of the sources, in their order.
-    pub(super) fn of(readings: Vec<Reading>) -> Self {
+    pub(super) fn of(readings: Vec<Reading>, rendered: &Rendered<'_>) -> Self {
         let mut kinds = CustomKinds::default();
         let mut texts = Vec::with_capacity(readings.len());
-        let mut deliveries = Vec::new();
+        let parts = rendered.parts().filter(|part| !part.purpose.is_kept);
+        for text in parts
+            .map(|part| &part.unit.rendering.output.text)
+            .filter(|text| CustomKinds::may_be_in(text))
+        {
+            let mut tree = Tree::default();
+            tree.parse(text, crate::yaml::Syntax::Yaml);
+            kinds.add(text, &tree);
+        }
         for (reading, id) in readings.into_iter().zip(0..) {
-            kinds.merge(reading.kinds);
-            let own = reading.deliveries.into_iter();
-            deliveries.extend(own.map(|delivery| (SourceId(id), delivery)));
+            // A patch might have changed the definition.
+            if rendered.consumed.get(&SourceId(id)) != Some(&true) {
+                kinds.merge(reading.kinds);
+            }
             texts.push(Mutex::new(reading.kept));
         }
         Self {
             kinds: Arc::new(kinds),
-            deliveries,
             texts,
         }
     }
@@ -71,21 +78,22 @@ impl DefinitionScan {
 /// Reads a file whose definitions count everywhere; `bytes` counts what was read by all. What standard input defines counts where it is: see
 /// [`and_those_of`].
 pub(super) fn reading(source: &Source, bytes: &AtomicUsize) -> Reading {
-    let is_read = source.kind == SourceKind::Manifest && !defines_for_itself(source);
+    let is_read = source.kind == SourceKind::Manifest;
     let Some(text) = is_read.then(|| source.read().ok()).flatten() else {
         return Reading::default();
     };
     let mut reading = Reading::default();
-    let (defines, delivers) = (CustomKinds::may_be_in(&text), Delivery::may_be_in(&text));
-    if defines || delivers {
+    if let Some(path) = source
+        .project_path
+        .as_ref()
+        .filter(|_| Resource::may_be_in(&text))
+    {
+        reading.resources = Resource::in_file(path, text.clone());
+    }
+    if !defines_for_itself(source) && CustomKinds::may_be_in(&text) {
         let tree = reading.kept.tree.insert(Box::default());
         tree.parse(&text, source.syntax());
-        if defines {
-            reading.kinds.add(&text, tree);
-        }
-        if delivers {
-            reading.deliveries = deliveries(&text, tree);
-        }
+        reading.kinds.add(&text, tree);
     }
     if bytes.fetch_add(text.len(), Ordering::Relaxed) + text.len() > MOST_KEPT {
         reading.kept.tree = None;
@@ -98,17 +106,6 @@ pub(super) fn reading(source: &Source, bytes: &AtomicUsize) -> Reading {
 /// Whether what the source defines counts in its own set alone: nobody knows whether a cluster has it, or tests define what never was.
 pub(super) fn defines_for_itself(source: &Source) -> bool {
     source.is_stdin() || source.is_chart_crd || source.usage.is_kept
-}
-
-/// What the objects of a text have applied.
-pub(super) fn deliveries(text: &str, tree: &Tree) -> Vec<Delivery> {
-    if !Delivery::may_be_in(text) {
-        return Vec::new();
-    }
-    let documents = tree.documents(text);
-    let read = documents.filter(|document| document.error().is_none());
-    let objects = read.flat_map(|document| objects(SourceId::default(), document, None));
-    objects.flat_map(|object| Delivery::of(&object)).collect()
 }
 
 /// These kinds, and those that texts define which only their own set has read.

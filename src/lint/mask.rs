@@ -1,8 +1,9 @@
 //! Secret values, which are never shown.
 
+use super::source_map::SourceMap;
 use crate::finding::Excerpt;
-use crate::manifest::ObjectSet;
-use crate::span::Span;
+use crate::manifest::{ObjectSet, every};
+use crate::span::{Location, Span};
 use crate::yaml::{Document, Kind, Node};
 
 /// The fields of a Secret that are not secret.
@@ -27,12 +28,16 @@ impl Masks {
     ///
     /// In a `Secret`, all values outside its metadata are masked, even under a misspelled field. So is the annotation in which `kubectl apply` keeps
     /// a copy of them. Of a document that does not parse and says `kind: Secret`, everything.
-    pub(super) fn of(set: &ObjectSet<'_>, texts: usize) -> Vec<Self> {
+    pub(super) fn of(sets: [&ObjectSet<'_>; 2], texts: usize, map: &SourceMap<'_>) -> Vec<Self> {
         let mut masks = vec![Self::default(); texts];
-        for object in set.objects.iter().filter(|object| object.is("", "Secret")) {
+        for object in sets
+            .iter()
+            .flat_map(|set| &set.objects)
+            .filter(|object| object.is("", "Secret"))
+        {
             masks[object.source.0 as usize].add_secret(object.root);
         }
-        for (source, document) in &set.documents {
+        for (source, document) in sets.iter().flat_map(|set| &set.documents) {
             let masks = &mut masks[source.0 as usize];
             match document.root().filter(|_| document.error().is_none()) {
                 // Patches and manifests without `apiVersion` are not objects.
@@ -43,13 +48,31 @@ impl Masks {
                 {
                     masks.add_secret(root)
                 }
+                Some(root) => masks.add_generated_secrets(root),
                 None if says_secret(*document) => masks.spans.push(document.span()),
-                _ => {}
+                None => {}
+            }
+        }
+        for source in map.texts.iter().map(|text| text.source) {
+            let spans = masks[source.0 as usize].spans.clone();
+            for piece in spans
+                .into_iter()
+                .flat_map(|span| map.pieces(Location { source, span }))
+            {
+                masks[piece.source.0 as usize].spans.push(piece.span);
             }
         }
         for mask in &mut masks {
             mask.spans.sort();
-            mask.spans.dedup();
+            mask.spans.dedup_by(|later, first| {
+                let overlaps = later.start < first.end;
+                first.end = if overlaps {
+                    first.end.max(later.end)
+                } else {
+                    first.end
+                };
+                overlaps
+            });
         }
         masks
     }
@@ -83,6 +106,20 @@ impl Masks {
             {
                 *message = message.replace(value, "***");
             }
+        }
+    }
+
+    fn add_generated_secrets(&mut self, root: Node<'_>) {
+        for literal in root
+            .get("secretGenerator")
+            .into_iter()
+            .flat_map(|generators| every(generators, "/*/literals/*"))
+        {
+            let key = literal.raw().find('=').map_or(0, |at| at + 1);
+            self.spans.push(Span {
+                start: literal.span().start + key as u32,
+                ..literal.span()
+            });
         }
     }
 

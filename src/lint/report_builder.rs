@@ -4,7 +4,7 @@ use rustc_hash::FxHashSet;
 
 use super::directives::{self, Used};
 use super::object_index::ObjectIndex;
-use super::{Linter, SetResult, accepted, finding_builder};
+use super::{Linter, SetResult, accepted, finding_builder, merge};
 use crate::finding::{Coverage, Entry, Finding, ObjectName, Report};
 
 /// What the sets have left behind so far.
@@ -16,6 +16,7 @@ pub(super) struct ReportBuilder {
     existing: ObjectIndex,
     entries: Vec<Entry>,
     used: FxHashSet<Used>,
+    users: merge::Users,
 }
 
 impl ReportBuilder {
@@ -24,11 +25,16 @@ impl ReportBuilder {
         let report = &mut self.report;
         report.sets.extend(outcome.together);
         report.findings.extend(outcome.findings);
-        report.line_hashes.extend(outcome.line_hashes);
+        for (file, hashes) in outcome.line_hashes {
+            report.line_hashes.entry(file).or_default().extend(hashes);
+        }
         self.missing.extend(outcome.missing);
         self.existing.add(outcome.existing);
         self.entries.extend(outcome.entries);
         self.used.extend(outcome.used);
+        for (file, name) in outcome.users {
+            self.users.entry(file).or_default().insert(name);
+        }
     }
 
     /// Whether somebody has to know what else there is: nobody does where nobody misses anything.
@@ -48,14 +54,14 @@ impl ReportBuilder {
         let findings = &mut report.findings;
         findings.extend(self.existing.still_missing(self.missing));
         findings.extend(accepted::findings(linter));
+        merge::merge_rendered(findings, &self.users);
         findings.sort_by(|left, right| {
             finding_builder::order(left).cmp(&finding_builder::order(right))
         });
         // Two sets may hold the same file.
         findings.dedup_by(|later, first| finding_builder::is_same(first, later));
         findings.retain(|finding| !directives::is_used_elsewhere(finding, &self.used));
-        entries
-            .sort_by(|left: &Entry, right| (&left.path, &left.set).cmp(&(&right.path, &right.set)));
+        entries.sort_by(|left: &Entry, right| order(left).cmp(&order(right)));
         entries.dedup_by(|later, first| is_same_input(first, later));
         report.coverage = Coverage { entries };
         report
@@ -65,11 +71,22 @@ impl ReportBuilder {
     }
 }
 
+/// For one path, gaps come first, and then the entry with the most objects.
+fn order(entry: &Entry) -> impl Ord + '_ {
+    (
+        &entry.path,
+        !entry.set.is_empty(),
+        std::cmp::Reverse(entry.objects),
+        &entry.set,
+        &entry.reason,
+    )
+}
+
 /// Of an input that stands in several sets one entry is kept, which names them all.
 fn is_same_input(first: &mut Entry, later: &Entry) -> bool {
     let was_read = !first.set.is_empty() && !later.set.is_empty();
-    let same = was_read && first.path == later.path;
-    if same && first.set != later.set {
+    let same = first.path == later.path && (was_read || first.reason == later.reason);
+    if same && (later.objects > 0 || first.objects == 0) && !first.set.ends_with(&*later.set) {
         first.set = format!("{}; {}", first.set, later.set).into();
     }
     same

@@ -1,4 +1,4 @@
-//! What of the project the report is about: sets are seen whole, and only what was asked for is said.
+//! Limits the report to the paths on the command line. Rules still see all files of a set.
 
 use std::sync::atomic::{AtomicBool, Ordering};
 
@@ -6,60 +6,81 @@ use rustc_hash::FxHashSet;
 
 use super::SetResult;
 use super::file_set::FileSet;
-use crate::finding::{Finding, ObjectName};
+use super::rendered::Rendered;
+use crate::finding::Finding;
 use crate::source::Discovery;
 use crate::span::SourceId;
 
-/// The paths that were asked for.
+/// The files that the user wants findings for.
 pub(super) struct RequestedPaths<'d> {
     discovery: &'d Discovery,
-    /// Nothing when it is all of them.
+    rendered: &'d Rendered<'d>,
+    /// `None` if all files are requested.
     paths: Option<FxHashSet<&'d str>>,
-    /// Which sources have been told as linted.
-    told: Vec<AtomicBool>,
+    /// Which sources the progress bar has counted.
+    counted: Vec<AtomicBool>,
 }
 
 impl<'d> RequestedPaths<'d> {
-    pub(super) fn of(discovery: &'d Discovery) -> Self {
+    pub(super) fn of(discovery: &'d Discovery, rendered: &'d Rendered<'d>) -> Self {
         let sources = discovery.sources.iter();
-        let asked = sources.clone().filter(|source| source.is_asked);
+        let requested = sources.clone().filter(|source| source.is_asked);
         let is_all = sources.clone().all(|source| source.is_asked);
         Self {
             discovery,
-            paths: (!is_all).then(|| asked.map(|source| &*source.path).collect()),
-            told: sources.map(|_| AtomicBool::new(false)).collect(),
+            rendered,
+            paths: (!is_all).then(|| requested.map(|source| &*source.path).collect()),
+            counted: sources.map(|_| AtomicBool::new(false)).collect(),
         }
     }
 
-    /// How many sources of a set were asked for.
-    pub(super) fn count(&self, file_set: &FileSet) -> usize {
-        let asked = file_set.sources.iter();
-        asked.filter(|&&id| self.discovery[id].is_asked).count()
+    /// Whether a set can have findings that the user wants.
+    pub(super) fn includes(&self, set: &FileSet) -> bool {
+        set.sources.iter().any(|&id| self.discovery[id].is_asked)
+            || set.parts.iter().any(|part| part.is_requested)
+            || !self.rendered.requested_files(&set.parts).is_empty()
     }
 
-    /// How many sources of a set that was linted were asked for and stand in none that was linted before.
-    pub(super) fn tell(&self, file_set: &FileSet) -> usize {
-        let asked = file_set.sources.iter();
-        let asked = asked.filter(|&&id| self.discovery[id].is_asked);
-        let is_new = |id: &&SourceId| !self.told[id.0 as usize].swap(true, Ordering::Relaxed);
-        asked.filter(is_new).count()
+    /// Counts the requested sources of a set that no earlier call has counted.
+    pub(super) fn count_new(&self, set: &FileSet) -> usize {
+        let requested = set
+            .sources
+            .iter()
+            .filter(|&&id| self.discovery[id].is_asked);
+        let is_new = |id: &&SourceId| !self.counted[id.0 as usize].swap(true, Ordering::Relaxed);
+        requested.filter(is_new).count()
     }
 
-    /// What of a set's outcome is to be said.
-    pub(super) fn said(&self, mut outcome: SetResult) -> SetResult {
-        if let Some(paths) = &self.paths {
-            let missing = |(finding, _): &(Finding, ObjectName)| is_about(paths, finding);
-            outcome.findings.retain(|finding| is_about(paths, finding));
-            outcome.missing.retain(missing);
-            outcome.entries.retain(|entry| paths.contains(&*entry.path));
-        }
-        outcome
+    /// Keeps the findings that point at a requested file, and those of requested renderings.
+    pub(super) fn filter(&self, set: &FileSet, mut result: SetResult) -> SetResult {
+        let Some(paths) = &self.paths else {
+            return result;
+        };
+        let mut files = self.rendered.requested_files(&set.parts);
+        let parts = set.parts.iter().filter(|part| part.is_requested);
+        let names: FxHashSet<_> = parts.clone().map(|part| &part.name).collect();
+        let is_wanted = |finding: &Finding| {
+            let mut places = finding
+                .related
+                .iter()
+                .map(|related| &related.place)
+                .chain([&finding.place]);
+            places.any(|place| paths.contains(&*place.path) || files.contains(&place.path))
+                || finding.only_in.iter().any(|name| names.contains(name))
+        };
+        result.findings.retain(is_wanted);
+        result.missing.retain(|(finding, _)| is_wanted(finding));
+        result
+            .users
+            .retain(|(path, name)| files.contains(path) || names.contains(name));
+        files.extend(
+            parts
+                .flat_map(|part| &part.unit.rendering.output.files)
+                .map(|path| self.rendered.shown(path)),
+        );
+        result
+            .entries
+            .retain(|entry| paths.contains(&*entry.path) || files.contains(&entry.path));
+        result
     }
-}
-
-/// Whether a finding stands in one of the paths, or points at something there.
-fn is_about(paths: &FxHashSet<&str>, finding: &Finding) -> bool {
-    let related = finding.related.iter().map(|related| &related.place);
-    let mut places = related.chain([&finding.place]);
-    places.any(|place| paths.contains(&*place.path))
 }

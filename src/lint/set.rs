@@ -1,25 +1,27 @@
 //! One set: texts to trees, trees to objects, objects to violations, violations to findings.
 
 use std::cell::OnceCell;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::iter;
 use std::sync::Arc;
 
 use rustc_hash::FxHashMap;
 
-use super::file_set::{FileSet, GroupedBy, Twice};
+use super::file_set::{DuplicateObject, FileSet, GroupedBy};
 use super::finding_builder::FindingBuilder;
 use super::object_index::ObjectIndex;
-use super::overlays::Overlays;
-use super::{Input, Linter, PlaceOf, SetResult, coverage, directives};
-use crate::finding::{Confidence, FileSetInfo, Outcome};
+use super::rendered::Rendered;
+use super::source_map::SourceMap;
+use super::{Input, Linter, PlaceOf, SetResult, coverage, diagnostics, directives};
+use crate::finding::{FileSetInfo, Outcome};
 use crate::manifest::{
-    ChartValues, ComponentViews, Object, ObjectSet, ValuesFiles, name_charts, objects,
+    ChartValues, ComponentViews, Object, ObjectSet, ValuesFiles, is_named_cluster_scoped,
+    name_charts, objects,
 };
 use crate::rule::{Rule, RuleViolation};
 use crate::schema::CustomKinds;
-use crate::source::{Destination, Generated, SourceKind};
-use crate::span::{Location, SourceId};
+use crate::source::SourceKind;
+use crate::span::SourceId;
 use crate::yaml::{Document, Tree};
 
 /// What a worker uses again for each of its sets.
@@ -35,7 +37,14 @@ impl TreePool {
         let parse = |(input, parsed): (&Input, Option<Tree>)| {
             parsed.unwrap_or_else(|| {
                 let mut tree = self.trees.pop().unwrap_or_default();
-                let text = input.text.as_deref().unwrap_or_default();
+                let text = input
+                    .text
+                    .as_deref()
+                    .ok()
+                    .filter(|text| {
+                        input.kind != SourceKind::Origin || has_secrets_or_directives(text)
+                    })
+                    .unwrap_or_default();
                 tree.parse(text, input.syntax);
                 tree
             })
@@ -49,6 +58,22 @@ impl TreePool {
     }
 }
 
+/// Whether a file that findings are moved into needs to be parsed. Most do not.
+fn has_secrets_or_directives(text: &str) -> bool {
+    let words = [
+        "Secret",
+        "secretGenerator",
+        "seaworthy",
+        "checkov:",
+        "trivy:",
+        "kics-scan",
+        "gitleaks:",
+    ];
+    words
+        .iter()
+        .any(|word| memchr::memmem::find(text.as_bytes(), word.as_bytes()).is_some())
+}
+
 /// Shows a set to somebody: see [`super::Observer`].
 pub(super) type Show<'s> = dyn FnMut(&ObjectSet<'_>, &str, &PlaceOf<'_>) + 's;
 
@@ -59,26 +84,28 @@ pub(super) fn lint(
     inputs: &[Input],
     trees: &[Tree],
     custom: Arc<CustomKinds>,
-    overlays: &Overlays<'_>,
+    rendered: &Rendered<'_>,
     show: &mut Show<'_>,
 ) -> SetResult {
     // They outlive the set, which borrows them.
     let (values, views) = (OnceCell::new(), OnceCell::new());
     let mut set = object_set(file_set, inputs, trees);
     set.custom = custom;
-    let merged = values.get_or_init(|| ChartValues::all(&set, &values_files(file_set)));
+    let map = SourceMap::new(rendered, &file_set.parts, inputs, file_set.sources.len());
+    describe_renderings(&mut set, &map);
+    let merged = values.get_or_init(|| ChartValues::all(&set, &values_files(file_set, rendered)));
     for (index, values) in merged {
         set.objects[*index].values = Some(values);
     }
     set.component_views = Some(views.get_or_init(|| ComponentViews::of(&set)));
-    let governed = linter.governing(inputs);
+    let governed = linter.governing(inputs, &map);
     let builder = FindingBuilder::new(linter, inputs, trees, &set, &governed);
-    let twice = (file_set.why == GroupedBy::Folder)
-        .then(|| twice(&set, inputs))
+    let duplicate = (file_set.grouped_by == GroupedBy::Folder)
+        .then(|| duplicate_object(&set, inputs))
         .flatten();
-    let name = file_set.words(match twice {
+    let name = file_set.title(match duplicate {
         Some(_) => GroupedBy::Alternative,
-        None => file_set.why,
+        None => file_set.grouped_by,
     });
     let unread = inputs.iter().filter_map(|input| builder.unread(input));
     let mut outcome = SetResult {
@@ -86,28 +113,25 @@ pub(super) fn lint(
         ..SetResult::default()
     };
     let mut not_judged = Vec::new();
+    let mut revealed = diagnostics::violations(linter, &map);
+    revealed.retain(|(rule, found)| linter.wants(&governed, &set, *rule, found));
+    conclude(&builder, &set, revealed, &mut outcome);
     let mut judge_all = |set: &ObjectSet<'_>| {
         let mut found = linter.judged(set, &governed);
         if !linter.says_all() {
             found = without_general(linter.rules, found);
         }
-        for (rule, violation) in &mut found {
-            let source = file_set.sources[violation.location.source.0 as usize];
-            if overlays.change(&linter.rules[*rule], set, source, violation) {
-                violation.confidence = Confidence::Possible;
-            }
-        }
         conclude(&builder, set, found, &mut outcome);
         not_judged.extend(set.not_judged());
         show(set, &name, &|location| builder.place(location));
     };
-    match twice {
+    match duplicate {
         Some(_) => split(&set).iter().for_each(&mut judge_all),
         None => judge_all(&set),
     }
     let of_marks = directives::violations(linter, &governed, builder.marks()).into_iter();
     let of_marks = of_marks.filter(|(rule, found)| linter.wants(&governed, &set, *rule, found));
-    let of_marks = of_marks.map(|found| builder.finding(&set, found));
+    let of_marks = of_marks.filter_map(|found| builder.finding(&set, found));
     outcome.findings.extend(of_marks);
     // They stay until all sets are done.
     outcome.findings.shrink_to_fit();
@@ -118,12 +142,23 @@ pub(super) fn lint(
     }
     outcome.used = builder.used();
     outcome.existing = ObjectIndex::of(&set);
-    outcome.entries = coverage::of_set(inputs, trees, &set, &not_judged, &name);
+    outcome.entries = coverage::of_set(inputs, trees, &set, &not_judged, &name, &map);
+    outcome.entries.extend(diagnostics::gaps(&map, inputs));
+    for part in &file_set.parts {
+        let files = part.unit.rendering.consumed().iter();
+        outcome
+            .users
+            .extend(files.map(|file| (rendered.shown(file), part.name.clone())));
+    }
     let linted = outcome.entries.iter();
     let linted = linted.filter(|entry| entry.outcome == Outcome::Linted);
     let together = FileSetInfo {
-        why: file_set.sentence(twice.as_ref()),
-        inputs: linted.map(|entry| entry.path.clone()).collect(),
+        why: file_set.reason(duplicate.as_ref()),
+        inputs: linted
+            .map(|entry| entry.path.clone())
+            .collect::<BTreeSet<_>>()
+            .into_iter()
+            .collect(),
         set: name,
     };
     outcome.together = (!together.inputs.is_empty()).then_some(together);
@@ -139,7 +174,9 @@ fn conclude(
 ) {
     for mut found in found {
         let absent = found.1.absent.take();
-        let finding = builder.finding(set, found);
+        let Some(finding) = builder.finding(set, found) else {
+            continue;
+        };
         match absent {
             Some(object) => outcome.missing.push((finding, (*object).clone())),
             None => outcome.findings.push(finding),
@@ -153,7 +190,7 @@ pub(super) fn existing(file_set: &FileSet, inputs: &[Input], trees: &[Tree]) -> 
 }
 
 /// The first object (group, kind, namespace, name) that repeats across the files: nobody applies such files together.
-fn twice(set: &ObjectSet<'_>, inputs: &[Input]) -> Option<Twice> {
+fn duplicate_object(set: &ObjectSet<'_>, inputs: &[Input]) -> Option<DuplicateObject> {
     let mut first = FxHashMap::default();
     let again = set.objects.iter().find_map(|object| {
         let key = (
@@ -167,7 +204,7 @@ fn twice(set: &ObjectSet<'_>, inputs: &[Input]) -> Option<Twice> {
     });
     let (object, source) = again?;
     let path = |source: SourceId| inputs[source.0 as usize].path.clone();
-    Some(Twice {
+    Some(DuplicateObject {
         object: format!("{} `{}`", object.kind, object.name),
         files: [path(source), path(object.source)],
     })
@@ -201,10 +238,10 @@ fn split<'t>(set: &ObjectSet<'t>) -> Vec<ObjectSet<'t>> {
 
 fn object_set<'t>(file_set: &FileSet, inputs: &'t [Input], trees: &'t [Tree]) -> ObjectSet<'t> {
     let mut set = ObjectSet::of(file_set.cluster.clone());
-    set.is_unbuilt = matches!(file_set.why, GroupedBy::Kustomization | GroupedBy::Delivery);
+    set.is_unbuilt = file_set.grouped_by == GroupedBy::Unbuilt;
     for (index, (input, tree)) in inputs.iter().zip(trees).enumerate() {
         let Ok(text) = &input.text else { continue };
-        if is_ytt_template(text, tree) {
+        if input.kind == SourceKind::Origin || is_ytt_template(text, tree) {
             continue;
         }
         let source = SourceId(index as u32);
@@ -216,7 +253,9 @@ fn object_set<'t>(file_set: &FileSet, inputs: &'t [Input], trees: &'t [Tree]) ->
             set.documents.push((source, document));
             if input.kind == SourceKind::Manifest && document.error().is_none() {
                 let objects = objects(source, document, templates.of(document)).into_iter();
-                let is_patch = |object: &Object<'_>| file_set.may_hold_patches && object.is_patch();
+                let is_patch = |object: &Object<'_>| {
+                    file_set.may_hold_patches && index < file_set.sources.len() && object.is_patch()
+                };
                 set.objects
                     .extend(objects.filter(|object| !is_patch(object)));
             }
@@ -225,7 +264,6 @@ fn object_set<'t>(file_set: &FileSet, inputs: &'t [Input], trees: &'t [Tree]) ->
     if set.objects.iter().any(Object::is_laptop) {
         set.cluster.nodes.get_or_insert(1);
     }
-    put_on_ways(&mut set, file_set);
     name_namespaces(&mut set);
     name_charts(&mut set.objects);
     set
@@ -244,96 +282,63 @@ pub(super) fn is_ytt_template(text: &str, tree: &Tree) -> bool {
         })
 }
 
-/// A location of the run in the set.
-fn here(file_set: &FileSet, location: Location) -> Option<Location> {
-    Some(Location {
-        source: source_here(file_set, location.source)?,
-        span: location.span,
-    })
+/// Tells the rules which texts were rendered, for which object, and how completely.
+fn describe_renderings(set: &mut ObjectSet<'_>, map: &SourceMap<'_>) {
+    if map.texts.is_empty() {
+        return;
+    }
+    let mut by_name = FxHashMap::default();
+    for (index, object) in set.objects.iter().enumerate() {
+        for namespace in ["", object.namespace.as_deref().unwrap_or_default()] {
+            by_name.insert((&*object.kind, namespace, &*object.name), index);
+        }
+    }
+    for text in &map.texts {
+        let (rendering, owner) = (text.rendering, text.part.unit.owner.as_ref());
+        set.rendered.push(text.source);
+        set.partial
+            .extend(rendering.is_partial.then_some(text.source));
+        // Rules know which namespace a release can fill, so a missing chart does not hide what is absent elsewhere.
+        let is_release = owner.is_some_and(|owner| {
+            &*owner.kind == "HelmRelease" || !rendering.remote_charts.is_empty()
+        });
+        set.has_gap |=
+            !is_release && (rendering.error.is_some() || !rendering.output.gaps.is_empty());
+        let bringer =
+            owner.and_then(|owner| by_name.get(&(&*owner.kind, &*owner.namespace, &*owner.name)));
+        set.bringers
+            .extend(bringer.map(|&index| (text.source, index)));
+    }
 }
 
-fn source_here(file_set: &FileSet, source: SourceId) -> Option<SourceId> {
-    let index = file_set.sources.binary_search(&source).ok()?;
-    Some(SourceId(index as u32))
-}
-
-/// What the frame knows of the way of each text to the cluster.
-fn put_on_ways(set: &mut ObjectSet<'_>, file_set: &FileSet) {
-    let here = |location| here(file_set, location);
-    let holder = |location: Location| {
-        let after = |object: &Object<'_>| {
-            (object.source, object.root.span().start) <= (location.source, location.span.start)
-        };
-        set.objects.partition_point(after).checked_sub(1)
-    };
-    let ways = file_set.ways.iter().zip(0..);
-    let ways = ways.filter_map(|((_, by), index)| Some((SourceId(index), holder(here((*by)?)?)?)));
-    set.bringers = ways.collect();
-    set.nowhere = file_set.nowhere.iter().copied().filter_map(here).collect();
-    let treatments = file_set.ways.iter().map(|(treatment, _)| treatment.clone());
-    set.treatments = treatments.collect();
-}
-
-/// The texts of the set that hold nothing but values of charts.
-fn values_files(file_set: &FileSet) -> ValuesFiles {
-    let named = file_set.values.named.iter();
-    let named =
-        named.filter_map(|(at, file)| Some((here(file_set, *at)?, source_here(file_set, *file)?)));
-    let generated = file_set.values.generated.iter();
-    let generated = generated.filter_map(|one| {
-        Some(Generated {
-            source: source_here(file_set, one.source)?,
-            ..one.clone()
-        })
+/// The texts of the set that Applications take the values of charts from.
+fn values_files(file_set: &FileSet, rendered: &Rendered<'_>) -> ValuesFiles {
+    let files = file_set
+        .parts
+        .iter()
+        .flat_map(|part| &part.unit.rendering.values_files);
+    let found = files.filter_map(|(entry, path)| {
+        let index = file_set
+            .sources
+            .binary_search(&rendered.file(path)?.id)
+            .ok()?;
+        Some((entry.clone(), SourceId(index as u32)))
     });
-    ValuesFiles {
-        named: named.collect(),
-        generated: generated.collect(),
-    }
+    found.collect()
 }
 
-/// Puts objects into the namespace that their way to the cluster has for them; those that name none then into that of the cluster.
+/// Puts the objects without a namespace into the one that is declared for the cluster.
 fn name_namespaces(set: &mut ObjectSet<'_>) {
-    let ObjectSet {
-        cluster,
-        treatments,
-        objects,
-        ..
-    } = set;
-    // Kustomize gives a Namespace the name that it puts everything into.
-    for object in objects
-        .iter_mut()
-        .filter(|object| object.is("", "Namespace"))
-    {
-        let treatment = treatments.get(object.source.0 as usize);
-        if let Some(Destination::Always(name)) = treatment.map(|treatment| &treatment.namespace) {
-            object.name = name.to_string().into();
+    let Some(namespace) = &set.cluster.namespace else {
+        return;
+    };
+    for object in &mut set.objects {
+        if !object.is_cluster_scoped() && !is_named_cluster_scoped(&object.kind) {
+            object
+                .namespace
+                .get_or_insert_with(|| namespace.to_string().into());
         }
     }
-    let placed = objects
-        .iter_mut()
-        .filter(|object| !object.is_cluster_scoped());
-    for object in placed.filter(|object| object.is_builtin() || !is_called_global(&object.kind)) {
-        let treatment = treatments.get(object.source.0 as usize);
-        let put = |name: &Arc<str>| Some(name.to_string().into());
-        match treatment.map(|treatment| &treatment.namespace) {
-            Some(Destination::Always(name)) => object.namespace = put(name),
-            Some(Destination::Several) => object.namespace = None,
-            Some(Destination::Default(name)) if object.namespace.is_none() => {
-                object.namespace = put(name);
-            }
-            _ => {}
-        }
-        if let (None, Some(namespace)) = (&object.namespace, &cluster.namespace) {
-            object.namespace = put(namespace);
-        }
-    }
-}
-
-/// Whether a custom kind is called as those are that stand in no namespace: `ClusterIssuer`.
-fn is_called_global(kind: &str) -> bool {
-    let rest = kind.strip_prefix("Cluster");
-    rest.is_some_and(|rest| rest.starts_with(char::is_uppercase))
 }
 
 /// Helm's `# Source: chart/templates/x.yaml` comments.

@@ -5,7 +5,6 @@ mod chart_values;
 mod cluster;
 mod component;
 mod container;
-mod delivery;
 pub mod graph;
 mod images;
 mod inventory;
@@ -29,11 +28,10 @@ pub use component::{
     Component, ComponentViews, Form, Pair, Program, Setting, is_node_configuration, written,
 };
 pub use container::Container;
-pub use delivery::{Delivered, Delivery};
 pub use images::{Image, images, images_of_pods};
 pub use inventory::{Inventory, Machines, has_kubespray_variables};
 pub use names::{Address, AddressBook, Hop, HopKind, canonical_host, host_of};
-pub use object::{Object, objects};
+pub use object::{Object, is_cluster_scoped, is_named_cluster_scoped, objects};
 pub use pod_security::{Level, PodSecurityViolation};
 pub use pointer::{every, pointer_to, push_field};
 pub use provisioners::{VolumeTrait, encryption_parameter, makes, source_of};

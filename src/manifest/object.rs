@@ -91,6 +91,19 @@ const NOT_OF_CORE: &[(&str, &str)] = &[
     ("StorageClass", "storage.k8s.io"),
 ];
 
+/// Whether a kind is one of the cluster-scoped kinds of Kubernetes itself.
+#[must_use]
+pub fn is_cluster_scoped(group: &str, kind: &str) -> bool {
+    (!group.contains('.') || group.ends_with(".k8s.io")) && CLUSTER_SCOPED.contains(&kind)
+}
+
+/// Whether a custom kind is named as cluster-scoped kinds usually are: `ClusterIssuer`.
+#[must_use]
+pub fn is_named_cluster_scoped(kind: &str) -> bool {
+    kind.strip_prefix("Cluster")
+        .is_some_and(|rest| rest.starts_with(char::is_uppercase))
+}
+
 /// API version and kind.
 type TypeName<'t> = (Cow<'t, str>, Cow<'t, str>);
 
@@ -207,7 +220,7 @@ impl<'t> Object<'t> {
     /// Whether it is one of Kubernetes' own kinds that stand in no namespace (`kubectl api-resources --namespaced=false`).
     #[must_use]
     pub fn is_cluster_scoped(&self) -> bool {
-        self.is_builtin() && CLUSTER_SCOPED.contains(&&*self.kind)
+        is_cluster_scoped(self.group(), &self.kind)
     }
 
     /// Whether it was read from a running cluster (`kubectl get -o yaml`): the server has given it an identity.

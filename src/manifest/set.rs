@@ -10,8 +10,7 @@ use super::graph::{Graph, Index};
 use super::{Cluster, Object, PodSpec, Workload};
 use crate::schema::validation::Invalid;
 use crate::schema::{self, CustomKinds, Fault, Problem, Verdict};
-use crate::source::Transform;
-use crate::span::{Location, SourceId};
+use crate::span::SourceId;
 use crate::yaml::{Document, Node};
 
 /// What is applied together to one cluster: a rendered chart, a built overlay, a directory.
@@ -23,16 +22,16 @@ pub struct ObjectSet<'t> {
     pub objects: Vec<Object<'t>>,
     /// What is known of the cluster.
     pub cluster: Cluster,
-    /// Whether kustomizations that nobody has built list the objects.
+    /// Whether the objects are those of a kustomization that could not be built.
     pub is_unbuilt: bool,
     /// Texts that hold no objects and change some.
     pub patches: Vec<SourceId>,
-    /// What becomes of the objects of each text before they are applied; nothing for texts behind the last one.
-    pub treatments: Vec<Transform>,
+    /// The texts that were rendered. Sorted.
+    pub rendered: Vec<SourceId>,
+    /// Those of them that were rendered without some values, which only the cluster has.
+    pub partial: Vec<SourceId>,
     /// The object that has a text applied, by its place, where a GitOps controller applies it.
     pub bringers: FxHashMap<SourceId, usize>,
-    /// Paths of a repository that objects have applied and that it does not have.
-    pub nowhere: Vec<Location>,
     /// Whether a part of the set could not be read or rendered, such as a remote base. Nothing is then provably absent.
     pub has_gap: bool,
     /// The kinds that the whole run defines, other sets too.
@@ -71,9 +70,17 @@ impl<'t> ObjectSet<'t> {
     /// Whether something that nobody has built changes the object at this place before it is applied, or adds to it.
     #[must_use]
     pub fn is_changed(&self, index: usize) -> bool {
-        let source = self.objects.get(index).map(|object| object.source.0);
-        let treatment = source.and_then(|source| self.treatments.get(source as usize));
-        treatment.is_some_and(|treatment| treatment.is_changed)
+        self.is_unbuilt
+            || self
+                .objects
+                .get(index)
+                .is_some_and(|object| self.partial.contains(&object.source))
+    }
+
+    /// Whether an object comes from a kustomization or a release, built or not.
+    #[must_use]
+    pub fn is_rendered(&self, object: &Object<'_>) -> bool {
+        self.is_unbuilt || self.rendered.binary_search(&object.source).is_ok()
     }
 
     /// Every object that starts pods. Objects added after the first call are not seen.

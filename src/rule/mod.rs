@@ -130,7 +130,11 @@ impl Rule {
     }
 
     /// The violation with its case's help, or the rule's, where it brings none of its own; YAML indented as the target is.
-    fn with_help(&self, mut violation: Violation, subject: Option<&Subject<'_, '_>>) -> Violation {
+    pub(crate) fn with_help(
+        &self,
+        mut violation: Violation,
+        subject: Option<&Subject<'_, '_>>,
+    ) -> Violation {
         let case = violation.case.as_ref().and_then(|name| self.case(name));
         let help = violation
             .help

@@ -74,7 +74,7 @@ fn directory_of(file: &Path) -> PathBuf {
 }
 
 /// Returns the Git work tree. Without one, the project ends at the current directory or the outermost configuration.
-fn project_root(directory: &Path) -> PathBuf {
+pub(super) fn project_root(directory: &Path) -> PathBuf {
     let current = env::current_dir()
         .map(|current| resolved(&current))
         .unwrap_or_default();

@@ -15,9 +15,9 @@ use super::{
     files::Files,
     gitignore::repository,
     kustomization::{Kustomizations, is_kustomization},
-    listing::Listing,
     past::GitSnapshot,
     path::{folder_of, shown},
+    project::Project,
     read::OsText,
     scripts::Scripts,
     superseded,
@@ -169,6 +169,7 @@ impl<'a> SearchContext<'a> {
             found.is_asked = false;
         }
         search.found.extend(asked.found.iter().cloned());
+        search.paths.clone_from(&asked.paths);
         search.contexts.extend(asked.contexts.iter().cloned());
         let folder = asked.stdin.as_ref().map(|stdin| stdin.folder.clone());
         let folder = folder.unwrap_or_else(|| Path::new(STDIN).into());
@@ -180,7 +181,8 @@ impl<'a> SearchContext<'a> {
             scripts: whole.scripts,
             sources: whole.sources,
             folders: whole.folders,
-            kustomizations: whole.kustomizations,
+            project: whole.project,
+            referenced: whole.referenced,
             ..asked.sorted(self, stdin, &folder)
         })
     }
@@ -188,6 +190,9 @@ impl<'a> SearchContext<'a> {
 
 /// What a walk over some paths has met.
 struct Search {
+    /// The paths that were searched.
+    paths: Vec<PathBuf>,
+    untracked: BTreeSet<PathBuf>,
     /// Every file once, without the one that standard input stands for.
     found: Vec<Found>,
     stdin: Option<Found>,
@@ -219,11 +224,24 @@ impl Search {
             found.retain(|found| found.identity != stdin.identity);
         }
         let mut skipped = walk.skipped;
+        let mut untracked = BTreeSet::new();
         if let Some(past) = world.tracked {
-            found.retain(|found| past.tracks(&found.identity) || leave_behind(found, &mut skipped));
+            for found in found.extract_if(.., |found| !past.tracks(&found.identity)) {
+                skipped.push(Skipped {
+                    path: shown(&found.path).into(),
+                    outcome: Outcome::Nothing,
+                    reason: "git does not know it, so the commit will not have it".to_owned(),
+                });
+                untracked.insert(found.identity);
+            }
         }
+        let stdin_file = stdin_filename
+            .filter(|_| stdin.is_some())
+            .map(Path::to_owned);
         Ok(Self {
             found,
+            paths: named.into_iter().chain(stdin_file).collect(),
+            untracked,
             stdin,
             contexts: walk.contexts,
             skipped,
@@ -240,7 +258,10 @@ impl Search {
     /// What there is to read; standard input stands in this folder.
     fn sorted(self, world: &SearchContext<'_>, stdin: Option<Found>, folder: &Path) -> Discovery {
         let around = ProjectContext::of(&self.found, &self.contexts, &world.files);
+        let mut project = Project::new(&self.paths, &world.files, world.excludes);
+        project.untracked = self.untracked;
         let mut sorting = Sorting {
+            project,
             around,
             met: Vec::with_capacity(self.found.len()),
             skipped: self.skipped,
@@ -260,7 +281,6 @@ impl Search {
         discovery.unlisted.sort_by(|a, b| a.path.cmp(&b.path));
         discovery.ignored = self.ignored;
         discovery.scripts = self.scripts;
-        discovery.files = world.files.clone();
         discovery
     }
 }
@@ -278,16 +298,6 @@ fn standard_input(walk: &mut Walk<'_>, filename: Option<&Path>, files: &Files) -
             usage: FilePurpose::default(),
         },
     }
-}
-
-/// Makes an entry of the ledger of a file that git does not know; false, since it is not kept.
-fn leave_behind(found: &Found, skipped: &mut Vec<Skipped>) -> bool {
-    skipped.push(Skipped {
-        path: shown(&found.path).into(),
-        outcome: Outcome::Nothing,
-        reason: "git does not know it, so the commit will not have it".to_owned(),
-    });
-    false
 }
 
 /// Every file once: by the name that no link led to, then by the first one.
@@ -316,7 +326,7 @@ impl ProjectContext {
         for found in found {
             charts.add(found);
             if is_kustomization(&found.path) {
-                kustomizations.add(found, &shown(&found.path));
+                kustomizations.add(found);
             }
         }
         for context in contexts {
@@ -351,6 +361,7 @@ impl ProjectContext {
 
 /// What is to be read, with its folder, and what is not.
 struct Sorting {
+    project: Project,
     around: ProjectContext,
     met: Vec<ClassifiedFile>,
     skipped: Vec<Skipped>,
@@ -359,7 +370,6 @@ struct Sorting {
 /// A source, and what it is on disk.
 struct ClassifiedFile {
     folder: Arc<Path>,
-    identity: PathBuf,
     source: Source,
 }
 
@@ -373,8 +383,8 @@ impl Sorting {
                 let path = path.into();
                 self.met.push(ClassifiedFile {
                     folder: found.folder,
-                    identity: found.identity,
                     source: Source {
+                        project_path: self.project.path_of(&found.identity).map(Arc::from),
                         path,
                         kind,
                         is_chart_crd,
@@ -391,35 +401,25 @@ impl Sorting {
     fn finish(self) -> Discovery {
         let Self {
             around,
+            project,
             mut met,
             mut skipped,
         } = self;
         met.sort_by(|a, b| a.source.path.cmp(&b.source.path));
-        let kustomizations = listings(&around.kustomizations, &met);
         skipped.extend(around.charts.into_skipped());
-        skipped.extend(around.kustomizations.into_skipped());
         skipped.sort_by(|a, b| (&a.path, &a.reason).cmp(&(&b.path, &b.reason)));
         let folders = folders(&met);
         let mut sources: Vec<_> = met.into_iter().map(|met| met.source).collect();
         superseded::mark(&mut sources);
         Discovery {
             folders,
-            kustomizations,
+            project: Arc::new(project),
+            referenced: around.kustomizations.into_referenced(),
             sources,
             skipped,
             ..Discovery::default()
         }
     }
-}
-
-/// The kustomizations, with what of their files is read.
-fn listings(kustomizations: &Kustomizations, met: &[ClassifiedFile]) -> Vec<Listing> {
-    if kustomizations.is_empty() {
-        return Vec::new();
-    }
-    let ids = met.iter().zip(0..);
-    let ids = ids.map(|(met, index)| (met.identity.as_path(), SourceId(index)));
-    kustomizations.listings(&ids.collect())
 }
 
 /// Groups sources by folder, however the paths to it are written.

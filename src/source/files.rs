@@ -10,7 +10,7 @@ use super::{
     Buffers, Medium,
     decode::decode,
     past::{Entry, GitSnapshot, Target},
-    read::{MAX_BYTES, MAX_SMALL, ReadError, read_file, read_small, too_large},
+    read::{MAX_BYTES, MAX_SMALL, ReadError, file_bytes, read_small, too_large},
 };
 
 /// Where the files of a run are.
@@ -97,6 +97,16 @@ impl Files {
         }
     }
 
+    /// The bytes of a regular file.
+    pub(super) fn read_bytes(&self, path: &Path) -> Result<Vec<u8>, ReadError> {
+        match self {
+            Self::Disk(buffers) => buffers
+                .get(path)
+                .map_or_else(|| file_bytes(path), |text| Ok(text.into())),
+            Self::GitSnapshot(past) => committed_bytes(past, path),
+        }
+    }
+
     /// The bytes of a file that only helps to find others; nothing when it cannot be read or is no such file.
     pub(super) fn read_small(&self, path: &Path) -> Option<Vec<u8>> {
         match self {
@@ -126,6 +136,10 @@ impl Files {
 
 /// The text of a file as a commit has it, decoded.
 pub(super) fn read_past(past: &GitSnapshot, path: &Path) -> Result<String, ReadError> {
+    decode(committed_bytes(past, path)?)
+}
+
+fn committed_bytes(past: &GitSnapshot, path: &Path) -> Result<Vec<u8>, ReadError> {
     let found = past.find(path);
     match found.map_err(|error| ReadError::machine("cannot be opened", &error))? {
         Target::Held(path, Entry::File(repository, id)) => {
@@ -134,9 +148,9 @@ pub(super) fn read_past(past: &GitSnapshot, path: &Path) -> Result<String, ReadE
             if bytes.len() as u64 > MAX_BYTES {
                 return Err(too_large(Some(bytes.len() as u64)));
             }
-            decode(bytes)
+            Ok(bytes)
         }
         Target::Held(..) => Err(ReadError::input("is a folder, not a regular file")),
-        Target::Outside(path) => read_file(&path),
+        Target::Outside(path) => file_bytes(&path),
     }
 }

@@ -134,11 +134,10 @@ impl Git {
         repository.find_commit(commit.0).is_ok()
     }
 
-    /// Tells of all that a commit holds, by its path below the root; names that are not wanted are passed over.
+    /// Tells of all that a commit holds, by its path below the root.
     pub(super) fn list(
         &self,
         commit: Id,
-        is_wanted: &dyn Fn(&Path) -> bool,
         tell: &mut dyn FnMut(PathBuf, Held),
     ) -> Result<(), PastError> {
         let repository = self.store.to_thread_local();
@@ -171,10 +170,9 @@ impl Git {
                     EntryKind::Tree => pending.push((path, id.0)),
                     EntryKind::Commit => tell(path, Held::Submodule(id)),
                     EntryKind::Link => tell(path, Held::Link(id)),
-                    EntryKind::Blob | EntryKind::BlobExecutable if is_wanted(&path) => {
+                    EntryKind::Blob | EntryKind::BlobExecutable => {
                         tell(path, Held::File(id));
                     }
-                    EntryKind::Blob | EntryKind::BlobExecutable => {}
                 }
             }
         }

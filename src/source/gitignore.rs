@@ -114,14 +114,8 @@ impl Rules {
         let Some(text) = is_file.then(|| files.read_small(file)).flatten() else {
             return;
         };
-        let text = String::from_utf8_lossy(&text);
-        let mut builder = GitignoreBuilder::new("");
-        for line in text.trim_start_matches('\u{feff}').lines() {
-            // Like git, passes over a line that is no pattern.
-            let _ = builder.add_line(None, line);
-        }
-        if let Ok(patterns) = builder.build()
-            && !patterns.is_empty()
+        if let Some(IgnorePatterns(patterns)) =
+            IgnorePatterns::parse(&String::from_utf8_lossy(&text))
         {
             self.stack.push((folder.to_owned(), patterns));
         }
@@ -152,4 +146,60 @@ fn common_folder(git: &Path) -> PathBuf {
         Some(common) => own.join(common),
         None => own,
     }
+}
+
+/// The patterns of a file in the format of `.gitignore`.
+#[derive(Debug)]
+pub struct IgnorePatterns(Gitignore);
+
+impl IgnorePatterns {
+    /// Reads the patterns; `None` if there are none. Like Git, it skips invalid lines.
+    #[must_use]
+    pub fn parse(text: &str) -> Option<Self> {
+        let mut builder = GitignoreBuilder::new("");
+        for line in text.trim_start_matches('\u{feff}').lines() {
+            let _ = builder.add_line(None, line);
+        }
+        builder
+            .build()
+            .ok()
+            .filter(|patterns| !patterns.is_empty())
+            .map(Self)
+    }
+
+    /// Whether a file is ignored; `None` if no pattern matches. Unlike in Git, `!` can bring it back from an ignored directory.
+    #[must_use]
+    pub fn ignores(&self, file: &str) -> Option<bool> {
+        let matched = self
+            .0
+            .matched_path_or_any_parents(file.trim_start_matches('/'), false);
+        (!matched.is_none()).then(|| matched.is_ignore())
+    }
+}
+
+/// Whether Git ignores the absolute path, which does not have to exist.
+pub(super) fn is_ignored(path: &Path) -> bool {
+    let (Some(directory), files) = (path.parent(), Files::default()) else {
+        return false;
+    };
+    let matches = Rules::above(directory, &files).is_none_or(|mut rules| {
+        rules.enter(directory, &files);
+        rules.ignores(path, !path.is_file())
+    });
+    matches && !TrackedFiles::default().contains(path)
+}
+
+/// The URLs of the remotes of a work tree. Opening the repository for them would also load its index.
+pub(super) fn remotes(root: &Path) -> Vec<String> {
+    let config = read_small(&common_folder(&root.join(GIT)).join("config")).unwrap_or_default();
+    let config = format!("\n{}", String::from_utf8_lossy(&config));
+    let lines = config
+        .split("\n[")
+        .filter(|section| section.starts_with("remote "))
+        .flat_map(str::lines);
+    let settings = lines.filter_map(|line| line.split_once('='));
+    settings
+        .filter(|(key, _)| key.trim() == "url")
+        .map(|(_, url)| url.trim().to_owned())
+        .collect()
 }

@@ -60,6 +60,46 @@ impl Globs {
     }
 }
 
+/// One glob that must match a whole path. An invalid one matches nothing.
+#[derive(Debug)]
+pub struct PathPattern(GlobSet);
+
+impl PathPattern {
+    /// `*` stays inside a name, `**` does not.
+    #[must_use]
+    pub fn new(pattern: &str) -> Self {
+        Self::compile(pattern, true)
+    }
+
+    /// `*` also matches `/`, so `**/` needs a directory.
+    #[must_use]
+    pub fn across_directories(pattern: &str) -> Self {
+        Self::compile(&pattern.replace("**", "*"), false)
+    }
+
+    /// Whether a path with `/` between its names matches.
+    #[must_use]
+    pub fn matches(&self, path: &str) -> bool {
+        self.0.is_match(path)
+    }
+
+    fn compile(pattern: &str, literal_separator: bool) -> Self {
+        // Nested braces are compiled recursively.
+        let pattern = if pattern.matches('{').count() > 64 {
+            ""
+        } else {
+            pattern
+        };
+        let glob = GlobBuilder::new(pattern)
+            .literal_separator(literal_separator)
+            .build();
+        Self(
+            glob.and_then(|glob| GlobSetBuilder::new().add(glob).build())
+                .unwrap_or_default(),
+        )
+    }
+}
+
 /// One matcher of all patterns.
 pub(super) fn compile(patterns: &[impl AsRef<str>]) -> Result<GlobSet, GlobError> {
     let error = |pattern: &str, cause: &globset::Error| GlobError {

@@ -3,7 +3,6 @@
 
 mod boundary;
 mod buffers;
-mod change;
 mod chart;
 mod decode;
 mod discover;
@@ -17,9 +16,9 @@ mod globs;
 mod kustomization;
 mod line_hash;
 mod lines;
-mod listing;
 mod past;
 mod path;
+mod project;
 mod project_files;
 mod read;
 mod scripts;
@@ -30,29 +29,27 @@ mod walk;
 
 use std::{
     ops::Index,
-    path::{Path, PathBuf},
+    path::PathBuf,
     sync::{Arc, OnceLock},
 };
 
 use crate::{finding::Outcome, span::SourceId, yaml::Syntax};
 
-use files::Files;
-
 pub use boundary::{confine, confine_link, create_file};
 pub use buffers::Buffers;
-pub use change::{Change, Way};
 pub(crate) use decode::decode;
 pub use discover::{DiscoveryError, discover, discover_in, discover_past, discover_tracked};
 pub use exclude::{ExcludeError, Excludes};
 pub use folder::{FolderError, yaml_files};
 pub use git::PastError;
-pub use gitignore::repository;
-pub use globs::{GlobError, Globs};
+pub use gitignore::{IgnorePatterns, repository};
+pub use globs::{GlobError, Globs, PathPattern};
+pub use kustomization::is_kustomization;
 pub use line_hash::{LineHash, line_hashes};
 pub use lines::Lines;
-pub use listing::{Destination, Generated, Listing, Transform};
 pub use past::{GitSnapshot, Since};
 pub use path::shown;
+pub use project::Project;
 pub use project_files::ProjectFiles;
 pub use read::{Fault, MAX_BYTES, ReadError, Spot, read_file, read_text};
 pub use scripts::Scripts;
@@ -69,8 +66,8 @@ pub struct Discovery {
     pub sources: Vec<Source>,
     /// The sources by folder, sorted by path. Standard input is a folder of its own.
     pub folders: Vec<Folder>,
-    /// The kustomizations, sorted by path. Several may list one source.
-    pub kustomizations: Vec<Listing>,
+    /// All files that rendering can read.
+    pub project: Arc<Project>,
     /// Inputs that are not read, sorted by path: each an entry of the ledger.
     pub skipped: Vec<Skipped>,
     /// Folders that could not be listed, sorted by path.
@@ -79,15 +76,8 @@ pub struct Discovery {
     pub ignored: usize,
     /// The other files of the project that can create objects.
     pub scripts: Scripts,
-    files: Files,
-}
-
-impl Discovery {
-    /// Whether something stands at a path, looked at or not.
-    #[must_use]
-    pub fn is_there(&self, path: &Path) -> bool {
-        self.files.is_there(path)
-    }
+    /// The files that kustomizations refer to, whatever their names.
+    referenced: std::collections::HashSet<PathBuf>,
 }
 
 impl Index<SourceId> for Discovery {
@@ -112,6 +102,8 @@ pub struct Source {
     pub is_asked: bool,
     /// What it is there for.
     pub usage: FilePurpose,
+    /// Its path in [`Discovery::project`]; `None` for standard input without a name.
+    pub project_path: Option<Arc<str>>,
     medium: Medium,
 }
 
@@ -140,6 +132,10 @@ pub enum SourceKind {
     Patch,
     /// seaworthy's own configuration. YAML, no objects.
     Configuration,
+    /// A manifest whose objects are checked in the renderings that use it. Only its YAML is checked by itself.
+    Consumed,
+    /// A file that rendered text comes from. It is not checked; findings are moved into it.
+    Origin,
 }
 
 /// By which rules a file of this name is read.

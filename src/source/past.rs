@@ -13,7 +13,7 @@ use super::{
     Discovery, Medium,
     git::{Git, Held, Id, PastError},
     gitignore::{GIT, repository},
-    path::{lexical, shown},
+    path::{has_extension, lexical, shown},
     walk::is_manifest_name,
 };
 
@@ -88,7 +88,7 @@ impl GitSnapshot {
         let git = &self.repositories[repository];
         let root = git.root.clone();
         let mut held = Vec::new();
-        git.list(commit, &is_wanted, &mut |path, entry| {
+        git.list(commit, &mut |path, entry| {
             if !git.leaves_out(&path) {
                 held.push((root.join(path), entry));
             }
@@ -219,7 +219,8 @@ impl GitSnapshot {
             Medium::GitSnapshot(..) | Medium::Stdin(_) => true,
         };
         let has_changed = |(path, entry): (&PathBuf, &Entry)| match entry {
-            Entry::Folder(_) => false,
+            Entry::Folder(names) => self.is_in_chart(path) && has_other_names(path, names),
+            Entry::File(..) if !self.affects_objects(path, now) => false,
             Entry::File(repository, id) => {
                 let git = &self.repositories[*repository];
                 let below = path.strip_prefix(&git.root).unwrap_or(path);
@@ -231,7 +232,28 @@ impl GitSnapshot {
             }
         };
         now.sources.iter().any(|source| is_new(&source.medium))
+            || now
+                .referenced
+                .iter()
+                .any(|path| self.find(path).is_err() && self.tracks(path) && path.is_file())
             || self.entries.iter().any(has_changed)
+    }
+
+    /// Whether a file can change the objects of the project.
+    fn affects_objects(&self, file: &Path, now: &Discovery) -> bool {
+        let is_ignore_file = file.ends_with(".gitignore") || file.ends_with(".sourceignore");
+        is_manifest_name(file)
+            || is_ignore_file
+            || has_extension(file, &["tgz"])
+            || now.referenced.contains(file)
+            || self.is_in_chart(file)
+    }
+
+    fn is_in_chart(&self, path: &Path) -> bool {
+        let mut above = path
+            .ancestors()
+            .take_while(|above| above.starts_with(self.root()));
+        above.any(|above| self.entries.contains_key(&above.join("Chart.yaml")))
     }
 
     /// Whether the YAML document that holds a byte of a file stood in that file before, word for word.
@@ -263,6 +285,16 @@ impl GitSnapshot {
     }
 }
 
+/// Whether a directory on disk has entries other than these.
+fn has_other_names(directory: &Path, names: &[OsString]) -> bool {
+    let mut entries = fs::read_dir(directory).into_iter().flatten().flatten();
+    entries.any(|entry| {
+        entry.file_name() != GIT
+            && !names.contains(&entry.file_name())
+            && !super::gitignore::is_ignored(&entry.path())
+    })
+}
+
 /// The lines around a byte, up to those that part documents.
 fn document_at(text: &str, byte: usize) -> &str {
     const BREAK: &str = "\n---";
@@ -270,11 +302,6 @@ fn document_at(text: &str, byte: usize) -> &str {
     let start = before.rfind(BREAK).map_or(0, |at| at + BREAK.len());
     let end = after.find(BREAK).map_or(text.len(), |at| byte + at);
     text[start..end].trim()
-}
-
-/// Whether a file says something of manifests, or of which there are.
-fn is_wanted(path: &Path) -> bool {
-    is_manifest_name(path) || path.ends_with(".gitignore")
 }
 
 /// The work tree in which all the paths lie.

@@ -55,7 +55,7 @@ pub struct Spot {
 }
 
 impl ReadError {
-    pub(super) fn input(message: impl Into<String>) -> Self {
+    pub(crate) fn input(message: impl Into<String>) -> Self {
         Self {
             message: message.into(),
             help: None,
@@ -110,7 +110,7 @@ pub(super) fn read_small(path: &Path) -> Option<Vec<u8>> {
 }
 
 /// The bytes of a regular file. Anything else is refused before it is opened: opening a pipe waits for its other end.
-fn file_bytes(path: &Path) -> Result<Vec<u8>, ReadError> {
+pub(super) fn file_bytes(path: &Path) -> Result<Vec<u8>, ReadError> {
     let mut metadata = fs::symlink_metadata(path).map_err(|error| missing(path, &error))?;
     if metadata.is_symlink() {
         metadata = fs::metadata(path).map_err(|error| missing(path, &error))?;

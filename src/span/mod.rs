@@ -4,7 +4,7 @@ mod origins;
 
 use std::ops::Range;
 
-pub use origins::{Gap, Origin, OriginId, OriginRole, Origins, RenderedText};
+pub use origins::{Gap, Origin, OriginId, OriginRole, Origins, RenderedText, narrow};
 
 /// A half-open range of bytes of one text. Always on character boundaries.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -40,6 +40,15 @@ impl Span {
         let line = text.find(['\n', '\r']).map_or(text, |end| &text[..end]);
         let start = self.start as usize;
         Self::new(start, start + line.trim_end().len())
+    }
+
+    /// The same bytes in a text that has `offset` more bytes in front.
+    #[must_use]
+    pub const fn after(self, offset: u32) -> Self {
+        Self {
+            start: self.start + offset,
+            end: self.end + offset,
+        }
     }
 
     /// The number of bytes.

@@ -3,7 +3,7 @@
 use std::iter;
 use std::sync::Arc;
 
-use super::{Location, Span};
+use super::{Location, SourceId, Span};
 
 /// An [`Origin`] of one [`RenderedText`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -67,6 +67,83 @@ pub struct Origins {
     ranges: Vec<(u32, Option<OriginId>)>,
 }
 
+impl RenderedText {
+    /// The text of a file as its own origin.
+    #[must_use]
+    pub fn verbatim(path: &str, text: String) -> Self {
+        let mut origins = Origins::default();
+        let location = Location {
+            source: SourceId(0),
+            span: Span::new(0, text.len()),
+        };
+        let origin = origins.add(Origin {
+            location,
+            role: OriginRole::Manifest,
+            previous: None,
+        });
+        origins.extend_to(text.len(), Some(origin));
+        Self {
+            text,
+            files: vec![path.into()],
+            origins,
+            gaps: Vec::new(),
+        }
+    }
+
+    /// Returns the index of a file in [`Self::files`], where it is added if necessary.
+    pub fn add_file(&mut self, path: &str) -> SourceId {
+        let index = self
+            .files
+            .iter()
+            .position(|file| **file == *path)
+            .unwrap_or_else(|| {
+                self.files.push(path.into());
+                self.files.len() - 1
+            });
+        SourceId(index as u32)
+    }
+
+    /// Where the start of a span was written before anything changed or included it: in the base, or in the outermost template.
+    #[must_use]
+    pub fn first_written(&self, span: Span) -> Option<Location> {
+        let (_, id) = self.origins.within(span).next()?;
+        Some(self.origins.chain(id).last()?.location)
+    }
+
+    /// Moves every origin and gap to the file and span that `place` returns for it.
+    pub fn relocate(&mut self, place: impl Fn(&Arc<str>, Span) -> (Arc<str>, Span)) {
+        let old = std::mem::take(&mut self.files);
+        let mut sources = std::collections::HashMap::new();
+        let origins = self
+            .origins
+            .all
+            .iter_mut()
+            .map(|origin| &mut origin.location);
+        for location in origins.chain(self.gaps.iter_mut().map(|gap| &mut gap.location)) {
+            let (path, span) = place(&old[location.source.0 as usize], location.span);
+            let source = *sources.entry(path).or_insert_with_key(|path| {
+                self.files.push(path.clone());
+                SourceId(self.files.len() as u32 - 1)
+            });
+            *location = Location { source, span };
+        }
+    }
+}
+
+/// Finds the first line of a span of `text` in `written`, which is the same text with other quotes or indentation.
+#[must_use]
+pub fn narrow(text: &str, span: Span, written: &str) -> Option<Span> {
+    if text == written {
+        return Some(span);
+    }
+    let part = text
+        .get(span.first_line(text).range())
+        .filter(|part| !part.is_empty())?;
+    let earlier = text[..span.start as usize].matches(part).count();
+    let (start, _) = written.match_indices(part).nth(earlier)?;
+    Some(Span::new(start, start + part.len()))
+}
+
 impl Origins {
     /// Adds an origin that ranges and other origins can refer to.
     pub fn add(&mut self, origin: Origin) -> OriginId {
@@ -120,6 +197,12 @@ impl Origins {
         iter::successors(self.get(id), |origin| self.get(origin.previous?))
     }
 
+    /// As [`Self::within`], but with the whole ranges.
+    pub fn overlapping(&self, span: Span) -> impl Iterator<Item = (Span, OriginId)> + '_ {
+        self.within(span)
+            .map(|(part, id)| (self.range_at(part.start), id))
+    }
+
     fn get(&self, id: OriginId) -> Option<&Origin> {
         self.all.get(id.0 as usize)
     }
@@ -128,7 +211,6 @@ impl Origins {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::span::SourceId;
 
     fn origin(start: usize, end: usize, previous: Option<OriginId>) -> Origin {
         Origin {

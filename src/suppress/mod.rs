@@ -75,20 +75,22 @@ impl Directive {
         until.is_some_and(|until| until.date.is_none_or(|date| date < today))
     }
 
-    /// The words of it that silence a violation.
+    /// The words of it that silence a violation. `covered` is its location, and for rendered text the places that it came from.
     pub fn silencing<'m>(
         &'m self,
         rule: &'m Rule,
         violation: &'m Violation,
-    ) -> impl Iterator<Item = usize> + 'm {
-        let at = violation.location;
-        let is_there = at.source == self.location.source
-            && match self.area {
-                DirectiveScope::File => true,
-                DirectiveScope::Bytes(span) => {
-                    span.start <= at.span.start && at.span.start <= span.end
+        covered: &[Location],
+    ) -> impl Iterator<Item = usize> + use<'m> {
+        let is_there = covered.iter().any(|at| {
+            at.source == self.location.source
+                && match self.area {
+                    DirectiveScope::File => true,
+                    DirectiveScope::Bytes(span) => {
+                        span.start <= at.span.start && at.span.start <= span.end
+                    }
                 }
-            };
+        });
         let words = self.words.iter().enumerate().filter(move |_| is_there);
         let named = words.filter(|(_, word)| match self.peer {
             Some(peer) => is_peers(peer, &word.text, rule),

@@ -254,11 +254,10 @@ fn why_these_are_one_set() {
         .keeps_quiet_about("seaworthy.yaml")
         .says("one set: cluster shop\n  because `paths` of the cluster in `clusters` match them\n  - shop/a/one.yaml\n  - shop/b/one.yaml\n\n")
         .says(kustomization)
-        .says("one set: folder plain\n  because the files of a folder are applied together")
+        .says("one set: folder plain\n  because they are in one directory")
         .says("\n  - plain/one.yaml\n\n")
         .says(
-            "one set: each file of folder either alone, since some hold the same object\n  because ConfigMap `one` stands in \
-             `either/a.yaml` and in `either/b.yaml`: such files are alternatives, and nobody applies them together\n  - either/a.yaml\n  - \
+            "one set: each file of folder either alone, since some hold the same object\n  because `either/a.yaml` and `either/b.yaml` both define ConfigMap `one`, so they are alternatives\n  - either/a.yaml\n  - \
              either/b.yaml\n\n",
         );
     // What one file is seen in, though nobody asked for it.
@@ -326,8 +325,7 @@ fn what_flux_applies_to_one_cluster_is_one_set() {
     ]);
     ran.run()
         .says(
-            "one set: what GitOps applies from clusters/one\n  because Kustomizations of Flux or Applications of Argo CD have their folders \
-             applied to one cluster\n  - apps/base/pod.yaml\n  - clusters/one/apps.yaml\n  - clusters/one/flux-system/sync.yaml\n  - \
+            "one set: what GitOps applies from clusters/one\n  because Flux or Argo CD deploys them to one cluster\n  - apps/base/pod.yaml\n  - clusters/one/apps.yaml\n  - clusters/one/flux-system/sync.yaml\n  - \
              infrastructure/accounts/account.yaml\n\n",
         )
         .says("one set: what GitOps applies from clusters/two\n")
@@ -426,6 +424,7 @@ spec:
 /// A kustomization that makes ConfigMaps of such values.
 const GENERATOR: &str = "resources: [release.yaml]
 namespace: monitoring
+generatorOptions: {disableNameSuffixHash: true}
 configMapGenerator:
   - {name: all, files: [values.yaml=all.yaml]}
   - {name: own, files: [own-values.yaml]}

@@ -667,3 +667,37 @@ fn one_that_cannot_be_read_is_said() {
         .complains("cannot be read")
         .complains("git status");
 }
+
+#[test]
+fn a_finding_is_new_when_it_spreads_to_another_overlay() {
+    use crate::rendering::{BASE, NORTH, PINNED, WEB};
+    let repository = Repository::of(&[BASE, ("base/web.yaml", WEB), NORTH, PINNED]);
+    repository.edit(PINNED.0, "1.0.0", "1.0.1");
+    repository.hook().keeps_quiet_about("image-tag-mutable");
+    repository.write(&[(PINNED.0, "resources: [../base]\n")]);
+    repository.hook().says("base/web.yaml:11:39");
+}
+
+#[test]
+fn a_changed_base_shows_what_it_breaks_in_an_overlay() {
+    use crate::rendering::{BASE, WEB};
+    let overlay = "resources: [../base]\nreplicas: [{name: web, count: 3}]\n";
+    let repository = Repository::of(&[
+        BASE,
+        ("base/web.yaml", WEB),
+        ("north/kustomization.yaml", overlay),
+    ]);
+    repository.edit("base/web.yaml", "name: web", "name: shop");
+    repository
+        .hook()
+        .exits(1)
+        .says("north/kustomization.yaml:2:");
+}
+
+#[test]
+fn the_input_of_a_generator_counts_as_a_change() {
+    let kustomization = "configMapGenerator: [{name: web, envs: [web.env]}]\n";
+    let repository = Repository::of(&[("kustomization.yaml", kustomization), ("web.env", "A=1\n")]);
+    repository.write(&[("web.env", "A=1\nA=2\n")]);
+    repository.hook().exits(1).says("web.env:2:");
+}

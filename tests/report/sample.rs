@@ -105,6 +105,7 @@ pub(crate) fn finding(rule: &str, message: &str, place: ResolvedLocation) -> Fin
         object: None,
         container: None,
         template: None,
+        only_in: Vec::new(),
         topic: None,
         fix: None,
         suppressed: None,

@@ -1,7 +1,6 @@
 //! Orders of installation that never come to an end.
 
 mod kinds;
-mod paths;
 
 use crate::checks::references::missing::missing;
 use crate::finding::{Confidence, Severity};
@@ -37,7 +36,6 @@ pub(crate) fn check(context: &SetContext) {
     for one in &waiting {
         suspended(context, one);
     }
-    paths::check(context);
     kinds::check(context);
 }
 

@@ -9,7 +9,7 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
         (&*object.kind, &*object.name),
         ("ServiceAccount", "default") | ("Service" | "Endpoints" | "EndpointSlice", "kubernetes")
     );
-    if is_given || object.is_cluster_scoped() || context.is_unbuilt {
+    if is_given || object.is_cluster_scoped() || context.is_rendered(object) {
         return None;
     }
     match metadata.get("namespace") {

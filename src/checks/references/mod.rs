@@ -3,6 +3,7 @@
 pub(super) mod alternatives;
 pub(super) mod config_map_ref_not_found;
 pub(super) mod env_var_expansion_undefined;
+pub(super) mod flux_variable_undefined;
 pub(super) mod gateway_ref_not_found;
 pub(super) mod hpa_target_not_found;
 pub(super) mod ingress_backend_not_found;

@@ -25,9 +25,10 @@ pub(crate) fn check(context: &SetContext) {
             *earlier = index;
             continue;
         }
-        // What two kustomizations list may be named apart when it is built.
-        let is_renamed = context.is_unbuilt && !context.are_together(*earlier, index);
-        if !is_renamed {
+        // Several kustomizations or releases often share an object on purpose, such as their Namespace.
+        let is_shared = context.is_rendered(&context.objects[index])
+            && context.objects[*earlier].source != context.objects[index].source;
+        if !is_shared {
             violation(context, *earlier, index);
         }
     }

@@ -1,6 +1,7 @@
 //! The YAML itself, and whether the API server can read what it says.
 
 mod api;
+pub(super) mod build_failed;
 pub(super) mod cron_schedule_invalid;
 pub(super) mod field_dropped;
 pub(super) mod field_unknown;

@@ -9,18 +9,11 @@ use super::{ChartValues, Origin};
 use crate::manifest::release::own_values;
 use crate::manifest::roles::{chart_of, source_of};
 use crate::manifest::{Object, ObjectSet};
-use crate::source::Generated;
 use crate::span::{Location, SourceId};
 use crate::yaml::{Kind, Node};
 
-/// Files of a set that hold nothing but values.
-#[derive(Clone, Debug, Default)]
-pub struct ValuesFiles {
-    /// Those that Applications of Argo CD name, by the place of the path.
-    pub named: FxHashMap<Location, SourceId>,
-    /// Those that kustomizations make ConfigMaps of.
-    pub generated: Vec<Generated>,
-}
+/// The values files of a set, by the entries of `valueFiles` in Argo CD Applications that refer to them.
+pub type ValuesFiles = FxHashMap<String, SourceId>;
 
 /// One of the places.
 #[derive(Clone, Debug)]
@@ -103,8 +96,6 @@ pub(super) struct Index<'s, 't> {
     files: &'s ValuesFiles,
     /// ConfigMaps, and the HelmChartConfigs of k3s, by kind, name and namespace; by an empty one where none is known.
     objects: FxHashMap<(&'s str, &'s str, &'s str), Vec<&'s Object<'t>>>,
-    /// By name, key and namespace.
-    generated: FxHashMap<(&'s str, &'s str, &'s str), Vec<&'s Generated>>,
     plain: FxHashMap<SourceId, Node<'t>>,
 }
 
@@ -113,7 +104,6 @@ impl<'s, 't> Index<'s, 't> {
         let mut index = Self {
             files,
             objects: FxHashMap::default(),
-            generated: FxHashMap::default(),
             plain: FxHashMap::default(),
         };
         if !set.objects.iter().any(|object| chart_of(object).is_some()) {
@@ -126,12 +116,7 @@ impl<'s, 't> Index<'s, 't> {
                 index.objects.entry(key).or_default().push(object);
             }
         }
-        for one in &files.generated {
-            let namespace = one.namespace.as_deref().unwrap_or_default();
-            let key = (&*one.name, &*one.key, namespace);
-            index.generated.entry(key).or_default().push(one);
-        }
-        if !files.named.is_empty() || !files.generated.is_empty() {
+        if !files.is_empty() {
             // Of several documents Helm reads the first.
             for (source, root) in set.plain_documents() {
                 index.plain.entry(source).or_insert(root);
@@ -206,16 +191,10 @@ impl<'s, 't> Index<'s, 't> {
     fn in_config_map(&self, object: &Object<'t>, name: &str, key: &str) -> Option<Layer<'t>> {
         let written =
             places(object).filter_map(|place| self.objects.get(&("ConfigMap", name, place)));
-        let written = written.flatten().take(MOST_COMPARED).filter_map(|map| {
+        let mut all = written.flatten().take(MOST_COMPARED).filter_map(|map| {
             let value = map.root.get("data")?.get(key)?;
             Some(Layer::Text(map.source, value))
         });
-        let generated = places(object).filter_map(|place| self.generated.get(&(name, key, place)));
-        let generated = generated
-            .flatten()
-            .take(MOST_COMPARED)
-            .filter_map(|one| self.file(one.source));
-        let mut all = written.chain(generated);
         all.next().filter(|_| all.next().is_none())
     }
 
@@ -264,11 +243,7 @@ impl<'s, 't> Index<'s, 't> {
         };
         let files = items("valueFiles").filter(|file| file.text() != "values.yaml");
         let files = files.map(|file| {
-            let at = Location {
-                source: object.source,
-                span: file.span(),
-            };
-            let named = self.files.named.get(&at);
+            let named = self.files.get(&*file.text());
             let found = named.and_then(|named| self.file(*named));
             found.unwrap_or(Layer::Unread)
         });

@@ -1,0 +1,124 @@
+//! `seaworthy render`: prints the objects that kustomize, Flux or Argo CD would produce.
+
+use std::path::Path;
+use std::sync::Arc;
+
+use super::{CLEAN, FOUND, fail, print, terminal};
+use crate::config::RenderOptions;
+use crate::kustomize::FILE_NAMES;
+use crate::render::{RenderCache, Renderer, Rendering, Repositories, Resource, Resources};
+use crate::source::{
+    Lines, Project, ProjectFiles, is_kustomization, read_file, repository, resolved, shown,
+};
+use crate::span::Location;
+
+/// Renders a kustomization, or the Flux and Argo CD objects of a file.
+#[must_use]
+pub fn render(options: &RenderOptions) -> u8 {
+    let path = resolved(&options.path);
+    let project = match &options.root {
+        Some(root) => Project::at(root),
+        // Without a repository, bases can be anywhere, as for kustomize.
+        None if path.is_dir() && repository(&path).is_none() && options.path.is_absolute() => {
+            Project::at(path.ancestors().last().unwrap_or(&path))
+        }
+        None => Project::around(&options.path),
+    };
+    let renderings = match renderings(options, &project, &path) {
+        Ok(renderings) => renderings,
+        Err(message) => return fail(message),
+    };
+    let mut code = CLEAN;
+    for rendering in &renderings {
+        for gap in &rendering.output.gaps {
+            terminal::say(format_args!(
+                "{}: incomplete: {}",
+                position(&project, rendering, gap.location),
+                gap.reason
+            ));
+            code = FOUND;
+        }
+        if let Some(error) = &rendering.error {
+            let help = error
+                .help
+                .as_ref()
+                .map(|help| format!("\n  help: {help}"))
+                .unwrap_or_default();
+            terminal::say(format_args!(
+                "{}: error: {}{help}",
+                position(&project, rendering, error.location),
+                error.message
+            ));
+            return FOUND;
+        }
+    }
+    let texts: Vec<_> = renderings
+        .iter()
+        .map(|rendering| &*rendering.output.text)
+        .filter(|text| !text.is_empty())
+        .collect();
+    code.max(print(texts.join("---\n").as_bytes()))
+}
+
+fn renderings(
+    options: &RenderOptions,
+    project: &Project,
+    path: &Path,
+) -> Result<Vec<Arc<Rendering>>, String> {
+    let name = shown(&options.path);
+    let inside = |path: &Path| {
+        project
+            .path_of(path)
+            .ok_or_else(|| format!("`{name}` is outside the root of the repository"))
+    };
+    let cache = RenderCache::default();
+    let renderer = Renderer::new(project, &options.settings, &cache);
+    if path.is_dir() {
+        if !FILE_NAMES.iter().any(|file| path.join(file).is_file()) {
+            return Err(format!("`{name}` has no `kustomization.yaml`"));
+        }
+        return Ok(vec![renderer.kustomization(&inside(path)?)]);
+    }
+    let read = |file: &Path| read_file(file).map_err(|error| format!("`{}` {error}", shown(file)));
+    let resources = Resource::in_file(&inside(path)?, read(&options.path)?);
+    if !resources.iter().any(Resource::deploys) {
+        return match path.parent().filter(|_| is_kustomization(path)) {
+            Some(directory) => Ok(vec![renderer.kustomization(&inside(directory)?)]),
+            None => Err(format!(
+                "`{name}` has no valid Flux Kustomization, HelmRelease, Application or ApplicationSet"
+            )),
+        };
+    }
+    let mut cluster = Resources::default();
+    for file in &options.cluster {
+        let (path, text) = (resolved(file), read(file)?);
+        let path = project.path_of(&path).unwrap_or_else(|| shown(&path));
+        Resource::in_file(&path, text)
+            .into_iter()
+            .for_each(|resource| cluster.add(resource));
+    }
+    resources
+        .iter()
+        .for_each(|resource| cluster.add(resource.clone()));
+    let repositories = Repositories::new(options.repositories.clone(), Some(String::new()));
+    let deploying = resources.iter().filter(|resource| resource.deploys());
+    Ok(deploying
+        .map(|resource| renderer.resource(resource, &cluster, &repositories))
+        .collect())
+}
+
+/// `path:line:column`, or only the path of a file outside the project.
+fn position(project: &Project, rendering: &Rendering, location: Location) -> String {
+    let path = rendering.path_of(location);
+    let read = || Some(String::from_utf8_lossy(&project.read(path).ok()?).into_owned());
+    let Some(text) = rendering.archived.get(path).cloned().or_else(read) else {
+        return project.shown(path);
+    };
+    let position = Lines::new(&text).position(location.span.start);
+    format!(
+        "{}:{}:{}",
+        project.shown(path),
+        position.line,
+        position.column
+    )
+}

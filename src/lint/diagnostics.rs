@@ -1,0 +1,90 @@
+//! Turns what rendering revealed into violations and gaps.
+
+use std::sync::Arc;
+
+use super::source_map::{MappedText, SourceMap};
+use super::{Input, Linter};
+use crate::finding::{Entry, Label, Outcome, Violation};
+use crate::render::Diagnostic;
+use crate::rule::{RuleViolation, violation_at};
+use crate::value::placeholder;
+
+/// The errors and warnings of all renderings of a set.
+pub(super) fn violations(linter: &Linter<'_>, map: &SourceMap<'_>) -> Vec<RuleViolation> {
+    let of_text = |text: &MappedText<'_>| {
+        let rendering = text.rendering;
+        let error = rendering
+            .error
+            .iter()
+            .filter(|error| !is_gap(map, text, error));
+        error
+            .chain(&rendering.warnings)
+            .filter_map(|diagnostic| violation(linter, text, diagnostic))
+            .collect::<Vec<_>>()
+    };
+    map.texts.iter().flat_map(of_text).collect()
+}
+
+/// One entry for each thing that could not be rendered.
+pub(super) fn gaps(map: &SourceMap<'_>, inputs: &[Input]) -> Vec<Entry> {
+    let mut entries = Vec::new();
+    for text in &map.texts {
+        let gaps = text
+            .rendering
+            .output
+            .gaps
+            .iter()
+            .map(|gap| (gap.location, gap.reason.clone()));
+        let failure = text
+            .rendering
+            .error
+            .iter()
+            .map(|error| (error.location, format!("not built: {}", error.message)));
+        entries.extend(gaps.chain(failure).map(|(location, reason)| Entry {
+            path: inputs[text.locate(location).source.0 as usize].path.clone(),
+            outcome: Outcome::NotUnderstood,
+            reason,
+            objects: 0,
+            without_schema: 0,
+            set: Arc::default(),
+        }));
+    }
+    entries
+}
+
+/// Whether an error is about a path that is filled in or created before the project is built.
+fn is_gap(map: &SourceMap<'_>, text: &MappedText<'_>, error: &Diagnostic) -> bool {
+    let written = text
+        .written(text.locate(error.location))
+        .trim_matches(['"', '\'']);
+    let path = written.rsplit('=').next().unwrap_or_default();
+    let is_placeholder = text.part.unit.owner.is_none() && placeholder::is_unknown(written);
+    !path.is_empty()
+        && !path.contains('\n')
+        && (is_placeholder
+            || map
+                .rendered
+                .project
+                .is_created_locally(text.rendering.path_of(error.location), path))
+}
+
+fn violation(
+    linter: &Linter<'_>,
+    text: &MappedText<'_>,
+    diagnostic: &Diagnostic,
+) -> Option<RuleViolation> {
+    let mut words = diagnostic.rule.split('/');
+    let id = words.next()?;
+    let index = linter.rules.iter().position(|rule| *rule.id == *id)?;
+    let labels = diagnostic.related.iter().map(|(location, message)| Label {
+        location: text.locate(*location),
+        message: message.clone(),
+    });
+    let violation = Violation {
+        case: words.next().map(Arc::from),
+        help: diagnostic.help.clone(),
+        labels: labels.collect(),
+        ..violation_at(text.locate(diagnostic.location), &diagnostic.message)
+    };
+    Some((index, linter.rules[index].with_help(violation, None)))
+}

@@ -1,0 +1,119 @@
+//! Merges the findings that several renderings have for one place.
+
+use std::cmp::Reverse;
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use rustc_hash::{FxHashMap, FxHashSet};
+
+use crate::finding::{Finding, Severity};
+use crate::render::BUILD_FAILED;
+
+/// The names of the renderings that use each file.
+pub(super) type Users = FxHashMap<Arc<str>, BTreeSet<Arc<str>>>;
+
+/// How many renderings a message names.
+const MAX_NAMED: usize = 2;
+
+/// Keeps one finding for each cause. If only some users of its file have it, its message names them.
+///
+/// Before, [`Finding::only_in`] is the one rendering that each finding comes from.
+pub(super) fn merge_rendered(findings: &mut Vec<Finding>, users: &Users) {
+    let mut rendered: Vec<_> = findings
+        .extract_if(.., |finding| !finding.only_in.is_empty())
+        .collect();
+    if rendered.is_empty() {
+        return;
+    }
+    drop_repeated(&mut rendered, findings);
+    rendered.sort_by_cached_key(|finding| {
+        (
+            cause(finding),
+            Reverse((finding.confidence, finding.severity)),
+            finding.only_in.clone(),
+            finding.object.clone(),
+        )
+    });
+    rendered.dedup_by(|later, first| {
+        let is_same = cause(later) == cause(first);
+        if is_same {
+            first.only_in.append(&mut later.only_in);
+        }
+        is_same
+    });
+    for mut finding in rendered {
+        let names: BTreeSet<_> = finding.only_in.drain(..).collect();
+        if users
+            .get(&finding.place.path)
+            .is_some_and(|users| !users.is_disjoint(&names) && !users.is_subset(&names))
+        {
+            // An entry of a shared component is useful if it matches in any overlay.
+            if finding.object.is_none() && finding.rule.ends_with("-unmatched") {
+                continue;
+            }
+            finding.only_in = names.into_iter().collect();
+            let (named, others) = finding
+                .only_in
+                .split_at(MAX_NAMED.min(finding.only_in.len()));
+            let more = if others.is_empty() {
+                String::new()
+            } else {
+                format!(" and {} more", others.len())
+            };
+            finding.message += &format!(" (in {}{more})", named.join(", "));
+        }
+        findings.push(finding);
+    }
+}
+
+/// Drops what the check of the files themselves has already reported, such as the syntax error that fails a build.
+fn drop_repeated(rendered: &mut Vec<Finding>, written: &[Finding]) {
+    let places: FxHashSet<_> = written
+        .iter()
+        .map(|finding| {
+            (
+                &*finding.place.path,
+                finding.place.start.byte,
+                &*finding.rule,
+            )
+        })
+        .collect();
+    let errors = written
+        .iter()
+        .filter(|finding| finding.severity == Severity::Error && finding.suppressed.is_none());
+    let lines: FxHashSet<_> = errors
+        .map(|finding| (&*finding.place.path, finding.place.start.line))
+        .collect();
+    rendered.retain(|finding| {
+        let (path, start) = (&*finding.place.path, finding.place.start);
+        !(places.contains(&(path, start.byte, &*finding.rule))
+            || *finding.rule == *BUILD_FAILED && lines.contains(&(path, start.line)))
+    });
+}
+
+/// What is the same for one mistake, whatever an overlay or a release calls the object.
+fn cause(finding: &Finding) -> impl Ord + use<> {
+    let mut message = finding.message.clone();
+    if let Some(object) = &finding.object {
+        for name in [
+            format!("`{}`", object.name),
+            format!("`{}`", object.namespace),
+            object.kind.clone(),
+        ] {
+            message = message.replace(&name, "");
+        }
+    }
+    // A container can have the name of its object, but not its prefix.
+    if let Some(container) = &finding.container {
+        message = message.replace(&format!("`{container}`"), "");
+    }
+    let place = &finding.place;
+    (
+        place.path.clone(),
+        place.span(),
+        finding.rule.clone(),
+        finding.case.clone(),
+        finding.suppressed.is_some(),
+        message,
+    )
+}

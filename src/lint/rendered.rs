@@ -1,0 +1,292 @@
+//! The render step: builds what the project deploys, and relates the results to the files that were discovered.
+
+use std::sync::Arc;
+
+use rustc_hash::{FxHashMap, FxHashSet};
+
+use super::file_set::FileSet;
+use super::{Input, Linter};
+use crate::render::{
+    Candidate, RenderCache, Renderer, Rendering, Repositories, Resource, Root, Settings, Start,
+    Unit,
+};
+use crate::source::{FilePurpose, Project, ProjectFiles, SourceKind, is_kustomization, syntax_of};
+use crate::span::SourceId;
+use crate::yaml::Syntax;
+
+/// Everything that was rendered in one run.
+pub(super) struct Rendered<'p> {
+    pub(super) project: &'p Project,
+    pub(super) roots: Vec<(Root, Vec<Part>)>,
+    /// The discovered files by their paths in the project.
+    files: FxHashMap<Arc<str>, KnownFile>,
+    /// The sources whose objects are checked through renderings, and whether one of those is meant for production.
+    pub(super) consumed: FxHashMap<SourceId, bool>,
+}
+
+/// A discovered file.
+pub(super) struct KnownFile {
+    pub(super) id: SourceId,
+    /// As reports show it.
+    pub(super) path: Arc<str>,
+    pub(super) kind: SourceKind,
+    pub(super) purpose: FilePurpose,
+}
+
+/// A rendering as a part of a file set.
+#[derive(Clone, Debug)]
+pub(super) struct Part {
+    pub(super) unit: Unit,
+    /// What findings call it. It is unique in the run.
+    pub(super) name: Arc<str>,
+    /// The file that asks for it, as reports show it.
+    pub(super) file: Arc<str>,
+    pub(super) purpose: FilePurpose,
+    /// Whether the user wants all of its findings, wherever they are located.
+    pub(super) is_requested: bool,
+}
+
+impl<'p> Rendered<'p> {
+    /// Takes each file with its path in the project and its Flux and Argo CD objects.
+    pub(super) fn new(
+        linter: &Linter<'_>,
+        project: &'p Project,
+        found: impl Iterator<Item = (Arc<str>, KnownFile, Vec<Resource>)>,
+    ) -> Self {
+        let mut rendered = Self {
+            project,
+            roots: Vec::new(),
+            files: FxHashMap::default(),
+            consumed: FxHashMap::default(),
+        };
+        let mut candidates = Vec::new();
+        for (path, file, resources) in found {
+            let start = match file.kind {
+                SourceKind::Kustomization => Some(Start::Kustomization),
+                _ => (!resources.is_empty()).then_some(Start::Manifests),
+            };
+            candidates.push(Candidate {
+                path: path.clone(),
+                start,
+                resources,
+            });
+            rendered.files.insert(path, file);
+        }
+        if candidates.iter().all(|candidate| candidate.start.is_none()) {
+            return rendered;
+        }
+        candidates.sort_by(|left, right| left.path.cmp(&right.path));
+        let version = linter.policies[0].cluster.versions.last();
+        let settings = Settings {
+            kube_version: version.map(ToString::to_string),
+            ..Settings::default()
+        };
+        let own_cache = RenderCache::default();
+        let renderer = Renderer::new(project, &settings, linter.cache.unwrap_or(&own_cache));
+        for root in renderer.roots(
+            &candidates,
+            Repositories::new(project.remotes(), None),
+            project.requested(),
+        ) {
+            rendered.add(root);
+        }
+        rendered.name_parts();
+        rendered
+    }
+
+    /// Renders texts that are not on disk, such as the examples of a rule. `project` is empty.
+    pub(super) fn of_texts(linter: &Linter<'_>, project: &'p Project, inputs: &[Input]) -> Self {
+        let files = inputs.iter().zip(0..).filter_map(|(input, id)| {
+            let is_kustomization = is_kustomization(std::path::Path::new(&*input.path));
+            let text = input
+                .text
+                .as_ref()
+                .ok()
+                .filter(|_| inputs.len() > 1 || is_kustomization)?;
+            project.insert(&input.path, text);
+            let kind = if is_kustomization {
+                SourceKind::Kustomization
+            } else {
+                input.kind
+            };
+            let file = KnownFile {
+                id: SourceId(id),
+                path: input.path.clone(),
+                kind,
+                purpose: input.usage,
+            };
+            let resources =
+                Resource::may_be_in(text).then(|| Resource::in_file(&input.path, text.clone()));
+            Some((input.path.clone(), file, resources.unwrap_or_default()))
+        });
+        Self::new(linter, project, files)
+    }
+
+    fn add(&mut self, mut root: Root) {
+        let mut parts: Vec<Part> = Vec::new();
+        for unit in root.units.drain(..) {
+            let rendering = &unit.rendering;
+            let file = unit
+                .owner
+                .as_ref()
+                .map_or(&root.files[0], |owner| &owner.file);
+            let parent = unit.parent.map(|parent| &parts[parent]);
+            let purpose = self
+                .file(&root.files[0])
+                .map(|file| file.purpose)
+                .unwrap_or_default();
+            // An overlay in the middle has no objects of its own, so its findings are those of what includes it.
+            let mut requested = rendering
+                .inputs
+                .iter()
+                .filter(|path| self.project.is_requested(path))
+                .peekable();
+            let is_manifest = |path: &Arc<str>| {
+                self.file(path)
+                    .is_some_and(|file| file.kind == SourceKind::Manifest)
+            };
+            let is_requested = self.project.is_requested(file)
+                || rendering
+                    .directory
+                    .as_ref()
+                    .is_some_and(|directory| self.project.is_requested(directory))
+                || parent.is_some_and(|parent| parent.is_requested)
+                || requested.peek().is_some() && !requested.any(is_manifest);
+            for path in rendering.consumed() {
+                if let Some(id) = self.file(path).map(|file| file.id) {
+                    *self.consumed.entry(id).or_default() |= purpose == FilePurpose::default();
+                }
+            }
+            parts.push(Part {
+                name: Arc::default(),
+                file: self.shown(file),
+                purpose,
+                is_requested,
+                unit,
+            });
+        }
+        self.roots.push((root, parts));
+    }
+
+    /// Gives each part the shortest name that no other part has.
+    fn name_parts(&mut self) {
+        let project = self.project;
+        let names = |root: &Root, part: &Part| {
+            let start = project.shown(root.directory());
+            let directory = part
+                .unit
+                .rendering
+                .directory
+                .as_ref()
+                .map(|directory| project.shown(directory));
+            let Some(owner) = &part.unit.owner else {
+                return vec![format!("`{start}`")];
+            };
+            let (kind, name) = (&owner.kind, &owner.name);
+            let by_owner = [
+                format!("{kind} `{name}`"),
+                format!("{kind} `{name}` of `{start}`"),
+                format!("{kind} `{}/{name}` of `{start}`", owner.namespace),
+            ];
+            directory
+                .map(|directory| format!("`{directory}`"))
+                .into_iter()
+                .chain(by_owner)
+                .collect()
+        };
+        let mut counts: FxHashMap<String, usize> = FxHashMap::default();
+        for name in self
+            .roots
+            .iter()
+            .flat_map(|(root, parts)| parts.iter().flat_map(|part| names(root, part)))
+        {
+            *counts.entry(name).or_default() += 1;
+        }
+        for (root, parts) in &mut self.roots {
+            for part in parts {
+                let names = names(root, part);
+                part.name = names
+                    .iter()
+                    .find(|name| counts[*name] == 1)
+                    .or(names.last())
+                    .map_or("", String::as_str)
+                    .into();
+            }
+        }
+    }
+
+    /// The discovered file at a path in the project.
+    pub(super) fn file(&self, path: &str) -> Option<&KnownFile> {
+        self.files
+            .get(path)
+            .or_else(|| self.files.get(&*self.project.canonical(path)?))
+    }
+
+    pub(super) fn shown(&self, path: &str) -> Arc<str> {
+        self.file(path)
+            .map_or_else(|| self.project.shown(path).into(), |file| file.path.clone())
+    }
+
+    pub(super) fn is_consumed(&self, id: SourceId) -> bool {
+        self.consumed.contains_key(&id)
+    }
+
+    pub(super) fn parts(&self) -> impl Iterator<Item = &Part> {
+        self.roots.iter().flat_map(|(_, parts)| parts)
+    }
+
+    /// Takes the inputs for the sources of a set, and adds those for its parts.
+    pub(super) fn complete(&self, set: &FileSet, inputs: &mut Vec<Input>) {
+        for (input, &id) in inputs.iter_mut().zip(&set.sources) {
+            if input.kind == SourceKind::Manifest && self.is_consumed(id) {
+                input.kind = SourceKind::Consumed;
+            }
+        }
+        inputs.extend(set.parts.iter().flat_map(|part| self.inputs(part)));
+    }
+
+    /// The text of a part, followed by each file that its origins point into.
+    fn inputs(&self, part: &Part) -> Vec<Input> {
+        let rendering = &part.unit.rendering;
+        let text = Ok(rendering.output.text.clone());
+        let output = Input {
+            path: part.file.clone(),
+            kind: SourceKind::Manifest,
+            usage: part.purpose,
+            syntax: Syntax::Yaml,
+            text,
+        };
+        let origins = rendering.output.files.iter().map(|path| {
+            let file = self.file(path);
+            // A base that only samples use is still judged as what it is.
+            let own = file.filter(|file| {
+                file.purpose != FilePurpose::default() || self.consumed.get(&file.id) != Some(&true)
+            });
+            Input {
+                path: self.shown(path),
+                kind: SourceKind::Origin,
+                usage: own.map_or(part.purpose, |file| file.purpose),
+                syntax: syntax_of(path),
+                text: Ok(self.text(rendering, path)),
+            }
+        });
+        [output].into_iter().chain(origins).collect()
+    }
+
+    fn text(&self, rendering: &Rendering, path: &str) -> String {
+        let read =
+            || String::from_utf8_lossy(&self.project.read(path).unwrap_or_default()).into_owned();
+        rendering.archived.get(path).cloned().unwrap_or_else(read)
+    }
+
+    /// The files of the parts whose findings the user wants, as reports show them.
+    pub(super) fn requested_files(&self, parts: &[Part]) -> FxHashSet<Arc<str>> {
+        let files = parts
+            .iter()
+            .flat_map(|part| &part.unit.rendering.output.files);
+        files
+            .filter(|path| self.project.is_requested(path))
+            .map(|path| self.shown(path))
+            .collect()
+    }
+}

@@ -1,0 +1,377 @@
+//! Maps locations in rendered text to the characters that the user can edit.
+
+use super::Input;
+use super::rendered::{Part, Rendered};
+use crate::finding::{Edit, Fix, Label, Violation};
+use crate::manifest::ObjectSet;
+use crate::render::Rendering;
+use crate::span::{Location, OriginId, OriginRole, SourceId, Span, narrow};
+use crate::yaml::Node;
+
+/// The origins of the rendered texts of one set. All locations refer to the inputs of that set.
+pub(super) struct SourceMap<'a> {
+    pub(super) rendered: &'a Rendered<'a>,
+    /// Sorted by source.
+    pub(super) texts: Vec<MappedText<'a>>,
+}
+
+/// A rendered text among the inputs. The files of its origins follow it.
+pub(super) struct MappedText<'a> {
+    pub(super) source: SourceId,
+    pub(super) part: &'a Part,
+    pub(super) rendering: &'a Rendering,
+    inputs: &'a [Input],
+}
+
+/// One of the places that a piece of rendered text came from.
+#[derive(Clone, Copy)]
+struct Link {
+    location: Location,
+    role: OriginRole,
+}
+
+impl<'a> SourceMap<'a> {
+    /// `first` is the index of the input of the first part.
+    pub(super) fn new(
+        rendered: &'a Rendered<'a>,
+        parts: &'a [Part],
+        inputs: &'a [Input],
+        mut first: usize,
+    ) -> Self {
+        let texts = parts.iter().map(|part| {
+            let (source, rendering) = (SourceId(first as u32), &*part.unit.rendering);
+            first += 1 + rendering.output.files.len();
+            MappedText {
+                source,
+                part,
+                rendering,
+                inputs,
+            }
+        });
+        Self {
+            rendered,
+            texts: texts.collect(),
+        }
+    }
+
+    /// The rendered text that an input is, or is an origin of.
+    pub(super) fn owner(&self, source: SourceId) -> Option<&MappedText<'a>> {
+        self.texts.get(
+            self.texts
+                .partition_point(|text| text.source <= source)
+                .checked_sub(1)?,
+        )
+    }
+
+    fn text(&self, source: SourceId) -> Option<&MappedText<'a>> {
+        self.owner(source).filter(|text| text.source == source)
+    }
+
+    /// Returns where a location was written. A location in a file is returned unchanged.
+    pub(super) fn resolve(&self, location: Location) -> Location {
+        let Some(text) = self.text(location.source) else {
+            return location;
+        };
+        let links = text.links(location.span);
+        let link = links
+            .iter()
+            .find(|link| !text.is_downloaded(link.location))
+            .or(links.first());
+        link.map_or_else(|| text.anchor(), |link| link.location)
+    }
+
+    /// Every piece of a file that is part of a rendered value, or that the value replaced.
+    pub(super) fn pieces(&self, location: Location) -> Vec<Location> {
+        let Some(text) = self.text(location.source) else {
+            return Vec::new();
+        };
+        let ranges = text.rendering.output.origins.overlapping(location.span);
+        let links = ranges.flat_map(|range| text.chain(range, location.span));
+        let is_action = |link: &Link| {
+            link.role == OriginRole::Template && text.written(link.location).contains("{{")
+        };
+        links
+            .filter(|link| !is_action(link))
+            .map(|link| link.location)
+            .collect()
+    }
+
+    /// Whether the user has excluded the file of a resolved location.
+    pub(super) fn is_excluded(&self, location: Location) -> bool {
+        let path = self
+            .owner(location.source)
+            .and_then(|text| text.path(location));
+        path.is_some_and(|path| {
+            self.rendered.file(path).is_none() && self.rendered.project.is_excluded(path)
+        })
+    }
+
+    /// Moves a violation to the place to edit. Returns all locations at which a comment can suppress it.
+    ///
+    /// `is_about_name` says that a marked name is wrong itself, and does not stand for its object or container.
+    pub(super) fn relocate(
+        &self,
+        set: &ObjectSet<'_>,
+        violation: &mut Violation,
+        is_about_name: bool,
+    ) -> Vec<Location> {
+        let mut covered = vec![violation.location];
+        violation.fix = violation.fix.take().and_then(|fix| self.relocate_fix(fix));
+        let Some(text) = self.owner(violation.location.source) else {
+            return covered;
+        };
+        let mut links = vec![Link {
+            location: violation.location,
+            role: OriginRole::Template,
+        }];
+        if violation.location.source == text.source {
+            links = text.links(violation.location.span);
+            covered.extend(links.iter().map(|link| link.location));
+            let object = violation
+                .object
+                .map(|index| &set.objects[index])
+                .filter(|object| object.source == text.source);
+            // For comments that cover the whole object or file in the base.
+            let metadata = object
+                .and_then(|object| object.root.get("metadata"))
+                .and_then(Node::key);
+            covered.extend(
+                metadata
+                    .into_iter()
+                    .flat_map(|key| text.links(key.span()))
+                    .map(|link| link.location),
+            );
+            if let Some(link) = object.and_then(|object| text.removal(object.root, violation)) {
+                links.drain(..links.len().saturating_sub(1));
+                links.insert(0, link);
+            } else if let Some(link) = text
+                .named_item(violation.location.span, &links)
+                .filter(|_| !is_about_name)
+            {
+                links = vec![link];
+            }
+        }
+        let editable = links.iter().find(|link| !text.is_downloaded(link.location));
+        violation.location = editable.map_or_else(|| text.anchor(), |link| link.location);
+        if let Some(other) = links
+            .iter()
+            .find(|link| link.location.source != violation.location.source)
+        {
+            violation.labels.push(Label {
+                location: other.location,
+                message: label(other.role).to_owned(),
+            });
+        }
+        if text
+            .rendering
+            .retyped
+            .iter()
+            .any(|at| text.locate(*at) == violation.location)
+            && violation.message.contains("string")
+        {
+            violation.help = Some(
+                "Flux drops these quotes; put them into the variable instead: `PORT: '\"8080\"'`"
+                    .to_owned(),
+            );
+        }
+        covered.push(violation.location);
+        covered
+    }
+
+    /// A fix survives only if each edit is inside text that was copied unchanged, and does not depend on indentation.
+    fn relocate_fix(&self, fix: Fix) -> Option<Fix> {
+        let edits = fix.edits.into_iter().map(|edit| {
+            let Some(text) = self.text(edit.location.source) else {
+                return Some(edit);
+            };
+            let location = text
+                .copied_from(edit.location.span)
+                .filter(|_| !edit.text.contains('\n'))?;
+            Some(Edit { location, ..edit })
+        });
+        Some(Fix {
+            edits: edits.collect::<Option<_>>()?,
+            ..fix
+        })
+    }
+}
+
+impl MappedText<'_> {
+    /// Translates a location of the rendering into one of the set.
+    pub(super) fn locate(&self, location: Location) -> Location {
+        Location {
+            source: SourceId(self.source.0 + 1 + location.source.0),
+            ..location
+        }
+    }
+
+    pub(super) fn anchor(&self) -> Location {
+        self.locate(self.rendering.anchor.unwrap_or_default())
+    }
+
+    /// The file in which an object was written; for one from a downloaded chart, the file of the release.
+    pub(super) fn file_of(&self, root: Node<'_>) -> SourceId {
+        let origin = self
+            .rendering
+            .output
+            .first_written(root.get("kind").unwrap_or(root).span());
+        origin
+            .map(|origin| self.locate(origin))
+            .filter(|at| !self.is_downloaded(*at))
+            .unwrap_or_else(|| self.anchor())
+            .source
+    }
+
+    pub(super) fn written(&self, location: Location) -> &str {
+        let text = self.inputs[location.source.0 as usize].text.as_deref();
+        text.unwrap_or_default()
+            .get(location.span.range())
+            .unwrap_or_default()
+    }
+
+    fn path(&self, location: Location) -> Option<&str> {
+        Some(
+            self.rendering
+                .output
+                .files
+                .get(location.source.0.checked_sub(self.source.0 + 1)? as usize)?,
+        )
+    }
+
+    fn is_downloaded(&self, location: Location) -> bool {
+        self.path(location)
+            .is_some_and(|path| path.contains(".tgz/") || path.starts_with(".seaworthy/"))
+    }
+
+    fn output(&self, span: Span) -> &str {
+        self.rendering
+            .output
+            .text
+            .get(span.range())
+            .unwrap_or_default()
+    }
+
+    /// The places that a span came from, the last writer first.
+    ///
+    /// If it has several parts, values count before templates, and the last value wins: the tag of `repository:tag`.
+    fn links(&self, span: Span) -> Vec<Link> {
+        let span = span.first_line(&self.rendering.output.text);
+        let chains = self
+            .rendering
+            .output
+            .origins
+            .overlapping(span)
+            .map(|range| self.chain(range, span));
+        let is_own_value = |chain: &[Link]| {
+            chain.first().is_some_and(|link| {
+                link.role == OriginRole::Value && !self.is_downloaded(link.location)
+            })
+        };
+        chains
+            .reduce(|best, next| if is_own_value(&next) { next } else { best })
+            .unwrap_or_default()
+    }
+
+    fn chain(&self, (range, id): (Span, OriginId), span: Span) -> Vec<Link> {
+        let inner = Span {
+            start: span.start.saturating_sub(range.start),
+            end: span.end.min(range.end).saturating_sub(range.start),
+        };
+        let links = self.rendering.output.origins.chain(id).map(|origin| {
+            let mut location = self.locate(origin.location);
+            if !span.contains(range)
+                && let Some(found) = narrow(self.output(range), inner, self.written(location))
+            {
+                location.span = found.after(location.span.start);
+            }
+            Link {
+                location,
+                role: origin.role,
+            }
+        });
+        links.collect()
+    }
+
+    fn copied_from(&self, span: Span) -> Option<Location> {
+        let origins = &self.rendering.output.origins;
+        let (range, id) = origins
+            .overlapping(span)
+            .next()
+            .filter(|(range, _)| range.contains(span))?;
+        let origin = origins.chain(id).next()?;
+        let is_copy = matches!(
+            origin.role,
+            OriginRole::Manifest | OriginRole::Patch | OriginRole::Template
+        ) && self.written(self.locate(origin.location)) == self.output(range);
+        Some(self.chain((range, id), span).first()?.location)
+            .filter(|at| is_copy && !self.is_downloaded(*at))
+    }
+
+    /// The patch that removed a missing field.
+    fn removal(&self, root: Node<'_>, violation: &Violation) -> Option<Link> {
+        let field = violation
+            .missing
+            .as_ref()
+            .filter(|_| !self.rendering.removals.is_empty())?;
+        let parent = root
+            .at(&crate::manifest::pointer_to(root, violation.node?))?
+            .span();
+        // The innermost mapping that contains the parent is the parent itself, but their spans differ in blanks.
+        let is_parent = |span: Span| {
+            span.start <= parent.start
+                && self
+                    .output(Span {
+                        end: parent.start,
+                        ..span
+                    })
+                    .trim_matches([' ', '-', '\n'])
+                    .is_empty()
+        };
+        let removal = self
+            .rendering
+            .removals
+            .iter()
+            .find(|removal| removal.key == *field && is_parent(removal.parent))?;
+        Some(Link {
+            location: self.locate(removal.location),
+            role: OriginRole::Patch,
+        })
+    }
+
+    /// Where the object or container was written whose `name` is at this span. Prefixes, helpers and values only name it.
+    fn named_item(&self, span: Span, links: &[Link]) -> Option<Link> {
+        let before = self
+            .output(Span {
+                start: 0,
+                end: span.start,
+            })
+            .trim_end()
+            .strip_suffix(" name:")?;
+        let keys = self.links(Span::new(before.len() + 1, before.len() + " name".len()));
+        let key = *keys
+            .iter()
+            .rfind(|link| link.role == OriginRole::Manifest)
+            .or(keys.first())?;
+        let follows_key = |link: &&Link| {
+            link.location.source == key.location.source
+                && link.location.span.start.wrapping_sub(key.location.span.end) < 8
+        };
+        let in_manifest = links.iter().rfind(|link| link.role == OriginRole::Manifest);
+        Some(
+            *links
+                .iter()
+                .find(follows_key)
+                .or(in_manifest)
+                .unwrap_or(&key),
+        )
+    }
+}
+
+fn label(role: OriginRole) -> &'static str {
+    match role {
+        OriginRole::Template => "rendered here",
+        OriginRole::Value => "value set here",
+        OriginRole::Manifest | OriginRole::Generator => "first written here",
+        OriginRole::Patch | OriginRole::Option => "changed here before",
+    }
+}

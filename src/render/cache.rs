@@ -1,0 +1,132 @@
+//! Keeps results for as long as the files that they were made from are unchanged.
+
+use std::collections::BTreeMap;
+use std::hash::{DefaultHasher, Hash, Hasher};
+use std::mem;
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+
+use super::Rendering;
+use crate::source::{ProjectFiles, ReadError};
+
+/// Renderings and loaded charts, for later runs over nearly the same files.
+#[derive(Debug, Default)]
+pub struct RenderCache {
+    pub(super) renderings: Memo<Rendering>,
+}
+
+impl RenderCache {
+    /// Drops everything that was not used since the last call.
+    pub fn evict_unused(&self) {
+        self.renderings.evict_unused();
+    }
+}
+
+/// Results by the hash of their arguments.
+#[derive(Debug)]
+pub(super) struct Memo<T>(Mutex<BTreeMap<u64, Entry<T>>>);
+
+#[derive(Debug)]
+struct Entry<T> {
+    value: Arc<T>,
+    accesses: Arc<Accesses>,
+    is_used: bool,
+}
+
+/// The files and directories that a result depends on; `None` for those that were missing.
+#[derive(Debug, Default)]
+struct Accesses {
+    files: BTreeMap<String, Option<Arc<[u8]>>>,
+    directories: BTreeMap<String, Option<Vec<(String, bool)>>>,
+}
+
+impl<T> Default for Memo<T> {
+    fn default() -> Self {
+        Self(Mutex::default())
+    }
+}
+
+impl<T> Memo<T> {
+    /// Returns the result for `key`. It is computed again if anything that it read has changed.
+    pub(super) fn get(
+        &self,
+        key: impl Hash,
+        files: &dyn ProjectFiles,
+        compute: impl FnOnce(&Recorder<'_>) -> T,
+    ) -> Arc<T> {
+        let mut hasher = DefaultHasher::new();
+        key.hash(&mut hasher);
+        let key = hasher.finish();
+        let known = lock(&self.0).get_mut(&key).map(|entry| {
+            entry.is_used = true;
+            (entry.value.clone(), entry.accesses.clone())
+        });
+        if let Some((value, _)) = known.filter(|(_, accesses)| accesses.are_current(files)) {
+            return value;
+        }
+        let recorder = Recorder {
+            files,
+            accesses: Mutex::default(),
+        };
+        let value = Arc::new(compute(&recorder));
+        let accesses = Arc::new(mem::take(&mut *lock(&recorder.accesses)));
+        lock(&self.0).insert(
+            key,
+            Entry {
+                value: value.clone(),
+                accesses,
+                is_used: true,
+            },
+        );
+        value
+    }
+
+    fn evict_unused(&self) {
+        lock(&self.0).retain(|_, entry| mem::take(&mut entry.is_used));
+    }
+}
+
+impl Accesses {
+    fn are_current(&self, files: &dyn ProjectFiles) -> bool {
+        self.files
+            .iter()
+            .all(|(path, bytes)| files.read(path).ok() == *bytes)
+            && self
+                .directories
+                .iter()
+                .all(|(path, names)| files.list(path) == *names)
+    }
+}
+
+/// Files that remember what was read.
+pub(super) struct Recorder<'f> {
+    files: &'f dyn ProjectFiles,
+    accesses: Mutex<Accesses>,
+}
+
+impl Recorder<'_> {
+    pub(super) fn has_read(&self, path: &str) -> bool {
+        lock(&self.accesses).files.contains_key(path)
+    }
+}
+
+impl ProjectFiles for Recorder<'_> {
+    fn read(&self, path: &str) -> Result<Arc<[u8]>, ReadError> {
+        let bytes = self.files.read(path);
+        lock(&self.accesses)
+            .files
+            .insert(path.to_owned(), bytes.as_ref().ok().cloned());
+        bytes
+    }
+
+    fn list(&self, path: &str) -> Option<Vec<(String, bool)>> {
+        let names = self.files.list(path);
+        lock(&self.accesses)
+            .directories
+            .insert(path.to_owned(), names.clone());
+        names
+    }
+}
+
+pub(super) fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
+    mutex.lock().unwrap_or_else(PoisonError::into_inner)
+}

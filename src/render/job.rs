@@ -1,0 +1,363 @@
+//! One rendering in progress.
+
+use std::collections::BTreeMap;
+use std::iter;
+
+use super::repositories::{Checkout, Repositories, used_paths};
+use super::{
+    BUILD_FAILED, Diagnostic, Renderer, Rendering, Resource, Resources, Settings, paths, values,
+};
+use crate::kustomize::{self, Builder, Value};
+use crate::manifest::{is_cluster_scoped, is_named_cluster_scoped};
+use crate::source::ProjectFiles;
+use crate::span::{Location, OriginId, Span};
+use crate::value::placeholder;
+use crate::yaml;
+
+pub(super) type Result<T> = std::result::Result<T, Stop>;
+
+/// Why a rendering has no objects.
+pub(super) enum Stop {
+    /// The real tool refuses it.
+    Error(Box<Diagnostic>),
+    /// It needs something that is not in the project.
+    Gap(OriginId, String),
+    /// kustomize refuses it.
+    Build(kustomize::Error),
+}
+
+impl From<kustomize::Error> for Stop {
+    fn from(error: kustomize::Error) -> Self {
+        Self::Build(error)
+    }
+}
+
+/// Everything that the rendering of an object depends on, other than the object and the files.
+#[derive(Default, Hash)]
+pub(super) struct Inputs {
+    /// Its Flux source, followed by the source of that.
+    pub(super) sources: Vec<Resource>,
+    /// The ConfigMaps and Secrets that it reads.
+    pub(super) data: Vec<Resource>,
+    /// Those of its repositories that are in the project.
+    pub(super) checkouts: BTreeMap<String, Checkout>,
+    /// Whether a parent that was not rendered might patch it.
+    pub(super) is_detached: bool,
+}
+
+impl Inputs {
+    pub(super) fn resolve(
+        resource: &Resource,
+        cluster: &Resources,
+        repositories: &Repositories,
+    ) -> Self {
+        let source_of = |resource: &Resource| {
+            let reference = resource.source()?;
+            cluster
+                .find(&reference)
+                .or_else(|| repositories.source(&reference))
+                .cloned()
+        };
+        let sources: Vec<_> = iter::successors(source_of(resource), source_of)
+            .take(2)
+            .collect();
+        let data = match &*resource.kind {
+            "ApplicationSet" => cluster.cluster_secrets().cloned().collect(),
+            _ => resource
+                .data_references()
+                .iter()
+                .filter_map(|one| cluster.find(one))
+                .cloned()
+                .collect(),
+        };
+        let checkouts = used_paths(resource, sources.first())
+            .into_iter()
+            .filter_map(|used| {
+                let checkout = repositories.locate(&used, &resource.file)?;
+                Some((used.repository, checkout))
+            });
+        Self {
+            checkouts: checkouts.collect(),
+            sources,
+            data,
+            is_detached: cluster.is_detached,
+        }
+    }
+}
+
+/// The state of one rendering.
+pub(super) struct Job<'a> {
+    pub(super) renderer: &'a Renderer<'a>,
+    pub(super) settings: &'a Settings,
+    pub(super) files: &'a dyn ProjectFiles,
+    pub(super) inputs: &'a Inputs,
+    pub(super) builder: Builder<'a>,
+    /// The result so far, without what the builder has.
+    pub(super) rendering: Rendering,
+}
+
+impl<'a> Job<'a> {
+    pub(super) fn new(
+        renderer: &'a Renderer<'a>,
+        files: &'a dyn ProjectFiles,
+        inputs: &'a Inputs,
+        options: kustomize::Options,
+    ) -> Self {
+        let builder = Builder::new(files, options);
+        Self {
+            renderer,
+            settings: renderer.settings,
+            files,
+            inputs,
+            builder,
+            rendering: Rendering::default(),
+        }
+    }
+
+    /// Renders an object; `render` gets its metadata and its spec.
+    pub(super) fn run(
+        mut self,
+        resource: &Resource,
+        render: fn(&mut Job<'_>, &Value, &Value) -> Result<Vec<Value>>,
+    ) -> Rendering {
+        let objects = self.import(resource).and_then(|object| {
+            let parts = object
+                .as_ref()
+                .and_then(|object| object.get("metadata").zip(object.get("spec")));
+            let Some((metadata, spec)) = parts else {
+                return Ok(Vec::new());
+            };
+            self.begin(metadata.get("name").unwrap_or(metadata).origin)?;
+            render(&mut self, metadata, spec)
+        });
+        self.finish(objects)
+    }
+
+    pub(super) fn build_directory(&mut self, directory: &str) -> Result<Vec<Value>> {
+        self.rendering.directory = Some(directory.to_owned());
+        let Some(kustomization) = self.builder.read_kustomization(directory)? else {
+            return Ok(Vec::new());
+        };
+        self.begin(
+            kustomization
+                .entries()
+                .first()
+                .map_or(kustomization.origin, |first| first.origin),
+        )?;
+        Ok(self.builder.build(directory, &kustomization, Vec::new())?)
+    }
+
+    fn begin(&mut self, anchor: OriginId) -> Result<()> {
+        self.rendering.anchor = Some(self.builder.location(anchor));
+        if self.renderer.is_exhausted() {
+            return Err(Stop::Gap(
+                anchor,
+                "not rendered: the project produces too many objects".into(),
+            ));
+        }
+        Ok(())
+    }
+
+    pub(super) fn finish(mut self, objects: Result<Vec<Value>>) -> Rendering {
+        let objects = match objects {
+            Ok(objects) => Ok(objects),
+            Err(Stop::Build(error)) => Err(error),
+            Err(Stop::Error(error)) => {
+                self.rendering.error = Some(*error);
+                Ok(Vec::new())
+            }
+            Err(Stop::Gap(at, reason)) => {
+                self.builder.add_gap(at, reason);
+                Ok(Vec::new())
+            }
+        };
+        let build = self.builder.finish(objects);
+        let mut rendering = Rendering {
+            output: build.rendered,
+            removals: build.removals,
+            ..self.rendering
+        };
+        if let Some(error) = build.error {
+            let location = error.location.or(rendering.anchor).unwrap_or_else(|| {
+                let directory = rendering.directory.as_deref().unwrap_or_default();
+                let file = paths::kustomization_in(self.files, directory).unwrap_or_default();
+                Location {
+                    source: rendering.output.add_file(&file),
+                    ..Location::default()
+                }
+            });
+            rendering.error = Some(Diagnostic::new(
+                BUILD_FAILED,
+                location,
+                error.message,
+                error.help,
+            ));
+        }
+        let notes = build.notes.into_iter();
+        rendering.warnings.extend(
+            notes.map(|note| Diagnostic::new(note.rule, note.location, note.message, note.help)),
+        );
+        rendering
+    }
+
+    pub(super) fn import(&mut self, resource: &Resource) -> Result<Option<Value>> {
+        let value = resource
+            .root()
+            .map(|root| self.builder.import_rendered_node(root, resource.output()));
+        Ok(value.transpose()?)
+    }
+
+    pub(super) fn diagnostic(
+        &self,
+        rule: &'static str,
+        at: OriginId,
+        message: impl Into<String>,
+    ) -> Diagnostic {
+        Diagnostic::new(rule, self.builder.location(at), message.into(), None)
+    }
+
+    pub(super) fn error(&self, at: &Value, message: impl Into<String>, help: &str) -> Stop {
+        let help = Some(help.to_owned());
+        Stop::Error(Box::new(Diagnostic {
+            help,
+            ..self.diagnostic(BUILD_FAILED, at.origin, message)
+        }))
+    }
+
+    /// A path that does not exist: an error if the files prove it, or else a gap.
+    pub(super) fn missing_path(&self, path: &Value, owner: &str, is_certain: bool) -> Stop {
+        let text = path.text();
+        if !is_certain || placeholder::is_unknown(text) || text.contains("<no value>") {
+            return Stop::Gap(
+                path.origin,
+                format!("path `{text}` of {owner} is not in this project"),
+            );
+        }
+        let message = format!("path `{text}` of {owner} does not exist");
+        Stop::Error(Box::new(self.diagnostic(
+            "gitops-dependency-broken/path",
+            path.origin,
+            message,
+        )))
+    }
+
+    /// The decoded data of the ConfigMap or Secret that an entry of `substituteFrom` or `valuesFrom` refers to.
+    pub(super) fn referenced_data(&mut self, reference: &Value) -> Result<Option<Value>> {
+        let (kind, name) = (reference.text_of("kind"), reference.text_of("name"));
+        let found = self
+            .inputs
+            .data
+            .iter()
+            .find(|one| &*one.kind == kind && &*one.name == name);
+        match found {
+            Some(found) => Ok(self.import(found)?.as_ref().map(data_of)),
+            None if self.settings.is_exact && !reference.flag("optional") => Err(self.error(
+                reference,
+                format!("{kind} `{name}` was not found"),
+                "pass a file that has it with `--cluster`",
+            )),
+            None => Ok(None),
+        }
+    }
+
+    /// Whether a value from a ConfigMap or Secret can be used. A check never uses secrets: findings quote values.
+    pub(super) fn can_use(&self, reference: &Value, value: &Value) -> bool {
+        self.settings.is_exact
+            || reference.text_of("kind") != "Secret" && !value.text().starts_with("ENC[")
+    }
+
+    pub(super) fn read_text(&self, path: &str) -> Option<String> {
+        Some(String::from_utf8_lossy(&self.files.read(path).ok()?).into_owned())
+    }
+
+    /// The text at an origin, as its file has it.
+    pub(super) fn written(&self, origin: OriginId) -> Option<String> {
+        let (path, span) = self.builder.place(origin);
+        // Not recorded: the file does not become an input by being quoted.
+        let bytes = self.renderer.files.read(&path).ok()?;
+        String::from_utf8(bytes.get(span.range())?.to_vec()).ok()
+    }
+
+    /// The location of `part` in the text at an origin, or else the whole origin.
+    pub(super) fn find_in(&self, origin: OriginId, part: &str) -> Location {
+        let mut location = self.builder.location(origin);
+        if let Some(at) = self.written(origin).and_then(|written| written.find(part)) {
+            location.span = Span::new(at, at + part.len()).after(location.span.start);
+        }
+        location
+    }
+
+    /// Puts an object that has no namespace into this one. A cluster-scoped object loses its own.
+    pub(super) fn default_namespace(&self, object: &mut Value, namespace: &Value) {
+        let group = object
+            .text_of("apiVersion")
+            .split_once('/')
+            .map_or("", |(group, _)| group);
+        let kind = object.text_of("kind");
+        if is_cluster_scoped(group, kind)
+            || !self.settings.is_exact && is_named_cluster_scoped(kind)
+        {
+            object
+                .get_mut("metadata")
+                .and_then(|metadata| metadata.remove("namespace"));
+        } else if !namespace.text().is_empty()
+            && object
+                .at(&["metadata", "namespace"])
+                .is_none_or(|own| own.text().is_empty())
+        {
+            values::set_at(object, &["metadata"], "namespace", namespace.clone());
+        }
+    }
+
+    /// Appends the `components` and `patches` of a Flux or Argo CD object to a kustomization.
+    pub(super) fn amend(&self, kustomization: &mut Value, directory: &str, options: &Value) {
+        for component in options.items_of("components") {
+            let exists = paths::join(directory, component.text())
+                .is_some_and(|path| self.files.list(&path).is_some());
+            if exists || !options.flag("ignoreMissingComponents") {
+                values::append(kustomization, "components", component.clone());
+            }
+        }
+        for patch in options.items_of("patches") {
+            values::append(kustomization, "patches", patch.clone());
+        }
+    }
+}
+
+/// The data of a ConfigMap or Secret, decoded.
+pub(super) fn data_of(object: &Value) -> Value {
+    let mut data = Value::map(object.origin);
+    for entry in object.entries_of("data") {
+        let bytes = (object.text_of("kind") == "Secret")
+            .then(|| yaml::base64(entry.value.text()))
+            .flatten();
+        let decoded =
+            bytes.map(|bytes| Value::string(String::from_utf8_lossy(&bytes), entry.value.origin));
+        data.insert(kustomize::Entry {
+            value: decoded.unwrap_or_else(|| entry.value.clone()),
+            ..entry.clone()
+        });
+    }
+    object
+        .entries_of("stringData")
+        .iter()
+        .for_each(|entry| data.insert(entry.clone()));
+    data
+}
+
+impl Diagnostic {
+    pub(super) fn new(
+        rule: &'static str,
+        location: Location,
+        message: String,
+        help: Option<String>,
+    ) -> Self {
+        Self {
+            rule,
+            location,
+            message,
+            help,
+            related: Vec::new(),
+        }
+    }
+}

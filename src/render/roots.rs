@@ -1,0 +1,323 @@
+//! Finds the starting points of a project: the kustomizations and files that nothing else deploys.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use rayon::prelude::*;
+
+use super::walk::Walk;
+use super::{Renderer, Repositories, Resource, Unit, paths};
+use crate::yaml::{Node, Syntax, Tree};
+
+/// A file of the project.
+#[derive(Debug)]
+pub struct Candidate {
+    /// Its path in the project.
+    pub path: Arc<str>,
+    /// What it starts if nothing else uses it; `None` for patches, values and the like.
+    pub start: Option<Start>,
+    /// Its objects, if it has any of Flux or Argo CD.
+    pub resources: Vec<Resource>,
+}
+
+/// The kinds of starting points.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Start {
+    /// A kustomization.
+    Kustomization,
+    /// Plain manifests of one directory.
+    Manifests,
+}
+
+/// A starting point, and everything that is deployed from it.
+#[derive(Debug)]
+pub struct Root {
+    /// Its kind.
+    pub start: Start,
+    /// The kustomization file, or the manifests that have Flux or Argo CD objects. Never empty.
+    pub files: Vec<Arc<str>>,
+    /// The files that a kustomization lists, directly or through others. They are checked as written if it is not built.
+    pub listed: BTreeSet<Arc<str>>,
+    /// The renderings. There are none for a component, and for a kustomization that has nothing to do with the requested files.
+    pub units: Vec<Unit>,
+}
+
+impl Root {
+    /// The directory that it starts in.
+    #[must_use]
+    pub fn directory(&self) -> &str {
+        paths::split(&self.files[0]).0
+    }
+}
+
+/// What a kustomization file lists: manifests, and the files of other kustomizations.
+#[derive(Default)]
+struct Listing {
+    files: Vec<Arc<str>>,
+    is_component: bool,
+}
+
+/// A starting point before it is known whether another one deploys it.
+struct Seed {
+    root: Root,
+    /// The objects in its files, as they are written.
+    resources: Vec<Resource>,
+    is_wanted: bool,
+}
+
+impl Renderer<'_> {
+    /// Renders everything that the files deploy. `candidates` are sorted by path; `requested` are the paths that the user named.
+    pub fn roots(
+        &self,
+        candidates: &[Candidate],
+        mut repositories: Repositories,
+        requested: BTreeSet<String>,
+    ) -> Vec<Root> {
+        repositories.learn_written(
+            candidates.iter().flat_map(|file| &file.resources),
+            self.files,
+        );
+        let seeds = self.seeds(candidates, &requested);
+        let mut deployers: BTreeMap<String, BTreeSet<usize>> = BTreeMap::new();
+        let mut has_targets = vec![false; seeds.len()];
+        for (index, seed) in seeds.iter().enumerate() {
+            for resource in seed.resources.iter().filter(|one| one.deploys()) {
+                has_targets[index] |= &*resource.kind != "HelmRelease";
+                for target in repositories.targets(resource) {
+                    deployers.entry(target).or_default().insert(index);
+                }
+            }
+        }
+        // Likely roots come first, so that what they deploy is not also rendered by itself.
+        let mut waves: BTreeMap<_, Vec<_>> = BTreeMap::new();
+        for (index, seed) in seeds.into_iter().enumerate() {
+            let above = paths::ancestors(&seed.root.files[0]);
+            let is_deployed = above
+                .filter_map(|directory| deployers.get(directory))
+                .flatten()
+                .any(|other| *other != index);
+            let depth = if is_deployed && has_targets[index] {
+                seed.root.files[0].matches('/').count()
+            } else {
+                0
+            };
+            waves
+                .entry((!has_targets[index], is_deployed, depth))
+                .or_default()
+                .push(seed);
+        }
+        let (mut roots, mut consumers) = (Vec::new(), BTreeMap::<Arc<str>, BTreeSet<usize>>::new());
+        for ((_, is_deployed, _), mut seeds) in waves {
+            seeds.retain_mut(|seed| {
+                seed.root.files.retain(|file| !consumers.contains_key(file));
+                !seed.root.files.is_empty()
+            });
+            let grow = |seed| {
+                self.grow(
+                    seed,
+                    candidates,
+                    Walk::new(self, &repositories, is_deployed),
+                )
+            };
+            for root in seeds.into_par_iter().map(grow).collect::<Vec<_>>() {
+                for file in root.units.iter().flat_map(|unit| unit.rendering.consumed()) {
+                    consumers
+                        .entry(file.clone())
+                        .or_default()
+                        .insert(roots.len());
+                }
+                roots.push(root);
+            }
+        }
+        // Of roots that deploy each other, the first one stays.
+        let mut is_root = vec![true; roots.len()];
+        for (index, root) in roots.iter().enumerate().rev() {
+            let is_consumed = |file| {
+                consumers
+                    .get(file)
+                    .into_iter()
+                    .flatten()
+                    .any(|&other| other != index && is_root[other])
+            };
+            is_root[index] = !root.files.iter().all(is_consumed);
+        }
+        roots
+            .into_iter()
+            .zip(is_root)
+            .filter_map(|(root, is_root)| is_root.then_some(root))
+            .collect()
+    }
+
+    fn grow(&self, seed: Seed, candidates: &[Candidate], walk: Walk<'_>) -> Root {
+        let Seed {
+            mut root,
+            mut resources,
+            is_wanted,
+        } = seed;
+        let directory = root.directory();
+        root.units = match root.start {
+            _ if !is_wanted => Vec::new(),
+            Start::Kustomization => {
+                let rendering = self.kustomization(directory);
+                let resources = if Resource::may_be_in(&rendering.output.text) {
+                    Resource::in_rendering(&rendering)
+                } else {
+                    Vec::new()
+                };
+                walk.run(Some(rendering), resources)
+            }
+            Start::Manifests => {
+                resources.retain(|one| !one.deploys() || root.files.contains(&one.file));
+                if resources
+                    .iter()
+                    .any(|one| !one.data_references().is_empty())
+                {
+                    let neighbors = candidates.iter().filter(|file| {
+                        file.resources.is_empty() && paths::split(&file.path).0 == directory
+                    });
+                    resources.extend(
+                        neighbors
+                            .flat_map(|file| Resource::in_file(&file.path, self.text(&file.path))),
+                    );
+                }
+                walk.run(None, resources)
+            }
+        };
+        root
+    }
+
+    fn seeds(&self, candidates: &[Candidate], requested: &BTreeSet<String>) -> Vec<Seed> {
+        let kustomizations = candidates
+            .par_iter()
+            .filter(|file| file.start == Some(Start::Kustomization));
+        let listings: BTreeMap<_, _> = kustomizations
+            .map(|file| (&file.path, self.listing(&file.path)))
+            .collect();
+        let included: BTreeSet<_> = listings
+            .values()
+            .flat_map(|listing| &listing.files)
+            .collect();
+        let above_requested: BTreeSet<_> = requested
+            .iter()
+            .flat_map(|path| paths::ancestors(path))
+            .collect();
+        let is_near_requested = |file: &Arc<str>| {
+            above_requested.contains(paths::split(file).0)
+                || paths::ancestors(file).any(|path| requested.contains(path))
+        };
+        let find = |path: &Arc<str>| {
+            Some(
+                &candidates[candidates
+                    .binary_search_by(|file| file.path.cmp(path))
+                    .ok()?],
+            )
+        };
+        let (mut seeds, mut reached) = (Vec::new(), BTreeSet::new());
+        // Kustomizations that include each other are left over at the end. Building one reports the cycle.
+        let (tops, others): (Vec<&Arc<str>>, Vec<_>) =
+            listings.keys().partition(|file| !included.contains(**file));
+        for file in tops.into_iter().chain(others) {
+            if reached.contains(file) {
+                continue;
+            }
+            let (mut listed, mut pending) = (BTreeSet::new(), vec![file]);
+            while let Some(next) = pending.pop() {
+                if listed.insert(next.clone()) {
+                    reached.insert(next);
+                    pending.extend(
+                        listings
+                            .get(next)
+                            .into_iter()
+                            .flat_map(|listing| &listing.files),
+                    );
+                }
+            }
+            let resources: Vec<_> = listed
+                .iter()
+                .filter_map(find)
+                .flat_map(|file| file.resources.clone())
+                .collect();
+            let is_relevant = !resources.is_empty() || listed.iter().any(is_near_requested);
+            let root = Root {
+                start: Start::Kustomization,
+                files: vec![file.clone()],
+                listed,
+                units: Vec::new(),
+            };
+            seeds.push(Seed {
+                root,
+                resources,
+                is_wanted: is_relevant && !listings[file].is_component,
+            });
+        }
+        let mut directories: BTreeMap<_, Vec<&Candidate>> = BTreeMap::new();
+        for file in candidates.iter().filter(|file| {
+            file.start == Some(Start::Manifests)
+                && !file.resources.is_empty()
+                && !reached.contains(&file.path)
+        }) {
+            directories
+                .entry(paths::split(&file.path).0)
+                .or_default()
+                .push(file);
+        }
+        seeds.extend(directories.into_values().map(|manifests| {
+            let deploying = manifests
+                .iter()
+                .filter(|file| file.resources.iter().any(Resource::deploys));
+            let files = deploying.map(|file| file.path.clone()).collect();
+            let root = Root {
+                start: Start::Manifests,
+                files,
+                listed: BTreeSet::new(),
+                units: Vec::new(),
+            };
+            Seed {
+                root,
+                resources: manifests
+                    .iter()
+                    .flat_map(|file| file.resources.clone())
+                    .collect(),
+                is_wanted: true,
+            }
+        }));
+        seeds.retain(|seed| !seed.root.files.is_empty());
+        seeds
+    }
+
+    fn listing(&self, file: &str) -> Listing {
+        let text = self.text(file);
+        let mut tree = Tree::default();
+        tree.parse(&text, Syntax::Yaml);
+        let Some(root) = tree.documents(&text).find_map(|document| document.root()) else {
+            return Listing::default();
+        };
+        let entries = [
+            "resources",
+            "bases",
+            "components",
+            "generators",
+            "transformers",
+        ]
+        .into_iter()
+        .filter_map(|field| root.get(field))
+        .flat_map(Node::items);
+        let listed = entries.filter_map(|entry| paths::join(paths::split(file).0, &entry.text()));
+        Listing {
+            files: listed
+                .map(|path| {
+                    paths::kustomization_in(self.files, &path)
+                        .unwrap_or(path)
+                        .into()
+                })
+                .collect(),
+            is_component: root
+                .get("kind")
+                .is_some_and(|kind| kind.text() == "Component"),
+        }
+    }
+
+    fn text(&self, file: &str) -> String {
+        String::from_utf8_lossy(&self.files.read(file).unwrap_or_default()).into_owned()
+    }
+}
