@@ -6,6 +6,8 @@
 use super::ObjectSet;
 use crate::yaml::Node;
 
+/// The most limit ranges to read per namespace. This bounds the work on hostile input.
+const MAX_RANGES: usize = 32;
 const LIMIT: &[&str] = &["default", "max"];
 const REQUEST: &[&str] = &["defaultRequest", "default", "max", "min"];
 
@@ -35,7 +37,7 @@ impl<'t> ObjectSet<'t> {
         resource: &str,
         fields: &[&str],
     ) -> Option<Node<'t>> {
-        let ranges = self.limit_ranges(namespace);
+        let ranges = self.limit_ranges(namespace).take(MAX_RANGES);
         let items = ranges.filter_map(|range| range.root.at("/spec/limits"));
         let mut items = items.flat_map(Node::items).filter(|item| {
             item.get("type")

@@ -31,4 +31,4 @@ pub(super) mod volume_claim_ref_not_found;
 const MOST_OF_A_NAME: usize = 32;
 
 /// How many pods of a Service, or backends of an Ingress, are looked at, for the same reason.
-const MOST_COMPARED: usize = 1024;
+const MOST_COMPARED: usize = 256;

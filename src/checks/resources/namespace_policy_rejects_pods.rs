@@ -11,6 +11,9 @@ use rustc_hash::FxHashMap;
 use crate::manifest::Object;
 use crate::rule::SetContext;
 
+/// The most quotas and limit ranges to check per namespace. This bounds the work on hostile input.
+const MAX_POLICIES: usize = 32;
+
 /// What a namespace says of its pods, and what stands in it, by places in the set.
 #[derive(Default)]
 struct Namespace {
@@ -38,8 +41,8 @@ pub(crate) fn check(context: &SetContext) {
         } else if !object.is_cluster_scoped() {
             let found = namespaces.entry(object.namespace.clone()).or_default();
             match &*object.kind {
-                "ResourceQuota" => found.quotas.push(index),
-                "LimitRange" => found.ranges.push(index),
+                "ResourceQuota" if found.quotas.len() < MAX_POLICIES => found.quotas.push(index),
+                "LimitRange" if found.ranges.len() < MAX_POLICIES => found.ranges.push(index),
                 _ => {}
             }
             found.objects.push(index);
