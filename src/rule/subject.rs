@@ -182,7 +182,10 @@ impl<'s, 't> Subject<'s, 't> {
         let first = self.node.entries_written().next().and_then(Node::key);
         let start = first.map_or(0, |key| key.span().start as usize);
         let before = self.node.source_text().get(..start).unwrap_or_default();
-        let line = before.chars().rev().take_while(|c| !matches!(c, '\n' | '\r'));
+        let line = before
+            .chars()
+            .rev()
+            .take_while(|c| !matches!(c, '\n' | '\r'));
         let is_block = self.node.style() == crate::yaml::Style::Block;
         let indent = if is_block { line.count() } else { 0 };
         let mut indented = words.to_owned();
