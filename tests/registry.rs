@@ -113,18 +113,18 @@ fn a_registry_behind_an_ingress() {
     );
     assert_eq!(
         finding.message,
-        "this image comes from `registry.example.com`, a registry that runs in the same cluster; 2 more images do"
+        "image registry `registry.example.com` runs in the same cluster; 2 more images do"
     );
 
     let (finding, steps) = way(&report, "registry-bootstrap-deadlock");
     assert_eq!(steps[1..4], to_registry);
     assert_eq!(
         steps[4..],
-        ["registry.yaml:80 `nginx` Ingress `infra/registry` is served by it"]
+        ["registry.yaml:80 `nginx` Ingress `infra/registry` needs the controller"]
     );
     assert_eq!(
         finding.message,
-        "the ingress controller must run before `registry.example.com` can serve its image"
+        "the ingress controller is pulled from `registry.example.com`, which needs it to start"
     );
 }
 
@@ -169,15 +169,15 @@ fn a_mirror_that_all_nodes_ask() {
     assert_eq!(
         steps[1..],
         [
-            "registries.yaml:5 `http://127.0.0.1:30500` `http://127.0.0.1:30500` is all that nodes ask",
-            "mirror.yaml:44 `30500` Service `kube-system/mirror` has this port on every node",
+            "registries.yaml:5 `http://127.0.0.1:30500` only endpoint: `http://127.0.0.1:30500`",
+            "mirror.yaml:44 `30500` Service `kube-system/mirror` has this node port",
             "mirror.yaml:38 `selector` Service `kube-system/mirror` selects these pods",
             "mirror.yaml:19 `registry:3.0.0` the registry is Deployment `kube-system/mirror`",
         ]
     );
     assert_eq!(
         finding.message,
-        "images of `docker.io` come from a mirror in the cluster or not at all, not even the mirror's own"
+        "the in-cluster mirror for `docker.io` has no fallback, even for its own image"
     );
 }
 

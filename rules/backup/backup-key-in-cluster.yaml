@@ -33,12 +33,12 @@ examples:
         trigger: {schedule: "17 * * * *"}
         restic:
           repository: uploads-restic
-          #           ^^^^^^^^^^^^^^ the password of these backups (`uploads-restic`) can be opened with a key of the same cluster alone
+          #           ^^^^^^^^^^^^^^ backup password `uploads-restic` can be decrypted only with a key in the same cluster
       ---
       apiVersion: bitnami.com/v1alpha1
       kind: SealedSecret
       metadata: {name: uploads-restic, namespace: shop}
-      #                -------------- the password comes from here
+      #                -------------- password created here
       spec: {encryptedData: {RESTIC_PASSWORD: AgBy3i4OJSWK}}
     - |
       apiVersion: k8up.io/v1
@@ -50,13 +50,13 @@ examples:
           repoPasswordSecretRef:
             key: password
             name: repository
-            #     ^^^^^^^^^^ the password of these backups (`repository`) is kept in a vault of the same cluster
+            #     ^^^^^^^^^^ backup password `repository` is stored in a vault in the same cluster
         backup: {schedule: "@daily-random"}
       ---
       apiVersion: external-secrets.io/v1
       kind: ExternalSecret
       metadata: {name: repository, namespace: shop}
-      #                ---------- the password comes from here
+      #                ---------- password created here
       spec: {secretStoreRef: {kind: ClusterSecretStore, name: vault}, dataFrom: [{extract: {key: shop}}]}
       ---
       apiVersion: external-secrets.io/v1
@@ -71,12 +71,12 @@ examples:
         sourcePVC: wiki
         kopia:
           repository: wiki-kopia
-          #           ^^^^^^^^^^ the password of these backups (`wiki-kopia`) was made up in the cluster, and is written nowhere else
+          #           ^^^^^^^^^^ backup password `wiki-kopia` is generated in the cluster and stored nowhere else
       ---
       apiVersion: external-secrets.io/v1
       kind: ExternalSecret
       metadata: {name: wiki-kopia, namespace: shop}
-      #                ---------- the password comes from here
+      #                ---------- password created here
       spec: {dataFrom: [{sourceRef: {generatorRef: {apiVersion: generators.external-secrets.io/v1alpha1, kind: Password, name: any}}}]}
   good:
     - |

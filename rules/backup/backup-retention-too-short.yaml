@@ -30,7 +30,7 @@ examples:
         schedule: "0 3 * * 0"
         template:
           ttl: 72h0m0s
-          #    ^^^^^^^ a backup is kept for 3 days, and the next one is up to 7 days away: part of the time there is none
+          #    ^^^^^^^ Schedule `weekly` keeps backups for 3 days, but runs up to 7 days apart
       ---
       # The default of 30 days is shorter than January.
       apiVersion: velero.io/v1
@@ -38,7 +38,7 @@ examples:
       metadata: {name: monthly, namespace: velero}
       spec:
         schedule: "@monthly"
-        #         ^^^^^^^^^^ a backup is kept for 30 days, and the next one is up to 31 days away: part of the time there is none
+        #         ^^^^^^^^^^ Schedule `monthly` keeps backups for 30 days, but runs up to 31 days apart
         template: {}
     - |
       apiVersion: snapscheduler.backube/v1
@@ -48,7 +48,7 @@ examples:
         schedule: "0 1 * * 1-5"
         retention:
           expires: 96h
-          #        ^^^ warning: a backup is kept for 4 days, and the next one is up to 3 days away: one failure leaves none
+          #        ^^^ warning: SnapshotSchedule `weekdays` keeps backups for 4 days, less than two intervals of 3 days
     - |
       apiVersion: kops.k8s.io/v1alpha2
       kind: Cluster
@@ -59,7 +59,7 @@ examples:
             manager:
               backupInterval: 48h
               backupRetentionDays: 1
-              #                    ^ a backup is kept for 1 day, and the next one is up to 2 days away: part of the time there is none
+              #                    ^ Cluster `prod.example.com` keeps backups for 1 day, but runs up to 2 days apart
   good:
     - |
       apiVersion: velero.io/v1

@@ -13,11 +13,11 @@ links:
   - https://pkg.go.dev/github.com/robfig/cron#hdr-CRON_Expression_Format
   - https://velero.io/docs/main/api-types/schedule/
 target: object
-message: "`{value}` has another number of fields than is read here"
+message: schedule `{value}` of `{object}` has the wrong number of fields
 cases:
   seconds-missing:
     kinds: [postgresql.cnpg.io/ScheduledBackup]
-    message: "`{value}` has five fields, and the first of them is read as seconds"
+    message: schedule `{value}` of `{object}` has five fields, but the first means seconds
     help: add a leading seconds field, usually `0`
     assert:
       properties:
@@ -28,7 +28,7 @@ cases:
   every-second:
     kinds: [postgresql.cnpg.io/ScheduledBackup]
     severity: info
-    message: "`{value}` asks for a backup every second, or more than one a minute"
+    message: schedule `{value}` of `{object}` starts more than one backup per minute
     help: set the seconds field to a single value, usually `0`
     assert:
       properties:
@@ -38,7 +38,7 @@ cases:
               not: { pattern: '^\s*\S*[*/]\S*(\s+\S+){5}\s*$' }
   seconds-unknown:
     kinds: [velero.io/Schedule, snapscheduler.backube/SnapshotSchedule]
-    message: "`{value}` has six fields, and no seconds are read here: no backup is made"
+    message: schedule `{value}` of `{object}` has six fields, not five, so no backup runs
     help: remove the seconds field
     assert:
       properties:
@@ -48,7 +48,7 @@ cases:
               not: { pattern: '^\s*((CRON_)?TZ=\S+\s+)?[^@\s=]+(\s+\S+){5}\s*$' }
   seconds-unknown-trigger:
     kinds: [volsync.backube/ReplicationSource]
-    message: "`{value}` has six fields, and no seconds are read here: no backup is made"
+    message: schedule `{value}` of `{object}` has six fields, not five, so no backup runs
     help: remove the seconds field
     assert:
       properties:
@@ -59,7 +59,7 @@ cases:
                 schedule: *five
   seconds-unknown-job:
     kinds: [k8up.io/Schedule]
-    message: "`{value}` has six fields, and no seconds are read here: the job never runs"
+    message: schedule `{value}` of `{object}` has six fields, not five, so the job never runs
     help: remove the seconds field
     assert:
       properties:
@@ -76,7 +76,7 @@ examples:
       metadata: {name: nightly}
       spec:
         schedule: "0 3 * * *"
-        #         ^^^^^^^^^^^ `0 3 * * *` has five fields, and the first of them is read as seconds
+        #         ^^^^^^^^^^^ schedule `0 3 * * *` of `nightly` has five fields, but the first means seconds
         cluster: {name: orders}
       ---
       apiVersion: postgresql.cnpg.io/v1
@@ -84,7 +84,7 @@ examples:
       metadata: {name: restless}
       spec:
         schedule: "* 0 3 * * *"
-        #         ^^^^^^^^^^^^^ info: `* 0 3 * * *` asks for a backup every second, or more than one a minute
+        #         ^^^^^^^^^^^^^ info: schedule `* 0 3 * * *` of `restless` starts more than one backup per minute
         cluster: {name: orders}
     - |
       apiVersion: velero.io/v1
@@ -92,7 +92,7 @@ examples:
       metadata: {name: nightly, namespace: velero}
       spec:
         schedule: 0 0 2 * * *
-        #         ^^^^^^^^^^^ `0 0 2 * * *` has six fields, and no seconds are read here: no backup is made
+        #         ^^^^^^^^^^^ schedule `0 0 2 * * *` of `nightly` has six fields, not five, so no backup runs
         template: {}
       ---
       apiVersion: volsync.backube/v1alpha1
@@ -101,14 +101,14 @@ examples:
       spec:
         sourcePVC: uploads
         trigger: {schedule: "0 17 * * * *"}
-        #                   ^^^^^^^^^^^^^^ `0 17 * * * *` has six fields, and no seconds are read here: no backup is made
+        #                   ^^^^^^^^^^^^^^ schedule `0 17 * * * *` of `uploads` has six fields, not five, so no backup runs
       ---
       apiVersion: k8up.io/v1
       kind: Schedule
       metadata: {name: all}
       spec:
         backup: {schedule: "0 0 1 * * *"}
-        #                  ^^^^^^^^^^^^^ `0 0 1 * * *` has six fields, and no seconds are read here: the job never runs
+        #                  ^^^^^^^^^^^^^ schedule `0 0 1 * * *` of `all` has six fields, not five, so the job never runs
         check: {schedule: "@weekly-random"}
   good:
     - |

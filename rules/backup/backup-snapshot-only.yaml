@@ -32,13 +32,13 @@ examples:
         schedule: "0 * * * *"
         snapshotTemplate:
           snapshotClassName: csi-rbdplugin-snapclass
-          #                  ^^^^^^^^^^^^^^^^^^^^^^^ snapshots stay in the storage that holds the volumes, and nothing takes the data elsewhere
+          #                  ^^^^^^^^^^^^^^^^^^^^^^^ SnapshotSchedule `hourly` stores its only snapshots in the same storage as the volumes
       ---
       apiVersion: snapshot.storage.k8s.io/v1
       kind: VolumeSnapshotClass
       metadata: {name: csi-rbdplugin-snapclass}
       driver: rook-ceph.rbd.csi.ceph.com
-      #       -------------------------- `rook-ceph.rbd.csi.ceph.com` keeps snapshots beside the volume
+      #       -------------------------- `rook-ceph.rbd.csi.ceph.com` stores snapshots locally
       deletionPolicy: Delete
     - |
       apiVersion: longhorn.io/v1beta2
@@ -47,7 +47,7 @@ examples:
       spec:
         cron: "0 * * * *"
         task: snapshot
-        #     ^^^^^^^^ snapshots stay in the storage that holds the volumes, and nothing takes the data elsewhere
+        #     ^^^^^^^^ RecurringJob `hourly` stores its only snapshots in the same storage as the volumes
         groups: [default]
         retain: 24
     - |
@@ -58,13 +58,13 @@ examples:
         schedule: "0 2 * * *"
         template:
           snapshotVolumes: true
-          #^^^^^^^^^^^^^^ snapshots stay in the storage that holds the volumes, and nothing takes the data elsewhere
+          #^^^^^^^^^^^^^^ Schedule `nightly` stores its only snapshots in the same storage as the volumes
       ---
       apiVersion: snapshot.storage.k8s.io/v1
       kind: VolumeSnapshotClass
       metadata: {name: zfs, labels: {velero.io/csi-volumesnapshot-class: "true"}}
       driver: zfs.csi.openebs.io
-      #       ------------------ `zfs.csi.openebs.io` keeps snapshots beside the volume
+      #       ------------------ `zfs.csi.openebs.io` stores snapshots locally
       deletionPolicy: Retain
   good:
     - |

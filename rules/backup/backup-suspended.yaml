@@ -30,7 +30,7 @@ examples:
       spec:
         schedule: "0 2 * * *"
         paused: true
-        #       ^^^^ Schedule `nightly` is switched off: no backup is made
+        #       ^^^^ Schedule `nightly` is suspended and creates no backups
         template: {includedNamespaces: ["*"]}
     - |
       # A CronJob that backs up a database.
@@ -40,7 +40,7 @@ examples:
       spec:
         schedule: "0 3 * * *"
         suspend: true
-        #        ^^^^ CronJob `orders-dump` is suspended: no backup is made (it runs `pg_dump`)
+        #        ^^^^ backup CronJob `orders-dump` is suspended (it runs `pg_dump`)
         jobTemplate:
           spec:
             template:
@@ -57,7 +57,7 @@ examples:
       spec:
         sourcePVC: uploads
         trigger: {manual: before-move}
-        #         ^^^^^^ info: a copy is made only when somebody changes `manual`
+        #         ^^^^^^ info: ReplicationSource `uploads` creates a backup only when `manual` changes
         restic: {repository: uploads}
       ---
       apiVersion: postgresql.cnpg.io/v1
@@ -66,7 +66,7 @@ examples:
       spec:
         schedule: "0 0 3 * * *"
         suspend: yes
-        #        ^^^ ScheduledBackup `orders` is switched off: no backup is made
+        #        ^^^ ScheduledBackup `orders` is suspended and creates no backups
         cluster: {name: orders}
   good:
     - |

@@ -36,12 +36,12 @@ examples:
         config:
           region: minio
           s3Url: http://minio.velero.svc:9000
-          #      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^ `minio.velero.svc` is in the cluster that the backups are for: Deployment `minio` keeps them, and loses them with its pod
+          #      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^ backup target `minio.velero.svc` is in the same cluster, on ephemeral storage
       ---
       apiVersion: apps/v1
       kind: Deployment
       metadata: {name: minio, namespace: velero}
-      #                ----- Deployment `minio` is reached there
+      #                ----- served by Deployment `minio`
       spec:
         selector: {matchLabels: {component: minio}}
         template:
@@ -63,7 +63,7 @@ examples:
         backend:
           s3:
             endpoint: https://s3.example.net
-            #         ^^^^^^^^^^^^^^^^^^^^^^ `s3.example.net` is in the cluster that the backups are for: StatefulSet `garage` keeps them
+            #         ^^^^^^^^^^^^^^^^^^^^^^ backup target `s3.example.net` is in the same cluster
             bucket: shop
         backup: {schedule: "@daily-random"}
       ---
@@ -72,12 +72,12 @@ examples:
       metadata: {name: uploads-restic, namespace: shop}
       data:
         RESTIC_REPOSITORY: czM6aHR0cDovL2dhcmFnZS5zdG9yZTozOTAwL3VwbG9hZHM=
-        #                  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ `garage.store` is in the cluster that the backups are for: StatefulSet `garage` keeps them
+        #                  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ backup target `garage.store` is in the same cluster
       ---
       apiVersion: apps/v1
       kind: StatefulSet
       metadata: {name: garage, namespace: store}
-      #                ------ StatefulSet `garage` is reached there
+      #                ------ served by StatefulSet `garage`
       spec:
         selector: {matchLabels: {app: garage}}
         template:
@@ -107,7 +107,7 @@ examples:
           barmanObjectStore:
             destinationPath: s3://orders
             endpointURL: https://minio.storage.svc.cluster.local
-            #            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning: `minio.storage.svc` is a name of the cluster that the backups are for
+            #            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning: backup target `minio.storage.svc` is a cluster-internal name
       ---
       apiVersion: velero.io/v1
       kind: BackupStorageLocation
@@ -116,7 +116,7 @@ examples:
         provider: aws
         config:
           s3Url: http://gateway:7070
-          #      ^^^^^^^^^^^^^^^^^^^ info: `gateway` is in the cluster: Deployment `gateway` must run before anything can be restored
+          #      ^^^^^^^^^^^^^^^^^^^ info: restoring from `gateway` needs the in-cluster Deployment `gateway`
       ---
       apiVersion: v1
       kind: Service
@@ -135,7 +135,7 @@ examples:
             volumes:
               - name: data
                 nfs: {server: nas.example, path: /backups}
-      #         --- its data are outside
+      #         --- data stored externally
     - |
       # The values of unrendered charts are also checked.
       apiVersion: helm.toolkit.fluxcd.io/v2
@@ -151,7 +151,7 @@ examples:
                 bucket: backups
                 config:
                   s3Url: http://minio.minio.svc:9000
-                  #      ^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning: `minio.minio.svc` is a name of the cluster that the backups are for
+                  #      ^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning: backup target `minio.minio.svc` is a cluster-internal name
   good:
     - |
       apiVersion: helm.toolkit.fluxcd.io/v2

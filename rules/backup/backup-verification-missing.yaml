@@ -37,7 +37,7 @@ examples:
       kind: Schedule
       metadata: {name: all, namespace: shop}
       spec:
-      #^^^ nothing checks the backups of Schedule `all`
+      #^^^ Schedule `all` never checks its backups
         backend: {s3: {endpoint: "https://s3.example.net", bucket: shop}, repoPasswordSecretRef: {name: repo, key: password}}
         backup: {schedule: "@daily-random"}
     - |
@@ -45,18 +45,18 @@ examples:
       kind: ReplicationSource
       metadata: {name: data, namespace: shop}
       spec: {sourcePVC: data, trigger: {schedule: "0 2 * * *"}, restic: {repository: data-restic, copyMethod: Snapshot}}
-      #                                                                              ^^^^^^^^^^^ nothing reads the backups in `data-restic` back
+      #                                                                              ^^^^^^^^^^^ backups in `data-restic` are never restored
       ---
       apiVersion: postgresql.cnpg.io/v1
       kind: ScheduledBackup
       metadata: {name: orders, namespace: shop}
       spec: {schedule: "0 0 2 * * *", cluster: {name: orders}}
-      #                                               ^^^^^^ no cluster begins with a backup of `orders`
+      #                                               ^^^^^^ no cluster is restored from a backup of `orders`
       ---
       apiVersion: batch/v1
       kind: CronJob
       metadata: {name: files, namespace: shop}
-      #                ^^^^^ no job checks what CronJob `files` writes
+      #                ^^^^^ no job checks the backups of CronJob `files`
       spec:
         schedule: "0 3 * * *"
         jobTemplate: {spec: {template: {spec: {restartPolicy: Never, containers: [{name: restic, image: "restic/restic:0.18.0", args: [backup, /data], command: [restic]}]}}}}

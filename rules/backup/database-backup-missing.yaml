@@ -45,7 +45,7 @@ examples:
       spec:
         replsets: [{name: rs0, size: 3}]
         backup:
-        #^^^^^ database `carts` can be backed up, and no schedule does it
+        #^^^^^ database `carts` has a backup target but no schedule
           enabled: true
           storages: {offsite: {type: s3, s3: {bucket: carts, region: eu-central-1}}}
           tasks: [{name: daily, enabled: false, schedule: "0 2 * * *", storageName: offsite}]
@@ -57,7 +57,7 @@ examples:
         pxc: {size: 3}
         backup:
           enabled: false
-          #        ^^^^^ the backups of database `users` are switched off
+          #        ^^^^^ database `users` has backups disabled
     - |
       # Write-ahead logs are archived, but one of the two databases has no base backup.
       apiVersion: postgresql.cnpg.io/v1
@@ -67,7 +67,7 @@ examples:
         instances: 3
         backup:
           barmanObjectStore: {destinationPath: "s3://orders"}
-          #^^^^^^^^^^^^^^^^ no ScheduledBackup makes backups of database `orders`
+          #^^^^^^^^^^^^^^^^ database `orders` has no ScheduledBackup
       ---
       apiVersion: postgresql.cnpg.io/v1
       kind: Cluster
@@ -77,7 +77,7 @@ examples:
       apiVersion: postgresql.cnpg.io/v1
       kind: ScheduledBackup
       metadata: {name: users, namespace: shop}
-      #                ----- this backs up another database
+      #                ----- backs up another database
       spec: {schedule: "0 30 1 * * *", cluster: {name: users}}
     - |
       # A file backup of a running database lowers the severity.
@@ -90,7 +90,7 @@ examples:
       apiVersion: k8up.io/v1
       kind: Schedule
       metadata: {name: all, namespace: shop}
-      #                --- this copies its files while it runs
+      #                --- backs up only its live files
       spec: {backup: {schedule: "@daily-random"}}
   good:
     - |

@@ -35,7 +35,7 @@ examples:
       token: ${RKE2_TOKEN}
       tls-san: [k8s.example.com]
       etcd-snapshot-schedule-cron: "0 */6 * * *"
-      #^^^^^^^^^^^^^^^^^^^^^^^^^^ snapshots of etcd stay on the machines that they are of
+      #^^^^^^^^^^^^^^^^^^^^^^^^^^ `etcd` snapshots are stored only on the etcd nodes
     - |
       apiVersion: provisioning.cattle.io/v1
       kind: Cluster
@@ -43,7 +43,7 @@ examples:
       spec:
         rkeConfig:
           etcd:
-          #^^^ snapshots of etcd stay on the machines that they are of
+          #^^^ `etcd` snapshots are stored only on the etcd nodes
             snapshotRetention: 42
     - |
       apiVersion: batch/v1
@@ -63,7 +63,7 @@ examples:
                 volumes:
                   - name: out
                     hostPath: {path: /srv/etcd-snapshots}
-      #             ^^^^^^^^ snapshots of etcd stay on the machines that they are of
+      #             ^^^^^^^^ `etcd` snapshots are stored only on the etcd nodes
                   - {name: pki, hostPath: {path: /etc/kubernetes/pki/etcd}}
   good:
     - |

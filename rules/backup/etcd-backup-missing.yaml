@@ -34,13 +34,13 @@ examples:
         rkeConfig:
           etcd:
             disableSnapshots: true
-            #                 ^^^^ no snapshot of etcd is made: a lost quorum is a lost cluster
+            #                 ^^^^ `etcd` snapshots are disabled
     - |
       # /etc/rancher/k3s/config.yaml
       cluster-init: true
       tls-san: [k8s.example.com]
       etcd-snapshot-retention: 0
-      #                        ^ no snapshot of etcd is kept: a lost quorum is a lost cluster
+      #                        ^ `etcd` snapshot retention is 0, so no snapshot is kept
     - |
       apiVersion: kops.k8s.io/v1alpha2
       kind: Cluster
@@ -49,24 +49,24 @@ examples:
         etcdClusters:
           - name: main
             provider: Legacy
-            #         ^^^^^^ this etcd is not managed, and nobody saves it
+            #         ^^^^^^ etcd with the `Legacy` provider is not backed up
           - name: events
             backups: {backupStore: "file:///backups/events"}
-            #                      ^^^^^^^^^^^^^^^^^^^^^^^^ backups of etcd stay on the machine that they are of
+            #                      ^^^^^^^^^^^^^^^^^^^^^^^^ etcd backup store `file:///backups/events` is on the etcd node itself
             manager: {backupInterval: 72h}
-            #                         ^^^ warning: etcd is saved every `72h` only
+            #                         ^^^ warning: etcd is backed up only every `72h`
     - |
       # Talos takes no snapshots by default, and this cluster backs up other data.
       version: v1alpha1
       machine:
         type: controlplane
-        #     ^^^^^^^^^^^^ warning: nothing saves the etcd of this cluster: its installer does not, and no job does
+        #     ^^^^^^^^^^^^ warning: `etcd` is not backed up by the installer or by a job
       cluster: {clusterName: prod}
       ---
       apiVersion: velero.io/v1
       kind: Schedule
       metadata: {name: nightly, namespace: velero}
-      #                ------- this backs up other data
+      #                ------- backs up other data
       spec: {schedule: "0 2 * * *", template: {}}
   good:
     - |

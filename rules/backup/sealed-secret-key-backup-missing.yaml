@@ -24,7 +24,7 @@ examples:
       apiVersion: bitnami.com/v1alpha1
       kind: SealedSecret
       metadata: {name: db, namespace: shop}
-      #                ^^ info: nothing of the set keeps the key that opens sealed Secrets: without the cluster nobody reads them
+      #                ^^ info: the key that decrypts SealedSecret `db` is not backed up
       spec: {encryptedData: {password: AgBy3i4OJSWK}}
     - config: |
         clusters:
@@ -39,7 +39,7 @@ examples:
         apiVersion: bitnami.com/v1alpha1
         kind: SealedSecret
         metadata: {name: db, namespace: shop}
-        #                ^^ nothing of the set keeps the key that opens sealed Secrets: without the cluster nobody reads them
+        #                ^^ the key that decrypts SealedSecret `db` is not backed up
         spec: {encryptedData: {password: AgBy3i4OJSWK}}
         ---
         apiVersion: bitnami.com/v1alpha1

@@ -30,7 +30,7 @@ examples:
       apiVersion: velero.io/v1
       kind: BackupStorageLocation
       metadata: {name: offsite, namespace: velero}
-      #                ------- BackupStorageLocation `offsite` is here
+      #                ------- BackupStorageLocation `offsite` defined here
       spec: {provider: aws, objectStorage: {bucket: backups}}
       ---
       apiVersion: velero.io/v1
@@ -46,7 +46,7 @@ examples:
       apiVersion: velero.io/v1
       kind: BackupStorageLocation
       metadata: {name: offsite, namespace: velero}
-      #                ------- this location is not the default
+      #                ------- not the default location
       spec: {provider: aws, objectStorage: {bucket: backups}}
       ---
       apiVersion: velero.io/v1
@@ -55,7 +55,7 @@ examples:
       spec:
         schedule: "0 2 * * *"
         template:
-        #^^^^^^^ warning: no location is named, and none is the default: every backup ends `FailedValidation`
+        #^^^^^^^ warning: Schedule `nightly` has no storage location, and there is no default
           includedNamespaces: [shop]
   good:
     - |

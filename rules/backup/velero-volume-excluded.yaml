@@ -38,7 +38,7 @@ examples:
         template:
           includedNamespaces: [shop]
           snapshotVolumes: false
-          #                ^^^^^ volumes are neither snapshotted nor copied: this saves manifests without data
+          #                ^^^^^ Schedule `nightly` backs up no volume data: snapshots and file backup are off
       ---
       apiVersion: apps/v1
       kind: Deployment
@@ -53,7 +53,7 @@ examples:
               - name: data
                 persistentVolumeClaim:
                   claimName: cms-data
-                  #          -------- Deployment `cms` keeps data here
+                  #          -------- Deployment `cms` stores data here
     - |
       apiVersion: velero.io/v1
       kind: Schedule
@@ -62,7 +62,7 @@ examples:
         schedule: "0 2 * * *"
         template:
           includedResources: [deployments, pods, services]
-          #^^^^^^^^^^^^^^^^ `persistentvolumeclaims` are not among these, and the data of the volumes are left out with them
+          #^^^^^^^^^^^^^^^^ Schedule `nightly` omits `persistentvolumeclaims`, so it backs up no volume data
       ---
       apiVersion: velero.io/v1
       kind: Schedule
@@ -73,7 +73,7 @@ examples:
           excludedResources:
             - events
             - persistentvolumes
-            # ^^^^^^^^^^^^^^^^^ `persistentvolumes` are left out, and the data of the volumes with them
+            # ^^^^^^^^^^^^^^^^^ Schedule `weekly` excludes `persistentvolumes`, so it backs up no volume data
       ---
       apiVersion: apps/v1
       kind: StatefulSet
@@ -86,7 +86,7 @@ examples:
         volumeClaimTemplates:
           - metadata:
               name: data
-              #     ---- StatefulSet `queue` keeps data here
+              #     ---- StatefulSet `queue` stores data here
             spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 5Gi}}}
     - |
       apiVersion: velero.io/v1
@@ -96,13 +96,13 @@ examples:
         schedule: "0 2 * * *"
         template:
           snapshotMoveData: true
-          #                 ^^^^ no node agent is there to copy the data: every backup ends `PartiallyFailed`
+          #                 ^^^^ Schedule `nightly` needs the Velero node agent, which is not deployed
       ---
       apiVersion: apps/v1
       kind: Deployment
       metadata:
         name: velero
-        #     ------ the server is here
+        #     ------ server defined here
         namespace: velero
       spec:
         selector: {matchLabels: {app: velero}}

@@ -32,21 +32,21 @@ examples:
       kind: PersistentVolumeClaim
       metadata:
         name: uploads
-        #     ^^^^^^^ nothing backs up claim `uploads`
+        #     ^^^^^^^ claim `uploads` is not backed up
         namespace: shop
       spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 20Gi}}}
       ---
       apiVersion: velero.io/v1
       kind: Schedule
       metadata: {name: nightly, namespace: velero}
-      #                ------- this backs up other data
+      #                ------- backs up other data
       spec: {schedule: "0 2 * * *", template: {includedNamespaces: [billing], snapshotVolumes: true}}
     - |
       # Only one of two claims is backed up. StatefulSet claim templates are also checked.
       apiVersion: volsync.backube/v1alpha1
       kind: ReplicationSource
       metadata: {name: uploads, namespace: shop}
-      #                ------- this backs up other data
+      #                ------- backs up other data
       spec: {sourcePVC: uploads, trigger: {schedule: "17 * * * *"}, restic: {repository: uploads}}
       ---
       apiVersion: v1
@@ -65,14 +65,14 @@ examples:
         volumeClaimTemplates:
           - metadata:
               name: data
-              #     ^^^^ nothing backs up the claims of template `data`
+              #     ^^^^ claim template `data` is not backed up
             spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 5Gi}}}
     - text: |
         # A complete cluster without any backups.
         apiVersion: v1
         kind: PersistentVolumeClaim
         metadata: {name: uploads, namespace: shop}
-        #                ^^^^^^^ nothing backs up claim `uploads`
+        #                ^^^^^^^ claim `uploads` is not backed up
         spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 20Gi}}}
       config: |
         clusters: [{name: shop, paths: ["**"], complete: true}]

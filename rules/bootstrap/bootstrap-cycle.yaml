@@ -46,7 +46,7 @@ examples:
         secretStoreRef:
           kind: ClusterSecretStore
           name: vault
-          #     ----- ExternalSecret `vault/vault-unseal` is filled from ClusterSecretStore `vault`
+          #     ----- ExternalSecret `vault/vault-unseal` syncs from ClusterSecretStore `vault`
         target: {name: vault-unseal}
         dataFrom: [{extract: {key: vault/unseal}}]
       ---
@@ -65,7 +65,7 @@ examples:
                 envFrom:
                   - secretRef:
                       name: vault-unseal
-                      #     ^^^^^^^^^^^^ StatefulSet `vault/vault` waits for itself, by way of ExternalSecret `vault/vault-unseal` and ClusterSecretStore `vault`
+                      #     ^^^^^^^^^^^^ StatefulSet `vault/vault` depends on itself via ExternalSecret `vault/vault-unseal` and ClusterSecretStore `vault`
       ---
       apiVersion: v1
       kind: Service
@@ -87,7 +87,7 @@ examples:
             containers:
               - name: driver
                 image: registry.example.com/driver:1.4.2
-                #      ^^^^^^^^^^^^^^^^^^^^ Deployment `storage/csi-controller` waits for itself, by way of Deployment `infra/registry`
+                #      ^^^^^^^^^^^^^^^^^^^^ Deployment `storage/csi-controller` depends on itself via Deployment `infra/registry`
                 args: [--driver-name=block.csi.example.com]
               - name: provisioner
                 image: registry.k8s.io/sig-storage/csi-provisioner:v5.3.0
@@ -102,7 +102,7 @@ examples:
       metadata: {name: images, namespace: infra}
       spec:
         storageClassName: block
-        #                 ----- Deployment `storage/csi-controller` provides volumes of this class
+        #                 ----- class provided by Deployment `storage/csi-controller`
         accessModes: [ReadWriteOnce]
         resources: {requests: {storage: 100Gi}}
       ---
@@ -121,7 +121,7 @@ examples:
               - name: images
                 persistentVolumeClaim:
                   claimName: images
-                  #          ------ Deployment `infra/registry` keeps data on a volume of Deployment `storage/csi-controller`
+                  #          ------ Deployment `infra/registry` needs a volume from Deployment `storage/csi-controller`
       ---
       apiVersion: v1
       kind: Service
@@ -147,7 +147,7 @@ examples:
       spec:
         type: oci
         url: oci://registry.example.com/charts
-        #    ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ HelmRepository `flux-system/harbor` waits for itself, by way of HelmRelease `harbor/harbor`
+        #    ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ HelmRepository `flux-system/harbor` depends on itself via HelmRelease `harbor/harbor`
       ---
       apiVersion: helm.toolkit.fluxcd.io/v2
       kind: HelmRelease
@@ -164,7 +164,7 @@ examples:
               #     ------ HelmRelease `harbor/harbor` is read from HelmRepository `flux-system/harbor`
         values:
           externalURL: https://registry.example.com
-          #            ---------------------------- HelmRelease `harbor/harbor` is told that this is its address
+          #            ---------------------------- HelmRelease `harbor/harbor` declares this address
     - |
       # The store supplies its own token. The database needs its operator, which needs a password from the database.
       apiVersion: external-secrets.io/v1
@@ -179,7 +179,7 @@ examples:
               secretRef:
                 connectTokenSecretRef:
                   name: connect-token
-                  #     ^^^^^^^^^^^^^ warning: SecretStore `tools/connect` waits for itself, by way of ExternalSecret `tools/connect-token`
+                  #     ^^^^^^^^^^^^^ warning: SecretStore `tools/connect` depends on itself via ExternalSecret `tools/connect-token`
                   key: token
       ---
       apiVersion: external-secrets.io/v1
@@ -188,7 +188,7 @@ examples:
       spec:
         secretStoreRef:
           name: connect
-          #     ------- ExternalSecret `tools/connect-token` is filled from SecretStore `tools/connect`
+          #     ------- ExternalSecret `tools/connect-token` syncs from SecretStore `tools/connect`
         data: [{secretKey: token, remoteRef: {key: connect, property: token}}]
       ---
       apiVersion: apps/v1
@@ -207,14 +207,14 @@ examples:
                     valueFrom:
                       secretKeyRef:
                         name: audit-app
-                        #     ^^^^^^^^^ Deployment `databases/cnpg` waits for itself, by way of Cluster `databases/audit`
+                        #     ^^^^^^^^^ Deployment `databases/cnpg` depends on itself via Cluster `databases/audit`
                         key: password
       ---
       apiVersion: postgresql.cnpg.io/v1
       kind: Cluster
       metadata:
         name: audit
-        #     ----- Deployment `databases/cnpg` makes something of Cluster `databases/audit`
+        #     ----- Cluster `databases/audit` is managed by Deployment `databases/cnpg`
         namespace: databases
       spec: {instances: 3, storage: {size: 10Gi}}
     - |
@@ -233,7 +233,7 @@ examples:
                 env:
                   - name: HTTPS_PROXY
                     value: http://proxy.egress:3128
-                    #      ^^^^^^^^^^^^^^^^^^^^^^^^ warning: Deployment `external-secrets/external-secrets` waits for itself, by way of Deployment `egress/proxy` and ExternalSecret `egress/proxy-users`
+                    #      ^^^^^^^^^^^^^^^^^^^^^^^^ warning: Deployment `external-secrets/external-secrets` depends on itself via Deployment `egress/proxy` and ExternalSecret `egress/proxy-users`
       ---
       apiVersion: apps/v1
       kind: Deployment
@@ -248,7 +248,7 @@ examples:
               - name: users
                 secret:
                   secretName: proxy-users
-                  #           ----------- Deployment `egress/proxy` waits for a Secret, which ExternalSecret `egress/proxy-users` makes
+                  #           ----------- Deployment `egress/proxy` needs a Secret from ExternalSecret `egress/proxy-users`
       ---
       apiVersion: v1
       kind: Service
@@ -262,7 +262,7 @@ examples:
       kind: ExternalSecret
       metadata:
         name: proxy-users
-        #     ----------- Deployment `external-secrets/external-secrets` makes something of ExternalSecret `egress/proxy-users`
+        #     ----------- ExternalSecret `egress/proxy-users` is managed by Deployment `external-secrets/external-secrets`
         namespace: egress
       spec:
         secretStoreRef: {kind: ClusterSecretStore, name: cloud}
@@ -274,7 +274,7 @@ examples:
       metadata: {name: policy}
       webhooks:
         - name: pods.policy.example.com
-          #     ----------------------- pods of Deployment `cert-manager/cert-manager` are refused until Deployment `policy/policy` answers
+          #     ----------------------- Deployment `cert-manager/cert-manager` needs admission by Deployment `policy/policy`
           clientConfig: {service: {name: policy, namespace: policy}}
           namespaceSelector: {matchExpressions: [{key: kubernetes.io/metadata.name, operator: NotIn, values: [policy, kube-system]}]}
           rules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [pods]}]
@@ -299,13 +299,13 @@ examples:
               - name: cert
                 secret:
                   secretName: policy-cert
-                  #           ^^^^^^^^^^^ warning: Deployment `policy/policy` waits for itself, by way of Certificate `policy/policy` and Deployment `cert-manager/cert-manager`
+                  #           ^^^^^^^^^^^ warning: Deployment `policy/policy` depends on itself via Certificate `policy/policy` and Deployment `cert-manager/cert-manager`
       ---
       apiVersion: cert-manager.io/v1
       kind: Certificate
       metadata:
         name: policy
-        #     ------ Deployment `cert-manager/cert-manager` makes something of Certificate `policy/policy`
+        #     ------ Certificate `policy/policy` is managed by Deployment `cert-manager/cert-manager`
         namespace: policy
       spec: {secretName: policy-cert, dnsNames: [policy.policy.svc], issuerRef: {kind: ClusterIssuer, name: cloud}}
       ---

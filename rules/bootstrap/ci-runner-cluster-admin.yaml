@@ -33,21 +33,21 @@ examples:
           metadata: {labels: {app: runner}}
           spec:
             serviceAccountName: runner
-            #                   ------ builds run under it here
+            #                   ------ ServiceAccount used here
             containers: [{name: runner, image: "gitea/act_runner:0.2.12"}]
       ---
       apiVersion: rbac.authorization.k8s.io/v1
       kind: ClusterRoleBinding
       metadata: {name: runner}
       roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: cluster-admin}
-      #                                                                       ^^^^^^^^^^^^^ builds of Deployment `ci/runner` may do everything in the cluster
+      #                                                                       ^^^^^^^^^^^^^ builds of Deployment `ci/runner` have full control of the cluster
       subjects: [{kind: ServiceAccount, name: runner, namespace: ci}]
     - |
       # A role that allows escalation to administrator, and a release with cluster-wide access.
       apiVersion: apps/v1
       kind: StatefulSet
       metadata: {name: jenkins, namespace: jenkins}
-      #                ------- builds run under it here
+      #                ------- ServiceAccount used here
       spec:
         serviceName: jenkins
         selector: {matchLabels: {app: jenkins}}
@@ -75,7 +75,7 @@ examples:
         values:
           rbac:
             clusterWideAccess: true
-            #                  ^^^^ warning: builds start pods and read Secrets in every namespace
+            #                  ^^^^ warning: builds of HelmRelease `runner` can create pods and read Secrets in all namespaces
   good:
     - |
       apiVersion: apps/v1

@@ -36,11 +36,11 @@ examples:
                 image: gitlab/gitlab-runner:v18.2.0
                 volumeMounts:
                   - {name: sock, mountPath: /var/run/docker.sock}
-                  #                         -------------------- container `runner` writes to it here
+                  #                         -------------------- container `runner` can write here
             volumes:
               - name: sock
                 hostPath: {path: /var/run/docker.sock, type: Socket}
-                #                ^^^^^^^^^^^^^^^^^^^^ volume `sock` gives builds the container runtime of their node: whoever changes a build owns the node
+                #                ^^^^^^^^^^^^^^^^^^^^ volume `sock` gives builds the node's container runtime
     - |
       # Pods in a build namespace count as builds.
       apiVersion: batch/v1
@@ -55,11 +55,11 @@ examples:
                 image: registry.example.com/tools/images:1.4.2
                 volumeMounts:
                   - {name: run, mountPath: /host/run, readOnly: true}
-                  #                        --------- container `images` reads it here
+                  #                        --------- container `images` can read here
             volumes:
               - name: run
                 hostPath: {path: /run/containerd}
-                #                ^^^^^^^^^^^^^^^ volume `run` gives builds the container runtime of their node: whoever changes a build owns the node
+                #                ^^^^^^^^^^^^^^^ volume `run` gives builds the node's container runtime
   good:
     - |
       # Jobs run as separate pods.

@@ -40,14 +40,14 @@ examples:
         githubConfigSecret: arc-secret
         template:
           spec:
-      #   ^^^^ builds run in namespace `prod`, beside Deployment `api`
+      #   ^^^^ AutoscalingRunnerSet `arc` shares namespace `prod` with Deployment `api`
             containers: [{name: runner, image: "ghcr.io/actions/actions-runner:2.327.1"}]
       ---
       apiVersion: apps/v1
       kind: Deployment
       metadata:
         name: api
-        #     --- this serves requests
+        #     --- application defined here
         namespace: prod
       spec:
         selector: {matchLabels: {app: api}}
@@ -72,7 +72,7 @@ examples:
           template:
             metadata: {labels: {app: runner}}
             spec:
-          # ^^^^ builds may be placed on the nodes of everything else
+          # ^^^^ Deployment `runner` can run builds on the same nodes as applications
               tolerations: [{key: pool, value: ci, effect: NoSchedule}]
               containers: [{name: runner, image: "gitea/act_runner:0.2.12"}]
         ---
@@ -80,7 +80,7 @@ examples:
         kind: Deployment
         metadata:
           name: api
-          #     --- as is this
+          #     --- application defined here
           namespace: prod
         spec:
           selector: {matchLabels: {app: api}}
@@ -102,7 +102,7 @@ examples:
         minSize: 2
         maxSize: 8
         taints: ["pool=ci:NoSchedule"]
-        #        -------------------- these nodes are for builds
+        #        -------------------- build nodes defined here
       ---
       apiVersion: actions.github.com/v1alpha1
       kind: AutoscalingRunnerSet
@@ -112,7 +112,7 @@ examples:
         githubConfigSecret: arc-secret
         template:
           spec:
-      #   ^^^^ builds never run on the nodes that are kept for them: nothing tolerates their taint `pool`
+      #   ^^^^ AutoscalingRunnerSet `arc` does not tolerate the build node taint `pool`
             containers: [{name: runner, image: "ghcr.io/actions/actions-runner:2.327.1"}]
   good:
     - |

@@ -42,7 +42,7 @@ examples:
                 image: docker:28-dind
                 restartPolicy: Always
                 securityContext: {privileged: true}
-                #                             ^^^^ container `dind` runs builds and is privileged: whoever changes a build owns the node
+                #                             ^^^^ container `dind` runs builds in privileged mode
             containers: [{name: runner, image: "ghcr.io/actions/actions-runner:2.327.1"}]
     - |
       # Releases and custom resources that create a privileged container.
@@ -55,7 +55,7 @@ examples:
           githubConfigUrl: https://github.com/example/app
           containerMode:
             type: dind
-            #     ^^^^ builds get a Docker daemon, which is privileged: whoever changes a build owns the node
+            #     ^^^^ HelmRelease `runners` gives builds a privileged Docker daemon
       ---
       apiVersion: actions.summerwind.dev/v1alpha1
       kind: RunnerDeployment
@@ -63,7 +63,7 @@ examples:
       spec:
         template:
           spec:
-      #   ^^^^ builds get a Docker daemon, which is privileged: whoever changes a build owns the node
+      #   ^^^^ RunnerDeployment `old` gives builds a privileged Docker daemon
             repository: example/app
     - |
       # Configuration of a GitLab runner: in a ConfigMap, and in the values of its chart.
@@ -78,7 +78,7 @@ examples:
             [runners.kubernetes]
               image = "alpine:3.22"
               privileged = true
-      #       ^^^^^^^^^^^^^^^^^ builds of this runner are privileged: whoever changes a build owns the node
+      #       ^^^^^^^^^^^^^^^^^ ConfigMap `runner` configures privileged builds
       ---
       apiVersion: argoproj.io/v1alpha1
       kind: Application
@@ -95,7 +95,7 @@ examples:
                   [[runners]]
                     [runners.kubernetes]
                       privileged = true
-      #               ^^^^^^^^^^^^^^^^^ builds of this runner are privileged: whoever changes a build owns the node
+      #               ^^^^^^^^^^^^^^^^^ Application `runner` configures privileged builds
     - |
       apiVersion: tekton.dev/v1
       kind: Task
@@ -108,7 +108,7 @@ examples:
           - name: daemon
             image: docker:28-dind
             securityContext: {privileged: true}
-            #                             ^^^^ this step is privileged: whoever changes the build owns the node
+            #                             ^^^^ Task `image` has a privileged build step
     - |
       # Containers listed in a release's values.
       apiVersion: helm.toolkit.fluxcd.io/v2
@@ -124,7 +124,7 @@ examples:
                   image: {repository: docker.io/library/docker, tag: 28-dind}
                   restartPolicy: Always
                   securityContext: {privileged: true}
-                  #                             ^^^^ container `daemon` runs builds and is privileged: whoever changes a build owns the node
+                  #                             ^^^^ container `daemon` runs builds in privileged mode
               containers:
                 app:
                   image: {repository: code.forgejo.org/forgejo/runner, tag: 9.1.0}

@@ -23,7 +23,7 @@ examples:
       apiVersion: apps/v1
       kind: StatefulSet
       metadata: {name: jenkins, namespace: jenkins}
-      #                ^^^^^^^ builds are ruled in the cluster that is repaired with it, beside Deployment `prod/checkout`
+      #                ^^^^^^^ StatefulSet `jenkins` runs CI in the same cluster as Deployment `prod/checkout`
       spec:
         serviceName: jenkins
         selector: {matchLabels: {app: jenkins}}
@@ -34,7 +34,7 @@ examples:
       apiVersion: apps/v1
       kind: Deployment
       metadata: {name: checkout, namespace: prod}
-      #                -------- this serves requests
+      #                -------- application defined here
       spec:
         selector: {matchLabels: {app: checkout}}
         template:
@@ -50,14 +50,14 @@ examples:
       apiVersion: helm.toolkit.fluxcd.io/v2
       kind: HelmRelease
       metadata: {name: gitea, namespace: git}
-      #                ^^^^^ source code is kept in the cluster that is repaired with it, beside Deployment `prod/web` and 1 more
+      #                ^^^^^ HelmRelease `gitea` hosts Git in the same cluster as Deployment `prod/web` and 1 more
       spec:
         chart: {spec: {chart: gitea, version: 12.1.0, sourceRef: {kind: HelmRepository, name: gitea}}}
       ---
       apiVersion: apps/v1
       kind: Deployment
       metadata: {name: drone, namespace: ci}
-      #                ^^^^^ info: builds are ruled in the cluster that is repaired with it, beside Deployment `prod/web` and 1 more
+      #                ^^^^^ info: Deployment `drone` runs CI in the same cluster as Deployment `prod/web` and 1 more
       spec:
         selector: {matchLabels: {app: drone}}
         template:
@@ -70,7 +70,7 @@ examples:
       apiVersion: apps/v1
       kind: Deployment
       metadata: {name: web, namespace: prod}
-      #                --- this serves requests
+      #                --- application defined here
       spec:
         selector: {matchLabels: {app: web}}
         template:
@@ -80,7 +80,7 @@ examples:
       apiVersion: apps/v1
       kind: Deployment
       metadata: {name: api, namespace: prod}
-      #                --- this serves requests
+      #                --- application defined here
       spec:
         selector: {matchLabels: {app: api}}
         template:

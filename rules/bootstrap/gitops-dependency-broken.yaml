@@ -47,7 +47,7 @@ examples:
         prune: true
         sourceRef: {kind: GitRepository, name: flux-system}
         dependsOn: [{name: databases}]
-        #                  ^^^^^^^^^ Kustomization `storage` waits for itself, by way of `databases`
+        #                  ^^^^^^^^^ Kustomization `storage` depends on itself via `databases`
       ---
       apiVersion: kustomize.toolkit.fluxcd.io/v1
       kind: Kustomization
@@ -58,12 +58,12 @@ examples:
         prune: true
         sourceRef: {kind: GitRepository, name: flux-system}
         dependsOn: [{name: storage}]
-        #                  ------- `databases` waits for `storage`
+        #                  ------- `databases` depends on `storage`
     - |
       apiVersion: kustomize.toolkit.fluxcd.io/v1
       kind: Kustomization
       metadata: {name: cert-manager, namespace: flux-system}
-      #                ------------ Kustomization `cert-manager` is here
+      #                ------------ Kustomization `cert-manager` defined here
       spec: {interval: 1h, path: ./cert-manager, prune: true, sourceRef: {kind: GitRepository, name: flux-system}}
       ---
       apiVersion: kustomize.toolkit.fluxcd.io/v1
@@ -88,7 +88,7 @@ examples:
         prune: true
         sourceRef: {kind: GitRepository, name: flux-system}
         dependsOn: [{name: issuers}]
-        #                  ^^^^^^^ warning: this waits for Kustomization `issuers`, which is suspended
+        #                  ^^^^^^^ warning: `apps` depends on the suspended Kustomization `issuers`
     - config: |
         clusters:
           - {name: main, paths: [.], complete: true}
@@ -101,7 +101,7 @@ examples:
           chart: {spec: {chart: shop, version: 1.4.2, sourceRef: {kind: HelmRepository, name: shop}}}
           dependsOn: [{name: rook-ceph-cluster, namespace: storage}, {name: shop}]
           #                  ^^^^^^^^^^^^^^^^^ HelmRelease `rook-ceph-cluster` does not exist in cluster `main`
-          #                                                                 ^^^^ HelmRelease `shop` waits for itself
+          #                                                                 ^^^^ HelmRelease `shop` depends on itself
     - path: clusters/production/all.yaml
       text: |
         apiVersion: kustomize.toolkit.fluxcd.io/v1
@@ -134,13 +134,13 @@ examples:
           apiVersion: helm.toolkit.fluxcd.io/v2
           kind: HelmRelease
           metadata: {name: metallb, namespace: metallb}
-          #                ------- this defines its kind
+          #                ------- CRD installed here
           spec: {interval: 1h, chart: {spec: {chart: metallb, version: 0.15.2, sourceRef: {kind: HelmRepository, name: metallb}}}}
         infrastructure/pool.yaml: |
           apiVersion: metallb.io/v1beta1
           kind: IPAddressPool
           metadata: {name: main, namespace: metallb}
-          #                ^^^^ info: Kustomization `infrastructure` applies this in one step with the release that defines `metallb.io`: on a new cluster neither gets there
+          #                ^^^^ info: Kustomization `infrastructure` applies IPAddressPool `main` together with its CRD
           spec: {addresses: [192.0.2.10-192.0.2.20]}
     - path: argocd/applications.yaml
       text: |

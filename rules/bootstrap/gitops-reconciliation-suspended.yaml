@@ -12,7 +12,7 @@ links:
   - https://fluxcd.io/flux/components/kustomize/kustomizations/#suspend
   - https://argo-cd.readthedocs.io/en/stable/user-guide/skip_reconcile/
 target: object
-message: "{kind} `{object}` is suspended: what stands in Git is not applied"
+message: "{kind} `{object}` is suspended, so changes in Git are not applied"
 help: remove `suspend`, or delete the object if it is unused
 cases:
   flux:
@@ -28,7 +28,7 @@ cases:
             suspend: {not: {const: true}}
   argo-cd:
     kinds: [argoproj.io/Application]
-    message: Application `{object}` is not reconciled, so that what stands in Git is not applied
+    message: Application `{object}` is not reconciled, so changes in Git are not applied
     help: remove the annotation, or delete the Application if it is unused
     assert:
       properties:
@@ -48,14 +48,14 @@ examples:
         path: ./apps
         prune: true
         suspend: true
-        #        ^^^^ Kustomization `apps` is suspended: what stands in Git is not applied
+        #        ^^^^ Kustomization `apps` is suspended, so changes in Git are not applied
         sourceRef: {kind: GitRepository, name: flux-system}
       ---
       apiVersion: source.toolkit.fluxcd.io/v1
       kind: HelmRepository
       metadata: {name: charts, namespace: flux-system}
       spec: {url: "https://charts.example.com", suspend: true}
-      #                                                  ^^^^ HelmRepository `charts` is suspended: what stands in Git is not applied
+      #                                                  ^^^^ HelmRepository `charts` is suspended, so changes in Git are not applied
     - |
       apiVersion: argoproj.io/v1alpha1
       kind: Application
@@ -64,7 +64,7 @@ examples:
         namespace: argocd
         annotations:
           argocd.argoproj.io/skip-reconcile: "true"
-          #                                  ^^^^^^ Application `shop` is not reconciled, so that what stands in Git is not applied
+          #                                  ^^^^^^ Application `shop` is not reconciled, so changes in Git are not applied
       spec: {project: default, source: {repoURL: "https://github.com/example/shop", path: deploy}, destination: {namespace: shop}}
   good:
     - |

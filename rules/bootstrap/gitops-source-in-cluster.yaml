@@ -30,7 +30,7 @@ examples:
       spec:
         interval: 1m
         url: http://gitea-http.gitea.svc.cluster.local:3000/ops/cluster.git
-        #    ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ the cluster is built from a repository, which Deployment `gitea/gitea` keeps in the same cluster
+        #    ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ GitRepository `flux-system` reads from the in-cluster Deployment `gitea/gitea`
         ref: {branch: main}
       ---
       apiVersion: v1
@@ -44,7 +44,7 @@ examples:
       apiVersion: apps/v1
       kind: Deployment
       metadata: {name: gitea, namespace: gitea}
-      #                ----- Deployment `gitea/gitea` keeps it
+      #                ----- hosted by Deployment `gitea/gitea`
       spec:
         selector: {matchLabels: {app: gitea}}
         template:
@@ -59,7 +59,7 @@ examples:
         project: default
         source:
           repoURL: git@git.example.com:ops/platform.git
-          #        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ the cluster is built from a repository, which StatefulSet `forge/forgejo` keeps in the same cluster
+          #        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ Application `platform` reads from the in-cluster StatefulSet `forge/forgejo`
           path: clusters/main
           targetRevision: main
       ---
@@ -70,7 +70,7 @@ examples:
         project: default
         source:
           repoURL: http://chartmuseum.charts.svc:8080
-          #        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning: this is installed from a repository at a Service of the cluster (`chartmuseum.charts`)
+          #        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning: Application `shop` reads from the in-cluster Service `chartmuseum.charts`
           chart: shop
           targetRevision: 1.4.2
       ---
@@ -94,7 +94,7 @@ examples:
       apiVersion: apps/v1
       kind: StatefulSet
       metadata: {name: forgejo, namespace: forge}
-      #                ------- StatefulSet `forge/forgejo` keeps it
+      #                ------- hosted by StatefulSet `forge/forgejo`
       spec:
         serviceName: forgejo
         selector: {matchLabels: {app: forgejo}}
@@ -109,17 +109,17 @@ examples:
       spec:
         type: oci
         url: oci://registry.example.com/charts
-        #    ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning: this is installed from a repository, which HelmRelease `harbor/harbor` keeps in the same cluster
+        #    ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning: HelmRepository `charts` reads from the in-cluster HelmRelease `harbor/harbor`
       ---
       apiVersion: helm.toolkit.fluxcd.io/v2
       kind: HelmRelease
       metadata: {name: harbor, namespace: harbor}
-      #                ------ HelmRelease `harbor/harbor` keeps it
+      #                ------ hosted by HelmRelease `harbor/harbor`
       spec:
         chart: {spec: {chart: harbor, version: 1.18.0, sourceRef: {kind: HelmRepository, name: upstream}}}
         values:
           externalURL: https://registry.example.com
-          #            ---------------------------- HelmRelease `harbor/harbor` is told that this is its address
+          #            ---------------------------- HelmRelease `harbor/harbor` declares this address
     - |
       # A Git server that is defined only by values with containers and routes.
       apiVersion: source.toolkit.fluxcd.io/v1
@@ -128,12 +128,12 @@ examples:
       spec:
         interval: 1m
         url: ssh://git@git.${DOMAIN}/ops/cluster.git
-        #    ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ the cluster is built from a repository, which HelmRelease `git/forgejo` keeps in the same cluster
+        #    ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ GitRepository `flux-system` reads from the in-cluster HelmRelease `git/forgejo`
       ---
       apiVersion: helm.toolkit.fluxcd.io/v2
       kind: HelmRelease
       metadata: {name: forgejo, namespace: git}
-      #                ------- HelmRelease `git/forgejo` keeps it
+      #                ------- hosted by HelmRelease `git/forgejo`
       spec:
         chartRef: {kind: OCIRepository, name: app}
         values:
@@ -144,7 +144,7 @@ examples:
           route:
             app:
               hostnames: ["git.${DOMAIN}"]
-              #           --------------- HelmRelease `git/forgejo` is told that this is its address
+              #           --------------- HelmRelease `git/forgejo` declares this address
   good:
     - |
       apiVersion: source.toolkit.fluxcd.io/v1

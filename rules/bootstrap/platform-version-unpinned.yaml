@@ -32,11 +32,11 @@ examples:
       kind: Kustomization
       resources:
         - https://raw.githubusercontent.com/rancher/local-path-provisioner/master/deploy/local-path-storage.yaml
-      #   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ this is whatever is on branch `master`
+      #   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ remote resource follows branch `master`
         - github.com/kubernetes-sigs/metrics-server/manifests/base
-      #   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ this is whatever is on the default branch
+      #   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ remote resource follows the default branch because it has no `ref`
         - https://github.com/example/operator/releases/latest/download/install.yaml
-      #   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ this is the newest release
+      #   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ remote resource follows the `latest` release
     - |
       apiVersion: helm.toolkit.fluxcd.io/v2
       kind: HelmRelease
@@ -44,7 +44,7 @@ examples:
       spec:
         chart:
           spec:
-      #   ^^^^ chart `shop` has no version: the newest is installed
+      #   ^^^^ chart `shop` has no pinned version
             chart: shop
             sourceRef: {kind: HelmRepository, name: shop}
       ---
@@ -56,14 +56,14 @@ examples:
           spec:
             chart: valkey
             version: 2.x
-            #        ^^^ info: chart `valkey` is installed in the newest version of `2.x`
+            #        ^^^ info: chart `valkey` follows the version range `2.x`
             sourceRef: {kind: HelmRepository, name: shop}
       ---
       apiVersion: source.toolkit.fluxcd.io/v1
       kind: OCIRepository
       metadata: {name: app, namespace: shop}
       spec: {interval: 1h, url: "oci://ghcr.io/example/app", ref: {tag: latest}}
-      #                                                                 ^^^^^^ `oci://ghcr.io/example/app` is installed in the newest version
+      #                                                                 ^^^^^^ `oci://ghcr.io/example/app` always uses the latest version
     - |
       apiVersion: argoproj.io/v1alpha1
       kind: Application
@@ -72,14 +72,14 @@ examples:
         project: default
         sources:
           - {repoURL: "https://charts.example.com", chart: grafana, targetRevision: "*"}
-          #                                                                         ^^^ chart `grafana` is installed in the newest version
+          #                                                                         ^^^ chart `grafana` always uses the latest version
           - {repoURL: "https://github.com/example/values", targetRevision: HEAD, ref: values}
       ---
       apiVersion: helm.cattle.io/v1
       kind: HelmChart
       metadata: {name: traefik, namespace: kube-system}
       spec:
-      #^^^ chart `traefik` has no version: the newest is installed
+      #^^^ chart `traefik` has no pinned version
         repo: https://traefik.github.io/charts
         chart: traefik
       ---
@@ -87,7 +87,7 @@ examples:
       kind: Cluster
       metadata: {name: main.example.com}
       spec: {channel: stable, cloudProvider: aws}
-      #^^^ the cluster has no version of Kubernetes: the newest of its channel is installed
+      #^^^ Cluster `main.example.com` has no pinned `kubernetesVersion`
   good:
     - |
       apiVersion: kustomize.config.k8s.io/v1beta1

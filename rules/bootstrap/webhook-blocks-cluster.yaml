@@ -37,7 +37,7 @@ examples:
       metadata: {name: image-policy}
       webhooks:
         - name: pods.image-policy.example.com
-        # ^^^^ it must answer before a pod of its own namespace `image-policy` is made, its own pods included
+        # ^^^^ webhook `image-policy` blocks its own pods in `image-policy` when it is down
           admissionReviewVersions: [v1]
           sideEffects: None
           failurePolicy: Fail
@@ -54,7 +54,7 @@ examples:
           sideEffects: None
           clientConfig: {service: {name: defaults, namespace: defaults}}
           namespaceSelector: {matchExpressions: [{key: kubernetes.io/metadata.name, operator: NotIn, values: [defaults]}]}
-      #   ^^^^^^^^^^^^^^^^^ warning: no pod is made in `kube-system` while the one pod of Deployment `defaults/defaults` does not answer
+      #   ^^^^^^^^^^^^^^^^^ warning: new pods in `kube-system` depend on the single webhook replica of Deployment `defaults/defaults`
           rules: [{apiGroups: ["*"], apiVersions: ["*"], operations: ["*"], resources: ["*"]}]
       ---
       apiVersion: v1
@@ -65,7 +65,7 @@ examples:
       apiVersion: apps/v1
       kind: Deployment
       metadata: {name: defaults, namespace: defaults}
-      #                -------- this answers
+      #                -------- webhook served here
       spec:
         selector: {matchLabels: {app: defaults}}
         template:
@@ -86,14 +86,14 @@ examples:
           sideEffects: None
           clientConfig: {service: {name: policy, namespace: policy}}
           namespaceSelector: {matchLabels: {policy: enforced}}
-      #   ^^^^^^^^^^^^^^^^^ it must answer before a pod of its own namespace `policy` is made, its own pods included
+      #   ^^^^^^^^^^^^^^^^^ webhook `policy` blocks its own pods in `policy` when it is down
           rules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE, UPDATE], resources: [pods]}]
         - name: system.policy.example.com
           admissionReviewVersions: [v1]
           sideEffects: None
           clientConfig: {service: {name: policy, namespace: policy}}
           namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: kube-system}}
-      #   ^^^^^^^^^^^^^^^^^ warning: no pod of `kube-system` is made while it does not answer, not even those of the network that it needs
+      #   ^^^^^^^^^^^^^^^^^ warning: webhook `policy` blocks new pods in `kube-system` when it is down
           rules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [pods]}]
       ---
       apiVersion: v1
@@ -104,7 +104,7 @@ examples:
       apiVersion: apps/v1
       kind: Deployment
       metadata: {name: policy, namespace: policy}
-      #                ------ this answers
+      #                ------ webhook served here
       spec:
         replicas: 2
         selector: {matchLabels: {app: policy}}

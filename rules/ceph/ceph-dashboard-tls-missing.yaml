@@ -28,14 +28,14 @@ examples:
       metadata: { name: rook-ceph, namespace: rook-ceph }
       spec:
         dashboard: { enabled: true, ssl: false }
-        #                                ^^^^^ the dashboard is reached from outside, and its password travels in clear text
+        #                                ^^^^^ CephCluster `rook-ceph` exposes its dashboard without TLS
       ---
       apiVersion: v1
       kind: Service
       metadata: { name: dashboard, namespace: rook-ceph }
       spec:
         type: NodePort
-        #     -------- by this way
+        #     -------- exposed here
         selector: { app: rook-ceph-mgr, mgr_role: active }
         ports: [{ port: 7000 }]
     - |
@@ -44,7 +44,7 @@ examples:
       metadata: { name: rook-ceph, namespace: rook-ceph }
       spec:
         dashboard:
-      # ^^^^^^^^^ the dashboard is reached from outside, and its password travels in clear text
+      # ^^^^^^^^^ CephCluster `rook-ceph` exposes its dashboard without TLS
           enabled: true
       ---
       apiVersion: networking.k8s.io/v1
@@ -55,7 +55,7 @@ examples:
           - host: ceph.example.com
             http:
               paths: [{ path: /, pathType: Prefix, backend: { service: { name: rook-ceph-mgr-dashboard, port: { number: 7000 } } } }]
-              #                                                                ----------------------- by this way
+              #                                                                ----------------------- exposed here
     - |
       apiVersion: helm.toolkit.fluxcd.io/v2
       kind: HelmRelease
@@ -64,7 +64,7 @@ examples:
         chart: { spec: { chart: rook-ceph-cluster } }
         values:
           cephClusterSpec: { dashboard: { enabled: true, ssl: false } }
-          #                                                   ^^^^^ info: the dashboard's password travels through the cluster in clear text
+          #                                                   ^^^^^ info: HelmRelease `storage` serves its dashboard inside the cluster without TLS
   good:
     - |
       apiVersion: ceph.rook.io/v1

@@ -31,13 +31,13 @@ examples:
       metadata: { name: rook-ceph, namespace: rook-ceph }
       spec:
         dataDirHostPath: /var/../tmp/rook
-        #                ^^^^^^^^^^^^^^^^ `/tmp/rook` is emptied when the node boots, and the monitors' data with it
+        #                ^^^^^^^^^^^^^^^^ Ceph data directory `/tmp/rook` is emptied when the node boots
       ---
       apiVersion: ceph.rook.io/v1
       kind: CephCluster
       metadata: { name: second, namespace: second }
       spec:
-      #^^^ monitors of `second` lose all they know when they start anew
+      #^^^ monitors of `second` lose their data on restart without `dataDirHostPath`
         mon: { count: 3 }
     - |
       apiVersion: ceph.rook.io/v1
@@ -45,21 +45,21 @@ examples:
       metadata: { name: rook-ceph, namespace: rook-ceph }
       spec:
         dataDirHostPath: /var/lib/rook
-        #                ------------- `rook-ceph` does, too
+        #                ------------- also used by `rook-ceph`
       ---
       apiVersion: ceph.rook.io/v1
       kind: CephCluster
       metadata: { name: second, namespace: second }
       spec:
         dataDirHostPath: /var/lib/rook/
-        #                ^^^^^^^^^^^^^^ two Ceph clusters keep their monitors' data in `/var/lib/rook` of the same nodes
+        #                ^^^^^^^^^^^^^^ CephCluster `second` shares the data directory `/var/lib/rook` with another cluster
       ---
       apiVersion: ceph.rook.io/v1
       kind: CephCluster
       metadata: { name: third, namespace: third }
       spec:
         dataDirHostPath: /etc/ceph
-        #                ^^^^^^^^^ `/etc/ceph` is a directory that Rook mounts something else at
+        #                ^^^^^^^^^ Ceph data directory `/etc/ceph` conflicts with one of Rook's own mounts
   good:
     - |
       apiVersion: ceph.rook.io/v1

@@ -46,11 +46,11 @@ examples:
       spec:
         cleanupPolicy:
           confirmation: yes-really-destroy-data
-          #             ^^^^^^^^^^^^^^^^^^^^^^^ `rook-ceph` is not looked after any more, and all its disks are wiped as soon as it is deleted
+          #             ^^^^^^^^^^^^^^^^^^^^^^^ Ceph cluster `rook-ceph` is not reconciled and wipes all disks when deleted
           allowUninstallWithVolumes: true
-          #                          ^^^^ warning: `rook-ceph` may be deleted while volumes of it are in use
+          #                          ^^^^ warning: Ceph cluster `rook-ceph` can be deleted while its volumes are in use
         storage: { migration: { confirmation: yes-really-migrate-osds } }
-        #                                     ^^^^^^^^^^^^^^^^^^^^^^^ warning: disks of `rook-ceph` are emptied and filled anew, one after the other
+        #                                     ^^^^^^^^^^^^^^^^^^^^^^^ warning: Ceph cluster `rook-ceph` is set to wipe and rebuild its OSDs one by one
     - |
       apiVersion: ceph.rook.io/v1
       kind: CephFilesystem
@@ -58,9 +58,9 @@ examples:
         name: files
         namespace: rook-ceph
         annotations: { rook.io/force-deletion: "true" }
-        #                                      ^^^^^^ `files` is deleted even while others use it, and its data with it
+        #                                      ^^^^^^ CephFilesystem `files` can be deleted with its data while it is in use
       spec:
-      #^^^ warning: all data of `files` is deleted with its object
+      #^^^ warning: deleting `files` also deletes all its data
         metadataPool: { replicated: { size: 3 } }
       ---
       apiVersion: helm.toolkit.fluxcd.io/v2
@@ -73,7 +73,7 @@ examples:
             - name: s3
               spec:
                 preservePoolsOnDelete: false
-                #                      ^^^^^ info: all data of `s3` is deleted with its object
+                #                      ^^^^^ info: deleting `s3` also deletes all its data
                 dataPool: { replicated: { size: 3 } }
   good:
     - |

@@ -47,7 +47,7 @@ examples:
         storage:
           useAllNodes: true
           useAllDevices: true
-          #              ^^^^ every empty disk of every node becomes Ceph's, one that is plugged in tomorrow, too
+          #              ^^^^ CephCluster `rook-ceph` formats every empty disk on every node
           deviceFilter: ""
     - |
       apiVersion: helm.toolkit.fluxcd.io/v2
@@ -58,13 +58,13 @@ examples:
         values:
           cephClusterSpec:
             cleanupPolicy: { wipeDevicesFromOtherClusters: true }
-            #                                              ^^^^ `storage` wipes disks that hold data of another Ceph cluster
+            #                                              ^^^^ Ceph cluster `storage` wipes disks that belong to other Ceph clusters
             storage:
               useAllNodes: true
-              #            ^^^^ disks of all nodes are used, and the list of nodes is not
+              #            ^^^^ HelmRelease `storage` uses all nodes and ignores its node list
               nodes: [{ name: a, devices: [{ name: sda }] }]
-            # ----- nobody reads this
-              #                                    ^^^ info: `sda` may be another disk after the next boot
+            # ----- this list is ignored
+              #                                    ^^^ info: device name `sda` might refer to another disk after a reboot
       ---
       apiVersion: ceph.rook.io/v1
       kind: CephCluster
@@ -74,7 +74,7 @@ examples:
         storage:
           useAllNodes: true
           useAllDevices: true
-          #              ^^^^ info: every empty disk of every node becomes Ceph's, one that is plugged in tomorrow, too
+          #              ^^^^ info: CephCluster `rook-ceph` formats every empty disk on every node
     - |
       apiVersion: ceph.rook.io/v1
       kind: CephCluster
@@ -82,7 +82,7 @@ examples:
       spec:
         storage:
           useAllDevices: true
-          #              ^^^^ every empty disk of the listed nodes becomes Ceph's, one that is plugged in tomorrow, too
+          #              ^^^^ CephCluster `rook-ceph` formats every empty disk on the listed nodes
           nodes: [{ name: a }, { name: b, devicePathFilter: ^/dev/disk/by-id/nvme- }]
       ---
       apiVersion: ceph.rook.io/v1
@@ -90,7 +90,7 @@ examples:
       metadata: { name: second, namespace: rook-ceph }
       spec:
         storage: { useAllNodes: true, deviceFilter: ^nvme }
-        #                       ^^^^ info: a node that gets another label or taint changes where the data is
+        #                       ^^^^ info: CephCluster `second` uses all nodes, so a label or taint change can move data
   good:
     - |
       apiVersion: ceph.rook.io/v1

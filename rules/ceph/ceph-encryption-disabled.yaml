@@ -39,7 +39,7 @@ examples:
       metadata: { name: rook-ceph, namespace: rook-ceph }
       spec:
         network: { connections: { encryption: { enabled: false } } }
-        #                                                ^^^^^ `rook-ceph` sends all its data through the network in clear text
+        #                                                ^^^^^ Ceph cluster `rook-ceph` does not encrypt its network traffic
     - |
       apiVersion: ceph.rook.io/v1
       kind: CephCluster
@@ -47,7 +47,7 @@ examples:
       spec:
         network: { connections: { encryption: { enabled: true } } }
         storage:
-      # ^^^^^^^ `rook-ceph` writes to its disks in clear text
+      # ^^^^^^^ Ceph cluster `rook-ceph` does not encrypt its disks
           storageClassDeviceSets: [{ name: a, encrypted: true }, { name: b }]
   good:
     - |

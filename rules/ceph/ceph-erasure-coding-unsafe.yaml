@@ -38,8 +38,8 @@ examples:
       spec:
         failureDomain: host
         erasureCoded: { dataChunks: 2, codingChunks: 1 }
-      # ------------ it is erasure coded
-        #                                            ^ pool `coded` stands the loss of one host, and loses what is written until it is repaired with the next
+      # ------------ erasure coding set here
+        #                                            ^ pool `coded` has fewer than 2 coding chunks, so one failure leaves no redundancy
       ---
       apiVersion: storage.k8s.io/v1
       kind: StorageClass
@@ -48,19 +48,19 @@ examples:
       parameters:
         clusterID: rook-ceph
         pool: coded
-        #     ^^^^^ class `block` keeps whole images in pool `coded`, which is erasure coded and can hold their data only
+        #     ^^^^^ StorageClass `block` stores image metadata in the erasure-coded pool `coded`
     - |
       apiVersion: ceph.rook.io/v1
       kind: CephFilesystem
       metadata: { name: files, namespace: rook-ceph }
       spec:
         metadataPool: { erasureCoded: { dataChunks: 4, codingChunks: 2 } }
-        #               ^^^^^^^^^^^^ the metadata of `files` cannot be erasure coded
+        #               ^^^^^^^^^^^^ the metadata pool of `files` cannot be erasure coded
         dataPools:
           - erasureCoded: { dataChunks: 4, codingChunks: 2 }
-          # ^^^^^^^^^^^^ the first data pool of file system `files` is erasure coded, and Ceph keeps there what it needs to find all others
+          # ^^^^^^^^^^^^ the first data pool of file system `files` is erasure coded instead of replicated
           - erasureCoded: { dataChunks: 1, codingChunks: 2 }
-          #                             ^ pool `files` cuts its data into fewer than 2 pieces, which erasure coding needs
+          #                             ^ pool `files` has fewer than the 2 data chunks that erasure coding needs
   good:
     - |
       apiVersion: ceph.rook.io/v1

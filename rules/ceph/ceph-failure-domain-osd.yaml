@@ -31,7 +31,7 @@ examples:
       kind: CephBlockPool
       metadata: { name: fast, namespace: rook-ceph }
       spec: { failureDomain: osd, replicated: { size: 3 } }
-      #                      ^^^ all copies of pool `fast` may be on disks of one machine
+      #                      ^^^ all replicas of pool `fast` can be on one host
     - |
       apiVersion: helm.toolkit.fluxcd.io/v2
       kind: HelmRelease
@@ -43,11 +43,11 @@ examples:
             - name: files
               spec:
                 metadataPool: { failureDomain: osd, replicated: { size: 3 } }
-                #                              ^^^ all copies of pool `files` may be on disks of one machine
+                #                              ^^^ all replicas of pool `files` can be on one host
                 dataPools:
                   - { failureDomain: host, replicated: { size: 3 } }
                   - { failureDomain: osd, erasureCoded: { dataChunks: 4, codingChunks: 3 } }
-                  #                  ^^^ warning: all copies of pool `files` may be on disks of one machine
+                  #                  ^^^ warning: all replicas of pool `files` can be on one host
   good:
     - |
       apiVersion: ceph.rook.io/v1

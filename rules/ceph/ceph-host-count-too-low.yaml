@@ -33,19 +33,19 @@ examples:
         kind: CephCluster
         metadata: { name: rook-ceph, namespace: rook-ceph }
         spec: { storage: { useAllNodes: true, deviceFilter: "^nvme" } }
-        #       ------- the disks are here
+        #       ------- disks defined here
         ---
         apiVersion: ceph.rook.io/v1
         kind: CephBlockPool
         metadata: { name: near, namespace: rook-ceph }
         spec: { failureDomain: host, replicated: { size: 3 } }
-        #                                                ^ pool `near` needs 3 hosts, and 2 have disks: what it keeps is never complete
+        #                                                ^ pool `near` needs 3 hosts, but the cluster has disks in only 2
         ---
         apiVersion: ceph.rook.io/v1
         kind: CephBlockPool
         metadata: { name: far, namespace: rook-ceph }
         spec: { failureDomain: zone, replicated: { size: 3 } }
-        #                                                ^ pool `far` needs 3 zones, and 2 have disks: what it keeps is never complete
+        #                                                ^ pool `far` needs 3 zones, but the cluster has disks in only 2
     - |
       apiVersion: ceph.rook.io/v1
       kind: CephCluster
@@ -54,13 +54,13 @@ examples:
         storage:
           useAllNodes: false
           nodes: [{ name: a }, { name: b }]
-        # ----- the disks are here
+        # ----- disks defined here
       ---
       apiVersion: ceph.rook.io/v1
       kind: CephBlockPool
       metadata: { name: replicapool, namespace: rook-ceph }
       spec: { failureDomain: host, replicated: { size: 3 } }
-      #                                                ^ pool `replicapool` needs 3 hosts, and 2 have disks: what it keeps is never complete
+      #                                                ^ pool `replicapool` needs 3 hosts, but the cluster has disks in only 2
     - |
       # Disks from claims, one per host.
       apiVersion: ceph.rook.io/v1
@@ -69,7 +69,7 @@ examples:
       spec:
         storage:
           storageClassDeviceSets:
-        # ---------------------- the disks are here
+        # ---------------------- disks defined here
             - name: disks
               count: 6
               placement:
@@ -80,9 +80,9 @@ examples:
       metadata: { name: s3, namespace: rook-ceph }
       spec:
         metadataPool: { replicated: { size: 6 } }
-        #                                   ^ info: pool `s3` needs all 6 hosts that have disks: without one of them nothing is repaired
+        #                                   ^ info: pool `s3` needs all 6 hosts, so it cannot recover from losing one
         dataPool: { erasureCoded: { dataChunks: 4, codingChunks: 2 } }
-        #                                       ^ warning: pool `s3` needs all 6 hosts that have disks: without one of them nothing is repaired
+        #                                       ^ warning: pool `s3` needs all 6 hosts, so it cannot recover from losing one
   good:
     - |
       apiVersion: ceph.rook.io/v1

@@ -34,9 +34,9 @@ examples:
       spec:
         cephVersion:
           image: quay.io/ceph/ceph:v20
-          #      ^^^^^^^^^^^^^^^^^^^^^ `quay.io/ceph/ceph:v20` is another version tomorrow: a daemon that starts anew is upgraded
+          #      ^^^^^^^^^^^^^^^^^^^^^ image `quay.io/ceph/ceph:v20` is not pinned, so a restart can upgrade Ceph
           allowUnsupported: true
-          #                 ^^^^ `rook-ceph` may run a version of Ceph that Rook does not support
+          #                 ^^^^ Ceph cluster `rook-ceph` allows Ceph versions that Rook does not support
     - |
       apiVersion: helm.toolkit.fluxcd.io/v2
       kind: HelmRelease
@@ -46,7 +46,7 @@ examples:
         values:
           cephClusterSpec:
             cephVersion: { image: quay.io/ceph/ceph }
-            #                     ^^^^^^^^^^^^^^^^^ `quay.io/ceph/ceph` is another version tomorrow: a daemon that starts anew is upgraded
+            #                     ^^^^^^^^^^^^^^^^^ image `quay.io/ceph/ceph` is not pinned, so a restart can upgrade Ceph
   good:
     - |
       apiVersion: ceph.rook.io/v1

@@ -42,9 +42,9 @@ examples:
         dataDirHostPath: /var/lib/rook
         mon:
           count: 1
-          #      ^ with 1 monitor there is no majority left when one is gone, and all storage stops
+          #      ^ CephCluster `rook-ceph` has only 1 monitor, so one failure stops all storage
           allowMultiplePerNode: true
-          #                     ^^^^ monitors of `rook-ceph` may share a node, and go down with it together
+          #                     ^^^^ monitors of `rook-ceph` can share a node and fail together
     - |
       apiVersion: helm.toolkit.fluxcd.io/v2
       kind: HelmRelease
@@ -55,7 +55,7 @@ examples:
           cephClusterSpec:
             mon:
               count: 4
-              #      ^ warning: 4 monitors stand the loss of no more than 3 do
+              #      ^ warning: HelmRelease `storage` has 4 monitors, which is only as fault tolerant as 3
       ---
       apiVersion: ceph.rook.io/v1
       kind: CephCluster
@@ -63,9 +63,9 @@ examples:
       spec:
         mon:
           count: 4
-          #      ^ a cluster over two sites has 3 or 5 monitors, and the operator refuses 4
+          #      ^ CephCluster `rook-ceph` has 4 monitors, but a stretch cluster needs 3 or 5
           stretchCluster: { zones: [{ name: a }, { name: b }, { name: c, arbiter: true }] }
-        # -------------- over two sites
+        # -------------- stretch mode set here
   good:
     - |
       apiVersion: ceph.rook.io/v1

@@ -29,7 +29,7 @@ examples:
       metadata: { name: rook-ceph, namespace: rook-ceph }
       spec:
         monitoring: { enabled: false }
-        #                      ^^^^^ nobody is told when `rook-ceph` loses a disk, a monitor or its last free space
+        #                      ^^^^^ Ceph cluster `rook-ceph` is not monitored
       ---
       apiVersion: monitoring.coreos.com/v1
       kind: Prometheus
@@ -43,7 +43,7 @@ examples:
         chart: { spec: { chart: rook-ceph-cluster } }
         values:
           cephClusterSpec:
-          #^^^^^^^^^^^^^^ info: nobody is told when `storage` loses a disk, a monitor or its last free space
+          #^^^^^^^^^^^^^^ info: Ceph cluster `storage` is not monitored
             mon: { count: 3 }
       ---
       apiVersion: ceph.rook.io/v1
@@ -51,7 +51,7 @@ examples:
       metadata: { name: rook-ceph, namespace: rook-ceph }
       spec:
         monitoring: { enabled: true, metricsDisabled: true }
-        #                                             ^^^^ `rook-ceph` measures nothing
+        #                                             ^^^^ Ceph cluster `rook-ceph` has metrics disabled
   good:
     - |
       apiVersion: ceph.rook.io/v1

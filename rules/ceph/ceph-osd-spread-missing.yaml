@@ -42,7 +42,7 @@ examples:
         storage:
           storageClassDeviceSets:
             - name: set1
-            # ^^^^ the 3 disks of `set1` may all be used on one node
+            # ^^^^ the 3 OSDs of `set1` can all run on one node
               count: 3
               portable: true
               volumeClaimTemplates: [{ spec: { storageClassName: gp3, volumeMode: Block, accessModes: [ReadWriteOnce] } }]
@@ -54,16 +54,16 @@ examples:
         storage:
           storageClassDeviceSets:
             - name: set1
-            # ^^^^ info: the 3 disks of `set1` are spread over nodes only while there is room
+            # ^^^^ info: the 3 OSDs of `set1` are spread across nodes only if possible
               count: 3
               placement:
                 topologySpreadConstraints: [{ maxSkew: 1, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: ScheduleAnyway }]
               volumeClaimTemplates: [{ spec: { storageClassName: gp3, volumeMode: Filesystem, accessModes: [ReadWriteOnce] } }]
-              #                                                                   ^^^^^^^^^^ disks of `set1` are file systems, and Ceph takes block devices
+              #                                                                   ^^^^^^^^^^ device set `set1` requests file systems, but Ceph needs block devices
             - name: set2
               count: 3
               portable: true
-              #         ^^^^ disks of `set2` are parts of nodes, and cannot move to others
+              #         ^^^^ device set `set2` is marked portable but uses node-local volumes
               volumeClaimTemplates: [{ spec: { storageClassName: local-storage, volumeMode: Block, accessModes: [ReadWriteOnce] } }]
   good:
     - |

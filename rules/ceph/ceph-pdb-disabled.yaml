@@ -30,13 +30,13 @@ examples:
       metadata: { name: rook-ceph, namespace: rook-ceph }
       spec:
         disruptionManagement: { managePodBudgets: false }
-        #                                         ^^^^^ a node of `rook-ceph` may be drained while the one before it is still being repaired
+        #                                         ^^^^^ Ceph cluster `rook-ceph` has no disruption budgets to pace node drains
     - |
       apiVersion: ceph.rook.io/v1
       kind: CephCluster
       metadata: { name: rook-ceph, namespace: rook-ceph }
       spec:
-      #^^^ a node of `rook-ceph` may be drained while the one before it is still being repaired
+      #^^^ Ceph cluster `rook-ceph` has no disruption budgets to pace node drains
         mon: { count: 3 }
       ---
       apiVersion: helm.toolkit.fluxcd.io/v2
@@ -46,7 +46,7 @@ examples:
         chart: { spec: { chart: rook-ceph-cluster } }
         values:
           cephClusterSpec: { disruptionManagement: { managePodBudgets: false } }
-          #                                                            ^^^^^ a node of `storage` may be drained while the one before it is still being repaired
+          #                                                            ^^^^^ Ceph cluster `storage` has no disruption budgets to pace node drains
   good:
     - |
       apiVersion: ceph.rook.io/v1

@@ -40,15 +40,15 @@ examples:
         failureDomain: host
         replicated:
           size: 1
-          #     ^ pool `replicapool` keeps one copy: the first disk that dies takes data along
+          #     ^ pool `replicapool` has 1 replica, so one disk failure loses data
           requireSafeReplicaSize: false
-          #                       ----- and Ceph is told not to mind
+          #                       ----- safety check disabled here
       ---
       apiVersion: ceph.rook.io/v1
       kind: CephBlockPool
       metadata: { name: unsaid, namespace: rook-ceph }
       spec:
-      #^^^ pool `unsaid` says neither how many copies it keeps nor that it is erasure coded
+      #^^^ pool `unsaid` sets neither `replicated` nor `erasureCoded`
         failureDomain: host
     - |
       # A file system, a chart's values, and settings for all pools.
@@ -57,9 +57,9 @@ examples:
       metadata: { name: files, namespace: rook-ceph }
       spec:
         metadataPool: { replicated: { size: 3, requireSafeReplicaSize: false } }
-        #                                                              ^^^^^ warning: pool `files` may be set to one copy, and nobody is warned
+        #                                                              ^^^^^ warning: pool `files` disables the guard against a single replica
         dataPools: [{ name: data, replicated: { size: 2 } }]
-        #                                             ^ warning: pool `files` keeps 2 copies: when they differ nobody knows which is right
+        #                                             ^ warning: pool `files` has only 2 replicas
       ---
       apiVersion: helm.toolkit.fluxcd.io/v2
       kind: HelmRelease
@@ -71,11 +71,11 @@ examples:
             cephConfig:
               global:
                 osd_pool_default_size: "1"
-                #                      ^^^ `osd_pool_default_size` is `1` for every pool: one that says nothing else keeps one copy
+                #                      ^^^ `osd_pool_default_size` is `1`, so pools have one replica by default
           cephBlockPools:
             - name: fast
               spec: { replicated: { size: 1 } }
-              #                           ^ pool `fast` keeps one copy: the first disk that dies takes data along
+              #                           ^ pool `fast` has 1 replica, so one disk failure loses data
       ---
       apiVersion: v1
       kind: ConfigMap
@@ -84,7 +84,7 @@ examples:
         config: |
           [global]
           mon warn on pool no redundancy = false
-        # ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ `mon_warn_on_pool_no_redundancy` is `false` for every pool: nobody is told of those that keep one copy
+        # ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ `mon_warn_on_pool_no_redundancy` is `false`, so single-replica pools raise no warning
     - |
       # A stretch cluster.
       apiVersion: ceph.rook.io/v1
@@ -94,13 +94,13 @@ examples:
         mon:
           count: 5
           stretchCluster: { zones: [{ name: a }, { name: b }, { name: c, arbiter: true }] }
-        # -------------- over two sites
+        # -------------- stretch mode set here
       ---
       apiVersion: ceph.rook.io/v1
       kind: CephBlockPool
       metadata: { name: pool, namespace: rook-ceph }
       spec: { replicated: { size: 3 } }
-      #                           ^ pool `pool` keeps 3 copies, and a cluster over two sites 4
+      #                           ^ pool `pool` has 3 replicas, but a stretch cluster needs 4
   good:
     - |
       apiVersion: ceph.rook.io/v1

@@ -47,13 +47,13 @@ examples:
       metadata: { name: rook-ceph, namespace: rook-ceph }
       spec:
         resources:
-      # ^^^^^^^^^ mgr, osd of `rook-ceph` ask for nothing, and go first when their node runs short
+      # ^^^^^^^^^ Ceph cluster `rook-ceph` has no resource requests for mgr, osd
           mon: { limits: { memory: 512Mi } }
-          #                        ^^^^^ `512Mi` for mon is below 1024Mi, the least that Rook accepts
+          #                        ^^^^^ CephCluster `rook-ceph` gives mon `512Mi`, less than Rook's minimum of 1024Mi
           prepareosd: { limits: { memory: 400Mi } }
-          #                               ^^^^^ the job that prepares disks is killed when it needs more
+          #                               ^^^^^ CephCluster `rook-ceph` limits the memory of `prepareosd`, which might be killed
         priorityClassNames:
-      # ^^^^^^^^^^^^^^^^^^ mgr, osd of `rook-ceph` have no priority: any pod that has one may push them off their node
+      # ^^^^^^^^^^^^^^^^^^ Ceph cluster `rook-ceph` has no priority class for mgr, osd
           mon: system-node-critical
     - |
       apiVersion: helm.toolkit.fluxcd.io/v2
@@ -65,12 +65,12 @@ examples:
           cephClusterSpec:
             resources:
               osd: { limits: { memory: 3Gi } }
-              #                        ^^^ info: `3Gi` for osd is below 4096Mi, with which its cache works
+              #                        ^^^ info: HelmRelease `storage` gives osd `3Gi`, less than the recommended 4096Mi
           cephObjectStores:
             - name: s3
               spec:
                 gateway: { instances: 2 }
-              # ^^^^^^^ info: `gateway` of `s3` asks for nothing, and goes first when its node runs short
+              # ^^^^^^^ info: `gateway` of `s3` has no resource requests
   good:
     - |
       apiVersion: ceph.rook.io/v1

@@ -33,9 +33,9 @@ examples:
       metadata: { name: rook-ceph, namespace: rook-ceph }
       spec:
         skipUpgradeChecks: true
-        #                  ^^^^ daemons are upgraded while others are down and data is at risk
+        #                  ^^^^ CephCluster `rook-ceph` skips the safety checks during upgrades
         continueUpgradeAfterChecksEvenIfNotHealthy: true
-        #                                           ^^^^ an upgrade goes on while data is at risk
+        #                                           ^^^^ CephCluster `rook-ceph` continues upgrades while it is unhealthy
     - |
       apiVersion: helm.toolkit.fluxcd.io/v2
       kind: HelmRelease
@@ -45,19 +45,19 @@ examples:
         values:
           cephClusterSpec:
             crashCollector: { disable: true }
-            #                          ^^^^ info: nothing is kept of a daemon that crashes
+            #                          ^^^^ info: HelmRelease `storage` does not collect crash reports
             logCollector: { enabled: false }
-            #                        ^^^^^ info: logs of daemons are not kept in files
+            #                        ^^^^^ info: HelmRelease `storage` does not collect daemon logs in files
             healthCheck:
               daemonHealth:
                 mon: { disabled: true, timeout: 0s }
-                #                ^^^^ warning: a monitor that is lost is not replaced
-                #                               ^^ warning: a monitor that is lost is not replaced
+                #                ^^^^ warning: HelmRelease `storage` does not replace failed monitors
+                #                               ^^ warning: HelmRelease `storage` does not replace failed monitors
               livenessProbe: { osd: { disabled: true } }
-              #                                 ^^^^ warning: a daemon that hangs is not started anew
+              #                                 ^^^^ warning: HelmRelease `storage` does not restart hanging OSDs
               muteHealthWarning:
                 OSD_FULL: { policy: mute }
-              # ^^^^^^^^ info: nobody is told of `OSD_FULL` any more
+              # ^^^^^^^^ info: HelmRelease `storage` mutes the health warning `OSD_FULL`
   good:
     - |
       apiVersion: ceph.rook.io/v1

@@ -38,7 +38,7 @@ examples:
         metadataPool: { replicated: { size: 3 } }
         dataPool: { replicated: { size: 3 } }
         gateway:
-      # ^^^^^^^ object store `s3` has one gateway: all requests wait while it starts anew
+      # ^^^^^^^ object store `s3` has only one gateway
           port: 80
       ---
       apiVersion: ceph.rook.io/v1
@@ -46,14 +46,14 @@ examples:
       metadata: { name: rook-ceph, namespace: rook-ceph }
       spec:
         mgr: { count: 1 }
-        #             ^ `rook-ceph` has one manager: without it there are no dashboards, no scaling of pools and no new volumes of CephFS
+        #             ^ Ceph cluster `rook-ceph` has only one manager
     - |
       apiVersion: ceph.rook.io/v1
       kind: CephFilesystem
       metadata: { name: files, namespace: rook-ceph }
       spec:
         metadataServer:
-        #^^^^^^^^^^^^^ info: the standby of file system `files` begins with an empty cache: clients wait for it
+        #^^^^^^^^^^^^^ info: file system `files` has no active standby, so failover is slow
           activeCount: 1
       ---
       apiVersion: ceph.rook.io/v1
@@ -61,7 +61,7 @@ examples:
       metadata: { name: exports, namespace: rook-ceph }
       spec:
         server: { active: 1 }
-        #                 ^ info: one server of NFS `exports`: clients wait while it starts anew
+        #                 ^ info: CephNFS `exports` has only one server
       ---
       apiVersion: helm.toolkit.fluxcd.io/v2
       kind: HelmRelease
@@ -71,15 +71,15 @@ examples:
         values:
           cephClusterSpec:
             mgr: { count: 2, allowMultiplePerNode: true }
-            #                                      ^^^^ the managers of `storage` may share a node, and go down with it together
+            #                                      ^^^^ managers of `storage` can share a node and fail together
           cephObjectStores:
             - name: objects
               spec: { gateway: { instances: 1 } }
-              #                             ^ object store `objects` has one gateway: all requests wait while it starts anew
+              #                             ^ object store `objects` has only one gateway
           cephFileSystems:
             - name: none
               spec: { metadataServer: { activeCount: 0 } }
-              #                                      ^ file system `none` has no metadata server, and cannot be mounted
+              #                                      ^ file system `none` has no metadata server and cannot be mounted
   good:
     - |
       apiVersion: ceph.rook.io/v1

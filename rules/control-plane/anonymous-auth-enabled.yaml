@@ -40,7 +40,7 @@ examples:
       authentication:
         anonymous:
           enabled: true
-      #            ^^^^ `kubelet` runs commands in its containers for anybody: `authentication.anonymous.enabled` is `true`
+      #            ^^^^ `kubelet` accepts anonymous requests: `authentication.anonymous.enabled` is `true`
     - |
       apiVersion: v1
       kind: Pod
@@ -48,7 +48,7 @@ examples:
       spec:
         containers:
           - name: kube-apiserver
-      #     ^^^^ warning: `kube-apiserver` answers requests without a login: `--anonymous-auth` is not set
+      #     ^^^^ warning: `kube-apiserver` accepts anonymous requests: `--anonymous-auth` is not set
             image: registry.k8s.io/kube-apiserver:v1.34.2
             command: [kube-apiserver, --secure-port=6443]
     - |
@@ -58,7 +58,7 @@ examples:
         kubelet:
           extraArgs:
             anonymous-auth: "true"
-      #                     ^^^^^^ `kubelet` runs commands in its containers for anybody: `anonymous-auth` is `true`
+      #                     ^^^^^^ `kubelet` accepts anonymous requests: `anonymous-auth` is `true`
   good:
     - |
       apiVersion: v1

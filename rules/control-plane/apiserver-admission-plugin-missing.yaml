@@ -46,7 +46,7 @@ examples:
             command:
               - kube-apiserver
               - --enable-admission-plugins=EventRateLimit
-      #         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ the admission plugin `NodeRestriction` is not enabled
+      #         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ `kube-apiserver` does not enable the admission plugin `NodeRestriction`
     - |
       apiVersion: v1
       kind: Pod
@@ -54,7 +54,7 @@ examples:
       spec:
         containers:
           - name: kube-apiserver
-      #     ^^^^ the admission plugin `NodeRestriction` is not enabled
+      #     ^^^^ `kube-apiserver` does not enable the admission plugin `NodeRestriction`
             image: registry.k8s.io/kube-apiserver:v1.34.2
             command: [kube-apiserver, --secure-port=6443]
     - text: |
@@ -64,13 +64,13 @@ examples:
         spec:
           kubeAPIServer:
             enableAdmissionPlugins: [NodeRestriction]
-        #   ^^^^^^^^^^^^^^^^^^^^^^ the admission plugin `AlwaysPullImages` is not enabled
+        #   ^^^^^^^^^^^^^^^^^^^^^^ `kube-apiserver` does not enable the admission plugin `AlwaysPullImages`
       params: { required: [AlwaysPullImages] }
     - |
       apiVersion: apiserver.config.k8s.io/v1
       kind: AdmissionConfiguration
       plugins:
-      #^^^^^^ `EventRateLimit` is not configured: one client may flood the API server with events
+      #^^^^^^ `AdmissionConfiguration` does not configure `EventRateLimit`
         - { name: PodSecurity, path: pod-security.yaml }
   good:
     - |

@@ -43,9 +43,9 @@ examples:
             command:
               - kube-apiserver
               - --enable-admission-plugins=NodeRestriction,AlwaysAdmit
-      #                                                    ^^^^^^^^^^^ `AlwaysAdmit` admits every request
+      #                                                    ^^^^^^^^^^^ `kube-apiserver` enables `AlwaysAdmit`, which admits every request
               - --disable-admission-plugins=ServiceAccount
-      #                                     ^^^^^^^^^^^^^^ `ServiceAccount` is switched off: pods get no service account
+      #                                     ^^^^^^^^^^^^^^ plugin `ServiceAccount` is disabled, so pods get no ServiceAccount
     - |
       apiVersion: kops.k8s.io/v1alpha2
       kind: Cluster
@@ -54,7 +54,7 @@ examples:
         kubeAPIServer:
           disableAdmissionPlugins:
             - PodSecurity
-      #       ^^^^^^^^^^^ `PodSecurity` is switched off: the Pod Security labels of namespaces say nothing
+      #       ^^^^^^^^^^^ plugin `PodSecurity` is disabled, so Pod Security is not enforced
     - |
       apiVersion: kubeadm.k8s.io/v1beta4
       kind: ClusterConfiguration
@@ -63,7 +63,7 @@ examples:
         extraArgs:
           - name: enable-admission-plugins
             value: NodeRestriction,PodSecurityPolicy
-      #                            ^^^^^^^^^^^^^^^^^ `PodSecurityPolicy` is gone since Kubernetes 1.25, so the API server does not start
+      #                            ^^^^^^^^^^^^^^^^^ `kube-apiserver` cannot start: `PodSecurityPolicy` was removed in Kubernetes 1.25
     - |
       apiVersion: v1
       kind: Pod
@@ -73,7 +73,7 @@ examples:
           - name: kube-apiserver
             image: registry.k8s.io/kube-apiserver:v1.34.2
             command: [kube-apiserver, "--enable-admission-plugins=NodeRestrictions"]
-      #                                                           ^^^^^^^^^^^^^^^^ no admission plugin is called `NodeRestrictions` but `NodeRestriction`, so the API server does not start
+      #                                                           ^^^^^^^^^^^^^^^^ `kube-apiserver` cannot start: plugin `NodeRestrictions` should be `NodeRestriction`
   good:
     - |
       # A plugin that still exists in this version, and a distribution's plugin.

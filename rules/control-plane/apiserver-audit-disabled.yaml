@@ -32,11 +32,11 @@ examples:
       spec:
         kubeAPIServer:
           auditLogPath: /var/log/audit.log
-      #                 ^^^^^^^^^^^^^^^^^^ `auditLogPath` stays empty: the API server has no audit policy
+      #                 ^^^^^^^^^^^^^^^^^^ `kube-apiserver` has `auditLogPath` but no audit policy, so it logs nothing
           auditLogMaxAge: 30
     - |
       apiVersion: kubeadm.k8s.io/v1beta4
-      #^^^^^^^^^ the API server writes no audit log
+      #^^^^^^^^^ `kube-apiserver` writes no audit log
       kind: ClusterConfiguration
       controlPlaneEndpoint: api.example.com:6443
     - |
@@ -46,7 +46,7 @@ examples:
       spec:
         containers:
           - name: kube-apiserver
-      #     ^^^^ the API server writes no audit log
+      #     ^^^^ `kube-apiserver` writes no audit log
             image: registry.k8s.io/kube-apiserver:v1.34.2
             command: [kube-apiserver, --audit-policy-file=/etc/kubernetes/audit.yaml, --allow-privileged=true]
             args: [--secure-port=6443, --etcd-servers=https://10.0.0.1:2379, --profiling=false, --service-cluster-ip-range=10.96.0.0/12]
@@ -58,7 +58,7 @@ examples:
         version: v1.34.2
         kubeadmConfigSpec:
           clusterConfiguration:
-      #   ^^^^^^^^^^^^^^^^^^^^ the API server writes no audit log
+      #   ^^^^^^^^^^^^^^^^^^^^ `kube-apiserver` writes no audit log
             controllerManager: { extraArgs: { cloud-provider: external } }
   good:
     - |

@@ -34,7 +34,7 @@ examples:
             command:
               - kube-apiserver
               - --authorization-mode=RBAC
-      #         ^^^^^^^^^^^^^^^^^^^^^^^^^ `kube-apiserver` lets every kubelet read what belongs to other nodes: `--authorization-mode` is `RBAC`
+      #         ^^^^^^^^^^^^^^^^^^^^^^^^^ `kube-apiserver` lacks the Node authorizer: `--authorization-mode` is `RBAC`
     - |
       apiVersion: kubeadm.k8s.io/v1beta3
       kind: ClusterConfiguration
@@ -42,7 +42,7 @@ examples:
       apiServer:
         extraArgs:
           authorization-mode: Node,Webhook
-      #                       ^^^^^^^^^^^^ `kube-apiserver` does not ask roles and bindings: `authorization-mode` is `Node,Webhook`
+      #                       ^^^^^^^^^^^^ `kube-apiserver` lacks the RBAC authorizer: `authorization-mode` is `Node,Webhook`
   good:
     - |
       apiVersion: v1

@@ -30,7 +30,7 @@ examples:
       spec:
         containers:
           - name: kube-apiserver
-      #     ^^^^ `kube-apiserver` writes Secrets into etcd as they are: `--encryption-provider-config` is not set
+      #     ^^^^ `kube-apiserver` does not encrypt Secrets: `--encryption-provider-config` is not set
             image: registry.k8s.io/kube-apiserver:v1.34.2
             command: [kube-apiserver, --secure-port=6443]
     - |
@@ -44,7 +44,7 @@ examples:
           spec:
             containers:
               - name: api
-      #         ^^^^ `kube-apiserver` writes Secrets into etcd as they are: `--encryption-provider-config` is not set
+      #         ^^^^ `kube-apiserver` does not encrypt Secrets: `--encryption-provider-config` is not set
                 image: registry.k8s.io/hyperkube:v1.18.20
                 command:
                   - /bin/sh

@@ -36,7 +36,7 @@ examples:
               - /bin/sh
               - -c
               - exec kube-apiserver --insecure-port=8080 --etcd-servers=https://127.0.0.1:2379
-      #                             ^^^^^^^^^^^^^^^^^^^^ `kube-apiserver` answers without TLS and without a login: `--insecure-port` is `8080`
+      #                             ^^^^^^^^^^^^^^^^^^^^ `kube-apiserver` serves without TLS or authentication: `--insecure-port` is `8080`
     - |
       apiVersion: v1
       kind: Pod
@@ -48,9 +48,9 @@ examples:
             command: [kube-apiserver]
             args:
               - --insecure-bind-address=0.0.0.0
-      #         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ `kube-apiserver` is given an address for requests without TLS: `--insecure-bind-address` is `0.0.0.0`
+      #         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ `kube-apiserver` listens without TLS: `--insecure-bind-address` is `0.0.0.0`
               - --secure-port=0
-      #         ^^^^^^^^^^^^^^^ `kube-apiserver` serves no TLS: `--secure-port` is `0`
+      #         ^^^^^^^^^^^^^^^ `kube-apiserver` disables its TLS port: `--secure-port` is `0`
   good:
     - |
       apiVersion: v1

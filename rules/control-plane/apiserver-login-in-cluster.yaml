@@ -22,7 +22,7 @@ examples:
       spec:
         kubeAPIServer:
           oidcIssuerURL: https://sso.example.com/realms/ops
-      #                  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ users log in at `sso.example.com`, which runs on the cluster that they log in to
+      #                  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ identity provider `sso.example.com` runs in the cluster that it protects
       ---
       apiVersion: networking.k8s.io/v1
       kind: Ingress
@@ -30,7 +30,7 @@ examples:
       spec:
         rules:
           - host: sso.example.com
-      #           --------------- the cluster serves the name here
+      #           --------------- host served here
             http: { paths: [{ path: /, pathType: Prefix, backend: { service: { name: keycloak, port: { number: 8080 } } } }] }
       ---
       apiVersion: v1
@@ -42,7 +42,7 @@ examples:
       kind: StatefulSet
       metadata:
         name: keycloak
-      #       -------- this knows the users
+      #       -------- identity provider defined here
         namespace: sso
       spec:
         serviceName: keycloak
@@ -54,7 +54,7 @@ examples:
       jwt:
         - issuer:
             url: https://dex.auth.svc.cluster.local
-      #          ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ users log in at `dex.auth.svc`, which runs on the cluster that they log in to
+      #          ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ identity provider `dex.auth.svc` runs in the cluster that it protects
   good:
     - |
       apiVersion: kops.k8s.io/v1alpha2

@@ -12,12 +12,12 @@ links:
   - https://kops.sigs.k8s.io/cluster_spec/#api
   - https://eksctl.io/usage/vpc-cluster-access/
 target: object
-message: "{key} lets everybody in"
+message: "`{key}` of `{object}` allows all addresses"
 help: allow only office, VPN and CI addresses, or use a private endpoint
 cases:
   kops-api:
     kinds: [kops.k8s.io/Cluster]
-    message: the API server is open to `{value}`
+    message: cluster `{object}` exposes its API server to `{value}`
     assert:
       properties:
         spec:
@@ -26,7 +26,7 @@ cases:
             api: { properties: { access: { items: { not: { enum: *everybody } } } } }
   kops-ssh:
     kinds: [kops.k8s.io/Cluster]
-    message: SSH of the nodes is open to `{value}`
+    message: cluster `{object}` exposes SSH on its nodes to `{value}`
     assert:
       properties:
         spec:
@@ -34,7 +34,7 @@ cases:
             sshAccess: { items: { not: { enum: *everybody } } }
   kops-node-port:
     kinds: [kops.k8s.io/Cluster]
-    message: every NodePort is open to `{value}`
+    message: cluster `{object}` exposes every NodePort to `{value}`
     assert:
       properties:
         spec:
@@ -42,14 +42,14 @@ cases:
             nodePortAccess: { items: { not: { enum: *everybody } } }
   eksctl:
     kinds: [eksctl.io/ClusterConfig]
-    message: the API server is open to `{value}`
+    message: cluster `{object}` exposes its API server to `{value}`
     assert:
       properties:
         vpc: { properties: { publicAccessCIDRs: { items: { not: { enum: *everybody } } } } }
   eksctl-default:
     severity: info
     kinds: [eksctl.io/ClusterConfig]
-    message: the API server has a public endpoint and no list of addresses for it
+    message: cluster `{object}` has a public API endpoint without an address allowlist
     when:
       self:
         required: [vpc]
@@ -60,14 +60,14 @@ cases:
     assert: { properties: { vpc: { required: [publicAccessCIDRs] } } }
   capa:
     kinds: [controlplane.cluster.x-k8s.io/AWSManagedControlPlane]
-    message: the API server is open to `{value}`
+    message: cluster `{object}` exposes its API server to `{value}`
     assert:
       properties:
         spec: { properties: { endpointAccess: { properties: { publicCIDRs: { items: { not: { enum: *everybody } } } } } } }
   gke:
     severity: info
     kinds: [container.cnrm.cloud.google.com/ContainerCluster]
-    message: the API server has no list of addresses that may reach it
+    message: cluster `{object}` has no address allowlist for its API server
     when:
       self:
         properties:
@@ -86,18 +86,18 @@ examples:
       spec:
         kubernetesApiAccess:
           - 0.0.0.0/0
-      #     ^^^^^^^^^ the API server is open to `0.0.0.0/0`
+      #     ^^^^^^^^^ cluster `prod.example.com` exposes its API server to `0.0.0.0/0`
           - 203.0.113.0/24
         sshAccess: ["::/0"]
-      #             ^^^^^^ SSH of the nodes is open to `::/0`
+      #             ^^^^^^ cluster `prod.example.com` exposes SSH on its nodes to `::/0`
         nodePortAccess: [0.0.0.0/0]
-      #                  ^^^^^^^^^ every NodePort is open to `0.0.0.0/0`
+      #                  ^^^^^^^^^ cluster `prod.example.com` exposes every NodePort to `0.0.0.0/0`
     - |
       apiVersion: eksctl.io/v1alpha5
       kind: ClusterConfig
       metadata: { name: prod, region: eu-central-1 }
       vpc:
-      #^^ info: the API server has a public endpoint and no list of addresses for it
+      #^^ info: cluster `prod` has a public API endpoint without an address allowlist
         clusterEndpoints: { publicAccess: true, privateAccess: true }
   good:
     - |

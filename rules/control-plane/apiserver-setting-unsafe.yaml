@@ -38,7 +38,7 @@ examples:
             command:
               - kube-apiserver
               - --request-timeout=1h
-      #         ^^^^^^^^^^^^^^^^^^^^ `kube-apiserver` lets requests run for longer than five minutes: `--request-timeout` is `1h`
+      #         ^^^^^^^^^^^^^^^^^^^^ `kube-apiserver` allows requests longer than five minutes: `--request-timeout` is `1h`
               - --service-account-extend-token-expiration=false
     - text: |
         apiVersion: v1
@@ -47,12 +47,12 @@ examples:
         spec:
           containers:
             - name: kube-apiserver
-        #     ^^^^ `kube-apiserver` makes tokens of pods valid for a year: `--service-account-extend-token-expiration` is not set
+        #     ^^^^ `kube-apiserver` extends tokens: `--service-account-extend-token-expiration` is not set
               image: registry.k8s.io/kube-apiserver:v1.34.2
               command:
                 - kube-apiserver
                 - --service-account-lookup=false
-        #         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ `kube-apiserver` takes tokens of service accounts that are gone: `--service-account-lookup` is `false`
+        #         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ `kube-apiserver` accepts revoked tokens: `--service-account-lookup` is `false`
       params: { strict: true }
   good:
     - |

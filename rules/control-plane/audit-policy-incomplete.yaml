@@ -28,14 +28,14 @@ examples:
       apiVersion: audit.k8s.io/v1
       kind: Policy
       rules:
-      #^^^^ who changes workloads leaves no trace
-      #^^^^ who runs commands in pods leaves no trace
+      #^^^^ audit `Policy` does not log changes to workloads
+      #^^^^ audit `Policy` does not log commands run in pods
         - level: RequestResponse
-      #          ^^^^^^^^^^^^^^^ the audit log holds the text of Secrets
+      #          ^^^^^^^^^^^^^^^ audit `Policy` logs the contents of Secrets
           resources: [{ group: "", resources: [secrets, configmaps] }]
     - |
       apiVersion: audit.k8s.io/v1
-      #^^^^^^^^^ the policy has no rule: nothing is logged
+      #^^^^^^^^^ audit `Policy` has no rules, so nothing is logged
       kind: Policy
       rules: []
   good:

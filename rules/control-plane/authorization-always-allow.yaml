@@ -33,13 +33,13 @@ examples:
             command:
               - kube-apiserver
               - --authorization-mode=RBAC,AlwaysAllow
-      #                                   ^^^^^^^^^^^ `kube-apiserver` allows every request: `--authorization-mode` has `AlwaysAllow`
+      #                                   ^^^^^^^^^^^ `kube-apiserver` authorizes every request: `--authorization-mode` includes `AlwaysAllow`
     - |
       apiVersion: kubelet.config.k8s.io/v1beta1
       kind: KubeletConfiguration
       authorization:
         mode: AlwaysAllow
-      #       ^^^^^^^^^^^ `kubelet` allows every request: `authorization.mode` has `AlwaysAllow`
+      #       ^^^^^^^^^^^ `kubelet` authorizes every request: `authorization.mode` includes `AlwaysAllow`
     - |
       apiVersion: kops.k8s.io/v1alpha2
       kind: Cluster
@@ -47,7 +47,7 @@ examples:
       spec:
         kubelet:
           authorizationMode: AlwaysAllow
-      #                      ^^^^^^^^^^^ `kubelet` allows every request: `authorizationMode` has `AlwaysAllow`
+      #                      ^^^^^^^^^^^ `kubelet` authorizes every request: `authorizationMode` includes `AlwaysAllow`
   good:
     - |
       apiVersion: v1

@@ -35,7 +35,7 @@ examples:
       metadata: { name: coredns, namespace: kube-system }
       spec:
         replicas: 1
-      #           ^ one pod answers every name of the cluster: while it restarts, nothing is found
+      #           ^ Deployment `coredns` runs the cluster DNS with a single replica
         selector: { matchLabels: { k8s-app: kube-dns } }
         template:
           metadata: { labels: { k8s-app: kube-dns } }
@@ -52,8 +52,8 @@ examples:
         template:
           metadata: { labels: { k8s-app: kube-dns } }
           spec:
-      #   ^^^^ all pods of the cluster's DNS may stand on one node
-      #   ^^^^ the cluster's DNS is evicted like any other pod
+      #   ^^^^ Deployment `dns` can run all cluster DNS replicas on one node
+      #   ^^^^ Deployment `dns` runs the cluster DNS without a priority class
             containers: [{ name: coredns, image: "registry.k8s.io/coredns/coredns:v1.12.1" }]
     - |
       # The values of the chart.
@@ -63,9 +63,9 @@ examples:
       spec:
         chart: { spec: { chart: coredns, version: 1.43.3, sourceRef: { kind: HelmRepository, name: coredns } } }
         values:
-      # ^^^^^^ the cluster's DNS is evicted like any other pod
+      # ^^^^^^ HelmRelease `coredns` runs the cluster DNS without a priority class
           replicaCount: 1
-          #             ^ one pod answers every name of the cluster: while it restarts, nothing is found
+          #             ^ HelmRelease `coredns` runs the cluster DNS with a single replica
   good:
     - |
       # Chart values: two replicas with a priority, an autoscaler, a server for external zones, and values defined elsewhere.

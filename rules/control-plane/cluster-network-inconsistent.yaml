@@ -37,19 +37,19 @@ examples:
       data:
         net-conf.json: |
           {"Network": "10.42.0.0/16", "Backend": {"Type": "vxlan"}}
-      #               ^^^^^^^^^^^^^^ the network plugin gives pods addresses outside the cluster's range: `10.42.0.0/16` and `10.244.0.0/16`
+      #               ^^^^^^^^^^^^^^ network plugin range is outside the pod range: `10.42.0.0/16` and `10.244.0.0/16`
       ---
       apiVersion: kubelet.config.k8s.io/v1beta1
       kind: KubeletConfiguration
       clusterDNS: [10.43.0.10]
-      #^^^^^^^^^ pods ask a DNS server at an address that no Service can have: `10.43.0.10` and `10.96.0.0/12`
+      #^^^^^^^^^ DNS address is outside the Service range: `10.43.0.10` and `10.96.0.0/12`
     - |
       # A k3s configuration.
       cluster-init: true
       cluster-cidr: 10.0.0.0/8
       #             ---------- the other range
       service-cidr: 10.43.0.0/16
-      #             ^^^^^^^^^^^^ Services and pods share addresses: `10.43.0.0/16` and `10.0.0.0/8`
+      #             ^^^^^^^^^^^^ Service and pod ranges overlap: `10.43.0.0/16` and `10.0.0.0/8`
   good:
     - |
       apiVersion: kubeadm.k8s.io/v1beta4

@@ -35,7 +35,7 @@ examples:
             command:
               - kube-scheduler
               - --bind-address=0.0.0.0
-      #         ^^^^^^^^^^^^^^^^^^^^^^ `kube-scheduler` listens on every address of its node: `--bind-address` is `0.0.0.0`
+      #         ^^^^^^^^^^^^^^^^^^^^^^ `kube-scheduler` listens on all addresses: `--bind-address` is `0.0.0.0`
     - |
       apiVersion: v1
       kind: ConfigMap
@@ -45,7 +45,7 @@ examples:
           apiVersion: kubeproxy.config.k8s.io/v1alpha1
           kind: KubeProxyConfiguration
           metricsBindAddress: 0.0.0.0:10249
-      #                       ^^^^^^^^^^^^^ `kube-proxy` listens on every address of its node: `metricsBindAddress` is `0.0.0.0:10249`
+      #                       ^^^^^^^^^^^^^ `kube-proxy` listens on all addresses: `metricsBindAddress` is `0.0.0.0:10249`
   good:
     - |
       apiVersion: v1

@@ -32,7 +32,7 @@ examples:
             command:
               - kube-scheduler
               - --profiling=true
-      #         ^^^^^^^^^^^^^^^^ `kube-scheduler` serves profiles of itself: `--profiling` is `true`
+      #         ^^^^^^^^^^^^^^^^ `kube-scheduler` has profiling enabled: `--profiling` is `true`
     - |
       apiVersion: v1
       kind: Pod
@@ -40,7 +40,7 @@ examples:
       spec:
         containers:
           - name: kube-controller-manager
-      #     ^^^^ `kube-controller-manager` serves profiles of itself: `--profiling` is not set
+      #     ^^^^ `kube-controller-manager` has profiling enabled: `--profiling` is not set
             image: registry.k8s.io/kube-controller-manager:v1.34.2
             command: [kube-controller-manager, --leader-elect=true]
   good:

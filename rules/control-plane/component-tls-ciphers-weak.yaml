@@ -35,15 +35,15 @@ examples:
             command:
               - kube-apiserver
               - --tls-cipher-suites=TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256,TLS_RSA_WITH_3DES_EDE_CBC_SHA
-      #                                                                   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ `kube-apiserver` offers the weak cipher suite `TLS_RSA_WITH_3DES_EDE_CBC_SHA`
+      #                                                                   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ `kube-apiserver` allows the weak cipher suite `TLS_RSA_WITH_3DES_EDE_CBC_SHA`
     - |
       apiVersion: kubelet.config.k8s.io/v1beta1
       kind: KubeletConfiguration
       tlsMinVersion: VersionTLS11
-      #              ^^^^^^^^^^^^ `kubelet` takes versions of TLS before 1.2: `tlsMinVersion` is `VersionTLS11`
+      #              ^^^^^^^^^^^^ `kubelet` accepts TLS versions before 1.2: `tlsMinVersion` is `VersionTLS11`
       tlsCipherSuites:
         - TLS_RSA_WITH_AES_128_CBC_SHA
-      #   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^ `kubelet` offers the weak cipher suite `TLS_RSA_WITH_AES_128_CBC_SHA`
+      #   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^ `kubelet` allows the weak cipher suite `TLS_RSA_WITH_AES_128_CBC_SHA`
     - |
       apiVersion: v1
       kind: Pod
@@ -51,7 +51,7 @@ examples:
       spec:
         containers:
           - name: kube-apiserver
-      #     ^^^^ `kube-apiserver` offers the cipher suites of Go: `--tls-cipher-suites` is not set
+      #     ^^^^ `kube-apiserver` uses Go's default cipher suites: `--tls-cipher-suites` is not set
             image: registry.k8s.io/kube-apiserver:v1.34.2
             command: [kube-apiserver, --secure-port=6443]
   good:

@@ -12,7 +12,7 @@ links:
   - https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/create-cluster-kubeadm/#considerations-about-apiserver-advertise-address-and-controlplaneendpoint
 target: object
 kinds: [kubeadm.k8s.io/ClusterConfiguration]
-message: no second control-plane node can ever join, for want of a `controlPlaneEndpoint`
+message: "{kind} has no `controlPlaneEndpoint`, so no second control-plane node joins"
 help: |
   set a DNS name for the control plane:
   controlPlaneEndpoint: k8s-api.example.com:6443
@@ -23,7 +23,7 @@ examples:
   bad:
     - |
       apiVersion: kubeadm.k8s.io/v1beta4
-      #^^^^^^^^^ no second control-plane node can ever join, for want of a `controlPlaneEndpoint`
+      #^^^^^^^^^ ClusterConfiguration has no `controlPlaneEndpoint`, so no second control-plane node joins
       kind: ClusterConfiguration
       kubernetesVersion: v1.33.4
       networking: { podSubnet: 10.244.0.0/16 }
@@ -33,7 +33,7 @@ examples:
       localAPIEndpoint: { advertiseAddress: 10.0.0.5 }
       ---
       apiVersion: kubeadm.k8s.io/v1beta3
-      #^^^^^^^^^ no second control-plane node can ever join, for want of a `controlPlaneEndpoint`
+      #^^^^^^^^^ ClusterConfiguration has no `controlPlaneEndpoint`, so no second control-plane node joins
       kind: ClusterConfiguration
       controlPlaneEndpoint:
   good:

@@ -27,7 +27,7 @@ examples:
       metadata: { name: prod }
       spec:
         replicas: 1
-      #           ^ warning: the control plane has one member: when it stops, so does the cluster
+      #           ^ warning: control plane of `prod` has only one member, so one failure stops it
         version: v1.33.4
     - |
       apiVersion: anywhere.eks.amazonaws.com/v1alpha1
@@ -38,7 +38,7 @@ examples:
           count: 2
         externalEtcdConfiguration:
           count: 4
-      #          ^ warning: etcd has 4 members and survives the loss of no more than 3 would
+      #          ^ warning: etcd of `prod` has 4 members, which is only as fault tolerant as 3
     - |
       apiVersion: kops.k8s.io/v1alpha2
       kind: Cluster
@@ -47,7 +47,7 @@ examples:
         etcdClusters:
           - name: main
             etcdMembers:
-      #     ^^^^^^^^^^^ etcd has one member: when it stops, so does the cluster
+      #     ^^^^^^^^^^^ etcd of `prod.example.com` has only one member, so one failure stops it
               - { name: a, instanceGroup: control-plane-a }
       ---
       apiVersion: kops.k8s.io/v1alpha2
@@ -59,7 +59,7 @@ examples:
       kind: KubeadmControlPlane
       metadata: { name: prod }
       spec:
-      #^^^ warning: the control plane has one member: when it stops, so does the cluster
+      #^^^ warning: control plane of `prod` has only one member, so one failure stops it
         version: v1.33.4
         kubeadmConfigSpec: {}
     - path: inventory/prod/inventory.ini
@@ -70,7 +70,7 @@ examples:
         node2 ansible_host=10.0.0.2 ip=10.0.0.2
 
         [kube_control_plane]
-         #^^^^^^^^^^^^^^^^^ the control plane has two members: when either of them stops, so does the cluster
+         #^^^^^^^^^^^^^^^^^ control plane has two members, so a failure of either stops it
         node[1:2]
 
         [etcd:children]

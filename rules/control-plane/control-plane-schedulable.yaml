@@ -32,14 +32,14 @@ examples:
           spec:
             tolerations:
               - operator: Exists
-      #                   ^^^^^^ `shop` may run beside the control plane
+      #                   ^^^^^^ workload `shop` can run on control-plane nodes
             containers: [{ name: shop, image: "registry.example/shop:1.4.2" }]
     - |
       # A Talos machine configuration.
       machine: { type: controlplane }
       cluster:
         allowSchedulingOnControlPlanes: true
-      #                                 ^^^^ info: applications may run beside the control plane, and take its memory and disk
+      #                                 ^^^^ info: control-plane nodes have no `NoSchedule` taint, so applications can run on them
     - |
       apiVersion: controlplane.cluster.x-k8s.io/v1beta1
       kind: KubeadmControlPlane
@@ -52,7 +52,7 @@ examples:
           joinConfiguration:
             nodeRegistration:
               taints: []
-      #       ^^^^^^ info: applications may run beside the control plane, and take its memory and disk
+      #       ^^^^^^ info: control-plane nodes have no `NoSchedule` taint, so applications can run on them
     - |
       apiVersion: apps/v1
       kind: Deployment
@@ -64,7 +64,7 @@ examples:
           spec:
             nodeSelector:
               node-role.kubernetes.io/control-plane: ""
-      #       ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ `shop` runs beside the control plane, and nowhere else
+      #       ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ workload `shop` runs only on control-plane nodes
             tolerations: [{ key: node-role.kubernetes.io/control-plane, effect: NoSchedule }]
             containers: [{ name: shop, image: "registry.example/shop:1.4.2" }]
   good:

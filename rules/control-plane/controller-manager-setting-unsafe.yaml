@@ -32,12 +32,12 @@ examples:
       spec:
         containers:
           - name: kube-controller-manager
-      #     ^^^^ `kube-controller-manager` gives pods no authority to verify the API server with: `--root-ca-file` is not set
+      #     ^^^^ `kube-controller-manager` publishes no CA to pods: `--root-ca-file` is not set
             image: registry.k8s.io/kube-controller-manager:v1.34.2
             command:
               - kube-controller-manager
               - --terminated-pod-gc-threshold=0
-      #         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ `kube-controller-manager` keeps all pods that have ended: `--terminated-pod-gc-threshold` is `0`
+      #         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ `kube-controller-manager` keeps terminated pods: `--terminated-pod-gc-threshold` is `0`
               - --use-service-account-credentials=true
               - --allocate-node-cidrs=true
               - --cluster-cidr=10.244.0.0/16
@@ -50,7 +50,7 @@ examples:
       controllerManager:
         extraArgs:
           use-service-account-credentials: "false"
-      #                                    ^^^^^^^ `kube-controller-manager` gives all its controllers the same powers: `use-service-account-credentials` is `false`
+      #                                    ^^^^^^^ `kube-controller-manager` has one identity: `use-service-account-credentials` is `false`
     - |
       apiVersion: v1
       kind: Pod
@@ -60,7 +60,7 @@ examples:
           - name: kube-controller-manager
             image: registry.k8s.io/kube-controller-manager:v1.34.2
             command: [kube-controller-manager, --root-ca-file=/pki/readme.txt, --use-service-account-credentials=true]
-      #                                        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ `kube-controller-manager` gives pods no authority to verify the API server with, or none that is called so: `--root-ca-file` is `/pki/readme.txt`
+      #                                        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ `kube-controller-manager` might be misconfigured: `--root-ca-file` is `/pki/readme.txt`
   good:
     - |
       apiVersion: v1

@@ -34,10 +34,10 @@ examples:
       data:
         Corefile: |
           .:53 {
-          #^^^ the cluster's DNS runs without `errors`, `health`, `ready`, `cache`, `loop`, `reload`
+          #^^^ CoreDNS runs without `errors`, `health`, `ready`, `cache`, `loop`, `reload`
               kubernetes cluster.local in-addr.arpa ip6.arpa
               forward . 10.96.0.10
-              #^^^^^^ CoreDNS asks itself: `forward` leads to `10.96.0.10`
+              #^^^^^^ CoreDNS forwards queries to itself at `10.96.0.10`
           }
       ---
       apiVersion: v1
@@ -51,10 +51,10 @@ examples:
       data:
         Corefile: |
           .:53 {
-          #^^^ no Service has a name: the plugin `kubernetes` is missing
+          #^^^ CoreDNS cannot resolve Services without the `kubernetes` plugin
               errors
               proxy . /etc/resolv.conf
-              #^^^^ CoreDNS has no plugin `proxy` any more, and does not start
+              #^^^^ CoreDNS cannot start with the removed plugin `proxy`
           }
   good:
     - |

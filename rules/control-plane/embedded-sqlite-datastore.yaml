@@ -19,12 +19,12 @@ examples:
     - |
       # /etc/rancher/k3s/config.yaml
       write-kubeconfig-mode: "0644"
-      #^^^^^^^^^^^^^^^^^^^^ k3s keeps the whole cluster in one file of SQLite on this server
+      #^^^^^^^^^^^^^^^^^^^^ k3s stores the cluster in a local SQLite file because `cluster-init` is not set
       disable: [traefik]
       tls-san: [k3s.example.com]
     - |
       datastore-endpoint: sqlite:///var/lib/k3s/state.db
-      #                   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ k3s keeps the whole cluster in one file of SQLite on this server
+      #                   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ k3s stores the cluster in a local SQLite file because `cluster-init` is not set
   good:
     - |
       cluster-init: true

@@ -11,7 +11,7 @@ docs: |
 links:
   - https://kubernetes.io/docs/tasks/administer-cluster/encrypt-data/
 target: object
-message: Secrets are not encrypted well
+message: "{kind} encrypts Secrets weakly"
 kinds: [apiserver.config.k8s.io/EncryptionConfiguration, core/EncryptionConfig]
 help: |
   encrypt Secrets with a key management service, and keep `identity` last:
@@ -22,13 +22,13 @@ help: |
         - identity: {}
 cases:
   identity-first:
-    message: "`identity` stands first: nothing is encrypted"
+    message: "{kind} lists `identity` first, so nothing is encrypted"
     assert: { properties: { resources: { items: { properties: { providers: { prefixItems: [{ properties: { identity: false } }] } } } } } }
   aesgcm:
-    message: "`aesgcm` is only safe as long as somebody rotates its key all the time"
+    message: "{kind} uses `aesgcm`, which needs frequent key rotation"
     assert: { properties: { resources: { items: { properties: { providers: { items: { properties: { aesgcm: false } } } } } } } }
   kms-v1:
-    message: version 1 of the KMS protocol is off since Kubernetes 1.29
+    message: "{kind} uses KMS v1, which is disabled since Kubernetes 1.29"
     assert:
       properties:
         resources:
@@ -38,7 +38,7 @@ cases:
                 items:
                   properties: { kms: { required: [apiVersion], properties: { apiVersion: { const: v2 } } } }
   uncovered:
-    message: Secrets are not encrypted
+    message: "{kind} does not include `secrets`"
     assert:
       required: [resources]
       properties:
@@ -59,18 +59,18 @@ examples:
         - resources: [secrets]
           providers:
             - identity: {}
-      #       ^^^^^^^^ `identity` stands first: nothing is encrypted
+      #       ^^^^^^^^ EncryptionConfiguration lists `identity` first, so nothing is encrypted
             - aesgcm: { keys: [{ name: k1, secret: "${KEY}" }] }
-      #       ^^^^^^ `aesgcm` is only safe as long as somebody rotates its key all the time
+      #       ^^^^^^ EncryptionConfiguration uses `aesgcm`, which needs frequent key rotation
     - |
       apiVersion: apiserver.config.k8s.io/v1
       kind: EncryptionConfiguration
       resources:
-      #^^^^^^^^ Secrets are not encrypted
+      #^^^^^^^^ EncryptionConfiguration does not include `secrets`
         - resources: [configmaps]
           providers:
             - kms:
-      #       ^^^ version 1 of the KMS protocol is off since Kubernetes 1.29
+      #       ^^^ EncryptionConfiguration uses KMS v1, which is disabled since Kubernetes 1.29
                 name: vault
                 endpoint: unix:///run/kms.sock
             - identity: {}

@@ -12,7 +12,7 @@ links:
 
 target: component
 when: { self: { properties: { program: { const: etcd } } } }
-message: "`{name}` signs its own certificate: `{key}` is `{value}`"
+message: "`{name}` uses a self-signed certificate: `{key}` is `{value}`"
 help: replace the flag with `--cert-file`, `--key-file` and `--trusted-ca-file`, or their `--peer-` forms
 cases:
   client:
@@ -39,9 +39,9 @@ examples:
             command:
               - etcd
               - --auto-tls
-      #         ^^^^^^^^^^ `etcd` signs its own certificate: `--auto-tls` is `true`
+      #         ^^^^^^^^^^ `etcd` uses a self-signed certificate: `--auto-tls` is `true`
               - --peer-auto-tls=1
-      #         ^^^^^^^^^^^^^^^^^ `etcd` signs its own certificate: `--peer-auto-tls` is `1`
+      #         ^^^^^^^^^^^^^^^^^ `etcd` uses a self-signed certificate: `--peer-auto-tls` is `1`
     - |
       apiVersion: apps/v1
       kind: StatefulSet
@@ -59,7 +59,7 @@ examples:
                 env:
                   - name: ETCD_PEER_AUTO_TLS
                     value: "true"
-      #                    ^^^^^^ `etcd` signs its own certificate: `ETCD_PEER_AUTO_TLS` is `true`
+      #                    ^^^^^^ `etcd` uses a self-signed certificate: `ETCD_PEER_AUTO_TLS` is `true`
   good:
     - |
       apiVersion: v1

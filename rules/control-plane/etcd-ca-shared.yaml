@@ -28,7 +28,7 @@ examples:
             command:
               - etcd
               - --trusted-ca-file=/pki/ca.crt
-      #         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ `etcd` trusts the authority of the API server's clients, `/pki/ca.crt`
+      #         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ `etcd` trusts the API server's client CA `/pki/ca.crt`
       ---
       apiVersion: v1
       kind: Pod
@@ -53,7 +53,7 @@ examples:
         local:
           extraArgs:
             trusted-ca-file: /pki/ca.crt
-      #                      ^^^^^^^^^^^ `etcd` trusts the authority of the API server's clients, `/pki/ca.crt`
+      #                      ^^^^^^^^^^^ `etcd` trusts the API server's client CA `/pki/ca.crt`
   good:
     - |
       apiVersion: v1

@@ -37,7 +37,7 @@ examples:
       spec:
         containers:
           - name: etcd
-      #     ^^^^ `etcd` asks clients for no certificate: `--client-cert-auth` is not set
+      #     ^^^^ `etcd` does not require client certificates: `--client-cert-auth` is not set
             image: registry.k8s.io/etcd:3.6.5-0
             command:
               - etcd
@@ -54,7 +54,7 @@ examples:
       spec:
         containers:
           - name: etcd
-      #     ^^^^ `etcd` speaks to its peers without TLS: `--peer-cert-file` is not set
+      #     ^^^^ `etcd` connects to peers without TLS: `--peer-cert-file` is not set
             image: quay.io/coreos/etcd:v3.6.5
             command: [etcd, --client-cert-auth, --cert-file=/pki/server.crt, --key-file=/pki/server.key]
             env:
@@ -62,7 +62,7 @@ examples:
                 value: /pki/peer.key
               - name: ETCD_PEER_CLIENT_CERT_AUTH
                 value: "false"
-      #                ^^^^^^^ `etcd` asks its peers for no certificate: `ETCD_PEER_CLIENT_CERT_AUTH` is `false`
+      #                ^^^^^^^ `etcd` does not require peer certificates: `ETCD_PEER_CLIENT_CERT_AUTH` is `false`
   good:
     - |
       apiVersion: v1

@@ -24,7 +24,7 @@ examples:
         etcdClusters:
           - name: main
             etcdMembers:
-      #     ^^^^^^^^^^^ 2 of 3 members of etcd stand in the zone `eu-central-1a`
+      #     ^^^^^^^^^^^ Cluster `prod.example.com` has 2 of 3 etcd members in zone `eu-central-1a`
               - { name: "1", instanceGroup: cp-1 }
               - { name: "2", instanceGroup: cp-2 }
               - { name: "3", instanceGroup: cp-3 }
@@ -53,7 +53,7 @@ examples:
         etcdClusters:
           - name: main
             etcdMembers:
-      #     ^^^^^^^^^^^ info: 3 of 3 members of etcd stand in the zone `fsn1`
+      #     ^^^^^^^^^^^ info: Cluster `prod.example.com` has 3 of 3 etcd members in zone `fsn1`
               - { name: "1", instanceGroup: cp }
               - { name: "2", instanceGroup: cp }
               - { name: "3", instanceGroup: cp }

@@ -26,7 +26,7 @@ examples:
       apiVersion: kubelet.config.k8s.io/v1beta1
       kind: KubeletConfiguration
       rotateCertificates: false
-      #                   ^^^^^ `kubelet` loses the cluster when its certificate expires: `rotateCertificates` is `false`
+      #                   ^^^^^ `kubelet` does not renew its client certificate: `rotateCertificates` is `false`
     - |
       apiVersion: v1
       kind: Pod
@@ -38,7 +38,7 @@ examples:
             command:
               - kube-controller-manager
               - --feature-gates=RotateKubeletServerCertificate=false
-      #         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ `kube-controller-manager` renews no certificates that kubelets serve: `--feature-gates` is `RotateKubeletServerCertificate=false`
+      #         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ `kube-controller-manager` skips cert rotation: `--feature-gates` is `RotateKubeletServerCertificate=false`
   good:
     - |
       apiVersion: kubelet.config.k8s.io/v1beta1

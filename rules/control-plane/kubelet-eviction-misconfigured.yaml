@@ -26,26 +26,26 @@ examples:
       apiVersion: kubelet.config.k8s.io/v1beta1
       kind: KubeletConfiguration
       evictionHard:
-      #^^^^^^^^^^^ `evictionHard` replaces all of the kubelet's thresholds and has none for `nodefs.available`, `nodefs.inodesFree`, `imagefs.available`
+      #^^^^^^^^^^^ `evictionHard` drops the defaults for `nodefs.available`, `nodefs.inodesFree`, `imagefs.available`
         memory.available: 500Mi
     - |
       apiVersion: kubelet.config.k8s.io/v1beta1
       kind: KubeletConfiguration
       imageGCHighThresholdPercent: 95
-      #                            ^^ images are deleted when the disk is 95 % full, and pods are evicted from 85 % on
+      #                            ^^ `kubelet` evicts pods at 85% disk usage, before it deletes images at 95%
       evictionHard:
         memory.available: 0%
-      #                   ^^ `0%` switches the eviction off: of `memory.available`
+      #                   ^^ threshold `0%` disables eviction for `memory.available`
         nodefs.available: 10%
         nodefs.inodesFree: 5%
         imagefs.available: 15%
       evictionSoft:
         memory.available: 1Gi
-      #                   ^^^ the kubelet does not start: the soft threshold of `memory.available` has no grace period
+      #                   ^^^ `kubelet` cannot start: soft threshold `memory.available` has no grace period
     - |
       kubelet-arg:
         - eviction-hard=memory.available<100Mi
-      #   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ `eviction-hard` replaces all of the kubelet's thresholds and has none for `nodefs.available`, `nodefs.inodesFree`, `imagefs.available`
+      #   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ `eviction-hard` drops the defaults for `nodefs.available`, `nodefs.inodesFree`, `imagefs.available`
   good:
     - |
       apiVersion: kubelet.config.k8s.io/v1beta1

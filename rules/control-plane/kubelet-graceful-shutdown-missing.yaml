@@ -27,10 +27,10 @@ examples:
       kind: KubeletConfiguration
       shutdownGracePeriod: 30s
       shutdownGracePeriodCriticalPods: 60s
-      #                                ^^^ the kubelet does not start: critical pods get 60 s of a shutdown of 30 s
+      #                                ^^^ `kubelet` cannot start: critical pods get 60 s of a 30 s shutdown period
     - |
       apiVersion: kubelet.config.k8s.io/v1beta1
-      #^^^^^^^^^ a reboot of the node kills its pods without a word
+      #^^^^^^^^^ `kubelet` has no shutdown grace period, so a reboot kills its pods
       kind: KubeletConfiguration
       maxPods: 200
   good:

@@ -31,14 +31,14 @@ examples:
       apiVersion: kubelet.config.k8s.io/v1beta1
       kind: KubeletConfiguration
       readOnlyPort: 10255
-      #             ^^^^^ `kubelet` lets anybody read its pods and metrics: `readOnlyPort` is `10255`
+      #             ^^^^^ `kubelet` exposes pods without authentication: `readOnlyPort` is `10255`
       systemReserved: { memory: 512Mi }
     - |
       # A k3s configuration.
       cluster-init: true
       kubelet-arg:
         - read-only-port=10255
-      #   ^^^^^^^^^^^^^^^^^^^^ `kubelet` lets anybody read its pods and metrics: `read-only-port` is `10255`
+      #   ^^^^^^^^^^^^^^^^^^^^ `kubelet` exposes pods without authentication: `read-only-port` is `10255`
     - |
       apiVersion: v1
       kind: Pod
@@ -46,7 +46,7 @@ examples:
       spec:
         containers:
           - name: kubelet
-      #     ^^^^ `kubelet` lets anybody read its pods and metrics on port 10255: `--read-only-port` is not set
+      #     ^^^^ `kubelet` serves the unauthenticated port 10255: `--read-only-port` is not set
             image: registry.example/kubelet:v1.34.2
             command: [kubelet, --kubeconfig=/etc/kubeconfig]
     - |
@@ -55,12 +55,12 @@ examples:
       kind: KubeletConfig
       config:
         readOnlyPort: 10255
-      #               ^^^^^ `kubelet` lets anybody read its pods and metrics: `readOnlyPort` is `10255`
+      #               ^^^^^ `kubelet` exposes pods without authentication: `readOnlyPort` is `10255`
     - |
       apiVersion: v1alpha1
       kind: KubeletConfig
       extraArgs: { read-only-port: "10255" }
-      #                            ^^^^^^^ `kubelet` lets anybody read its pods and metrics: `read-only-port` is `10255`
+      #                            ^^^^^^^ `kubelet` exposes pods without authentication: `read-only-port` is `10255`
   good:
     - |
       apiVersion: kubelet.config.k8s.io/v1beta1

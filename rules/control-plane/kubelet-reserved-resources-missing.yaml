@@ -25,7 +25,7 @@ examples:
   bad:
     - |
       apiVersion: kubelet.config.k8s.io/v1beta1
-      #^^^^^^^^^ the kubelet keeps nothing for the node's own programs
+      #^^^^^^^^^ `kubelet` reserves no resources for system daemons
       kind: KubeletConfiguration
       cgroupDriver: systemd
     - |
@@ -33,20 +33,20 @@ examples:
       kind: KubeletConfiguration
       systemReserved: { memory: 512Mi }
       enforceNodeAllocatable: [pods, system-reserved]
-      #                              ^^^^^^^^^^^^^^^ the kubelet is to enforce `system-reserved` and has no `systemReservedCgroup`
+      #                              ^^^^^^^^^^^^^^^ `kubelet` enforces `system-reserved` but has no `systemReservedCgroup`
     - |
       apiVersion: kops.k8s.io/v1alpha2
       kind: Cluster
       metadata: { name: prod.example.com }
       spec:
         kubelet:
-      # ^^^^^^^ the kubelet keeps no memory for the node's own programs
+      # ^^^^^^^ `kubelet` reserves no memory for system daemons
           kubeReserved: { cpu: 200m }
     - |
       # A k3s configuration.
       cluster-init: true
       kubelet-arg:
-      #^^^^^^^^^^ info: the kubelet keeps nothing for the node's own programs
+      #^^^^^^^^^^ info: `kubelet` reserves no resources for system daemons
         - max-pods=200
   good:
     - |

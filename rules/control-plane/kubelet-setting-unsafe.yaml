@@ -38,9 +38,9 @@ examples:
       apiVersion: kubelet.config.k8s.io/v1beta1
       kind: KubeletConfiguration
       streamingConnectionIdleTimeout: 0s
-      #                               ^^ `kubelet` never closes an idle `kubectl exec`: `streamingConnectionIdleTimeout` is `0s`
+      #                               ^^ `kubelet` never closes idle sessions: `streamingConnectionIdleTimeout` is `0s`
       podPidsLimit: -1
-      #             ^^ `kubelet` lets one pod take all process ids of the node: `podPidsLimit` is `-1`
+      #             ^^ `kubelet` does not limit processes per pod: `podPidsLimit` is `-1`
     - |
       apiVersion: controlplane.cluster.x-k8s.io/v1beta1
       kind: KubeadmControlPlane
@@ -52,12 +52,12 @@ examples:
             nodeRegistration:
               kubeletExtraArgs:
                 protect-kernel-defaults: "false"
-      #                                  ^^^^^^^ `kubelet` changes settings of the kernel by itself: `protect-kernel-defaults` is `false`
+      #                                  ^^^^^^^ `kubelet` can change kernel settings: `protect-kernel-defaults` is `false`
     - |
       apiVersion: kubelet.config.k8s.io/v1beta1
       kind: KubeletConfiguration
       eventRecordQPS: -1
-      #               ^^ `kubelet` does not start: `eventRecordQPS` is `-1`
+      #               ^^ `kubelet` cannot start: `eventRecordQPS` is `-1`
   good:
     - |
       apiVersion: kubelet.config.k8s.io/v1beta1

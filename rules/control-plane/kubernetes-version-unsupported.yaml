@@ -25,13 +25,13 @@ examples:
         kind: Cluster
         metadata: {name: main.example.com}
         spec: {kubernetesVersion: 1.24.16}
-        #                         ^^^^^^^ the cluster runs Kubernetes 1.24, whose support ended on 2023-07-28
+        #                         ^^^^^^^ the cluster runs Kubernetes `1.24`, unsupported since 2023-07-28
         ---
         apiVersion: cluster.x-k8s.io/v1beta1
         kind: MachineDeployment
         metadata: {name: workers, namespace: clusters}
         spec: {clusterName: main, template: {spec: {clusterName: main, version: v1.33.4}}}
-        #                                                                       ^^^^^^^ these nodes run Kubernetes 1.33, whose support ended on 2026-06-28
+        #                                                                       ^^^^^^^ the nodes run Kubernetes `1.33`, unsupported since 2026-06-28
     - params: {today: 2026-11-25}
       text: |
         apiVersion: upgrade.cattle.io/v1
@@ -39,7 +39,7 @@ examples:
         metadata: {name: server, namespace: system-upgrade}
         spec:
           version: v1.28.4+k3s2
-          #        ^^^^^^^^^^^^ the cluster runs Kubernetes 1.28, whose support ended on 2024-10-22
+          #        ^^^^^^^^^^^^ the cluster runs Kubernetes `1.28`, unsupported since 2024-10-22
           upgrade: {image: rancher/k3s-upgrade}
         ---
         # A Talos machine configuration.
@@ -48,7 +48,7 @@ examples:
           type: controlplane
           kubelet:
             image: ghcr.io/siderolabs/kubelet:v1.30.2
-            #      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ these nodes run Kubernetes 1.30, whose support ended on 2025-07-15
+            #      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ the nodes run Kubernetes `1.30`, unsupported since 2025-07-15
   good:
     - params: {today: 2026-11-25}
       text: |

@@ -24,7 +24,7 @@ examples:
       kind: MachineDeployment
       metadata:
         name: prod-md-0
-      #       ^^^^^^^^^ nobody replaces a broken machine of `prod-md-0`
+      #       ^^^^^^^^^ MachineDeployment `prod-md-0` has no MachineHealthCheck
       spec: { clusterName: prod, replicas: 3 }
     - |
       apiVersion: cluster.x-k8s.io/v1beta1
@@ -41,7 +41,7 @@ examples:
       kind: MachineDeployment
       metadata:
         name: cpu
-      #       ^^^ nobody replaces a broken machine of `cpu`
+      #       ^^^ MachineDeployment `cpu` has no MachineHealthCheck
       spec: { clusterName: prod, template: { metadata: { labels: { pool: cpu } } } }
   good:
     - |

@@ -34,8 +34,8 @@ examples:
         template:
           metadata: { labels: { app: flannel } }
           spec:
-      #   ^^^^ a full node evicts this daemon, and has no network then
-      #   ^^^^ tainted nodes have no network: this daemon does not tolerate all taints
+      #   ^^^^ DaemonSet `kube-flannel-ds` provides network but does not tolerate all taints
+      #   ^^^^ DaemonSet `kube-flannel-ds` provides network but has no priority class
             containers: [{ name: kube-flannel, image: "ghcr.io/flannel-io/flannel:v0.27.2" }]
     - |
       apiVersion: apps/v1
@@ -46,7 +46,7 @@ examples:
         updateStrategy:
           rollingUpdate:
             maxUnavailable: 100%
-      #                     ^^^^ an update takes the Services of 100 % of the nodes away at once
+      #                     ^^^^ DaemonSet `kube-proxy` interrupts Services on 100% of nodes during updates
         template:
           metadata: { labels: { k8s-app: kube-proxy } }
           spec:
@@ -65,7 +65,7 @@ examples:
             requirements: [{ key: kubernetes.io/arch, operator: In, values: [amd64] }]
             taints:
               - key: gpu
-      #         --- these nodes are without it
+      #         --- taint set here
                 effect: NoSchedule
       ---
       apiVersion: apps/v1
@@ -76,7 +76,7 @@ examples:
         template:
           metadata: { labels: { app: flannel } }
           spec:
-        # ^^^^ tainted nodes have no network: this daemon does not tolerate all taints
+        # ^^^^ DaemonSet `kube-flannel-ds` provides network but does not tolerate all taints
             priorityClassName: system-node-critical
             tolerations: [{ key: node-role.kubernetes.io/control-plane, effect: NoSchedule }]
             containers: [{ name: kube-flannel, image: "ghcr.io/flannel-io/flannel:v0.27.2" }]

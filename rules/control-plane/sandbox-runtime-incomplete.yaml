@@ -25,14 +25,14 @@ examples:
       kind: RuntimeClass
       metadata:
         name: gvisor
-      # ^^^^ pods of `gvisor` may land on nodes that do not have its runtime
+      # ^^^^ RuntimeClass `gvisor` does not select the nodes that have its runtime
       handler: runsc
     - |
       apiVersion: node.k8s.io/v1
       kind: RuntimeClass
       metadata:
         name: kata
-      #       ---- the sandbox
+      #       ---- sandbox defined here
       handler: kata-qemu
       scheduling: { nodeSelector: { runtime: kata } }
       ---
@@ -42,7 +42,7 @@ examples:
       spec:
         runtimeClassName: kata
         hostNetwork: true
-      #              ^^^^ `hostNetwork` leads out of the sandbox that the pod runs in
+      #              ^^^^ Pod `untrusted` bypasses its sandbox with `hostNetwork`
         containers: [{ name: job, image: "registry.example/job:1.0.0" }]
   good:
     - |

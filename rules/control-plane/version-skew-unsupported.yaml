@@ -32,19 +32,19 @@ examples:
       spec:
         replicas: 3
         version: v1.36.2
-        #        ------- the control plane
+        #        ------- control plane version
       ---
       apiVersion: cluster.x-k8s.io/v1beta1
       kind: MachineDeployment
       metadata: {name: new, namespace: clusters}
       spec: {clusterName: main, template: {spec: {clusterName: main, version: v1.37.0}}}
-      #                                                                       ^^^^^^^ nodes of Kubernetes 1.37 are newer than their control plane, which is 1.36
+      #                                                                       ^^^^^^^ node version `1.37` is newer than control plane version `1.36`
       ---
       apiVersion: cluster.x-k8s.io/v1beta1
       kind: MachineDeployment
       metadata: {name: old, namespace: clusters}
       spec: {clusterName: main, template: {spec: {clusterName: main, version: v1.32.9}}}
-      #                                                                       ^^^^^^^ nodes of Kubernetes 1.32 are 4 versions older than their control plane, which is 1.36
+      #                                                                       ^^^^^^^ node version `1.32` is 4 minor versions behind control plane version `1.36`
     - |
       apiVersion: eksctl.io/v1alpha5
       kind: ClusterConfig
@@ -52,20 +52,20 @@ examples:
         name: main
         region: eu-central-1
         version: "1.35"
-        #        ------ the control plane
+        #        ------ control plane version
       managedNodeGroups:
         - {name: new, version: "1.36"}
-        #                      ^^^^^^ nodes of Kubernetes 1.36 are newer than their control plane, which is 1.35
+        #                      ^^^^^^ node version `1.36` is newer than control plane version `1.35`
         - {name: same}
     - |
       version: v1alpha1
       machine:
         type: controlplane
         kubelet: {image: "ghcr.io/siderolabs/kubelet:v1.24.9"}
-        #                ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ nodes of Kubernetes 1.24 are 3 versions older than their control plane, which is 1.27
+        #                ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ node version `1.24` is 3 minor versions behind control plane version `1.27`
       cluster:
         apiServer: {image: "registry.k8s.io/kube-apiserver:v1.27.3"}
-        #                  ---------------------------------------- the control plane
+        #                  ---------------------------------------- control plane version
   good:
     - |
       apiVersion: cluster.x-k8s.io/v1beta1

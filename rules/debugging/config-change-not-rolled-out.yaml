@@ -30,7 +30,7 @@ examples:
       apiVersion: v1
       kind: ConfigMap
       metadata: { name: api-env }
-      #                 ------- the ConfigMap
+      #                 ------- ConfigMap defined here
       data: { LEVEL: debug }
       ---
       apiVersion: apps/v1
@@ -45,7 +45,7 @@ examples:
               - name: api
                 image: registry.example/api:1.4.2
                 envFrom: [{ configMapRef: { name: api-env } }]
-                #                                 ^^^^^^^ a change of ConfigMap `api-env` does not reach the pods of `api` until somebody restarts them
+                #                                 ^^^^^^^ Deployment `api` is not restarted when ConfigMap `api-env` changes
     - text: |
         # A single variable from a ConfigMap in another file. Only the first use is reported.
         apiVersion: apps/v1
@@ -63,7 +63,7 @@ examples:
                   env:
                     - name: LEVEL
                       valueFrom: { configMapKeyRef: { name: db-env, key: LEVEL } }
-                      #                                     ^^^^^^ a change of ConfigMap `db-env` does not reach the pods of `db` until somebody restarts them
+                      #                                     ^^^^^^ StatefulSet `db` is not restarted when ConfigMap `db-env` changes
                     - name: MODE
                       valueFrom: { configMapKeyRef: { name: db-env, key: MODE } }
       files:
@@ -71,7 +71,7 @@ examples:
           apiVersion: v1
           kind: ConfigMap
           metadata: { name: db-env, namespace: shop }
-          #                 ------ the ConfigMap
+          #                 ------ ConfigMap defined here
           data: { LEVEL: debug, MODE: single }
   good:
     - |

@@ -43,11 +43,11 @@ examples:
           - name: kafka
             image: registry.example/kafka:4.0.0
             readinessProbe:
-          # ^^^^^^^^^^^^^^ `readinessProbe` of container `kafka` starts `kafka-broker-api-versions.sh` every 5 seconds, and gives it 1 second
+          # ^^^^^^^^^^^^^^ `readinessProbe` of container `kafka` runs `kafka-broker-api-versions.sh` every 5 seconds (timeout 1s)
               exec: { command: [sh, -c, "exec kafka-broker-api-versions.sh --bootstrap-server localhost:9092"] }
               periodSeconds: 5
             livenessProbe:
-          # ^^^^^^^^^^^^^ `livenessProbe` of container `kafka` starts `python3` every 10 seconds, and gives it 1 second
+          # ^^^^^^^^^^^^^ `livenessProbe` of container `kafka` runs `python3` every 10 seconds (timeout 1s)
               exec: { command: [/usr/bin/python3, /opt/alive.py] }
     - |
       apiVersion: apps/v1
@@ -62,15 +62,15 @@ examples:
               - name: api
                 image: registry.example/api:1.4.2
                 livenessProbe:
-              # ^^^^^^^^^^^^^ `livenessProbe` of container `api` starts a program for a request that the kubelet can send itself
+              # ^^^^^^^^^^^^^ `livenessProbe` of container `api` runs a command instead of using `httpGet`
                   exec: { command: [curl, -fsS, "http://localhost:8080/healthz"] }
                 readinessProbe:
-              # ^^^^^^^^^^^^^^ `readinessProbe` of container `api` starts a program for a request that the kubelet can send itself
+              # ^^^^^^^^^^^^^^ `readinessProbe` of container `api` runs a command instead of using `httpGet`
                   exec: { command: [sh, -c, "wget -q -O /dev/null http://127.0.0.1:8080/ready || exit 1"] }
                 startupProbe:
                   exec: { command: [cat, /tmp/started] }
                   periodSeconds: 1
-                  #              ^ `startupProbe` of container `api` starts a program every 1 second
+                  #              ^ `startupProbe` of container `api` runs a command every 1 second
   good:
     - |
       # Small tools, a heavy command with enough time, and requests that need a password or inspect the response.

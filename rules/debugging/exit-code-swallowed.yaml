@@ -38,12 +38,12 @@ examples:
               - name: web
                 image: registry.example/web:1.4.2
                 command: [sh, -c, "service nginx start && tail -f /dev/null"]
-                #                 ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ container `web` waits with `tail -f /dev/null` whatever becomes of `service nginx start`, and looks healthy
+                #                 ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ container `web` keeps running `tail -f /dev/null` if `service nginx start` fails
               - name: worker
                 image: registry.example/worker:1.4.2
                 command: [/bin/bash, -ec]
                 args: ['/app/worker --queue orders > /tmp/log 2>&1 & sleep infinity']
-                #      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ container `worker` waits with `sleep infinity` whatever becomes of `/app/worker`, and looks healthy
+                #      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ container `worker` keeps running `sleep infinity` if `/app/worker` fails
     - |
       apiVersion: batch/v1
       kind: CronJob
@@ -59,7 +59,7 @@ examples:
                   - name: backup
                     image: registry.example/backup:1.4.2
                     command: [sh, -c, "pg_dump shop | gzip > /backup/shop.gz || true"]
-                    #                 ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ a run of container `backup` counts as a success when `gzip` has failed
+                    #                 ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ container `backup` reports success even if `gzip` fails
   good:
     - |
       # A foreground server, a background helper, an idle debug container, and a wait that ends with the server.

@@ -17,7 +17,7 @@ links:
 target: object
 kinds: [batch/Job, batch/CronJob]
 unless: [hook]
-message: nothing is left of a run of `{name}` that has failed
+message: "{kind} `{name}` keeps no failed runs"
 help: |
   keep failed runs:
   spec:
@@ -28,7 +28,7 @@ cases:
       properties:
         spec: { properties: { failedJobsHistoryLimit: { not: { const: 0 } } } }
   ttl:
-    message: "`{name}` and its logs are deleted {value} seconds after it has finished, also when it has failed"
+    message: "{kind} `{name}` loses its logs {value} seconds after it finishes or fails"
     help: |
       keep finished Jobs for a day:
       ttlSecondsAfterFinished: 86400
@@ -52,11 +52,11 @@ examples:
       spec:
         schedule: 0 3 * * *
         failedJobsHistoryLimit: 0
-        #                       ^ nothing is left of a run of `invoice` that has failed
+        #                       ^ CronJob `invoice` keeps no failed runs
         jobTemplate:
           spec:
             ttlSecondsAfterFinished: 30
-            #                        ^^ `invoice` and its logs are deleted 30 seconds after it has finished, also when it has failed
+            #                        ^^ CronJob `invoice` loses its logs 30 seconds after it finishes or fails
             template:
               spec: { restartPolicy: Never, containers: [{ name: invoice, image: "registry.example/invoice:1.4.2" }] }
     - |
@@ -65,7 +65,7 @@ examples:
       metadata: { name: migrate }
       spec:
         ttlSecondsAfterFinished: 0
-        #                        ^ `migrate` and its logs are deleted 0 seconds after it has finished, also when it has failed
+        #                        ^ Job `migrate` loses its logs 0 seconds after it finishes or fails
         template:
           spec: { restartPolicy: Never, containers: [{ name: migrate, image: "registry.example/migrate:1.4.2" }] }
   good:

@@ -38,17 +38,17 @@ examples:
               - name: billing
                 image: registry.example/billing:2.2.0
                 env: [{ name: LOGGING_FILE_NAME, value: /var/log/billing/app.log }]
-                #                                       ^^^^^^^^^^^^^^^^^^^^^^^^ container `billing` writes its log to `/var/log/billing/app.log`, and `kubectl logs` shows nothing of it
+                #                                       ^^^^^^^^^^^^^^^^^^^^^^^^ container `billing` logs to the file `/var/log/billing/app.log`
               - name: cache
                 image: registry.example/cache:7.4
                 args: [--appendonly, "yes", --logfile, /data/cache.log]
-                #                                      ^^^^^^^^^^^^^^^ container `cache` writes its log to `/data/cache.log`, and `kubectl logs` shows nothing of it
+                #                                      ^^^^^^^^^^^^^^^ container `cache` logs to the file `/data/cache.log`
               - name: legacy
                 image: registry.example/legacy:1.4.2
                 volumeMounts: [{ name: logs, mountPath: /srv/logs }]
-                #                                       ^^^^^^^^^ container `legacy` writes its log to `/var/log/legacy` of whatever node it runs on
+                #                                       ^^^^^^^^^ container `legacy` logs to `/var/log/legacy` on its node
             volumes: [{ name: logs, hostPath: { path: /var/log/legacy, type: DirectoryOrCreate } }]
-            #                                         --------------- a folder of the node
+            #                                         --------------- host path set here
     - |
       # A sidecar reads the file.
       apiVersion: apps/v1
@@ -64,13 +64,13 @@ examples:
               - name: db
                 image: registry.example/db:8.4.5
                 args: [--log-error=/var/log/db/error.log]
-                #      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ info: container `db` writes its log to `/var/log/db/error.log`, and `kubectl logs` shows nothing of it
+                #      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ info: container `db` logs to the file `/var/log/db/error.log`
                 volumeMounts: [{ name: logs, mountPath: /var/log/db }]
               - name: reader
                 image: registry.example/tail:1.0.0
                 args: [tail, -F, /logs/error.log]
                 volumeMounts: [{ name: logs, mountPath: /logs }]
-                #                      ---- container `reader` can read it
+                #                      ---- read by container `reader`
             volumes: [{ name: logs, emptyDir: {} }]
   good:
     - |

@@ -34,10 +34,10 @@ examples:
                 image: registry.example/proxy:1.4.2
                 volumeMounts:
                   - { name: conf, mountPath: /etc/proxy/proxy.conf, subPath: proxy.conf }
-                  #                                                          ^^^^^^^^^^ container `proxy` never sees changes of ConfigMap `proxy-conf`, for it mounts a part of it
+                  #                                                          ^^^^^^^^^^ container `proxy` never gets updates of ConfigMap `proxy-conf` because of `subPath`
                   - { name: conf, mountPath: /etc/proxy/types.conf, subPath: types.conf }
             volumes: [{ name: conf, configMap: { name: proxy-conf } }]
-            #                                          ---------- where it comes from
+            #                                          ---------- volume source
     - |
       apiVersion: v1
       kind: Pod
@@ -47,11 +47,11 @@ examples:
           - name: proxy
             image: registry.example/proxy:1.4.2
             volumeMounts: [{ name: tls, mountPath: /tls.crt, subPath: tls.crt }]
-            #                                                         ^^^^^^^ container `proxy` never sees changes of Secret `proxy-tls`, for it mounts a part of it
+            #                                                         ^^^^^^^ container `proxy` never gets updates of Secret `proxy-tls` because of `subPath`
         volumes:
           - name: tls
             projected: { sources: [{ secret: { name: proxy-tls } }] }
-            #                                        --------- where it comes from
+            #                                        --------- volume source
   good:
     - |
       # A whole directory, part of a disk, and a Job with new pods for each run.

@@ -18,7 +18,7 @@ when:
     not:
       required: [terminationMessagePath]
       properties: { terminationMessagePath: { type: string, not: { const: /dev/termination-log } } }
-message: nothing tells why container `{name}` has failed but its log
+message: container `{name}` leaves no termination message when it fails
 help: |
   keep the last lines of the log:
   terminationMessagePolicy: FallbackToLogsOnError
@@ -35,7 +35,7 @@ examples:
       spec:
         containers:
           - name: api
-          # ^^^^ nothing tells why container `api` has failed but its log
+          # ^^^^ container `api` leaves no termination message when it fails
             image: registry.example/api:1.4.2
     - |
       apiVersion: apps/v1
@@ -51,7 +51,7 @@ examples:
                 image: registry.example/web:1.4.2
                 terminationMessagePath: /dev/termination-log
                 terminationMessagePolicy: File
-                #                         ^^^^ nothing tells why container `web` has failed but its log
+                #                         ^^^^ container `web` leaves no termination message when it fails
   good:
     - |
       apiVersion: v1

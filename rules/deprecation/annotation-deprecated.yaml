@@ -39,7 +39,7 @@ examples:
         name: web
         annotations:
           kubernetes.io/ingress.class: nginx
-      #   ^^^^^^^^^^^^^^^^^^^^^^^^^^^ annotation `kubernetes.io/ingress.class` is deprecated since Kubernetes 1.18; use `spec.ingressClassName`
+      #   ^^^^^^^^^^^^^^^^^^^^^^^^^^^ `kubernetes.io/ingress.class` is deprecated since Kubernetes 1.18
       spec:
         defaultBackend: { service: { name: web, port: { number: 80 } } }
       ---
@@ -49,7 +49,7 @@ examples:
         name: data
         annotations:
           volume.beta.kubernetes.io/storage-class: fast
-      #   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ annotation `volume.beta.kubernetes.io/storage-class` is deprecated since Kubernetes 1.8; use `spec.storageClassName`
+      #   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ `volume.beta.kubernetes.io/storage-class` is deprecated since Kubernetes 1.8
     - |
       apiVersion: apps/v1
       kind: DaemonSet
@@ -59,25 +59,25 @@ examples:
           metadata:
             annotations:
               scheduler.alpha.kubernetes.io/critical-pod: ""
-      #       ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ annotation `scheduler.alpha.kubernetes.io/critical-pod` does nothing since Kubernetes 1.16; use `priorityClassName`
+      #       ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ `scheduler.alpha.kubernetes.io/critical-pod` is ignored since Kubernetes 1.16
               container.apparmor.security.beta.kubernetes.io/agent: runtime/default
-      #       ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ annotation `container.apparmor.security.beta.kubernetes.io/agent` is deprecated since Kubernetes 1.30; use `securityContext.appArmorProfile`
+      #       ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ `container.apparmor.security.beta.kubernetes.io/agent` is deprecated since Kubernetes 1.30
               seccomp.security.alpha.kubernetes.io/pod: runtime/default
-      #       ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ annotation `seccomp.security.alpha.kubernetes.io/pod` does nothing since Kubernetes 1.27; use `securityContext.seccompProfile`
+      #       ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ `seccomp.security.alpha.kubernetes.io/pod` is ignored since Kubernetes 1.27
           spec:
             nodeSelector:
               beta.kubernetes.io/os: linux
-      #       ^^^^^^^^^^^^^^^^^^^^^ info: node label `beta.kubernetes.io/os` is deprecated since Kubernetes 1.14; use `kubernetes.io/os`
+      #       ^^^^^^^^^^^^^^^^^^^^^ info: node label `beta.kubernetes.io/os` is deprecated since Kubernetes 1.14
             affinity:
               nodeAffinity:
                 requiredDuringSchedulingIgnoredDuringExecution:
                   nodeSelectorTerms:
                     - matchExpressions:
                         - { key: node-role.kubernetes.io/master, operator: Exists }
-                        #        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ nodes have no label `node-role.kubernetes.io/master` since Kubernetes 1.24; use `node-role.kubernetes.io/control-plane`
+                        #        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ node label `node-role.kubernetes.io/master` was removed in Kubernetes 1.24
             topologySpreadConstraints:
               - { maxSkew: 1, topologyKey: "failure-domain.beta.kubernetes.io/zone", whenUnsatisfiable: DoNotSchedule }
-              #                            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ info: node label `failure-domain.beta.kubernetes.io/zone` is deprecated since Kubernetes 1.17; use `topology.kubernetes.io/zone`
+              #                            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ info: node label `failure-domain.beta.kubernetes.io/zone` is deprecated since Kubernetes 1.17
             containers: [{ name: agent, image: registry.example/agent:1.4.2 }]
   good:
     - |

@@ -36,7 +36,7 @@ examples:
             template:
               spec:
                 serviceAccount: reporter
-      #         ^^^^^^^^^^^^^^ info: `serviceAccount` is the old name of `serviceAccountName`
+      #         ^^^^^^^^^^^^^^ info: CronJob `report` uses the deprecated field `serviceAccount`
                 restartPolicy: Never
                 containers: [{ name: report, image: registry.example/report:1.4.2 }]
       ---
@@ -46,7 +46,7 @@ examples:
       spec:
         serviceAccountName: web
         serviceAccount: api
-      # ^^^^^^^^^^^^^^ `serviceAccount` is `api`, and what counts is `serviceAccountName`, `web`
+      # ^^^^^^^^^^^^^^ `serviceAccount: api` is ignored because `serviceAccountName` is `web`
         containers: [{ name: web, image: registry.example/web:1.4.2 }]
     - |
       apiVersion: v1
@@ -55,7 +55,7 @@ examples:
       spec:
         type: LoadBalancer
         loadBalancerIP: 192.0.2.7
-      # ^^^^^^^^^^^^^^ info: `loadBalancerIP` is deprecated since Kubernetes 1.24, and means what each provider likes
+      # ^^^^^^^^^^^^^^ info: Service `web` uses `loadBalancerIP`, deprecated since Kubernetes 1.24
         ports: [{ port: 80 }]
       ---
       apiVersion: v1
@@ -63,7 +63,7 @@ examples:
       metadata: { name: scratch }
       spec:
         persistentVolumeReclaimPolicy: Recycle
-      #                                ^^^^^^^ reclaim policy `Recycle` is deprecated: only `nfs` and `hostPath` volumes know it
+      #                                ^^^^^^^ PersistentVolume `scratch` uses the deprecated reclaim policy `Recycle`
         nfs: { server: nas.example, path: /scratch }
     - kubernetes: "1.21"
       text: |
@@ -72,7 +72,7 @@ examples:
         metadata: { name: web }
         spec:
           topologyKeys: [kubernetes.io/hostname, "*"]
-        # ^^^^^^^^^^^^ `topologyKeys` is deprecated since Kubernetes 1.21 and goes in 1.22
+        # ^^^^^^^^^^^^ Service `web` uses `topologyKeys`, which Kubernetes 1.22 removes
           ports: [{ port: 80 }]
   good:
     - |

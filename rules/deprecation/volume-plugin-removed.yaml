@@ -33,10 +33,10 @@ examples:
             volumes:
               - name: data
                 glusterfs: { endpoints: gluster, path: shop }
-              # ^^^^^^^^^ volume `data` uses `glusterfs`, which Kubernetes does not have since 1.26
+              # ^^^^^^^^^ volume `data` uses `glusterfs`, which was removed in Kubernetes 1.26
               - name: code
                 gitRepo: { repository: "https://git.example/shop.git" }
-              # ^^^^^^^ volume `code` uses `gitRepo`, which Kubernetes does not have since 1.33
+              # ^^^^^^^ volume `code` uses `gitRepo`, which was removed in Kubernetes 1.33
     - |
       apiVersion: v1
       kind: PersistentVolume
@@ -45,13 +45,13 @@ examples:
         capacity: { storage: 10Gi }
         accessModes: [ReadWriteOnce]
         awsElasticBlockStore: { volumeID: vol-0a1b2c3d, fsType: ext4 }
-      # ^^^^^^^^^^^^^^^^^^^^ warning: PersistentVolume `data` uses `awsElasticBlockStore`, which works only through the driver `ebs.csi.aws.com` since Kubernetes 1.25
+      # ^^^^^^^^^^^^^^^^^^^^ warning: PersistentVolume `data` uses `awsElasticBlockStore`, which needs a CSI driver since 1.25
       ---
       apiVersion: storage.k8s.io/v1
       kind: StorageClass
       metadata: { name: ceph }
       provisioner: kubernetes.io/rbd
-      #            ^^^^^^^^^^^^^^^^^ class `ceph` makes its volumes with `kubernetes.io/rbd`, which Kubernetes does not have since 1.31
+      #            ^^^^^^^^^^^^^^^^^ StorageClass `ceph` uses `kubernetes.io/rbd`, which was removed in Kubernetes 1.31
   good:
     - kubernetes: "1.25"
       text: |

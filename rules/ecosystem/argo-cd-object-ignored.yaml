@@ -13,13 +13,13 @@ links:
   - https://argo-cd.readthedocs.io/en/stable/operator-manual/declarative-setup/
   - https://github.com/argoproj/argo-cd/blob/master/util/notification/k8s/informers.go
 target: object
-message: Argo CD does not read `{object}`
+message: Argo CD ignores {kind} `{object}`
 params:
   namespaces: [argocd]
 cases:
   label:
     kinds: [core/ConfigMap]
-    message: Argo CD does not read `{object}` without its label
+    message: Argo CD ignores {kind} `{object}` without the `part-of` label
     help: |
       add the label:
       metadata:
@@ -43,7 +43,7 @@ cases:
     severity: info
     default: opt-in
     kinds: [argoproj.io/Application, argoproj.io/AppProject, argoproj.io/ApplicationSet]
-    message: Argo CD reads `{object}` in the namespace `{value}` only if it is told to
+    message: Argo CD ignores {kind} `{object}` in namespace `{value}` by default
     help: move it to Argo CD's namespace, or set the `namespaces` parameter
     assert: { properties: { metadata: { properties: { namespace: { enum: { param: namespaces } } } } } }
 peers:
@@ -58,14 +58,14 @@ examples:
         name: argocd-cm
         namespace: argocd
         labels:
-      # ^^^^^^ Argo CD does not read `argocd-cm` without its label
+      # ^^^^^^ Argo CD ignores ConfigMap `argocd-cm` without the `part-of` label
           app: argocd
       data: { url: https://argocd.example.com }
     - |
       apiVersion: v1
       kind: ConfigMap
       metadata:
-      #^^^^^^^ Argo CD does not read `argocd-rbac-cm` without its label
+      #^^^^^^^ Argo CD ignores ConfigMap `argocd-rbac-cm` without the `part-of` label
         name: argocd-rbac-cm
       data: { policy.default: "role:readonly" }
     - |
@@ -74,7 +74,7 @@ examples:
       metadata:
         name: shop
         namespace: shop
-      #            ^^^^ info: Argo CD reads `shop` in the namespace `shop` only if it is told to
+      #            ^^^^ info: Argo CD ignores AppProject `shop` in namespace `shop` by default
   good:
     - |
       apiVersion: v1

@@ -14,11 +14,11 @@ docs: |
 links:
   - https://argo-rollouts.readthedocs.io/en/stable/features/specification/
 target: object
-message: "`{object}` may hang, or cannot go back"
+message: Rollout `{object}` might stall or cannot roll back
 kinds: [argoproj.io/Rollout]
 cases:
   pause-indefinite:
-    message: "`{object}` waits here until somebody promotes it"
+    message: Rollout `{object}` pauses until it is promoted manually
     help: |
       set a duration:
       duration: 10m
@@ -28,15 +28,15 @@ cases:
           properties:
             strategy: { properties: { canary: { properties: { steps: { items: { properties: { pause: { required: [duration] } } } } } } } }
   history-missing:
-    message: "`{object}` keeps no version to go back to"
+    message: Rollout `{object}` keeps no revision to roll back to
     help: remove `revisionHistoryLimit`; the default is 10
     assert: { properties: { spec: { properties: { revisionHistoryLimit: { not: { const: 0 } } } } } }
   scale-down-delay:
-    message: "`{object}` takes the old version away after {value} seconds"
+    message: Rollout `{object}` scales down the old version after only {value} seconds
     help: remove `scaleDownDelaySeconds`; the default is 30
     assert: { properties: { spec: { properties: { strategy: { properties: { blueGreen: { properties: { scaleDownDelaySeconds: { minimum: 30 } } } } } } } } }
   abort-disabled:
-    message: "`{object}` is left half done after its deadline"
+    message: Rollout `{object}` does not abort when it misses its deadline
     help: |
       roll back automatically:
       progressDeadlineAbort: true
@@ -57,25 +57,25 @@ examples:
       metadata: { name: shop }
       spec:
         revisionHistoryLimit: 0
-      #                       ^ `shop` keeps no version to go back to
+      #                       ^ Rollout `shop` keeps no revision to roll back to
         strategy:
           canary:
             steps:
               - setWeight: 20
               - pause: {}
-      #         ^^^^^ `shop` waits here until somebody promotes it
+      #         ^^^^^ Rollout `shop` pauses until it is promoted manually
     - |
       apiVersion: argoproj.io/v1alpha1
       kind: Rollout
       metadata: { name: shop }
       spec:
-      #^^^ `shop` is left half done after its deadline
+      #^^^ Rollout `shop` does not abort when it misses its deadline
         progressDeadlineSeconds: 600
         strategy:
           blueGreen:
             activeService: shop
             scaleDownDelaySeconds: 5
-      #                            ^ `shop` takes the old version away after 5 seconds
+      #                            ^ Rollout `shop` scales down the old version after only 5 seconds
   good:
     - |
       apiVersion: argoproj.io/v1alpha1

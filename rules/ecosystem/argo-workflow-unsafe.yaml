@@ -11,11 +11,11 @@ docs: |
 links:
   - https://argo-workflows.readthedocs.io/en/latest/retries/
 target: object
-message: "`{object}` retries or goes on without bounds"
+message: "{kind} `{object}` retries forever or continues after a failure"
 kinds: [argoproj.io/Workflow, argoproj.io/WorkflowTemplate, argoproj.io/ClusterWorkflowTemplate, argoproj.io/CronWorkflow]
 cases:
   retry-empty:
-    message: a template of `{object}` retries for ever
+    message: "{kind} `{object}` has a template that retries forever"
     help: |
       limit the retries:
       limit: 3
@@ -28,7 +28,7 @@ cases:
             workflowSpec: { properties: { templates: { items: { properties: *bounded } } } }
             retryStrategy: { minProperties: 1 }
   retry-expression:
-    message: a template of `{object}` retries what can never succeed
+    message: "{kind} `{object}` has a template that retries permanent failures"
     help: add an `expression`, or use the policy `OnTransientError`
     assert:
       properties:
@@ -38,7 +38,7 @@ cases:
             retryStrategy: *reasoned
             workflowSpec: { properties: { templates: { items: { properties: { retryStrategy: *reasoned } } } } }
   fail-fast:
-    message: "`{object}` goes on after one of its branches has failed"
+    message: "{kind} `{object}` continues after a branch fails"
     help: remove `failFast`
     assert:
       properties:
@@ -63,10 +63,10 @@ examples:
         templates:
           - name: main
             retryStrategy: {}
-      #     ^^^^^^^^^^^^^ a template of `build-` retries for ever
+      #     ^^^^^^^^^^^^^ Workflow `build-` has a template that retries forever
             dag:
               failFast: false
-      #                 ^^^^^ `build-` goes on after one of its branches has failed
+      #                 ^^^^^ Workflow `build-` continues after a branch fails
               tasks: [{ name: a, template: a }]
     - |
       apiVersion: argoproj.io/v1alpha1
@@ -79,7 +79,7 @@ examples:
           templates:
             - name: main
               retryStrategy:
-      #       ^^^^^^^^^^^^^ a template of `nightly` retries what can never succeed
+      #       ^^^^^^^^^^^^^ CronWorkflow `nightly` has a template that retries permanent failures
                 limit: "5"
                 retryPolicy: Always
   good:

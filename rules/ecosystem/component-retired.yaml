@@ -45,9 +45,9 @@ examples:
           spec:
             containers:
               - name: tiller
-      #         ^^^^ everybody in the cluster reaches Tiller, which asks nobody who they are
+      #         ^^^^ container `tiller` exposes Tiller to the cluster without authentication
                 image: gcr.io/kubernetes-helm/tiller:v2.16.9
-      #                ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ Tiller belongs to Helm 2, which ended in November 2020
+      #                ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ container `tiller` runs Tiller (Helm 2), unsupported since November 2020
       ---
       apiVersion: v1
       kind: Service
@@ -56,7 +56,7 @@ examples:
         selector:
           app: helm
           name: tiller
-      #         ^^^^^^ the Service makes Tiller reachable
+      #         ^^^^^^ Service `tiller-deploy` exposes Tiller
         ports: [{ port: 44134 }]
     - |
       apiVersion: rbac.authorization.k8s.io/v1
@@ -66,7 +66,7 @@ examples:
       subjects:
         - kind: ServiceAccount
           name: kubernetes-dashboard
-      #         ^^^^^^^^^^^^^^^^^^^^ the binding gives the archived Kubernetes Dashboard powers
+      #         ^^^^^^^^^^^^^^^^^^^^ ClusterRoleBinding `dashboard-admin` grants a role to the archived Dashboard
           namespace: kubernetes-dashboard
     - |
       apiVersion: apps/v1
@@ -80,7 +80,7 @@ examples:
             containers:
               - name: controller
                 image: registry.k8s.io/ingress-nginx/controller:v1.13.3
-      #                ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ ingress-nginx is retired: no holes are mended after March 2026
+      #                ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ container `controller` runs ingress-nginx, unmaintained after March 2026
     - |
       # An image from a private registry, and a workload without containers that is identified by its label.
       apiVersion: v1
@@ -90,7 +90,7 @@ examples:
         containers:
           - name: tiller
             image: registry.example/mirror/tiller:v2.17.0
-      #            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ Tiller belongs to Helm 2, which ended in November 2020
+      #            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ container `tiller` runs Tiller (Helm 2), unsupported since November 2020
             args: [--listen=localhost:44134]
       ---
       apiVersion: v1
@@ -98,7 +98,7 @@ examples:
       metadata:
         name: board
         labels: { app: kubernetes-dashboard }
-      #                ^^^^^^^^^^^^^^^^^^^^ the Kubernetes Dashboard is archived and gets no fixes
+      #                ^^^^^^^^^^^^^^^^^^^^ Pod `board` runs the archived Kubernetes Dashboard
       spec: { containers: [{ name: board, image: "registry.example/board:7.0.0" }] }
   good:
     - |

@@ -9,18 +9,18 @@ docs: |
 links:
   - https://github.com/kubernetes/git-sync
 target: container
-message: container `{name}` runs what `{value}` names
+message: container `{name}` overrides the git command with `{value}`
 help: remove the override to use the image's own `git`
 cases:
   variable:
-    message: container `{name}` runs what the variable `{value}` names
+    message: container `{name}` overrides the git command with variable `{value}`
     assert:
       properties:
         env:
           items:
             properties: { name: { not: { enum: [GITSYNC_GIT, GIT_SYNC_GIT, GITSYNC_EXECHOOK_COMMAND, GIT_SYNC_EXECHOOK_COMMAND] } } }
   flag:
-    message: container `{name}` runs what `{value}` names
+    message: container `{name}` overrides the git command with `{value}`
     when: { self: { properties: { image: { type: string, pattern: '(^|/)git-sync(:|@|$)' } }, required: [image] } }
     assert:
       properties:
@@ -41,7 +41,7 @@ examples:
             image: registry.k8s.io/git-sync/git-sync:v4.4.0
             env:
               - name: GITSYNC_GIT
-      #               ^^^^^^^^^^^ container `sync` runs what the variable `GITSYNC_GIT` names
+      #               ^^^^^^^^^^^ container `sync` overrides the git command with variable `GITSYNC_GIT`
                 value: /tmp/git
     - |
       apiVersion: v1
@@ -54,7 +54,7 @@ examples:
             args:
               - --repo=https://git.example.com/docs
               - --git=/tmp/git
-      #         ^^^^^^^^^^^^^^ container `sync` runs what `--git=/tmp/git` names
+      #         ^^^^^^^^^^^^^^ container `sync` overrides the git command with `--git=/tmp/git`
   good:
     - |
       apiVersion: v1

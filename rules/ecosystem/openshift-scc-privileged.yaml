@@ -11,16 +11,16 @@ docs: |
 links:
   - https://docs.redhat.com/en/documentation/openshift_container_platform/4.17/html/authentication_and_authorization/managing-pod-security-policies
 target: object
-message: "`{object}` admits pods with power over their node"
+message: SCC `{object}` allows pods to access their node
 kinds: [security.openshift.io/SecurityContextConstraints, core/SecurityContextConstraints]
 cases:
   privileged:
-    message: "`{object}` admits privileged containers"
+    message: SCC `{object}` allows privileged containers
     help: set `allowPrivilegedContainer` to `false`
     assert: { properties: { allowPrivilegedContainer: { not: { const: true } } } }
   node-access:
     severity: info
-    message: "`{object}` gives pods more of the node than they need: `{key}`"
+    message: SCC `{object}` allows node access with `{key}`
     help: set the field to `false`
     assert:
       properties:
@@ -31,7 +31,7 @@ cases:
         allowHostPorts: *off
   any-user:
     severity: info
-    message: "`{object}` lets containers run as root"
+    message: SCC `{object}` allows containers to run as root
     help: "set the type to `MustRunAsNonRoot`"
     assert: { properties: { runAsUser: { properties: { type: { not: { const: RunAsAny } } } } } }
 peers:
@@ -44,7 +44,7 @@ examples:
       kind: SecurityContextConstraints
       metadata: { name: agent }
       allowPrivilegedContainer: true
-      #                         ^^^^ `agent` admits privileged containers
+      #                         ^^^^ SCC `agent` allows privileged containers
       users: ["system:serviceaccount:agents:agent"]
     - |
       apiVersion: security.openshift.io/v1
@@ -52,10 +52,10 @@ examples:
       metadata: { name: exporter }
       allowPrivilegedContainer: false
       allowHostNetwork: true
-      #                 ^^^^ info: `exporter` gives pods more of the node than they need: `allowHostNetwork`
+      #                 ^^^^ info: SCC `exporter` allows node access with `allowHostNetwork`
       runAsUser:
         type: RunAsAny
-      #       ^^^^^^^^ info: `exporter` lets containers run as root
+      #       ^^^^^^^^ info: SCC `exporter` allows containers to run as root
   good:
     - |
       apiVersion: security.openshift.io/v1

@@ -12,13 +12,13 @@ links:
   - https://agent-sandbox.sigs.k8s.io/
   - https://kubernetes.io/docs/concepts/containers/runtime-class/
 target: object
-message: "`{object}` isolates its pods weakly"
+message: "{kind} `{object}` isolates its pods weakly"
 kinds: [extensions.agents.x-k8s.io/SandboxTemplate]
 params:
   runtime-classes: [gvisor, kata, kata-qemu, kata-clh, kata-fc, runsc]
 cases:
   runtime-class:
-    message: "`{object}` shares the kernel of its node: it has no hardened runtime"
+    message: "{kind} `{object}` has no hardened runtime and shares the node's kernel"
     help: set `runtimeClassName` to `gvisor` or `kata`
     assert:
       properties:
@@ -28,11 +28,11 @@ cases:
               properties:
                 spec: { required: [runtimeClassName], properties: { runtimeClassName: { enum: { param: runtime-classes } } } }
   unmanaged:
-    message: "`{object}` may reach everything: nobody manages its network policy"
+    message: "{kind} `{object}` disables the managed network policy"
     help: remove `networkPolicyManagement`
     assert: { properties: { spec: { properties: { networkPolicyManagement: { const: Managed } } } } }
   policy-missing:
-    message: "`{object}` has no network policy"
+    message: "{kind} `{object}` has no network policy"
     help: |
       list the allowed destinations:
       networkPolicy:
@@ -40,7 +40,7 @@ cases:
     when: { self: { properties: { spec: { properties: { networkPolicyManagement: { const: Managed } } } } } }
     assert: { properties: { spec: { required: [networkPolicy] } } }
   egress:
-    message: "`{object}` may reach everything"
+    message: "{kind} `{object}` allows egress to all destinations"
     help: list the allowed pods or addresses in `to`
     assert:
       properties:
@@ -76,10 +76,10 @@ examples:
       metadata: { name: python }
       spec:
         networkPolicyManagement: Unmanaged
-      #                          ^^^^^^^^^ `python` may reach everything: nobody manages its network policy
+      #                          ^^^^^^^^^ SandboxTemplate `python` disables the managed network policy
         podTemplate:
           spec:
-      #   ^^^^ `python` shares the kernel of its node: it has no hardened runtime
+      #   ^^^^ SandboxTemplate `python` has no hardened runtime and shares the node's kernel
             containers: [{ name: python, image: registry.example/python:3.13.1 }]
     - |
       apiVersion: extensions.agents.x-k8s.io/v1alpha1
@@ -91,11 +91,11 @@ examples:
             - to:
                 - ipBlock:
                     cidr: 0.0.0.0/0
-      #                   ^^^^^^^^^ `python` may reach everything
+      #                   ^^^^^^^^^ SandboxTemplate `python` allows egress to all destinations
             - ports: [{ port: 443 }]
-      #       ^^^^^ `python` may reach everything
+      #       ^^^^^ SandboxTemplate `python` allows egress to all destinations
             - to: [{ podSelector: {} }]
-      #              ^^^^^^^^^^^ `python` may reach everything
+      #              ^^^^^^^^^^^ SandboxTemplate `python` allows egress to all destinations
         podTemplate:
           spec:
             runtimeClassName: gvisor

@@ -17,7 +17,7 @@ examples:
       apiVersion: apiextensions.k8s.io/v1
       kind: CustomResourceDefinition
       metadata: { name: carts.shop.example }
-      #                 ^^^^^^^^^^^^^^^^^^ the first install fails: Helm looks for the kind `Cart` before it creates its definition
+      #                 ^^^^^^^^^^^^^^^^^^ the first install fails because the chart both defines and uses the kind `Cart`
       spec:
         group: shop.example
         scope: Namespaced
@@ -28,14 +28,14 @@ examples:
       apiVersion: shop.example/v1
       kind: Cart
       metadata: { name: first }
-      #                 ----- an object of the kind
+      #                 ----- kind used here
     - |
       # The CRD is in a subchart.
       # Source: shop/templates/pool.yaml
       apiVersion: store.example/v1alpha1
       kind: Pool
       metadata: { name: blue }
-      #                 ---- an object of the kind
+      #                 ---- kind used here
       ---
       # Source: shop/templates/pool.yaml
       apiVersion: store.example/v1alpha1
@@ -46,7 +46,7 @@ examples:
       apiVersion: apiextensions.k8s.io/v1
       kind: CustomResourceDefinition
       metadata: { name: pools.store.example }
-      #                 ^^^^^^^^^^^^^^^^^^^ the first install fails: Helm looks for the kind `Pool` before it creates its definition
+      #                 ^^^^^^^^^^^^^^^^^^^ the first install fails because the chart both defines and uses the kind `Pool`
       spec:
         group: store.example
         scope: Cluster

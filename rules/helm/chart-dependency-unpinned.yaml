@@ -21,7 +21,7 @@ examples:
       dependencies:
         - name: store
           version: "*"
-          #        ^^^ the chart takes every new version of `store`, the next major one, too
+          #        ^^^ dependency `store` has no upper version bound
           repository: https://charts.example
     - |
       apiVersion: v2
@@ -29,11 +29,11 @@ examples:
       version: 1.4.2
       dependencies:
         - name: store
-        # ^^^^ the chart takes every new version of `store`, the next major one, too
+        # ^^^^ dependency `store` has no upper version bound
           repository: oci://registry.example/charts
         - name: mail
           version: '>= 2.0.0'
-          #        ^^^^^^^^^^ the chart takes every new version of `mail`, the next major one, too
+          #        ^^^^^^^^^^ dependency `mail` has no upper version bound
           repository: "@house"
   good:
     - |

@@ -42,7 +42,7 @@ examples:
         name: migrate
         annotations:
           helm.sh/hook: pre-instal,pre-upgrade
-          #             ^^^^^^^^^^^^^^^^^^^^^^ Helm knows no hook `pre-instal` and leaves the object out
+          #             ^^^^^^^^^^^^^^^^^^^^^^ hook event `pre-instal` is unknown, so Helm skips the object
           helm.sh/hook-delete-policy: hook-succeeded
       spec: { template: { spec: { restartPolicy: Never, containers: [{ name: migrate, image: "ghcr.io/example/migrate:1.0.0" }] } } }
     - |
@@ -53,13 +53,13 @@ examples:
         annotations: { helm.sh/hook: post-install, helm.sh/hook-delete-policy: before-hook-creation }
       spec:
         ttlSecondsAfterFinished: 0
-        #                        ^ warning: `warm-up` may be gone before Argo CD sees that it has finished
+        #                        ^ warning: hook `warm-up` might be deleted before Argo CD sees it finish
         template: { spec: { restartPolicy: Never, containers: [{ name: warm-up, image: "ghcr.io/example/warm-up:1.0.0" }] } }
     - |
       apiVersion: v1
       kind: Pod
       metadata: { name: smoke, annotations: { helm.sh/hook: test } }
-      #                                       ^^^^^^^^^^^^ info: `smoke` stays until the next run
+      #                                       ^^^^^^^^^^^^ info: hook `smoke` is not deleted until its next run
       spec: { restartPolicy: Never, containers: [{ name: smoke, image: "ghcr.io/example/smoke:1.0.0" }] }
   good:
     - |

@@ -21,16 +21,16 @@ examples:
       apiVersion: v2
       name: shop
       version: devel
-      #        ^^^^^ Helm refuses the chart: `devel` is no semantic version
+      #        ^^^^^ chart version `devel` is not a semantic version
       type: app
-      #     ^^^ Helm refuses the chart: there is no type `app`
+      #     ^^^ chart type `app` is invalid
       appVersion: 1.10
-      #           ^^^^ without quotes it is a number, and Helm reads `1.1`
+      #           ^^^^ Helm reads the unquoted version `1.10` as `1.1`
     - |
       apiVersion: v1
-      #           ^^ info: a chart of Helm 2: its dependencies stand in a file of their own
+      #           ^^ info: chart uses the Helm 2 format `apiVersion: v1`
       name: shop
-      #^^^ Helm refuses a chart without `version`
+      #^^^ chart is missing the required field `version`
       description: A shop
   good:
     - |

@@ -34,7 +34,7 @@ examples:
           matchLabels:
             app.kubernetes.io/name: web
             helm.sh/chart: shop-1.4.2
-            #              ^^^^^^^^^^ the next version is not `shop-1.4.2`, and a selector cannot be changed: the upgrade of `web` fails
+            #              ^^^^^^^^^^ Deployment `web` has the version `shop-1.4.2` in its immutable selector
         template:
           metadata: { labels: { app.kubernetes.io/name: web, helm.sh/chart: shop-1.4.2 } }
           spec: { containers: [{ name: web, image: "ghcr.io/example/web:2.0.0" }] }
@@ -44,7 +44,7 @@ examples:
       metadata: { name: agent, labels: { app.kubernetes.io/managed-by: Helm, app.kubernetes.io/version: v3.1.0 } }
       spec:
         selector: { matchLabels: { app: agent, version: v3.1.0 } }
-        #                                               ^^^^^^ the next version is not `v3.1.0`, and a selector cannot be changed: the upgrade of `agent` fails
+        #                                               ^^^^^^ DaemonSet `agent` has the version `v3.1.0` in its immutable selector
         template:
           metadata: { labels: { app: agent, version: v3.1.0 } }
           spec: { containers: [{ name: agent, image: "ghcr.io/example/agent:3.1.0" }] }
@@ -61,7 +61,7 @@ examples:
           spec: { containers: [{ name: store, image: "ghcr.io/example/store:2.0.0" }] }
         volumeClaimTemplates:
           - metadata: { name: data, labels: { chart: store-0.3.0-rc.1 } }
-          #                                          ^^^^^^^^^^^^^^^^ the next version is not `store-0.3.0-rc.1`, and claim templates cannot be changed: the upgrade of `store` fails
+          #                                          ^^^^^^^^^^^^^^^^ StatefulSet `store` has the version `store-0.3.0-rc.1` in an immutable claim template
             spec: { accessModes: [ReadWriteOnce], resources: { requests: { storage: 1Gi } } }
   good:
     - |

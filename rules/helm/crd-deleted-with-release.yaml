@@ -27,7 +27,7 @@ examples:
       kind: CustomResourceDefinition
       metadata:
         name: books.ledger.example.com
-        #     ^^^^^^^^^^^^^^^^^^^^^^^^ `helm uninstall` deletes `books.ledger.example.com`, and with it every object of the kind
+        #     ^^^^^^^^^^^^^^^^^^^^^^^^ `helm uninstall` deletes CRD `books.ledger.example.com` and all its objects
       spec:
         group: ledger.example.com
         scope: Namespaced
@@ -39,7 +39,7 @@ examples:
       apiVersion: apiextensions.k8s.io/v1
       kind: CustomResourceDefinition
       metadata: { name: pages.ledger.example.com, annotations: { helm.sh/resource-policy: delete } }
-      #                 ^^^^^^^^^^^^^^^^^^^^^^^^ `helm uninstall` deletes `pages.ledger.example.com`, and with it every object of the kind
+      #                 ^^^^^^^^^^^^^^^^^^^^^^^^ `helm uninstall` deletes CRD `pages.ledger.example.com` and all its objects
       spec:
         group: ledger.example.com
         scope: Cluster

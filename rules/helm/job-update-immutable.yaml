@@ -27,23 +27,23 @@ examples:
       kind: Job
       metadata:
         name: migrate
-        #     ^^^^^^^ the next version changes the pod template of Job `migrate`, which cannot be changed: the upgrade fails
+        #     ^^^^^^^ the next chart version changes the immutable pod template of Job `migrate`
       spec:
         template:
           metadata:
             labels:
               helm.sh/chart: shop-1.4.2
-              #              ---------- this changes
+              #              ---------- changes with each version
           spec: { restartPolicy: Never, containers: [{ name: migrate, image: "ghcr.io/example/shop:2.0.0" }] }
     - |
       apiVersion: batch/v1
       kind: Job
       metadata: { name: load, labels: { app.kubernetes.io/managed-by: Helm } }
-      #                 ^^^^ the next version changes the pod template of Job `load`, which cannot be changed: the upgrade fails
+      #                 ^^^^ the next chart version changes the immutable pod template of Job `load`
       spec:
         template:
           metadata: { annotations: { checksum/config: 5f70bf18a086007016e948b04aed3b82103a36bea41755b6cddfaf10ace3c6ef } }
-          #                                           ---------------------------------------------------------------- this changes
+          #                                           ---------------------------------------------------------------- changes with each version
           spec: { restartPolicy: Never, containers: [{ name: load, image: "ghcr.io/example/load:2.0.0" }] }
   good:
     - |

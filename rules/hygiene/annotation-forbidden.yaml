@@ -21,21 +21,21 @@ examples:
         apiVersion: apps/v1
         kind: Deployment
         metadata: {name: web, annotations: {legacy.example.com/proxy: "yes", example.com/tier: gold}}
-        #                                   ^^^^^^^^^^^^^^^^^^^^^^^^ annotation `legacy.example.com/proxy` is forbidden
+        #                                   ^^^^^^^^^^^^^^^^^^^^^^^^ Deployment `web` has the forbidden annotation `legacy.example.com/proxy`
         spec:
           selector: {matchLabels: {app: web}}
           template:
             metadata:
               labels: {app: web}
               annotations: {legacy.example.com/proxy: "no"}
-              #             ^^^^^^^^^^^^^^^^^^^^^^^^ annotation `legacy.example.com/proxy` is forbidden
+              #             ^^^^^^^^^^^^^^^^^^^^^^^^ Deployment `web` has the forbidden annotation `legacy.example.com/proxy`
             spec: {containers: [{name: web, image: "ghcr.io/example/web:1.0.0"}]}
     - params: {forbidden: [{key: example.com/tier, value: gold, kinds: [core/Pod]}]}
       text: |
         apiVersion: v1
         kind: Pod
         metadata: {name: web, annotations: {example.com/tier: gold}}
-        #                                                     ^^^^ annotation `example.com/tier: gold` is forbidden
+        #                                                     ^^^^ Pod `web` has the forbidden annotation `example.com/tier: gold`
         spec: {containers: [{name: web, image: "ghcr.io/example/web:1.0.0"}]}
   good:
     - |

@@ -29,11 +29,11 @@ examples:
         name: web
         annotations:
           nginx.ingress.kubernetes.io/proxy-boddy-size: 100m
-        # ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ nobody knows `nginx.ingress.kubernetes.io/proxy-boddy-size`; `nginx.ingress.kubernetes.io/proxy-body-size` is one
+        # ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ annotation `nginx.ingress.kubernetes.io/proxy-boddy-size` looks misspelled
           cert-manager.io/clusterissuer: letsencrypt
-        # ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ nobody knows `cert-manager.io/clusterissuer`; `cert-manager.io/cluster-issuer` is one
+        # ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ annotation `cert-manager.io/clusterissuer` looks misspelled
           nginx.ingress.kubernetes.io/backend-protocol: HTPS
-          #                                             ^^^^ `nginx.ingress.kubernetes.io/backend-protocol` knows no `HTPS`; `HTTPS` is one
+          #                                             ^^^^ invalid value `HTPS` for `nginx.ingress.kubernetes.io/backend-protocol`
       spec: { tls: [{ hosts: [web.example.com] }], rules: [{ host: web.example.com }] }
     - |
       apiVersion: apps/v1
@@ -45,7 +45,7 @@ examples:
           metadata:
             labels: { app: web }
             annotations: { prometheus.io/scrap: "true", prometheus.io/port: "9090" }
-            #              ^^^^^^^^^^^^^^^^^^^ nobody knows `prometheus.io/scrap`; `prometheus.io/scrape` is one
+            #              ^^^^^^^^^^^^^^^^^^^ annotation `prometheus.io/scrap` looks misspelled
           spec:
             containers:
               - name: web

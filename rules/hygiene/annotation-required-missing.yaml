@@ -32,14 +32,14 @@ examples:
         apiVersion: apps/v1
         kind: Deployment
         metadata:
-        #^^^^^^^ annotation `example.com/contact` is missing
+        #^^^^^^^ Deployment `web` has no `example.com/contact` annotation
           name: web
         spec: {selector: {matchLabels: {app: web}}}
         ---
         apiVersion: apps/v1
         kind: Deployment
         metadata: {name: api, annotations: {example.com/contact: jane}}
-        #                                                        ^^^^ annotation `example.com/contact` is not `*@example.com`
+        #                                                        ^^^^ annotation `example.com/contact` of Deployment `api` does not match `*@example.com`
     - params: {required: [{key: example.com/backup, on: claim-template}]}
       text: |
         apiVersion: apps/v1
@@ -48,13 +48,13 @@ examples:
         spec:
           volumeClaimTemplates:
             - metadata: {name: data}
-            # ^^^^^^^^ annotation `example.com/backup` is missing
+            # ^^^^^^^^ StatefulSet `db` has no `example.com/backup` annotation
             - metadata: {name: log, annotations: {example.com/backup: "no"}}
     - |
       apiVersion: apps/v1
       kind: Deployment
       metadata: {name: web, annotations: {note: hello}}
-      #                     ^^^^^^^^^^^ nothing says whom to write to: annotation `email` is missing
+      #                     ^^^^^^^^^^^ Deployment `web` has no `email` annotation
       spec: {selector: {matchLabels: {app: web}}}
   good:
     - |

@@ -42,18 +42,18 @@ examples:
             image: registry.example/web:1.4.2
             ports:
               - { name: http, containerPort: 8080 }
-              #         ---- of this name already
+              #         ---- name first used here
               - { name: http, containerPort: 8081 }
-              #         ^^^^ two ports of container `web` are called `http`
+              #         ^^^^ container `web` has two ports named `http`
               - { name: metrics, containerPort: 9090 }
-              #                                 ---- container `web` has it already
+              #                                 ---- already used by container `web`
           - name: proxy
-          #       ----- of this name already
+          #       ----- name first used here
             image: registry.example/proxy:1.4.2
             ports: [{ name: stats, containerPort: 9090 }]
-            #                                     ^^^^ warning: two containers listen on port `9090` of the pod
+            #                                     ^^^^ warning: two containers of Pod `web` declare port `9090`
           - name: proxy
-          #       ^^^^^ two containers of the pod are called `proxy`
+          #       ^^^^^ Pod `web` has two containers named `proxy`
             image: registry.example/proxy:1.4.2
     - |
       apiVersion: v1
@@ -65,12 +65,12 @@ examples:
             image: registry.example/mesh:1.4.2
             restartPolicy: Always
             ports: [{ name: http, containerPort: 8081 }]
-            #               ^^^^ warning: ports of two containers are called `http`, and a Service that asks for it gets the first
+            #               ^^^^ warning: Pod `web` has two ports named `http`, and a Service uses only the first
         containers:
           - name: web
             image: registry.example/web:1.4.2
             ports: [{ name: http, containerPort: 8080 }]
-            #               ---- of this name already
+            #               ---- name first used here
       ---
       apiVersion: v1
       kind: Service
@@ -93,9 +93,9 @@ examples:
                     image: registry.example/fetch:1.4.2
                     ports:
                       - { name: http, containerPort: 8080 }
-                      #         ---- of this name already
+                      #         ---- name first used here
                       - { name: http, containerPort: 8081 }
-                      #         ^^^^ two ports of container `fetch` are called `http`
+                      #         ^^^^ container `fetch` has two ports named `http`
                 containers:
                   - name: report
                     image: registry.example/report:1.4.2
@@ -104,9 +104,9 @@ examples:
                     image: registry.example/pdf:1.4.2
                     ports:
                       - { name: http, containerPort: 3000 }
-                      #         ---- of this name already
+                      #         ---- name first used here
                       - { name: http, containerPort: 3001 }
-                      #         ^^^^ two ports of container `pdf` are called `http`
+                      #         ^^^^ container `pdf` has two ports named `http`
   good:
     - |
       apiVersion: v1

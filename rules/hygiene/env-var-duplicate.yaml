@@ -31,7 +31,7 @@ examples:
             image: registry.example/api:1.4.2
             env:
               - name: LOG_LEVEL
-                #     --------- this one is never seen
+                #     --------- this value is ignored
                 value: debug
               - name: MODE
                 value: fast
@@ -55,7 +55,7 @@ examples:
                     image: registry.example/dump:1.4.2
                     env:
                       - { name: HOST, value: db.example }
-                      #         ---- only variables between the two see this one
+                      #         ---- applies only until the duplicate
                       - { name: URL, value: 'postgres://$(HOST)/shop' }
                       - name: HOST
                       #       ^^^^ container `dump` sets `HOST` twice

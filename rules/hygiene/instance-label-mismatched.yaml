@@ -20,7 +20,7 @@ examples:
       apiVersion: apps/v1
       kind: Deployment
       metadata: {name: payments, labels: {app.kubernetes.io/instance: orders}}
-      #                                                               ^^^^^^ `payments` is labelled as an object of `orders`
+      #                                                               ^^^^^^ Deployment `payments` is labeled as part of the instance `orders`
       spec:
         selector: {matchLabels: {app: payments}}
         template:
@@ -31,7 +31,7 @@ examples:
         apiVersion: v1
         kind: Pod
         metadata: {name: orders-web, labels: {app.kubernetes.io/instance: orders}}
-        #                                                                 ^^^^^^ `orders-web` is labelled as an object of `orders`
+        #                                                                 ^^^^^^ Pod `orders-web` is labeled as part of the instance `orders`
         spec: {containers: [{name: web, image: "ghcr.io/example/web:1.0.0"}]}
   good:
     - |

@@ -17,12 +17,12 @@ examples:
     - |
       kind: ConfigMap
       apiVersion: v1
-      #^^^^^^^^^ `apiVersion` stands after `kind`
+      #^^^^^^^^^ key `apiVersion` should come before `kind`
       metadata:
         name: web
         labels: {tier: front, app: web}
-      # ^^^^^^ `labels` stands after `name`
-      #                       ^^^ `app` stands after `tier`
+      # ^^^^^^ key `labels` should come before `name`
+      #                       ^^^ key `app` should come before `tier`
       data: {}
     - params: {alphabetical: true, shallow: true}
       text: |
@@ -30,7 +30,7 @@ examples:
         kind: ConfigMap
         metadata: {name: web, labels: {}}
         data: {}
-        #^^^ `data` stands after `metadata`
+        #^^^ key `data` should come before `metadata`
   good:
     - |
       apiVersion: v1

@@ -18,12 +18,12 @@ examples:
       text: |
         apiVersion: v1
         kind: Secret
-        #     ^^^^^^ `Secret` of `v1` is forbidden
+        #     ^^^^^^ Secret `login` is of a forbidden kind in `v1`
         metadata: {name: login}
         ---
         apiVersion: shop.example.com/v1
         kind: Cart
-        #     ^^^^ `Cart` of `shop.example.com/v1` is forbidden
+        #     ^^^^ Cart `cart` is of a forbidden kind in `shop.example.com/v1`
         metadata: {name: cart}
     - params: {forbidden: [batch/v1beta1/*, PodSecurityPolicy]}
       text: |
@@ -32,7 +32,7 @@ examples:
         items:
           - apiVersion: batch/v1beta1
             kind: CronJob
-            #     ^^^^^^^ `CronJob` of `batch/v1beta1` is forbidden
+            #     ^^^^^^^ CronJob `report` is of a forbidden kind in `batch/v1beta1`
             metadata: {name: report}
           - apiVersion: batch/v1
             kind: CronJob

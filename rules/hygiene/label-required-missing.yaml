@@ -34,7 +34,7 @@ examples:
         apiVersion: v1
         kind: ConfigMap
         metadata: {name: web, labels: {owner: jane}}
-        #                                     ^^^^ label `owner` is not `team-*`
+        #                                     ^^^^ label `owner` of ConfigMap `web` does not match `team-*`
         ---
         apiVersion: apps/v1
         kind: Deployment
@@ -45,14 +45,14 @@ examples:
           selector: {matchLabels: {app: web}}
           template:
             metadata: {labels: {app: web}}
-            #          ^^^^^^ label `env` is missing
+            #          ^^^^^^ Deployment `web` has no `env` label
             spec: {containers: [{name: web, image: "ghcr.io/example/web:1.0.0"}]}
     - |
       apiVersion: batch/v1
       kind: CronJob
       metadata: {name: report}
-      #^^^^^^^ nothing says which application it belongs to: label `app.kubernetes.io/name` is missing
-      #^^^^^^^ nothing says whose it is: label `owner` is missing
+      #^^^^^^^ CronJob `report` has no `app.kubernetes.io/name` label
+      #^^^^^^^ CronJob `report` has no `owner` label
       spec:
         schedule: "0 6 * * *"
         jobTemplate:
@@ -62,8 +62,8 @@ examples:
               spec: {restartPolicy: Never, containers: [{name: report, image: "ghcr.io/example/report:1.0.0"}]}
     - |
       apiVersion: apps/v1
-      #^^^^^^^^^ nothing says which application it belongs to: label `app.kubernetes.io/name` is missing
-      #^^^^^^^^^ nothing says whose it is: label `owner` is missing
+      #^^^^^^^^^ `ReplicaSet` has no `app.kubernetes.io/name` label
+      #^^^^^^^^^ `ReplicaSet` has no `owner` label
       kind: ReplicaSet
       spec:
         selector: {matchLabels: {tier: front}}
@@ -75,7 +75,7 @@ examples:
         apiVersion: v1
         kind: Pod
         metadata: {name: web, labels: {team: web, app.kubernetes.io/name: web, app.kubernetes.io/instance: web}}
-        #                     ^^^^^^ nothing says which application it belongs to: label `app.kubernetes.io/version` is missing
+        #                     ^^^^^^ Pod `web` has no `app.kubernetes.io/version` label
         spec: {containers: [{name: web, image: "ghcr.io/example/web:1.0.0"}]}
   good:
     - |

@@ -33,12 +33,12 @@ examples:
       apiVersion: v1
       kind: ConfigMap
       metadata: {name: web, namespace: default}
-      #                                ^^^^^^^ the object is put into the namespace `default`
+      #                                ^^^^^^^ ConfigMap `web` is in the `default` namespace
     - |
       apiVersion: v1
       kind: Service
       metadata:
-      #^^^^^^^ the object names no namespace
+      #^^^^^^^ Service `web` has no namespace
         name: web
   good:
     - |

@@ -15,7 +15,7 @@ peers:
   nsa: ["1.12"]
 target: object
 unless: [static-pod]
-message: "the object is put into the system's namespace `{value}`"
+message: "{kind} `{object}` is in the system namespace `{value}`"
 help: |
   use a dedicated namespace:
   metadata:
@@ -33,13 +33,13 @@ examples:
       apiVersion: v1
       kind: ConfigMap
       metadata: {name: web, namespace: kube-system}
-      #                                ^^^^^^^^^^^ the object is put into the system's namespace `kube-system`
+      #                                ^^^^^^^^^^^ ConfigMap `web` is in the system namespace `kube-system`
     - params: {namespaces: [openshift-config]}
       text: |
         apiVersion: v1
         kind: ConfigMap
         metadata: {name: web, namespace: openshift-config}
-        #                                ^^^^^^^^^^^^^^^^ the object is put into the system's namespace `openshift-config`
+        #                                ^^^^^^^^^^^^^^^^ ConfigMap `web` is in the system namespace `openshift-config`
         ---
         apiVersion: v1
         kind: ConfigMap

@@ -31,33 +31,33 @@ examples:
       metadata:
         name: web
         namespace: '{{ .Release.Namespace }}'
-        #          ^^^^^^^^^^^^^^^^^^^^^^^^^^ `namespace` is `{{ .Release.Namespace }}`: nothing has rendered it
+        #          ^^^^^^^^^^^^^^^^^^^^^^^^^^ `namespace` of Pod `web` is an unrendered template: `{{ .Release.Namespace }}`
       spec:
         serviceAccountName: <no value>
-        #                   ^^^^^^^^^^ `serviceAccountName` is `<no value>`: a template had nothing to write
+        #                   ^^^^^^^^^^ `serviceAccountName` of Pod `web` is an empty template value: `<no value>`
         containers:
           - name: web
             image: registry.example/web:%!s(<nil>)
-            #      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ `image` is `registry.example/web:%!s(<nil>)`: a template had nothing to write
+            #      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ `image` of Pod `web` is an empty template value: `registry.example/web:%!s(<nil>)`
             env:
               - name: API_KEY
                 value: ChangeMe
-                #      ^^^^^^^^ `value` is `ChangeMe`, which nobody has filled in
+                #      ^^^^^^^^ `value` of Pod `web` is a placeholder: `ChangeMe`
     - |
       # Source: shop/templates/ingress.yaml
       apiVersion: networking.k8s.io/v1
       kind: Ingress
       metadata: { name: shop, labels: { team: CHANGEME } }
-      #                                       ^^^^^^^^ `team` is `CHANGEME`, which nobody has filled in
+      #                                       ^^^^^^^^ `team` of Ingress `shop` is a placeholder: `CHANGEME`
       spec:
         ingressClassName: <no value>
-        #                 ^^^^^^^^^^ `ingressClassName` is `<no value>`: a template had nothing to write
+        #                 ^^^^^^^^^^ `ingressClassName` of Ingress `shop` is an empty template value: `<no value>`
         tls:
           - hosts:
               - '{{ .Values.host }}'
-              # ^^^^^^^^^^^^^^^^^^^^ `hosts` is `{{ .Values.host }}`: nothing has rendered it
+              # ^^^^^^^^^^^^^^^^^^^^ `hosts` of Ingress `shop` is an unrendered template: `{{ .Values.host }}`
               - <no value>.example.com
-              # ^^^^^^^^^^^^^^^^^^^^^^ `hosts` is `<no value>.example.com`: a template had nothing to write
+              # ^^^^^^^^^^^^^^^^^^^^^^ `hosts` of Ingress `shop` is an empty template value: `<no value>.example.com`
             secretName: shop-tls
   good:
     - |

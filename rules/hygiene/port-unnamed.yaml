@@ -35,22 +35,22 @@ examples:
             ports:
               - {name: http, containerPort: 8080}
               - {containerPort: 9090}
-              #                 ^^^^ port `9090` has no name
+              #                 ^^^^ port `9090` of container `web` has no name
             livenessProbe: {httpGet: {path: /, port: 8080}}
-            #                                        ^^^^ port `8080` has a name: `http`
+            #                                        ^^^^ Pod `web` refers to port `8080` by number instead of as `http`
       ---
       apiVersion: v1
       kind: Service
       metadata: {name: web}
       spec: {selector: {app: web}, ports: [{name: http, port: 80, targetPort: 8080}]}
-      #                                                                       ^^^^ port `8080` has a name: `http`
+      #                                                                       ^^^^ Service `web` refers to port `8080` by number instead of as `http`
       ---
       apiVersion: networking.k8s.io/v1
       kind: Ingress
       metadata: {name: web}
       spec:
         rules: [{http: {paths: [{path: /, pathType: Prefix, backend: {service: {name: web, port: {number: 80}}}}]}}]
-        #                                                                                                 ^^ port `80` has a name: `http`
+        #                                                                                                 ^^ Ingress `web` refers to port `80` by number instead of as `http`
     - params: {strict: true}
       text: |
         apiVersion: v1
@@ -61,9 +61,9 @@ examples:
             - name: web
               image: ghcr.io/example/web:1.0.0
               ports: [{containerPort: 8080}]
-              #                       ^^^^ port `8080` has no name
+              #                       ^^^^ port `8080` of container `web` has no name
               readinessProbe: {tcpSocket: {port: 8080}}
-              #                                  ^^^^ port `8080` is called by its number
+              #                                  ^^^^ Pod `web` refers to port `8080` by number
   good:
     - |
       # A single port, a reference by name, and a reference to an unnamed port.

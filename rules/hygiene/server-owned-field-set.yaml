@@ -39,23 +39,23 @@ examples:
         name: web
         creationTimestamp: "2025-01-02T03:04:05Z"
         resourceVersion: "123456"
-      # ^^^^^^^^^^^^^^^ the server writes `resourceVersion`, and `creationTimestamp`
+      # ^^^^^^^^^^^^^^^ Service `web` sets the server-managed `resourceVersion`, `creationTimestamp`
         annotations:
           kubectl.kubernetes.io/last-applied-configuration: '{"apiVersion":"v1"}'
-        # ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ this is `kubectl`'s note of what was applied last
+        # ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ Service `web` contains kubectl's `last-applied-configuration`
         ownerReferences:
-      # ^^^^^^^^^^^^^^^ this object is deleted as soon as it is made, unless an owner with this `uid` is there
+      # ^^^^^^^^^^^^^^^ Service `web` is garbage-collected unless its owner's `uid` exists
           - { apiVersion: apps/v1, kind: Deployment, name: web, uid: 1b4e28ba-2fa1-11d2-883f-0016d3cca427 }
         finalizers: [foregroundDeletion]
-        #            ^^^^^^^^^^^^^^^^^^ `foregroundDeletion` is of a deletion that was under way
+        #            ^^^^^^^^^^^^^^^^^^ Service `web` has the finalizer `foregroundDeletion` from a deletion in progress
       spec:
         clusterIP: 10.96.12.7
-        #          ^^^^^^^^^^ `10.96.12.7` was the address of this service on another cluster
+        #          ^^^^^^^^^^ Service `web` has the address `10.96.12.7` from another cluster
         clusterIPs: [10.96.12.7]
         selector: { app: web }
         ports: [{ port: 80 }]
       status:
-      #^^^^^ the server writes `status`, and takes none from a manifest
+      #^^^^^ Service `web` sets `status`, which the API server ignores
         loadBalancer: { ingress: [{ ip: 203.0.113.7 }] }
     - |
       apiVersion: v1
@@ -63,7 +63,7 @@ examples:
       metadata:
         name: web
         generation: 1
-      # ^^^^^^^^^^ info: the server writes `generation`
+      # ^^^^^^^^^^ info: ConfigMap `web` sets the server-managed `generation`
   good:
     - |
       # Output of a generator.

@@ -17,7 +17,7 @@ peers:
   datree: [CONTAINERS_MISSING_IMAGE_VALUE_DIGEST]
 
 target: container
-message: "image `{value}` has no digest: its tag may be moved to something else"
+message: image `{value}` is not pinned to a digest
 help: |
   add the digest after the tag:
   image: registry.example/app:1.4.2@sha256:<digest>
@@ -42,11 +42,11 @@ examples:
         initContainers:
           - name: wait
             image: registry.example/wait:1.0.0
-            #      ^^^^^^^^^^^^^^^^^^^^^^^^^^^ image `registry.example/wait:1.0.0` has no digest: its tag may be moved to something else
+            #      ^^^^^^^^^^^^^^^^^^^^^^^^^^^ image `registry.example/wait:1.0.0` is not pinned to a digest
         containers:
           - name: api
             image: registry.example/api
-            #      ^^^^^^^^^^^^^^^^^^^^ image `registry.example/api` has no digest: its tag may be moved to something else
+            #      ^^^^^^^^^^^^^^^^^^^^ image `registry.example/api` is not pinned to a digest
     - params: { exempt: [registry.example/base:1.4.2] }
       text: |
         # An exemption must match the whole name.
@@ -63,7 +63,7 @@ examples:
                   containers:
                     - { name: base, image: registry.example/base:1.4.2 }
                     - { name: next, image: registry.example/base:1.5.0 }
-                    #                      ^^^^^^^^^^^^^^^^^^^^^^^^^^^ image `registry.example/base:1.5.0` has no digest: its tag may be moved to something else
+                    #                      ^^^^^^^^^^^^^^^^^^^^^^^^^^^ image `registry.example/base:1.5.0` is not pinned to a digest
   good:
     - |
       apiVersion: v1

@@ -34,7 +34,7 @@ examples:
               - name: api
                 image: registry.example/api:1.4.2
                 imagePullPolicy: Never
-                #                ^^^^^ container `api` starts only on nodes that have its image already
+                #                ^^^^^ container `api` starts only on nodes that already have its image
     - text: |
         # The nodes' image cache is disabled.
         apiVersion: batch/v1
@@ -51,7 +51,7 @@ examples:
                     - name: fetch
                       image: registry.example/fetch:1.4.2
                       imagePullPolicy: Never
-                      #                ^^^^^ container `fetch` starts only on nodes that have its image already
+                      #                ^^^^^ container `fetch` starts only on nodes that already have its image
                   containers:
                     - { name: report, image: registry.example/report:1.4.2, imagePullPolicy: Always }
       files:

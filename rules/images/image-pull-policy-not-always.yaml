@@ -21,7 +21,7 @@ peers:
   polaris: [pullPolicyNotAlways]
 
 target: container
-message: container `{name}` may start an image that the registry would not give it
+message: container `{name}` can start a cached image without checking the registry
 help: |
   check the registry at every start:
   imagePullPolicy: Always
@@ -50,9 +50,9 @@ examples:
           - name: api
             image: registry.example/api:1.4.2
             imagePullPolicy: IfNotPresent
-            #                ^^^^^^^^^^^^ container `api` may start an image that the registry would not give it
+            #                ^^^^^^^^^^^^ container `api` can start a cached image without checking the registry
           - name: implicit
-          # ^^^^ container `implicit` may start an image that the registry would not give it
+          # ^^^^ container `implicit` can start a cached image without checking the registry
             image: registry.example:5000/api:1.4.2
     - |
       # The default of the field would be `Always`.
@@ -69,12 +69,12 @@ examples:
               - name: setup
                 image: registry.example/setup:latest
                 imagePullPolicy: Never
-                #                ^^^^^ container `setup` may start an image that the registry would not give it
+                #                ^^^^^ container `setup` can start a cached image without checking the registry
             containers:
               - name: db
                 image: registry.example:5000/db
                 imagePullPolicy: IfNotPresent
-                #                ^^^^^^^^^^^^ container `db` may start an image that the registry would not give it
+                #                ^^^^^^^^^^^^ container `db` can start a cached image without checking the registry
   good:
     - |
       apiVersion: v1

@@ -33,28 +33,28 @@ examples:
             containers:
               - name: api
                 image: "registry.example/api:"
-                #      ^^^^^^^^^^^^^^^^^^^^^^^ `registry.example/api:` is no image reference: the tag is empty
+                #      ^^^^^^^^^^^^^^^^^^^^^^^ invalid image `registry.example/api:`: the tag is empty
               - name: shop
                 image: registry.example/Team/shop:1.4.2
-                #      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ `registry.example/Team/shop:1.4.2` is no image reference: the name is not all in lower case
+                #      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ invalid image `registry.example/Team/shop:1.4.2`: the name must be lowercase
               - name: pinned
                 image: registry.example/pinned@sha256:abc
-                #      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ `registry.example/pinned@sha256:abc` is no image reference: the digest does not have the hexadecimal digits of its algorithm, 64 for `sha256`
+                #      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ invalid image `registry.example/pinned@sha256:abc`: the digest is malformed
               - name: cut-off
                 image: registry.example/cut@sha512:0123456789abcdef0123456789abcdef
-                #      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ `registry.example/cut@sha512:0123456789abcdef0123456789abcdef` is no image reference: the digest does not have the hexadecimal digits of its algorithm, 64 for `sha256`
+                #      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ invalid image `registry.example/cut@sha512:0123456789abcdef0123456789abcdef`: the digest is malformed
               - name: spaced
                 image: registry.example/spaced :1.4.2
-                #      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ `registry.example/spaced :1.4.2` is no image reference: there is a space in it
+                #      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ invalid image `registry.example/spaced :1.4.2`: it contains whitespace
               - name: nameless
                 image: ":1.4.2"
-                #      ^^^^^^^^ `:1.4.2` is no image reference: the name is empty
+                #      ^^^^^^^^ invalid image `:1.4.2`: the name is empty
               - name: twice
                 image: registry.example/app:1.4.2:arm64
-                #      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ `registry.example/app:1.4.2:arm64` is no image reference: there is more than one tag
+                #      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ invalid image `registry.example/app:1.4.2:arm64`: it has more than one tag
               - name: unrendered
                 image: registry.example/app:<no value>
-                #      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ `registry.example/app:<no value>` is no image reference: a template put `<no value>` in it
+                #      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ invalid image `registry.example/app:<no value>`: a template value is missing
     - |
       # Characters that are valid in a version or URL, but not in a tag.
       apiVersion: batch/v1
@@ -70,11 +70,11 @@ examples:
                 initContainers:
                   - name: fetch
                     image: registry.example/fetch:1.4.2+build.7
-                    #      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ `registry.example/fetch:1.4.2+build.7` is no image reference: the tag has letters that no tag has
+                    #      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ invalid image `registry.example/fetch:1.4.2+build.7`: the tag has invalid characters
                 containers:
                   - name: report
                     image: https://registry.example/report:1.4.2
-                    #      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ `https://registry.example/report:1.4.2` is no image reference: it begins as an address does
+                    #      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ invalid image `https://registry.example/report:1.4.2`: it has a URL scheme
   good:
     - |
       apiVersion: v1

@@ -53,14 +53,14 @@ examples:
             initContainers:
               - name: wait
                 image: busybox
-                #      ^^^^^^^ image `busybox` has no tag: what runs is `latest` on the day it is pulled
+                #      ^^^^^^^ image `busybox` has no tag, so it defaults to `latest`
             containers:
               - name: api
                 image: registry.example:5000/team/api:latest
-                #                                     ^^^^^^ tag `latest` of image `registry.example:5000/team/api` moves: what runs depends on the day it is pulled
+                #                                     ^^^^^^ image `registry.example:5000/team/api` uses the mutable tag `latest`
               - name: ported
                 image: "registry:5000/app"
-                #      ^^^^^^^^^^^^^^^^^^^ image `registry:5000/app` has no tag: what runs is `latest` on the day it is pulled
+                #      ^^^^^^^^^^^^^^^^^^^ image `registry:5000/app` has no tag, so it defaults to `latest`
     - |
       apiVersion: batch/v1
       kind: Job
@@ -72,9 +72,9 @@ examples:
             containers:
               - name: migrate
                 image: registry.example/api:main
-                #                           ^^^^ tag `main` of image `registry.example/api` moves: what runs depends on the day each node first pulled it
+                #                           ^^^^ image `registry.example/api` uses the mutable tag `main`
                 imagePullPolicy: IfNotPresent
-                #                ------------ each node keeps the copy it has
+                #                ------------ nodes keep their cached copy
     - |
       apiVersion: v1
       kind: Pod
@@ -83,12 +83,12 @@ examples:
         containers:
           - name: cache
             image: registry.example/redis:8
-            #                             ^ info: tag `8` of image `registry.example/redis` moves with every release of that major version
+            #                             ^ info: image `registry.example/redis` is pinned only to the major version `8`
         volumes:
           - name: model
             image:
               reference: registry.example/model:edge
-              #                                 ^^^^ tag `edge` of image `registry.example/model` moves: what runs depends on the day each node first pulled it
+              #                                 ^^^^ image `registry.example/model` uses the mutable tag `edge`
     - |
       apiVersion: v1
       kind: Pod
@@ -97,7 +97,7 @@ examples:
         containers:
           - name: proxy
             image: traefik:v3
-            #              ^^ info: tag `v3` of image `traefik` moves with every release of that major version
+            #              ^^ info: image `traefik` is pinned only to the major version `v3`
     - |
       # `make deploy` replaces this image.
       apiVersion: v1
@@ -107,7 +107,7 @@ examples:
         containers:
           - name: manager
             image: controller:latest
-            #                 ^^^^^^ info: tag `latest` of image `controller` moves: what runs depends on the day it is pulled
+            #                 ^^^^^^ info: image `controller` uses the mutable tag `latest`
     - |
       apiVersion: v1
       kind: Pod
@@ -117,11 +117,11 @@ examples:
         containers:
           - name: wipe
             image: busybox
-            #      ^^^^^^^ info: image `busybox` has no tag: what runs is `latest` on the day it is pulled
+            #      ^^^^^^^ info: image `busybox` has no tag, so it defaults to `latest`
           - name: report
             # A node that has an image of this tag does not pull another one.
             image: registry.example/report:main
-            #                              ^^^^ tag `main` of image `registry.example/report` moves: what runs depends on the day each node first pulled it
+            #                              ^^^^ image `registry.example/report` uses the mutable tag `main`
   good:
     - |
       # The image follows the OpenShift version.

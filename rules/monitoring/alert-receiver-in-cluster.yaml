@@ -23,7 +23,7 @@ examples:
           - name: chat
             webhookConfigs:
               - url: http://mattermost.chat.svc.cluster.local:8065/hooks/abc
-      #              ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ every alert ends in the cluster that it is about: whatever breaks may take its message with it
+      #              ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ AlertmanagerConfig `main` sends all alerts to receivers in the same cluster
     - |
       # A receiver addressed by its public name, and a mail server in the cluster.
       apiVersion: v1
@@ -37,7 +37,7 @@ examples:
             - name: ops
               webhook_configs:
                 - url: https://chat.example.net/hooks/abc
-                #      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ every alert ends in the cluster that it is about: whatever breaks may take its message with it
+                #      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ Secret `alertmanager-main` sends all alerts to receivers in the same cluster
               email_configs: [{to: ops@example.net}]
       ---
       apiVersion: networking.k8s.io/v1

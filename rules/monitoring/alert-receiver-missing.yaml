@@ -38,7 +38,7 @@ examples:
         alertmanager.yaml: |
           route:
             receiver: Default
-            #         ^^^^^^^ no alert reaches anybody: receiver `Default` has no integration, nor has any other
+            #         ^^^^^^^ no alert is delivered: neither `Default` nor any other receiver has an integration
             routes: [{receiver: Critical, matchers: ["severity = critical"]}]
           receivers: [{name: Default}, {name: Critical}, {name: "null"}]
       ---
@@ -53,7 +53,7 @@ examples:
       metadata: {name: alertmanager-main, namespace: monitoring}
       data:
         alertmanager.yaml: cm91dGU6IHtyZWNlaXZlcjogIm51bGwifQpyZWNlaXZlcnM6IFt7bmFtZTogIm51bGwifV0K
-        #                  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ no alert reaches anybody: receiver `null` has no integration, nor has any other
+        #                  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ no alert is delivered: neither `null` nor any other receiver has an integration
     - |
       # A rendered chart, and a release with default values.
       # Source: prometheus/charts/alertmanager/templates/configmap.yaml
@@ -66,7 +66,7 @@ examples:
           - name: default-receiver
           route:
             receiver: default-receiver
-            #         ^^^^^^^^^^^^^^^^ warning: no alert reaches anybody: receiver `default-receiver` has no integration, nor has any other
+            #         ^^^^^^^^^^^^^^^^ warning: no alert is delivered: neither `default-receiver` nor any other receiver has an integration
     - |
       apiVersion: helm.toolkit.fluxcd.io/v2
       kind: HelmRelease
@@ -74,7 +74,7 @@ examples:
       spec:
         chart: {spec: {chart: kube-prometheus-stack, version: 75.0.0}}
         values:
-        #^^^^^ warning: no alert reaches anybody: the chart's own configuration has the receiver `null` alone
+        #^^^^^ warning: HelmRelease `kube-prometheus-stack` sends all alerts to the default `null` receiver
           grafana: {enabled: false}
     - |
       apiVersion: v1
@@ -87,7 +87,7 @@ examples:
             routes:
               - match: {severity: critical}
                 receiver: pager
-                #         ^^^^^ warning: critical alerts reach nobody: receiver `pager` has no integration
+                #         ^^^^^ warning: critical alerts go to receiver `pager`, which has no integration
           receivers:
             - name: chat
               slack_configs: [{channel: "#ops"}]

@@ -39,7 +39,7 @@ examples:
           receiver: slack
           routes:
             - receiver: "null"
-              #         ^^^^^^ the alert that always fires goes to `null`, which tells nobody: silence looks like health
+              #         ^^^^^^ the heartbeat alert goes to receiver `null`, which has no integration
               matchers: [{name: alertname, value: Watchdog, matchType: "="}]
         receivers:
           - name: "null"
@@ -54,7 +54,7 @@ examples:
         alertmanager.yaml: |
           route:
             receiver: oncall
-            #         ^^^^^^ no route takes the alert that always fires to somebody who misses it: silence looks like health
+            #         ^^^^^^ Secret `alertmanager-main` has no route for the heartbeat alert
           receivers:
             - name: oncall
               pagerduty_configs: [{routing_key_file: /etc/pagerduty/key}]
@@ -67,7 +67,7 @@ examples:
           route:
             receiver: oncall
             repeat_interval: 12h
-            #                ^^^ a sign of life every `12h`: nobody notices sooner that monitoring is dead
+            #                ^^^ the heartbeat alert reaches receiver `heartbeat` only every `12h`
             routes: [{receiver: heartbeat, match_re: {alertname: "Watchdog|InfoInhibitor"}}]
           receivers:
             - {name: oncall, opsgenie_configs: [{}]}
@@ -84,7 +84,7 @@ examples:
             - name: heartbeat
               webhook_configs:
                 - url: http://heart.monitoring.svc:8080/ping
-                #      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ who misses the alert that always fires is in the cluster that it is about
+                #      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ the heartbeat alert goes to receiver `heartbeat` in the same cluster
   good:
     - |
       apiVersion: monitoring.coreos.com/v1alpha1

@@ -26,7 +26,7 @@ examples:
       kind: Prometheus
       metadata: {name: k8s, namespace: monitoring}
       spec:
-      #^^^ the only copy of the metrics is in the cluster that they are about
+      #^^^ Prometheus `k8s` stores metrics only in the cluster that it monitors
         replicas: 2
         storage: {volumeClaimTemplate: {spec: {resources: {requests: {storage: 50Gi}}}}}
     - |
@@ -38,7 +38,7 @@ examples:
         values:
           prometheus:
             prometheusSpec:
-      #     ^^^^^^^^^^^^^^ the only copy of the metrics is in the cluster that they are about
+      #     ^^^^^^^^^^^^^^ HelmRelease `monitoring` stores metrics only in the cluster that it monitors
               retention: 10d
   good:
     - |

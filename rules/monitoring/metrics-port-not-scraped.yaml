@@ -39,7 +39,7 @@ examples:
               - name: api
                 image: ghcr.io/example/api:1.0.0
                 ports: [{name: metrics, containerPort: 9090}]
-                #              ^^^^^^^ nothing of the set scrapes port `metrics`
+                #              ^^^^^^^ metrics port `metrics` of Deployment `api` is not scraped
       ---
       apiVersion: monitoring.coreos.com/v1
       kind: Prometheus
@@ -56,7 +56,7 @@ examples:
           metadata:
             labels: {app: api}
             annotations: {prometheus.io/scrape: "true"}
-            #             ^^^^^^^^^^^^^^^^^^^^ the Prometheus operator does not read this annotation: nothing of the set scrapes these pods
+            #             ^^^^^^^^^^^^^^^^^^^^ the Prometheus operator ignores the scrape annotation of Deployment `api`
           spec: {containers: [{name: api, image: "ghcr.io/example/api:1.0.0", ports: [{containerPort: 9090}]}]}
       ---
       apiVersion: monitoring.coreos.com/v1

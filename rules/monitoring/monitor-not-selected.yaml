@@ -25,33 +25,33 @@ examples:
       spec:
         serviceMonitorNamespaceSelector: {}
         serviceMonitorSelector: {matchLabels: {release: kube-prometheus-stack}}
-        #--------------------- this selects others
+        #--------------------- selector does not match
       ---
       apiVersion: monitoring.coreos.com/v1
       kind: ServiceMonitor
       metadata: {name: shop, namespace: shop, labels: {app: shop}}
-      #                ^^^^ no Prometheus selects ServiceMonitor `shop`: it is ignored
+      #                ^^^^ ServiceMonitor `shop` is not selected by any Prometheus
       spec: {selector: {matchLabels: {app: shop}}, endpoints: [{port: metrics}]}
     - |
       # A missing selector matches no rules. Other namespaces are not selected.
       apiVersion: monitoring.coreos.com/v1
       kind: Prometheus
       metadata: {name: k8s, namespace: monitoring}
-      #                --- without `podMonitorSelector` it selects none
+      #                --- `podMonitorSelector` is not set
       spec:
         ruleSelector: {}
-        #----------- this selects others
+        #----------- selector does not match
       ---
       apiVersion: monitoring.coreos.com/v1
       kind: PodMonitor
       metadata: {name: api, namespace: monitoring}
-      #                ^^^ no Prometheus selects PodMonitor `api`: it is ignored
+      #                ^^^ PodMonitor `api` is not selected by any Prometheus
       spec: {selector: {}, podMetricsEndpoints: [{port: metrics}]}
       ---
       apiVersion: monitoring.coreos.com/v1
       kind: PrometheusRule
       metadata: {name: shop, namespace: shop}
-      #                ^^^^ no Prometheus selects PrometheusRule `shop`: it is ignored
+      #                ^^^^ PrometheusRule `shop` is not selected by any Prometheus
       spec: {groups: []}
   good:
     - |

@@ -22,12 +22,12 @@ examples:
         selector: {matchLabels: {app: shop}}
         endpoints:
           - port: http-metrics
-      #           ^^^^^^^^^^^^ `http-metrics` is the name of no port of Service `shop`: nothing is scraped
+      #           ^^^^^^^^^^^^ Service `shop` has no port named `http-metrics`, so nothing is scraped
       ---
       apiVersion: v1
       kind: Service
       metadata: {name: shop, namespace: shop, labels: {app: shop}}
-      #                ---- this is selected
+      #                ---- selected by the monitor
       spec: {selector: {app: shop}, ports: [{name: metrics, port: 9090, targetPort: http-metrics}]}
     - |
       # A container's port, and a Service whose one port has no name.
@@ -38,12 +38,12 @@ examples:
         selector: {matchExpressions: [{key: app, operator: In, values: [api]}]}
         podMetricsEndpoints:
           - port: prom
-      #           ^^^^ `prom` is the name of no port of Deployment `api`: nothing is scraped
+      #           ^^^^ Deployment `api` has no port named `prom`, so nothing is scraped
       ---
       apiVersion: apps/v1
       kind: Deployment
       metadata: {name: api}
-      #                --- this is selected
+      #                --- selected by the monitor
       spec:
         selector: {matchLabels: {app: api}}
         template:
@@ -57,12 +57,12 @@ examples:
         selector: {matchLabels: {app: web}}
         endpoints:
           - port: http
-      #           ^^^^ `http` is the name of no port of Service `web`: nothing is scraped
+      #           ^^^^ Service `web` has no port named `http`, so nothing is scraped
       ---
       apiVersion: v1
       kind: Service
       metadata: {name: web, labels: {app: web}}
-      #                --- this is selected
+      #                --- selected by the monitor
       spec: {selector: {app: web}, ports: [{port: 80}]}
   good:
     - |

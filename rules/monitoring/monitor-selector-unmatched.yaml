@@ -39,7 +39,7 @@ examples:
       metadata: {name: shop, namespace: shop}
       spec:
         selector:
-        #^^^^^^^ no Service has these labels: nothing is scraped
+        #^^^^^^^ ServiceMonitor `shop` selects no Service, so nothing is scraped
           matchLabels: {app: checkuot}
         endpoints: [{port: metrics}]
       ---
@@ -59,13 +59,13 @@ examples:
       metadata: {name: api, namespace: shop}
       spec:
         selector: {matchLabels: {app: api}}
-        #^^^^^^^ no Service has these labels: nothing is scraped
+        #^^^^^^^ ServiceMonitor `api` selects no Service, so nothing is scraped
         endpoints: [{port: metrics}]
       ---
       apiVersion: v1
       kind: Service
       metadata: {name: api, namespace: shop}
-      #                --- a Service that it does not select
+      #                --- this Service does not match
       spec: {selector: {app: api}, ports: [{name: metrics, port: 9090}]}
       ---
       apiVersion: v1
@@ -78,7 +78,7 @@ examples:
         metadata: {name: api, namespace: shop}
         spec:
           selector: {matchLabels: {app: api}}
-          #^^^^^^^ no pod has these labels: nothing is scraped
+          #^^^^^^^ PodMonitor `api` selects no pod, so nothing is scraped
           podMetricsEndpoints: [{port: metrics}]
       config: |
         clusters: [{name: shop, paths: ["**"], complete: true}]
@@ -88,7 +88,7 @@ examples:
       metadata: {name: all, namespace: shop}
       spec:
         selector: {}
-        #^^^^^^^ info: this selects every Service of its namespace, and those to come
+        #^^^^^^^ info: ServiceMonitor `all` selects every Service in its namespace
         endpoints: [{port: metrics}]
     - |
       # Its Services are elsewhere.
@@ -98,7 +98,7 @@ examples:
       spec:
         namespaceSelector: {matchNames: [shop]}
         selector: {matchLabels: {app: api}}
-        #^^^^^^^ info: no Service has these labels: nothing is scraped
+        #^^^^^^^ info: ServiceMonitor `api` selects no Service, so nothing is scraped
         endpoints: [{port: metrics}]
       ---
       apiVersion: v1
@@ -112,7 +112,7 @@ examples:
       metadata: {name: logs, namespace: logs}
       spec:
         selector: {matchLabels: {app: collector-monitoring}}
-        #^^^^^^^ info: no Service has these labels: nothing is scraped
+        #^^^^^^^ info: ServiceMonitor `logs` selects no Service, so nothing is scraped
         endpoints: [{port: metrics}]
       ---
       apiVersion: v1

@@ -19,7 +19,7 @@ examples:
       kind: Prometheus
       metadata: {name: k8s, namespace: monitoring}
       spec: {storage: {volumeClaimTemplate: {spec: {storageClassName: ceph-block, resources: {requests: {storage: 50Gi}}}}}}
-      #                                                               ^^^^^^^^^^ Prometheus `k8s` stands still together with Ceph, which it is to watch
+      #                                                               ^^^^^^^^^^ Prometheus `k8s` stores its data on Ceph, which it monitors
       ---
       apiVersion: storage.k8s.io/v1
       kind: StorageClass
@@ -29,14 +29,14 @@ examples:
       apiVersion: ceph.rook.io/v1
       kind: CephCluster
       metadata: {name: rook-ceph, namespace: rook-ceph}
-      #                --------- Ceph is in the same cluster
+      #                --------- Ceph defined here
       spec: {dataDirHostPath: /var/lib/rook, mon: {count: 3}}
     - |
       apiVersion: monitoring.coreos.com/v1
       kind: Alertmanager
       metadata: {name: main, namespace: monitoring}
       spec: {storage: {volumeClaimTemplate: {spec: {storageClassName: longhorn, resources: {requests: {storage: 1Gi}}}}}}
-      #                                                               ^^^^^^^^ Alertmanager `main` stands still together with Longhorn, which it is to watch
+      #                                                               ^^^^^^^^ Alertmanager `main` stores its data on Longhorn, which it monitors
       ---
       apiVersion: storage.k8s.io/v1
       kind: StorageClass
@@ -46,7 +46,7 @@ examples:
       apiVersion: apps/v1
       kind: DaemonSet
       metadata: {name: longhorn-manager, namespace: longhorn-system}
-      #                ---------------- Longhorn is in the same cluster
+      #                ---------------- Longhorn defined here
       spec:
         selector: {matchLabels: {app: longhorn-manager}}
         template:

@@ -30,26 +30,26 @@ examples:
       kind: Alertmanager
       metadata: {name: main, namespace: monitoring}
       spec: {replicas: 1}
-      #                ^ Alertmanager `main` is one pod: the node that it is on takes it along
+      #                ^ Alertmanager `main` has a single replica and stops when its node fails
       ---
       apiVersion: monitoring.coreos.com/v1
       kind: Prometheus
       metadata: {name: k8s, namespace: monitoring}
       spec: {retention: 10d}
-      #^^^ Prometheus `k8s` is one pod: the node that it is on takes it along
+      #^^^ Prometheus `k8s` has a single replica and stops when its node fails
     - |
       apiVersion: monitoring.coreos.com/v1
       kind: Prometheus
       metadata: {name: k8s, namespace: monitoring}
       spec: {replicas: 2}
-      #^^^ all 2 pods of Prometheus `k8s` may be on one node
+      #^^^ all 2 replicas of Prometheus `k8s` can run on one node
       ---
       apiVersion: apps/v1
       kind: Deployment
       metadata: {name: prometheus, namespace: monitoring}
       spec:
         replicas: 1
-        #         ^ Deployment `prometheus` is one pod: the node that it is on takes it along
+        #         ^ Deployment `prometheus` has a single replica and stops when its node fails
         selector: {matchLabels: {app: prometheus}}
         template:
           metadata: {labels: {app: prometheus}}
@@ -65,7 +65,7 @@ examples:
           alertmanager: {enabled: false}
           prometheus:
             prometheusSpec: {replicas: 1}
-            #                          ^ Prometheus is one pod: the node that it is on takes it along
+            #                          ^ Prometheus of HelmRelease `monitoring` has a single replica
   good:
     - |
       apiVersion: monitoring.coreos.com/v1

@@ -31,7 +31,7 @@ examples:
       kind: Prometheus
       metadata: {name: k8s, namespace: monitoring}
       spec:
-      #^^^ Prometheus `k8s` keeps its metrics in an `emptyDir`, which goes with the pod
+      #^^^ Prometheus `k8s` stores its metrics in an `emptyDir`
         replicas: 2
         serviceAccountName: prometheus-k8s
       ---
@@ -39,7 +39,7 @@ examples:
       kind: Alertmanager
       metadata: {name: main, namespace: monitoring}
       spec:
-      #^^^ info: Alertmanager `main` keeps its silences in an `emptyDir`, which goes with the pod
+      #^^^ info: Alertmanager `main` stores its silences in an `emptyDir`
         replicas: 3
     - |
       apiVersion: apps/v1
@@ -58,7 +58,7 @@ examples:
             volumes:
               - name: data
                 emptyDir: {}
-      #         ^^^^^^^^ container `server` keeps its metrics (`/data`) in a place that goes with the pod
+      #         ^^^^^^^^ container `server` stores metrics (`/data`) on ephemeral storage
     - |
       apiVersion: helm.toolkit.fluxcd.io/v2
       kind: HelmRelease
@@ -68,7 +68,7 @@ examples:
         values:
           prometheus:
             prometheusSpec:
-            #^^^^^^^^^^^^^ Prometheus keeps its metrics in an `emptyDir`, which goes with the pod
+            #^^^^^^^^^^^^^ Prometheus of HelmRelease `kube-prometheus-stack` stores its metrics in an `emptyDir`
               retention: 30d
     - |
       # The metrics are also sent elsewhere.
@@ -79,7 +79,7 @@ examples:
         remoteWrite: [{url: "https://metrics.example.net/api/v1/push"}]
         storage:
           emptyDir: {sizeLimit: 5Gi}
-      #   ^^^^^^^^ info: Prometheus `k8s` keeps its metrics in an `emptyDir`, which goes with the pod
+      #   ^^^^^^^^ info: Prometheus `k8s` stores its metrics in an `emptyDir`
     - path: apps/prometheus.yaml
       text: |
         # Argo CD takes the values from a file of the repository.
@@ -104,7 +104,7 @@ examples:
         values/prometheus/production.yaml: |
           prometheus:
             prometheusSpec:
-          # ^^^^^^^^^^^^^^ Prometheus keeps its metrics in an `emptyDir`, which goes with the pod
+          # ^^^^^^^^^^^^^^ Prometheus of Application `kube-prometheus-stack` stores its metrics in an `emptyDir`
               retention: 10d
     - |
       apiVersion: helm.toolkit.fluxcd.io/v2
@@ -123,7 +123,7 @@ examples:
             prometheusSpec:
               storageSpec:
                 emptyDir: {sizeLimit: 20Gi}
-          #     ^^^^^^^^ Prometheus keeps its metrics in an `emptyDir`, which goes with the pod
+          #     ^^^^^^^^ Prometheus of HelmRelease `kube-prometheus-stack` stores its metrics in an `emptyDir`
   good:
     - |
       apiVersion: monitoring.coreos.com/v1

@@ -22,7 +22,7 @@ examples:
         apiVersion: apps/v1
         kind: DaemonSet
         metadata: {name: collector, namespace: logs}
-        #                ^^^^^^^^^ nothing in cluster `prod` collects metrics: nobody learns that this is down
+        #                ^^^^^^^^^ cluster `prod` has no metrics collector
         spec:
           selector: {matchLabels: {app: collector}}
           template: {metadata: {labels: {app: collector}}, spec: {containers: [{name: collector, image: "fluent/fluent-bit:4.0.3"}]}}
@@ -37,7 +37,7 @@ examples:
         apiVersion: apps/v1
         kind: Deployment
         metadata: {name: api, namespace: shop}
-        #                ^^^ nothing in cluster `prod` collects logs: those of this are gone with its pod
+        #                ^^^ cluster `prod` has no log collector
         spec:
           selector: {matchLabels: {app: api}}
           template: {metadata: {labels: {app: api}}, spec: {containers: [{name: api, image: "ghcr.io/example/api:1.0.0"}]}}
@@ -45,7 +45,7 @@ examples:
         apiVersion: autoscaling/v2
         kind: HorizontalPodAutoscaler
         metadata: {name: scaler, namespace: shop}
-        #                ^^^^^^ nothing in cluster `prod` answers how much CPU and memory pods use: this never scales
+        #                ^^^^^^ HorizontalPodAutoscaler `scaler` needs a metrics server in cluster `prod`
         spec:
           scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: api}
           maxReplicas: 5

@@ -26,12 +26,12 @@ examples:
       spec:
         retention: 90d
         retentionSize: 60GB
-        #              ^^^^ Prometheus deletes nothing before it holds `60GB`, and its volume has `50Gi`: it runs full and stops
+        #              ^^^^ Prometheus `k8s` retains up to `60GB`, which fills its `50Gi` volume
         storage:
           volumeClaimTemplate:
             spec:
               resources: {requests: {storage: 50Gi}}
-              #                               ---- the volume
+              #                               ---- volume size set here
     - |
       apiVersion: apps/v1
       kind: StatefulSet
@@ -46,24 +46,24 @@ examples:
                 image: prom/prometheus:v3.4.1
                 args:
                   - --storage.tsdb.retention.size=8GB
-                  # ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ Prometheus deletes nothing before it holds `8GB`, and its volume has `8Gi`: it runs full and stops
+                  # ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ StatefulSet `prometheus` retains up to `8GB`, which fills its `8Gi` volume
                 volumeMounts: [{name: data, mountPath: /prometheus}]
         volumeClaimTemplates:
           - metadata: {name: data}
             spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 8Gi}}}
-      #                                                                          --- the volume
+      #                                                                          --- volume size set here
     - |
       apiVersion: monitoring.coreos.com/v1
       kind: Prometheus
       metadata: {name: k8s}
       spec:
         retention: 90d
-        #          ^^^ info: metrics are kept for `90d`, whatever they take: the volume may run full
+        #          ^^^ info: Prometheus `k8s` retains metrics for `90d` without a size limit
         storage:
           volumeClaimTemplate:
             spec:
               resources: {requests: {storage: 50Gi}}
-              #                               ---- the volume
+              #                               ---- volume size set here
   good:
     - |
       apiVersion: monitoring.coreos.com/v1

@@ -33,7 +33,7 @@ examples:
         name: api
         annotations:
           prometheus.io/scrape: "true"
-      #   ^^^^^^^^^^^^^^^^^^^^ this is on the Deployment, and Prometheus looks at pods and Services: nothing is scraped
+      #   ^^^^^^^^^^^^^^^^^^^^ the scrape annotation is on Deployment `api` instead of its pods
       spec:
         selector: {matchLabels: {app: api}}
         template:
@@ -52,7 +52,7 @@ examples:
             annotations:
               prometheus.io/scrape: "true"
               prometheus.io/port: "9090"
-              #                   ^^^^^^ no container of the pod says that it listens at port 9090
+              #                   ^^^^^^ StatefulSet `api` does not declare the scrape port 9090
           spec: {containers: [{name: api, image: "ghcr.io/example/api:1", ports: [{containerPort: 8080}]}]}
       ---
       apiVersion: v1
@@ -60,7 +60,7 @@ examples:
       metadata:
         name: silent
         annotations: {prometheus.io/scrape: "true", prometheus.io/port: "9090"}
-        #                                                               ^^^^^^ info: no container of the pod says that it listens at port 9090
+        #                                                               ^^^^^^ info: Pod `silent` does not declare the scrape port 9090
       spec: {containers: [{name: api, image: "ghcr.io/example/api:1"}]}
       ---
       apiVersion: v1
@@ -68,7 +68,7 @@ examples:
       metadata:
         name: named
         annotations: {prometheus.io/scrape: "true", prometheus.io/port: metrics}
-        #                                                               ^^^^^^^ `metrics` is no number of a port: nothing is scraped
+        #                                                               ^^^^^^^ scrape port `metrics` of Pod `named` is not a port number
       spec: {containers: [{name: api, image: "ghcr.io/example/api:1", ports: [{name: metrics, containerPort: 9090}]}]}
   good:
     - |

@@ -18,25 +18,25 @@ examples:
       kind: ClusterIssuer
       metadata: {name: letsencrypt-staging}
       spec: {acme: {server: "https://acme-staging-v02.api.letsencrypt.org/directory", privateKeySecretRef: {name: key}}}
-      #                     -------------------------------------------------------- its server is for tests
+      #                     -------------------------------------------------------- staging server set here
       ---
       apiVersion: networking.k8s.io/v1
       kind: Ingress
       metadata: {name: shop, annotations: {cert-manager.io/cluster-issuer: letsencrypt-staging}}
-      #                                                                    ^^^^^^^^^^^^^^^^^^^ certificates of `letsencrypt-staging` are trusted by no browser
+      #                                                                    ^^^^^^^^^^^^^^^^^^^ Ingress `shop` uses the untrusted staging issuer `letsencrypt-staging`
       spec: {tls: [{hosts: [shop.example.com], secretName: shop-tls}], rules: [{host: shop.example.com}]}
     - |
       apiVersion: cert-manager.io/v1
       kind: Issuer
       metadata: {name: acme, namespace: shop}
       spec: {acme: {server: "https://acme-staging-v02.api.letsencrypt.org/directory", privateKeySecretRef: {name: key}}}
-      #                     -------------------------------------------------------- its server is for tests
+      #                     -------------------------------------------------------- staging server set here
       ---
       apiVersion: cert-manager.io/v1
       kind: Certificate
       metadata: {name: shop, namespace: shop}
       spec: {secretName: shop-tls, dnsNames: [shop.example.com], issuerRef: {name: acme}}
-      #                                                                            ^^^^ certificates of `acme` are trusted by no browser
+      #                                                                            ^^^^ Certificate `shop` uses the untrusted staging issuer `acme`
       ---
       apiVersion: gateway.networking.k8s.io/v1
       kind: Gateway
@@ -44,7 +44,7 @@ examples:
       spec:
         gatewayClassName: example
         listeners: [{name: https, port: 443, protocol: HTTPS, tls: {certificateRefs: [{name: shop-tls}]}}]
-        #                                                                                    -------- it is served here
+        #                                                                                    -------- certificate served here
   good:
     - |
       # Only test objects use the staging issuer.

@@ -24,14 +24,14 @@ examples:
       kind: Service
       metadata: {name: dashboard}
       spec: {type: NodePort, selector: {app: dashboard}, ports: [{port: 443}]}
-      #            -------- Service `dashboard` is reached from outside
+      #            -------- Service `dashboard` is exposed
       #                      -------- Service `dashboard` selects the pods
       ---
       apiVersion: v1
       kind: Pod
       metadata: {name: dashboard, labels: {app: dashboard}}
       spec: {containers: [{name: dashboard, image: "docker.io/kubernetesui/kubernetes-dashboard:2.7.0"}]}
-      #                                            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ this surface is open to the outside through Service `dashboard`
+      #                                            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ Pod `dashboard` has an admin interface exposed through Service `dashboard`
     - params: {extra: [control-room]}
       text: |
         apiVersion: networking.k8s.io/v1
@@ -39,7 +39,7 @@ examples:
         metadata: {name: control}
         spec:
           rules: [{host: control.example.com, http: {paths: [{path: /, pathType: Prefix, backend: {service: {name: control, port: {number: 80}}}}]}}]
-          #                                                                                                        ------- Ingress `control` leads to the Service
+          #                                                                                                        ------- routed by Ingress `control`
         ---
         apiVersion: v1
         kind: Service
@@ -51,7 +51,7 @@ examples:
         kind: Pod
         metadata: {name: control, labels: {app: control}}
         spec: {containers: [{name: control, image: "ghcr.io/example/control-room:1.0.0"}]}
-        #                                          ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ this surface is open to the outside through Ingress `control`
+        #                                          ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ Pod `control` has an admin interface exposed through Ingress `control`
   good:
     - |
       # An authenticated route, and an internal Service.

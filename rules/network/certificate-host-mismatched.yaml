@@ -19,7 +19,7 @@ examples:
       spec:
         secretName: shop-tls
         dnsNames: [shop.example.com]
-      # -------- the names it holds
+      # -------- covered names
         issuerRef: {name: letsencrypt, kind: ClusterIssuer}
       ---
       apiVersion: networking.k8s.io/v1
@@ -27,7 +27,7 @@ examples:
       metadata: {name: shop, namespace: shop}
       spec:
         tls: [{hosts: [shop.example.com, www.shop.example.com], secretName: shop-tls}]
-        #                                ^^^^^^^^^^^^^^^^^^^^ Certificate `shop` does not hold `www.shop.example.com`
+        #                                ^^^^^^^^^^^^^^^^^^^^ Certificate `shop` does not cover the host `www.shop.example.com`
         rules: [{host: shop.example.com}, {host: www.shop.example.com}]
     - |
       # One label too many, and hosts from the Ingress rules.
@@ -37,7 +37,7 @@ examples:
       spec:
         secretName: wildcard-tls
         dnsNames: ["*.example.com"]
-      # -------- the names it holds
+      # -------- covered names
         issuerRef: {name: letsencrypt, kind: ClusterIssuer}
       ---
       apiVersion: gateway.networking.k8s.io/v1
@@ -50,7 +50,7 @@ examples:
             port: 443
             protocol: HTTPS
             hostname: api.shop.example.com
-            #         ^^^^^^^^^^^^^^^^^^^^ Certificate `wildcard` does not hold `api.shop.example.com`
+            #         ^^^^^^^^^^^^^^^^^^^^ Certificate `wildcard` does not cover the host `api.shop.example.com`
             tls: {certificateRefs: [{name: wildcard-tls}]}
       ---
       apiVersion: networking.k8s.io/v1
@@ -59,7 +59,7 @@ examples:
       spec:
         tls: [{secretName: wildcard-tls}]
         rules: [{host: example.com}]
-        #              ^^^^^^^^^^^ Certificate `wildcard` does not hold `example.com`
+        #              ^^^^^^^^^^^ Certificate `wildcard` does not cover the host `example.com`
   good:
     - |
       apiVersion: cert-manager.io/v1

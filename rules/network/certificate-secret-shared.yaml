@@ -18,26 +18,26 @@ examples:
       kind: Certificate
       metadata: {name: shop, namespace: shop}
       spec: {secretName: shop-tls, dnsNames: [shop.example.com], issuerRef: {name: letsencrypt, kind: ClusterIssuer}}
-      #                  -------- the other one writes it here
+      #                  -------- also written here
       ---
       apiVersion: cert-manager.io/v1
       kind: Certificate
       metadata: {name: www, namespace: shop}
       spec: {secretName: shop-tls, dnsNames: [www.example.com], issuerRef: {name: letsencrypt, kind: ClusterIssuer}}
-      #                  ^^^^^^^^ Secret `shop-tls` is written by Certificate `shop`, too
+      #                  ^^^^^^^^ Secret `shop-tls` is also written by Certificate `shop`
     - |
       # One sets the target name, and the other defaults to it.
       apiVersion: external-secrets.io/v1
       kind: ExternalSecret
       metadata: {name: login}
-      #                ----- the other one writes it here
+      #                ----- also written here
       spec: {secretStoreRef: {name: vault}, data: [{secretKey: user, remoteRef: {key: user}}]}
       ---
       apiVersion: external-secrets.io/v1
       kind: ExternalSecret
       metadata: {name: login-password}
       spec: {secretStoreRef: {name: vault}, target: {name: login, creationPolicy: Owner}}
-      #                                                    ^^^^^ Secret `login` is written by ExternalSecret `login`, too
+      #                                                    ^^^^^ Secret `login` is also written by ExternalSecret `login`
   good:
     - |
       apiVersion: cert-manager.io/v1

@@ -27,19 +27,19 @@ examples:
       metadata: {name: kube-flannel-cfg, namespace: kube-flannel}
       data:
         cni-conf.json: '{"name": "cbr0", "plugins": [{"type": "flannel"}, {"type": "portmap"}]}'
-      # ^^^^^^^^^^^^^ the network plugin `flannel` keeps no NetworkPolicy
+      # ^^^^^^^^^^^^^ network plugin `flannel` does not enforce NetworkPolicies
       ---
       apiVersion: networking.k8s.io/v1
       kind: NetworkPolicy
       metadata: {name: closed, namespace: shop}
-      #                ------ NetworkPolicy `closed` restricts nothing
+      #                ------ NetworkPolicy `closed` has no effect
       spec: {podSelector: {}}
     - |
       apiVersion: v1
       kind: ConfigMap
       metadata: {name: network}
       data: {10-bridge.conflist: '{"plugins": [{"type": "bridge", "ipam": {"type": "host-local"}}]}'}
-      #      ^^^^^^^^^^^^^^^^^^ the network plugin `bridge` keeps no NetworkPolicy
+      #      ^^^^^^^^^^^^^^^^^^ network plugin `bridge` does not enforce NetworkPolicies
   good:
     - |
       apiVersion: v1

@@ -19,7 +19,7 @@ when:
       anyOf:
         - { required: [dnsPolicy], properties: { dnsPolicy: { enum: [None, Default] } } }
         - { required: [hostNetwork], properties: { hostNetwork: { const: true } } }
-message: the pod asks for every name outside several times
+message: "{kind} `{object}` needs several DNS queries for each external name"
 help: |
   lower `ndots`:
   dnsConfig:
@@ -45,7 +45,7 @@ examples:
       kind: Pod
       metadata: { name: web }
       spec:
-      #^^^ the pod asks for every name outside several times
+      #^^^ Pod `web` needs several DNS queries for each external name
         containers: [{ name: web, image: "ghcr.io/example/web:1.0.0" }]
     - |
       apiVersion: apps/v1
@@ -57,7 +57,7 @@ examples:
           metadata: { labels: { app: web } }
           spec:
             dnsConfig: { options: [{ name: ndots, value: "5" }] }
-            #            ^^^^^^^ the pod asks for every name outside several times
+            #            ^^^^^^^ Deployment `web` needs several DNS queries for each external name
             containers: [{ name: web, image: "ghcr.io/example/web:1.0.0" }]
   good:
     - |

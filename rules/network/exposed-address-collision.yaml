@@ -27,37 +27,37 @@ examples:
       kind: Service
       metadata: {name: web, namespace: shop}
       spec: {type: NodePort, selector: {app: web}, ports: [{port: 80, nodePort: 30080}]}
-      #                                                                         ----- it is claimed here
+      #                                                                         ----- first used here
       ---
       apiVersion: v1
       kind: Service
       metadata: {name: admin, namespace: ops}
       spec: {type: NodePort, selector: {app: admin}, ports: [{port: 81, protocol: TCP, nodePort: 30080}]}
-      #                                                                                          ^^^^^ port `30080` of the nodes is that of Service `web`
+      #                                                                                          ^^^^^ node port `30080` is already used by Service `web`
       ---
       apiVersion: v1
       kind: Service
       metadata: {name: mail, namespace: mail}
       spec: {type: LoadBalancer, loadBalancerIP: 192.0.2.10, selector: {app: mail}, ports: [{port: 25}, {port: 465}]}
-      #                                          ---------- it is claimed here
+      #                                          ---------- first used here
       ---
       apiVersion: v1
       kind: Service
       metadata: {name: relay, namespace: mail, annotations: {metallb.io/loadBalancerIPs: "192.0.2.11,192.0.2.10"}}
-      #                                                                                  ^^^^^^^^^^^^^^^^^^^^^^^ port `465` of `192.0.2.10` is that of Service `mail`
+      #                                                                                  ^^^^^^^^^^^^^^^^^^^^^^^ port `465` of `192.0.2.10` is already used by Service `mail`
       spec: {type: LoadBalancer, selector: {app: relay}, ports: [{port: 465}]}
     - |
       apiVersion: v1
       kind: Service
       metadata: {name: dns, namespace: kube-system}
       spec: {clusterIP: 10.96.0.10, selector: {app: dns}, ports: [{port: 53}]}
-      #                 ---------- it is claimed here
+      #                 ---------- first used here
       ---
       apiVersion: v1
       kind: Service
       metadata: {name: dns-old, namespace: kube-system}
       spec: {clusterIP: 10.96.0.10, selector: {app: dns-old}, ports: [{port: 53}]}
-      #                 ^^^^^^^^^^ address `10.96.0.10` is that of Service `dns`
+      #                 ^^^^^^^^^^ address `10.96.0.10` is already used by Service `dns`
       ---
       apiVersion: apps/v1
       kind: DaemonSet
@@ -67,7 +67,7 @@ examples:
         template:
           metadata: {labels: {app: exporter}}
           spec: {hostNetwork: true, containers: [{name: exporter, image: "ghcr.io/example/exporter:1.0.0", ports: [{containerPort: 9100}]}]}
-          #                                                                                                                        ---- it is claimed here
+          #                                                                                                                        ---- first used here
       ---
       apiVersion: apps/v1
       kind: Deployment
@@ -77,7 +77,7 @@ examples:
         template:
           metadata: {labels: {app: gateway}}
           spec: {containers: [{name: gateway, image: "ghcr.io/example/gateway:1.0.0", ports: [{containerPort: 80, hostPort: 9100}]}]}
-          #                                                                                                                 ^^^^ warning: port `9100` of the node is that of DaemonSet `exporter`, too: one of the two does not start
+          #                                                                                                                 ^^^^ warning: host port `9100` is already used by DaemonSet `exporter`
   good:
     - |
       # Another protocol, another port of one address, no address.

@@ -20,7 +20,7 @@ when:
       spec:
         required: [type]
         properties: { type: { const: ExternalName } }
-message: "`{value}` is an address, and a CNAME of it never resolves"
+message: Service `{name}` has the IP address `{value}` as its `externalName`
 help: |
   use only a DNS name:
   spec:
@@ -33,7 +33,7 @@ cases:
           properties:
             externalName: { not: { pattern: '^([0-9]{1,3}(\.[0-9]{1,3}){3}|\[?[0-9a-fA-F]*:[0-9a-fA-F:]+\]?)$' } }
   no-name:
-    message: "`{value}` is more than a name, and is refused"
+    message: "Service `{name}` has an invalid `externalName`: `{value}`"
     assert:
       properties:
         spec:
@@ -49,7 +49,7 @@ examples:
       spec:
         type: ExternalName
         externalName: 192.0.2.17
-        #             ^^^^^^^^^^ `192.0.2.17` is an address, and a CNAME of it never resolves
+        #             ^^^^^^^^^^ Service `db` has the IP address `192.0.2.17` as its `externalName`
       ---
       apiVersion: v1
       kind: Service
@@ -57,7 +57,7 @@ examples:
       spec:
         type: ExternalName
         externalName: "2001:db8::7"
-        #             ^^^^^^^^^^^^^ `2001:db8::7` is an address, and a CNAME of it never resolves
+        #             ^^^^^^^^^^^^^ Service `six` has the IP address `2001:db8::7` as its `externalName`
       ---
       apiVersion: v1
       kind: Service
@@ -65,7 +65,7 @@ examples:
       spec:
         type: ExternalName
         externalName: https://api.example.com
-        #             ^^^^^^^^^^^^^^^^^^^^^^^ `https://api.example.com` is more than a name, and is refused
+        #             ^^^^^^^^^^^^^^^^^^^^^^^ Service `api` has an invalid `externalName`: `https://api.example.com`
       ---
       apiVersion: v1
       kind: Service
@@ -73,7 +73,7 @@ examples:
       spec:
         type: ExternalName
         externalName: db.example.com:5432
-        #             ^^^^^^^^^^^^^^^^^^^ `db.example.com:5432` is more than a name, and is refused
+        #             ^^^^^^^^^^^^^^^^^^^ Service `ported` has an invalid `externalName`: `db.example.com:5432`
     - |
       # An export from a cluster, with a port in the name.
       apiVersion: v1
@@ -82,13 +82,13 @@ examples:
         - apiVersion: v1
           kind: Service
           metadata: { name: cache, annotations: { example.com/address: &cache 10.20.30.40 } }
-          #                                                                   ^^^^^^^^^^^ `10.20.30.40` is an address, and a CNAME of it never resolves
+          #                                                                   ^^^^^^^^^^^ Service `cache` has the IP address `10.20.30.40` as its `externalName`
           spec: { type: ExternalName, externalName: *cache }
         - apiVersion: v1
           kind: Service
           metadata: { name: queue }
           spec: { type: ExternalName, externalName: '10.20.30.41:5672', ports: [{ port: 5672 }] }
-          #                                         ^^^^^^^^^^^^^^^^^^ `10.20.30.41:5672` is more than a name, and is refused
+          #                                         ^^^^^^^^^^^^^^^^^^ Service `queue` has an invalid `externalName`: `10.20.30.41:5672`
   good:
     - |
       apiVersion: v1

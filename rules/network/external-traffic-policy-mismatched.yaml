@@ -15,12 +15,12 @@ peers:
   popeye: ["1107", "1108"]
 target: object
 kinds: [core/Service]
-message: "the way of requests does not fit the type of service `{name}`"
+message: "`externalTrafficPolicy` does not suit the type of Service `{name}`"
 cases:
   load-balancer-cluster:
     when:
       self: { required: [spec], properties: { spec: { required: [type], properties: { type: { const: LoadBalancer } } } } }
-    message: "pods of service `{name}` do not see who calls"
+    message: Service `{name}` hides client addresses from its pods
     help: |
       route only to nodes that have a pod:
       spec:
@@ -30,7 +30,7 @@ cases:
   node-port-local:
     when:
       self: { required: [spec], properties: { spec: { required: [type], properties: { type: { const: NodePort } } } } }
-    message: "nodes without a pod of service `{name}` drop requests"
+    message: Service `{name}` drops traffic on nodes without one of its pods
     help: |
       accept traffic on every node:
       spec:
@@ -40,7 +40,7 @@ cases:
   ignored:
     when:
       self: { required: [spec], properties: { spec: { properties: { type: { const: ClusterIP } } } } }
-    message: "service `{name}` takes no requests from outside"
+    message: Service `{name}` sets `externalTrafficPolicy` but is not exposed
     help: remove `externalTrafficPolicy`
     assert:
       properties: { spec: { properties: { externalTrafficPolicy: false } } }
@@ -51,7 +51,7 @@ examples:
       kind: Service
       metadata: { name: web }
       spec:
-      #^^^ pods of service `web` do not see who calls
+      #^^^ Service `web` hides client addresses from its pods
         type: LoadBalancer
         selector: { app: web }
         ports: [{ port: 443 }]
@@ -60,19 +60,19 @@ examples:
       kind: Service
       metadata: { name: api }
       spec: { type: LoadBalancer, externalTrafficPolicy: Cluster, selector: { app: api }, ports: [{ port: 443 }] }
-      #                                                  ^^^^^^^ pods of service `api` do not see who calls
+      #                                                  ^^^^^^^ Service `api` hides client addresses from its pods
     - |
       apiVersion: v1
       kind: Service
       metadata: { name: web }
       spec: { type: NodePort, externalTrafficPolicy: Local, selector: { app: web }, ports: [{ port: 443 }] }
-      #                                              ^^^^^ nodes without a pod of service `web` drop requests
+      #                                              ^^^^^ Service `web` drops traffic on nodes without one of its pods
       ---
       apiVersion: v1
       kind: Service
       metadata: { name: inside }
       spec: { externalTrafficPolicy: Local, selector: { app: web }, ports: [{ port: 443 }] }
-      #       ^^^^^^^^^^^^^^^^^^^^^ service `inside` takes no requests from outside
+      #       ^^^^^^^^^^^^^^^^^^^^^ Service `inside` sets `externalTrafficPolicy` but is not exposed
   good:
     - |
       apiVersion: v1

@@ -26,7 +26,7 @@ peers:
   cis: [5.2.13]
 
 target: container
-message: container `{name}` takes port `{value}` of the node, so only one such pod fits on each
+message: container `{name}` uses host port `{value}`, so only one pod fits on each node
 help: |
   remove `hostPort` and use a Service:
   ports:
@@ -39,11 +39,11 @@ cases:
     severity: info
     default: opt-in
     when: { pod: { required: [hostNetwork], properties: { hostNetwork: { const: true } } } }
-    message: container `{name}` has port `{value}` of its node, whose network the pod shares
+    message: container `{name}` uses port `{value}` on the host network
   daemon-set:
     severity: info
     kinds: [apps/DaemonSet]
-    message: container `{name}` takes port `{value}` of every node
+    message: container `{name}` uses host port `{value}` on every node
 assert:
   properties:
     ports:
@@ -71,7 +71,7 @@ examples:
               - name: web
                 image: registry.example/web:1.4.2
                 ports: [{ containerPort: 8080, hostPort: 80 }]
-                #                                        ^^ container `web` takes port `80` of the node, so only one such pod fits on each
+                #                                        ^^ container `web` uses host port `80`, so only one pod fits on each node
       ---
       apiVersion: apps/v1
       kind: DaemonSet
@@ -85,7 +85,7 @@ examples:
               - name: edge
                 image: registry.example/edge:1.4.2
                 ports: [{ containerPort: 8080, hostPort: 443 }]
-                #                                        ^^^ info: container `edge` takes port `443` of every node
+                #                                        ^^^ info: container `edge` uses host port `443` on every node
     - |
       apiVersion: v1
       kind: Pod
@@ -96,7 +96,7 @@ examples:
           - name: agent
             image: registry.example/agent:1.4.2
             ports: [{ containerPort: 9100, hostPort: 9100 }]
-            #                                        ^^^^ info: container `agent` has port `9100` of its node, whose network the pod shares
+            #                                        ^^^^ info: container `agent` uses port `9100` on the host network
   good:
     - |
       apiVersion: apps/v1

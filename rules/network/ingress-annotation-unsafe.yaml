@@ -45,11 +45,11 @@ examples:
         name: shop
         annotations:
           nginx.ingress.kubernetes.io/configuration-snippet: 'more_set_headers "X-Frame-Options: DENY";'
-        # ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ `configuration-snippet` writes into the configuration that all tenants of the proxy share
+        # ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ `configuration-snippet` of Ingress `shop` changes the shared NGINX configuration
           nginx.org/server-snippets: "location /a { alias /var/run/secrets/kubernetes.io/serviceaccount/; }"
-        # ^^^^^^^^^^^^^^^^^^^^^^^^^ `server-snippets` opens files of the proxy or runs code in it
+        # ^^^^^^^^^^^^^^^^^^^^^^^^^ `server-snippets` of Ingress `shop` reads files or runs code in the proxy
           nginx.ingress.kubernetes.io/auth-url: "http://auth/#;}}}\nssl_engine foobar;"
-          #                                     ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ `auth-url` breaks out of its place in the proxy's configuration
+          #                                     ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ `auth-url` of Ingress `shop` injects NGINX configuration
       spec: { tls: [{ hosts: [shop.example.com] }], rules: [{ host: shop.example.com }] }
     - |
       apiVersion: networking.k8s.io/v1
@@ -58,9 +58,9 @@ examples:
         name: desk
         annotations:
           nginx.ingress.kubernetes.io/auth-url: https://login.example/check|all
-          #                                     ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ ingress-nginx refuses `auth-url`, because `|` may not stand in it, and closes the path
+          #                                     ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ ingress-nginx rejects `auth-url` of Ingress `desk` because it contains `|`
           nginx.ingress.kubernetes.io/mirror-host: https://shadow.example
-          #                                        ^^^^^^^^^^^^^^^^^^^^^^ `https://shadow.example` is no host: every mirrored request is sent with it
+          #                                        ^^^^^^^^^^^^^^^^^^^^^^ Ingress `desk` mirrors requests with the invalid host `https://shadow.example`
       spec: { defaultBackend: { service: { name: desk, port: { number: 80 } } } }
   good:
     - |

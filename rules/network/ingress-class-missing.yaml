@@ -19,19 +19,19 @@ examples:
       kind: Ingress
       metadata: {name: shop}
       spec:
-      #^^^ the Ingress has no class, and none is the default: no controller takes it
+      #^^^ Ingress `shop` has no class, and there is no default class
         rules: [{host: shop.example.com, http: {paths: [{path: /, pathType: Prefix, backend: {service: {name: shop, port: {number: 80}}}}]}}]
       ---
       apiVersion: networking.k8s.io/v1
       kind: IngressClass
       metadata: {name: nginx}
-      #                ----- this class is not the default one
+      #                ----- not the default class
       spec: {controller: k8s.io/ingress-nginx}
     - |
       apiVersion: networking.k8s.io/v1
       kind: IngressClass
       metadata: {name: external, annotations: {ingressclass.kubernetes.io/is-default-class: "false"}}
-      #                -------- this class is not the default one
+      #                -------- not the default class
       spec: {controller: k8s.io/ingress-nginx}
       ---
       apiVersion: networking.k8s.io/v1
@@ -43,7 +43,7 @@ examples:
       kind: Ingress
       metadata: {name: shop}
       spec:
-      #^^^ the Ingress has no class, and none is the default: no controller takes it
+      #^^^ Ingress `shop` has no class, and there is no default class
         defaultBackend: {service: {name: shop, port: {number: 80}}}
   good:
     - |

@@ -17,7 +17,7 @@ peers:
   datree: [CONFIGMAP_CVE2021_25742_INCORRECT_SNIPPET_ANNOTATIONS_VALUE]
 
 target: object
-message: the controller puts snippets of anybody who writes an Ingress into its configuration
+message: "{kind} `{object}` lets any Ingress inject NGINX configuration"
 help: |
   disable snippets:
   data:
@@ -32,7 +32,7 @@ cases:
             allow-snippet-annotations: { not: { enum: [true, 'true', 'True', 'TRUE', t, T, '1'] } }
   validation:
     kinds: [apps/Deployment, apps/DaemonSet]
-    message: the controller does not look at what annotations hold before it puts them into its configuration
+    message: "{kind} `{object}` disables annotation validation"
     help: remove the flag; validation is on by default
     assert:
       properties:
@@ -56,7 +56,7 @@ examples:
       metadata: { name: ingress-nginx-controller, namespace: ingress-nginx }
       data:
         allow-snippet-annotations: "true"
-        #                          ^^^^^^ the controller puts snippets of anybody who writes an Ingress into its configuration
+        #                          ^^^^^^ ConfigMap `ingress-nginx-controller` lets any Ingress inject NGINX configuration
       ---
       apiVersion: apps/v1
       kind: Deployment
@@ -72,7 +72,7 @@ examples:
                 args:
                   - /nginx-ingress-controller
                   - --enable-annotation-validation=false
-                  # ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ the controller does not look at what annotations hold before it puts them into its configuration
+                  # ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ Deployment `ingress-nginx-controller` disables annotation validation
     - |
       # Other spellings of true and false, in a rendered chart.
       # Source: ingress-nginx/templates/controller-configmap.yaml
@@ -80,7 +80,7 @@ examples:
       kind: ConfigMap
       metadata: { name: ingress-nginx-controller, namespace: ingress-nginx }
       data: { allow-snippet-annotations: "True" }
-      #                                  ^^^^^^ the controller puts snippets of anybody who writes an Ingress into its configuration
+      #                                  ^^^^^^ ConfigMap `ingress-nginx-controller` lets any Ingress inject NGINX configuration
       ---
       # Source: ingress-nginx/templates/controller-daemonset.yaml
       apiVersion: apps/v1
@@ -95,7 +95,7 @@ examples:
               - name: controller
                 image: registry.k8s.io/ingress-nginx/controller:v1.13.3
                 command: [/nginx-ingress-controller, --enable-annotation-validation=0]
-                #                                    ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ the controller does not look at what annotations hold before it puts them into its configuration
+                #                                    ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ DaemonSet `ingress-nginx-controller` disables annotation validation
   good:
     - |
       apiVersion: v1

@@ -14,7 +14,7 @@ peers:
   datree: [INGRESS_INCORRECT_HOST_VALUE_PERMISSIVE]
 target: object
 kinds: [networking.k8s.io/Ingress, extensions/Ingress]
-message: "a rule of ingress `{name}` takes requests for every host"
+message: Ingress `{name}` has a rule that matches any host
 help: |
   set the host:
   spec:
@@ -39,16 +39,16 @@ examples:
       spec:
         rules:
           - http: { paths: [{ path: /, pathType: Prefix, backend: { service: { name: web, port: { number: 80 } } } }] }
-          # ^^^^ a rule of ingress `web` takes requests for every host
+          # ^^^^ Ingress `web` has a rule that matches any host
           - host: "*"
-          #       ^^^ a rule of ingress `web` takes requests for every host
+          #       ^^^ Ingress `web` has a rule that matches any host
     - params: { pattern: '^\*' }
       text: |
         apiVersion: networking.k8s.io/v1
         kind: Ingress
         metadata: { name: web }
         spec: { rules: [{ host: "*.example.com" }] }
-        #                       ^^^^^^^^^^^^^^^ a rule of ingress `web` takes requests for every host
+        #                       ^^^^^^^^^^^^^^^ Ingress `web` has a rule that matches any host
   good:
     - |
       apiVersion: networking.k8s.io/v1

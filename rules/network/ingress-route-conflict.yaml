@@ -25,7 +25,7 @@ examples:
             http:
               paths:
                 - {path: /api, pathType: Prefix, backend: {service: {name: api, port: {number: 80}}}}
-                #        ---- the other route is here
+                #        ---- conflicting route
       ---
       apiVersion: networking.k8s.io/v1
       kind: Ingress
@@ -37,7 +37,7 @@ examples:
             http:
               paths:
                 - {path: /api, pathType: Prefix, backend: {service: {name: api, port: {number: 80}}}}
-                #        ^^^^ `shop.example.com/api` is routed elsewhere by Ingress `shop`, too
+                #        ^^^^ `shop.example.com/api` is also routed to another Service by Ingress `shop`
     - |
       apiVersion: gateway.networking.k8s.io/v1
       kind: HTTPRoute
@@ -47,7 +47,7 @@ examples:
         hostnames: [shop.example.com]
         rules:
           - matches: [{path: {value: /pay}}]
-          #                          ---- the other route is here
+          #                          ---- conflicting route
             backendRefs: [{name: pay, port: 80}]
       ---
       apiVersion: gateway.networking.k8s.io/v1
@@ -58,7 +58,7 @@ examples:
         hostnames: [shop.example.com]
         rules:
           - matches: [{path: {type: PathPrefix, value: /pay}}]
-          #                                            ^^^^ `shop.example.com/pay` is routed elsewhere by HTTPRoute `one`, too
+          #                                            ^^^^ `shop.example.com/pay` is also routed to another Service by HTTPRoute `one`
             backendRefs: [{name: payments, port: 80}]
   good:
     - |

@@ -40,7 +40,7 @@ examples:
         ingressClassName: nginx
         rules:
           - host: shop.example.com
-            #     ^^^^^^^^^^^^^^^^ host `shop.example.com` is served without TLS
+            #     ^^^^^^^^^^^^^^^^ Ingress `shop` serves host `shop.example.com` without TLS
             http: { paths: [{ path: /, pathType: Prefix, backend: { service: { name: shop, port: { name: http } } } }] }
     - |
       apiVersion: networking.k8s.io/v1
@@ -48,14 +48,14 @@ examples:
       metadata: { name: shop }
       spec:
         tls:
-      # --- none of these hosts is it
+      # --- host not listed here
           - hosts: [shop.example.com, '*.shop.example.com']
             secretName: shop-tls
         rules:
           - host: SHOP.example.com
           - host: api.shop.example.com
           - host: v2.api.shop.example.com
-            #     ^^^^^^^^^^^^^^^^^^^^^^^ host `v2.api.shop.example.com` is served without TLS
+            #     ^^^^^^^^^^^^^^^^^^^^^^^ Ingress `shop` serves host `v2.api.shop.example.com` without TLS
   good:
     - |
       apiVersion: networking.k8s.io/v1

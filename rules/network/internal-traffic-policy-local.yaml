@@ -24,7 +24,7 @@ examples:
       metadata: {name: cache}
       spec:
         internalTrafficPolicy: Local
-        #                      ^^^^^ on a node without a pod of Deployment `cache` nobody answers
+        #                      ^^^^^ Service `cache` drops traffic from nodes without a pod of Deployment `cache`
         selector: {app: cache}
         ports: [{port: 6379}]
       ---
@@ -43,7 +43,7 @@ examples:
       kind: Service
       metadata: {name: db, namespace: shop}
       spec: {type: NodePort, internalTrafficPolicy: "Local", selector: {app: db}, ports: [{port: 5432}]}
-      #                                             ^^^^^^^ on a node without a pod of StatefulSet `db` nobody answers
+      #                                             ^^^^^^^ Service `db` drops traffic from nodes without a pod of StatefulSet `db`
       ---
       apiVersion: apps/v1
       kind: StatefulSet

@@ -17,7 +17,7 @@ peers:
   monokle: [KBP114]
 target: object
 kinds: [core/Service]
-message: "service `{name}` takes requests from everywhere"
+message: Service `{name}` accepts traffic from any address
 help: |
   restrict the source addresses:
   spec:
@@ -69,7 +69,7 @@ examples:
       metadata: { name: web }
       spec:
         type: LoadBalancer
-        #     ^^^^^^^^^^^^ service `web` takes requests from everywhere
+        #     ^^^^^^^^^^^^ Service `web` accepts traffic from any address
         selector: { app: web }
         ports: [{ port: 443 }]
     - |
@@ -80,7 +80,7 @@ examples:
         annotations: { service.beta.kubernetes.io/aws-load-balancer-scheme: internet-facing }
       spec:
         type: LoadBalancer
-        #     ^^^^^^^^^^^^ service `db` takes requests from everywhere
+        #     ^^^^^^^^^^^^ Service `db` accepts traffic from any address
         loadBalancerSourceRanges: [10.0.0.0/8, 0.0.0.0/0]
         selector: { app: db }
         ports: [{ port: 5432 }]

@@ -13,7 +13,7 @@ peers:
   kubescape: [C-0231]
 target: object
 kinds: [core/Service]
-message: "service `{name}` has a port 443, and its load balancer no certificate"
+message: Service `{name}` has port 443 but no load balancer certificate
 help: |
   set the certificate:
   metadata:
@@ -52,7 +52,7 @@ examples:
       metadata:
         name: web
         annotations:
-        #^^^^^^^^^^ service `web` has a port 443, and its load balancer no certificate
+        #^^^^^^^^^^ Service `web` has port 443 but no load balancer certificate
           service.beta.kubernetes.io/aws-load-balancer-scheme: internet-facing
       spec: { type: LoadBalancer, selector: { app: web }, ports: [{ port: 80 }, { port: 443 }] }
     - |
@@ -61,7 +61,7 @@ examples:
       metadata:
         name: web
         annotations: { service.beta.kubernetes.io/aws-load-balancer-type: nlb, example.com/owner: web }
-      # ^^^^^^^^^^^ service `web` has a port 443, and its load balancer no certificate
+      # ^^^^^^^^^^^ Service `web` has port 443 but no load balancer certificate
       spec: { type: LoadBalancer, selector: { app: web }, ports: [{ port: 443, targetPort: 8080 }] }
   good:
     - |

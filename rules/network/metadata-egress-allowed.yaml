@@ -28,7 +28,7 @@ examples:
       spec:
         podSelector: {}
         egress: [{to: [{ipBlock: {cidr: 0.0.0.0/0, except: [10.0.0.0/8]}}]}]
-        #                               ^^^^^^^^^ `0.0.0.0/0` holds `169.254.169.254`, which gives out the credentials of the node
+        #                               ^^^^^^^^^ NetworkPolicy `web` allows egress to the metadata address `169.254.169.254`
     - |
       apiVersion: networking.k8s.io/v1
       kind: NetworkPolicy
@@ -38,7 +38,7 @@ examples:
         policyTypes: [Egress]
         egress:
           - to: [{ipBlock: {cidr: "fd00::/8"}}, {ipBlock: {cidr: 198.51.100.0/24}}]
-          #                       ^^^^^^^^^^ `fd00::/8` holds `fd00:ec2::254`, which gives out the credentials of the node
+          #                       ^^^^^^^^^^ NetworkPolicy `web` allows egress to the metadata address `fd00:ec2::254`
             ports: [{port: 1, endPort: 1024}]
   good:
     - |

@@ -24,7 +24,7 @@ examples:
       apiVersion: v1
       kind: Namespace
       metadata: {name: shop}
-      #                ^^^^ namespace `shop` has no NetworkPolicy: its pods take requests from everywhere
+      #                ^^^^ Namespace `shop` has no NetworkPolicy
       ---
       apiVersion: networking.k8s.io/v1
       kind: NetworkPolicy
@@ -34,7 +34,7 @@ examples:
       apiVersion: v1
       kind: Namespace
       metadata: {name: shop}
-      #                ^^^^ namespace `shop` has no NetworkPolicy: its pods take requests from everywhere
+      #                ^^^^ Namespace `shop` has no NetworkPolicy
       ---
       apiVersion: cilium.io/v2
       kind: CiliumClusterwideNetworkPolicy
@@ -50,7 +50,7 @@ examples:
         apiVersion: v1
         kind: Namespace
         metadata: {name: shop}
-        #                ^^^^ no NetworkPolicy of namespace `shop` closes what no other opens
+        #                ^^^^ Namespace `shop` has no default-deny NetworkPolicy
         ---
         apiVersion: networking.k8s.io/v1
         kind: NetworkPolicy

@@ -31,9 +31,9 @@ examples:
         podSelector: {}
         policyTypes: [Ingress, Egress]
         ingress: [{from: []}]
-        #          ^^^^ everything may come in, for every pod of the namespace
+        #          ^^^^ NetworkPolicy `open` allows all ingress for every pod in its namespace
         egress: [{to: [{ipBlock: {cidr: 0.0.0.0/0}}]}]
-        #                               ^^^^^^^^^ everything may go out, for every pod of the namespace
+        #                               ^^^^^^^^^ NetworkPolicy `open` allows all egress for every pod in its namespace
     - |
       apiVersion: networking.k8s.io/v1
       kind: NetworkPolicy
@@ -41,13 +41,13 @@ examples:
       spec:
         podSelector: {matchLabels: {app: web}}
         ingress: [{from: [{podSelector: {matchLabels: {app: proxy}}}, {namespaceSelector: {}}]}]
-        #                                                              ^^^^^^^^^^^^^^^^^ everything may come in
+        #                                                              ^^^^^^^^^^^^^^^^^ NetworkPolicy `web` allows all ingress
     - |
       apiVersion: networking.k8s.io/v1
       kind: NetworkPolicy
       metadata: {name: web}
       spec:
-      #^^^ the policy does not say for which pods it is, and closes all of its namespace
+      #^^^ NetworkPolicy `web` has no `podSelector` and isolates every pod in its namespace
         policyTypes: [Ingress]
   good:
     - |

@@ -36,7 +36,7 @@ examples:
         podSelector: {matchLabels: {app: api}}
         policyTypes: [Ingress, Egress]
         egress:
-      # ^^^^^^ what goes out is restricted, and DNS is not among it: no name resolves
+      # ^^^^^^ NetworkPolicy `api` restricts egress and does not allow DNS
           - to: [{podSelector: {matchLabels: {app: db}}}]
             ports: [{port: 5432}]
           - to: [{ipBlock: {cidr: 203.0.113.0/24}}]
@@ -49,7 +49,7 @@ examples:
         podSelector: {matchLabels: {app: web}}
         egress:
           - ports: [{port: 443}, {port: 53}]
-          #                             ^^ port 53 is open for TCP only: names are asked for over UDP
+          #                             ^^ NetworkPolicy `web` allows port 53 only over TCP, but DNS uses UDP
       ---
       apiVersion: networking.k8s.io/v1
       kind: NetworkPolicy

@@ -30,8 +30,8 @@ examples:
       apiVersion: apps/v1
       kind: Deployment
       metadata: {name: web, namespace: shop}
-      #                ^^^ no NetworkPolicy selects the pods: everybody may speak to them
-      #                ^^^ no NetworkPolicy selects the pods: they may speak to everybody
+      #                ^^^ no NetworkPolicy restricts egress from Deployment `web`
+      #                ^^^ no NetworkPolicy restricts ingress to Deployment `web`
       spec:
         selector: {matchLabels: {app: web}}
         template:
@@ -46,7 +46,7 @@ examples:
       apiVersion: v1
       kind: Pod
       metadata: {name: web, namespace: shop, labels: {app: web}}
-      #                ^^^ no NetworkPolicy selects the pods: they may speak to everybody
+      #                ^^^ no NetworkPolicy restricts egress from Pod `web`
       spec: {containers: [{name: web, image: "ghcr.io/example/web:1.0.0"}]}
       ---
       apiVersion: networking.k8s.io/v1
@@ -58,8 +58,8 @@ examples:
       apiVersion: v1
       kind: Pod
       metadata: {name: web, namespace: shop, labels: {app: web}}
-      #                ^^^ no NetworkPolicy selects the pods: everybody may speak to them
-      #                ^^^ no NetworkPolicy selects the pods: they may speak to everybody
+      #                ^^^ no NetworkPolicy restricts egress from Pod `web`
+      #                ^^^ no NetworkPolicy restricts ingress to Pod `web`
       spec: {containers: [{name: web, image: "ghcr.io/example/web:1.0.0"}]}
       ---
       apiVersion: cilium.io/v2

@@ -30,7 +30,7 @@ when:
       securityContext:
         properties:
           sysctls: { not: { contains: { required: [name], properties: { name: { const: net.ipv4.ip_unprivileged_port_start } } } } }
-message: container `{name}` listens on port `{value}`, which only root may have
+message: container `{name}` listens on privileged port `{value}`
 help: |
   listen on a higher port and map it in the Service:
   ports:
@@ -53,7 +53,7 @@ examples:
           - name: web
             image: ghcr.io/example/web:1.0.0
             ports: [{ containerPort: 80 }, { containerPort: 8080 }]
-            #                        ^^ container `web` listens on port `80`, which only root may have
+            #                        ^^ container `web` listens on privileged port `80`
     - |
       apiVersion: v1
       kind: Pod
@@ -64,7 +64,7 @@ examples:
             image: ghcr.io/example/dns:1.0.0
             restartPolicy: Always
             ports: [{ containerPort: 53, protocol: UDP }]
-            #                        ^^ container `dns` listens on port `53`, which only root may have
+            #                        ^^ container `dns` listens on privileged port `53`
         containers: [{ name: web, image: "ghcr.io/example/web:1.0.0" }]
   good:
     - |

@@ -16,7 +16,7 @@ peers:
 
 target: object
 kinds: [core/Service]
-message: "service `{name}` takes over the address `{value}` on every node"
+message: Service `{name}` captures traffic to `{value}` on every node
 help: |
   use a load balancer instead:
   spec:
@@ -34,7 +34,7 @@ cases:
   external-name:
     severity: info
     default: opt-in
-    message: "service `{name}` stands for `{value}`, a name outside the cluster"
+    message: Service `{name}` points to the external name `{value}`
     help: |
       connect to the external name directly, or select pods:
       spec:
@@ -56,7 +56,7 @@ examples:
         selector: { app: web }
         ports: [{ port: 443 }]
         externalIPs: [203.0.113.7]
-        #             ^^^^^^^^^^^ service `web` takes over the address `203.0.113.7` on every node
+        #             ^^^^^^^^^^^ Service `web` captures traffic to `203.0.113.7` on every node
       ---
       apiVersion: v1
       kind: Service
@@ -64,7 +64,7 @@ examples:
       spec:
         type: ExternalName
         externalName: db.example.com
-        #             ^^^^^^^^^^^^^^ info: service `db` stands for `db.example.com`, a name outside the cluster
+        #             ^^^^^^^^^^^^^^ info: Service `db` points to the external name `db.example.com`
     - params: { allowed: [203.0.113.7] }
       text: |
         # One allowed address and one other.
@@ -79,7 +79,7 @@ examples:
               selector: { app: web }
               ports: [{ port: 443 }]
               externalIPs: [203.0.113.7, '2001:db8::7']
-              #                          ^^^^^^^^^^^^^ service `web` takes over the address `2001:db8::7` on every node
+              #                          ^^^^^^^^^^^^^ Service `web` captures traffic to `2001:db8::7` on every node
   good:
     - |
       apiVersion: v1

@@ -18,7 +18,7 @@ peers:
   monokle: [KBP114]
 target: object
 kinds: [core/Service]
-message: "service `{name}` opens a port on every node"
+message: Service `{name}` opens a port on every node
 help: |
   make the Service internal:
   spec:
@@ -36,7 +36,7 @@ examples:
       metadata: { name: web }
       spec:
         type: NodePort
-        #     ^^^^^^^^ service `web` opens a port on every node
+        #     ^^^^^^^^ Service `web` opens a port on every node
         selector: { app: web }
         ports: [{ port: 80 }]
     - |
@@ -44,7 +44,7 @@ examples:
       kind: List
       items:
         - { apiVersion: v1, kind: Service, metadata: { name: db }, spec: { type: "NodePort", ports: [{ port: 5432, nodePort: 30432 }] } }
-        #                                                                        ^^^^^^^^^^ service `db` opens a port on every node
+        #                                                                        ^^^^^^^^^^ Service `db` opens a port on every node
   good:
     - |
       apiVersion: v1

@@ -27,14 +27,14 @@ examples:
           - name: web
             image: ghcr.io/example/web:1.0.0
             ports: [{containerPort: 8080}, {containerPort: 22}]
-            #                                              ^^ container `web` offers SSH
+            #                                              ^^ container `web` exposes SSH
     - |
       # The usual port of rootless SSH servers.
       apiVersion: v1
       kind: Service
       metadata: {name: shell}
       spec: {selector: {app: shell}, ports: [{port: 80, targetPort: 2222}, {port: 443}]}
-      #                                                             ^^^^ Service `shell` offers SSH
+      #                                                             ^^^^ Service `shell` exposes SSH
   good:
     - |
       apiVersion: v1

@@ -22,13 +22,13 @@ examples:
       kind: Service
       metadata: {name: web}
       spec: {type: LoadBalancer, selector: {app: web}, ports: [{port: 443}]}
-      #            ------------ Service `web` is reached from outside
+      #            ------------ Service `web` is exposed
       #                          -------- Service `web` selects the pods
       ---
       apiVersion: apps/v1
       kind: Deployment
       metadata: {name: web}
-      #                ^^^ reached from outside through Service `web`
+      #                ^^^ Deployment `web` is exposed through Service `web`
       spec:
         selector: {matchLabels: {app: web}}
         template:
@@ -40,7 +40,7 @@ examples:
       metadata: {name: shop}
       spec:
         rules: [{host: shop.example.com, http: {paths: [{path: /, pathType: Prefix, backend: {service: {name: web, port: {number: 80}}}}]}}]
-        #                                                                                                     --- Ingress `shop` leads to the Service
+        #                                                                                                     --- routed by Ingress `shop`
       ---
       apiVersion: v1
       kind: Service
@@ -51,7 +51,7 @@ examples:
       apiVersion: v1
       kind: Pod
       metadata: {name: web, labels: {app: web}}
-      #                ^^^ reached from outside through Ingress `shop`
+      #                ^^^ Pod `web` is exposed through Ingress `shop`
       spec: {containers: [{name: web, image: "ghcr.io/example/web:1.0.0"}]}
     - |
       apiVersion: networking.k8s.io/v1
@@ -59,7 +59,7 @@ examples:
       metadata: {name: shop}
       spec:
         rules: [{host: db.example.com, http: {paths: [{path: /, pathType: Prefix, backend: {service: {name: db, port: {number: 80}}}}]}}]
-        #                                                                                                   ^^ Ingress `shop` opens Service `db` to the outside, and its pods are not in these files
+        #                                                                                                   ^^ Ingress `shop` exposes Service `db`, but its pods are not in the checked files
       ---
       apiVersion: v1
       kind: Service
@@ -71,7 +71,7 @@ examples:
       kind: Service
       metadata: {name: db}
       spec: {type: LoadBalancer, selector: {cluster: db}, ports: [{port: 5432}]}
-      #            ^^^^^^^^^^^^ Service `db` is open to the outside, and its pods are not in these files
+      #            ^^^^^^^^^^^^ Service `db` is exposed, but its pods are not in the checked files
   good:
     - |
       apiVersion: v1

@@ -44,12 +44,12 @@ examples:
       kind: ClusterRoleBinding
       metadata: { name: open }
       roleRef: { apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: view }
-      #                                                                        ---- what they get
+      #                                                                        ---- role granted here
       subjects:
         - { kind: User, name: system:anonymous, apiGroup: rbac.authorization.k8s.io }
-        #                     ^^^^^^^^^^^^^^^^ ClusterRoleBinding `open` gives its rights to whoever reaches the API server
+        #                     ^^^^^^^^^^^^^^^^ ClusterRoleBinding `open` grants a role to unauthenticated users
         - { kind: Group, name: system:authenticated, apiGroup: rbac.authorization.k8s.io }
-        #                      ^^^^^^^^^^^^^^^^^^^^ warning: ClusterRoleBinding `open` gives its rights to every user and every pod
+        #                      ^^^^^^^^^^^^^^^^^^^^ warning: ClusterRoleBinding `open` grants a role to every user and pod
     - |
       apiVersion: rbac.authorization.k8s.io/v1
       kind: ClusterRole
@@ -60,9 +60,9 @@ examples:
       kind: ClusterRoleBinding
       metadata: { name: secret-reader }
       roleRef: { apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: secret-reader }
-      #                                                                        ------------- what they get
+      #                                                                        ------------- role granted here
       subjects: [{ kind: Group, name: system:serviceaccounts }]
-      #                               ^^^^^^^^^^^^^^^^^^^^^^ ClusterRoleBinding `secret-reader` gives its rights to every pod, powerful ones among them
+      #                               ^^^^^^^^^^^^^^^^^^^^^^ ClusterRoleBinding `secret-reader` grants a powerful role to every pod
     - |
       apiVersion: rbac.authorization.k8s.io/v1
       kind: ClusterRole
@@ -73,9 +73,9 @@ examples:
       kind: ClusterRoleBinding
       metadata: { name: class-reader }
       roleRef: { apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: class-reader }
-      #                                                                        ------------ what they get
+      #                                                                        ------------ role granted here
       subjects: [{ kind: Group, name: system:authenticated }]
-      #                               ^^^^^^^^^^^^^^^^^^^^ info: ClusterRoleBinding `class-reader` gives its rights to every user and every pod
+      #                               ^^^^^^^^^^^^^^^^^^^^ info: ClusterRoleBinding `class-reader` grants a role to every user and pod
     - |
       # Built-in bindings of Kubernetes and kubeadm.
       apiVersion: rbac.authorization.k8s.io/v1
@@ -83,14 +83,14 @@ examples:
       metadata: { name: info }
       roleRef: { apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: 'system:public-info-viewer' }
       subjects: [{ kind: Group, name: 'system:unauthenticated' }]
-      #                               ^^^^^^^^^^^^^^^^^^^^^^^^ info: ClusterRoleBinding `info` lets whoever reaches the API server read what is public
+      #                               ^^^^^^^^^^^^^^^^^^^^^^^^ info: ClusterRoleBinding `info` allows anonymous reads
       ---
       apiVersion: rbac.authorization.k8s.io/v1
       kind: RoleBinding
       metadata: { name: 'kubeadm:bootstrap-signer-clusterinfo', namespace: kube-public }
       roleRef: { apiGroup: rbac.authorization.k8s.io, kind: Role, name: 'kubeadm:bootstrap-signer-clusterinfo' }
       subjects: [{ kind: User, name: 'system:anonymous' }]
-      #                              ^^^^^^^^^^^^^^^^^^ info: RoleBinding `kubeadm:bootstrap-signer-clusterinfo` lets whoever reaches the API server read what is public
+      #                              ^^^^^^^^^^^^^^^^^^ info: RoleBinding `kubeadm:bootstrap-signer-clusterinfo` allows anonymous reads
   good:
     - |
       # A certificate that is public on purpose.

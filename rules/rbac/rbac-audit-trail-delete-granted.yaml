@@ -15,7 +15,7 @@ peers:
 
 target: rbac-rule
 topic: granted-rights
-message: '{kind} `{object}` erases events'
+message: "{kind} `{object}` can delete events"
 help: |
   allow only reading and writing events:
   - apiGroups: [""]
@@ -38,7 +38,7 @@ examples:
       rules:
         - apiGroups: ["", events.k8s.io]
           resources: [pods, events]
-          #                 ^^^^^^ ClusterRole `cleaner` erases events
+          #                 ^^^^^^ ClusterRole `cleaner` can delete events
           verbs: [get, delete]
     - |
       apiVersion: rbac.authorization.k8s.io/v1
@@ -47,7 +47,7 @@ examples:
       rules:
         - apiGroups: ['*']
           resources: ['*']
-          #           ^^^ Role `owner` erases events
+          #           ^^^ Role `owner` can delete events
           verbs: [get, list, deletecollection]
   good:
     - |

@@ -71,22 +71,22 @@ examples:
         apiGroup: rbac.authorization.k8s.io
         kind: ClusterRole
         name: cluster-admin
-        #     ^^^^^^^^^^^^^ warning: ServiceAccount `tools/tiller` and 1 more may do everything in the whole cluster
+        #     ^^^^^^^^^^^^^ warning: full control of the cluster is granted to ServiceAccount `tools/tiller` and 1 more
       subjects:
         - { kind: ServiceAccount, name: tiller, namespace: tools }
-        #                               ------ to whom it is given
+        #                               ------ granted to this subject
         - { kind: User, name: ops@example.com }
     - |
       apiVersion: rbac.authorization.k8s.io/v1
       kind: ClusterRoleBinding
       metadata: { name: lazy }
       roleRef: { apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: cluster-admin }
-      #                                                                        ------------- what they get
+      #                                                                        ------------- role granted here
       subjects:
         - { kind: ServiceAccount, name: default, namespace: shop }
-        #                               ^^^^^^^ every pod of `shop` that names no ServiceAccount may do everything in the whole cluster
+        #                               ^^^^^^^ the `default` ServiceAccount of `shop` has full control of the cluster
         - { kind: Group, name: system:authenticated, apiGroup: rbac.authorization.k8s.io }
-        #                      ^^^^^^^^^^^^^^^^^^^^ everybody of `system:authenticated` may do everything in the whole cluster
+        #                      ^^^^^^^^^^^^^^^^^^^^ everyone in `system:authenticated` has full control of the cluster
     - |
       # An aggregated role in the file set that grants everything.
       apiVersion: rbac.authorization.k8s.io/v1
@@ -106,31 +106,31 @@ examples:
       kind: ClusterRoleBinding
       metadata: { name: sum }
       roleRef: { apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: sum }
-      #                                                                        ^^^ warning: ServiceAccount `ci/runner` may do everything in the whole cluster
+      #                                                                        ^^^ warning: full control of the cluster is granted to ServiceAccount `ci/runner`
       subjects: [{ kind: ServiceAccount, name: runner, namespace: ci }]
-      #                                        ------ to whom it is given
+      #                                        ------ granted to this subject
     - |
       apiVersion: rbac.authorization.k8s.io/v1
       kind: RoleBinding
       metadata: { name: team, namespace: shop }
       roleRef: { apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: cluster-admin }
-      #                                                                        ^^^^^^^^^^^^^ info: Group `shop-team` may do everything in the namespace
+      #                                                                        ^^^^^^^^^^^^^ info: full control of the namespace is granted to Group `shop-team`
       subjects: [{ kind: Group, name: shop-team, apiGroup: rbac.authorization.k8s.io }]
-      #                               --------- to whom it is given
+      #                               --------- granted to this subject
     - |
       apiVersion: rbac.authorization.k8s.io/v1
       kind: ClusterRoleBinding
       metadata: { name: cluster-reconciler }
       roleRef: { apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: cluster-admin }
-      #                                                                        ^^^^^^^^^^^^^ info: ServiceAccount `flux-system/kustomize-controller` may do everything in the whole cluster
+      #                                                                        ^^^^^^^^^^^^^ info: full control of the cluster is granted to ServiceAccount `flux-system/kustomize-controller`
       subjects: [{ kind: ServiceAccount, name: kustomize-controller, namespace: flux-system }]
-      #                                        -------------------- to whom it is given
+      #                                        -------------------- granted to this subject
     - |
       apiVersion: rbac.authorization.k8s.io/v1
       kind: RoleBinding
       metadata: { name: jane, namespace: shop }
       roleRef: { apiGroup: rbac.authorization.k8s.io, kind: Role, name: cluster-admin }
-      #                                                                 ^^^^^^^^^^^^^ info: this binds a Role `cluster-admin` of the namespace, not the ClusterRole: it is missing, or grants as much
+      #                                                                 ^^^^^^^^^^^^^ info: RoleBinding `jane` binds an undefined Role `cluster-admin`, not the ClusterRole
       subjects: [{ kind: User, name: jane, apiGroup: rbac.authorization.k8s.io }]
     - |
       # The binding refers to a Role, but its author meant the ClusterRole.
@@ -138,15 +138,15 @@ examples:
       kind: ClusterRoleBinding
       metadata: { name: ops }
       roleRef: { apiGroup: rbac.authorization.k8s.io, kind: Role, name: cluster-admin }
-      #                                                                 ^^^^^^^^^^^^^ info: User `ops` may do everything in the whole cluster
+      #                                                                 ^^^^^^^^^^^^^ info: full control of the cluster is granted to User `ops`
       subjects: [{ kind: User, name: ops, apiGroup: rbac.authorization.k8s.io }]
-      #                              --- to whom it is given
+      #                              --- granted to this subject
     - |
       apiVersion: rbac.authorization.k8s.io/v1
       kind: ClusterRoleBinding
       metadata: { name: developers }
       roleRef: { apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: edit }
-      #                                                                        ^^^^ info: Group `developers` gets `edit` in every namespace, `kube-system` included
+      #                                                                        ^^^^ info: Group `developers` gets `edit` in every namespace, including `kube-system`
       subjects: [{ kind: Group, name: developers, apiGroup: rbac.authorization.k8s.io }]
   good:
     - |

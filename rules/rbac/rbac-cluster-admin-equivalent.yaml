@@ -40,7 +40,7 @@ examples:
           resources: [pods]
           verbs: [get]
         - apiGroups: ['*']
-        # ^^^^^^^^^ ClusterRole `deployer` grants everything in the whole cluster, as `cluster-admin` does
+        # ^^^^^^^^^ ClusterRole `deployer` grants everything in the cluster, like `cluster-admin`
           resources: ['*']
           verbs: ['*']
     - |

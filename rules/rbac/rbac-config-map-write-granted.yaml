@@ -19,7 +19,7 @@ peers:
 
 target: rbac-rule
 topic: granted-rights
-message: '{kind} `{object}` changes ConfigMaps that steer the cluster'
+message: "{kind} `{object}` can modify cluster-critical ConfigMaps"
 help: |
   use a Role in the application's namespace, with `resourceNames`:
   - apiGroups: [""]
@@ -58,12 +58,12 @@ cases:
     kinds: [rbac.authorization.k8s.io/Role]
     when:
       object: { properties: { metadata: { properties: { namespace: { not: { const: kube-system } } } } } }
-    message: Role `{object}` changes ConfigMaps of its namespace
+    message: Role `{object}` can modify ConfigMaps in its namespace
     assert: *reads-only
   impersonate:
     severity: info
     default: opt-in
-    message: '{kind} `{object}` grants `impersonate` on ConfigMaps: it does nothing, or was meant otherwise'
+    message: "{kind} `{object}` grants `impersonate` on ConfigMaps, which has no effect"
     assert:
       if:
         required: [apiGroups, resources]
@@ -82,7 +82,7 @@ examples:
         - apiGroups: [""]
           resources: [configmaps]
           verbs: [get, update]
-        # ^^^^^ ClusterRole `operator` changes ConfigMaps that steer the cluster
+        # ^^^^^ ClusterRole `operator` can modify cluster-critical ConfigMaps
       ---
       apiVersion: rbac.authorization.k8s.io/v1
       kind: Role
@@ -92,11 +92,11 @@ examples:
           resources: [configmaps]
           resourceNames: [coredns]
           verbs: [patch]
-        # ^^^^^ Role `dns` changes ConfigMaps that steer the cluster
+        # ^^^^^ Role `dns` can modify cluster-critical ConfigMaps
         - apiGroups: [""]
           resources: [configmaps]
           verbs: [create]
-        # ^^^^^ Role `dns` changes ConfigMaps that steer the cluster
+        # ^^^^^ Role `dns` can modify cluster-critical ConfigMaps
       ---
       apiVersion: rbac.authorization.k8s.io/v1
       kind: Role
@@ -105,15 +105,15 @@ examples:
         - apiGroups: [""]
           resources: [configmaps]
           verbs: ['*']
-        # ^^^^^ Role `app` changes ConfigMaps of its namespace
+        # ^^^^^ Role `app` can modify ConfigMaps in its namespace
         - apiGroups: [""]
           resources: ['*']
           verbs: [deletecollection]
-        # ^^^^^ Role `app` changes ConfigMaps of its namespace
+        # ^^^^^ Role `app` can modify ConfigMaps in its namespace
         - apiGroups: [""]
           resources: [configmaps]
           verbs: [impersonate]
-          #       ^^^^^^^^^^^ info: Role `app` grants `impersonate` on ConfigMaps: it does nothing, or was meant otherwise
+          #       ^^^^^^^^^^^ info: Role `app` grants `impersonate` on ConfigMaps, which has no effect
     - |
       # The ConfigMap of an application's own DNS server.
       apiVersion: rbac.authorization.k8s.io/v1
@@ -121,7 +121,7 @@ examples:
       metadata: { name: dns, namespace: external-dns }
       rules:
         - { apiGroups: [""], resources: [configmaps], resourceNames: [coredns], verbs: [update] }
-        #                                                                       ^^^^^ Role `dns` changes ConfigMaps of its namespace
+        #                                                                       ^^^^^ Role `dns` can modify ConfigMaps in its namespace
     - |
       # The EKS `aws-auth` ConfigMap by name, and all ConfigMaps by wildcard.
       apiVersion: rbac.authorization.k8s.io/v1
@@ -132,14 +132,14 @@ examples:
           resources: [configmaps]
           resourceNames: [aws-auth]
           verbs: [get, patch]
-        # ^^^^^ ClusterRole `node-groups` changes ConfigMaps that steer the cluster
+        # ^^^^^ ClusterRole `node-groups` can modify cluster-critical ConfigMaps
       ---
       apiVersion: rbac.authorization.k8s.io/v1
       kind: ClusterRole
       metadata: { name: restore }
       rules:
         - { apiGroups: ['*'], resources: ['*'], verbs: [get, create] }
-        #                                       ^^^^^ ClusterRole `restore` changes ConfigMaps that steer the cluster
+        #                                       ^^^^^ ClusterRole `restore` can modify cluster-critical ConfigMaps
   good:
     - |
       apiVersion: rbac.authorization.k8s.io/v1

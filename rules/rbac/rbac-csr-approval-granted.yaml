@@ -18,7 +18,7 @@ peers:
 target: rbac-rule
 topic: granted-rights
 kinds: [rbac.authorization.k8s.io/ClusterRole]
-message: ClusterRole `{object}` signs new identities
+message: ClusterRole `{object}` can approve certificate signing requests
 help: remove the permission, or limit it to one signer with `resourceNames`
 cases:
   approval:
@@ -33,7 +33,7 @@ cases:
   signer:
     when:
       self: { not: { required: [resourceNames], properties: { resourceNames: { minItems: 1 } } } }
-    message: ClusterRole `{object}` signs for every signer there is
+    message: ClusterRole `{object}` can approve or sign for any signer
     assert:
       if:
         required: [apiGroups, verbs]
@@ -51,11 +51,11 @@ examples:
       rules:
         - apiGroups: [certificates.k8s.io]
           resources: [certificatesigningrequests/approval]
-          #           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ ClusterRole `approver` signs new identities
+          #           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ ClusterRole `approver` can approve certificate signing requests
           verbs: [update]
         - apiGroups: [certificates.k8s.io]
           resources: [signers]
-          #           ^^^^^^^ ClusterRole `approver` signs for every signer there is
+          #           ^^^^^^^ ClusterRole `approver` can approve or sign for any signer
           verbs: [approve]
     - |
       # A wildcard, and an empty list of signers, which means all signers.
@@ -64,9 +64,9 @@ examples:
       metadata: { name: mesh }
       rules:
         - { apiGroups: ['*'], resources: ['*/approval'], verbs: [patch] }
-        #                                 ^^^^^^^^^^^^ ClusterRole `mesh` signs new identities
+        #                                 ^^^^^^^^^^^^ ClusterRole `mesh` can approve certificate signing requests
         - { apiGroups: [certificates.k8s.io], resources: [signers], resourceNames: [], verbs: ['*'] }
-        #                                                 ^^^^^^^ ClusterRole `mesh` signs for every signer there is
+        #                                                 ^^^^^^^ ClusterRole `mesh` can approve or sign for any signer
     - |
       # All resources of the group.
       apiVersion: rbac.authorization.k8s.io/v1
@@ -74,7 +74,7 @@ examples:
       metadata: { name: issuer }
       rules:
         - { apiGroups: [certificates.k8s.io], resources: ['*'], verbs: ['*'] }
-        #                                                 ^^^ ClusterRole `issuer` signs new identities
+        #                                                 ^^^ ClusterRole `issuer` can approve certificate signing requests
   good:
     - |
       apiVersion: rbac.authorization.k8s.io/v1

@@ -20,7 +20,7 @@ peers:
 
 target: object
 kinds: [rbac.authorization.k8s.io/RoleBinding, rbac.authorization.k8s.io/ClusterRoleBinding]
-message: '{kind} `{object}` gives its rights to every pod that names no ServiceAccount'
+message: "{kind} `{object}` grants its role to the `default` ServiceAccount"
 help: |
   bind a dedicated ServiceAccount and set it as the pod's `serviceAccountName`:
   subjects:
@@ -41,7 +41,7 @@ assert:
             - properties: { kind: { const: User }, name: { type: string, pattern: '^system:serviceaccount:[^:]+:default$' } }
 cases:
   namespace-group:
-    message: '{kind} `{object}` gives its rights to every pod of a namespace'
+    message: "{kind} `{object}` grants its role to every pod in a namespace"
     assert:
       properties:
         subjects:
@@ -60,14 +60,14 @@ examples:
       subjects:
         - kind: ServiceAccount
           name: default
-          #     ^^^^^^^ RoleBinding `reader` gives its rights to every pod that names no ServiceAccount
+          #     ^^^^^^^ RoleBinding `reader` grants its role to the `default` ServiceAccount
           namespace: shop
         - kind: User
           name: system:serviceaccount:tools:default
-          #     ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ RoleBinding `reader` gives its rights to every pod that names no ServiceAccount
+          #     ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ RoleBinding `reader` grants its role to the `default` ServiceAccount
         - kind: Group
           name: system:serviceaccounts:tools
-          #     ^^^^^^^^^^^^^^^^^^^^^^^^^^^^ RoleBinding `reader` gives its rights to every pod of a namespace
+          #     ^^^^^^^^^^^^^^^^^^^^^^^^^^^^ RoleBinding `reader` grants its role to every pod in a namespace
     - |
       # A cluster-wide grant to every pod in a namespace.
       apiVersion: v1
@@ -78,13 +78,13 @@ examples:
           metadata: { name: tiller }
           roleRef: { apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: view }
           subjects: [{ kind: ServiceAccount, name: ci, namespace: default }, { kind: ServiceAccount, name: default, namespace: tools }]
-          #                                                                                                ^^^^^^^ ClusterRoleBinding `tiller` gives its rights to every pod that names no ServiceAccount
+          #                                                                                                ^^^^^^^ ClusterRoleBinding `tiller` grants its role to the `default` ServiceAccount
         - apiVersion: rbac.authorization.k8s.io/v1
           kind: ClusterRoleBinding
           metadata: { name: readers }
           roleRef: { apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: view }
           subjects: [{ apiGroup: rbac.authorization.k8s.io, kind: Group, name: 'system:serviceaccounts:tools' }]
-          #                                                                    ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ ClusterRoleBinding `readers` gives its rights to every pod of a namespace
+          #                                                                    ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ ClusterRoleBinding `readers` grants its role to every pod in a namespace
   good:
     - |
       apiVersion: rbac.authorization.k8s.io/v1

@@ -28,7 +28,7 @@ peers:
 
 target: rbac-rule
 topic: granted-rights
-message: ClusterRole `{object}` lets its holder hand out rights it does not have, cluster-admin included
+message: ClusterRole `{object}` can grant any permission, including `cluster-admin`
 help: |
   list only the required verbs, and the roles to bind:
   - apiGroups: [rbac.authorization.k8s.io]
@@ -62,12 +62,12 @@ cases:
     assert: *without-the-verbs
     when:
       self: { required: [resourceNames], properties: { resourceNames: { minItems: 1 } } }
-    message: ClusterRole `{object}` lets its holder hand out the roles it names
+    message: ClusterRole `{object}` can bind or escalate the roles that it lists
   namespace:
     severity: info
     default: opt-in
     kinds: [rbac.authorization.k8s.io/Role]
-    message: Role `{object}` lets its holder hand out rights in its namespace that it does not have
+    message: Role `{object}` can grant any permission in its namespace
     assert:
       if:
         required: [apiGroups, resources, verbs]
@@ -79,7 +79,7 @@ cases:
   bindings:
     severity: info
     default: opt-in
-    message: '{kind} `{object}` grants `bind` on bindings, where it does nothing: it lets roles be given away when it is granted on them'
+    message: "{kind} `{object}` grants `bind` on bindings, but it applies only to roles"
     assert:
       if:
         required: [apiGroups, resources, verbs]
@@ -93,7 +93,7 @@ cases:
   everything:
     severity: info
     default: opt-in
-    message: '{kind} `{object}` grants everything, and with it the right to hand out rights'
+    message: "{kind} `{object}` grants everything, including `bind` and `escalate`"
     assert:
       if:
         required: [apiGroups, resources, verbs]
@@ -104,7 +104,7 @@ cases:
     kinds: [rbac.authorization.k8s.io/ClusterRole]
     when:
       self: { not: { required: [resourceNames], properties: { resourceNames: { minItems: 1 } } } }
-    message: ClusterRole `{object}` grants `*` on roles, which includes `bind` and `escalate`, to hand out rights its holder does not have
+    message: ClusterRole `{object}` grants `*` on roles, including `bind` and `escalate`
     help: |
       list only the required verbs:
       - apiGroups: [rbac.authorization.k8s.io]
@@ -134,20 +134,20 @@ examples:
         - apiGroups: [rbac.authorization.k8s.io]
           resources: [clusterroles, clusterrolebindings]
           verbs: [get, create, bind, escalate]
-        # ^^^^^ ClusterRole `operator` lets its holder hand out rights it does not have, cluster-admin included
+        # ^^^^^ ClusterRole `operator` can grant any permission, including `cluster-admin`
         - apiGroups: [rbac.authorization.k8s.io]
           resources: [clusterroles]
           resourceNames: [app-reader]
           verbs: [bind]
-        # ^^^^^ info: ClusterRole `operator` lets its holder hand out the roles it names
+        # ^^^^^ info: ClusterRole `operator` can bind or escalate the roles that it lists
         - apiGroups: [rbac.authorization.k8s.io]
           resources: ['*']
           verbs: [bind, create]
-        # ^^^^^ ClusterRole `operator` lets its holder hand out rights it does not have, cluster-admin included
+        # ^^^^^ ClusterRole `operator` can grant any permission, including `cluster-admin`
         - apiGroups: [rbac.authorization.k8s.io]
           resources: [roles, rolebindings]
           verbs: ['*']
-          #       ^^^ ClusterRole `operator` grants `*` on roles, which includes `bind` and `escalate`, to hand out rights its holder does not have
+          #       ^^^ ClusterRole `operator` grants `*` on roles, including `bind` and `escalate`
     - |
       apiVersion: rbac.authorization.k8s.io/v1
       kind: Role
@@ -156,15 +156,15 @@ examples:
         - apiGroups: [rbac.authorization.k8s.io]
           resources: [roles]
           verbs: ['*']
-        # ^^^^^ info: Role `operator` lets its holder hand out rights in its namespace that it does not have
+        # ^^^^^ info: Role `operator` can grant any permission in its namespace
         - apiGroups: [rbac.authorization.k8s.io]
           resources: [rolebindings]
           verbs: [create, bind]
-        # ^^^^^ info: Role `operator` grants `bind` on bindings, where it does nothing: it lets roles be given away when it is granted on them
+        # ^^^^^ info: Role `operator` grants `bind` on bindings, but it applies only to roles
         - apiGroups: ['*']
           resources: ['*']
           verbs: ['*']
-        # ^^^^^ info: Role `operator` grants everything, and with it the right to hand out rights
+        # ^^^^^ info: Role `operator` grants everything, including `bind` and `escalate`
     - |
       apiVersion: rbac.authorization.k8s.io/v1
       kind: ClusterRole
@@ -173,14 +173,14 @@ examples:
         - apiGroups: [rbac.authorization.k8s.io]
           resources: [clusterroles]
           verbs: [bind]
-        # ^^^^^ ClusterRole `guest` lets its holder hand out rights it does not have, cluster-admin included
+        # ^^^^^ ClusterRole `guest` can grant any permission, including `cluster-admin`
         # ----- granted here
       ---
       apiVersion: rbac.authorization.k8s.io/v1
       kind: ClusterRoleBinding
       metadata: { name: jane }
       roleRef: { apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: guest }
-      #                                                                        ^^^^^ info: User `jane` gets it: ClusterRole `guest` lets its holder hand out rights it does not have, cluster-admin included
+      #                                                                        ^^^^^ info: User `jane` gets it: ClusterRole `guest` can grant any permission, including `cluster-admin`
       subjects: [{ kind: User, name: jane, apiGroup: rbac.authorization.k8s.io }]
   good:
     - |

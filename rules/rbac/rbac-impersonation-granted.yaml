@@ -24,7 +24,7 @@ peers:
 
 target: rbac-rule
 topic: granted-rights
-message: '{kind} `{object}` lets its holder act as anybody, cluster administrators included'
+message: "{kind} `{object}` can impersonate anyone, including administrators"
 help: |
   list the subjects to impersonate:
   - apiGroups: [""]
@@ -50,16 +50,16 @@ cases:
     severity: info
     when:
       self: { required: [resourceNames], properties: { resourceNames: { minItems: 1 } } }
-    message: '{kind} `{object}` lets its holder act as those it names'
+    message: "{kind} `{object}` can impersonate the subjects that it lists"
   namespace:
     severity: info
     kinds: [rbac.authorization.k8s.io/Role]
-    message: '{kind} `{object}` lets its holder act as the ServiceAccounts of its namespace'
+    message: "{kind} `{object}` can impersonate ServiceAccounts in its namespace"
   wildcard:
     severity: info
     when:
       self: { not: { required: [resourceNames], properties: { resourceNames: { minItems: 1 } } } }
-    message: '{kind} `{object}` grants `*`, and with it `impersonate`, to act as the ServiceAccounts it reaches'
+    message: "{kind} `{object}` grants `*`, which allows impersonating ServiceAccounts"
     help: |
       list only the required verbs:
       - apiGroups: [""]
@@ -79,7 +79,7 @@ cases:
     default: opt-in
     when:
       self: { not: { required: [resourceNames], properties: { resourceNames: { minItems: 1 } } } }
-    message: '{kind} `{object}` grants `*` on all, and with it `impersonate`, to act as the ServiceAccounts it reaches'
+    message: "{kind} `{object}` grants `*` on all resources, including `impersonate`"
     help: |
       list only the required resources and verbs:
       - apiGroups: [""]
@@ -96,7 +96,7 @@ cases:
   elsewhere:
     severity: info
     default: opt-in
-    message: '{kind} `{object}` grants `impersonate` on something that nobody can act as: it does nothing, or was meant otherwise'
+    message: "{kind} `{object}` grants `impersonate` on a resource where it has no effect"
     help: |
       remove the verb, or correct the resource:
       - apiGroups: [""]
@@ -126,16 +126,16 @@ examples:
         - apiGroups: [""]
           resources: [users, groups]
           verbs: [get, impersonate]
-          #            ^^^^^^^^^^^ ClusterRole `portal` lets its holder act as anybody, cluster administrators included
+          #            ^^^^^^^^^^^ ClusterRole `portal` can impersonate anyone, including administrators
         - apiGroups: [""]
           resources: [users]
           resourceNames: [guest]
           verbs: [impersonate]
-          #       ^^^^^^^^^^^ info: ClusterRole `portal` lets its holder act as those it names
+          #       ^^^^^^^^^^^ info: ClusterRole `portal` can impersonate the subjects that it lists
         - apiGroups: [""]
           resources: [serviceaccounts]
           verbs: ['*']
-          #       ^^^ info: ClusterRole `portal` grants `*`, and with it `impersonate`, to act as the ServiceAccounts it reaches
+          #       ^^^ info: ClusterRole `portal` grants `*`, which allows impersonating ServiceAccounts
     - |
       apiVersion: rbac.authorization.k8s.io/v1
       kind: Role
@@ -144,11 +144,11 @@ examples:
         - apiGroups: [""]
           resources: [serviceaccounts]
           verbs: [impersonate]
-          #       ^^^^^^^^^^^ info: Role `deployer` lets its holder act as the ServiceAccounts of its namespace
+          #       ^^^^^^^^^^^ info: Role `deployer` can impersonate ServiceAccounts in its namespace
         - apiGroups: [""]
           resources: ['*']
           verbs: ['*']
-          #       ^^^ info: Role `deployer` grants `*` on all, and with it `impersonate`, to act as the ServiceAccounts it reaches
+          #       ^^^ info: Role `deployer` grants `*` on all resources, including `impersonate`
     - |
       apiVersion: rbac.authorization.k8s.io/v1
       kind: Role
@@ -157,7 +157,7 @@ examples:
         - apiGroups: [""]
           resources: [pods]
           verbs: [get, impersonate]
-          #            ^^^^^^^^^^^ info: Role `reader` grants `impersonate` on something that nobody can act as: it does nothing, or was meant otherwise
+          #            ^^^^^^^^^^^ info: Role `reader` grants `impersonate` on a resource where it has no effect
     - |
       apiVersion: rbac.authorization.k8s.io/v1
       kind: Role
@@ -166,14 +166,14 @@ examples:
         - apiGroups: [""]
           resources: [serviceaccounts]
           verbs: [impersonate]
-          #       ^^^^^^^^^^^ info: Role `guest` lets its holder act as the ServiceAccounts of its namespace
+          #       ^^^^^^^^^^^ info: Role `guest` can impersonate ServiceAccounts in its namespace
           #       ----------- granted here
       ---
       apiVersion: rbac.authorization.k8s.io/v1
       kind: RoleBinding
       metadata: { name: jane, namespace: shop }
       roleRef: { apiGroup: rbac.authorization.k8s.io, kind: Role, name: guest }
-      #                                                                 ^^^^^ info: User `jane` gets it: Role `guest` lets its holder act as the ServiceAccounts of its namespace
+      #                                                                 ^^^^^ info: User `jane` gets it: Role `guest` can impersonate ServiceAccounts in its namespace
       subjects: [{ kind: User, name: jane, apiGroup: rbac.authorization.k8s.io }]
   good:
     - |

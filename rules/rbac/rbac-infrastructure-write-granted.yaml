@@ -23,7 +23,7 @@ target: rbac-rule
 topic: granted-rights
 when:
   self: { not: { required: [resourceNames], properties: { resourceNames: { minItems: 1 } } } }
-message: ClusterRole `{object}` changes where traffic of the whole cluster goes (`{value}`)
+message: ClusterRole `{object}` can redirect cluster traffic through `{value}`
 help: |
   use a namespaced Role, or allow only reading:
   - apiGroups: [""]
@@ -44,11 +44,11 @@ cases:
   namespace:
     default: opt-in
     kinds: [rbac.authorization.k8s.io/Role]
-    message: Role `{object}` changes where traffic of its namespace goes (`{value}`)
+    message: Role `{object}` can redirect traffic in its namespace through `{value}`
     assert: *leads-traffic
   service-status:
     kinds: [rbac.authorization.k8s.io/ClusterRole]
-    message: ClusterRole `{object}` takes over addresses through `services/status`
+    message: ClusterRole `{object}` can hijack addresses through `services/status`
     assert:
       if:
         required: [apiGroups]
@@ -58,7 +58,7 @@ cases:
         then: { properties: { resources: { items: { not: { const: services/status } } } } }
   persistent-volume:
     kinds: [rbac.authorization.k8s.io/ClusterRole]
-    message: ClusterRole `{object}` makes volumes of any directory of any node
+    message: ClusterRole `{object}` can create PersistentVolumes for any host path
     assert: &makes-volumes
       if:
         required: [apiGroups, verbs]
@@ -68,12 +68,12 @@ cases:
     severity: info
     default: opt-in
     kinds: [rbac.authorization.k8s.io/Role]
-    message: Role `{object}` names volumes, which stand in no namespace; as a ClusterRole it would make them of any directory of any node
+    message: Role `{object}` lists PersistentVolumes, which only a ClusterRole can grant
     assert: *makes-volumes
   impersonate:
     severity: info
     default: opt-in
-    message: '{kind} `{object}` grants `impersonate` on `{value}`: it does nothing, or was meant otherwise'
+    message: "{kind} `{object}` grants `impersonate` on `{value}`, which has no effect"
     assert:
       if: { required: [verbs], properties: { verbs: { contains: { const: impersonate } } } }
       then: { properties: { resources: { items: { not: { enum: [services, endpoints, endpointslices, ingresses, networkpolicies] } } } } }
@@ -87,10 +87,10 @@ examples:
       rules:
         - apiGroups: ["", networking.k8s.io]
           resources: [pods, services, services/status, ingresses, persistentvolumes]
-          #                 ^^^^^^^^ ClusterRole `controller` changes where traffic of the whole cluster goes (`services`)
-          #                           ^^^^^^^^^^^^^^^ ClusterRole `controller` takes over addresses through `services/status`
-          #                                            ^^^^^^^^^ ClusterRole `controller` changes where traffic of the whole cluster goes (`ingresses`)
-          #                                                       ^^^^^^^^^^^^^^^^^ ClusterRole `controller` makes volumes of any directory of any node
+          #                 ^^^^^^^^ ClusterRole `controller` can redirect cluster traffic through `services`
+          #                           ^^^^^^^^^^^^^^^ ClusterRole `controller` can hijack addresses through `services/status`
+          #                                            ^^^^^^^^^ ClusterRole `controller` can redirect cluster traffic through `ingresses`
+          #                                                       ^^^^^^^^^^^^^^^^^ ClusterRole `controller` can create PersistentVolumes for any host path
           verbs: [get, create, patch]
     - |
       apiVersion: rbac.authorization.k8s.io/v1
@@ -99,15 +99,15 @@ examples:
       rules:
         - apiGroups: [networking.k8s.io]
           resources: [networkpolicies]
-          #           ^^^^^^^^^^^^^^^ Role `app` changes where traffic of its namespace goes (`networkpolicies`)
+          #           ^^^^^^^^^^^^^^^ Role `app` can redirect traffic in its namespace through `networkpolicies`
           verbs: [deletecollection]
         - apiGroups: [""]
           resources: [persistentvolumes]
-          #           ^^^^^^^^^^^^^^^^^ info: Role `app` names volumes, which stand in no namespace; as a ClusterRole it would make them of any directory of any node
+          #           ^^^^^^^^^^^^^^^^^ info: Role `app` lists PersistentVolumes, which only a ClusterRole can grant
           verbs: [create]
         - apiGroups: [""]
           resources: [endpoints]
-          #           ^^^^^^^^^ info: Role `app` grants `impersonate` on `endpoints`: it does nothing, or was meant otherwise
+          #           ^^^^^^^^^ info: Role `app` grants `impersonate` on `endpoints`, which has no effect
           verbs: [impersonate]
   good:
     - |

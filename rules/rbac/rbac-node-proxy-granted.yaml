@@ -21,7 +21,7 @@ peers:
 
 target: rbac-rule
 topic: granted-rights
-message: '{kind} `{object}` reaches the kubelet''s API, which runs commands in every container'
+message: "{kind} `{object}` can run commands in any container through the kubelet"
 help: |
   grant only the subresources for metrics:
   - apiGroups: [""]
@@ -40,7 +40,7 @@ cases:
     severity: info
     default: opt-in
     kinds: [rbac.authorization.k8s.io/Role]
-    message: Role `{object}` names the kubelet's API, which stands in no namespace; as a ClusterRole it would run commands in every container
+    message: Role `{object}` lists the kubelet API, which only a ClusterRole can grant
 
 examples:
   bad:
@@ -53,7 +53,7 @@ examples:
           resources:
             - nodes
             - nodes/proxy
-            # ^^^^^^^^^^^ ClusterRole `prometheus` reaches the kubelet's API, which runs commands in every container
+            # ^^^^^^^^^^^ ClusterRole `prometheus` can run commands in any container through the kubelet
             - pods
           verbs: [get, list, watch]
     - |
@@ -63,7 +63,7 @@ examples:
       rules:
         - apiGroups: [""]
           resources: [nodes/proxy]
-          #           ^^^^^^^^^^^ info: Role `scraper` names the kubelet's API, which stands in no namespace; as a ClusterRole it would run commands in every container
+          #           ^^^^^^^^^^^ info: Role `scraper` lists the kubelet API, which only a ClusterRole can grant
           verbs: [get]
     - |
       # Additional groups and verbs, and a wildcard proxy, grant the same access.
@@ -72,9 +72,9 @@ examples:
       metadata: { name: support }
       rules:
         - { apiGroups: [metrics.k8s.io, ""], resources: [nodes/metrics, nodes/proxy], verbs: [list, create] }
-        #                                                               ^^^^^^^^^^^ ClusterRole `support` reaches the kubelet's API, which runs commands in every container
+        #                                                               ^^^^^^^^^^^ ClusterRole `support` can run commands in any container through the kubelet
         - { apiGroups: ['*'], resources: ['*/proxy'], verbs: [get] }
-        #                                 ^^^^^^^^^ ClusterRole `support` reaches the kubelet's API, which runs commands in every container
+        #                                 ^^^^^^^^^ ClusterRole `support` can run commands in any container through the kubelet
   good:
     - |
       apiVersion: rbac.authorization.k8s.io/v1

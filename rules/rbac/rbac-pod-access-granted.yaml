@@ -27,7 +27,7 @@ peers:
 
 target: rbac-rule
 topic: granted-rights
-message: '{kind} `{object}` runs commands in the pods it reaches'
+message: "{kind} `{object}` can run commands in pods"
 help: remove the permission, and grant it only temporarily for debugging
 cases:
   exec:
@@ -39,17 +39,17 @@ cases:
           verbs: { contains: { enum: [get, create, '*'] } }
       then: { properties: { resources: { items: { not: { enum: [pods/exec, 'pods/*', '*/exec', '*'] } } } } }
   attach:
-    message: '{kind} `{object}` listens in on the pods it reaches'
+    message: "{kind} `{object}` can attach to running pods"
     assert:
       if: *by-web-socket
       then: { properties: { resources: { items: { not: { enum: [pods/attach, '*/attach'] } } } } }
   port-forward:
-    message: '{kind} `{object}` tunnels into the pods it reaches, past every NetworkPolicy'
+    message: "{kind} `{object}` can forward ports to pods, bypassing NetworkPolicies"
     assert:
       if: *by-web-socket
       then: { properties: { resources: { items: { not: { enum: [pods/portforward, '*/portforward'] } } } } }
   ephemeral-containers:
-    message: '{kind} `{object}` puts containers into the pods it reaches'
+    message: "{kind} `{object}` can add ephemeral containers to pods"
     assert:
       if:
         required: [apiGroups, verbs]
@@ -72,13 +72,13 @@ examples:
       rules:
         - apiGroups: [""]
           resources: [pods, pods/exec, pods/attach, pods/portforward]
-          #                 ^^^^^^^^^ ClusterRole `support` runs commands in the pods it reaches
-          #                            ^^^^^^^^^^^ ClusterRole `support` listens in on the pods it reaches
-          #                                         ^^^^^^^^^^^^^^^^ ClusterRole `support` tunnels into the pods it reaches, past every NetworkPolicy
+          #                 ^^^^^^^^^ ClusterRole `support` can run commands in pods
+          #                            ^^^^^^^^^^^ ClusterRole `support` can attach to running pods
+          #                                         ^^^^^^^^^^^^^^^^ ClusterRole `support` can forward ports to pods, bypassing NetworkPolicies
           verbs: [get, create]
         - apiGroups: [""]
           resources: [pods/ephemeralcontainers]
-          #           ^^^^^^^^^^^^^^^^^^^^^^^^ ClusterRole `support` puts containers into the pods it reaches
+          #           ^^^^^^^^^^^^^^^^^^^^^^^^ ClusterRole `support` can add ephemeral containers to pods
           verbs: [patch]
     - |
       # `get` on all resources allows a shell in every pod.
@@ -88,7 +88,7 @@ examples:
       rules:
         - apiGroups: [""]
           resources: ['*']
-          #           ^^^ Role `reader` runs commands in the pods it reaches
+          #           ^^^ Role `reader` can run commands in pods
           verbs: [get]
     - |
       apiVersion: rbac.authorization.k8s.io/v1
@@ -97,7 +97,7 @@ examples:
       rules:
         - apiGroups: [""]
           resources: [pods/exec]
-          #           ^^^^^^^^^ Role `guest` runs commands in the pods it reaches
+          #           ^^^^^^^^^ Role `guest` can run commands in pods
           #           --------- granted here
           verbs: [create]
       ---
@@ -105,7 +105,7 @@ examples:
       kind: RoleBinding
       metadata: { name: jane, namespace: shop }
       roleRef: { apiGroup: rbac.authorization.k8s.io, kind: Role, name: guest }
-      #                                                                 ^^^^^ info: User `jane` gets it: Role `guest` runs commands in the pods it reaches
+      #                                                                 ^^^^^ info: User `jane` gets it: Role `guest` can run commands in pods
       subjects: [{ kind: User, name: jane, apiGroup: rbac.authorization.k8s.io }]
     - |
       # The role is built in, but the binding is not.
@@ -122,7 +122,7 @@ examples:
       kind: RoleBinding
       metadata: { name: support, namespace: shop }
       roleRef: { apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: 'system:debugging' }
-      #                                                                        ^^^^^^^^^^^^^^^^^^ info: Group `support` gets it: ClusterRole `system:debugging` runs commands in the pods it reaches
+      #                                                                        ^^^^^^^^^^^^^^^^^^ info: Group `support` gets it: ClusterRole `system:debugging` can run commands in pods
       subjects: [{ kind: Group, name: support, apiGroup: rbac.authorization.k8s.io }]
   good:
     - |

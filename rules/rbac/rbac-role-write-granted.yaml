@@ -17,7 +17,7 @@ topic: granted-rights
 yields-to: [rbac-escalation-verb-granted]
 when:
   self: { not: { required: [resourceNames], properties: { resourceNames: { minItems: 1 } } } }
-message: '{kind} `{object}` changes roles or bindings of the whole cluster'
+message: "{kind} `{object}` can modify roles or bindings cluster-wide"
 help: |
   allow only reading:
   - apiGroups: [rbac.authorization.k8s.io]
@@ -34,7 +34,7 @@ cases:
   namespace:
     severity: info
     kinds: [rbac.authorization.k8s.io/Role]
-    message: Role `{object}` changes roles or bindings of its namespace
+    message: Role `{object}` can modify roles or bindings in its namespace
 
 examples:
   bad:
@@ -46,7 +46,7 @@ examples:
         - apiGroups: [rbac.authorization.k8s.io]
           resources: [rolebindings]
           verbs: [get, create]
-        # ^^^^^ ClusterRole `operator` changes roles or bindings of the whole cluster
+        # ^^^^^ ClusterRole `operator` can modify roles or bindings cluster-wide
     - |
       apiVersion: rbac.authorization.k8s.io/v1
       kind: Role
@@ -55,7 +55,7 @@ examples:
         - apiGroups: [rbac.authorization.k8s.io]
           resources: [roles]
           verbs: [delete]
-        # ^^^^^ info: Role `operator` changes roles or bindings of its namespace
+        # ^^^^^ info: Role `operator` can modify roles or bindings in its namespace
     - |
       # All resources of the group.
       apiVersion: rbac.authorization.k8s.io/v1
@@ -63,7 +63,7 @@ examples:
       metadata: { name: installer }
       rules:
         - { apiGroups: [apps, rbac.authorization.k8s.io], resources: ['*'], verbs: [get, patch] }
-        #                                                                   ^^^^^ ClusterRole `installer` changes roles or bindings of the whole cluster
+        #                                                                   ^^^^^ ClusterRole `installer` can modify roles or bindings cluster-wide
   good:
     - |
       apiVersion: rbac.authorization.k8s.io/v1

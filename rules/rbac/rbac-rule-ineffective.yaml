@@ -55,7 +55,7 @@ examples:
         - apiGroups: [""]
           resources: [secrets]
           resourceNames: [shop-*]
-          #               ^^^^^^ `resourceNames` knows no patterns: this is about an object called `shop-*`, and there is none
+          #               ^^^^^^ ClusterRole `reader` lists `shop-*`, but `resourceNames` does not support wildcards
           verbs: [get]
     - |
       apiVersion: rbac.authorization.k8s.io/v1
@@ -63,27 +63,27 @@ examples:
       metadata: { name: operator }
       rules:
         - apiGroups: [core]
-          #           ^^^^ no API group is called `core`, so this grants nothing: the core group is `""`
+          #           ^^^^ ClusterRole `operator` has the invalid API group `core`; did you mean `""`?
           resources: [services]
           verbs: [get, list]
         - apiGroups: [apps/v1]
-          #           ^^^^^^^ no API group is called `apps/v1`, so this grants nothing: a group has no version, it is `apps`
+          #           ^^^^^^^ ClusterRole `operator` has the invalid API group `apps/v1`; did you mean `apps`?
           resources: [statefulsets]
           verbs: [get, list]
         - apiGroups: [""]
           resources: [pods, deployments, daemonsets]
-          #                 ^^^^^^^^^^^ `deployments` and 1 more are not in the core group, so this grants nothing on them: the group is `apps`
+          #                 ^^^^^^^^^^^ `deployments` and 1 more are in API group `apps`, not in the core group
           verbs: [get, list]
         - apiGroups: [""]
           resources: [pod, pods/logs]
-          #           ^^^ no resource is called `pod`, so this grants nothing on it: it is `pods`
-          #                ^^^^^^^^^ `pods` have no `logs`, so this grants nothing on it: it is `pods/log`
+          #           ^^^ ClusterRole `operator` lists the unknown resource `pod`; did you mean `pods`?
+          #                ^^^^^^^^^ ClusterRole `operator` lists the unknown `pods/logs`; did you mean `pods/log`?
           verbs: [get, LIST]
-          #            ^^^^ no verb is called `LIST`, so it grants nothing: it is `list`
+          #            ^^^^ ClusterRole `operator` lists the unknown verb `LIST`; did you mean `list`?
         - apiGroups: [batch]
           resources: [jobs]
           verbs: [read]
-          #       ^^^^ no verb is called `read`, so it grants nothing
+          #       ^^^^ ClusterRole `operator` lists the unknown verb `read`
     - |
       apiVersion: rbac.authorization.k8s.io/v1
       kind: Role
@@ -91,7 +91,7 @@ examples:
       rules:
         - apiGroups: [""]
           resources: [pods, namespaces, nodes/proxy]
-          #                             ^^^^^^^^^^^ info: `nodes/proxy` stand in no namespace, so a Role grants nothing on them: a ClusterRole does
+          #                             ^^^^^^^^^^^ info: Role `agent` cannot grant access to the cluster-scoped `nodes/proxy`
           verbs: [get]
     - |
       apiVersion: rbac.authorization.k8s.io/v1
@@ -102,7 +102,7 @@ examples:
           resources: [leases]
           resourceNames: [app-leader]
           verbs: [get, create, update]
-          #            ^^^^^^ `create` cannot be restricted by `resourceNames`, so it grants nothing
+          #            ^^^^^^ Role `leader-election` restricts `create` by `resourceNames`, so it grants nothing
   good:
     - |
       apiVersion: rbac.authorization.k8s.io/v1

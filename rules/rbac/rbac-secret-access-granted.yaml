@@ -30,7 +30,7 @@ target: rbac-rule
 topic: granted-rights
 when:
   self: { not: { required: [resourceNames], properties: { resourceNames: { minItems: 1 } } } }
-message: ClusterRole `{object}` reads every Secret of the cluster
+message: ClusterRole `{object}` can read every Secret in the cluster
 help: |
   list the required Secrets:
   - apiGroups: [""]
@@ -50,11 +50,11 @@ cases:
   namespace:
     severity: info
     kinds: [rbac.authorization.k8s.io/Role]
-    message: Role `{object}` reads every Secret of its namespace
+    message: Role `{object}` can read every Secret in its namespace
   write:
     default: opt-in
     kinds: [rbac.authorization.k8s.io/ClusterRole]
-    message: ClusterRole `{object}` changes any Secret of the cluster
+    message: ClusterRole `{object}` can modify any Secret in the cluster
     assert: &reads-only
       if:
         required: [apiGroups, verbs]
@@ -67,12 +67,12 @@ cases:
     default: opt-in
     severity: info
     kinds: [rbac.authorization.k8s.io/Role]
-    message: Role `{object}` changes any Secret of its namespace
+    message: Role `{object}` can modify any Secret in its namespace
     assert: *reads-only
   impersonate:
     severity: info
     default: opt-in
-    message: '{kind} `{object}` grants `impersonate` on Secrets: it does nothing, or was meant otherwise'
+    message: "{kind} `{object}` grants `impersonate` on Secrets, which has no effect"
     assert:
       if:
         required: [apiGroups, resources]
@@ -95,11 +95,11 @@ examples:
       rules:
         - apiGroups: [""]
           resources: [configmaps, secrets]
-          #                       ^^^^^^^ ClusterRole `operator` reads every Secret of the cluster
+          #                       ^^^^^^^ ClusterRole `operator` can read every Secret in the cluster
           verbs: [list]
         - apiGroups: [""]
           resources: [secrets]
-          #           ^^^^^^^ ClusterRole `operator` changes any Secret of the cluster
+          #           ^^^^^^^ ClusterRole `operator` can modify any Secret in the cluster
           verbs: [create]
     - |
       apiVersion: rbac.authorization.k8s.io/v1
@@ -108,16 +108,16 @@ examples:
       rules:
         - apiGroups: [""]
           resources: ['*']
-          #           ^^^ info: Role `app` reads every Secret of its namespace
+          #           ^^^ info: Role `app` can read every Secret in its namespace
           verbs: [get]
         - apiGroups: [""]
           resources: [secrets]
-          #           ^^^^^^^ info: Role `app` changes any Secret of its namespace
+          #           ^^^^^^^ info: Role `app` can modify any Secret in its namespace
           verbs: [patch]
         - apiGroups: [""]
           resources: [secrets]
           verbs: [impersonate]
-          #       ^^^^^^^^^^^ info: Role `app` grants `impersonate` on Secrets: it does nothing, or was meant otherwise
+          #       ^^^^^^^^^^^ info: Role `app` grants `impersonate` on Secrets, which has no effect
     - |
       apiVersion: rbac.authorization.k8s.io/v1
       kind: Role
@@ -125,7 +125,7 @@ examples:
       rules:
         - apiGroups: [""]
           resources: [secrets]
-          #           ^^^^^^^ info: Role `guest` reads every Secret of its namespace
+          #           ^^^^^^^ info: Role `guest` can read every Secret in its namespace
           #           ------- granted here
           verbs: [get]
       ---
@@ -133,7 +133,7 @@ examples:
       kind: RoleBinding
       metadata: { name: jane, namespace: shop }
       roleRef: { apiGroup: rbac.authorization.k8s.io, kind: Role, name: guest }
-      #                                                                 ^^^^^ info: User `jane` gets it: Role `guest` reads every Secret of its namespace
+      #                                                                 ^^^^^ info: User `jane` gets it: Role `guest` can read every Secret in its namespace
       subjects: [{ kind: User, name: jane, apiGroup: rbac.authorization.k8s.io }]
   good:
     - |

@@ -18,7 +18,7 @@ peers:
 
 target: object
 kinds: [rbac.authorization.k8s.io/RoleBinding, rbac.authorization.k8s.io/ClusterRoleBinding]
-message: '`system:masters` may do everything with or without {kind} `{object}`'
+message: "{kind} `{object}` binds `system:masters`, which bypasses RBAC"
 help: |
   bind a dedicated group:
   subjects:
@@ -38,7 +38,7 @@ cases:
   user:
     severity: info
     default: opt-in
-    message: '`system:masters` is a group: {kind} `{object}` binds a user of that name, whom nobody is'
+    message: "{kind} `{object}` binds the group `system:masters` as a user"
     assert:
       properties:
         subjects:
@@ -59,14 +59,14 @@ examples:
           name: platform-team
         - kind: Group
           name: system:masters
-          #     ^^^^^^^^^^^^^^ `system:masters` may do everything with or without ClusterRoleBinding `ops`
+          #     ^^^^^^^^^^^^^^ ClusterRoleBinding `ops` binds `system:masters`, which bypasses RBAC
     - |
       apiVersion: rbac.authorization.k8s.io/v1
       kind: ClusterRoleBinding
       metadata: { name: ops }
       roleRef: { apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: view }
       subjects: [{ kind: User, name: 'system:masters' }]
-      #                              ^^^^^^^^^^^^^^^^ info: `system:masters` is a group: ClusterRoleBinding `ops` binds a user of that name, whom nobody is
+      #                              ^^^^^^^^^^^^^^^^ info: ClusterRoleBinding `ops` binds the group `system:masters` as a user
   good:
     - |
       # Kubernetes' own.

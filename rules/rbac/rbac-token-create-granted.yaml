@@ -18,7 +18,7 @@ target: rbac-rule
 topic: granted-rights
 when:
   self: { not: { required: [resourceNames], properties: { resourceNames: { minItems: 1 } } } }
-message: '{kind} `{object}` makes tokens for any ServiceAccount it reaches'
+message: "{kind} `{object}` can create tokens for any ServiceAccount in its scope"
 help: |
   list the ServiceAccount:
   - apiGroups: [""]
@@ -42,7 +42,7 @@ examples:
       rules:
         - apiGroups: [""]
           resources: [serviceaccounts, serviceaccounts/token]
-          #                            ^^^^^^^^^^^^^^^^^^^^^ ClusterRole `agent` makes tokens for any ServiceAccount it reaches
+          #                            ^^^^^^^^^^^^^^^^^^^^^ ClusterRole `agent` can create tokens for any ServiceAccount in its scope
           verbs: [get, create]
     - |
       # A namespaced Role with a wildcard.
@@ -51,11 +51,11 @@ examples:
       metadata: { name: vault, namespace: shop }
       rules:
         - { apiGroups: [""], resources: [serviceaccounts/token], resourceNames: [], verbs: [create] }
-        #                                ^^^^^^^^^^^^^^^^^^^^^ Role `vault` makes tokens for any ServiceAccount it reaches
+        #                                ^^^^^^^^^^^^^^^^^^^^^ Role `vault` can create tokens for any ServiceAccount in its scope
         - { apiGroups: ['*'], resources: ['*/token'], verbs: ['*'] }
-        #                                 ^^^^^^^^^ Role `vault` makes tokens for any ServiceAccount it reaches
+        #                                 ^^^^^^^^^ Role `vault` can create tokens for any ServiceAccount in its scope
         - { apiGroups: [""], resources: ['*'], verbs: [get, create] }
-        #                                ^^^ Role `vault` makes tokens for any ServiceAccount it reaches
+        #                                ^^^ Role `vault` can create tokens for any ServiceAccount in its scope
   good:
     - |
       apiVersion: rbac.authorization.k8s.io/v1

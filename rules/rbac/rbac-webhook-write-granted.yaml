@@ -18,7 +18,7 @@ peers:
 
 target: rbac-rule
 topic: granted-rights
-message: '{kind} `{object}` changes what the API server asks before it stores anything'
+message: "{kind} `{object}` can modify admission webhooks or policies"
 help: |
   list the required configuration by name:
   - apiGroups: [admissionregistration.k8s.io]
@@ -37,11 +37,11 @@ cases:
     severity: info
     when:
       self: { required: [resourceNames], properties: { resourceNames: { minItems: 1 } } }
-    message: '{kind} `{object}` changes the webhooks it names'
+    message: "{kind} `{object}` can modify the webhooks that it lists"
   impersonate:
     severity: info
     default: opt-in
-    message: '{kind} `{object}` grants `impersonate` on webhooks: it does nothing, or was meant otherwise'
+    message: "{kind} `{object}` grants `impersonate` on webhooks, which has no effect"
     assert:
       if: *webhooks
       then: { properties: { verbs: { items: { not: { const: impersonate } } } } }
@@ -56,20 +56,20 @@ examples:
         - apiGroups: [admissionregistration.k8s.io]
           resources: [mutatingwebhookconfigurations]
           verbs: [get, list, patch]
-        # ^^^^^ ClusterRole `injector` changes what the API server asks before it stores anything
+        # ^^^^^ ClusterRole `injector` can modify admission webhooks or policies
         - apiGroups: [admissionregistration.k8s.io]
           resources: [validatingwebhookconfigurations]
           verbs: [deletecollection]
-        # ^^^^^ ClusterRole `injector` changes what the API server asks before it stores anything
+        # ^^^^^ ClusterRole `injector` can modify admission webhooks or policies
         - apiGroups: [admissionregistration.k8s.io]
           resources: [validatingadmissionpolicies]
           resourceNames: [app]
           verbs: [update]
-        # ^^^^^ info: ClusterRole `injector` changes the webhooks it names
+        # ^^^^^ info: ClusterRole `injector` can modify the webhooks that it lists
         - apiGroups: [admissionregistration.k8s.io]
           resources: [mutatingwebhookconfigurations]
           verbs: [impersonate]
-          #       ^^^^^^^^^^^ info: ClusterRole `injector` grants `impersonate` on webhooks: it does nothing, or was meant otherwise
+          #       ^^^^^^^^^^^ info: ClusterRole `injector` grants `impersonate` on webhooks, which has no effect
     - |
       # Admission policies have the same effect as webhooks.
       apiVersion: rbac.authorization.k8s.io/v1
@@ -77,11 +77,11 @@ examples:
       metadata: { name: policies }
       rules:
         - { apiGroups: ['*'], resources: [pods, validatingadmissionpolicybindings], resourceNames: [], verbs: [get, delete] }
-        #                                                                                              ^^^^^ ClusterRole `policies` changes what the API server asks before it stores anything
+        #                                                                                              ^^^^^ ClusterRole `policies` can modify admission webhooks or policies
         - { apiGroups: [admissionregistration.k8s.io], resources: [mutatingadmissionpolicies], verbs: ['*'] }
-        #                                                                                      ^^^^^ ClusterRole `policies` changes what the API server asks before it stores anything
+        #                                                                                      ^^^^^ ClusterRole `policies` can modify admission webhooks or policies
         - { apiGroups: [admissionregistration.k8s.io], resources: ['*'], verbs: [get, delete] }
-        #                                                                ^^^^^ ClusterRole `policies` changes what the API server asks before it stores anything
+        #                                                                ^^^^^ ClusterRole `policies` can modify admission webhooks or policies
   good:
     - |
       apiVersion: rbac.authorization.k8s.io/v1

@@ -31,14 +31,14 @@ params:
   own-groups: []
 cases:
   verbs:
-    message: '{kind} `{object}` grants every verb there is or will be'
+    message: "{kind} `{object}` grants all current and future verbs"
     assert:
       if:
         required: [apiGroups]
         properties: { apiGroups: { contains: { not: { enum: { param: own-groups } } } } }
       then: { properties: { verbs: { items: { not: { const: '*' } } } } }
   resources:
-    message: '{kind} `{object}` grants `{value}`, with every resource there is or will be'
+    message: "{kind} `{object}` grants all current and future resources matching `{value}`"
     assert:
       if:
         required: [apiGroups]
@@ -46,11 +46,11 @@ cases:
       then: { properties: { resources: { items: { not: { type: string, pattern: '^\*(/.*)?$' } } } } }
   api-groups:
     default: opt-in
-    message: '{kind} `{object}` grants it in every group there is or will be'
+    message: "{kind} `{object}` grants access in all current and future API groups"
     assert: { properties: { apiGroups: { items: { not: { const: '*' } } } } }
   non-resource-urls:
     default: opt-in
-    message: '{kind} `{object}` grants every page of the API server'
+    message: "{kind} `{object}` grants access to all non-resource URLs"
     assert: { properties: { nonResourceURLs: { items: { not: { const: '*' } } } } }
 
 examples:
@@ -63,24 +63,24 @@ examples:
         - apiGroups: [apps]
           resources: [deployments]
           verbs: ['*']
-          #       ^^^ ClusterRole `operator` grants every verb there is or will be
+          #       ^^^ ClusterRole `operator` grants all current and future verbs
         - apiGroups: [batch]
           resources: ['*', '*/status']
-          #           ^^^ ClusterRole `operator` grants `*`, with every resource there is or will be
-          #                ^^^^^^^^^^ ClusterRole `operator` grants `*/status`, with every resource there is or will be
+          #           ^^^ ClusterRole `operator` grants all current and future resources matching `*`
+          #                ^^^^^^^^^^ ClusterRole `operator` grants all current and future resources matching `*/status`
           verbs: [get]
         - apiGroups: ['*']
-          #           ^^^ ClusterRole `operator` grants it in every group there is or will be
+          #           ^^^ ClusterRole `operator` grants access in all current and future API groups
           resources: [pods]
           verbs: [get]
         - apiGroups: ['*']
-          #           ^^^ ClusterRole `operator` grants it in every group there is or will be
+          #           ^^^ ClusterRole `operator` grants access in all current and future API groups
           resources: ['*']
-          #           ^^^ ClusterRole `operator` grants `*`, with every resource there is or will be
+          #           ^^^ ClusterRole `operator` grants all current and future resources matching `*`
           verbs: ['*']
-          #       ^^^ ClusterRole `operator` grants every verb there is or will be
+          #       ^^^ ClusterRole `operator` grants all current and future verbs
         - nonResourceURLs: ['*']
-          #                 ^^^ ClusterRole `operator` grants every page of the API server
+          #                 ^^^ ClusterRole `operator` grants access to all non-resource URLs
           verbs: [get]
     - params: { own-groups: [shop.example.com] }
       text: |
@@ -91,8 +91,8 @@ examples:
         rules:
           - { apiGroups: [shop.example.com], resources: ['*'], verbs: ['*'] }
           - { apiGroups: [shop.example.com, apps], resources: ['*/scale'], verbs: ['*'] }
-          #                                                    ^^^^^^^^^ Role `operator` grants `*/scale`, with every resource there is or will be
-          #                                                                        ^^^ Role `operator` grants every verb there is or will be
+          #                                                    ^^^^^^^^^ Role `operator` grants all current and future resources matching `*/scale`
+          #                                                                        ^^^ Role `operator` grants all current and future verbs
   good:
     - |
       apiVersion: rbac.authorization.k8s.io/v1

@@ -28,7 +28,7 @@ target: rbac-rule
 topic: granted-rights
 when:
   self: { not: { required: [resourceNames], properties: { resourceNames: { minItems: 1 } } } }
-message: '{kind} `{object}` starts pods, and through them is any ServiceAccount of the namespace'
+message: "{kind} `{object}` can create pods that run as any ServiceAccount"
 help: |
   grant only the required verbs, in a namespaced Role:
   - apiGroups: [apps]
@@ -45,20 +45,20 @@ cases:
       then: { properties: { verbs: { not: { contains: { enum: [create, '*'] } } } } }
   modify:
     default: opt-in
-    message: '{kind} `{object}` changes workloads, and through them is any ServiceAccount of the namespace'
+    message: "{kind} `{object}` can modify workloads to run as any ServiceAccount"
     assert:
       if: *workloads
       then: { properties: { verbs: { not: { contains: { enum: [update, patch] } } } } }
   delete:
     default: opt-in
-    message: '{kind} `{object}` deletes workloads'
+    message: "{kind} `{object}` can delete workloads"
     assert:
       if: *workloads
       then: { properties: { verbs: { not: { contains: { enum: [delete, deletecollection] } } } } }
   impersonate:
     severity: info
     default: opt-in
-    message: '{kind} `{object}` grants `impersonate` on workloads: it does nothing, or was meant otherwise'
+    message: "{kind} `{object}` grants `impersonate` on workloads, which has no effect"
     assert:
       if: *workloads
       then: { properties: { verbs: { items: { not: { const: impersonate } } } } }
@@ -78,23 +78,23 @@ examples:
         - apiGroups: [""]
           resources: [pods]
           verbs: [get, create]
-        # ^^^^^ Role `runner` starts pods, and through them is any ServiceAccount of the namespace
+        # ^^^^^ Role `runner` can create pods that run as any ServiceAccount
         - apiGroups: [batch]
           resources: [cronjobs]
           verbs: [patch]
-        # ^^^^^ Role `runner` changes workloads, and through them is any ServiceAccount of the namespace
+        # ^^^^^ Role `runner` can modify workloads to run as any ServiceAccount
         - apiGroups: [apps]
           resources: [deployments]
           verbs: [delete]
-        # ^^^^^ Role `runner` deletes workloads
+        # ^^^^^ Role `runner` can delete workloads
         - apiGroups: [apps]
           resources: [daemonsets]
           verbs: [impersonate]
-          #       ^^^^^^^^^^^ info: Role `runner` grants `impersonate` on workloads: it does nothing, or was meant otherwise
+          #       ^^^^^^^^^^^ info: Role `runner` grants `impersonate` on workloads, which has no effect
         - apiGroups: [""]
           resources: [services, '*']
           verbs: [list, deletecollection]
-        # ^^^^^ Role `runner` deletes workloads
+        # ^^^^^ Role `runner` can delete workloads
     - |
       apiVersion: rbac.authorization.k8s.io/v1
       kind: Role
@@ -103,14 +103,14 @@ examples:
         - apiGroups: [""]
           resources: [pods]
           verbs: [create]
-        # ^^^^^ Role `guest` starts pods, and through them is any ServiceAccount of the namespace
+        # ^^^^^ Role `guest` can create pods that run as any ServiceAccount
         # ----- granted here
       ---
       apiVersion: rbac.authorization.k8s.io/v1
       kind: RoleBinding
       metadata: { name: jane, namespace: shop }
       roleRef: { apiGroup: rbac.authorization.k8s.io, kind: Role, name: guest }
-      #                                                                 ^^^^^ info: User `jane` gets it: Role `guest` starts pods, and through them is any ServiceAccount of the namespace
+      #                                                                 ^^^^^ info: User `jane` gets it: Role `guest` can create pods that run as any ServiceAccount
       subjects: [{ kind: User, name: jane, apiGroup: rbac.authorization.k8s.io }]
   good:
     - |

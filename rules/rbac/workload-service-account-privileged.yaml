@@ -43,7 +43,7 @@ examples:
           metadata: { labels: { app: portal } }
           spec:
             serviceAccountName: portal
-            #                   ^^^^^^ Deployment `portal` carries the token of a cluster administrator
+            #                   ^^^^^^ Deployment `portal` can take over the cluster by using its `cluster-admin` token
             containers: [{ name: portal, image: 'registry.example/portal:1.4.2' }]
       ---
       apiVersion: rbac.authorization.k8s.io/v1
@@ -58,7 +58,7 @@ examples:
       metadata: { name: sync, namespace: shop }
       spec:
         serviceAccountName: sync
-        #                   ^^^^ Pod `sync` carries a token that reads every Secret, and so can take over the cluster
+        #                   ^^^^ Pod `sync` can take over the cluster by reading every Secret
         containers: [{ name: sync, image: 'registry.example/sync:1.4.2' }]
       ---
       apiVersion: rbac.authorization.k8s.io/v1
@@ -83,7 +83,7 @@ examples:
       metadata: { name: portal, namespace: web }
       spec:
         serviceAccountName: portal
-        #                   ^^^^^^ Pod `portal` carries a token that starts pods in `ci`, and as `runner` there can take over the cluster
+        #                   ^^^^^^ Pod `portal` can take over the cluster by creating pods as `ci/runner`
         containers: [{ name: portal, image: 'registry.example/portal:1.4.2' }]
       ---
       apiVersion: v1
@@ -91,7 +91,7 @@ examples:
       metadata: { name: support, namespace: desk }
       spec:
         serviceAccountName: support
-        #                   ^^^^^^^ Pod `support` carries a token that runs commands in pods in `web`, and as `portal` there can take over the cluster
+        #                   ^^^^^^^ Pod `support` can take over the cluster by running commands as `web/portal`
         containers: [{ name: support, image: 'registry.example/support:1.4.2' }]
       ---
       apiVersion: rbac.authorization.k8s.io/v1
@@ -113,14 +113,14 @@ examples:
       metadata: { name: portal, namespace: ci }
       roleRef: { apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: edit }
       #                                                                        ---- bound here
-      #                                                                        ---- account `portal` is bound here
+      #                                                                        ---- ServiceAccount `portal` bound here
       subjects: [{ kind: Group, apiGroup: rbac.authorization.k8s.io, name: 'system:serviceaccounts:web' }]
       ---
       apiVersion: rbac.authorization.k8s.io/v1
       kind: ClusterRoleBinding
       metadata: { name: runner }
       roleRef: { apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: cluster-admin }
-      #                                                                        ------------- account `runner` is bound here
+      #                                                                        ------------- ServiceAccount `runner` bound here
       subjects: [{ kind: ServiceAccount, name: runner, namespace: ci }]
   good:
     - |

@@ -30,10 +30,10 @@ examples:
       apiVersion: v1
       kind: ConfigMap
       metadata: {name: api-config, namespace: shop}
-      #                ---------- ConfigMap `api-config` is here
-      #                ---------- another ConfigMap of the namespace is here
+      #                ---------- ConfigMap `api-config` defined here
+      #                ---------- another ConfigMap in this namespace
       data: {LOG_LEVEL: info}
-      #--- its keys are here
+      #--- keys defined here
       ---
       apiVersion: apps/v1
       kind: Deployment
@@ -56,7 +56,7 @@ examples:
             volumes:
               - name: pages
                 configMap: {name: pages}
-                #                 ^^^^^ ConfigMap `pages` is in none of the files
+                #                 ^^^^^ ConfigMap `pages` is not defined in any checked file
     - |
       # The files define no other ConfigMaps, so the finding has low confidence.
       apiVersion: v1
@@ -66,7 +66,7 @@ examples:
         volumes:
           - name: all
             projected: {sources: [{configMap: {name: settings}}]}
-            #                                        ^^^^^^^^ info: ConfigMap `settings` is in none of the files
+            #                                        ^^^^^^^^ info: ConfigMap `settings` is not defined in any checked file
         containers:
           - {name: api, image: "ghcr.io/example/api:1.0.0"}
   good:

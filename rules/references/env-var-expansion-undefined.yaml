@@ -27,12 +27,12 @@ examples:
           - name: web
             image: ghcr.io/example/web:1.0.0
             args: ["--listen=$(POD_IP):8080", "--id=$$(POD_NAME)"]
-            #                ^^^^^^^^^ `$(POD_IP)` is left as it is: the container has no variable `POD_IP`
+            #                ^^^^^^^^^ container `web` uses the undefined variable `$(POD_IP)`
             env:
               - name: URL
                 value: http://$(HOST):$(SERVICE)/
-                #             ^^^^^^^ `$(HOST)` is left as it is: `HOST` is not defined before it
-                #                     ^^^^^^^^^^ `$(SERVICE)` is left as it is: the container has no variable `SERVICE`
+                #             ^^^^^^^ container `web` uses `$(HOST)` before it is defined
+                #                     ^^^^^^^^^^ container `web` uses the undefined variable `$(SERVICE)`
               - {name: HOST, value: web.example}
     - |
       # A ConfigMap that has other keys.
@@ -45,7 +45,7 @@ examples:
             image: ghcr.io/example/web:1.0.0
             envFrom: [{configMapRef: {name: settings}, prefix: APP_}]
             command: [prepare, $(APP_MODE), $(MODE)]
-            #                               ^^^^^^^ `$(MODE)` is left as it is: the container has no variable `MODE`
+            #                               ^^^^^^^ init container `prepare` uses the undefined variable `$(MODE)`
         containers: [{name: web, image: "ghcr.io/example/web:1.0.0"}]
       ---
       apiVersion: v1

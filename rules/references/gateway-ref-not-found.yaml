@@ -38,12 +38,12 @@ examples:
       apiVersion: gateway.networking.k8s.io/v1
       kind: Gateway
       metadata: {name: gateway, namespace: infra}
-      #                ------- Gateway `gateway` is here
+      #                ------- Gateway `gateway` defined here
       spec:
         gatewayClassName: example
-        #                 ^^^^^^^ info: GatewayClass `example` is in none of the files
+        #                 ^^^^^^^ info: GatewayClass `example` is not defined in any checked file
         listeners:
-        #-------- the listeners are here
+        #-------- listeners defined here
           - {name: https, port: 443, protocol: HTTPS, allowedRoutes: {namespaces: {from: All}}}
           - {name: http, port: 80, protocol: HTTP}
       ---
@@ -58,32 +58,32 @@ examples:
           - {name: gateway, namespace: infra, sectionName: htps}
           #                                                ^^^^ Gateway `gateway` has no listener `htps`
           - {name: gateway, namespace: infra, sectionName: http}
-          #        ^^^^^^^ Gateway `gateway` takes routes of its own namespace `infra` only
+          #        ^^^^^^^ Gateway `gateway` accepts routes only from its own namespace `infra`
     - |
       apiVersion: gateway.networking.k8s.io/v1
       kind: GRPCRoute
       metadata: {name: shop, namespace: shop}
       spec:
         parentRefs: [{name: gateway, namespace: infra}]
-        #                   ^^^^^^^ info: Gateway `gateway` is in none of the files
+        #                   ^^^^^^^ info: Gateway `gateway` is not defined in any checked file
         rules:
           - backendRefs: [{name: shop, port: 8080}, {name: cart, port: 80}]
           #                                  ^^^^ Service `shop` has no port `8080`
-          #                                                ^^^^ warning: Service `cart` is in none of the files
+          #                                                ^^^^ warning: Service `cart` is not defined in any checked file
           - backendRefs: [{name: pay, namespace: payments, port: 80}]
-          #                      ^^^ warning: no ReferenceGrant of namespace `payments` lets the route reach Service `pay`
+          #                      ^^^ warning: GRPCRoute `shop` needs a ReferenceGrant for Service `payments/pay`
       ---
       apiVersion: v1
       kind: Service
       metadata: {name: shop, namespace: shop}
-      #                ---- another Service of the namespace is here
+      #                ---- another Service in this namespace
       spec: {selector: {app: shop}, ports: [{port: 80}]}
-      #                             ----- its ports are here
+      #                             ----- ports defined here
       ---
       apiVersion: v1
       kind: Service
       metadata: {name: pay, namespace: payments}
-      #                --- the Service is here
+      #                --- Service defined here
       spec: {selector: {app: pay}, ports: [{port: 80}]}
   good:
     - |

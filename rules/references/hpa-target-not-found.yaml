@@ -46,7 +46,7 @@ examples:
       apiVersion: apps/v1
       kind: Deployment
       metadata: {name: checkout, namespace: shop}
-      #                -------- Deployment `checkout` is here
+      #                -------- Deployment `checkout` defined here
       spec:
         selector: {matchLabels: {app: checkout}}
         template:
@@ -58,20 +58,20 @@ examples:
       metadata: {name: worker}
       spec:
         scaleTargetRef: {name: worker}
-        #                      ^^^^^^ info: Deployment `worker` is in none of the files
+        #                      ^^^^^^ info: Deployment `worker` is not defined in any checked file
       ---
       apiVersion: autoscaling.k8s.io/v1
       kind: VerticalPodAutoscaler
       metadata: {name: rollout}
       spec:
         targetRef: {apiVersion: argoproj.io/v1alpha1, kind: Rollout, name: web}
-        #                                                                  ^^^ info: Rollout `web` is in none of the files
+        #                                                                  ^^^ info: Rollout `web` is not defined in any checked file
     - |
       apiVersion: autoscaling/v2
       kind: HorizontalPodAutoscaler
       metadata: {name: checkout}
       spec: {maxReplicas: 5}
-      #^^^ info: `checkout` does not say what it scales
+      #^^^ info: HorizontalPodAutoscaler `checkout` has no scale target
   good:
     - |
       apiVersion: autoscaling/v2

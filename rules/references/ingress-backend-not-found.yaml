@@ -52,17 +52,17 @@ examples:
                 - path: /cart
                   pathType: Prefix
                   backend: {service: {name: cart, port: {number: 80}}}
-                  #                         ^^^^ warning: Service `cart` is in none of the files
+                  #                         ^^^^ warning: Service `cart` is not defined in any checked file
       ---
       apiVersion: v1
       kind: Service
       metadata: {name: storefront, namespace: shop}
-      #                ---------- Service `storefront` is here
-      #                ---------- another Service of the namespace is here
+      #                ---------- Service `storefront` defined here
+      #                ---------- another Service in this namespace
       spec:
         selector: {app: storefront}
         ports: [{name: http, port: 80, targetPort: 8080}]
-        #---- its ports are here
+        #---- ports defined here
     - |
       apiVersion: extensions/v1beta1
       kind: Ingress
@@ -75,14 +75,14 @@ examples:
       kind: Service
       metadata: {name: old}
       spec: {ports: [{name: http, port: 80}]}
-      #      ----- its ports are here
+      #      ----- ports defined here
     - |
       apiVersion: networking.k8s.io/v1
       kind: Ingress
       metadata: {name: alone}
       spec:
         defaultBackend: {service: {name: fallback, port: {number: 80}}}
-        #                                ^^^^^^^^ info: Service `fallback` is in none of the files
+        #                                ^^^^^^^^ info: Service `fallback` is not defined in any checked file
   good:
     - |
       apiVersion: networking.k8s.io/v1

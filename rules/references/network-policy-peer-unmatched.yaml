@@ -33,7 +33,7 @@ examples:
         podSelector: {matchLabels: {app: db}}
         ingress:
           - from: [{podSelector: {matchLabels: {app: api}}}, {podSelector: {matchLabels: {app: db}}}]
-          #         ^^^^^^^^^^^ no pod of the files is this peer
+          #         ^^^^^^^^^^^ a peer of NetworkPolicy `db` matches no pod in the checked files
       ---
       apiVersion: v1
       kind: Pod
@@ -46,7 +46,7 @@ examples:
       spec:
         podSelector: {}
         egress: [{to: [{namespaceSelector: {matchLabels: {team: payments}}, podSelector: {matchLabels: {app: pay}}}]}]
-        #               ^^^^^^^^^^^^^^^^^ no namespace of the files is this peer
+        #               ^^^^^^^^^^^^^^^^^ a peer of NetworkPolicy `web` matches no Namespace in the checked files
       ---
       apiVersion: v1
       kind: Namespace

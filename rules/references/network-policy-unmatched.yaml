@@ -36,7 +36,7 @@ examples:
       metadata: {name: api, namespace: shop}
       spec:
         podSelector: {matchLabels: {app: api-sever}}
-        #                                ^^^^^^^^^ no pod has `app: api-sever`; did you mean `api-server`?
+        #                                ^^^^^^^^^ NetworkPolicy `api` selects no pods with `app: api-sever`; did you mean `api-server`?
         policyTypes: [Ingress]
       ---
       apiVersion: v1
@@ -51,7 +51,7 @@ examples:
       metadata: {name: api, namespace: shop}
       spec:
         podSelector:
-      # ^^^^^^^^^^^ NetworkPolicy selects no pod of the files
+      # ^^^^^^^^^^^ NetworkPolicy `api` selects no pods in the checked files
           matchExpressions:
             - {key: app, operator: In, values: [api]}
             - {key: track, operator: DoesNotExist}
@@ -60,7 +60,7 @@ examples:
       apiVersion: v1
       kind: Pod
       metadata: {name: api, namespace: shop, labels: {app: api, track: canary}}
-      #                --- other pods of the namespace are here
+      #                --- other pods in this namespace
       spec: {containers: [{name: api, image: "ghcr.io/example/api:1.0.0"}]}
       ---
       apiVersion: networking.k8s.io/v1
@@ -68,7 +68,7 @@ examples:
       metadata: {name: monitoring, namespace: monitoring}
       spec:
         podSelector: {matchLabels: {app: prometheus}}
-      # ^^^^^^^^^^^ info: NetworkPolicy selects no pod of the files
+      # ^^^^^^^^^^^ info: NetworkPolicy `monitoring` selects no pods in the checked files
         policyTypes: [Ingress]
   good:
     - |

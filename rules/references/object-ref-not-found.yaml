@@ -48,14 +48,14 @@ examples:
       apiVersion: cert-manager.io/v1
       kind: ClusterIssuer
       metadata: {name: letsencrypt}
-      #                ----------- ClusterIssuer `letsencrypt` is here
+      #                ----------- ClusterIssuer `letsencrypt` defined here
       spec: {acme: {server: "https://acme-v02.api.letsencrypt.org/directory", privateKeySecretRef: {name: key}}}
       ---
       apiVersion: cert-manager.io/v1
       kind: Certificate
       metadata: {name: shop, namespace: shop}
       spec: {secretName: shop-tls, dnsNames: [shop.example.com], issuerRef: {name: letsencrypt}}
-      #                                                                            ^^^^^^^^^^^ Issuer `letsencrypt` does not exist; `letsencrypt` is a ClusterIssuer
+      #                                                                            ^^^^^^^^^^^ `letsencrypt` has the kind ClusterIssuer, not Issuer
       ---
       apiVersion: cert-manager.io/v1
       kind: Certificate
@@ -69,12 +69,12 @@ examples:
       webhooks:
         - name: guard.example.com
           clientConfig: {service: {name: guard-webhook, namespace: guard}}
-          #                              ^^^^^^^^^^^^^ Service `guard-webhook` is in none of the files
+          #                              ^^^^^^^^^^^^^ Service `guard-webhook` is not defined in any checked file
       ---
       apiVersion: v1
       kind: Service
       metadata: {name: guard, namespace: guard}
-      #                ----- another Service of the namespace is here
+      #                ----- another Service in this namespace
       spec: {selector: {app: guard}, ports: [{port: 443}]}
       ---
       apiVersion: v1
@@ -82,7 +82,7 @@ examples:
       metadata: {name: guard, namespace: guard}
       spec:
         priorityClassName: important
-        #                  ^^^^^^^^^ info: PriorityClass `important` is in none of the files
+        #                  ^^^^^^^^^ info: PriorityClass `important` is not defined in any checked file
         containers: [{name: guard, image: "ghcr.io/example/guard:1.0.0"}]
       ---
       apiVersion: keda.sh/v1alpha1
@@ -91,7 +91,7 @@ examples:
       spec:
         scaleTargetRef: {name: worker}
         triggers: [{type: rabbitmq, authenticationRef: {name: queue}}]
-        #                                                     ^^^^^ info: TriggerAuthentication `queue` is in none of the files
+        #                                                     ^^^^^ info: TriggerAuthentication `queue` is not defined in any checked file
   good:
     - |
       # Built-in objects and defined objects.

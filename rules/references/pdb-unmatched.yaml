@@ -36,7 +36,7 @@ examples:
           matchLabels:
             app: payments
             component: sever
-            #          ^^^^^ no pod has `component: sever`; did you mean `server`?
+            #          ^^^^^ PodDisruptionBudget `payments` selects no pods with `component: sever`; did you mean `server`?
       ---
       apiVersion: apps/v1
       kind: Deployment
@@ -53,7 +53,7 @@ examples:
       kind: PodDisruptionBudget
       metadata: {name: none, namespace: shop}
       spec:
-      #^^^ the budget has no selector, so that it protects no pod
+      #^^^ PodDisruptionBudget `none` has no selector, so it protects no pods
         maxUnavailable: 1
       ---
       apiVersion: policy/v1
@@ -62,12 +62,12 @@ examples:
       spec:
         minAvailable: 1
         selector: {matchLabels: {app: orders}}
-      # ^^^^^^^^ PodDisruptionBudget selects no pod of the files
+      # ^^^^^^^^ PodDisruptionBudget `old` selects no pods in the checked files
       ---
       apiVersion: apps/v1
       kind: Deployment
       metadata: {name: payments, namespace: shop}
-      #                -------- other pods of the namespace are here
+      #                -------- other pods in this namespace
       spec:
         replicas: 3
         selector: {matchLabels: {app: payments}}

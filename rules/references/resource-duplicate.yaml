@@ -20,13 +20,13 @@ examples:
       apiVersion: v1
       kind: ConfigMap
       metadata: {name: settings, namespace: shop}
-      #                -------- the first one is here
+      #                -------- first defined here
       data: {FLAG: "on"}
       ---
       apiVersion: v1
       kind: ConfigMap
       metadata: {name: settings, namespace: shop}
-      #                ^^^^^^^^ ConfigMap `settings` is written a second time, and differently: what is applied last wins
+      #                ^^^^^^^^ ConfigMap `settings` is defined twice with different contents
       data: {FLAG: "off"}
     - |
       # In a list, and of two versions of the group.
@@ -36,33 +36,33 @@ examples:
         - apiVersion: v1
           kind: ServiceAccount
           metadata: {name: web}
-          #                --- the first one is here
+          #                --- first defined here
         - apiVersion: v1
           kind: ServiceAccount
           metadata: {name: web}
-          #                ^^^ warning: ServiceAccount `web` is written a second time
+          #                ^^^ warning: ServiceAccount `web` is defined twice
         - apiVersion: autoscaling/v2
           kind: HorizontalPodAutoscaler
           metadata: {name: web}
-          #                --- the first one is here
+          #                --- first defined here
           spec: {scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}, maxReplicas: 3}
         - apiVersion: autoscaling/v1
           kind: HorizontalPodAutoscaler
           metadata: {name: web}
-          #                ^^^ HorizontalPodAutoscaler `web` is written a second time, and differently: what is applied last wins
+          #                ^^^ HorizontalPodAutoscaler `web` is defined twice with different contents
           spec: {scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}, maxReplicas: 5}
     - |
       # Quotes, comments and the order of keys change nothing.
       apiVersion: v1
       kind: ConfigMap
       metadata: {name: settings, namespace: shop}
-      #                -------- the first one is here
+      #                -------- first defined here
       data: {FLAG: "on", COLOR: blue}
       ---
       apiVersion: v1
       kind: ConfigMap
       metadata: {name: settings, namespace: shop}
-      #                ^^^^^^^^ warning: ConfigMap `settings` is written a second time
+      #                ^^^^^^^^ warning: ConfigMap `settings` is defined twice
       data:
         COLOR: "blue" # our own
         FLAG: 'on'

@@ -28,13 +28,13 @@ examples:
       apiVersion: v1
       kind: PersistentVolumeClaim
       metadata: {name: metrics-data, namespace: shop}
-      #                ^^^^^^^^^^^^ no pod mounts the claim `metrics-data`
+      #                ^^^^^^^^^^^^ claim `metrics-data` is not mounted by any pod
       spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 8Gi}}}
       ---
       apiVersion: apps/v1
       kind: Deployment
       metadata: {name: metrics, namespace: shop}
-      #                ------- other pods of the namespace are here
+      #                ------- other pods in this namespace
       spec:
         selector: {matchLabels: {app: metrics}}
         template:
@@ -46,21 +46,21 @@ examples:
         apiVersion: v1
         kind: Pod
         metadata: {name: web}
-        #                --- other pods of the namespace are here
+        #                --- other pods in this namespace
         spec: {containers: [{name: web, image: "ghcr.io/example/web:1.0.0"}]}
       files:
         storage.yaml: |
           apiVersion: v1
           kind: PersistentVolumeClaim
           metadata: {name: uploads}
-          #                ^^^^^^^ info: no pod mounts the claim `uploads`
+          #                ^^^^^^^ info: claim `uploads` is not mounted by any pod
           spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 8Gi}}}
     - |
       # A Secret with an old name, and an unbound ServiceAccount and role.
       apiVersion: v1
       kind: Pod
       metadata: {name: web}
-      #                --- other pods of the namespace are here
+      #                --- other pods in this namespace
       spec: {containers: [{name: web, image: "ghcr.io/example/web:1.0.0", envFrom: [{secretRef: {name: web-keys}}]}]}
       ---
       apiVersion: v1
@@ -70,17 +70,17 @@ examples:
       apiVersion: v1
       kind: Secret
       metadata: {name: web-secrets}
-      #                ^^^^^^^^^^^ info: nothing here names Secret `web-secrets`
+      #                ^^^^^^^^^^^ info: Secret `web-secrets` is not referred to in the checked files
       ---
       apiVersion: v1
       kind: ServiceAccount
       metadata: {name: reader}
-      #                ^^^^^^ info: nothing here names ServiceAccount `reader`
+      #                ^^^^^^ info: ServiceAccount `reader` is not referred to in the checked files
       ---
       apiVersion: rbac.authorization.k8s.io/v1
       kind: Role
       metadata: {name: read}
-      #                ^^^^ info: nothing here names Role `read`
+      #                ^^^^ info: Role `read` is not referred to in the checked files
       rules: []
   good:
     - |

@@ -40,34 +40,34 @@ examples:
       apiVersion: rbac.authorization.k8s.io/v1
       kind: Role
       metadata: {name: pod-reader, namespace: shop}
-      #                ---------- Role `pod-reader` is here
+      #                ---------- Role `pod-reader` defined here
       rules: []
       ---
       apiVersion: v1
       kind: ServiceAccount
       metadata: {name: frontend, namespace: shop}
-      #                -------- ServiceAccount `frontend` is here
+      #                -------- ServiceAccount `frontend` defined here
     - |
       apiVersion: rbac.authorization.k8s.io/v1
       kind: RoleBinding
       metadata: {name: deployer, namespace: test}
       roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: deployer}
-      #                                                                ^^^^^^^^ Role `deployer` is in namespace `shop`, and a binding reaches those of its own only
+      #                                                                ^^^^^^^^ RoleBinding `deployer` cannot bind Role `deployer` from the other namespace `shop`
       subjects: [{kind: Group, name: developers, apiGroup: rbac.authorization.k8s.io}]
       ---
       apiVersion: rbac.authorization.k8s.io/v1
       kind: Role
       metadata: {name: deployer, namespace: shop}
-      #                -------- the one of namespace `shop` is here
+      #                -------- defined in namespace `shop`
       rules: []
       ---
       apiVersion: rbac.authorization.k8s.io/v1
       kind: ClusterRoleBinding
       metadata: {name: metrics}
       roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: metrics}
-      #                                                                       ^^^^^^^ info: ClusterRole `metrics` is in none of the files
+      #                                                                       ^^^^^^^ info: ClusterRole `metrics` is not defined in any checked file
       subjects: [{kind: ServiceAccount, name: scraper, namespace: monitoring}]
-      #                                       ^^^^^^^ info: ServiceAccount `scraper` is in none of the files
+      #                                       ^^^^^^^ info: ServiceAccount `scraper` is not defined in any checked file
     - |
       # The chart has no pods in this namespace, so its other Role there does not suggest that this one is missing.
       # Source: viz/templates/web.yaml
@@ -87,7 +87,7 @@ examples:
       kind: RoleBinding
       metadata: {name: metadata, namespace: mesh}
       roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: extension-metadata}
-      #                                                                ^^^^^^^^^^^^^^^^^^ info: Role `extension-metadata` is in none of the files
+      #                                                                ^^^^^^^^^^^^^^^^^^ info: Role `extension-metadata` is not defined in any checked file
     - |
       # A ClusterRole that another application installs.
       apiVersion: rbac.authorization.k8s.io/v1
@@ -99,7 +99,7 @@ examples:
       kind: ClusterRoleBinding
       metadata: {name: queue-metrics}
       roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: queue-metrics-reader}
-      #                                                                       ^^^^^^^^^^^^^^^^^^^^ info: ClusterRole `queue-metrics-reader` is in none of the files
+      #                                                                       ^^^^^^^^^^^^^^^^^^^^ info: ClusterRole `queue-metrics-reader` is not defined in any checked file
       subjects: [{kind: User, name: jane, apiGroup: rbac.authorization.k8s.io}]
     - |
       # The chart has pods in this namespace, so the finding is likely.
@@ -120,7 +120,7 @@ examples:
       kind: RoleBinding
       metadata: {name: metadata, namespace: viz}
       roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: extension-metadata}
-      #                                                                ^^^^^^^^^^^^^^^^^^ info: Role `extension-metadata` is in none of the files
+      #                                                                ^^^^^^^^^^^^^^^^^^ info: Role `extension-metadata` is not defined in any checked file
     - |
       # An installer binds a role for optional components. The control plane creates its own ServiceAccounts.
       apiVersion: v1
@@ -138,7 +138,7 @@ examples:
       subjects:
         - {kind: ServiceAccount, name: source-controller, namespace: flux-system}
         - {kind: ServiceAccount, name: image-controller, namespace: flux-system}
-        #                              ^^^^^^^^^^^^^^^^ info: ServiceAccount `image-controller` is in none of the files
+        #                              ^^^^^^^^^^^^^^^^ info: ServiceAccount `image-controller` is not defined in any checked file
       ---
       apiVersion: rbac.authorization.k8s.io/v1
       kind: ClusterRoleBinding
@@ -146,7 +146,7 @@ examples:
       roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: view}
       subjects:
         - {kind: ServiceAccount, name: horizontal-pod-autoscaler, namespace: kube-system}
-        #                              ^^^^^^^^^^^^^^^^^^^^^^^^^ info: ServiceAccount `horizontal-pod-autoscaler` is in none of the files
+        #                              ^^^^^^^^^^^^^^^^^^^^^^^^^ info: ServiceAccount `horizontal-pod-autoscaler` is not defined in any checked file
   good:
     - |
       # Built-in objects.

@@ -38,9 +38,9 @@ examples:
       apiVersion: v1
       kind: Secret
       metadata: {name: database, namespace: shop}
-      #                -------- Secret `database` is here
+      #                -------- Secret `database` defined here
       stringData: {password: hunter2}
-      #--------- its keys are here
+      #--------- keys defined here
       ---
       apiVersion: v1
       kind: Pod
@@ -68,7 +68,7 @@ examples:
               - name: key
                 secret:
                   secretName: import-key
-                  #           ^^^^^^^^^^ info: Secret `import-key` is in none of the files
+                  #           ^^^^^^^^^^ info: Secret `import-key` is not defined in any checked file
             containers:
               - {name: import, image: "ghcr.io/example/import:1.0.0"}
     - |
@@ -76,11 +76,11 @@ examples:
       apiVersion: v1
       kind: Secret
       metadata: {name: registry-login, namespace: shop}
-      #                -------------- Secret `registry-login` is here
-      #                -------------- another Secret of the namespace is here
+      #                -------------- Secret `registry-login` defined here
+      #                -------------- another Secret in this namespace
       type: kubernetes.io/dockerconfigjson
       stringData: {token: hunter2}
-      #--------- its keys are here
+      #--------- keys defined here
       ---
       apiVersion: v1
       kind: ServiceAccount
@@ -93,7 +93,7 @@ examples:
       metadata: {name: api, namespace: shop}
       spec:
         imagePullSecrets: [{name: mirror}]
-        #                         ^^^^^^ info: Secret `mirror` is in none of the files
+        #                         ^^^^^^ info: Secret `mirror` is not defined in any checked file
         containers: [{name: api, image: "ghcr.io/example/api:1.0.0"}]
         volumes:
           - name: login
@@ -109,7 +109,7 @@ examples:
       metadata: {name: api, namespace: web}
       spec:
         tls: [{hosts: [api.example.com], secretName: api-tls}]
-        #                                            ^^^^^^^ info: Secret `api-tls` is in none of the files
+        #                                            ^^^^^^^ info: Secret `api-tls` is not defined in any checked file
       ---
       apiVersion: gateway.networking.k8s.io/v1
       kind: Gateway
@@ -118,7 +118,7 @@ examples:
         gatewayClassName: example
         listeners:
           - {name: https, port: 443, protocol: HTTPS, tls: {certificateRefs: [{name: edge-tls}]}}
-          #                                                                          ^^^^^^^^ info: Secret `edge-tls` is in none of the files
+          #                                                                          ^^^^^^^^ info: Secret `edge-tls` is not defined in any checked file
   good:
     - |
       # The provider adds `password`.

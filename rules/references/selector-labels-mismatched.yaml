@@ -51,12 +51,12 @@ examples:
         selector:
           matchLabels:
             app: web
-            #    --- the selector asks here
+            #    --- selector set here
             tier: front
         template:
           metadata: {labels: {app: wbe, tier: front}}
-          #          ^^^^^^ selector asks for `app: web`, the pod template has `wbe`
-          #                        --- its pods have this
+          #          ^^^^^^ Deployment `web` selects `app: web`, but its pod template has `wbe`
+          #                        --- pod label set here
           spec: {containers: [{name: web, image: "ghcr.io/example/web:1.0.0"}]}
     - |
       apiVersion: apps/v1
@@ -64,10 +64,10 @@ examples:
       metadata: {name: agent}
       spec:
         selector: {matchLabels: {app: agent, zone: a}}
-        #                                          - the selector asks here
+        #                                          - selector set here
         template:
           metadata: {labels: {app: agent}}
-          #          ^^^^^^ selector asks for label `zone`, which the pod template does not have
+          #          ^^^^^^ DaemonSet `agent` selects the label `zone`, which its pod template lacks
           spec: {containers: [{name: agent, image: "ghcr.io/example/agent:1.0.0"}]}
       ---
       apiVersion: apps/v1
@@ -76,10 +76,10 @@ examples:
       spec:
         serviceName: queue
         selector: {matchExpressions: [{key: app, operator: NotIn, values: [queue]}]}
-        #------- the selector asks here
+        #------- selector set here
         template:
           metadata: {labels: {app: queue}}
-          #          ^^^^^^ selector does not match the labels of the pod template
+          #          ^^^^^^ the selector of StatefulSet `queue` does not match its pod template
           spec: {containers: [{name: queue, image: "ghcr.io/example/queue:1.0.0"}]}
       ---
       apiVersion: v1
@@ -87,10 +87,10 @@ examples:
       metadata: {name: old}
       spec:
         selector: {app: old}
-        #               --- the selector asks here
+        #               --- selector set here
         template:
           metadata: {name: old}
-      #   ^^^^^^^^ selector asks for label `app`, which the pod template does not have
+      #   ^^^^^^^^ ReplicationController `old` selects the label `app`, which its pod template lacks
           spec: {containers: [{name: old, image: "ghcr.io/example/old:1.0.0"}]}
     - |
       apiVersion: batch/v1
@@ -101,18 +101,18 @@ examples:
         jobTemplate:
           spec:
             selector: {matchLabels: {app: report}}
-            #                             ------ the selector asks here
+            #                             ------ selector set here
             template:
               metadata: {labels: {app: reports}}
-              #          ^^^^^^ selector asks for `app: report`, the pod template has `reports`
-              #                        ------- its pods have this
+              #          ^^^^^^ CronJob `report` selects `app: report`, but its pod template has `reports`
+              #                        ------- pod label set here
               spec: {restartPolicy: Never, containers: [{name: report, image: "ghcr.io/example/report:1.0.0"}]}
     - |
       apiVersion: apps/v1
       kind: Deployment
       metadata: {name: web}
       spec:
-      #^^^ `web` does not say which pods are its own
+      #^^^ Deployment `web` has no selector
         template:
           metadata: {labels: {app: web}}
           spec: {containers: [{name: web, image: "ghcr.io/example/web:1.0.0"}]}

@@ -25,7 +25,7 @@ examples:
       apiVersion: apps/v1
       kind: Deployment
       metadata: {name: worker-a, namespace: shop}
-      #                -------- Deployment `worker-a` is here
+      #                -------- Deployment `worker-a` defined here
       spec:
         selector: {matchLabels: {app: worker}}
         template:
@@ -38,7 +38,7 @@ examples:
       spec:
         serviceName: worker
         selector: {matchLabels: {app: worker}}
-      # ^^^^^^^^ the selector chooses the pods of Deployment `worker-a`, too, and that one's these
+      # ^^^^^^^^ StatefulSet `worker-b` and Deployment `worker-a` select each other's pods
         template:
           metadata: {labels: {app: worker}}
           spec: {containers: [{name: worker, image: "ghcr.io/example/worker:1.0.0"}]}
@@ -48,7 +48,7 @@ examples:
         metadata: {name: shop}
         spec:
           selector: {app: shop}
-        # ^^^^^^^^ info: the Service mixes the pods of `cache` and `web`, which have different ports
+        # ^^^^^^^^ info: Service `shop` selects both `cache` and `web`, which have different ports
           ports: [{port: 80, targetPort: 8080}]
         ---
         apiVersion: apps/v1
@@ -64,7 +64,7 @@ examples:
         apiVersion: apps/v1
         kind: Deployment
         metadata: {name: web}
-        #                --- Deployment `web` is here
+        #                --- Deployment `web` defined here
         spec:
           selector: {matchLabels: {app: shop, tier: web}}
           template:
@@ -79,7 +79,7 @@ examples:
           spec:
             serviceName: web
             selector: {matchLabels: {app: shop, tier: web}}
-          # ^^^^^^^^ info: the selector chooses the pods of Deployment `web`, too, and that one's these
+          # ^^^^^^^^ info: StatefulSet `web-with-disk` and Deployment `web` select each other's pods
             template:
               metadata: {labels: {app: shop, tier: web}}
               spec: {containers: [{name: web, image: "ghcr.io/example/web:1.0.0", ports: [{containerPort: 8080}]}]}

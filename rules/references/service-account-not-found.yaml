@@ -29,7 +29,7 @@ examples:
       apiVersion: v1
       kind: ServiceAccount
       metadata: {name: controller, namespace: ops}
-      #                ---------- ServiceAccount `controller` is here
+      #                ---------- ServiceAccount `controller` defined here
       ---
       apiVersion: apps/v1
       kind: Deployment
@@ -46,14 +46,14 @@ examples:
       apiVersion: v1
       kind: ServiceAccount
       metadata: {name: web}
-      #                --- another ServiceAccount of the namespace is here
+      #                --- another ServiceAccount in this namespace
       ---
       apiVersion: v1
       kind: Pod
       metadata: {name: backup}
       spec:
         serviceAccount: backup
-        #               ^^^^^^ ServiceAccount `backup` is in none of the files
+        #               ^^^^^^ ServiceAccount `backup` is not defined in any checked file
         containers: [{name: backup, image: "ghcr.io/example/backup:1.0.0"}]
   good:
     - |

@@ -49,7 +49,7 @@ examples:
       spec:
         selector:
           app: chekout
-          #    ^^^^^^^ no pod has `app: chekout`; did you mean `checkout`?
+          #    ^^^^^^^ Service `checkout` selects no pods with `app: chekout`; did you mean `checkout`?
         ports: [{port: 80}]
       ---
       apiVersion: apps/v1
@@ -68,13 +68,13 @@ examples:
       metadata: {name: search, namespace: shop}
       spec:
         selector: {app: web, tier: search}
-        #^^^^^^^ warning: Service selects no pod of the files
+        #^^^^^^^ warning: Service `search` selects no pods in the checked files
         ports: [{port: 80}]
       ---
       apiVersion: apps/v1
       kind: Deployment
       metadata: {name: web, namespace: shop}
-      #                --- other pods of the namespace are here
+      #                --- other pods in this namespace
       spec:
         selector: {matchLabels: {app: web}}
         template:
@@ -88,14 +88,14 @@ examples:
       metadata: {name: worker}
       spec:
         selector: {app: worker}
-        #^^^^^^^ info: Service selects no pod of the files
+        #^^^^^^^ info: Service `worker` selects no pods in the checked files
         ports: [{port: 80}]
       ---
       # Source: shop/templates/deployment.yaml
       apiVersion: apps/v1
       kind: Deployment
       metadata: {name: web}
-      #                --- other pods of the namespace are here
+      #                --- other pods in this namespace
       spec:
         selector: {matchLabels: {app: web}}
         template:
@@ -106,7 +106,7 @@ examples:
       kind: Service
       metadata: {name: manual}
       spec: {ports: [{port: 5432}]}
-      #^^^ info: Service has no selector, and its endpoints are in none of the files
+      #^^^ info: Service `manual` has no selector and no endpoints in the checked files
   good:
     - |
       # A match on one of two labels, without a namespace, and on a label that the StatefulSet controller adds.

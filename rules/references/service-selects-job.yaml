@@ -24,7 +24,7 @@ examples:
       metadata: {name: web}
       spec:
         selector: {app: web}
-      # ^^^^^^^^ while it runs, the pods of Job `migrate` get requests, too
+      # ^^^^^^^^ Service `web` also sends traffic to the pods of Job `migrate`
         ports: [{port: 80, targetPort: 8080}]
       ---
       apiVersion: apps/v1
@@ -42,7 +42,7 @@ examples:
       spec:
         template:
           metadata: {labels: {app: web}}
-          #          ------ the labels of its pods
+          #          ------ pod labels set here
           spec: {restartPolicy: Never, containers: [{name: migrate, image: "ghcr.io/example/web:1.0.0"}]}
     - |
       # A named port that the job does not have; and a hook that has it.
@@ -51,7 +51,7 @@ examples:
       metadata: {name: web}
       spec:
         selector: {app: web}
-      # ^^^^^^^^ info: the selector chooses the pods of CronJob `clean`, too
+      # ^^^^^^^^ info: Service `web` also selects the pods of CronJob `clean`
         ports: [{port: 80, targetPort: http}]
       ---
       apiVersion: v1
@@ -59,7 +59,7 @@ examples:
       metadata: {name: api}
       spec:
         selector: {app: api}
-      # ^^^^^^^^ while it runs, the pods of Pod `seed` get requests, too
+      # ^^^^^^^^ Service `api` also sends traffic to the pods of Pod `seed`
         ports: [{port: 80, targetPort: http}]
       ---
       apiVersion: apps/v1
@@ -80,7 +80,7 @@ examples:
           spec:
             template:
               metadata: {labels: {app: web}}
-              #          ------ the labels of its pods
+              #          ------ pod labels set here
               spec: {restartPolicy: Never, containers: [{name: clean, image: "ghcr.io/example/web:1.0.0"}]}
       ---
       apiVersion: v1
@@ -93,7 +93,7 @@ examples:
       metadata:
         name: seed
         labels: {app: api}
-      # ------ the labels of its pods
+      # ------ pod labels set here
         annotations: {helm.sh/hook: post-install}
       spec: {containers: [{name: seed, image: "ghcr.io/example/api:1.0.0", ports: [{name: http, containerPort: 8080}]}]}
   good:

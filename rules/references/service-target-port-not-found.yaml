@@ -28,9 +28,9 @@ examples:
         selector: {app: api}
         ports:
           - {name: http, port: 80, targetPort: htp}
-          #                                    ^^^ name `htp` is no port of the pods that the Service selects
+          #                                    ^^^ the pods of Service `api` declare no port with the name `htp`
           - {name: other, port: 81, targetPort: 8081}
-          #                                     ^^^^ info: number `8081` is no port of the pods that the Service selects
+          #                                     ^^^^ info: the pods of Service `api` declare no port with the number `8081`
       ---
       apiVersion: apps/v1
       kind: Deployment
@@ -49,7 +49,7 @@ examples:
         clusterIP: None
         selector: {app: db}
         ports: [{name: tls, port: 7001, targetPort: tls}]
-        #                                           ^^^ info: name `tls` is no port of the pods that the Service selects
+        #                                           ^^^ info: the pods of Service `db` declare no port with the name `tls`
       ---
       apiVersion: apps/v1
       kind: StatefulSet

@@ -43,7 +43,7 @@ examples:
       apiVersion: v1
       kind: Service
       metadata: {name: queue-headless}
-      #                -------------- Service `queue-headless` is here
+      #                -------------- Service `queue-headless` defined here
       spec: {clusterIP: None, selector: {app: queue}, ports: [{port: 5672}]}
     - |
       # A Service for other pods, a Service with a cluster IP, and members that use the names of a missing Service.
@@ -52,7 +52,7 @@ examples:
       metadata: {name: db}
       spec:
         serviceName: db
-        #            ^^ Service `db` does not select the pods of the StatefulSet: they get no DNS names
+        #            ^^ Service `db` does not select the pods of StatefulSet `db`
         selector: {matchLabels: {app: db}}
         template:
           metadata: {labels: {app: db}}
@@ -61,16 +61,16 @@ examples:
       apiVersion: v1
       kind: Service
       metadata: {name: db}
-      #                -- another Service of the namespace is here
+      #                -- another Service in this namespace
       spec: {clusterIP: None, selector: {app: postgres}, ports: [{port: 5432}]}
-      #                       -------- the Service is here
+      #                       -------- Service defined here
       ---
       apiVersion: apps/v1
       kind: StatefulSet
       metadata: {name: web}
       spec:
         serviceName: web
-        #            ^^^ info: Service `web` is not headless: the pods get no DNS names
+        #            ^^^ info: Service `web` of StatefulSet `web` is not headless
         selector: {matchLabels: {app: web}}
         template:
           metadata: {labels: {app: web}}
@@ -79,7 +79,7 @@ examples:
       apiVersion: v1
       kind: Service
       metadata: {name: web}
-      #                --- the Service is here
+      #                --- Service defined here
       spec: {selector: {app: web}, ports: [{port: 80}]}
       ---
       apiVersion: apps/v1
@@ -87,7 +87,7 @@ examples:
       metadata: {name: peer}
       spec:
         serviceName: peers
-        #            ^^^^^ Service `peers` is in none of the files
+        #            ^^^^^ Service `peers` is not defined in any checked file
         selector: {matchLabels: {app: peer}}
         template:
           metadata: {labels: {app: peer}}
@@ -98,7 +98,7 @@ examples:
       kind: StatefulSet
       metadata: {name: alone}
       spec:
-      #^^^ info: the StatefulSet names no Service: its pods get no DNS names
+      #^^^ info: StatefulSet `alone` has no `serviceName`, so its pods get no DNS names
         selector: {matchLabels: {app: alone}}
         template:
           metadata: {labels: {app: alone}}

@@ -25,7 +25,7 @@ examples:
       apiVersion: v1
       kind: PersistentVolumeClaim
       metadata: {name: uploads, namespace: shop}
-      #                ------- PersistentVolumeClaim `uploads` is here
+      #                ------- PersistentVolumeClaim `uploads` defined here
       spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
       ---
       apiVersion: v1
@@ -41,7 +41,7 @@ examples:
       apiVersion: v1
       kind: PersistentVolumeClaim
       metadata: {name: uploads}
-      #                ------- another PersistentVolumeClaim of the namespace is here
+      #                ------- another PersistentVolumeClaim in this namespace
       spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
       ---
       apiVersion: batch/v1
@@ -55,7 +55,7 @@ examples:
               spec:
                 restartPolicy: Never
                 volumes: [{name: reports, persistentVolumeClaim: {claimName: reports}}]
-                #                                                            ^^^^^^^ PersistentVolumeClaim `reports` is in none of the files
+                #                                                            ^^^^^^^ PersistentVolumeClaim `reports` is not defined in any checked file
                 containers: [{name: report, image: "ghcr.io/example/report:1.0.0"}]
   good:
     - |

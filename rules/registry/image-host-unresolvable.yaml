@@ -36,11 +36,11 @@ examples:
         initContainers:
           - name: setup
             image: registry.infra.svc:5000/setup:1.0.0
-            #      ^^^^^^^^^^^^^^^^^^ image host `registry.infra.svc` is a name of the cluster's DNS, which nodes do not resolve when they pull
+            #      ^^^^^^^^^^^^^^^^^^ nodes cannot resolve image host `registry.infra.svc`, a cluster DNS name
         containers:
           - name: app
             image: "harbor.harbor.svc.cluster.local/team/app:2.1.0"
-            #       ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ image host `harbor.harbor.svc.cluster.local` is a name of the cluster's DNS, which nodes do not resolve when they pull
+            #       ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ nodes cannot resolve image host `harbor.harbor.svc.cluster.local`, a cluster DNS name
     - |
       apiVersion: v1
       kind: Service
@@ -60,7 +60,7 @@ examples:
             containers:
               - name: app
                 image: registry.infra:5000/team/app:2.1.0
-                #      ^^^^^^^^^^^^^^ warning: image host `registry.infra` is the name of a Service, which nodes do not resolve when they pull
+                #      ^^^^^^^^^^^^^^ warning: nodes cannot resolve image host `registry.infra`, a Service name
   good:
     - |
       apiVersion: v1

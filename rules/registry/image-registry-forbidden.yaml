@@ -27,13 +27,13 @@ examples:
           containers:
             - name: web
               image: nginx:1.29
-              #      ^^^^^^^^^^ image `docker.io/library/nginx` is from `docker.io`, which is forbidden
+              #      ^^^^^^^^^^ image `docker.io/library/nginx` comes from the forbidden `docker.io`
             - name: app
               image: quay.io/team/app:1
-              #      ^^^^^^^ image `quay.io/team/app` is from `quay.io`, which is forbidden
+              #      ^^^^^^^ image `quay.io/team/app` comes from the forbidden `quay.io`
             - name: old
               image: registry.example.com/old/app:1
-              #      ^^^^^^^^^^^^^^^^^^^^ image `registry.example.com/old/app` is from `registry.example.com/old`, which is forbidden
+              #      ^^^^^^^^^^^^^^^^^^^^ image `registry.example.com/old/app` comes from the forbidden `registry.example.com/old`
             - name: new
               image: registry.example.com/older/app:1
     - params: {forbidden: ["*.example.com", docker.io/bitnami/]}
@@ -52,11 +52,11 @@ examples:
                   initContainers:
                     - name: wait
                       image: bitnami/kubectl:1.33
-                      #      ^^^^^^^^^^^^^^^^^^^^ image `docker.io/bitnami/kubectl` is from `docker.io/bitnami/`, which is forbidden
+                      #      ^^^^^^^^^^^^^^^^^^^^ image `docker.io/bitnami/kubectl` comes from the forbidden `docker.io/bitnami/`
                   containers:
                     - name: report
                       image: eu.example.com:5000/report:1.4.2
-                      #      ^^^^^^^^^^^^^^^^^^^ image `eu.example.com:5000/report` is from `*.example.com`, which is forbidden
+                      #      ^^^^^^^^^^^^^^^^^^^ image `eu.example.com:5000/report` comes from the forbidden `*.example.com`
                     - name: mail
                       image: example.com/mail:1.4.2
   good:

@@ -32,11 +32,11 @@ examples:
           initContainers:
             - name: init
               image: docker.io/team/init:1
-              #      ^^^^^^^^^ image `docker.io/team/init` is from none of the allowed registries: registry.example.com/shop/, docker.io/library
+              #      ^^^^^^^^^ image `docker.io/team/init` is not from an allowed registry
           containers:
             - name: web
               image: registry.example.com.evil.example/shop/web:1
-              #      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ image `registry.example.com.evil.example/shop/web` is from none of the allowed registries: registry.example.com/shop/, docker.io/library
+              #      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ image `registry.example.com.evil.example/shop/web` is not from an allowed registry
             - name: nginx
               image: nginx:1.29
             - name: allowed
@@ -50,7 +50,7 @@ examples:
           containers:
             - name: web
               image: nginx
-              #      ^^^^^ image `docker.io/library/nginx` is from none of the allowed registries: registry.example.com
+              #      ^^^^^ image `docker.io/library/nginx` is not from an allowed registry
   good:
     - |
       apiVersion: v1

@@ -19,55 +19,55 @@ params:
   retired:
     - prefix: k8s.gcr.io
       what: has been frozen since April 2023
-      help: take it from `registry.k8s.io`, which has the same images
+      help: pull the image from `registry.k8s.io`, which has the same images
       renamed: registry.k8s.io
     - prefix: gcr.io/google_containers
-      what: has been frozen since `registry.k8s.io` took its place
-      help: take it from `registry.k8s.io`
+      what: is frozen and gets no updates
+      help: pull the image from `registry.k8s.io`
     - prefix: gcr.io/google-containers
-      what: has been frozen since `registry.k8s.io` took its place
-      help: take it from `registry.k8s.io`
+      what: is frozen and gets no updates
+      help: pull the image from `registry.k8s.io`
     - prefix: docker.io/bitnami
-      what: has had no images with a version since September 2025
-      help: take another project's image; the last ones of Bitnami are in `docker.io/bitnamilegacy`, without updates
+      what: has had no versioned images since September 2025
+      help: use another project's image; `docker.io/bitnamilegacy` has only frozen copies
       gone: true
       only-versions: true
       # Still published here.
       except: [docker.io/bitnami/minideb, docker.io/bitnami/sealed-secrets-controller]
     - prefix: docker.io/bitnamilegacy
-      what: has got no updates since August 2025
-      help: take another project's image
+      what: has had no updates since August 2025
+      help: use another project's image
     - prefix: gcr.io/kubebuilder/kube-rbac-proxy
       what: was deleted in March 2026
-      help: take it from `quay.io/brancz/kube-rbac-proxy`, or let the manager protect its metrics itself
+      help: pull the image from `quay.io/brancz/kube-rbac-proxy`, or use the manager's built-in metrics authentication
       gone: true
     - prefix: docker.pkg.github.com
       what: was replaced by `ghcr.io`
-      help: take it from `ghcr.io`
+      help: pull the image from `ghcr.io`
     - prefix: quay.io/coreos/prometheus-operator
-      what: ended with version 0.42
-      help: take it from `quay.io/prometheus-operator/prometheus-operator`
+      what: was retired after version 0.42
+      help: pull the image from `quay.io/prometheus-operator/prometheus-operator`
     - prefix: quay.io/coreos/prometheus-config-reloader
-      what: ended with version 0.42
-      help: take it from `quay.io/prometheus-operator/prometheus-config-reloader`
+      what: was retired after version 0.42
+      help: pull the image from `quay.io/prometheus-operator/prometheus-config-reloader`
     - prefix: quay.io/coreos/kube-state-metrics
-      what: ended with version 1.9
-      help: take it from `registry.k8s.io/kube-state-metrics/kube-state-metrics`
+      what: was retired after version 1.9
+      help: pull the image from `registry.k8s.io/kube-state-metrics/kube-state-metrics`
     - prefix: quay.io/coreos/kube-rbac-proxy
-      what: ended in 2018
-      help: take it from `quay.io/brancz/kube-rbac-proxy`
+      what: was retired in 2018
+      help: pull the image from `quay.io/brancz/kube-rbac-proxy`
     - prefix: quay.io/coreos/flannel
-      what: ended with version 0.15
-      help: take it from `ghcr.io/flannel-io/flannel`
+      what: was retired after version 0.15
+      help: pull the image from `ghcr.io/flannel-io/flannel`
     - prefix: quay.io/kubernetes-ingress-controller/nginx-ingress-controller
-      what: ended in 2020
-      help: take it from `registry.k8s.io/ingress-nginx/controller`
+      what: was retired in 2020
+      help: pull the image from `registry.k8s.io/ingress-nginx/controller`
     - prefix: quay.io/external_storage
-      what: ended with the project in 2020
-      help: take the successor from `registry.k8s.io/sig-storage`
+      what: was retired in 2020
+      help: pull its replacement from `registry.k8s.io/sig-storage`
     - prefix: gcr.io/kubernetes-helm/tiller
-      what: ended with Helm 2 in November 2020
-      help: Helm 3 needs no Tiller
+      what: was retired with Helm 2 in November 2020
+      help: migrate to Helm 3, which needs no Tiller
 cases:
   gone: {}
   frozen: {severity: warning}
@@ -81,10 +81,10 @@ examples:
         containers:
           - name: pause
             image: k8s.gcr.io/pause:3.9
-            #      ^^^^^^^^^^ warning: this image is from `k8s.gcr.io`, which has been frozen since April 2023; 1 more image is from there
+            #      ^^^^^^^^^^ warning: `k8s.gcr.io` has been frozen since April 2023 (2 images)
           - name: metrics
             image: k8s.gcr.io/metrics-server/metrics-server:v0.6.4
-            #      ---------- so is this one
+            #      ---------- also affected
     - |
       apiVersion: apps/v1
       kind: StatefulSet
@@ -97,7 +97,7 @@ examples:
             containers:
               - name: db
                 image: bitnami/postgresql:17.6.0-debian-12-r4
-                #      ^^^^^^^ this image is from `docker.io/bitnami`, which has had no images with a version since September 2025
+                #      ^^^^^^^ `docker.io/bitnami` has had no versioned images since September 2025
     - |
       # One finding per chart, including its dependencies.
       # Source: shop/templates/web.yaml
@@ -108,7 +108,7 @@ examples:
         containers:
           - name: proxy
             image: gcr.io/kubebuilder/kube-rbac-proxy:v0.13.1
-            #      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ this image is from `gcr.io/kubebuilder/kube-rbac-proxy`, which was deleted in March 2026; 1 more image is from there
+            #      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ `gcr.io/kubebuilder/kube-rbac-proxy` was deleted in March 2026 (2 images)
       ---
       # Source: shop/charts/db/templates/db.yaml
       apiVersion: v1
@@ -118,7 +118,7 @@ examples:
         containers:
           - name: proxy
             image: gcr.io/kubebuilder/kube-rbac-proxy:v0.13.1
-            #      ---------------------------------- so is this one
+            #      ---------------------------------- also affected
       ---
       # Source: mail/templates/mail.yaml
       apiVersion: v1
@@ -128,7 +128,7 @@ examples:
         containers:
           - name: proxy
             image: gcr.io/kubebuilder/kube-rbac-proxy:v0.13.1
-            #      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ this image is from `gcr.io/kubebuilder/kube-rbac-proxy`, which was deleted in March 2026
+            #      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ `gcr.io/kubebuilder/kube-rbac-proxy` was deleted in March 2026
     - params: {extra: [registry.example.com/old]}
       text: |
         apiVersion: v1
@@ -138,7 +138,7 @@ examples:
           containers:
             - name: web
               image: registry.example.com/old/web:1
-              #      ^^^^^^^^^^^^^^^^^^^^^^^^ warning: this image is from `registry.example.com/old`, which is retired
+              #      ^^^^^^^^^^^^^^^^^^^^^^^^ warning: `registry.example.com/old` is retired
   good:
     - |
       # Copies in other registries, similar names, and images that are still published.

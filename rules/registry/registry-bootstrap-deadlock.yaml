@@ -37,7 +37,7 @@ examples:
             containers:
               - name: registry
                 image: registry.infra.svc.cluster.local:5000/library/registry:3.0.0
-                #      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ this registry must run before `registry.infra.svc.cluster.local:5000` can serve its image
+                #      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ the registry is pulled from `registry.infra.svc.cluster.local:5000`, which needs it to start
                 #      ------------------------------------------------------------ the registry is Deployment `infra/registry`
       ---
       apiVersion: v1
@@ -60,7 +60,7 @@ examples:
               containers:
                 - name: controller
                   image: registry.example.com/mirror/ingress-nginx/controller:v1.13.0
-                  #      ^^^^^^^^^^^^^^^^^^^^ the ingress controller must run before `registry.example.com` can serve its image
+                  #      ^^^^^^^^^^^^^^^^^^^^ the ingress controller is pulled from `registry.example.com`, which needs it to start
                   args: [/nginx-ingress-controller, --ingress-class=nginx]
       files:
         registry.yaml: |
@@ -69,7 +69,7 @@ examples:
           metadata: {name: registry, namespace: infra}
           spec:
             ingressClassName: nginx
-            #                 ----- Ingress `infra/registry` is served by it
+            #                 ----- Ingress `infra/registry` needs the controller
             tls: [{hosts: [registry.example.com], secretName: registry-tls}]
             rules:
               - host: registry.example.com
@@ -108,7 +108,7 @@ examples:
                 containers:
                   - name: agent
                     image: registry.example.com/mirror/cilium/cilium:v1.18.0
-                    #      -------------------- the network of every pod waits for it, too
+                    #      -------------------- also blocks the network plugin
     - |
       # The registry's volume driver is pulled through a NodePort on localhost.
       apiVersion: storage.k8s.io/v1
@@ -121,7 +121,7 @@ examples:
       metadata: {name: images, namespace: infra}
       spec:
         storageClassName: fast
-        #                 ---- the registry's volume is of this class
+        #                 ---- registry volume uses this class
         accessModes: [ReadWriteMany]
         resources: {requests: {storage: 100Gi}}
       ---
@@ -150,7 +150,7 @@ examples:
         ports:
           - port: 5000
             nodePort: 30500
-            #         ----- Service `infra/registry` has this port on every node
+            #         ----- Service `infra/registry` has this node port
       ---
       apiVersion: apps/v1
       kind: DaemonSet
@@ -163,7 +163,7 @@ examples:
             containers:
               - name: manager
                 image: localhost:30500/longhornio/longhorn-manager:v1.10.0
-                #      ^^^^^^^^^ the storage driver must run before `localhost:30500` can serve its image
+                #      ^^^^^^^^^ the storage driver is pulled from `localhost:30500`, which needs it to start
     - |
       # A webhook must approve the registry's pods. The images are cached on every node.
       apiVersion: v1alpha1
@@ -175,7 +175,7 @@ examples:
       metadata: {name: policy}
       webhooks:
         - name: pods.policy.example.com
-          #     ----------------------- ValidatingWebhookConfiguration `policy` refuses the registry's pods until it answers
+          #     ----------------------- ValidatingWebhookConfiguration `policy` must admit the registry
           failurePolicy: Fail
           clientConfig: {service: {name: policy, namespace: policy}}
           rules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [pods]}]
@@ -198,7 +198,7 @@ examples:
             containers:
               - name: policy
                 image: registry.infra:5000/policy:1
-                #      ^^^^^^^^^^^^^^ info: this admission webhook must run before `registry.infra:5000` can serve its image
+                #      ^^^^^^^^^^^^^^ info: the admission webhook is pulled from `registry.infra:5000`, which needs it to start
       ---
       apiVersion: v1
       kind: Service

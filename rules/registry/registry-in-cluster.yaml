@@ -71,7 +71,7 @@ examples:
             containers:
               - name: shop
                 image: registry.example.com/shop/web:1.4.2
-                #      ^^^^^^^^^^^^^^^^^^^^ this image comes from `registry.example.com`, a registry that runs in the same cluster
+                #      ^^^^^^^^^^^^^^^^^^^^ image registry `registry.example.com` runs in the same cluster
     - text: |
         # Two apps, a route of the Gateway API that takes its host from the listener, and one finding.
         apiVersion: v1
@@ -80,7 +80,7 @@ examples:
         spec:
           containers:
             - {name: one, image: "images.example.com/one:1"}
-            #                     ^^^^^^^^^^^^^^^^^^ this image comes from `images.example.com`, a registry that runs in the same cluster; 1 more image does
+            #                     ^^^^^^^^^^^^^^^^^^ image registry `images.example.com` runs in the same cluster (2 images)
         ---
         apiVersion: v1
         kind: Pod
@@ -88,7 +88,7 @@ examples:
         spec:
           containers:
             - {name: two, image: "images.example.com/two:1"}
-            #                     ------------------ so does this one
+            #                     ------------------ also pulled from there
       files:
         gateway.yaml: |
           apiVersion: gateway.networking.k8s.io/v1
@@ -112,7 +112,7 @@ examples:
             rules:
               - backendRefs:
                   - name: zot
-                    #     --- HTTPRoute `zot/zot` sends it on
+                    #     --- HTTPRoute `zot/zot` forwards here
                     port: 5000
           ---
           apiVersion: v1
@@ -147,7 +147,7 @@ examples:
         chart: {spec: {chart: harbor, sourceRef: {kind: HelmRepository, name: harbor}}}
         values:
           externalURL: https://harbor.example.com
-          #            -------------------------- HelmRelease `harbor/harbor` is told that this is its address
+          #            -------------------------- HelmRelease `harbor/harbor` declares this address
       ---
       apiVersion: v1
       kind: Pod
@@ -156,7 +156,7 @@ examples:
         containers:
           - name: shop
             image: harbor.example.com/library/shop:1
-            #      ^^^^^^^^^^^^^^^^^^ this image comes from `harbor.example.com`, a registry that runs in the same cluster
+            #      ^^^^^^^^^^^^^^^^^^ image registry `harbor.example.com` runs in the same cluster
     - |
       # A pull-through cache has severity `info`.
       apiVersion: apps/v1
@@ -175,7 +175,7 @@ examples:
                 ports:
                   - containerPort: 5000
                     hostPort: 5001
-                    #         ---- DaemonSet `infra/cache` has this port of its node
+                    #         ---- DaemonSet `infra/cache` has this host port
       ---
       apiVersion: v1
       kind: Pod
@@ -184,7 +184,7 @@ examples:
         containers:
           - name: shop
             image: localhost:5001/library/nginx:1.29
-            #      ^^^^^^^^^ info: this image comes from `localhost:5001`, a registry that runs in the same cluster
+            #      ^^^^^^^^^ info: image registry `localhost:5001` runs in the same cluster
     - |
       # The same, set in its configuration file.
       apiVersion: v1
@@ -228,7 +228,7 @@ examples:
         containers:
           - name: shop
             image: 192.0.2.7/library/nginx:1.29
-            #      ^^^^^^^^^ info: this image comes from `192.0.2.7`, a registry that runs in the same cluster
+            #      ^^^^^^^^^ info: image registry `192.0.2.7` runs in the same cluster
     - |
       # The variable's value is unknown, but it is the same in both places.
       apiVersion: gateway.networking.k8s.io/v1
@@ -266,7 +266,7 @@ examples:
         containers:
           - name: shop
             image: zot.${DOMAIN}/shop:1
-            #      ^^^^^^^^^^^^^ this image comes from `zot.${DOMAIN}`, a registry that runs in the same cluster
+            #      ^^^^^^^^^^^^^ image registry `zot.${DOMAIN}` runs in the same cluster
     - |
       apiVersion: v1
       kind: Pod
@@ -275,7 +275,7 @@ examples:
         containers:
           - name: shop
             image: localhost:32000/shop:1
-            #      ^^^^^^^^^^^^^^^ this image comes from `localhost:32000`: every node must run a registry on that port
+            #      ^^^^^^^^^^^^^^^ image host `localhost:32000` requires a registry on every node
     - |
       # Images in a release's values.
       apiVersion: v1
@@ -309,7 +309,7 @@ examples:
         values:
           image:
             registry: 10.0.0.5
-            #         ^^^^^^^^ this image comes from `10.0.0.5`, a registry that runs in the same cluster
+            #         ^^^^^^^^ image registry `10.0.0.5` runs in the same cluster
             repository: shop/web
             tag: 1.4.2
   good:

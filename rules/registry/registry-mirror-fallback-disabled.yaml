@@ -27,9 +27,9 @@ examples:
       name: docker.io
       endpoints:
         - url: http://127.0.0.1:30020
-          #    ---------------------- `http://127.0.0.1:30020` is all that nodes ask
+          #    ---------------------- only endpoint: `http://127.0.0.1:30020`
       skipFallback: true
-      #             ^^^^ images of `docker.io` come from a mirror in the cluster or not at all
+      #             ^^^^ the in-cluster mirror for `docker.io` has no fallback
       ---
       apiVersion: v1
       kind: Service
@@ -41,7 +41,7 @@ examples:
         ports:
           - port: 5000
             nodePort: 30020
-            #         ----- Service `infra/mirror` has this port on every node
+            #         ----- Service `infra/mirror` has this node port
       ---
       apiVersion: apps/v1
       kind: Deployment
@@ -60,13 +60,13 @@ examples:
         mirrors:
           docker.io:
             endpoint: ["http://localhost:5001"]
-            #          ----------------------- `http://localhost:5001` is all that nodes ask
+            #          ----------------------- only endpoint: `http://localhost:5001`
       path: registries.yaml
       files:
         config.yaml: |
           cluster-init: true
           disable-default-registry-endpoint: true
-          #                                  ^^^^ images of `docker.io` come from a mirror in the cluster or not at all, not even the mirror's own
+          #                                  ^^^^ the in-cluster mirror for `docker.io` has no fallback, even for its own image
         mirror.yaml: |
           apiVersion: apps/v1
           kind: DaemonSet
@@ -84,13 +84,13 @@ examples:
                     ports:
                       - containerPort: 5000
                         hostPort: 5001
-                        #         ---- DaemonSet `infra/mirror` has this port of its node
+                        #         ---- DaemonSet `infra/mirror` has this host port
     - |
       # Nodes share images only with each other.
       embedded-registry: true
-      #                  ---- nodes ask each other
+      #                  ---- embedded registry enabled here
       disable-default-registry-endpoint: true
-      #                                  ^^^^ images of `docker.io` come from another node of the cluster or not at all
+      #                                  ^^^^ images from `docker.io` can be pulled only from other nodes
       ---
       mirrors:
         docker.io:
@@ -103,9 +103,9 @@ examples:
       data:
         hosts.toml: |
           server = "http://localhost:5001"
-          #^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ images come from a mirror in the cluster or not at all
+          #^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ the in-cluster mirror has no fallback
           [host."http://localhost:5001"]
-          #----------------------------- `http://localhost:5001` is all that nodes ask
+          #----------------------------- only endpoint: `http://localhost:5001`
             capabilities = ["pull", "resolve"]
       ---
       apiVersion: apps/v1
@@ -123,7 +123,7 @@ examples:
                 ports:
                   - containerPort: 5000
                     hostPort: 5001
-                    #         ---- DaemonSet `infra/spegel` has this port of its node
+                    #         ---- DaemonSet `infra/spegel` has this host port
   good:
     - |
       apiVersion: v1alpha1

@@ -29,12 +29,12 @@ examples:
                 args:
                   - --destination=registry.example.com/app:1
                   - --skip-tls-verify
-      #             ^^^^^^^^^^^^^^^^^ `--skip-tls-verify` turns off the verification of a registry
+      #             ^^^^^^^^^^^^^^^^^ container `kaniko` disables registry verification: `--skip-tls-verify`
               - name: docker
                 image: docker:28-dind
                 args:
                   - --insecure-registry=registry.example.com
-      #             ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ `--insecure-registry=registry.example.com` turns off the verification of a registry
+      #             ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ container `docker` disables registry verification: `--insecure-registry=registry.example.com`
     - |
       apiVersion: source.toolkit.fluxcd.io/v1
       kind: OCIRepository
@@ -42,7 +42,7 @@ examples:
       spec:
         url: oci://registry.example.com/app
         insecure: true
-        #         ^^^^ the registry is asked in plain text
+        #         ^^^^ OCIRepository `app` connects to its registry without TLS
       ---
       apiVersion: v1
       kind: ConfigMap
@@ -51,7 +51,7 @@ examples:
         buildkitd.toml: |
           [registry."registry.example.com"]
             http = true
-      #     ^^^^^^^^^^^ `buildkitd.toml` turns off the verification of a registry
+      #     ^^^^^^^^^^^ `buildkitd.toml` of ConfigMap `builder` disables registry verification
     - |
       # A registry in the Argo CD configuration.
       apiVersion: v1
@@ -62,7 +62,7 @@ examples:
         url: registry.example.com/charts
         enableOCI: "true"
         insecure: "true"
-        #         ^^^^^^ the registry is not verified
+        #         ^^^^^^ Secret `charts` disables registry verification
   good:
     - |
       # Other tools use the same flags for other purposes.

@@ -37,14 +37,14 @@ examples:
             volumes:
               - name: data
                 hostPath: {path: /srv/registry, type: Directory}
-      #         ^^^^^^^^ info: the images of registry `registry` are on one node
+      #         ^^^^^^^^ info: registry `registry` stores its images on a single node
     - |
       apiVersion: v1
       kind: PersistentVolumeClaim
       metadata: {name: images, namespace: infra}
       spec:
         accessModes: [ReadWriteOnce]
-      # ----------- the volume
+      # ----------- access mode set here
         resources: {requests: {storage: 100Gi}}
       ---
       apiVersion: apps/v1
@@ -52,7 +52,7 @@ examples:
       metadata: {name: registry, namespace: infra}
       spec:
         replicas: 1
-        #         ^ registry `registry` is one pod on a volume that one node mounts at a time
+        #         ^ registry `registry` has a single replica on a single-node volume
         selector: {matchLabels: {app: registry}}
         template:
           metadata: {labels: {app: registry}}
@@ -75,14 +75,14 @@ examples:
         containers:
           - name: shop
             image: localhost:30500/shop:1
-            #      --------- images come from it, as `localhost:30500`
+            #      --------- image pulled from `localhost:30500`
     - |
       apiVersion: v1
       kind: PersistentVolumeClaim
       metadata: {name: images}
       spec:
         accessModes: [ReadWriteOnce]
-      # ----------- the volume
+      # ----------- access mode set here
         resources: {requests: {storage: 100Gi}}
       ---
       apiVersion: apps/v1
@@ -90,7 +90,7 @@ examples:
       metadata: {name: registry}
       spec:
         replicas: 3
-        #         ^ info: 3 pods of registry `registry` share a volume that one node mounts at a time
+        #         ^ info: 3 replicas of registry `registry` share a single-node volume
         selector: {matchLabels: {app: registry}}
         template:
           metadata: {labels: {app: registry}}
@@ -118,7 +118,7 @@ examples:
           - metadata: {name: data}
             spec:
               storageClassName: local-path
-              #                 ^^^^^^^^^^ info: the images of registry `zot` are on one node: so are volumes of class `local-path`
+              #                 ^^^^^^^^^^ info: registry `zot` stores its images in the node-local class `local-path`
               accessModes: [ReadWriteOnce]
               resources: {requests: {storage: 100Gi}}
   good:

@@ -49,11 +49,11 @@ examples:
                 volumeMounts:
                   - name: data
                     mountPath: /var/lib/registry
-                    #          ----------------- here are the images
+                    #          ----------------- images stored here
             volumes:
               - name: data
                 emptyDir: {}
-      #         ^^^^^^^^ registry `registry` keeps its images (`/var/lib/registry`) in an `emptyDir` volume, which goes with the pod
+      #         ^^^^^^^^ registry `registry` stores images (`/var/lib/registry`) in an `emptyDir` volume
     - |
       # The docker-registry chart with default values and the default directory.
       apiVersion: v1
@@ -75,7 +75,7 @@ examples:
           spec:
             containers:
               - name: docker-registry
-            #   ^^^^ registry `docker-registry` keeps its images (`/srv/images`) in its own file system, which goes with the container
+            #   ^^^^ registry `docker-registry` stores images (`/srv/images`) in the container's file system
                 image: registry:2.8.1
                 env: [{name: REGISTRY_STORAGE_FILESYSTEM_ROOTDIRECTORY, value: /srv/images}]
                 volumeMounts:
@@ -97,11 +97,11 @@ examples:
                 volumeMounts:
                   - name: images
                     mountPath: /var/lib
-                    #          -------- here are the images
+                    #          -------- images stored here
             volumes:
               - name: images
                 hostPath: {path: /srv/zot}
-      #         ^^^^^^^^ warning: registry `zot` keeps its images (`/var/lib/registry`) in a directory of whatever node it runs on
+      #         ^^^^^^^^ warning: registry `zot` stores images (`/var/lib/registry`) in a `hostPath` on any node
     - |
       # Storage from chart values.
       apiVersion: helm.toolkit.fluxcd.io/v2
@@ -110,7 +110,7 @@ examples:
       spec:
         chart: {spec: {chart: docker-registry, version: 3.0.0, sourceRef: {kind: HelmRepository, name: twuni}}}
         values:
-      # ^^^^^^ chart `docker-registry` keeps images in an `emptyDir`, which goes with the pod
+      # ^^^^^^ HelmRelease `registry` stores the images of `docker-registry` in an `emptyDir`
           ingress: {enabled: true, hosts: [registry.example.com]}
       ---
       apiVersion: argoproj.io/v1alpha1
@@ -124,7 +124,7 @@ examples:
           helm:
             valuesObject:
               persistence: {enabled: false}
-              #                      ^^^^^ chart `harbor` keeps images in an `emptyDir`, which goes with the pod
+              #                      ^^^^^ Application `harbor` stores the images of `harbor` in an `emptyDir`
   good:
     - |
       # Charts with claims, with a store, and with values that are elsewhere.

@@ -32,23 +32,23 @@ examples:
         registries.yaml: |
           mirrors:
             registry.example.com: {endpoint: ["http://10.0.0.5:5000"]}
-            #                                 ^^^^^^^^^^^^^^^^^^^^^^ nodes ask `http://10.0.0.5:5000` in plain text
+            #                                 ^^^^^^^^^^^^^^^^^^^^^^ nodes pull from `http://10.0.0.5:5000` without TLS
           configs:
             registry.example.com: {tls: {insecure_skip_verify: true}}
-            #                                                  ^^^^ nodes do not verify that `registry.example.com` is who answers
+            #                                                  ^^^^ nodes do not verify the certificate of `registry.example.com`
     - |
       # Talos, and a standalone k3s file.
       apiVersion: v1alpha1
       kind: RegistryTLSConfig
       name: registry.example.com
       insecureSkipVerify: true
-      #                   ^^^^ nodes do not verify that `registry.example.com` is who answers
+      #                   ^^^^ nodes do not verify the certificate of `registry.example.com`
       ---
       mirrors:
         docker.io:
           endpoint:
             - http://mirror.example.com:5000
-      #       ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ nodes ask `http://mirror.example.com:5000` in plain text
+      #       ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ nodes pull from `http://mirror.example.com:5000` without TLS
     - |
       apiVersion: v1
       kind: ConfigMap
@@ -58,7 +58,7 @@ examples:
           server = "https://registry.example.com"
           [host."https://mirror.example.com"]
             skip_verify = true
-      #     ^^^^^^^^^^^^^^^^^^ nodes do not verify that `https://mirror.example.com` is who answers
+      #     ^^^^^^^^^^^^^^^^^^ nodes do not verify the certificate of `https://mirror.example.com`
     - |
       # Anyone can push, over plain HTTP.
       apiVersion: networking.k8s.io/v1
@@ -67,8 +67,8 @@ examples:
       spec:
         rules:
           - host: registry.example.com
-            #     ^^^^^^^^^^^^^^^^^^^^ `registry.example.com` leads to a registry in plain text
-            #     -------------------- Ingress `infra/registry` leads here
+            #     ^^^^^^^^^^^^^^^^^^^^ `registry.example.com` exposes a registry without TLS
+            #     -------------------- exposed by Ingress `infra/registry`
             http: {paths: [{path: /, pathType: Prefix, backend: {service: {name: registry, port: {number: 5000}}}}]}
       ---
       apiVersion: v1
@@ -89,7 +89,7 @@ examples:
           spec:
             containers:
               - name: registry
-            #   ^^^^ registry `registry` takes images from anybody who reaches it
+            #   ^^^^ registry `registry` accepts pushes without authentication
                 image: registry:3.0.0
                 #      -------------- the registry is Deployment `infra/registry`
     - |
@@ -99,7 +99,7 @@ examples:
       metadata: {name: registry, namespace: infra}
       spec:
         type: NodePort
-        #     ^^^^^^^^ Service `infra/registry` leads to a registry in plain text
+        #     ^^^^^^^^ Service `infra/registry` exposes a registry without TLS
         selector: {app: registry}
       # -------- Service `infra/registry` selects these pods
         ports: [{port: 5000}]

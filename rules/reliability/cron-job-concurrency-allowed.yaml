@@ -14,7 +14,7 @@ peers:
 
 target: object
 kinds: [batch/CronJob]
-message: runs of `{name}` may overlap
+message: "{kind} `{name}` allows overlapping runs"
 help: |
   skip a run while the previous one is active:
   spec:
@@ -32,7 +32,7 @@ examples:
       kind: CronJob
       metadata: { name: report }
       spec:
-      #^^^ runs of `report` may overlap
+      #^^^ CronJob `report` allows overlapping runs
         schedule: 0 3 * * *
         jobTemplate: {}
     - |
@@ -42,7 +42,7 @@ examples:
       spec:
         schedule: 0 3 * * *
         concurrencyPolicy: Allow
-        #                  ^^^^^ runs of `report` may overlap
+        #                  ^^^^^ CronJob `report` allows overlapping runs
         jobTemplate: {}
   good:
     - |

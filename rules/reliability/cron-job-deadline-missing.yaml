@@ -18,7 +18,7 @@ peers:
 
 target: object
 kinds: [batch/CronJob]
-message: a run of `{name}` may start any time after it was due
+message: "{kind} `{name}` has no starting deadline"
 help: |
   set how late a run can start:
   spec:
@@ -30,7 +30,7 @@ cases:
         spec: { required: [startingDeadlineSeconds] }
   below-10s:
     default: on
-    message: "runs of `{name}` are missed: `{value}` seconds are less than the ten in which the controller looks once"
+    message: "{kind} `{name}` might miss runs with a starting deadline of `{value}` seconds"
     assert:
       properties:
         spec:
@@ -46,14 +46,14 @@ examples:
       spec:
         schedule: '0 3 * * *'
         startingDeadlineSeconds: 5
-        #                        ^ runs of `dump` are missed: `5` seconds are less than the ten in which the controller looks once
+        #                        ^ CronJob `dump` might miss runs with a starting deadline of `5` seconds
         jobTemplate: {}
       ---
       apiVersion: batch/v1
       kind: CronJob
       metadata: { name: report }
       spec:
-      #^^^ a run of `report` may start any time after it was due
+      #^^^ CronJob `report` has no starting deadline
         schedule: '0 4 * * *'
         jobTemplate: {}
     - |
@@ -65,12 +65,12 @@ examples:
           kind: CronJob
           metadata: { name: sweep }
           spec: { schedule: '@hourly', startingDeadlineSeconds: 0, jobTemplate: {} }
-          #                                                     ^ runs of `sweep` are missed: `0` seconds are less than the ten in which the controller looks once
+          #                                                     ^ CronJob `sweep` might miss runs with a starting deadline of `0` seconds
         - apiVersion: batch/v1beta1
           kind: CronJob
           metadata: { name: mail }
           spec: { schedule: '*/5 * * * *', suspend: true, jobTemplate: {} }
-        # ^^^^ a run of `mail` may start any time after it was due
+        # ^^^^ CronJob `mail` has no starting deadline
   good:
     - |
       apiVersion: batch/v1

@@ -13,7 +13,7 @@ links:
 
 target: object
 kinds: [apps/Deployment, argoproj.io/Rollout, apps.openshift.io/DeploymentConfig]
-message: "{kind} `{name}` is paused: what is applied does not reach its pods"
+message: "{kind} `{name}` is paused, so changes do not reach its pods"
 help: |
   resume the rollout:
   spec:
@@ -32,7 +32,7 @@ examples:
       metadata: { name: api }
       spec:
         paused: true
-        #       ^^^^ Deployment `api` is paused: what is applied does not reach its pods
+        #       ^^^^ Deployment `api` is paused, so changes do not reach its pods
         selector: { matchLabels: { app: api } }
         template:
           metadata: { labels: { app: api } }
@@ -46,7 +46,7 @@ examples:
       metadata: { name: shop }
       spec:
         paused: yes
-        #       ^^^ Rollout `shop` is paused: what is applied does not reach its pods
+        #       ^^^ Rollout `shop` is paused, so changes do not reach its pods
         workloadRef: { apiVersion: apps/v1, kind: Deployment, name: shop }
     - |
       # As exported from OpenShift.
@@ -57,7 +57,7 @@ examples:
           kind: DeploymentConfig
           metadata: { name: web }
           spec: { paused: true, selector: { app: web }, template: { metadata: { labels: { app: web } } } }
-          #               ^^^^ DeploymentConfig `web` is paused: what is applied does not reach its pods
+          #               ^^^^ DeploymentConfig `web` is paused, so changes do not reach its pods
   good:
     - |
       apiVersion: apps/v1

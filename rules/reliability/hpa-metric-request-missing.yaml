@@ -30,7 +30,7 @@ examples:
           - type: Resource
             resource:
               name: cpu
-              #     ^^^ `api` never scales by cpu: container `api` does not request any
+              #     ^^^ autoscaler `api` needs a cpu request in container `api`
               target: { type: Utilization, averageUtilization: 70 }
       ---
       apiVersion: apps/v1
@@ -43,7 +43,7 @@ examples:
           spec:
             containers:
               - name: api
-              # ---- no request of cpu here
+              # ---- no cpu request here
                 image: registry.example/api:1.4.2
               - name: proxy
                 image: registry.example/proxy:1.4.2
@@ -54,7 +54,7 @@ examples:
       kind: HorizontalPodAutoscaler
       metadata: { name: web }
       spec:
-      #^^^ `web` never scales by cpu: container `web` and another one do not request any
+      #^^^ autoscaler `web` needs a cpu request in container `web` and 1 other
         scaleTargetRef: { apiVersion: apps/v1, kind: StatefulSet, name: web }
         maxReplicas: 10
       ---
@@ -70,12 +70,12 @@ examples:
             initContainers:
               - { name: migrate, image: "registry.example/web:1.4.2" }
               - { name: proxy, image: "registry.example/proxy:1.4.2", restartPolicy: Always }
-              #   ---- no request of cpu here
+              #   ---- no cpu request here
             containers:
               - name: web
                 image: registry.example/web:1.4.2
                 resources: { requests: { memory: 64Mi } }
-              # --------- no request of cpu here
+              # --------- no cpu request here
       ---
       apiVersion: keda.sh/v1alpha1
       kind: ScaledObject
@@ -84,7 +84,7 @@ examples:
         scaleTargetRef: { name: worker }
         triggers:
           - type: memory
-            #     ^^^^^^ `worker` never scales by memory: container `worker` does not request any
+            #     ^^^^^^ autoscaler `worker` needs a memory request in container `worker`
             metricType: Utilization
             metadata: { value: "70" }
       ---
@@ -98,7 +98,7 @@ examples:
           spec:
             containers:
               - name: worker
-              # ---- no request of memory here
+              # ---- no memory request here
                 image: registry.example/worker:1.4.2
   good:
     - |

@@ -18,7 +18,7 @@ peers:
 target: object
 params:
   min: 2
-message: "`{name}` may go down to fewer pods than are asked for"
+message: "{kind} `{name}` can scale down to too few replicas"
 cases:
   autoscaler:
     kinds: [autoscaling/HorizontalPodAutoscaler]
@@ -53,14 +53,14 @@ examples:
       spec:
         scaleTargetRef: { apiVersion: apps/v1, kind: Deployment, name: api }
         minReplicas: 1
-        #            ^ `api` may go down to fewer pods than are asked for
+        #            ^ HorizontalPodAutoscaler `api` can scale down to too few replicas
         maxReplicas: 4
       ---
       apiVersion: autoscaling/v1
       kind: HorizontalPodAutoscaler
       metadata: { name: web }
       spec:
-      #^^^ `web` may go down to fewer pods than are asked for
+      #^^^ HorizontalPodAutoscaler `web` can scale down to too few replicas
         scaleTargetRef: { apiVersion: apps/v1, kind: Deployment, name: web }
         maxReplicas: 4
     - params: { min: 3 }
@@ -71,7 +71,7 @@ examples:
         spec:
           scaleTargetRef: { name: worker }
           minReplicaCount: 2
-          #                ^ `worker` may go down to fewer pods than are asked for
+          #                ^ ScaledObject `worker` can scale down to too few replicas
           triggers: []
   good:
     - |

@@ -35,9 +35,9 @@ examples:
       spec:
         scaleTargetRef: { apiVersion: apps/v1, kind: Deployment, name: api }
         minReplicas: 3
-        #            - the lower bound
+        #            - minimum set here
         maxReplicas: 3
-        #            ^ `api` never scales: it has 3 pods at least and at most
+        #            ^ autoscaler `api` never scales: its minimum and maximum are both 3 pods
         metrics: [{ type: Resource, resource: { name: cpu, target: { type: Utilization, averageUtilization: 80 } } }]
       ---
       apiVersion: autoscaling/v1
@@ -46,7 +46,7 @@ examples:
       spec:
         scaleTargetRef: { apiVersion: apps/v1, kind: Deployment, name: web }
         maxReplicas: 1
-        #            ^ `web` never scales: it has 1 pod at least and at most
+        #            ^ autoscaler `web` never scales: its minimum and maximum are both 1 pod
     - |
       apiVersion: autoscaling/v2
       kind: HorizontalPodAutoscaler
@@ -54,15 +54,15 @@ examples:
       spec:
         scaleTargetRef: { apiVersion: apps/v1, kind: Deployment, name: api }
         minReplicas: 4
-        #            - the lower bound
+        #            - minimum set here
         maxReplicas: 2
-        #            ^ `api` is refused: its upper bound of 2 pods is below its lower bound of 4
+        #            ^ autoscaler `api` has a maximum of 2, below its minimum of 4
     - |
       apiVersion: autoscaling/v2
       kind: HorizontalPodAutoscaler
       metadata: { name: api }
       spec:
-      #^^^ `api` has no upper bound
+      #^^^ autoscaler `api` has no `maxReplicas`
         scaleTargetRef: { apiVersion: apps/v1, kind: Deployment, name: api }
         minReplicas: 3
   good:

@@ -31,7 +31,7 @@ examples:
       metadata: { name: api, namespace: shop }
       spec:
         replicas: 3
-        #         ^ each apply sets the pods of `api` back to 3, whatever HorizontalPodAutoscaler `api` has decided
+        #         ^ each apply resets `api` to `replicas: 3` despite HorizontalPodAutoscaler `api`
         selector: { matchLabels: { app: api } }
         template:
           metadata: { labels: { app: api } }
@@ -42,7 +42,7 @@ examples:
       metadata: { name: api, namespace: shop }
       spec:
         scaleTargetRef: { apiVersion: apps/v1, kind: Deployment, name: api }
-        #                                                              --- scaled from here
+        #                                                              --- autoscaler target set here
         minReplicas: 3
         maxReplicas: 12
     - text: |
@@ -52,7 +52,7 @@ examples:
         metadata: { name: worker }
         spec:
           replicas: 2
-          #         ^ each apply sets the pods of `worker` back to 2, whatever ScaledObject `worker` has decided
+          #         ^ each apply resets `worker` to `replicas: 2` despite ScaledObject `worker`
           selector: { matchLabels: { app: worker } }
           template:
             metadata: { labels: { app: worker } }
@@ -63,7 +63,7 @@ examples:
         metadata: { name: cache }
         spec:
           replicas: 0
-          #         ^ HorizontalPodAutoscaler `cache` does nothing as long as `replicas` is 0
+          #         ^ HorizontalPodAutoscaler `cache` is inactive while `replicas` is 0
           serviceName: cache
           selector: { matchLabels: { app: cache } }
           template:
@@ -76,7 +76,7 @@ examples:
           metadata: { name: worker }
           spec:
             scaleTargetRef: { apiVersion: argoproj.io/v1alpha1, kind: Rollout, name: worker }
-            #                                                                        ------ scaled from here
+            #                                                                        ------ autoscaler target set here
             triggers: [{ type: rabbitmq, metadata: { queueName: orders, mode: QueueLength, value: "20" } }]
           ---
           apiVersion: autoscaling/v2
@@ -84,7 +84,7 @@ examples:
           metadata: { name: cache }
           spec:
             scaleTargetRef: { apiVersion: apps/v1, kind: StatefulSet, name: cache }
-            #                                                               ----- scaled from here
+            #                                                               ----- autoscaler target set here
             maxReplicas: 5
   good:
     - |

@@ -37,7 +37,7 @@ examples:
       metadata: { name: api-cpu }
       spec:
         scaleTargetRef: { apiVersion: apps/v1, kind: Deployment, name: api }
-        #                                                              --- scaled from here, too
+        #                                                              --- also scaled here
         maxReplicas: 6
         metrics: [{ type: Resource, resource: { name: cpu, target: { type: Utilization, averageUtilization: 70 } } }]
       ---
@@ -46,7 +46,7 @@ examples:
       metadata: { name: api-memory }
       spec:
         scaleTargetRef: { apiVersion: apps/v1, kind: Deployment, name: api }
-        #                                                              ^^^ `api-memory` and HorizontalPodAutoscaler `api-cpu` both scale Deployment `api`
+        #                                                              ^^^ autoscalers `api-memory` and `api-cpu` both scale Deployment `api`
         maxReplicas: 6
         metrics: [{ type: Resource, resource: { name: memory, target: { type: Utilization, averageUtilization: 70 } } }]
     - |
@@ -55,7 +55,7 @@ examples:
       metadata: { name: worker }
       spec:
         scaleTargetRef: { apiVersion: apps/v1, kind: Deployment, name: worker }
-        #                                                              ------ scaled from here, too
+        #                                                              ------ also scaled here
         maxReplicas: 6
         targetCPUUtilizationPercentage: 70
       ---
@@ -64,7 +64,7 @@ examples:
       metadata: { name: worker-queue }
       spec:
         scaleTargetRef: { name: worker }
-        #                       ^^^^^^ `worker-queue` and HorizontalPodAutoscaler `worker` both scale Deployment `worker`
+        #                       ^^^^^^ autoscalers `worker-queue` and `worker` both scale Deployment `worker`
         triggers: [{ type: rabbitmq, metadata: { queueName: orders, mode: QueueLength, value: "20" } }]
     - |
       apiVersion: autoscaling/v2
@@ -72,7 +72,7 @@ examples:
       metadata: { name: api }
       spec:
         scaleTargetRef: { apiVersion: apps/v1, kind: Deployment, name: api }
-        #                                                              --- scaled from here, too
+        #                                                              --- also scaled here
         maxReplicas: 6
         metrics: [{ type: Resource, resource: { name: cpu, target: { type: Utilization, averageUtilization: 70 } } }]
       ---
@@ -81,7 +81,7 @@ examples:
       metadata: { name: api-size }
       spec:
         targetRef: { apiVersion: apps/v1, kind: Deployment, name: api }
-        #                                                         ^^^ warning: `api-size` changes the cpu request of Deployment `api`, and HorizontalPodAutoscaler `api` scales by how much of it is used
+        #                                                         ^^^ warning: autoscaler `api-size` changes the cpu request that HorizontalPodAutoscaler `api` uses
   good:
     - |
       # Each has its own resource; one of them only recommends.

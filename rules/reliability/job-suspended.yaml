@@ -16,7 +16,7 @@ peers:
 
 target: object
 kinds: [batch/Job, batch/CronJob]
-message: "`{name}` is suspended, and does not run"
+message: "{kind} `{name}` is suspended"
 help: |
   resume the job:
   spec:
@@ -34,7 +34,7 @@ examples:
       spec:
         schedule: 0 3 * * *
         suspend: true
-        #        ^^^^ `backup` is suspended, and does not run
+        #        ^^^^ CronJob `backup` is suspended
         jobTemplate: {}
     - |
       apiVersion: batch/v1
@@ -42,7 +42,7 @@ examples:
       metadata: { name: load }
       spec:
         suspend: true
-        #        ^^^^ `load` is suspended, and does not run
+        #        ^^^^ Job `load` is suspended
         template:
           spec: { restartPolicy: Never, containers: [{ name: load, image: "registry.example/load:1.4.2" }] }
   good:

@@ -17,7 +17,7 @@ peers:
 
 target: object
 unless: [hook]
-message: "`{name}` stays after it has finished"
+message: "{kind} `{name}` is not deleted after it finishes"
 cases:
   standalone:
     kinds: [batch/Job]
@@ -35,7 +35,7 @@ cases:
         spec: { required: [ttlSecondsAfterFinished] }
   under-cron-job:
     kinds: [batch/CronJob]
-    message: runs of `{name}` are deleted after `{value}` seconds, whatever the limits of its history say
+    message: "{kind} `{name}` deletes runs after `{value}` seconds despite its history limits"
     help: remove the TTL and use `successfulJobsHistoryLimit` and `failedJobsHistoryLimit`
     assert:
       properties:
@@ -54,7 +54,7 @@ examples:
       kind: Job
       metadata: { name: load }
       spec:
-      #^^^ `load` stays after it has finished
+      #^^^ Job `load` is not deleted after it finishes
         template:
           spec: { restartPolicy: Never, containers: [{ name: load, image: "registry.example/load:1.4.2" }] }
     - |
@@ -67,7 +67,7 @@ examples:
         jobTemplate:
           spec:
             ttlSecondsAfterFinished: 600
-        #   ^^^^^^^^^^^^^^^^^^^^^^^ runs of `report` are deleted after `600` seconds, whatever the limits of its history say
+        #   ^^^^^^^^^^^^^^^^^^^^^^^ CronJob `report` deletes runs after `600` seconds despite its history limits
             template:
               spec: { restartPolicy: Never, containers: [{ name: report, image: "registry.example/report:1.4.2" }] }
   good:

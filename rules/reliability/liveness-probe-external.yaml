@@ -45,18 +45,18 @@ examples:
                   - sh
                   - -c
                   - pg_isready -h orders-db.shop.svc && curl -fs http://localhost:8080/health
-                  # ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ container `api` is restarted when `orders-db.shop.svc` does not answer
+                  # ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ container `api` is restarted when `orders-db.shop.svc` is down
           - name: shop
             image: registry.example/shop:1.4.2
             livenessProbe:
               httpGet: { path: /actuator/health, port: 8081 }
-              #                ^^^^^^^^^^^^^^^^ container `shop` is restarted when `/actuator/health` fails, which by its name asks for more than this process
+              #                ^^^^^^^^^^^^^^^^ liveness of container `shop` depends on the deep health check `/actuator/health`
           - name: mail
             image: registry.example/mail:1.4.2
             livenessProbe:
               httpGet:
                 path: /healthz?deep=true
-                #     ^^^^^^^^^^^^^^^^^^ container `mail` is restarted when `/healthz?deep=true` fails, which by its name asks for more than this process
+                #     ^^^^^^^^^^^^^^^^^^ liveness of container `mail` depends on the deep health check `/healthz?deep=true`
                 port: 8082
     - |
       apiVersion: v1
@@ -68,26 +68,26 @@ examples:
             image: registry.example/web:1.4.2
             livenessProbe:
               httpGet: { host: status.example.com, path: /, port: 443 }
-              #                ^^^^^^^^^^^^^^^^^^ container `web` is restarted when `status.example.com` does not answer
+              #                ^^^^^^^^^^^^^^^^^^ container `web` is restarted when `status.example.com` is down
           - name: cache
             image: registry.example/cache:1.4.2
             livenessProbe:
               exec: { command: [redis-cli, -h, redis-primary, ping] }
-              #                                ^^^^^^^^^^^^^ container `cache` is restarted when `redis-primary` does not answer
+              #                                ^^^^^^^^^^^^^ container `cache` is restarted when `redis-primary` is down
           - name: watcher
             image: registry.example/watcher:1.4.2
             livenessProbe:
               exec: { command: [kubectl, get, nodes] }
-              #                 ^^^^^^^ container `watcher` is restarted when the API server does not answer
+              #                 ^^^^^^^ container `watcher` is restarted when the API server is down
           - name: page
             image: registry.example/page:1.4.2
             livenessProbe:
               exec: { command: [curl, -f, 'https://auth.shop.svc:8443/realms'] }
-              #                           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ container `page` is restarted when `auth.shop.svc` does not answer
+              #                           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ container `page` is restarted when `auth.shop.svc` is down
           - name: tunnel
             image: registry.example/tunnel:1.4.2
             livenessProbe: { httpGet: { path: /ready, port: 2000 } }
-            #                                 ^^^^^^ info: container `tunnel` is restarted when `/ready` fails, which by its name tells readiness
+            #                                 ^^^^^^ info: liveness of container `tunnel` depends on the readiness endpoint `/ready`
   good:
     - |
       # Argo CD checks itself through its own port: https://github.com/argoproj/argo-cd/issues/5110.

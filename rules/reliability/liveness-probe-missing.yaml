@@ -35,7 +35,7 @@ when:
         image:
           type: string
           pattern: '(^|/)(postgres(ql)?|postgis|timescaledb|mysql|mariadb|percona-server|mongo(db)?|redis|valkey|etcd|cassandra|scylla|cockroach|elasticsearch|opensearch|clickhouse-server|influxdb|neo4j|couchdb|rabbitmq|kafka|zookeeper)(:|@|$)'
-message: nothing restarts container `{name}` when it hangs
+message: container `{name}` has no liveness probe
 help: |
   add a cheap probe without dependencies and with a generous threshold:
   livenessProbe:
@@ -51,7 +51,7 @@ cases:
       self:
         required: [startupProbe]
         not: { required: [readinessProbe] }
-    message: once container `{name}` has started, nothing asks it again
+    message: container `{name}` has a startup probe but no liveness probe
 
 examples:
   bad:
@@ -66,7 +66,7 @@ examples:
           spec:
             containers:
               - name: api
-              # ^^^^ nothing restarts container `api` when it hangs
+              # ^^^^ container `api` has no liveness probe
                 image: registry.example/api:1.4.2
                 readinessProbe: { httpGet: { path: /ready, port: 8080 } }
     - |
@@ -76,7 +76,7 @@ examples:
       spec:
         containers:
           - name: slow
-          # ^^^^ once container `slow` has started, nothing asks it again
+          # ^^^^ container `slow` has a startup probe but no liveness probe
             image: registry.example/slow:1.4.2
             startupProbe: { httpGet: { path: /started, port: 8080 } }
             livenessProbe: ~

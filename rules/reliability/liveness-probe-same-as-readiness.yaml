@@ -43,7 +43,7 @@ examples:
               - name: db
                 image: registry.example/db:8.4
                 livenessProbe:
-              # ^^^^^^^^^^^^^ container `db` is restarted as soon as it is not ready: both probes ask the same
+              # ^^^^^^^^^^^^^ container `db` uses the same check for liveness and readiness
                   exec: { command: [mysql, -e, SELECT 1] }
                   periodSeconds: 5
                 readinessProbe:
@@ -61,7 +61,7 @@ examples:
             image: registry.example/api:1.4.2
             ports: [{ name: http, containerPort: 8080 }]
             livenessProbe: { httpGet: { port: 8080, path: / }, failureThreshold: 2 }
-          # ^^^^^^^^^^^^^ info: container `api` is restarted as soon as it is not ready: both probes ask the same
+          # ^^^^^^^^^^^^^ info: container `api` uses the same check for liveness and readiness
             readinessProbe: { httpGet: { port: http, scheme: HTTP } }
           # -------------- the same check
     - |
@@ -74,7 +74,7 @@ examples:
           - name: cart
             image: registry.example/cart:1.4.2
             livenessProbe: { exec: { command: [/bin/grpc_health_probe, '-addr=:7070'] } }
-          # ^^^^^^^^^^^^^ info: container `cart` is restarted as soon as it is not ready: both probes ask the same
+          # ^^^^^^^^^^^^^ info: container `cart` uses the same check for liveness and readiness
             readinessProbe: { exec: { command: [/bin/grpc_health_probe, '-addr=:7070'] } }
           # -------------- the same check
   good:

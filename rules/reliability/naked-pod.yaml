@@ -26,7 +26,7 @@ when:
   self:
     properties:
       metadata: { properties: { ownerReferences: { maxItems: 0 } } }
-message: "pod `{name}` belongs to no controller: when its node goes, nothing starts it again"
+message: Pod `{name}` has no controller and is not recreated if its node fails
 help: |
   use a Deployment:
   kind: Deployment
@@ -39,7 +39,7 @@ examples:
     - |
       apiVersion: v1
       kind: Pod
-      #     ^^^ pod `proxy` belongs to no controller: when its node goes, nothing starts it again
+      #     ^^^ Pod `proxy` has no controller and is not recreated if its node fails
       metadata: { name: proxy, labels: { app: proxy } }
       spec:
         containers:
@@ -52,7 +52,7 @@ examples:
       items:
         - apiVersion: v1
           kind: Pod
-          #     ^^^ pod `tunnel` belongs to no controller: when its node goes, nothing starts it again
+          #     ^^^ Pod `tunnel` has no controller and is not recreated if its node fails
           metadata: { name: tunnel, namespace: kube-system, labels: { tier: node }, ownerReferences: [] }
           spec:
             restartPolicy: Always

@@ -14,7 +14,7 @@ peers:
 
 target: pod
 kinds: ['!apps/DaemonSet']
-message: pods of `{name}` run on any node
+message: "{kind} `{name}` has no node selector or node affinity"
 help: |
   select the nodes:
   nodeSelector:
@@ -39,7 +39,7 @@ examples:
         template:
           metadata: { labels: { app: api } }
           spec:
-        # ^^^^ pods of `api` run on any node
+        # ^^^^ Deployment `api` has no node selector or node affinity
             containers: [{ name: api, image: "registry.example/api:1.4.2" }]
     - |
       # Pod affinity and empty values do not count.
@@ -49,7 +49,7 @@ examples:
       spec:
         nodeSelector: {}
         affinity:
-      # ^^^^^^^^ pods of `api` run on any node
+      # ^^^^^^^^ Pod `api` has no node selector or node affinity
           podAntiAffinity: {}
         containers: [{ name: api, image: "registry.example/api:1.4.2" }]
   good:

@@ -42,7 +42,7 @@ examples:
       metadata: { name: api }
       spec:
         maxUnavailable: 0
-        #               ^ budget `api` lets no pod be evicted, so no node with one can be drained
+        #               ^ PodDisruptionBudget `api` allows no evictions, which blocks node drains
         selector: { matchLabels: { app: api } }
       ---
       apiVersion: policy/v1
@@ -50,7 +50,7 @@ examples:
       metadata: { name: web }
       spec:
         maxUnavailable: 0%
-        #               ^^ budget `web` lets no pod be evicted, so no node with one can be drained
+        #               ^^ PodDisruptionBudget `web` allows no evictions, which blocks node drains
         selector: { matchLabels: { app: web } }
       ---
       apiVersion: policy/v1
@@ -58,7 +58,7 @@ examples:
       metadata: { name: queue }
       spec:
         minAvailable: "100%"
-        #             ^^^^^^ budget `queue` wants all pods to stay, so no node with one can be drained
+        #             ^^^^^^ PodDisruptionBudget `queue` requires all pods, which blocks node drains
         selector: { matchLabels: { app: queue } }
     - |
       # One of one, 67% of three (rounded up), and an autoscaler's minimum.
@@ -67,7 +67,7 @@ examples:
       metadata: { name: api }
       spec:
         minAvailable: 1
-        #             ^ warning: budget `api` wants 1 pod to stay, and Deployment `api` has 1: no node with one can be drained
+        #             ^ warning: budget `api` blocks drains: it needs 1 pod, and Deployment `api` has 1
         selector: { matchLabels: { app: api } }
       ---
       apiVersion: apps/v1
@@ -85,7 +85,7 @@ examples:
       metadata: { name: db }
       spec:
         minAvailable: 67%
-        #             ^^^ warning: budget `db` wants 3 pods to stay, and StatefulSet `db` has 3: no node with one can be drained
+        #             ^^^ warning: budget `db` blocks drains: it needs 3 pods, and StatefulSet `db` has 3
         selector: { matchExpressions: [{ key: app, operator: In, values: [db, cache] }] }
       ---
       apiVersion: apps/v1
@@ -105,7 +105,7 @@ examples:
       metadata: { name: web }
       spec:
         minAvailable: 2
-        #             ^ warning: budget `web` wants 2 pods to stay, and Deployment `web` has 2 at least: no node with one can be drained
+        #             ^ warning: budget `web` blocks drains: it needs 2 pods, and Deployment `web` has 2 at minimum
         selector: { matchLabels: { app: web } }
       ---
       apiVersion: apps/v1
@@ -132,7 +132,7 @@ examples:
       metadata: { name: import }
       spec:
         minAvailable: 50%
-        #             ^^^ warning: budget `import` wants 1 pod to stay, and Deployment `import` has 1 at least: no node with one can be drained
+        #             ^^^ warning: budget `import` blocks drains: it needs 1 pod, and Deployment `import` has 1 at minimum
         selector: { matchLabels: { app: import } }
       ---
       apiVersion: apps/v1
@@ -155,14 +155,14 @@ examples:
       kind: PodDisruptionBudget
       metadata: { name: web }
       spec: { maxUnavailable: "0", selector: { matchLabels: { app: web } } }
-      #                       ^^^ budget `web` lets no pod be evicted, so no node with one can be drained
+      #                       ^^^ PodDisruptionBudget `web` allows no evictions, which blocks node drains
     - |
       # The API server rejects having both fields, and one of them would block evictions.
       apiVersion: policy/v1
       kind: PodDisruptionBudget
       metadata: { name: web }
       spec: { minAvailable: 100%, maxUnavailable: 1, selector: { matchLabels: { app: web } } }
-      #                     ^^^^ budget `web` wants all pods to stay, so no node with one can be drained
+      #                     ^^^^ PodDisruptionBudget `web` requires all pods, which blocks node drains
   good:
     - |
       # One at a time, and percentages that allow at least one eviction.

@@ -40,7 +40,7 @@ examples:
       apiVersion: apps/v1
       kind: Deployment
       metadata: { name: api }
-      #                 ^^^ no disruption budget protects the 3 pods of Deployment `api`
+      #                 ^^^ Deployment `api` has 3 replicas but no PodDisruptionBudget
       spec:
         replicas: 3
         #         - 3 pods
@@ -58,7 +58,7 @@ examples:
       apiVersion: apps/v1
       kind: StatefulSet
       metadata: { name: db, namespace: shop }
-      #                 ^^ no disruption budget protects the 2 pods of StatefulSet `db`
+      #                 ^^ StatefulSet `db` has 2 replicas but no PodDisruptionBudget
       spec:
         serviceName: db
         selector: { matchLabels: { app: db } }
@@ -83,7 +83,7 @@ examples:
       apiVersion: apps/v1
       kind: Deployment
       metadata: { name: api }
-      #                 ^^^ no disruption budget protects the pods of Deployment `api`, whose number is left open
+      #                 ^^^ Deployment `api` has no PodDisruptionBudget and no replica count
       spec:
         selector: { matchLabels: { app: api } }
         template:

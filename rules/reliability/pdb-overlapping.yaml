@@ -25,7 +25,7 @@ examples:
       spec:
         maxUnavailable: 1
         selector: {}
-      # -------- also in here
+      # -------- also selected here
       ---
       apiVersion: policy/v1
       kind: PodDisruptionBudget
@@ -33,7 +33,7 @@ examples:
       spec:
         maxUnavailable: 1
         selector: { matchLabels: { app: api } }
-      # ^^^^^^^^ the pods of Deployment `api` are in budgets `all` and `api`, and cannot be evicted
+      # ^^^^^^^^ Deployment `api` matches both budgets `all` and `api`, so evictions fail
       ---
       apiVersion: apps/v1
       kind: Deployment
@@ -43,7 +43,7 @@ examples:
         selector: { matchLabels: { app: api } }
         template:
           metadata: { labels: { app: api } }
-          #           ------ these pods
+          #           ------ pod labels set here
           spec: { containers: [{ name: api, image: "registry.example/api:1.4.2" }] }
     - text: |
         # One budget selects by name and one by component, in two files.
@@ -53,7 +53,7 @@ examples:
         spec:
           minAvailable: 50%
           selector:
-        # -------- also in here
+        # -------- also selected here
             matchExpressions: [{ key: app, operator: In, values: [cache, queue] }]
         ---
         apiVersion: apps/v1
@@ -65,7 +65,7 @@ examples:
           selector: { matchLabels: { app: cache } }
           template:
             metadata: { labels: { app: cache, part-of: shop } }
-            #           ------ these pods
+            #           ------ pod labels set here
             spec: { containers: [{ name: cache, image: "registry.example/cache:7.4" }] }
       files:
         budget.yaml: |
@@ -75,7 +75,7 @@ examples:
           spec:
             maxUnavailable: 1
             selector: { matchLabels: { part-of: shop } }
-          # ^^^^^^^^ the pods of StatefulSet `cache` are in budgets `cache` and `shop`, and cannot be evicted
+          # ^^^^^^^^ StatefulSet `cache` matches both budgets `cache` and `shop`, so evictions fail
   good:
     - |
       apiVersion: policy/v1

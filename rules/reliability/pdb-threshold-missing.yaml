@@ -14,7 +14,7 @@ peers:
 
 target: object
 kinds: [policy/PodDisruptionBudget]
-message: the budget says neither how many pods must stay nor how many may be gone, and lets none be evicted
+message: "{kind} `{name}` has no threshold and blocks all evictions"
 help: |
   allow one eviction at a time:
   spec:
@@ -33,7 +33,7 @@ cases:
       then: false
     mark: spec
   both:
-    message: the budget has both `minAvailable` and `maxUnavailable`, and is refused
+    message: "{kind} `{name}` sets both `minAvailable` and `maxUnavailable`"
     help: |
       keep one of the two:
       spec:
@@ -51,7 +51,7 @@ examples:
       kind: PodDisruptionBudget
       metadata: { name: api }
       spec:
-      #^^^ the budget says neither how many pods must stay nor how many may be gone, and lets none be evicted
+      #^^^ PodDisruptionBudget `api` has no threshold and blocks all evictions
         selector: { matchLabels: { app: api } }
         maxUnavailable:
     - |
@@ -61,7 +61,7 @@ examples:
       spec:
         minAvailable: 1
         maxUnavailable: 1
-      # ^^^^^^^^^^^^^^ the budget has both `minAvailable` and `maxUnavailable`, and is refused
+      # ^^^^^^^^^^^^^^ PodDisruptionBudget `api` sets both `minAvailable` and `maxUnavailable`
         selector: { matchLabels: { app: api } }
   good:
     - |

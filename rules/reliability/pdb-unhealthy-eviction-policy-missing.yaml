@@ -15,7 +15,7 @@ peers:
 
 target: object
 kinds: [policy/PodDisruptionBudget]
-message: budget `{name}` keeps pods on their node that are not ready
+message: "{kind} `{name}` can block the eviction of unready pods"
 help: |
   allow evicting unhealthy pods:
   spec:
@@ -31,7 +31,7 @@ examples:
       kind: PodDisruptionBudget
       metadata: { name: api }
       spec:
-      #^^^ budget `api` keeps pods on their node that are not ready
+      #^^^ PodDisruptionBudget `api` can block the eviction of unready pods
         maxUnavailable: 1
         selector: { matchLabels: { app: api } }
     - |
@@ -39,7 +39,7 @@ examples:
       kind: PodDisruptionBudget
       metadata: { name: api }
       spec: { minAvailable: 50%, unhealthyPodEvictionPolicy: ~, selector: { matchLabels: { app: api } } }
-      #^^^ budget `api` keeps pods on their node that are not ready
+      #^^^ PodDisruptionBudget `api` can block the eviction of unready pods
   good:
     - |
       apiVersion: policy/v1

@@ -67,7 +67,7 @@ examples:
         template:
           metadata: { labels: { app: web } }
           spec:
-        # ^^^^ nothing keeps the 3 pods of `web` on different nodes
+        # ^^^^ all 3 replicas of Deployment `web` can run on one node
             containers: [{ name: web, image: "registry.example/web:1.4.2" }]
     - |
       # Anti-affinity to other pods, an unlisted topology key, and a replica count from an autoscaler.
@@ -79,7 +79,7 @@ examples:
         template:
           metadata: { labels: { app: web } }
           spec:
-        # ^^^^ nothing keeps the 2 pods of `web` on different nodes
+        # ^^^^ all 2 replicas of Deployment `web` can run on one node
             affinity:
               podAntiAffinity:
                 requiredDuringSchedulingIgnoredDuringExecution:
@@ -107,13 +107,13 @@ examples:
         template:
           metadata: { labels: { app: web } }
           spec:
-        # ^^^^ nothing keeps the 2 pods of `web` on different nodes
+        # ^^^^ all 2 replicas of DeploymentConfig `web` can run on one node
             affinity:
               podAntiAffinity:
                 requiredDuringSchedulingIgnoredDuringExecution:
                   - { topologyKey: kubernetes.io/hostname, namespaces: [depot], labelSelector: { matchLabels: { app: web } } }
                   - labelSelector: { matchLabels: { app: web } }
-                #   ^^^^^^^^^^^^^ this term does not say apart in what, and keeps no pods apart
+                #   ^^^^^^^^^^^^^ DeploymentConfig `web` has a placement term without `topologyKey`
             containers: [{ name: web, image: "registry.example/web:1.4.2" }]
     - |
       # An autoscaler might be defined elsewhere.
@@ -125,14 +125,14 @@ examples:
         template:
           metadata: { labels: { app: web } }
           spec:
-        # ^^^^ nothing keeps the pods of `web` on different nodes, once there are more
+        # ^^^^ replicas of Deployment `web` can share one node if it is scaled up
             containers: [{ name: web, image: "registry.example/web:1.4.2" }]
     - |
       # The finding also applies without a pod template.
       apiVersion: apps/v1
       kind: Deployment
       metadata: { name: web }
-      #           ^^^^ nothing keeps the 3 pods of `web` on different nodes
+      #           ^^^^ all 3 replicas of Deployment `web` can run on one node
       spec: { replicas: 3, selector: { matchLabels: { app: web } } }
       #                 - 3 pods
   good:

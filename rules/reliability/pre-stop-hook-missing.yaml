@@ -42,7 +42,7 @@ examples:
           spec:
             containers:
               - name: api
-              # ^^^^ container `api` ends while requests are still on their way to it
+              # ^^^^ container `api` receives Service traffic but has no `preStop` hook
                 image: registry.example/api:1.4.2
       ---
       apiVersion: v1
@@ -50,7 +50,7 @@ examples:
       metadata: { name: api }
       spec:
         selector: { app: api }
-      # -------- Service `api` sends requests to it
+      # -------- selected by Service `api`
         ports: [{ port: 80 }]
     - |
       # A hook of another kind.
@@ -62,14 +62,14 @@ examples:
           - name: web
             image: registry.example/web:1.4.2
             lifecycle:
-          # ^^^^^^^^^ container `web` ends while requests are still on their way to it
+          # ^^^^^^^^^ container `web` receives Service traffic but has no `preStop` hook
               postStart: { exec: { command: [warm-up] } }
       ---
       apiVersion: v1
       kind: Service
       metadata: { name: web }
       spec: { selector: { app: web }, ports: [{ port: 80 }] }
-      #       -------- Service `web` sends requests to it
+      #       -------- selected by Service `web`
     - |
       # The namespace's Services are defined elsewhere.
       apiVersion: apps/v1
@@ -82,7 +82,7 @@ examples:
           spec:
             containers:
               - name: api
-              # ^^^^ container `api` ends at once, whoever still sends requests to it
+              # ^^^^ container `api` has no `preStop` hook
                 image: registry.example/api:1.4.2
   good:
     - |

@@ -28,7 +28,7 @@ examples:
         template:
           metadata: { labels: { app: api } }
           spec:
-        # ^^^^ pods of `api` have no priority class
+        # ^^^^ Deployment `api` has no priority class
             containers: [{ name: api, image: "registry.example/api:1.4.2" }]
     - |
       # The class is not the global default.
@@ -46,7 +46,7 @@ examples:
           spec:
             template:
               spec:
-            # ^^^^ pods of `report` have no priority class
+            # ^^^^ CronJob `report` has no priority class
                 priorityClassName: ""
                 restartPolicy: Never
                 containers: [{ name: report, image: "registry.example/report:1.4.2" }]

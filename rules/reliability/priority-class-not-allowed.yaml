@@ -39,7 +39,7 @@ examples:
         metadata: { name: web }
         spec:
           priorityClassName: highest
-          #                  ^^^^^^^ priority class `highest` is not one of the allowed ones: low, high
+          #                  ^^^^^^^ Pod `web` uses priority class `highest` (allowed: low, high)
           containers: [{ name: web, image: "registry.example/web:1.4.2" }]
     - |
       apiVersion: apps/v1
@@ -51,7 +51,7 @@ examples:
           metadata: { labels: { app: web } }
           spec:
             priorityClassName: system-cluster-critical
-            #                  ^^^^^^^^^^^^^^^^^^^^^^^ pods of namespace `shop` have priority class `system-cluster-critical`, which is for those that the cluster does not work without
+            #                  ^^^^^^^^^^^^^^^^^^^^^^^ Deployment `web` in `shop` uses the reserved class `system-cluster-critical`
             containers: [{ name: web, image: "registry.example/web:1.4.2" }]
     - |
       apiVersion: v1
@@ -59,7 +59,7 @@ examples:
       metadata: { name: web, namespace: shop }
       spec:
         priorityClassName: highest
-        #                  ^^^^^^^ info: priority class `highest` is in no list of classes that may be used
+        #                  ^^^^^^^ info: Pod `web` uses the unlisted priority class `highest`
         containers: [{ name: web, image: "registry.example/web:1.4.2" }]
   good:
     - params: { allowed: [low, high] }

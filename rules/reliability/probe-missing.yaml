@@ -21,7 +21,7 @@ kinds: ['!serving.knative.dev/*', '!ray.io/*']
 only: [regular]
 workloads: long-running
 unless: [known-helper]
-message: container `{name}` serves a port, and no probe asks whether it answers
+message: container `{name}` serves a port but has no probes
 help: |
   add a readiness probe that does not depend on other services:
   readinessProbe:
@@ -57,7 +57,7 @@ cases:
     default: opt-in
     when:
       self: { not: *serves }
-    message: no probe asks whether container `{name}` still works
+    message: container `{name}` has no probes
     help: |
       add a probe that detects a hanging process:
       livenessProbe:
@@ -80,14 +80,14 @@ examples:
           spec:
             containers:
               - name: app
-              # ^^^^ container `app` serves a port, and no probe asks whether it answers
+              # ^^^^ container `app` serves a port but has no probes
                 image: registry.example/shop:1.4.2
                 ports: [{ name: http, containerPort: 8080 }]
               - name: empty
                 image: registry.example/empty:1.4.2
                 ports: [{ containerPort: 9000 }]
                 readinessProbe: {}
-              # ^^^^^^^^^^^^^^ container `empty` serves a port, and no probe asks whether it answers
+              # ^^^^^^^^^^^^^^ container `empty` serves a port but has no probes
     - |
       apiVersion: apps/v1
       kind: Deployment
@@ -99,11 +99,11 @@ examples:
           spec:
             containers:
               - name: worker
-              # ^^^^ info: no probe asks whether container `worker` still works
+              # ^^^^ info: container `worker` has no probes
                 image: registry.example/shop:1.4.2
                 args: [worker]
               - name: metrics-only
-              # ^^^^ info: no probe asks whether container `metrics-only` still works
+              # ^^^^ info: container `metrics-only` has no probes
                 image: registry.example/shop-stats:1.4.2
                 ports: [{ name: http-metrics, containerPort: 9090 }]
   good:

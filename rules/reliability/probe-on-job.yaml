@@ -32,7 +32,7 @@ examples:
               - name: reindex
                 image: registry.example/search:3.0.0
                 livenessProbe: { httpGet: { path: /alive, port: 8080 } }
-              # ^^^^^^^^^^^^^ container `reindex` may be killed in the middle of its work
+              # ^^^^^^^^^^^^^ container `reindex` has a liveness probe that might interrupt its Job
     - |
       apiVersion: batch/v1
       kind: CronJob
@@ -49,7 +49,7 @@ examples:
                   - name: report
                     image: registry.example/report:1.4.2
                     readinessProbe: { tcpSocket: { port: 8080 } }
-                  # ^^^^^^^^^^^^^^ nobody asks whether container `report` is ready
+                  # ^^^^^^^^^^^^^^ container `report` has a readiness probe, but no Service selects its Job
       ---
       apiVersion: v1
       kind: Service

@@ -41,13 +41,13 @@ examples:
                 image: registry.example/api:1.4.2
                 ports:
                   - name: http
-                  #       ---- a port it declares
+                  #       ---- declared port
                     containerPort: 8080
                 readinessProbe:
                   httpGet:
                     path: /ready
                     port: web
-                    #     ^^^ the readiness probe of container `api` goes to port `web`, which the container does not declare
+                    #     ^^^ readiness probe of container `api` uses the undeclared port `web`
                 livenessProbe:
                   tcpSocket: { port: http }
     - |
@@ -61,12 +61,12 @@ examples:
             lifecycle:
               preStop:
                 httpGet: { path: /drain, port: admin }
-                #                              ^^^^^ the `preStop` hook of container `api` goes to port `admin`, which only container `proxy` declares
+                #                              ^^^^^ `preStop` hook of container `api` uses port `admin` of container `proxy`
           - name: proxy
             image: registry.example/proxy:2.0.0
             ports:
               - { name: admin, containerPort: 9901 }
-              #         ----- a name is known inside its container only
+              #         ----- declared in another container
     - |
       apiVersion: v1
       kind: Pod
@@ -77,9 +77,9 @@ examples:
             image: registry.example/api:1.4.2
             ports: [{ containerPort: 8080 }, { containerPort: 9000, protocol: UDP }]
             livenessProbe: { httpGet: { path: /alive, port: 8081 } }
-            #                                               ^^^^ info: the liveness probe of container `api` goes to port 8081, which the container does not declare
+            #                                               ^^^^ info: liveness probe of container `api` uses the undeclared port 8081
             readinessProbe: { grpc: { port: 9000 } }
-            #                               ^^^^ info: the readiness probe of container `api` goes to port 9000, which the container does not declare
+            #                               ^^^^ info: readiness probe of container `api` uses the undeclared port 9000
   good:
     - |
       apiVersion: v1

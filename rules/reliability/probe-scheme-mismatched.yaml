@@ -29,22 +29,22 @@ examples:
           - name: api
             image: registry.example/api:1.4.2
             ports: [{ name: https, containerPort: 9443 }]
-            #                                     ---- the container calls this port `https`
+            #                                     ---- port named `https` here
             readinessProbe:
               httpGet: { path: /ready, port: https }
-              #                              ^^^^^ the readiness probe of container `api` speaks HTTP to port `https`, which waits for HTTPS
+              #                              ^^^^^ readiness probe of container `api` uses HTTP on the HTTPS port `https`
             livenessProbe:
               httpGet:
                 path: /live
                 port: 9443
-                #     ^^^^ the liveness probe of container `api` speaks HTTP to port `9443`, which waits for HTTPS
+                #     ^^^^ liveness probe of container `api` uses HTTP on the HTTPS port `9443`
           - name: web
             image: registry.example/web:1.4.2
             startupProbe:
               httpGet:
                 path: /
                 port: 8443
-                #     ^^^^ the startup probe of container `web` speaks HTTP to port `8443`, which waits for HTTPS
+                #     ^^^^ startup probe of container `web` uses HTTP on the HTTPS port `8443`
     - |
       # A TLS sidecar whose port is named after its backend.
       apiVersion: apps/v1
@@ -61,9 +61,9 @@ examples:
                 image: registry.example/proxy:1.4.2
                 restartPolicy: Always
                 ports: [{ name: admin-https, containerPort: 9443 }]
-                #                                           ---- the container calls this port `admin-https`
+                #                                           ---- port named `admin-https` here
                 startupProbe: { httpGet: { path: /ready, port: admin-https } }
-                #                                              ^^^^^^^^^^^ the startup probe of container `proxy` speaks HTTP to port `admin-https`, which waits for HTTPS
+                #                                              ^^^^^^^^^^^ startup probe of container `proxy` uses HTTP on the HTTPS port `admin-https`
             containers:
               - { name: db, image: 'registry.example/db:16.4', readinessProbe: { tcpSocket: { port: 5432 } } }
   good:

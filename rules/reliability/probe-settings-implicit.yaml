@@ -20,7 +20,7 @@ peers:
 
 target: container
 only: [regular, sidecar]
-message: "`{key}` of container `{name}` leaves a field to its default"
+message: "`{key}` of container `{name}` relies on a default value"
 help: |
   set the values explicitly:
   livenessProbe:
@@ -32,34 +32,34 @@ help: |
 cases:
   initial-delay:
     when: { self: { not: { required: [startupProbe] } } }
-    message: "`{key}` of container `{name}` begins at once, by default"
+    message: "`{key}` of container `{name}` has no `initialDelaySeconds` (default 0)"
     assert:
       properties:
         livenessProbe: { required: [initialDelaySeconds] }
         readinessProbe: { required: [initialDelaySeconds] }
   period:
-    message: "`{key}` of container `{name}` asks every 10 seconds, by default"
+    message: "`{key}` of container `{name}` has no `periodSeconds` (default 10)"
     assert:
       properties:
         livenessProbe: { required: [periodSeconds] }
         readinessProbe: { required: [periodSeconds] }
         startupProbe: { required: [periodSeconds] }
   timeout:
-    message: "`{key}` of container `{name}` waits 1 second for an answer, by default"
+    message: "`{key}` of container `{name}` has no `timeoutSeconds` (default 1)"
     assert:
       properties:
         livenessProbe: { required: [timeoutSeconds] }
         readinessProbe: { required: [timeoutSeconds] }
         startupProbe: { required: [timeoutSeconds] }
   success-threshold:
-    message: "`{key}` of container `{name}` is content with 1 success, by default"
+    message: "`{key}` of container `{name}` has no `successThreshold` (default 1)"
     assert:
       properties:
         livenessProbe: { required: [successThreshold] }
         readinessProbe: { required: [successThreshold] }
         startupProbe: { required: [successThreshold] }
   failure-threshold:
-    message: "`{key}` of container `{name}` gives up after 3 failures, by default"
+    message: "`{key}` of container `{name}` has no `failureThreshold` (default 3)"
     assert:
       properties:
         livenessProbe: { required: [failureThreshold] }
@@ -77,9 +77,9 @@ examples:
           - name: api
             image: registry.example/api:1.4.2
             livenessProbe: { httpGet: { path: /alive, port: 8080 }, periodSeconds: 10, successThreshold: 1, failureThreshold: 3, initialDelaySeconds: 5 }
-          # ^^^^^^^^^^^^^ `livenessProbe` of container `api` waits 1 second for an answer, by default
+          # ^^^^^^^^^^^^^ `livenessProbe` of container `api` has no `timeoutSeconds` (default 1)
             readinessProbe: { httpGet: { path: /ready, port: 8080 }, timeoutSeconds: 2, periodSeconds: 5, successThreshold: 1, failureThreshold: 3 }
-          # ^^^^^^^^^^^^^^ `readinessProbe` of container `api` begins at once, by default
+          # ^^^^^^^^^^^^^^ `readinessProbe` of container `api` has no `initialDelaySeconds` (default 0)
     - |
       # Null counts as unset.
       apiVersion: v1
@@ -91,7 +91,7 @@ examples:
             image: registry.example/proxy:1.4.2
             restartPolicy: Always
             startupProbe: { tcpSocket: { port: 8080 }, timeoutSeconds: 2, periodSeconds: ~, successThreshold: 1, failureThreshold: 3 }
-          # ^^^^^^^^^^^^ `startupProbe` of container `proxy` asks every 10 seconds, by default
+          # ^^^^^^^^^^^^ `startupProbe` of container `proxy` has no `periodSeconds` (default 10)
         containers: [{ name: api, image: "registry.example/api:1.4.2" }]
   good:
     - |

@@ -42,11 +42,11 @@ examples:
             livenessProbe:
               httpGet: { path: /livez, port: 8080 }
               failureThreshold: 1
-              #                 ^ container `api` is restarted as soon as one check fails
+              #                 ^ container `api` is restarted after a single failed probe
           - name: worker
             image: registry.example/worker:1.4.2
             livenessProbe:
-          # ^^^^^^^^^^^^^ container `worker` is restarted after 6 seconds of failing
+          # ^^^^^^^^^^^^^ container `worker` is restarted after only 6 seconds of failed probes
               exec: { command: [/bin/alive] }
               periodSeconds: 2
           - name: slow
@@ -54,9 +54,9 @@ examples:
             readinessProbe:
               httpGet: { path: /ready, port: 8081 }
               periodSeconds: 5
-              #              - a check every 5 seconds
+              #              - runs every 5 seconds
               timeoutSeconds: 15
-              #               ^^ info: a check of container `slow` may take 15 seconds, longer than the 5 until the next is due
+              #               ^^ info: container `slow` has a probe timeout of 15 seconds, above its period of 5
     - |
       apiVersion: v1
       kind: Pod
@@ -66,10 +66,10 @@ examples:
           - name: api
             image: registry.example/api:1.4.2
             livenessProbe:
-          # ^^^^^^^^^^^^^ info: container `api` is restarted after 30 seconds of failing, before readiness gives up
+          # ^^^^^^^^^^^^^ info: container `api` is restarted after 30 seconds, before it is marked unready
               httpGet: { path: /livez, port: 8080 }
             readinessProbe:
-          # -------------- it fails for 120 seconds first
+          # -------------- fails after 120 seconds
               httpGet: { path: /ready, port: 8080 }
               failureThreshold: 12
   good:

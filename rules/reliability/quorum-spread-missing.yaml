@@ -59,7 +59,7 @@ examples:
         template:
           metadata: { labels: { app: zk } }
           spec:
-        # ^^^^ info: nothing keeps the 3 members of ZooKeeper `zk` on different nodes
+        # ^^^^ info: all 3 members of ZooKeeper `zk` can run on one node
             containers:
               - name: zk
                 image: zookeeper:3.9.3
@@ -75,7 +75,7 @@ examples:
         template:
           metadata: { labels: { app: zk } }
           spec:
-        # ^^^^ nothing keeps the 3 members of ZooKeeper `zk` on different nodes
+        # ^^^^ all 3 members of ZooKeeper `zk` can run on one node
             affinity:
               podAntiAffinity:
                 requiredDuringSchedulingIgnoredDuringExecution:
@@ -90,7 +90,7 @@ examples:
       metadata: { name: etcd }
       spec:
         replicas: 2
-        #         ^ etcd `etcd` stops when either of its 2 members does: one alone is safer
+        #         ^ etcd `etcd` has 2 members, so a failure of either stops it
         serviceName: etcd
         selector: { matchLabels: { app: etcd } }
         template:
@@ -105,7 +105,7 @@ examples:
       metadata: { name: consul }
       spec:
         replicas: 4
-        #         ^ Consul `consul` survives with 4 members no more failures than with 3
+        #         ^ Consul `consul` has 4 members, which is only as fault tolerant as 3
         serviceName: consul
         selector: { matchLabels: { app: consul } }
         template:

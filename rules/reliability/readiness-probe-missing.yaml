@@ -53,7 +53,7 @@ examples:
           spec:
             containers:
               - name: api
-            #   ^^^^ container `api` serves Service `api` and has no readiness probe
+            #   ^^^^ container `api` serves Service `api` but has no readiness probe
                 image: ghcr.io/example/api:1.0.0
                 ports: [{name: http, containerPort: 8080}]
       ---
@@ -65,7 +65,7 @@ examples:
         ports:
           - port: 80
             targetPort: http
-            #           ---- requests go to this port of it
+            #           ---- Service targets this port
     - |
       # The sidecar has a probe, the container that serves has none.
       apiVersion: apps/v1
@@ -78,7 +78,7 @@ examples:
           spec:
             containers:
               - name: db
-            #   ^^^^ container `db` serves Service `db-0` and has no readiness probe
+            #   ^^^^ container `db` serves Service `db-0` but has no readiness probe
                 image: registry.example/db:1
                 ports: [{containerPort: 5432}]
                 livenessProbe: {tcpSocket: {port: 5432}}
@@ -95,7 +95,7 @@ examples:
         selector: {statefulset.kubernetes.io/pod-name: db-0}
         ports:
           - port: 5432
-            #     ---- requests go to this port of it
+            #     ---- Service targets this port
     - |
       # The port is undeclared, but the pod has only one container.
       apiVersion: apps/v1
@@ -108,7 +108,7 @@ examples:
           spec:
             containers:
               - name: web
-            #   ^^^^ container `web` serves Service `web` and has no readiness probe
+            #   ^^^^ container `web` serves Service `web` but has no readiness probe
                 image: registry.example/web:1
       ---
       apiVersion: v1
@@ -120,7 +120,7 @@ examples:
           - {name: metrics, port: 9090}
           - port: 80
             targetPort: 8080
-            #           ---- requests go to this port of it
+            #           ---- Service targets this port
     - |
       apiVersion: v1
       kind: Pod
@@ -128,14 +128,14 @@ examples:
       spec:
         containers:
           - name: web
-        #   ^^^^ info: container `web` serves Service `web` and has no readiness probe
+        #   ^^^^ info: container `web` serves Service `web` but has no readiness probe
             image: registry.example/web:1
       ---
       apiVersion: v1
       kind: Service
       metadata: {name: web}
       spec: {selector: {app: web}, ports: [{port: 8080}]}
-      #                                           ---- requests go to this port of it
+      #                                           ---- Service targets this port
     - |
       # The files have no Service in the namespace.
       apiVersion: apps/v1

@@ -39,7 +39,7 @@ examples:
       metadata: { name: api }
       spec:
         replicas: 1
-        #         ^ `api` has 1 pod, fewer than 2
+        #         ^ Deployment `api` has 1 replica, fewer than 2
         selector: { matchLabels: { app: api } }
         template:
           metadata: { labels: { app: api } }
@@ -49,14 +49,14 @@ examples:
       kind: Service
       metadata: { name: api }
       spec: { selector: { app: api }, ports: [{ port: 80 }] }
-      #       -------- Service `api` sends requests to it
+      #       -------- selected by Service `api`
     - params: { min: 3 }
       text: |
         apiVersion: apps/v1
         kind: Deployment
         metadata: { name: api }
         spec:
-        #^^^ `api` has 1 pod, fewer than 3
+        #^^^ Deployment `api` has 1 replica, fewer than 3
           selector: { matchLabels: { app: api } }
           template:
             metadata: { labels: { app: api } }
@@ -67,7 +67,7 @@ examples:
       metadata: { name: cache }
       spec:
         replicas: 1
-        #         ^ `cache` has 1 pod, fewer than 2
+        #         ^ StatefulSet `cache` has 1 replica, fewer than 2
         serviceName: cache
         selector: { matchLabels: { app: cache } }
         template:

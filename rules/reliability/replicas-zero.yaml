@@ -15,7 +15,7 @@ peers:
   popeye: ['500']
 
 target: object
-message: nothing of `{name}` runs
+message: "{kind} `{name}` has zero replicas"
 help: |
   scale the workload up, or delete it:
   spec:
@@ -28,7 +28,7 @@ cases:
         spec: { properties: { replicas: { not: { const: 0 } } } }
   autoscaler:
     kinds: [autoscaling/HorizontalPodAutoscaler]
-    message: "`{name}` scales to nothing, and no metric of it brings it back"
+    message: "{kind} `{name}` has no metric to scale up from zero"
     help: |
       keep one pod:
       spec:
@@ -47,7 +47,7 @@ examples:
       metadata: { name: db }
       spec:
         replicas: 0
-        #         ^ nothing of `db` runs
+        #         ^ StatefulSet `db` has zero replicas
         serviceName: db
         selector: { matchLabels: { app: db } }
         template:
@@ -60,7 +60,7 @@ examples:
       spec:
         scaleTargetRef: { apiVersion: apps/v1, kind: Deployment, name: api }
         minReplicas: 0
-        #            ^ `api` scales to nothing, and no metric of it brings it back
+        #            ^ HorizontalPodAutoscaler `api` has no metric to scale up from zero
         maxReplicas: 4
         metrics: [{ type: Resource, resource: { name: cpu, target: { type: Utilization, averageUtilization: 70 } } }]
   good:

@@ -14,7 +14,7 @@ links:
 
 target: object
 kinds: [apps/Deployment, apps/StatefulSet, apps/DaemonSet, argoproj.io/Rollout, apps.openshift.io/DeploymentConfig]
-message: no old revision of `{name}` is kept, so a rollout cannot be undone
+message: "{kind} `{name}` keeps no old revisions, so it cannot be rolled back"
 help: |
   keep a few revisions:
   spec:
@@ -33,7 +33,7 @@ examples:
       metadata: { name: api }
       spec:
         revisionHistoryLimit: 0
-        #                     ^ no old revision of `api` is kept, so a rollout cannot be undone
+        #                     ^ Deployment `api` keeps no old revisions, so it cannot be rolled back
         selector: { matchLabels: { app: api } }
         template:
           metadata: { labels: { app: api } }
@@ -47,13 +47,13 @@ examples:
       kind: Rollout
       metadata: { name: shop }
       spec: { revisionHistoryLimit: 0, workloadRef: { apiVersion: apps/v1, kind: Deployment, name: shop } }
-      #                             ^ no old revision of `shop` is kept, so a rollout cannot be undone
+      #                             ^ Rollout `shop` keeps no old revisions, so it cannot be rolled back
       ---
       apiVersion: apps.openshift.io/v1
       kind: DeploymentConfig
       metadata: { name: web }
       spec: { revisionHistoryLimit: 0, selector: { app: web }, template: { metadata: { labels: { app: web } } } }
-      #                             ^ no old revision of `web` is kept, so a rollout cannot be undone
+      #                             ^ DeploymentConfig `web` keeps no old revisions, so it cannot be rolled back
   good:
     - |
       apiVersion: apps/v1

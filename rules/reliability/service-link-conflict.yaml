@@ -26,7 +26,7 @@ examples:
       apiVersion: v1
       kind: Service
       metadata: { name: n8n }
-      #                 --- this name makes the variable
+      #                 --- variable named after this
       spec: { selector: { app: n8n }, ports: [{ port: 80, targetPort: 5678 }] }
       ---
       apiVersion: apps/v1
@@ -40,13 +40,13 @@ examples:
             containers:
               - name: n8n
                 image: docker.n8n.io/n8nio/n8n:1.100.1
-                #      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ Service `n8n` puts its address into variable `N8N_PORT`, and container `n8n` does not start with an address for a port
+                #      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ Service `n8n` sets `N8N_PORT`, but container `n8n` expects a port number there
     - |
       # Another application's Service in the namespace, and the cluster's registry.
       apiVersion: v1
       kind: Service
       metadata: { name: registry-auth, namespace: images }
-      #                 ------------- this name makes the variable
+      #                 ------------- variable named after this
       spec: { selector: { app: auth }, ports: [{ port: 80 }] }
       ---
       apiVersion: apps/v1
@@ -60,7 +60,7 @@ examples:
             enableServiceLinks: true
             containers:
               - { name: registry, image: "registry:3.0.0" }
-              #                          ^^^^^^^^^^^^^^^^ Service `registry-auth` puts its address into variable `REGISTRY_AUTH_PORT`, and container `registry` does not start, for the variable is no configuration of `auth`
+              #                          ^^^^^^^^^^^^^^^^ Service `registry-auth` sets `REGISTRY_AUTH_PORT`, but container `registry` misreads it
   good:
     - |
       apiVersion: v1

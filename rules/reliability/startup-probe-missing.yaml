@@ -16,7 +16,7 @@ target: container
 only: [regular, sidecar]
 when:
   self: { not: { required: [startupProbe] } }
-message: "container `{name}` is not looked after for {value} seconds, however fast it starts"
+message: container `{name}` delays its liveness probe by {value} seconds
 help: |
   use a startup probe that allows for the slowest start:
   startupProbe:
@@ -38,7 +38,7 @@ examples:
           - name: erp
             image: registry.example/erp:9.1.0
             livenessProbe: { httpGet: { path: /alive, port: 8080 }, initialDelaySeconds: 180 }
-            #                                                                            ^^^ container `erp` is not looked after for 180 seconds, however fast it starts
+            #                                                                            ^^^ container `erp` delays its liveness probe by 180 seconds
     - |
       apiVersion: apps/v1
       kind: Deployment
@@ -55,7 +55,7 @@ examples:
                 livenessProbe:
                   tcpSocket: { port: 9200 }
                   initialDelaySeconds: 60
-                  #                    ^^ container `search` is not looked after for 60 seconds, however fast it starts
+                  #                    ^^ container `search` delays its liveness probe by 60 seconds
   good:
     - |
       apiVersion: v1

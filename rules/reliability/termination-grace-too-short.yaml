@@ -35,19 +35,19 @@ examples:
           metadata: { labels: { app: api } }
           spec:
             terminationGracePeriodSeconds: 10
-            #                              -- and at 10 seconds it is killed
+            #                              -- killed after 10 seconds
             containers:
               - name: api
                 image: registry.example/api:1.4.2
                 lifecycle: { preStop: { exec: { command: [sleep, "15"] } } }
-                #                                                ^^^^ the hook of container `api` sleeps 15 seconds, and the grace period is 10
+                #                                                ^^^^ `preStop` of container `api` sleeps 15 seconds, but the grace period is 10
               - name: proxy
                 image: registry.example/proxy:1.4.2
                 lifecycle:
                   preStop:
                     exec:
                       command: ["/bin/sh", "-c", "sleep 10 && nginx -s quit"]
-                      #                          ^^^^^^^^^^^^^^^^^^^^^^^^^^^ the hook of container `proxy` sleeps 10 seconds, and the grace period is 10
+                      #                          ^^^^^^^^^^^^^^^^^^^^^^^^^^^ `preStop` of container `proxy` sleeps 10 seconds, but the grace period is 10
     - |
       apiVersion: v1
       kind: Pod
@@ -59,7 +59,7 @@ examples:
             lifecycle:
               preStop:
                 sleep: { seconds: 30 }
-                #                 ^^ the hook of container `api` sleeps 30 seconds, and the grace period is 30
+                #                 ^^ `preStop` of container `api` sleeps 30 seconds, but the grace period is 30
       ---
       apiVersion: apps/v1
       kind: StatefulSet
@@ -71,7 +71,7 @@ examples:
           metadata: { labels: { app: db } }
           spec:
             terminationGracePeriodSeconds: 0
-            #                              ^ the pods of `db` are killed at once, without SIGTERM
+            #                              ^ pods of StatefulSet `db` are killed without a grace period
             containers:
               - name: db
                 image: registry.example/db:16.4

@@ -14,7 +14,7 @@ peers:
   datree: [EKS_INVALID_VALUE_DONOOTSCHEDULE]
 
 target: pod
-message: pods of `{name}` stay pending when they cannot be spread
+message: pods of {kind} `{name}` stay Pending if they cannot be spread
 help: |
   make the spread a preference:
   topologySpreadConstraints:
@@ -36,7 +36,7 @@ examples:
           - maxSkew: 1
             topologyKey: topology.kubernetes.io/zone
             whenUnsatisfiable: DoNotSchedule
-            #                  ^^^^^^^^^^^^^ pods of `api` stay pending when they cannot be spread
+            #                  ^^^^^^^^^^^^^ pods of Pod `api` stay Pending if they cannot be spread
             labelSelector: { matchLabels: { app: api } }
         containers: [{ name: api, image: "registry.example/api:1.4.2" }]
     - |
@@ -52,7 +52,7 @@ examples:
             topologySpreadConstraints:
               - { maxSkew: 1, topologyKey: topology.kubernetes.io/zone, whenUnsatisfiable: ScheduleAnyway, labelSelector: { matchLabels: { app: web } } }
               - { maxSkew: 1, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: DoNotSchedule, labelSelector: { matchLabels: { app: web } } }
-              #                                                                       ^^^^^^^^^^^^^ pods of `web` stay pending when they cannot be spread
+              #                                                                       ^^^^^^^^^^^^^ pods of Deployment `web` stay Pending if they cannot be spread
             containers: [{ name: web, image: "registry.example/web:1.4.2" }]
   good:
     - |

@@ -40,18 +40,18 @@ examples:
         selector: { matchLabels: { app: web } }
         template:
           metadata: { labels: { app: web } }
-          #           ------ the labels of its pods
+          #           ------ pod labels set here
           spec:
             topologySpreadConstraints:
               - maxSkew: 1
-              # ^^^^^^^ constraint of `web` has no `labelSelector`, so it counts no pods and spreads none
+              # ^^^^^^^ spread constraint of Deployment `web` has no `labelSelector`, so it has no effect
                 topologyKey: kubernetes.io/hostname
                 whenUnsatisfiable: ScheduleAnyway
               - maxSkew: 1
                 topologyKey: topology.kubernetes.io/zone
                 whenUnsatisfiable: ScheduleAnyway
                 labelSelector:
-              # ^^^^^^^^^^^^^ constraint of `web` does not count the pods of `web` themselves, and does not spread them
+              # ^^^^^^^^^^^^^ spread constraint of Deployment `web` does not select its own pods
                   matchLabels: { app: api }
             containers: [{ name: web, image: "registry.example/web:1.4.2" }]
     - |
@@ -64,11 +64,11 @@ examples:
         selector: { matchLabels: { app: db } }
         template:
           metadata: { labels: { app: db, tier: data } }
-          #           ------ the labels of its pods
+          #           ------ pod labels set here
           spec:
             topologySpreadConstraints:
               - { maxSkew: 1, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: DoNotSchedule, labelSelector: { matchExpressions: [{ key: tier, operator: NotIn, values: [data] }] } }
-              #                                                                                      ^^^^^^^^^^^^^ constraint of `db` does not count the pods of `db` themselves, and does not spread them
+              #                                                                                      ^^^^^^^^^^^^^ spread constraint of StatefulSet `db` does not select its own pods
             containers: [{ name: db, image: "registry.example/db:16.4" }]
     - |
       # The API server rejects these.
@@ -78,13 +78,13 @@ examples:
       spec:
         topologySpreadConstraints:
           - { maxSkew: 0, topologyKey: zone, whenUnsatisfiable: DoNotSchedule, labelSelector: { matchLabels: { app: web } } }
-          #            ^ constraint of `web` allows no difference between two places, which no pods have
+          #            ^ spread constraint of `web` has a `maxSkew` below 1
           - { maxSkew: 1, whenUnsatisfiable: DoNotSchedule, labelSelector: { matchLabels: { app: web } } }
-          #   ^^^^^^^ constraint of `web` does not say over what its pods are spread
+          #   ^^^^^^^ spread constraint of `web` has no `topologyKey`
           - { maxSkew: 1, minDomains: 0, topologyKey: zone, whenUnsatisfiable: DoNotSchedule, labelSelector: { matchLabels: { app: web } } }
-          #                           ^ constraint of `web` counts places, and the least of them is 1
+          #                           ^ spread constraint of `web` has a `minDomains` below 1
           - { maxSkew: 1, topologyKey: zone, whenUnsatisfiable: Never, labelSelector: { matchLabels: { app: web } } }
-          #                                                     ^^^^^ constraint of `web` does not say what happens where no place is left: `Never` is no answer
+          #                                                     ^^^^^ spread constraint of `web` has the invalid `whenUnsatisfiable` value `Never`
         containers: [{ name: web, image: "registry.example/web:1.4.2" }]
   good:
     - |

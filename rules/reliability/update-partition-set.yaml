@@ -35,7 +35,7 @@ examples:
         updateStrategy:
           rollingUpdate:
             partition: 3
-            #          ^ no pod of `db` is numbered 3 or above, so no update reaches any
+            #          ^ StatefulSet `db` updates no pods because its partition is 3
         selector: { matchLabels: { app: db } }
         template:
           metadata: { labels: { app: db } }
@@ -51,14 +51,14 @@ examples:
         replicas: 3
         #         - 3 pods, numbered from 0
         updateStrategy: { type: RollingUpdate, rollingUpdate: { partition: 2 } }
-        #                                                                  ^ info: an update reaches only the pods of `queue` numbered 2 or above
+        #                                                                  ^ info: StatefulSet `queue` updates only pods with an index of 2 or higher
       ---
       apiVersion: apps/v1
       kind: StatefulSet
       metadata: { name: single }
       spec:
         updateStrategy: { rollingUpdate: { partition: 1 } }
-        #                                             ^ no pod of `single` is numbered 1 or above, so no update reaches any
+        #                                             ^ StatefulSet `single` updates no pods because its partition is 1
   good:
     - |
       apiVersion: apps/v1

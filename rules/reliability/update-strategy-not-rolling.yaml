@@ -40,7 +40,7 @@ examples:
       metadata: { name: api }
       spec:
         strategy: { type: Recreate }
-        #                 ^^^^^^^^ an update of `api` ends all its pods before it starts new ones
+        #                 ^^^^^^^^ updating `api` stops all its pods before it starts new ones
         selector: { matchLabels: { app: api } }
         template:
           metadata: { labels: { app: api } }
@@ -51,7 +51,7 @@ examples:
       metadata: { name: web }
       spec:
         strategy: { rollingUpdate: { maxUnavailable: 100% } }
-        #                                            ^^^^ an update of `web` may end all its pods at once
+        #                                            ^^^^ updating `web` can stop all its pods at the same time
         selector: { matchLabels: { app: web } }
         template:
           metadata: { labels: { app: web } }
@@ -63,7 +63,7 @@ examples:
         metadata: { name: db }
         spec:
           updateStrategy: { type: OnDelete }
-          #                       ^^^^^^^^ an update of `db` reaches no pod until somebody deletes it
+          #                       ^^^^^^^^ updating `db` has no effect until its pods are deleted
           serviceName: db
           selector: { matchLabels: { app: db } }
           template:

@@ -30,25 +30,25 @@ examples:
           spec:
             nodeSelector:
               kubernetes.io/archs: arm64
-            # ^^^^^^^^^^^^^^^^^^^ no node has the label `kubernetes.io/archs`; `kubernetes.io/arch` is one
+            # ^^^^^^^^^^^^^^^^^^^ Deployment `web` uses the unknown node label `kubernetes.io/archs`
             affinity:
               nodeAffinity:
                 requiredDuringSchedulingIgnoredDuringExecution:
                   nodeSelectorTerms:
                     - matchExpressions:
                         - { key: topology.kubernetes.io/zones, operator: In, values: [a] }
-                        #        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^ no node has the label `topology.kubernetes.io/zones`; `topology.kubernetes.io/zone` is one
+                        #        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^ Deployment `web` uses the unknown node label `topology.kubernetes.io/zones`
               podAntiAffinity:
                 preferredDuringSchedulingIgnoredDuringExecution:
                   - weight: 1
                     podAffinityTerm:
                       topologyKey: topology.kubernetes.io/hostname
-                      #            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ no node has the label `topology.kubernetes.io/hostname`; `kubernetes.io/hostname` is one
+                      #            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ Deployment `web` uses the unknown node label `topology.kubernetes.io/hostname`
                       labelSelector: { matchLabels: { app: web } }
             topologySpreadConstraints:
               - maxSkew: 1
                 topologyKey: kubernets.io/hostname
-                #            ^^^^^^^^^^^^^^^^^^^^^ no node has the label `kubernets.io/hostname`; `kubernetes.io/hostname` is one
+                #            ^^^^^^^^^^^^^^^^^^^^^ Deployment `web` uses the unknown node label `kubernets.io/hostname`
                 whenUnsatisfiable: DoNotSchedule
                 labelSelector: { matchLabels: { app: web } }
             containers:
@@ -73,11 +73,11 @@ examples:
                         preference:
                           matchExpressions:
                             - { key: kubernetes.io/instance-type, operator: In, values: [m7i.large] }
-                            #        ^^^^^^^^^^^^^^^^^^^^^^^^^^^ no node has the label `kubernetes.io/instance-type`; `node.kubernetes.io/instance-type` is one
+                            #        ^^^^^^^^^^^^^^^^^^^^^^^^^^^ CronJob `render` uses the unknown node label `kubernetes.io/instance-type`
                   podAffinity:
                     requiredDuringSchedulingIgnoredDuringExecution:
                       - topologyKey: failure-domain.beta.kubernetes.io/hostname
-                      #              ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ no node has the label `failure-domain.beta.kubernetes.io/hostname`; `kubernetes.io/hostname` is one
+                      #              ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ CronJob `render` uses the unknown node label `failure-domain.beta.kubernetes.io/hostname`
                         labelSelector: { matchLabels: { app: cache } }
                 containers:
                   - { name: render, image: registry.example/render:1.4.2 }

@@ -31,7 +31,7 @@ examples:
             resources:
               requests: { cpu: 100m, memory: 128Mi }
               limits: { cpu: 500m, memory: 128Mi }
-              #              ^^^^ container `web` waits once it has used `500m` of cpu, although its node may be idle
+              #              ^^^^ container `web` is throttled at `500m` CPU, even on an idle node
     - params: { allow-guaranteed: false }
       text: |
         apiVersion: v1
@@ -42,7 +42,7 @@ examples:
             - name: web
               image: registry.example/web:1.0.0
               resources: { limits: { cpu: 2 } }
-              #                           ^ container `web` waits once it has used `2` of cpu, although its node may be idle
+              #                           ^ container `web` is throttled at `2` CPU, even on an idle node
   good:
     - |
       apiVersion: v1

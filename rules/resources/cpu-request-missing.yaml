@@ -69,7 +69,7 @@ cases:
   from-limit:
     severity: info
     default: opt-in
-    message: container `{name}` requests all the CPU it may use, because only the limit is written
+    message: container `{name}` has no CPU request, so it defaults to the limit
     assert:
       if:
         required: [resources]
@@ -124,7 +124,7 @@ examples:
           - name: implied
             image: registry.example/implied:1.4.2
             resources: { limits: { cpu: 1 } }
-          # ^^^^^^^^^ info: container `implied` requests all the CPU it may use, because only the limit is written
+          # ^^^^^^^^^ info: container `implied` has no CPU request, so it defaults to the limit
     - |
       # A pod that is started manually on one node.
       apiVersion: v1

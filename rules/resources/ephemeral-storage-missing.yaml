@@ -32,7 +32,7 @@ examples:
       spec:
         containers:
           - name: build
-          # ^^^^ container `build` may write until the disk of its node is full
+          # ^^^^ container `build` has no ephemeral storage limit
             image: registry.example/build:1.0.0
     - |
       apiVersion: v1
@@ -45,13 +45,13 @@ examples:
             resources:
               requests: { ephemeral-storage: 1Gi }
               limits: { cpu: "1", ephemeral-storage: 0 }
-              #                                      ^ container `web` may write until the disk of its node is full
+              #                                      ^ container `web` has no ephemeral storage limit
           - name: read-only
             image: registry.example/web:1.0.0
             securityContext: { readOnlyRootFilesystem: true }
             volumeMounts: [{ name: scratch, mountPath: /scratch }]
             resources: { limits: { cpu: "1" } }
-            #            ^^^^^^ container `read-only` may write until the disk of its node is full
+            #            ^^^^^^ container `read-only` has no ephemeral storage limit
         volumes: [{ name: scratch, emptyDir: {} }]
   good:
     - |

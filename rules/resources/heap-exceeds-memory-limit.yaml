@@ -43,20 +43,20 @@ examples:
             env:
               - name: ES_JAVA_OPTS
                 value: -Xms2g -Xmx2g
-                #             ^^^^^^ `-Xmx2g` is all that container `search` may have, or more: it is killed at `2Gi`
+                #             ^^^^^^ `-Xmx2g` does not fit in the `2Gi` limit of container `search`
             resources: { limits: { memory: 2Gi } }
-            #                              --- its memory limit
+            #                              --- memory limit set here
           - name: kafka
             image: apache/kafka:4.0.0
             env: [{ name: KAFKA_HEAP_OPTS, value: -Xmx800m }]
-            #                                     ^^^^^^^^ warning: `-Xmx800m` leaves container `kafka` too little of its `1Gi` for what is not heap
+            #                                     ^^^^^^^^ warning: `-Xmx800m` is too close to the `1Gi` limit of container `kafka`
             resources: { limits: { memory: 1Gi } }
-            #                              --- its memory limit
+            #                              --- memory limit set here
           - name: shop
             image: registry.example/shop:1.0.0
             command: [java, -Xms1g, -Xmx512m, -jar, shop.jar]
-            #               ^^^^^^ container `shop` does not start: the first heap `-Xms1g` is above the largest `-Xmx512m`
-            #                       -------- the largest heap
+            #               ^^^^^^ container `shop` cannot start: initial heap `-Xms1g` exceeds maximum `-Xmx512m`
+            #                       -------- maximum heap set here
     - |
       apiVersion: apps/v1
       kind: Deployment
@@ -70,33 +70,33 @@ examples:
               - name: node
                 image: registry.example/node:1.0.0
                 env: [{ name: NODE_OPTIONS, value: "--enable-source-maps --max-old-space-size=512" }]
-                #                                                        ^^^^^^^^^^^^^^^^^^^^^^^^ `--max-old-space-size=512` is all that container `node` may have, or more: it is killed at `512M`
+                #                                                        ^^^^^^^^^^^^^^^^^^^^^^^^ `--max-old-space-size=512` does not fit in the `512M` limit of container `node`
                 resources: { limits: { memory: 512M } }
-                #                              ---- its memory limit
+                #                              ---- memory limit set here
               - name: go
                 image: registry.example/go:1.0.0
                 env: [{ name: GOMEMLIMIT, value: 300MiB }]
-                #                                ^^^^^^ `300MiB` is all that container `go` may have, or more: it is killed at `256Mi`
+                #                                ^^^^^^ `300MiB` does not fit in the `256Mi` limit of container `go`
                 resources: { limits: { memory: 256Mi } }
-                #                              ----- its memory limit
+                #                              ----- memory limit set here
               - name: db
                 image: postgres:17
                 args: [-c, shared_buffers=2GB]
-                #          ^^^^^^^^^^^^^^^^^^ `shared_buffers=2GB` is all that container `db` may have, or more: it is killed at `1Gi`
+                #          ^^^^^^^^^^^^^^^^^^ `shared_buffers=2GB` does not fit in the `1Gi` limit of container `db`
                 resources: { limits: { memory: 1Gi } }
-                #                              --- its memory limit
+                #                              --- memory limit set here
               - name: cache
                 image: redis:8.0
                 args: [--maxmemory, 1gb]
-                #                   ^^^ `1gb` is all that container `cache` may have, or more: it is killed at `1Gi`
+                #                   ^^^ `1gb` does not fit in the `1Gi` limit of container `cache`
                 resources: { limits: { memory: 1Gi } }
-                #                              --- its memory limit
+                #                              --- memory limit set here
               - name: java
                 image: registry.example/java:1.0.0
                 args: ["-XX:MaxRAMPercentage=95.0"]
-                #       ^^^^^^^^^^^^^^^^^^^^^^^^^ warning: `-XX:MaxRAMPercentage=95.0` leaves container `java` too little of its `1Gi` for what is not heap
+                #       ^^^^^^^^^^^^^^^^^^^^^^^^^ warning: `-XX:MaxRAMPercentage=95.0` is too close to the `1Gi` limit of container `java`
                 resources: { limits: { memory: 1Gi } }
-                #                              --- its memory limit
+                #                              --- memory limit set here
   good:
     - |
       apiVersion: v1

@@ -40,7 +40,7 @@ examples:
       apiVersion: v1
       kind: Namespace
       metadata: { name: shop }
-      #                 ^^^^ namespace `shop` has no LimitRange
+      #                 ^^^^ Namespace `shop` has no LimitRange
     - |
       apiVersion: v1
       kind: LimitRange
@@ -48,7 +48,7 @@ examples:
       spec:
         limits:
           - type: Container
-          # ^^^^ LimitRange `defaults` does not give containers default of cpu, defaultRequest of cpu, defaultRequest of memory
+          # ^^^^ LimitRange `defaults` lacks default.cpu, defaultRequest.cpu, defaultRequest.memory
             default: { memory: 256Mi }
           - type: Pod
             max: { cpu: "8" }
@@ -57,7 +57,7 @@ examples:
         apiVersion: v1
         kind: Pod
         metadata: { name: web, namespace: blog }
-        #                                 ^^^^ namespace `blog` has no LimitRange
+        #                                 ^^^^ Namespace `blog` has no LimitRange
         spec: { containers: [{ name: web, image: 'registry.example/web:1.0.0' }] }
         ---
         apiVersion: v1
@@ -66,7 +66,7 @@ examples:
         spec:
           limits:
             - type: Container
-            # ^^^^ LimitRange `defaults` does not give containers max of cpu, max of memory
+            # ^^^^ LimitRange `defaults` lacks max.cpu, max.memory
               default: { cpu: "1", memory: 256Mi }
               defaultRequest: { cpu: 100m, memory: 256Mi }
               min: { cpu: 10m, memory: 16Mi }

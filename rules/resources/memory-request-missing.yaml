@@ -68,7 +68,7 @@ cases:
   from-limit:
     severity: info
     default: opt-in
-    message: container `{name}` requests all the memory it may use, because only the limit is written
+    message: container `{name}` has no memory request, so it defaults to the limit
     assert:
       if:
         required: [resources]
@@ -136,7 +136,7 @@ examples:
           - name: implied
             image: registry.example/implied:1.4.2
             resources: { limits: { memory: 256Mi } }
-          # ^^^^^^^^^ info: container `implied` requests all the memory it may use, because only the limit is written
+          # ^^^^^^^^^ info: container `implied` has no memory request, so it defaults to the limit
     - |
       # A pod that is started manually on one node.
       apiVersion: v1

@@ -42,7 +42,7 @@ examples:
           requests.cpu: "4"
           requests.memory: 8Gi
           limits.memory: 8Gi
-        # ------------- asked for here
+        # ------------- required here
       ---
       apiVersion: apps/v1
       kind: Deployment
@@ -56,7 +56,7 @@ examples:
               - name: api
                 image: registry.example/api:1.0.0
                 resources: { requests: { cpu: 100m, memory: 128Mi } }
-              # ^^^^^^^^^ pods of `api` are refused: container `api` says nothing of limits.memory, which quota `team` asks for
+              # ^^^^^^^^^ quota `team` rejects `api`: container `api` lacks limits.memory
     - |
       # An exceeded quota, and an exceeded LimitRange bound.
       apiVersion: v1
@@ -65,9 +65,9 @@ examples:
       spec:
         hard:
           requests.cpu: "4"
-          #             ^^^ the pods here want more requests.cpu together than the `4` of quota `team`: some of them are refused
+          #             ^^^ total requests.cpu exceeds the `4` of quota `team`, so pods are rejected
           count/deployments.apps: "1"
-          #                       ^^^ quota `team` lets 1 of `count/deployments.apps` be, and there are 2: some of them are refused
+          #                       ^^^ quota `team` allows 1 of `count/deployments.apps`, but the files define 2
       ---
       apiVersion: v1
       kind: LimitRange
@@ -76,17 +76,17 @@ examples:
         limits:
           - type: Container
             max: { memory: 1Gi }
-            #              --- the bound
+            #              --- bound set here
             maxLimitRequestRatio: { cpu: 2 }
-            #                            - the bound
+            #                            - bound set here
           - type: PersistentVolumeClaim
             min: { storage: 1Gi }
-            #               --- the bound
+            #               --- bound set here
       ---
       apiVersion: apps/v1
       kind: Deployment
       metadata: { name: api }
-      #                 --- it wants most
+      #                 --- largest consumer
       spec:
         replicas: 3
         selector: { matchLabels: { app: api } }
@@ -108,32 +108,32 @@ examples:
                 resources:
                   requests: { cpu: 500m }
                   limits: { cpu: 1500m, memory: 2Gi }
-                  #              ^^^^^ the limit of container `web` is `1500m` of cpu, more than 2 times its request: LimitRange `bounds` refuses it
-                  #                             ^^^ container `web` is limited to `2Gi` of memory, more than the most that LimitRange `bounds` lets pass: it is refused
+                  #              ^^^^^ container `web` exceeds the cpu limit-to-request ratio 2 of LimitRange `bounds`
+                  #                             ^^^ container `web` is limited to `2Gi` of memory, above the maximum of LimitRange `bounds`
       ---
       apiVersion: v1
       kind: PersistentVolumeClaim
       metadata: { name: data }
       spec: { accessModes: [ReadWriteOnce], resources: { requests: { storage: 500Mi } } }
-      #                                                                       ^^^^^ claim `data` requests `500Mi` of storage, less than the least that LimitRange `bounds` lets pass: it is refused
+      #                                                                       ^^^^^ claim `data` requests `500Mi` of storage, below the minimum of LimitRange `bounds`
     - |
       apiVersion: v1
       kind: Namespace
       metadata: { name: shop, labels: { pod-security.kubernetes.io/enforce: restricted } }
-      #                                                                     ---------- the level
+      #                                                                     ---------- level enforced here
       ---
       apiVersion: v1
       kind: Pod
       metadata: { name: agent, namespace: shop }
       spec:
         hostNetwork: true
-        #            ^^^^ pods of `agent` are refused: the pod shares the network of its node, which the level `restricted` of their namespace forbids (and 1 more)
+        #            ^^^^ `restricted` rejects `agent`: the pod uses the host network (+1)
         securityContext: { runAsNonRoot: true, seccompProfile: { type: RuntimeDefault } }
         containers:
           - name: agent
             image: registry.example/agent:1.0.0
             securityContext: { capabilities: { drop: [ALL] } }
-          # --------------- container `agent` may gain more rights than it started with
+          # --------------- container `agent` allows privilege escalation
     - |
       # Each Service port uses one node port.
       apiVersion: v1
@@ -142,9 +142,9 @@ examples:
       spec:
         hard:
           services.nodeports: "2"
-          #                   ^^^ quota `ports` lets 2 of `services.nodeports` be, and there are 3: some of them are refused
+          #                   ^^^ quota `ports` allows 2 of `services.nodeports`, but the files define 3
           count/ingresses.networking.k8s.io: "0"
-          #                                  ^^^ quota `ports` lets 0 of `count/ingresses.networking.k8s.io` be, and there are 1: some of them are refused
+          #                                  ^^^ quota `ports` allows 0 of `count/ingresses.networking.k8s.io`, but the files define 1
       ---
       apiVersion: v1
       kind: Service

@@ -54,10 +54,10 @@ examples:
         template:
           metadata: { labels: { app: ingress } }
           spec:
-          #^^^ info: `ingress-nginx-controller`, on which others rest, has no priority: any pod that has one may push it off its node
+          #^^^ info: platform workload `ingress-nginx-controller` has no priority class and can be preempted
             containers:
               - name: controller
-              # ^^^^ `ingress-nginx-controller`, on which others rest, asks for nothing and is the first to go when its node runs short
+              # ^^^^ platform workload `ingress-nginx-controller` has no resource requests and is evicted first
                 image: registry.k8s.io/ingress-nginx/controller:v1.13.2
     - |
       apiVersion: apps/v1
@@ -68,7 +68,7 @@ examples:
         template:
           metadata: { labels: { app: network } }
           spec:
-          #^^^ `network`, on which others rest, has no priority: any pod that has one may push it off its node
+          #^^^ platform workload `network` has no priority class and can be preempted
             containers:
               - name: network
                 image: docker.io/flannel/flannel:v0.27.0
@@ -78,14 +78,14 @@ examples:
       kind: PriorityClass
       metadata: { name: first }
       value: 2000000000
-      #      ^^^^^^^^^^ `2000000000` is above 1000000000, which is reserved for the system
+      #      ^^^^^^^^^^ PriorityClass `first` has the value `2000000000`, above the maximum of 1000000000
     - |
       apiVersion: scheduling.k8s.io/v1
       kind: PriorityClass
       metadata: { name: everybody }
       globalDefault: true
       value: 100000000
-      #      ^^^^^^^^^ every pod gets the priority `100000000` of class `everybody`: none comes before another
+      #      ^^^^^^^^^ PriorityClass `everybody` gives every pod the high priority `100000000` by default
   good:
     - |
       # The proxy is a sidecar of the main container.

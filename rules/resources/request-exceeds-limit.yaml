@@ -51,14 +51,14 @@ examples:
                   requests: { cpu: 100m, memory: 1Gi }
                   #                              ^^^ container `api` requests `1Gi` of memory, more than its limit of `1G`
                   limits: { cpu: 0.5, memory: 1G }
-                  #                           -- the limit
+                  #                           -- limit set here
               - name: helper
                 image: registry.example/helper:1.4.2
                 resources:
                   requests: { cpu: 1m }
                   #                ^^ container `helper` requests `1m` of cpu, more than its limit of `0`
                   limits: { cpu: 0 }
-                  #              - the limit
+                  #              - limit set here
     - |
       apiVersion: v1
       kind: Pod
@@ -70,12 +70,12 @@ examples:
             resources:
               requests:
                 nvidia.com/gpu: 1
-                #               ^ container `train` requests `1` of nvidia.com/gpu, and must request exactly its limit of `2`
+                #               ^ container `train` requests `1` of nvidia.com/gpu, which must equal its limit of `2`
                 example.com/dongle: 3
-                #                   ^ container `train` requests `3` of example.com/dongle, and must set an equal limit
+                #                   ^ container `train` requests `3` of example.com/dongle, which requires an equal limit
               limits:
                 nvidia.com/gpu: 2
-                #               - the limit
+                #               - limit set here
     - |
       apiVersion: v1
       kind: Pod
@@ -84,10 +84,10 @@ examples:
         resources:
           requests:
             cpu: 1
-            #    ^ the pod requests `1` of cpu, less than its containers together
+            #    ^ Pod `web` requests `1` of cpu per pod, less than its containers need
           limits:
             memory: 1Gi
-            #       --- the pod's limit
+            #       --- pod limit set here
         initContainers:
           - name: proxy
             image: registry.example/proxy:2.0.0
@@ -97,7 +97,7 @@ examples:
           - name: app
             image: registry.example/app:1.4.2
             resources: { requests: { cpu: 500m }, limits: { memory: 2Gi } }
-            #                                                       ^^^ container `app` has a limit of `2Gi` of memory, more than its pod with `1Gi`
+            #                                                       ^^^ container `app` has a memory limit of `2Gi`, above the pod's limit of `1Gi`
           - name: nothing
             image: registry.example/nothing:1.4.2
             resources:
@@ -105,7 +105,7 @@ examples:
               #                   ^^^^ container `nothing` requests `64Mi` of memory, more than its limit of `null`
               limits:
                 memory:
-              # ------ the limit
+              # ------ limit set here
     - |
       apiVersion: v1
       kind: LimitRange
@@ -128,7 +128,7 @@ examples:
                 image: registry.example/api:1.4.2
                 resources:
                   requests: { memory: 512Mi }
-                  #                   ^^^^^ container `api` requests `512Mi` of memory, more than the limit of `256Mi` that the LimitRange gives it
+                  #                   ^^^^^ container `api` requests `512Mi` of memory, above the LimitRange's default limit of `256Mi`
     - |
       apiVersion: v1
       kind: LimitRange
@@ -137,7 +137,7 @@ examples:
         limits:
           - type: Container
             defaultRequest: { memory: 512Mi }
-            #                         ^^^^^ `defaultRequest` of memory is `512Mi`, above `default` with `256Mi`
+            #                         ^^^^^ LimitRange `defaults` sets memory `defaultRequest` to `512Mi`, above the `default` of `256Mi`
             default: { memory: 256Mi }
             #                  ----- `default`
       ---
@@ -150,7 +150,7 @@ examples:
           containerPolicies:
             - containerName: '*'
               minAllowed: { cpu: 2 }
-              #                  ^ `minAllowed` of cpu is `2`, above `maxAllowed` with `500m`
+              #                  ^ VerticalPodAutoscaler `api` sets cpu `minAllowed` to `2`, above the `maxAllowed` of `500m`
               maxAllowed: { cpu: 500m }
               #                  ---- `maxAllowed`
   good:

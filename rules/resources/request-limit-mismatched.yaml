@@ -51,15 +51,15 @@ examples:
             image: registry.example/web:1.0.0
             resources:
               requests: { memory: 128Mi, cpu: 100m }
-              #                   ^^^^^ container `web` requests `128Mi` of memory and may use `256Mi`
-              #                               ^^^^ container `web` requests `100m` of cpu and may use `1`
+              #                   ^^^^^ container `web` requests `128Mi` of memory but has a limit of `256Mi`
+              #                               ^^^^ container `web` requests `100m` of cpu but has a limit of `1`
               limits: { memory: 256Mi, cpu: "1" }
-              #                 ----- the limit
-              #                             --- the limit
+              #                 ----- limit set here
+              #                             --- limit set here
           - name: no-limit
             image: registry.example/web:1.0.0
             resources: { requests: { memory: 128Mi } }
-            #                                ^^^^^ container `no-limit` requests `128Mi` of memory and may use all its node has
+            #                                ^^^^^ container `no-limit` requests `128Mi` of memory but has no limit
     - params: { resources: [cpu, ephemeral-storage] }
       text: |
         apiVersion: v1
@@ -71,11 +71,11 @@ examples:
               image: registry.example/web:1.0.0
               resources:
                 requests: { cpu: 100m, memory: 1Gi, ephemeral-storage: 1Gi }
-                #                ^^^^ container `web` requests `100m` of cpu and may use `1`
-                #                                                      ^^^ container `web` requests `1Gi` of ephemeral-storage and may use `2Gi`
+                #                ^^^^ container `web` requests `100m` of cpu but has a limit of `1`
+                #                                                      ^^^ container `web` requests `1Gi` of ephemeral-storage but has a limit of `2Gi`
                 limits: { cpu: "1", memory: 2Gi, ephemeral-storage: 2Gi }
-                #              --- the limit
-                #                                                   --- the limit
+                #              --- limit set here
+                #                                                   --- limit set here
   good:
     - |
       apiVersion: v1

@@ -45,10 +45,10 @@ examples:
               image: registry.example/web:1.0.0
               resources:
                 requests: { cpu: 8000m, memory: 8Mi }
-                #                               ^^^ container `web` requests `8Mi` of memory, less than the least allowed of `16Mi`
+                #                               ^^^ container `web` requests `8Mi` of memory, below the minimum of `16Mi`
                 limits: { cpu: 8001m, nvidia.com/gpu: 2 }
-                #              ^^^^^ container `web` is limited to `8001m` of cpu, more than the most allowed of `8`
-                #                                     ^ container `web` is limited to `2` of nvidia.com/gpu, more than the most allowed of `1`
+                #              ^^^^^ container `web` is limited to `8001m` of cpu, above the maximum of `8`
+                #                                     ^ container `web` is limited to `2` of nvidia.com/gpu, above the maximum of `1`
     - params: { max-ratio: { cpu: 2.5 } }
       text: |
         apiVersion: v1
@@ -60,9 +60,9 @@ examples:
               image: registry.example/web:1.0.0
               resources:
                 requests: { cpu: 100m, memory: 16Mi }
-                #                ---- the request
+                #                ---- request set here
                 limits: { cpu: 251m, memory: 1Gi }
-                #              ^^^^ the limit of container `web` is `251m` of cpu, more than 2.5 times its request
+                #              ^^^^ container `web` has a cpu limit of `251m`, more than 2.5 times its request
   good:
     - |
       apiVersion: v1

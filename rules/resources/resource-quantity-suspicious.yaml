@@ -47,30 +47,30 @@ examples:
             resources:
               requests:
                 cpu: 500
-                #    ^^^ warning: the cpu request of container `api` is `500`, which is whole cores; thousandths of one are `500m`
+                #    ^^^ warning: cpu request of container `api` is `500`, in whole cores; did you mean `500m`?
                 memory: 400m
-                #       ^^^^ the memory request of container `api` is `400m`, a fraction of one byte or of a few; `400Mi` are mebibytes
+                #       ^^^^ memory request of container `api` is `400m`, in millibytes; did you mean `400Mi`?
               limits:
                 cpu: 1Gi
-                #    ^^^ warning: the cpu limit of container `api` is `1Gi`, a unit of memory: cores are counted in ones and thousandths (`500m`)
+                #    ^^^ warning: cpu limit of container `api` is `1Gi`, which uses a memory unit
                 memory: 512
-                #       ^^^ the memory limit of container `api` is `512`, bytes, as it has no unit
+                #       ^^^ memory limit of container `api` is `512`, which means bytes without a unit
           - name: helper
             image: registry.example/helper:1.4.2
             resources:
               requests:
                 cpu: 100u
-                #    ^^^^ warning: the cpu request of container `helper` is `100u`, less than the smallest share of a core, `1m`
+                #    ^^^^ warning: cpu request of container `helper` is `100u`, below the minimum of `1m`
                 memory: 64Ki
-                #       ^^^^ warning: the memory request of container `helper` is `64Ki`, less than a mebibyte
+                #       ^^^^ warning: memory request of container `helper` is `64Ki`, less than 1Mi
               limits:
                 memory: 512mi
-                #       ^^^^^ the memory limit of container `helper` is `512mi`, which is no quantity and refused; `512Mi` is one
+                #       ^^^^^ memory limit of container `helper` is `512mi`, which is invalid; did you mean `512Mi`?
         volumes:
           - name: cache
             emptyDir:
               sizeLimit: 1GB
-              #          ^^^ the size limit of volume `cache` is `1GB`, which is no quantity and refused; `1Gi` is one
+              #          ^^^ size limit of volume `cache` is `1GB`, which is invalid; did you mean `1Gi`?
     - |
       apiVersion: v1
       kind: PersistentVolumeClaim
@@ -80,7 +80,7 @@ examples:
         resources:
           requests:
             storage: 10
-            #        ^^ warning: the storage request of claim `data` is `10`, bytes, as it has no unit
+            #        ^^ warning: storage request of claim `data` is `10`, which means bytes without a unit
       ---
       apiVersion: apps/v1
       kind: StatefulSet
@@ -99,7 +99,7 @@ examples:
             spec:
               accessModes: [ReadWriteOnce]
               resources: { requests: { storage: 10 Gi } }
-              #                                 ^^^^^ the storage request of claim `data` is `10 Gi`, which is no quantity and refused; `10Gi` is one
+              #                                 ^^^^^ storage request of claim `data` is `10 Gi`, which is invalid; did you mean `10Gi`?
     - |
       apiVersion: v1
       kind: LimitRange
@@ -108,7 +108,7 @@ examples:
         limits:
           - type: Container
             default: { memory: 256m }
-            #                  ^^^^ `default` of memory is `256m`, a fraction of one byte or of a few; `256Mi` are mebibytes
+            #                  ^^^^ `default` of memory is `256m`, in millibytes; did you mean `256Mi`?
       ---
       apiVersion: v1
       kind: ResourceQuota
@@ -117,7 +117,7 @@ examples:
         hard:
           requests.cpu: 400
           limits.memory: 64gb
-          #              ^^^^ the quota of limits.memory is `64gb`, which is no quantity and refused; `64Gi` is one
+          #              ^^^^ limits.memory quota is `64gb`, which is invalid; did you mean `64Gi`?
           pods: "50"
     - |
       apiVersion: v1
@@ -126,7 +126,7 @@ examples:
       spec:
         resources:
           requests: { memory: 16Ti }
-          #                   ^^^^ info: the memory request of the pod is `16Ti`, more than all but the largest machines have
+          #                   ^^^^ info: memory request of the pod is `16Ti`, which is implausibly large
         containers:
           - name: warehouse
             image: registry.example/warehouse:1.4.2

@@ -36,13 +36,13 @@ examples:
       spec:
         hard:
           count/deployments: "10"
-        # ^^^^^^^^^^^^^^^^^ the quota of `count/deployments` counts nothing: they are counted by `count/deployments.apps`
+        # ^^^^^^^^^^^^^^^^^ ResourceQuota `team` ignores the key `count/deployments`
           count/job.batch: "5"
-        # ^^^^^^^^^^^^^^^ the quota of `count/job.batch` counts nothing: did you mean `count/jobs.batch`?
+        # ^^^^^^^^^^^^^^^ ResourceQuota `team` ignores the key `count/job.batch`
           count/ingresses.apps: "5"
-        # ^^^^^^^^^^^^^^^^^^^^ the quota of `count/ingresses.apps` counts nothing: they are counted by `count/ingresses.networking.k8s.io`
+        # ^^^^^^^^^^^^^^^^^^^^ ResourceQuota `team` ignores the key `count/ingresses.apps`
           count/widgets: "5"
-        # ^^^^^^^^^^^^^ the quota of `count/widgets` counts nothing: there is no `widgets` without a group
+        # ^^^^^^^^^^^^^ ResourceQuota `team` ignores the key `count/widgets`
     - |
       apiVersion: v1
       kind: ResourceQuota
@@ -50,11 +50,11 @@ examples:
       spec:
         hard:
           limits.nvidia.com/gpu: "4"
-        # ^^^^^^^^^^^^^^^^^^^^^ the quota of `limits.nvidia.com/gpu` counts nothing: devices are counted by `requests.nvidia.com/gpu`
+        # ^^^^^^^^^^^^^^^^^^^^^ ResourceQuota `devices` ignores the key `limits.nvidia.com/gpu`
           requests.nvidia.com/gpus: "4"
-        # ^^^^^^^^^^^^^^^^^^^^^^^^ the quota of `requests.nvidia.com/gpus` counts nothing: did you mean `requests.nvidia.com/gpu`?
+        # ^^^^^^^^^^^^^^^^^^^^^^^^ ResourceQuota `devices` ignores the key `requests.nvidia.com/gpus`
           fast.storageclass.storage.k8s.io/storage: 1Ti
-        # ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ the quota of `fast.storageclass.storage.k8s.io/storage` counts nothing: of a class, `requests.storage` and `persistentvolumeclaims` are counted
+        # ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ ResourceQuota `devices` ignores the key `fast.storageclass.storage.k8s.io/storage`
   good:
     - |
       apiVersion: v1

@@ -42,28 +42,28 @@ examples:
       apiVersion: v1
       kind: Namespace
       metadata: { name: shop }
-      #                 ^^^^ namespace `shop` has no ResourceQuota
+      #                 ^^^^ Namespace `shop` has no ResourceQuota
       ---
       apiVersion: v1
       kind: ResourceQuota
       metadata: { name: quota, namespace: blog }
       spec:
         hard:
-      # ^^^^ ResourceQuota `quota` does not bound requests.memory, limits.cpu, limits.memory
+      # ^^^^ ResourceQuota `quota` does not limit requests.memory, limits.cpu, limits.memory
           requests.cpu: "4"
     - params: { required: [pods] }
       text: |
         apiVersion: v1
         kind: ResourceQuota
         metadata: { name: quota, namespace: shop }
-        #           ^^^^ ResourceQuota `quota` does not bound pods
+        #           ^^^^ ResourceQuota `quota` does not limit pods
         spec: {}
     - params: { namespaces: used, required: [pods] }
       text: |
         apiVersion: apps/v1
         kind: Deployment
         metadata: { name: web, namespace: blog }
-        #                                 ^^^^ namespace `blog` has no ResourceQuota
+        #                                 ^^^^ Namespace `blog` has no ResourceQuota
         spec:
           selector: { matchLabels: { app: web } }
           template:

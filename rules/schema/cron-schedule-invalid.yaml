@@ -57,7 +57,7 @@ examples:
       metadata: { name: report }
       spec:
         schedule: 0 3 31 feb,apr *
-        #         ^^^^^^^^^^^^^^^^ warning: `spec.schedule` names no day that there is: the job never runs
+        #         ^^^^^^^^^^^^^^^^ warning: CronJob `report` never runs because `spec.schedule` matches no date
         jobTemplate:
           spec: { template: { spec: { restartPolicy: Never, containers: [{ name: job, image: registry.example/job:1.0.0 }] } } }
   good:

@@ -37,23 +37,23 @@ examples:
           - from:
               - ipBlock:
                   cidr: 10.0.0.5/8
-                  #     ^^^^^^^^^^ `spec.ingress[0].from[0].ipBlock.cidr`: is the network `10.0.0.0/8`; the one address is `10.0.0.5/32`
+                  #     ^^^^^^^^^^ `spec.ingress[0].from[0].ipBlock.cidr` means `10.0.0.0/8`, not `10.0.0.5/32`
                   except: [010.1.0.0/16]
-                  #        ^^^^^^^^^^^^ `spec.ingress[0].from[0].ipBlock.except[0]`: is `10.1.0.0` here, and another address to programs that read `010` as eight
+                  #        ^^^^^^^^^^^^ `spec.ingress[0].from[0].ipBlock.except[0]` means `10.1.0.0`, but might be read as octal
     - |
       apiVersion: v1
       kind: Service
       metadata: { name: db }
       spec:
         externalName: db.example.org
-        #             ^^^^^^^^^^^^^^ `spec.externalName`: is ignored: the type of the Service is not `ExternalName`
+        #             ^^^^^^^^^^^^^^ `spec.externalName` is ignored because the Service type is not `ExternalName`
         selector: { app: db }
         ports: [{ port: 5432 }]
     - |
       apiVersion: apps/v1
       kind: Deployment
       metadata: { name: exporter-v0.3.4 }
-      #                 ^^^^^^^^^^^^^^^ info: `metadata.name`: its pods are called so, and as the name of a host it must not contain dots
+      #                 ^^^^^^^^^^^^^^^ info: `metadata.name` is used as a pod hostname, which must not contain dots
       spec:
         selector: { matchLabels: { app: exporter } }
         template:
@@ -67,7 +67,7 @@ examples:
                   items:
                     - { key: base, path: conf }
                     - { key: more, path: conf/more.yaml }
-                    #                    ^^^^^^^^^^^^^^ `spec.template.spec.volumes[0].configMap.items[1].path`: another key of the volume goes to this path, and one of them is lost
+                    #                    ^^^^^^^^^^^^^^ `spec.template.spec.volumes[0].configMap.items[1].path` conflicts with another path
   good:
     - |
       apiVersion: networking.k8s.io/v1

@@ -78,7 +78,7 @@ examples:
       kind: ClusterRoleBinding
       metadata: { name: "system:web" }
       roleRef: { apiGroup: rbac.authorization.k8s.io, kind: Role, name: web }
-      #                                                     ^^^^ `roleRef.kind` is one of `ClusterRole`
+      #                                                     ^^^^ `roleRef.kind` must be one of `ClusterRole`
       subjects: [{ kind: ServiceAccount, name: web }]
       #                                  ^^^^ `subjects[0]` needs the field `namespace`
     - |

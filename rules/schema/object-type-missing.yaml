@@ -18,34 +18,34 @@ examples:
   bad:
     - |
       kind: StatefulSet
-      #     ^^^^^^^^^^^ `StatefulSet` without `apiVersion`: no cluster takes it
+      #     ^^^^^^^^^^^ `StatefulSet` manifest has no `apiVersion`
       metadata: { name: db }
       spec: { serviceName: db }
       ---
       apiVersion: v1
-      #           ^^ `v1` without `kind`: no cluster takes it
+      #           ^^ `v1` manifest has no `kind`
       Kind: ConfigMap
       metadata: { name: settings }
       data: { color: blue }
       ---
       apiVersion: v1
-      #           ^^ `v1` without `kind`: no cluster takes it
+      #           ^^ `v1` manifest has no `kind`
       kind:
       metadata: { name: settings }
     - |
       # Misspelled keys, and a generated name.
       api_version: apps/v1
       kind: Deployment
-      #     ^^^^^^^^^^ `Deployment` without `apiVersion`: no cluster takes it
+      #     ^^^^^^^^^^ `Deployment` manifest has no `apiVersion`
       metadata: { name: web }
       ---
       kind: Job
-      #     ^^^ `Job` without `apiVersion`: no cluster takes it
+      #     ^^^ `Job` manifest has no `apiVersion`
       metadata: { generateName: migrate- }
       spec: { template: { spec: { restartPolicy: Never } } }
       ---
       apiVersion: networking.k8s.io/v1
-      #           ^^^^^^^^^^^^^^^^^^^^ `networking.k8s.io/v1` without `kind`: no cluster takes it
+      #           ^^^^^^^^^^^^^^^^^^^^ `networking.k8s.io/v1` manifest has no `kind`
       kind: ""
       metadata: { name: web }
   good:

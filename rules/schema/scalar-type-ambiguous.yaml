@@ -28,29 +28,29 @@ examples:
       metadata: { name: web }
       data:
         port: 8080
-        #     ^^^^ `data.port` is a string, and without quotes `8080` is an integer
+        #     ^^^^ `data.port` must be a string, but `8080` is an integer
         debug: no
-        #      ^^ `data.debug` is a string, and without quotes `no` is a boolean
+        #      ^^ `data.debug` must be a string, but `no` is a boolean
     - |
       apiVersion: v1
       kind: Pod
       metadata: { name: web, annotations: { prometheus.io/scrape: true } }
-      #                                                           ^^^^ `metadata.annotations.prometheus.io/scrape` is a string, and without quotes `true` is a boolean
+      #                                                           ^^^^ `metadata.annotations.prometheus.io/scrape` must be a string, but `true` is a boolean
       spec:
         containers:
           - name: web
             image: registry.example/web:1.4.2
             args: [--verbose, 1.10]
-            #                 ^^^^ `spec.containers[0].args[1]` is a string, and without quotes `1.10` is a number with a fraction
+            #                 ^^^^ `spec.containers[0].args[1]` must be a string, but `1.10` is a number with a fraction
         volumes:
           - name: key
             secret: { secretName: key, defaultMode: 400 }
-            #                                       ^^^ warning: `spec.volumes[0].secret.defaultMode` is decimal: 400 is the mode 0620
+            #                                       ^^^ warning: `spec.volumes[0].secret.defaultMode` is decimal: 400 means 0620
           - name: scripts
             configMap:
               name: scripts
               items: [{ key: run, path: run, mode: 755 }]
-              #                                    ^^^ `spec.volumes[1].configMap.items[0].mode` is decimal: 755 is the mode 01363
+              #                                    ^^^ `spec.volumes[1].configMap.items[0].mode` is decimal: 755 means 01363
     - |
       # The type comes from the CRD.
       apiVersion: apiextensions.k8s.io/v1
@@ -74,7 +74,7 @@ examples:
       kind: Boat
       metadata: { name: gull }
       spec: { version: 1.20 }
-      #                ^^^^ `spec.version` is a string, and without quotes `1.20` is a number with a fraction
+      #                ^^^^ `spec.version` must be a string, but `1.20` is a number with a fraction
   good:
     - |
       apiVersion: v1

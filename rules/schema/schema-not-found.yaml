@@ -31,21 +31,21 @@ examples:
     - |
       apiVersion: apps/v1
       kind: Deploymnet
-      #     ^^^^^^^^^^ Kubernetes has no `Deploymnet` in `apps/v1`
+      #     ^^^^^^^^^^ Kubernetes has no kind `Deploymnet` in `apps/v1`
       metadata: { name: web }
       ---
       apiVersion: apps/v2
-      #           ^^^^^^^ Kubernetes has no `StatefulSet` in `apps/v2`
+      #           ^^^^^^^ Kubernetes has no kind `StatefulSet` in `apps/v2`
       kind: StatefulSet
       metadata: { name: web }
       ---
       apiVersion: v1
       kind: CronJob
-      #     ^^^^^^^ Kubernetes has no `CronJob` in `v1`
+      #     ^^^^^^^ Kubernetes has no kind `CronJob` in `v1`
       metadata: { name: report }
       ---
       apiVersion: v1alpha1
-      #           ^^^^^^^^ Kubernetes has no `Pod` in `v1alpha1`
+      #           ^^^^^^^^ Kubernetes has no kind `Pod` in `v1alpha1`
       kind: Pod
       metadata: { name: web }
     - |
@@ -62,24 +62,24 @@ examples:
       ---
       apiVersion: example.org/v1
       kind: Wigdet
-      #     ^^^^^^ no definition has `Wigdet` in `example.org/v1`
+      #     ^^^^^^ no CRD defines `Wigdet` in `example.org/v1`
       metadata: { name: web }
       ---
       apiVersion: example.org/v1beta1
-      #           ^^^^^^^^^^^^^^^^^^^ no definition has `Widget` in `example.org/v1beta1`
+      #           ^^^^^^^^^^^^^^^^^^^ no CRD defines `Widget` in `example.org/v1beta1`
       kind: Widget
       metadata: { name: web }
     - |
       # A Talos document next to Kubernetes objects.
       apiVersion: v1alpha1
       kind: RegistryMirrorConfig
-      #     ^^^^^^^^^^^^^^^^^^^^ info: the fields of `v1alpha1` RegistryMirrorConfig are not known, and were not looked at
+      #     ^^^^^^^^^^^^^^^^^^^^ info: no schema found for `v1alpha1` RegistryMirrorConfig, so its fields are not checked
       name: docker.io
       endpoints: [{ url: "https://mirror.example" }]
     - |
       apiVersion: example.org/v1
       kind: Widget
-      #     ^^^^^^ info: the fields of `example.org/v1` Widget are not known, and were not looked at
+      #     ^^^^^^ info: no schema found for `example.org/v1` Widget, so its fields are not checked
       metadata: { name: web }
       spec: { anything: goes }
   good:

@@ -34,18 +34,18 @@ examples:
             resources:
               limits:
                 cpu:
-              # ^^^ `spec.containers[0].resources.limits.cpu` has no value, which is 0 to the API server
+              # ^^^ `spec.containers[0].resources.limits.cpu` is null, which means 0
                 memory: 1Gi
             env:
               - name: PIPELINE_ID
                 value:
-              # ^^^^^ info: `spec.containers[0].env[0].value` has no value, which is an empty text to the API server
+              # ^^^^^ info: `spec.containers[0].env[0].value` is null, which means an empty string
         affinity:
           podAntiAffinity:
             requiredDuringSchedulingIgnoredDuringExecution:
               - topologyKey: kubernetes.io/hostname
                 labelSelector:
-              # ^^^^^^^^^^^^^ `spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution[0].labelSelector` has no value, and selects no pod; `{}` selects all
+              # ^^^^^^^^^^^^^ `spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution[0].labelSelector` is null, so it selects no pods
     - |
       apiVersion: networking.k8s.io/v1
       kind: NetworkPolicy
@@ -56,13 +56,13 @@ examples:
           - from:
               - podSelector: { matchLabels: { app: proxy } }
                 namespaceSelector:
-              # ^^^^^^^^^^^^^^^^^ `spec.ingress[0].from[0].namespaceSelector` has no value, and selects the own namespace; `{}` selects all
+              # ^^^^^^^^^^^^^^^^^ `spec.ingress[0].from[0].namespaceSelector` is null, so it selects only its own namespace
       ---
       apiVersion: v1
       kind: ConfigMap
       metadata: { name: web }
       data: { currency: ~ }
-      #       ^^^^^^^^ info: `data.currency` has no value, which is an empty text to the API server
+      #       ^^^^^^^^ info: `data.currency` is null, which means an empty string
   good:
     - |
       apiVersion: apps/v1

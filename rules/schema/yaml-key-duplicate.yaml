@@ -33,11 +33,11 @@ examples:
           - name: app
             image: registry.example/app:1.4.2
             env:
-          # --- this value is dropped
+          # --- this value is ignored
               - { name: LEVEL, value: debug }
             ports: [{ containerPort: 8080 }]
             env:
-          # ^^^ key `env` is written twice, and this value replaces the first
+          # ^^^ duplicate key `env` overrides its first value
               - { name: COLOR, value: blue }
     - |
       apiVersion: v1
@@ -46,20 +46,20 @@ examples:
         name: web
         labels:
           app: web
-        # --- first written here
+        # --- first defined here
           tier: front
           "app": "web"
-        # ^^^^^ warning: key `app` and one other are written twice, with the same values
+        # ^^^^^ warning: duplicate key `app` and 1 other repeat the same values
           tier: front
-        # ---- written twice, too
+        # ---- also duplicated
       spec:
         ports: [{ port: 80 }]
     - |
       # Documents that are not Kubernetes objects are also checked.
       image: { tag: 1.4.2, pullPolicy: Always,
-      #        --- this value is dropped
+      #        --- this value is ignored
         tag: 1.4.3 }
-      # ^^^ key `tag` is written twice, and this value replaces the first
+      # ^^^ duplicate key `tag` overrides its first value
   good:
     - |
       apiVersion: v1

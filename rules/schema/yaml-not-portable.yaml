@@ -41,7 +41,7 @@ examples:
       # ^^^^^^^^ the line continues a value, and is not indented deeper than its key or `-`
         name: 'it
         is'
-      # --- here, too
+      # --- also here
     - |
       apiVersion: v1
       kind: ConfigMap

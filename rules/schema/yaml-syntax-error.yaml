@@ -73,7 +73,7 @@ examples:
       metadata: { name: web }
       spec:
         {% if external %}
-      #  ^ info: a template is no YAML before it is filled in
+      #  ^ info: template is not valid YAML until it is rendered
         type: LoadBalancer
         {% endif %}
     - |
@@ -82,11 +82,11 @@ examples:
       metadata: { labels: {} }
       spec:
         clusterIP: @ADDRESS@
-      #            ^^^^^^^^^ info: a template is no YAML before it is filled in
+      #            ^^^^^^^^^ info: template is not valid YAML until it is rendered
     - |
       <#if external>
       apiVersion: v1
-      #         ^ info: a template is no YAML before it is filled in
+      #         ^ info: template is not valid YAML until it is rendered
       kind: Service
       </#if>
     - |
@@ -95,7 +95,7 @@ examples:
       metadata: { name: web }
       ---
       {{ toYaml .Values.service }}
-      #^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning: a template stands among manifests, and is no YAML before it is filled in
+      #^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning: unrendered template is in a directory with plain manifests
     # Truncated JSON is always reported.
     - |
       { "a": [{}

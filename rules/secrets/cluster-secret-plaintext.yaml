@@ -31,7 +31,7 @@ examples:
         ca:
           crt: LS0tLS1CRUdJTiBDRVJUSUZJQ0FURS0tLS0tCk1JSUJQakNC
           key: LS0tLS1CRUdJTiBFRDI1NTE5IFBSSVZBVEUgS0VZLS0tLS0K
-          #    ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ Talos' `machine.ca.key` and 2 more are written here in plain text: whoever reads it owns the cluster
+          #    ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ Talos' `machine.ca.key` and 2 more are stored in plain text
       cluster:
         secret: M0yEn8cqXt2cqVpY1nD9k3Zb7w==
     - |
@@ -42,18 +42,18 @@ examples:
         - name: admin
           user:
             client-key-data: LS0tLS1CRUdJTiBSU0EgUFJJVkFURSBLRVktLS0tLQo=
-            #                ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ the kubeconfig's `client-key-data` is written here in plain text: whoever reads it owns the cluster
+            #                ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ the kubeconfig's `client-key-data` is stored in plain text
     - |
       apiVersion: kubeadm.k8s.io/v1beta4
       kind: InitConfiguration
       bootstrapTokens:
         - token: x7f3k9.q2w8e4r6t1y5u0i3
-        #        ^^^^^^^^^^^^^^^^^^^^^^^ kubeadm's `bootstrapTokens.token` is written here in plain text: whoever reads it owns the cluster
+        #        ^^^^^^^^^^^^^^^^^^^^^^^ kubeadm's `bootstrapTokens.token` is stored in plain text
     - |
       cluster-init: true
       tls-san: [k3s.example]
       token: a-word-for-all-servers
-      #      ^^^^^^^^^^^^^^^^^^^^^^ the server's `token` is written here in plain text: whoever reads it owns the cluster
+      #      ^^^^^^^^^^^^^^^^^^^^^^ the server's `token` is stored in plain text
   good:
     - |
       # Encrypted by SOPS.

@@ -63,13 +63,13 @@ examples:
       apiVersion: v1
       kind: ConfigMap
       metadata: { name: ci, annotations: { note: "clone with ghp_aB3dE5fG7hI9jK1lM2nO4pQ6rS8tU0vWxYz1" } }
-      #                                                      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ a GitHub token is written here in plain text
+      #                                                      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ ConfigMap `ci` contains a GitHub token in plain text
       data:
         aws.ini: |
           aws_access_key_id = AKIAQ3EGRZ5J7T2VWXYB
-          #                   ^^^^^^^^^^^^^^^^^^^^ an AWS access key is written here in plain text
+          #                   ^^^^^^^^^^^^^^^^^^^^ ConfigMap `ci` contains an AWS access key in plain text
         key.pem: "-----BEGIN EC PRIVATE KEY-----\nMHcCAQEEIBtq9mR3xJv0nUO4yD1cW2eZ7aQkLs\n-----END EC PRIVATE KEY-----"
-        #         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ a private key is written here in plain text
+        #         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ ConfigMap `ci` contains a private key in plain text
     - |
       # The data of a Secret is decoded.
       apiVersion: v1
@@ -77,7 +77,7 @@ examples:
       metadata: { name: ci }
       data:
         token: Z2xwYXQtYUIzZEU1Zkc3aEk5aksxbE0ybk8=
-        #      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ a GitLab token is written here in plain text
+        #      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ Secret `ci` contains a GitLab token in plain text
     - |
       # The preceding name identifies the provider.
       apiVersion: v1
@@ -88,23 +88,23 @@ examples:
           - name: ci
             image: registry.example/ci:1.4.2
             args: [--sumologic-access-key=q7wk2mz9xv4tbn]
-            #                             ^^^^^^^^^^^^^^ warning: a Sumo Logic key is written here in plain text
+            #                             ^^^^^^^^^^^^^^ warning: Pod `ci` contains a Sumo Logic key in plain text
             env:
               - { name: HEROKU_API_KEY, value: c864956d-e7d4-45ed-bb79-f938ff6167a9 }
-              #                                ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning: a Heroku API key is written here in plain text
+              #                                ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning: Pod `ci` contains a Heroku API key in plain text
               - { name: CALLER, value: SK9f471b523fae075e7d6b5f4db4822da7 }
-              #                        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ info: the name of a Twilio API key, whose secret is seldom far, is written here in plain text
+              #                        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ info: Pod `ci` contains a Twilio API key ID in plain text
     - |
       apiVersion: v1
       kind: ConfigMap
       metadata: { name: ci }
       data:
         example: AKIAIOSFODNN7EXAMPLE
-        #        ^^^^^^^^^^^^^^^^^^^^ info: what has the shape of an AWS access key is an example
+        #        ^^^^^^^^^^^^^^^^^^^^ info: ConfigMap `ci` contains an example of an AWS access key
         slack: https://hooks.slack.com/services/T00000000/B00000000/localPlaceholderHere
-        #              ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ info: what has the shape of a Slack webhook is an example
+        #              ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ info: ConfigMap `ci` contains an example of a Slack webhook
         repeated: ghp_xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx
-        #         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ info: what has the shape of a GitHub token is an example
+        #         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ info: ConfigMap `ci` contains an example of a GitHub token
   good:
     - |
       # A provider's name followed by an unrelated value.

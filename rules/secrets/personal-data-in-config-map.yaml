@@ -27,12 +27,12 @@ examples:
       metadata: { name: alerts }
       data:
         owner: jane.doe@shop.io
-        #      ^^^^^^^^^^^^^^^^ `owner` of ConfigMap `alerts` holds an e-mail address
+        #      ^^^^^^^^^^^^^^^^ `owner` of ConfigMap `alerts` contains an email address
         config.ini: "to = joe@shop.io\nphone = +49-30-1234567"
-        #                 ^^^^^^^^^^^ `to` of ConfigMap `alerts` holds an e-mail address
-        #                                      ^^^^^^^^^^^^^^ `phone` of ConfigMap `alerts` holds a phone number
+        #                 ^^^^^^^^^^^ `to` of ConfigMap `alerts` contains an email address
+        #                                      ^^^^^^^^^^^^^^ `phone` of ConfigMap `alerts` contains a phone number
         account: DE89370400440532013000
-        #        ^^^^^^^^^^^^^^^^^^^^^^ `account` of ConfigMap `alerts` holds a bank account
+        #        ^^^^^^^^^^^^^^^^^^^^^^ `account` of ConfigMap `alerts` contains a bank account number
     - |
       # Numbers written in groups, and data in an embedded file.
       apiVersion: v1
@@ -40,13 +40,13 @@ examples:
       metadata: { name: staff }
       data:
         iban: DE89 3704 0044 0532 0130 00
-        #     ^^^^^^^^^^^^^^^^^^^^^^^^^^^ `iban` of ConfigMap `staff` holds a bank account
+        #     ^^^^^^^^^^^^^^^^^^^^^^^^^^^ `iban` of ConfigMap `staff` contains a bank account number
         on-call-phone: +49 (30) 123 4567
-        #              ^^^^^^^^^^^^^^^^^ `on-call-phone` of ConfigMap `staff` holds a phone number
+        #              ^^^^^^^^^^^^^^^^^ `on-call-phone` of ConfigMap `staff` contains a phone number
         staff.yaml: |
           - name: Jane Doe
             mail: jane.doe@shop.io
-      #           ^^^^^^^^^^^^^^^^ `mail` of ConfigMap `staff` holds an e-mail address
+      #           ^^^^^^^^^^^^^^^^ `mail` of ConfigMap `staff` contains an email address
   good:
     - |
       apiVersion: v1

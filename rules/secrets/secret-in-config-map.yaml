@@ -43,9 +43,9 @@ examples:
       metadata: { name: shop }
       data:
         adminPassword: hunter2
-        #              ^^^^^^^ `adminPassword` of ConfigMap `shop` holds its secret in plain text
+        #              ^^^^^^^ `adminPassword` of ConfigMap `shop` contains a plain-text secret
         shop.properties: "db.user=shop\ndb.password=hunter2"
-        #                                           ^^^^^^^ `db.password` of ConfigMap `shop` holds its secret in plain text
+        #                                           ^^^^^^^ `db.password` of ConfigMap `shop` contains a plain-text secret
     - |
       apiVersion: v1
       kind: ConfigMap
@@ -55,25 +55,25 @@ examples:
           server: { port: 8080 }
           auth:
             jwt_secret: "a-long-word-2"
-          #              ^^^^^^^^^^^^^ `jwt_secret` of ConfigMap `shop` holds its secret in plain text
+          #              ^^^^^^^^^^^^^ `jwt_secret` of ConfigMap `shop` contains a plain-text secret
     - |
       apiVersion: v1
       kind: ConfigMap
       metadata: { name: shop }
       data:
         AWS_SECRET_ACCESS_KEY: xxxxx
-        #                      ^^^^^ info: `AWS_SECRET_ACCESS_KEY` of ConfigMap `shop` is where a secret is to be put in
+        #                      ^^^^^ info: `AWS_SECRET_ACCESS_KEY` of ConfigMap `shop` is a placeholder for a secret
         ssh: "-----BEGIN PRIVATE KEY-----\nxxxxxxxx\n-----END PRIVATE KEY-----"
-        #    ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ info: `ssh` of ConfigMap `shop` is where a secret is to be put in
+        #    ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ info: `ssh` of ConfigMap `shop` is a placeholder for a secret
     - |
       apiVersion: v1
       kind: ConfigMap
       metadata: { name: operator }
       data:
         adminPassword: password
-        #              ^^^^^^^^ info: `adminPassword` of ConfigMap `operator` has the name of a secret, and a value
+        #              ^^^^^^^^ info: `adminPassword` of ConfigMap `operator` is named like a secret
         infrastructure_roles_secret: postgresql-infrastructure-roles
-        #                            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ info: `infrastructure_roles_secret` of ConfigMap `operator` has the name of a secret, and a value
+        #                            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ info: `infrastructure_roles_secret` of ConfigMap `operator` is named like a secret
   good:
     - |
       # The field whose lines Fluent Bit joins.

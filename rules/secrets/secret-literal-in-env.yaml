@@ -57,13 +57,13 @@ examples:
                 env:
                   - name: DB_PASSWORD
                     value: s3cr3t-of-the-shop
-                    #      ^^^^^^^^^^^^^^^^^^ variable `DB_PASSWORD` of container `shop` holds its secret in plain text
+                    #      ^^^^^^^^^^^^^^^^^^ variable `DB_PASSWORD` of container `shop` contains a plain-text secret
                   - { name: sessionSecret, value: "changeme" }
-                  #                               ^^^^^^^^^^ variable `sessionSecret` of container `shop` holds its secret in plain text
+                  #                               ^^^^^^^^^^ variable `sessionSecret` of container `shop` contains a plain-text secret
                   - { name: ADMIN_PASSWORD, value: SUPERSECRET }
-                  #                                ^^^^^^^^^^^ variable `ADMIN_PASSWORD` of container `shop` holds its secret in plain text
+                  #                                ^^^^^^^^^^^ variable `ADMIN_PASSWORD` of container `shop` contains a plain-text secret
                   - { name: AWS_SECRET_ACCESS_KEY, value: "minio123" }
-                  #                                       ^^^^^^^^^^ variable `AWS_SECRET_ACCESS_KEY` of container `shop` holds its secret in plain text
+                  #                                       ^^^^^^^^^^ variable `AWS_SECRET_ACCESS_KEY` of container `shop` contains a plain-text secret
     - |
       apiVersion: v1
       kind: Pod
@@ -74,13 +74,13 @@ examples:
             image: registry.example/shop:1.4.2
             env:
               - { name: DB_PASSWORD, value: your-password-here }
-              #                             ^^^^^^^^^^^^^^^^^^ info: variable `DB_PASSWORD` of container `shop` is where a secret is to be put in
+              #                             ^^^^^^^^^^^^^^^^^^ info: variable `DB_PASSWORD` of container `shop` is a placeholder for a secret
               - { name: WEBHOOK_SECRET, value: webhook-server-cert }
-              #                                ^^^^^^^^^^^^^^^^^^^ info: variable `WEBHOOK_SECRET` of container `shop` speaks of a secret, and may hold it in plain text
+              #                                ^^^^^^^^^^^^^^^^^^^ info: variable `WEBHOOK_SECRET` of container `shop` might contain a plain-text secret
               - { name: SECRET_SHOP, value: hunter }
-              #                             ^^^^^^ info: variable `SECRET_SHOP` of container `shop` speaks of a secret, and may hold it in plain text
+              #                             ^^^^^^ info: variable `SECRET_SHOP` of container `shop` might contain a plain-text secret
               - { name: ADMIN_PASSWORD, value: "1234" }
-              #                                ^^^^^^ info: variable `ADMIN_PASSWORD` of container `shop` has the name of a secret, and a value
+              #                                ^^^^^^ info: variable `ADMIN_PASSWORD` of container `shop` is named like a secret
   good:
     - |
       apiVersion: v1

@@ -26,7 +26,7 @@ examples:
     - |
       apiVersion: external-secrets.io/v1
       kind: ExternalSecret
-      #     -------------- `shop` is
+      #     -------------- `shop` is protected
       metadata: { name: shop }
       spec: { refreshInterval: 1h, target: { name: shop } }
       ---
@@ -36,11 +36,11 @@ examples:
       stringData:
         username: shop
         password: hunter2-of-the-db
-        #         ^^^^^^^^^^^^^^^^^ Secret `db` holds `password` for all to read, while others here are kept safe
+        #         ^^^^^^^^^^^^^^^^^ Secret `db` stores `password` unencrypted, unlike other Secrets
     - |
       apiVersion: v1
       kind: Secret
-      #     ------ `shop` is
+      #     ------ `shop` is protected
       metadata: { name: shop }
       data: { password: 'ENC[AES256_GCM,data:x,iv:y,tag:z,type:str]' }
       sops: { version: 3.10.2 }
@@ -50,7 +50,7 @@ examples:
       metadata: { name: db }
       data:
         db-token: aHVudGVyMi1vZi10aGUtZGI=
-        #         ^^^^^^^^^^^^^^^^^^^^^^^^ Secret `db` holds `db-token` for all to read, while others here are kept safe
+        #         ^^^^^^^^^^^^^^^^^^^^^^^^ Secret `db` stores `db-token` unencrypted, unlike other Secrets
   good:
     - |
       # No other Secret is encrypted or external.

@@ -32,7 +32,7 @@ examples:
           - { name: most, expression: "object.metadata.?labels.?size.orValue('') == 'large' ? 20 : 5" }
         validations:
           - expression: object.spec.replicas <= variables.most
-            #           -------------------------------------- this does not hold
+            #           -------------------------------------- this validation fails
             messageExpression: "'at most ' + string(variables.most) + ' replicas'"
       ---
       apiVersion: admissionregistration.k8s.io/v1
@@ -43,7 +43,7 @@ examples:
       apiVersion: apps/v1
       kind: Deployment
       metadata: { name: web }
-      #                 ^^^ the policy `few-replicas` denies this Deployment: at most 5 replicas
+      #                 ^^^ policy `few-replicas` denies Deployment `web`: at most 5 replicas
       spec:
         replicas: 8
         selector: { matchLabels: { app: web } }
@@ -75,7 +75,7 @@ examples:
           - { name: not-system, expression: "!request.namespace.startsWith('kube-')" }
         validations:
           - expression: object.spec.containers.all(c, c.image.startsWith(params.data.registry))
-            #           ----------------------------------------------------------------------- this does not hold
+            #           ----------------------------------------------------------------------- this validation fails
             message: images come from our own registry
       ---
       apiVersion: admissionregistration.k8s.io/v1
@@ -99,7 +99,7 @@ examples:
       apiVersion: v1
       kind: Pod
       metadata: { name: cart, namespace: shop }
-      #                 ^^^^ the policy `registries` denies this Pod: images come from our own registry
+      #                 ^^^^ policy `registries` denies Pod `cart`: images come from our own registry
       spec: { containers: [{ name: cart, image: docker.io/library/nginx:1.29 }] }
       ---
       apiVersion: v1

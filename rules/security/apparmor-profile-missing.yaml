@@ -31,7 +31,7 @@ examples:
       spec:
         containers:
           - name: app
-          # ^^^^ container `app` asks for no AppArmor profile
+          # ^^^^ container `app` has no AppArmor profile
             image: registry.example/web:1.4.2
     - |
       apiVersion: v1
@@ -42,7 +42,7 @@ examples:
           - name: app
             image: registry.example/web:1.4.2
             securityContext: { appArmorProfile: { type: Unconfined } }
-            #                                           ^^^^^^^^^^ container `app` asks for no AppArmor profile
+            #                                           ^^^^^^^^^^ container `app` has no AppArmor profile
   good:
     - |
       apiVersion: v1

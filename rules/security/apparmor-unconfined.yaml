@@ -56,7 +56,7 @@ examples:
               container.apparmor.security.beta.kubernetes.io/app: unconfined
               #                                                   ^^^^^^^^^^ container `app` runs without AppArmor
               container.apparmor.security.beta.kubernetes.io/helper: default
-              #                                                      ^^^^^^^ container `helper` is held by no profile: `default` is none
+              #                                                      ^^^^^^^ container `helper` has the invalid AppArmor profile `default`
           spec:
             containers:
               - name: app

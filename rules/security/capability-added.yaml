@@ -25,7 +25,7 @@ peers:
 
 target: container
 yields-to: [capability-unknown, capability-dangerous-added]
-message: container `{name}` adds `{value}`, which is not among the allowed capabilities
+message: container `{name}` adds capability `{value}`, which is not allowed
 help: |
   add only allowed capabilities that the application needs:
   securityContext:
@@ -66,7 +66,7 @@ cases:
           securityContext:
             required: [capabilities]
             properties: { capabilities: { required: [drop], properties: { drop: { contains: { enum: [ALL, all] } } } } }
-    message: container `{name}` drops all capabilities and adds `{value}`, where the level `restricted` lets it have `NET_BIND_SERVICE` alone
+    message: container `{name}` adds `{value}`, which the `restricted` level forbids
     assert:
       properties:
         securityContext:
@@ -83,7 +83,7 @@ cases:
     when:
       self:
         properties: { securityContext: { properties: { capabilities: { properties: { drop: { maxItems: 0 } } } } } }
-    message: container `{name}` adds `{value}`, which it has anyway, as it drops nothing
+    message: container `{name}` adds the default capability `{value}` and drops nothing
     assert:
       properties:
         securityContext:
@@ -107,17 +107,17 @@ examples:
             image: registry.example/web:1.4.2
             securityContext:
               capabilities: { add: [CHOWN, SYS_TIME, IPC_LOCK] }
-              #                     ^^^^^ info: container `app` adds `CHOWN`, which it has anyway, as it drops nothing
-              #                            ^^^^^^^^ container `app` adds `SYS_TIME`, which is not among the allowed capabilities
-              #                                      ^^^^^^^^ container `app` adds `IPC_LOCK`, which is not among the allowed capabilities
+              #                     ^^^^^ info: container `app` adds the default capability `CHOWN` and drops nothing
+              #                            ^^^^^^^^ container `app` adds capability `SYS_TIME`, which is not allowed
+              #                                      ^^^^^^^^ container `app` adds capability `IPC_LOCK`, which is not allowed
           - name: vpn
             image: registry.example/vpn:1.4.2
             securityContext: { capabilities: { add: [NET_ADMIN] } }
-            #                                        ^^^^^^^^^ container `vpn` adds `NET_ADMIN`, which is not among the allowed capabilities
+            #                                        ^^^^^^^^^ container `vpn` adds capability `NET_ADMIN`, which is not allowed
           - name: files
             image: registry.example/files:1.4.2
             securityContext: { capabilities: { drop: [ALL], add: [CHOWN] } }
-            #                                                     ^^^^^ info: container `files` drops all capabilities and adds `CHOWN`, where the level `restricted` lets it have `NET_BIND_SERVICE` alone
+            #                                                     ^^^^^ info: container `files` adds `CHOWN`, which the `restricted` level forbids
     - params: { allowed: [] }
       text: |
         # An empty list also forbids the capability that `restricted` allows.
@@ -133,12 +133,12 @@ examples:
                 - name: setup
                   image: registry.example/setup:1.4.2
                   securityContext: { capabilities: { drop: [NET_RAW], add: [CHOWN] } }
-                  #                                                         ^^^^^ container `setup` adds `CHOWN`, which is not among the allowed capabilities
+                  #                                                         ^^^^^ container `setup` adds capability `CHOWN`, which is not allowed
               containers:
                 - name: proxy
                   image: registry.example/proxy:1.4.2
                   securityContext: { capabilities: { drop: [ALL], add: [NET_BIND_SERVICE] } }
-                  #                                                     ^^^^^^^^^^^^^^^^ container `proxy` adds `NET_BIND_SERVICE`, which is not among the allowed capabilities
+                  #                                                     ^^^^^^^^^^^^^^^^ container `proxy` adds capability `NET_BIND_SERVICE`, which is not allowed
   good:
     - |
       apiVersion: v1

@@ -59,7 +59,7 @@ cases:
     severity: info
     when:
       pod: { required: [hostUsers], properties: { hostUsers: { const: false } } }
-    message: container `{name}` adds `{value}`, if only inside its user namespace
+    message: container `{name}` adds `{value}` inside its user namespace
   limited:
     severity: warning
     only: [regular, sidecar, ephemeral]
@@ -67,7 +67,7 @@ cases:
     kinds: ['!apps/DaemonSet', '!extensions/DaemonSet', '!apps.kruise.io/DaemonSet']
     when:
       pod: { properties: { hostUsers: { not: { const: false } } } }
-    message: container `{name}` adds `{value}`, more than a program that serves requests needs
+    message: container `{name}` adds `{value}`, which ordinary applications do not need
     assert: &limited
       properties:
         securityContext:
@@ -86,7 +86,7 @@ cases:
     when:
       pod: { properties: { hostUsers: { not: { const: false } } } }
       facts: [network-tool]
-    message: container `{name}`, whose work is the network, adds `{value}`
+    message: networking container `{name}` adds `{value}`
     assert: *limited
   limited-init:
     severity: info
@@ -144,7 +144,7 @@ examples:
             securityContext:
               capabilities:
                 add: [NET_ADMIN]
-                #     ^^^^^^^^^ warning: container `vpn` adds `NET_ADMIN`, more than a program that serves requests needs
+                #     ^^^^^^^^^ warning: container `vpn` adds `NET_ADMIN`, which ordinary applications do not need
     - |
       apiVersion: v1
       kind: Pod
@@ -154,7 +154,7 @@ examples:
           - name: tunnel
             image: registry.example/qmcgaw/gluetun:v3.40.0
             securityContext: { capabilities: { add: [NET_ADMIN] } }
-            #                                        ^^^^^^^^^ info: container `tunnel`, whose work is the network, adds `NET_ADMIN`
+            #                                        ^^^^^^^^^ info: networking container `tunnel` adds `NET_ADMIN`
     - |
       apiVersion: apps/v1
       kind: DaemonSet
@@ -202,7 +202,7 @@ examples:
             securityContext:
               capabilities:
                 add: [NET_ADMIN, SYS_ADMIN]
-                #                ^^^^^^^^^ info: container `app` adds `SYS_ADMIN`, if only inside its user namespace
+                #                ^^^^^^^^^ info: container `app` adds `SYS_ADMIN` inside its user namespace
   good:
     - |
       apiVersion: v1

@@ -22,7 +22,7 @@ peers:
 
 target: container
 unless: [windows-pod]
-message: container `{name}` keeps the capabilities that the runtime gives by default
+message: container `{name}` keeps the runtime's default capabilities
 help: |
   drop all capabilities:
   securityContext:
@@ -65,13 +65,13 @@ examples:
       spec:
         containers:
           - name: app
-          # ^^^^ container `app` keeps the capabilities that the runtime gives by default
+          # ^^^^ container `app` keeps the runtime's default capabilities
             image: registry.example/web:1.4.2
           - name: helper
             image: registry.example/helper:1.4.2
             securityContext:
               capabilities: { drop: [NET_RAW, CHOWN] }
-              #               ^^^^ container `helper` keeps the capabilities that the runtime gives by default
+              #               ^^^^ container `helper` keeps the runtime's default capabilities
     - |
       # Capabilities in the pod's security context have no effect.
       apiVersion: batch/v1
@@ -89,10 +89,10 @@ examples:
                   - name: fetch
                     image: registry.example/fetch:1.4.2
                     securityContext: { capabilities: { drop: [], add: [CHOWN] } }
-                    #                                  ^^^^ container `fetch` keeps the capabilities that the runtime gives by default
+                    #                                  ^^^^ container `fetch` keeps the runtime's default capabilities
                 containers:
                   - name: report
-                  # ^^^^ container `report` keeps the capabilities that the runtime gives by default
+                  # ^^^^ container `report` keeps the runtime's default capabilities
                     image: registry.example/report:1.4.2
   good:
     - |

@@ -20,7 +20,7 @@ peers:
 target: container
 unless: [windows-pod]
 yields-to: [capability-drop-all-missing, capability-dangerous-added]
-message: container `{name}` keeps `NET_RAW` and may forge packets
+message: container `{name}` keeps `NET_RAW` and can forge packets
 help: |
   drop `NET_RAW`, or preferably all capabilities:
   securityContext:
@@ -47,13 +47,13 @@ examples:
       spec:
         containers:
           - name: app
-          # ^^^^ container `app` keeps `NET_RAW` and may forge packets
+          # ^^^^ container `app` keeps `NET_RAW` and can forge packets
             image: registry.example/web:1.4.2
           - name: tool
             image: registry.example/tool:1.4.2
             securityContext:
               capabilities: { drop: [ALL], add: [NET_RAW] }
-              #                                  ^^^^^^^ container `tool` keeps `NET_RAW` and may forge packets
+              #                                  ^^^^^^^ container `tool` keeps `NET_RAW` and can forge packets
     - |
       # Only other capabilities are dropped. Dropping at pod level has no effect.
       apiVersion: apps/v1
@@ -70,10 +70,10 @@ examples:
               - name: setup
                 image: registry.example/setup:1.4.2
                 securityContext: { capabilities: { drop: [MKNOD, SETFCAP] } }
-                #                                  ^^^^ container `setup` keeps `NET_RAW` and may forge packets
+                #                                  ^^^^ container `setup` keeps `NET_RAW` and can forge packets
             containers:
               - name: db
-              # ^^^^ container `db` keeps `NET_RAW` and may forge packets
+              # ^^^^ container `db` keeps `NET_RAW` and can forge packets
                 image: registry.example/db:16.4
   good:
     - |

@@ -13,7 +13,7 @@ links:
   - https://man7.org/linux/man-pages/man7/capabilities.7.html
 
 target: container
-message: 'no capability is called `{value}`: the runtime leaves it out or does not start container `{name}`'
+message: container `{name}` lists the unknown capability `{value}`
 help: |
   use a name from capabilities(7), without `CAP_`:
   securityContext:
@@ -34,7 +34,7 @@ assert:
 cases:
   prefixed:
     severity: warning
-    message: '`{value}` is the kernel''s name: containerd finds no capability of that name for container `{name}`'
+    message: container `{name}` lists `{value}`, but containerd ignores names with `CAP_`
     help: |
       remove the `CAP_` prefix:
       securityContext:
@@ -62,12 +62,12 @@ examples:
             securityContext:
               capabilities:
                 drop: [ANY, NET_RAW]
-                #      ^^^ no capability is called `ANY`: the runtime leaves it out or does not start container `app`
+                #      ^^^ container `app` lists the unknown capability `ANY`
                 add:
                   - NET_BIND
-                  # ^^^^^^^^ no capability is called `NET_BIND`: the runtime leaves it out or does not start container `app`
+                  # ^^^^^^^^ container `app` lists the unknown capability `NET_BIND`
                   - CAP_CHOWN
-                  # ^^^^^^^^^ warning: `CAP_CHOWN` is the kernel's name: containerd finds no capability of that name for container `app`
+                  # ^^^^^^^^^ warning: container `app` lists `CAP_CHOWN`, but containerd ignores names with `CAP_`
     - |
       # Several names in one string, a typo, and an unrelated permission.
       apiVersion: apps/v1
@@ -82,14 +82,14 @@ examples:
               - name: setup
                 image: registry.example/setup:1.4.2
                 securityContext: { capabilities: { drop: ['NET_RAW,MKNOD'] } }
-                #                                         ^^^^^^^^^^^^^^^ no capability is called `NET_RAW,MKNOD`: the runtime leaves it out or does not start container `setup`
+                #                                         ^^^^^^^^^^^^^^^ container `setup` lists the unknown capability `NET_RAW,MKNOD`
             containers:
               - name: agent
                 image: registry.example/agent:1.4.2
                 securityContext: { capabilities: { drop: [cap_all], add: [SYS_ADMINS, NetworkAdmin] } }
-                #                                         ^^^^^^^ warning: `cap_all` is the kernel's name: containerd finds no capability of that name for container `agent`
-                #                                                         ^^^^^^^^^^ no capability is called `SYS_ADMINS`: the runtime leaves it out or does not start container `agent`
-                #                                                                     ^^^^^^^^^^^^ no capability is called `NetworkAdmin`: the runtime leaves it out or does not start container `agent`
+                #                                         ^^^^^^^ warning: container `agent` lists `cap_all`, but containerd ignores names with `CAP_`
+                #                                                         ^^^^^^^^^^ container `agent` lists the unknown capability `SYS_ADMINS`
+                #                                                                     ^^^^^^^^^^^^ container `agent` lists the unknown capability `NetworkAdmin`
   good:
     - |
       apiVersion: v1

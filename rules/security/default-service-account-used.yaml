@@ -24,7 +24,7 @@ unless: [static-pod]
 when:
   self:
     properties: { automountServiceAccountToken: { not: { const: false } } }
-message: '{kind} `{name}` runs under the `default` ServiceAccount'
+message: "{kind} `{name}` uses the `default` ServiceAccount"
 help: |
   use a dedicated ServiceAccount, or do not mount the token:
   serviceAccountName: app
@@ -43,7 +43,7 @@ examples:
       kind: Pod
       metadata: { name: web }
       spec:
-      #^^^ Pod `web` runs under the `default` ServiceAccount
+      #^^^ Pod `web` uses the `default` ServiceAccount
         containers:
           - name: app
             image: registry.example/web:1.4.2
@@ -53,7 +53,7 @@ examples:
       metadata: { name: web }
       spec:
         serviceAccountName: default
-        #                   ^^^^^^^ Pod `web` runs under the `default` ServiceAccount
+        #                   ^^^^^^^ Pod `web` uses the `default` ServiceAccount
         containers:
           - name: app
             image: registry.example/web:1.4.2
@@ -64,7 +64,7 @@ examples:
       spec:
         entrypoint: main
         serviceAccountName: default
-        #                   ^^^^^^^ WorkflowTemplate `import` runs under the `default` ServiceAccount
+        #                   ^^^^^^^ WorkflowTemplate `import` uses the `default` ServiceAccount
         templates: [{ name: main, container: { image: "registry.example/import:1.4.2" } }]
   good:
     - |

@@ -35,7 +35,7 @@ examples:
           metadata: { labels: { app: db } }
           spec:
             securityContext: { runAsUser: 999 }
-          # ^^^^^^^^^^^^^^^ container `db` is not root and writes to volume `data`, which belongs to root without an `fsGroup`
+          # ^^^^^^^^^^^^^^^ non-root container `db` writes to volume `data` without an `fsGroup`
             containers:
               - name: db
                 image: registry.example/db:16.4
@@ -49,7 +49,7 @@ examples:
       kind: Pod
       metadata: { name: web }
       spec:
-      #^^^ container `app` is not root and writes to volume `files`, which belongs to root without an `fsGroup`
+      #^^^ non-root container `app` writes to volume `files` without an `fsGroup`
         containers:
           - name: app
             image: registry.example/web:1.4.2

@@ -14,7 +14,7 @@ peers:
   trivy: [KSV-0007]
 
 target: pod
-message: '{kind} `{name}` has names of its own for addresses, which stay when the servers move'
+message: "{kind} `{name}` overrides DNS with fixed addresses in `hostAliases`"
 help: use a DNS record or a Service without a selector
 assert:
   properties:
@@ -28,7 +28,7 @@ examples:
       metadata: { name: web }
       spec:
         hostAliases:
-      # ^^^^^^^^^^^ Pod `web` has names of its own for addresses, which stay when the servers move
+      # ^^^^^^^^^^^ Pod `web` overrides DNS with fixed addresses in `hostAliases`
           - ip: 10.0.0.5
             hostnames: [db.example]
         containers:
@@ -48,7 +48,7 @@ examples:
                 restartPolicy: Never
                 hostNetwork: true
                 hostAliases: [{ ip: 127.0.0.1, hostnames: [metrics.example] }]
-              # ^^^^^^^^^^^ CronJob `report` has names of its own for addresses, which stay when the servers move
+              # ^^^^^^^^^^^ CronJob `report` overrides DNS with fixed addresses in `hostAliases`
                 containers:
                   - { name: report, image: registry.example/report:1.4.2 }
   good:

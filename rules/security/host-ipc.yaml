@@ -27,7 +27,7 @@ peers:
 
 target: pod
 unless: [static-pod]
-message: '{kind} `{name}` shares the shared memory of its node'
+message: "{kind} `{name}` can access the shared memory of its node"
 help: |
   remove `hostIPC` and mount a memory volume at `/dev/shm`:
   hostIPC: false
@@ -42,7 +42,7 @@ cases:
   daemon-set:
     severity: info
     kinds: [apps/DaemonSet, extensions/DaemonSet, apps.kruise.io/DaemonSet]
-    message: '{kind} `{name}` shares the shared memory of every node'
+    message: "{kind} `{name}` can access the shared memory of every node"
 
 examples:
   bad:
@@ -57,7 +57,7 @@ examples:
           metadata: { labels: { app: db } }
           spec:
             hostIPC: true
-            #        ^^^^ StatefulSet `db` shares the shared memory of its node
+            #        ^^^^ StatefulSet `db` can access the shared memory of its node
             containers:
               - name: db
                 image: registry.example/db:16.4
@@ -71,7 +71,7 @@ examples:
           metadata: { labels: { app: gpu-agent } }
           spec:
             hostIPC: true
-            #        ^^^^ info: DaemonSet `gpu-agent` shares the shared memory of every node
+            #        ^^^^ info: DaemonSet `gpu-agent` can access the shared memory of every node
             containers:
               - name: agent
                 image: registry.example/gpu-agent:4.0.1

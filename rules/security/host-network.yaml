@@ -28,7 +28,7 @@ peers:
 
 target: pod
 unless: [static-pod, windows-pod]
-message: '{kind} `{name}` shares the network of its node: its ports, its loopback, no NetworkPolicy'
+message: "{kind} `{name}` uses the host network and bypasses NetworkPolicies"
 help: |
   remove `hostNetwork` and expose the pod with a Service:
   hostNetwork: false
@@ -40,15 +40,15 @@ cases:
   daemon-set:
     severity: info
     kinds: [apps/DaemonSet, extensions/DaemonSet, apps.kruise.io/DaemonSet]
-    message: '{kind} `{name}` shares the network of every node'
+    message: "{kind} `{name}` uses the host network on every node"
   network-tool:
     severity: info
     when: { facts: [network-tool] }
-    message: '{kind} `{name}`, whose work is the network, shares that of its node'
+    message: networking {kind} `{name}` uses the host network
   node-dns:
     when:
       pod: { properties: { dnsPolicy: { const: ClusterFirst } } }
-    message: '{kind} `{name}` shares the network of its node, and asks its resolver, which knows no Service'
+    message: "{kind} `{name}` uses the host network and cannot resolve Service names"
     help: |
       remove `hostNetwork`, or keep using the cluster DNS:
       hostNetwork: true
@@ -66,7 +66,7 @@ examples:
           metadata: { labels: { app: cilium-operator } }
           spec:
             hostNetwork: true
-            #            ^^^^ info: Deployment `cilium-operator`, whose work is the network, shares that of its node
+            #            ^^^^ info: networking Deployment `cilium-operator` uses the host network
             containers: [{ name: operator, image: 'registry.example/cilium/operator-generic:v1.18.4' }]
     - |
       apiVersion: apps/v1
@@ -78,7 +78,7 @@ examples:
           metadata: { labels: { app: gateway } }
           spec:
             hostNetwork: true
-            #            ^^^^ Deployment `gateway` shares the network of its node: its ports, its loopback, no NetworkPolicy
+            #            ^^^^ Deployment `gateway` uses the host network and bypasses NetworkPolicies
             dnsPolicy: ClusterFirstWithHostNet
             containers:
               - name: gateway
@@ -89,7 +89,7 @@ examples:
       metadata: { name: probe }
       spec:
         hostNetwork: true
-        #            ^^^^ Pod `probe` shares the network of its node, and asks its resolver, which knows no Service
+        #            ^^^^ Pod `probe` uses the host network and cannot resolve Service names
         containers:
           - name: probe
             image: registry.example/probe:1.0.3
@@ -103,7 +103,7 @@ examples:
           metadata: { labels: { app: node-exporter } }
           spec:
             hostNetwork: true
-            #            ^^^^ info: DaemonSet `node-exporter` shares the network of every node
+            #            ^^^^ info: DaemonSet `node-exporter` uses the host network on every node
             containers:
               - name: node-exporter
                 image: registry.example/node-exporter:1.10.2

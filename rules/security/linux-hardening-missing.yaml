@@ -32,12 +32,12 @@ examples:
       spec:
         containers:
           - name: app
-          # ^^^^ container `app` asks for none of the kernel's walls: seccomp, AppArmor, SELinux, dropped capabilities
+          # ^^^^ container `app` uses no seccomp, AppArmor or SELinux and drops no capabilities
             image: registry.example/web:1.4.2
           - name: helper
             image: registry.example/helper:1.4.2
             securityContext:
-          # ^^^^^^^^^^^^^^^ container `helper` asks for none of the kernel's walls: seccomp, AppArmor, SELinux, dropped capabilities
+          # ^^^^^^^^^^^^^^^ container `helper` uses no seccomp, AppArmor or SELinux and drops no capabilities
               runAsNonRoot: true
               seccompProfile: { type: Unconfined }
     - |
@@ -58,10 +58,10 @@ examples:
                   - name: fetch
                     image: registry.example/fetch:1.4.2
                     securityContext: { capabilities: { drop: [NET_RAW], add: [ALL] } }
-                  # ^^^^^^^^^^^^^^^ init container `fetch` asks for none of the kernel's walls: seccomp, AppArmor, SELinux, dropped capabilities
+                  # ^^^^^^^^^^^^^^^ init container `fetch` uses no seccomp, AppArmor or SELinux and drops no capabilities
                 containers:
                   - name: report
-                  # ^^^^ container `report` asks for none of the kernel's walls: seccomp, AppArmor, SELinux, dropped capabilities
+                  # ^^^^ container `report` uses no seccomp, AppArmor or SELinux and drops no capabilities
                     image: registry.example/report:1.4.2
   good:
     - |

@@ -19,7 +19,7 @@ target: object
 kinds: [core/Namespace]
 when:
   self: { properties: { metadata: { properties: { name: { not: { pattern: '^kube-' } } } } } }
-message: namespace `{name}` admits pods that own their node
+message: Namespace `{name}` does not enforce a required Pod Security level
 help: |
   enforce a Pod Security level:
   metadata:
@@ -44,14 +44,14 @@ examples:
       apiVersion: v1
       kind: Namespace
       metadata: { name: shop }
-      #^^^^^^^ namespace `shop` admits pods that own their node
+      #^^^^^^^ Namespace `shop` does not enforce a required Pod Security level
       ---
       apiVersion: v1
       kind: Namespace
       metadata:
         name: blog
         labels: { pod-security.kubernetes.io/enforce: privileged }
-        #                                             ^^^^^^^^^^ namespace `blog` admits pods that own their node
+        #                                             ^^^^^^^^^^ Namespace `blog` does not enforce a required Pod Security level
     - params: { levels: [restricted] }
       text: |
         # The warn and audit modes block nothing, and `baseline` is not accepted here.
@@ -60,7 +60,7 @@ examples:
         metadata:
           name: shop
           labels:
-        # ^^^^^^ namespace `shop` admits pods that own their node
+        # ^^^^^^ Namespace `shop` does not enforce a required Pod Security level
             pod-security.kubernetes.io/warn: restricted
             pod-security.kubernetes.io/audit: restricted
             pod-security.kubernetes.io/enforce-version: latest
@@ -68,7 +68,7 @@ examples:
         apiVersion: v1
         kind: Namespace
         metadata: { name: blog, labels: { pod-security.kubernetes.io/enforce: baseline } }
-        #                                                                     ^^^^^^^^ namespace `blog` admits pods that own their node
+        #                                                                     ^^^^^^^^ Namespace `blog` does not enforce a required Pod Security level
   good:
     - |
       apiVersion: v1

@@ -22,7 +22,7 @@ peers:
 
 target: object
 kinds: [policy/PodSecurityPolicy, extensions/PodSecurityPolicy]
-message: PodSecurityPolicy `{name}` admits `{key}`
+message: PodSecurityPolicy `{name}` allows `{key}`
 help: |
   allow only the required settings:
   spec:
@@ -39,14 +39,14 @@ cases:
   host-network:
     assert: { properties: { spec: { properties: { hostNetwork: { not: { const: true } } } } } }
   privilege-escalation:
-    message: PodSecurityPolicy `{name}` admits processes that gain more rights than they started with
+    message: PodSecurityPolicy `{name}` allows privilege escalation
     assert:
       properties:
         spec:
           required: [allowPrivilegeEscalation]
           properties: { allowPrivilegeEscalation: { const: false } }
   run-as-root:
-    message: PodSecurityPolicy `{name}` admits root
+    message: PodSecurityPolicy `{name}` allows running as root
     assert:
       properties:
         spec:
@@ -56,17 +56,17 @@ cases:
                 rule: { not: { const: RunAsAny } }
                 ranges: { items: { properties: { min: { minimum: 1 } } } }
   capabilities:
-    message: PodSecurityPolicy `{name}` admits added capabilities
+    message: PodSecurityPolicy `{name}` allows adding capabilities
     assert: { properties: { spec: { properties: { allowedCapabilities: { maxItems: 0 } } } } }
   net-raw:
-    message: PodSecurityPolicy `{name}` leaves pods `NET_RAW`, to forge packets
+    message: PodSecurityPolicy `{name}` does not require dropping `NET_RAW`
     assert:
       properties:
         spec:
           required: [requiredDropCapabilities]
           properties: { requiredDropCapabilities: { contains: { enum: [ALL, NET_RAW] } } }
   host-path:
-    message: PodSecurityPolicy `{name}` admits any directory of the node
+    message: PodSecurityPolicy `{name}` allows any host path
     assert:
       properties:
         spec:
@@ -75,7 +75,7 @@ cases:
             required: [allowedHostPaths]
             properties: { allowedHostPaths: { minItems: 1, items: { properties: { pathPrefix: { not: { const: / } } } } } }
   sysctls:
-    message: PodSecurityPolicy `{name}` admits kernel settings that reach beyond the pod
+    message: PodSecurityPolicy `{name}` allows unsafe sysctls
     assert: { properties: { spec: { properties: { allowedUnsafeSysctls: { maxItems: 0 } } } } }
 
 examples:
@@ -86,19 +86,19 @@ examples:
       metadata: { name: open }
       spec:
         privileged: true
-        #           ^^^^ PodSecurityPolicy `open` admits `privileged`
+        #           ^^^^ PodSecurityPolicy `open` allows `privileged`
         hostNetwork: true
-        #            ^^^^ PodSecurityPolicy `open` admits `hostNetwork`
+        #            ^^^^ PodSecurityPolicy `open` allows `hostNetwork`
         allowPrivilegeEscalation: true
-        #                         ^^^^ PodSecurityPolicy `open` admits processes that gain more rights than they started with
+        #                         ^^^^ PodSecurityPolicy `open` allows privilege escalation
         requiredDropCapabilities: [CHOWN]
-      # ^^^^^^^^^^^^^^^^^^^^^^^^ PodSecurityPolicy `open` leaves pods `NET_RAW`, to forge packets
+      # ^^^^^^^^^^^^^^^^^^^^^^^^ PodSecurityPolicy `open` does not require dropping `NET_RAW`
         allowedCapabilities: [SYS_ADMIN]
-      # ^^^^^^^^^^^^^^^^^^^ PodSecurityPolicy `open` admits added capabilities
+      # ^^^^^^^^^^^^^^^^^^^ PodSecurityPolicy `open` allows adding capabilities
         allowedUnsafeSysctls: [kernel.msgmax]
-      # ^^^^^^^^^^^^^^^^^^^^ PodSecurityPolicy `open` admits kernel settings that reach beyond the pod
+      # ^^^^^^^^^^^^^^^^^^^^ PodSecurityPolicy `open` allows unsafe sysctls
         runAsUser: { rule: RunAsAny }
-        #                  ^^^^^^^^ PodSecurityPolicy `open` admits root
+        #                  ^^^^^^^^ PodSecurityPolicy `open` allows running as root
       ---
       apiVersion: policy/v1beta1
       kind: PodSecurityPolicy
@@ -107,20 +107,20 @@ examples:
         allowPrivilegeEscalation: false
         requiredDropCapabilities: [NET_RAW]
         runAsUser: { rule: MustRunAs, ranges: [{ min: 1000, max: 65535 }, { min: 0, max: 10 }] }
-        #                                                                        ^ PodSecurityPolicy `from-zero` admits root
+        #                                                                        ^ PodSecurityPolicy `from-zero` allows running as root
     - |
       # Unset fields are permissive, and the prefix `/` matches every path.
       apiVersion: policy/v1beta1
       kind: PodSecurityPolicy
       metadata: { name: agents }
       spec:
-      #^^^ PodSecurityPolicy `agents` admits processes that gain more rights than they started with
-      #^^^ PodSecurityPolicy `agents` leaves pods `NET_RAW`, to forge packets
-      #^^^ PodSecurityPolicy `agents` admits any directory of the node
+      #^^^ PodSecurityPolicy `agents` allows privilege escalation
+      #^^^ PodSecurityPolicy `agents` does not require dropping `NET_RAW`
+      #^^^ PodSecurityPolicy `agents` allows any host path
         hostPID: true
-        #        ^^^^ PodSecurityPolicy `agents` admits `hostPID`
+        #        ^^^^ PodSecurityPolicy `agents` allows `hostPID`
         hostIPC: true
-        #        ^^^^ PodSecurityPolicy `agents` admits `hostIPC`
+        #        ^^^^ PodSecurityPolicy `agents` allows `hostIPC`
         volumes: ['*']
         runAsUser: { rule: MustRunAsNonRoot }
       ---
@@ -132,7 +132,7 @@ examples:
         requiredDropCapabilities: [ALL]
         volumes: [hostPath]
         allowedHostPaths: [{ pathPrefix: /, readOnly: true }]
-        #                                ^ PodSecurityPolicy `backup` admits any directory of the node
+        #                                ^ PodSecurityPolicy `backup` allows any host path
         runAsUser: { rule: MustRunAsNonRoot }
   good:
     - |

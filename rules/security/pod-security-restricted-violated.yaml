@@ -61,21 +61,21 @@ examples:
             image: registry.example/setup:1.0.0
             securityContext:
               runAsUser: 0
-              #          ^ init container `setup` runs as root, which the level `restricted` forbids
+              #          ^ init container `setup` runs as root, which `restricted` forbids
               allowPrivilegeEscalation: false
               capabilities: { drop: [ALL], add: [CHOWN] }
-              #                                  ^^^^^ init container `setup` adds the capability `CHOWN`, which the level `restricted` forbids
+              #                                  ^^^^^ init container `setup` adds capability `CHOWN`, which `restricted` forbids
               seccompProfile: { type: RuntimeDefault }
         containers:
           - name: web
-          # ^^^^ container `web` may gain more rights than it started with, which the level `restricted` forbids
-          # ^^^^ container `web` keeps capabilities, which the level `restricted` forbids
-          # ^^^^ nothing sets a seccomp profile for container `web`, which the level `restricted` forbids
+          # ^^^^ container `web` does not drop all capabilities, which `restricted` forbids
+          # ^^^^ container `web` allows privilege escalation, which `restricted` forbids
+          # ^^^^ container `web` has no seccomp profile, which `restricted` forbids
             image: registry.example/web:1.0.0
         volumes:
           - name: data
             nfs: { server: files.example, path: / }
-          # ^^^ volume `data` is of the kind `nfs`, which the level `restricted` forbids
+          # ^^^ volume `data` has the type `nfs`, which `restricted` forbids
     - kubernetes: "1.21"
       text: |
         # Dropping capabilities was not required before 1.22.
@@ -87,8 +87,8 @@ examples:
             spec:
               restartPolicy: Never
               securityContext: { runAsNonRoot: false, seccompProfile: { type: Unconfined } }
-              #                                ^^^^^ the pod may run as root, which the level `restricted` forbids
-              #                                                               ^^^^^^^^^^ the pod sets the seccomp profile `Unconfined`, which the level `restricted` forbids
+              #                                ^^^^^ the pod sets `runAsNonRoot: false`, which `restricted` forbids
+              #                                                               ^^^^^^^^^^ the pod sets the seccomp profile `Unconfined`, which `restricted` forbids
               containers:
                 - { name: report, image: 'registry.example/report:1.0.0', securityContext: { allowPrivilegeEscalation: false } }
   good:

@@ -41,7 +41,7 @@ when:
                 capabilities:
                   required: [add]
                   properties: { add: { contains: { type: string, pattern: '^(?i:(CAP_)?(SYS_ADMIN|ALL))$' } } }
-message: a process of container `{name}` may gain more rights than it started with
+message: container `{name}` allows privilege escalation by default
 help: |
   disable privilege escalation:
   securityContext:
@@ -59,7 +59,7 @@ cases:
       self:
         required: [securityContext]
         properties: { securityContext: { required: [allowPrivilegeEscalation] } }
-    message: container `{name}` allows its processes to gain more rights than it started with
+    message: container `{name}` explicitly allows privilege escalation
   unset:
     severity: info
 
@@ -73,18 +73,18 @@ examples:
         securityContext: { runAsNonRoot: true }
         initContainers:
           - name: setup
-          # ^^^^ info: a process of container `setup` may gain more rights than it started with
+          # ^^^^ info: container `setup` allows privilege escalation by default
             image: registry.example/setup:1.4.2
         containers:
           - name: app
             image: registry.example/web:1.4.2
             securityContext:
               allowPrivilegeEscalation: true
-              #                         ^^^^ container `app` allows its processes to gain more rights than it started with
+              #                         ^^^^ container `app` explicitly allows privilege escalation
           - name: helper
             image: registry.example/helper:1.4.2
             securityContext: { readOnlyRootFilesystem: true }
-          # ^^^^^^^^^^^^^^^ info: a process of container `helper` may gain more rights than it started with
+          # ^^^^^^^^^^^^^^^ info: container `helper` allows privilege escalation by default
     - |
       # The field has no effect in the pod's security context.
       apiVersion: batch/v1
@@ -100,12 +100,12 @@ examples:
                 securityContext: { runAsNonRoot: true, allowPrivilegeEscalation: false }
                 containers:
                   - name: report
-                  # ^^^^ info: a process of container `report` may gain more rights than it started with
+                  # ^^^^ info: container `report` allows privilege escalation by default
                     image: registry.example/report:1.4.2
                   - name: mail
                     image: registry.example/mail:1.4.2
                     securityContext: { privileged: false, allowPrivilegeEscalation: true, capabilities: { add: [NET_BIND_SERVICE] } }
-                    #                                                               ^^^^ container `mail` allows its processes to gain more rights than it started with
+                    #                                                               ^^^^ container `mail` explicitly allows privilege escalation
   good:
     - |
       apiVersion: v1

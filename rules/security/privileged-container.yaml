@@ -30,7 +30,7 @@ peers:
   cis: [5.2.2]
 
 target: container
-message: container `{name}` is privileged and so owns the node it runs on
+message: container `{name}` is privileged and has full access to its node
 help: |
   disable `privileged` and grant only the required capability or device:
   securityContext:
@@ -72,12 +72,12 @@ cases:
     severity: warning
     when:
       pod: { required: [hostUsers], properties: { hostUsers: { const: false } } }
-    message: container `{name}` is privileged, if only inside its user namespace
+    message: container `{name}` is privileged inside its user namespace
   pod-run-once:
     severity: warning
     kinds: [core/Pod]
     when: { facts: [runs-once] }
-    message: container `{name}` is privileged and owns the node while it runs
+    message: container `{name}` is privileged and has full node access while it runs
 
 examples:
   bad:
@@ -95,7 +95,7 @@ examples:
                 image: registry.example/docker:29.1-dind
                 securityContext:
                   privileged: true
-                  #           ^^^^ container `dind` is privileged and so owns the node it runs on
+                  #           ^^^^ container `dind` is privileged and has full access to its node
               - name: agent
                 image: registry.example/agent:1.4.2
     - |
@@ -157,7 +157,7 @@ examples:
           - name: app
             image: registry.example/app:1.4.2
             securityContext: { privileged: true }
-            #                              ^^^^ warning: container `app` is privileged, if only inside its user namespace
+            #                              ^^^^ warning: container `app` is privileged inside its user namespace
     - |
       apiVersion: v1
       kind: Pod
@@ -170,7 +170,7 @@ examples:
             image: registry.example/wipe:1.4.2
             command: [wipefs, --all, /dev/sdb]
             securityContext: { privileged: true }
-            #                              ^^^^ warning: container `wipe` is privileged and owns the node while it runs
+            #                              ^^^^ warning: container `wipe` is privileged and has full node access while it runs
   good:
     - |
       apiVersion: v1

@@ -18,7 +18,7 @@ peers:
   pss: [baseline/host-probes]
 
 target: container
-message: the kubelet asks `{value}` instead of container `{name}`
+message: the kubelet connects to `{value}` instead of container `{name}`
 help: |
   remove `host`; for a virtual host, use a header:
   httpGet:
@@ -40,7 +40,7 @@ cases:
   loopback:
     when:
       pod: { properties: { hostNetwork: { not: { const: true } } } }
-    message: '`{value}` is the loopback of the node, so container `{name}` is never asked'
+    message: "`{value}` refers to the node, not to container `{name}`"
     assert:
       properties:
         livenessProbe: &loopback
@@ -66,16 +66,16 @@ examples:
             livenessProbe:
               httpGet:
                 host: app.example
-                #     ^^^^^^^^^^^ the kubelet asks `app.example` instead of container `app`
+                #     ^^^^^^^^^^^ the kubelet connects to `app.example` instead of container `app`
                 path: /
                 port: 8080
             readinessProbe:
               tcpSocket: { host: 127.0.0.1, port: 8080 }
-              #                  ^^^^^^^^^ `127.0.0.1` is the loopback of the node, so container `app` is never asked
+              #                  ^^^^^^^^^ `127.0.0.1` refers to the node, not to container `app`
             lifecycle:
               preStop:
                 httpGet: { host: 10.0.0.5, path: /leave, port: 80 }
-                #                ^^^^^^^^ the kubelet asks `10.0.0.5` instead of container `app`
+                #                ^^^^^^^^ the kubelet connects to `10.0.0.5` instead of container `app`
     - |
       # Variables are not expanded here. The host network allows only loopback addresses.
       apiVersion: apps/v1
@@ -92,12 +92,12 @@ examples:
                 image: registry.example/proxy:1.4.2
                 restartPolicy: Always
                 startupProbe: { tcpSocket: { host: $(NODE_IP), port: 9879 } }
-                #                                  ^^^^^^^^^^ the kubelet asks `$(NODE_IP)` instead of container `proxy`
+                #                                  ^^^^^^^^^^ the kubelet connects to `$(NODE_IP)` instead of container `proxy`
             containers:
               - name: agent
                 image: registry.example/agent:1.4.2
                 lifecycle: { postStart: { httpGet: { host: metadata.internal, path: /join, port: 80 } } }
-                #                                          ^^^^^^^^^^^^^^^^^ the kubelet asks `metadata.internal` instead of container `agent`
+                #                                          ^^^^^^^^^^^^^^^^^ the kubelet connects to `metadata.internal` instead of container `agent`
                 livenessProbe: { httpGet: { host: 127.0.0.1, path: /healthz, port: 9879 } }
   good:
     - |

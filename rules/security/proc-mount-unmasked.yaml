@@ -21,7 +21,7 @@ peers:
   pss: [baseline/proc-mount]
 
 target: container
-message: container `{name}` sees the kernel's own files in `/proc` and may change them
+message: container `{name}` has unmasked access to kernel files in `/proc`
 help: |
   remove `procMount`; for nested containers, set `hostUsers: false` in the pod:
   securityContext:
@@ -37,7 +37,7 @@ cases:
     severity: info
     when:
       pod: { required: [hostUsers], properties: { hostUsers: { const: false } } }
-    message: container `{name}` sees all of `/proc`, if only inside its user namespace
+    message: container `{name}` has an unmasked `/proc` inside its user namespace
 
 examples:
   bad:
@@ -51,7 +51,7 @@ examples:
             image: registry.example/builder:1.4.2
             securityContext:
               procMount: Unmasked
-              #          ^^^^^^^^ container `builder` sees the kernel's own files in `/proc` and may change them
+              #          ^^^^^^^^ container `builder` has unmasked access to kernel files in `/proc`
     - |
       apiVersion: v1
       kind: Pod
@@ -62,7 +62,7 @@ examples:
           - name: builder
             image: registry.example/builder:1.4.2
             securityContext: { procMount: Unmasked }
-            #                             ^^^^^^^^ info: container `builder` sees all of `/proc`, if only inside its user namespace
+            #                             ^^^^^^^^ info: container `builder` has an unmasked `/proc` inside its user namespace
   good:
     - |
       apiVersion: v1

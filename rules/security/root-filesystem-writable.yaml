@@ -26,7 +26,7 @@ peers:
 target: container
 only: [regular, sidecar, init]
 unless: [windows-pod]
-message: container `{name}` may write to its root file system
+message: container `{name}` has a writable root file system
 help: |
   make it read-only, and mount a volume for temporary files:
   securityContext:
@@ -51,12 +51,12 @@ examples:
         securityContext: { runAsNonRoot: true }
         containers:
           - name: app
-          # ^^^^ container `app` may write to its root file system
+          # ^^^^ container `app` has a writable root file system
             image: registry.example/web:1.4.2
           - name: helper
             image: registry.example/helper:1.4.2
             securityContext: { readOnlyRootFilesystem: false }
-            #                                          ^^^^^ container `helper` may write to its root file system
+            #                                          ^^^^^ container `helper` has a writable root file system
     - |
       # Every container needs the field, including init containers and sidecars. It has no effect at pod level.
       apiVersion: apps/v1
@@ -71,13 +71,13 @@ examples:
             securityContext: { readOnlyRootFilesystem: true }
             initContainers:
               - name: setup
-              # ^^^^ container `setup` may write to its root file system
+              # ^^^^ container `setup` has a writable root file system
                 image: registry.example/setup:1.4.2
               - name: backup
                 image: registry.example/backup:1.4.2
                 restartPolicy: Always
                 securityContext: { runAsNonRoot: true }
-              # ^^^^^^^^^^^^^^^ container `backup` may write to its root file system
+              # ^^^^^^^^^^^^^^^ container `backup` has a writable root file system
             containers:
               - name: db
                 image: registry.example/db:16.4

@@ -18,7 +18,7 @@ peers:
 
 target: pod
 unless: [windows-pod]
-message: '{kind} `{name}` belongs to root''s group'
+message: "{kind} `{name}` is a member of the root group"
 help: |
   use a non-zero group:
   securityContext:
@@ -26,14 +26,14 @@ help: |
     fsGroup: 10001
 cases:
   run-as-group:
-    message: '{kind} `{name}` runs in root''s group'
+    message: "{kind} `{name}` runs with the root group"
     assert:
       properties:
         containers: &containers { items: { properties: { securityContext: { properties: { runAsGroup: { not: { const: 0 } } } } } } }
         initContainers: *containers
         ephemeralContainers: *containers
   pod-group:
-    message: '{kind} `{name}` runs in root''s group'
+    message: "{kind} `{name}` runs with the root group"
     # The pod's group is unused if every container overrides it.
     when:
       pod:
@@ -53,7 +53,7 @@ cases:
       properties:
         securityContext: { properties: { supplementalGroups: { items: { not: { const: 0 } } } } }
   fs-group:
-    message: volumes of {kind} `{name}` belong to root's group
+    message: volumes of {kind} `{name}` belong to the root group
     assert:
       properties:
         securityContext: { properties: { fsGroup: { not: { const: 0 } } } }
@@ -67,16 +67,16 @@ examples:
       spec:
         securityContext:
           runAsGroup: 0
-          #           ^ Pod `web` runs in root's group
+          #           ^ Pod `web` runs with the root group
           supplementalGroups: [1000, 0]
-          #                          ^ Pod `web` belongs to root's group
+          #                          ^ Pod `web` is a member of the root group
           fsGroup: 0
-          #        ^ volumes of Pod `web` belong to root's group
+          #        ^ volumes of Pod `web` belong to the root group
         containers:
           - name: app
             image: registry.example/web:1.4.2
             securityContext: { runAsGroup: 0 }
-            #                              ^ Pod `web` runs in root's group
+            #                              ^ Pod `web` runs with the root group
           - name: helper
             image: registry.example/helper:1.4.2
     - |
@@ -92,12 +92,12 @@ examples:
               spec:
                 restartPolicy: Never
                 securityContext: { runAsGroup: 10001, fsGroup: 0 }
-                #                                              ^ volumes of CronJob `report` belong to root's group
+                #                                              ^ volumes of CronJob `report` belong to the root group
                 initContainers:
                   - name: setup
                     image: registry.example/setup:1.4.2
                     securityContext: { runAsGroup: 0 }
-                    #                              ^ CronJob `report` runs in root's group
+                    #                              ^ CronJob `report` runs with the root group
                 containers:
                   - { name: report, image: registry.example/report:1.4.2 }
   good:

@@ -23,7 +23,7 @@ target: container
 unless: [windows-pod]
 when:
   pod: { properties: { hostUsers: { not: { const: false } } } }
-message: container `{name}` may run under an id that the node uses too
+message: container `{name}` might share an ID with an account on the node
 help: |
   use a high ID:
   securityContext:
@@ -34,7 +34,7 @@ params:
   absent-is-failure: true
 cases:
   user:
-    message: container `{name}` may run as a user that the node has too
+    message: container `{name}` might share its user ID with a user on the node
     assert:
       anyOf:
         - not: { param: absent-is-failure }
@@ -43,7 +43,7 @@ cases:
       properties:
         securityContext: { properties: { runAsUser: { minimum: { param: min } } } }
   group:
-    message: container `{name}` may run in a group that the node has too
+    message: container `{name}` might share its group ID with a group on the node
     assert:
       anyOf:
         - not: { param: absent-is-failure }
@@ -64,12 +64,12 @@ examples:
             image: registry.example/web:1.4.2
             securityContext:
               runAsUser: 1000
-              #          ^^^^ container `app` may run as a user that the node has too
+              #          ^^^^ container `app` might share its user ID with a user on the node
               runAsGroup: 100
-              #           ^^^ container `app` may run in a group that the node has too
+              #           ^^^ container `app` might share its group ID with a group on the node
           - name: helper
-          # ^^^^ container `helper` may run as a user that the node has too
-          # ^^^^ container `helper` may run in a group that the node has too
+          # ^^^^ container `helper` might share its group ID with a group on the node
+          # ^^^^ container `helper` might share its user ID with a user on the node
             image: registry.example/helper:1.4.2
     - params: { min: 1000, absent-is-failure: false }
       text: |
@@ -84,12 +84,12 @@ examples:
             metadata: { labels: { app: db } }
             spec:
               securityContext: { runAsUser: 999 }
-              #                             ^^^ container `db` may run as a user that the node has too
+              #                             ^^^ container `db` might share its user ID with a user on the node
               initContainers:
                 - name: setup
                   image: registry.example/setup:1.4.2
                   securityContext: { runAsUser: 1000, runAsGroup: 0 }
-                  #                                               ^ container `setup` may run in a group that the node has too
+                  #                                               ^ container `setup` might share its group ID with a group on the node
               containers:
                 - { name: db, image: registry.example/db:16.4 }
   good:

@@ -31,7 +31,7 @@ target: container
 unless: [windows-pod]
 when:
   pod: { properties: { hostUsers: { not: { const: false } } } }
-message: nothing keeps container `{name}` from running as root
+message: container `{name}` is not prevented from running as root
 help: |
   set it in the container's or the pod's security context:
   securityContext:
@@ -59,12 +59,12 @@ examples:
       spec:
         containers:
           - name: app
-          # ^^^^ nothing keeps container `app` from running as root
+          # ^^^^ container `app` is not prevented from running as root
             image: registry.example/web:1.4.2
           - name: helper
             image: registry.example/helper:1.4.2
             securityContext: { readOnlyRootFilesystem: true }
-          # ^^^^^^^^^^^^^^^ nothing keeps container `helper` from running as root
+          # ^^^^^^^^^^^^^^^ container `helper` is not prevented from running as root
     - |
       apiVersion: v1
       kind: Pod
@@ -75,7 +75,7 @@ examples:
           - name: app
             image: registry.example/web:1.4.2
             securityContext: { runAsNonRoot: false }
-          # ^^^^^^^^^^^^^^^ nothing keeps container `app` from running as root
+          # ^^^^^^^^^^^^^^^ container `app` is not prevented from running as root
     - |
       apiVersion: v1
       kind: Pod
@@ -84,7 +84,7 @@ examples:
         securityContext: { fsGroup: 1000 }
         containers:
           - name: app
-          # ^^^^ nothing keeps container `app` from running as root
+          # ^^^^ container `app` is not prevented from running as root
             image: registry.example/web:1.4.2
   good:
     - |

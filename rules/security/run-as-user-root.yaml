@@ -91,12 +91,12 @@ examples:
       spec:
         securityContext:
           runAsNonRoot: true
-          #             ---- it must not be root
+          #             ---- root forbidden here
         containers:
           - name: app
             image: registry.example/web:1.4.2
             securityContext: { runAsUser: 0 }
-            #                             ^ container `app` is told to be root and must not be: the kubelet does not start it
+            #                             ^ container `app` cannot start with both `runAsUser: 0` and `runAsNonRoot: true`
     - |
       apiVersion: apps/v1
       kind: DaemonSet
@@ -121,7 +121,7 @@ examples:
           - name: app
             image: registry.example/builder:1.4.2
             securityContext: { runAsUser: 0 }
-            #                             ^ info: container `app` runs as root, if only inside its user namespace
+            #                             ^ info: container `app` runs as root inside its user namespace
     - |
       apiVersion: v1
       kind: Pod

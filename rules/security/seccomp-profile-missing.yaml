@@ -28,7 +28,7 @@ peers:
 target: container
 unless: [windows-pod, seccomp-annotation]
 yields-to: [seccomp-unconfined]
-message: no filter holds the system calls of container `{name}`
+message: container `{name}` has no seccomp profile
 help: |
   set it in the container's or the pod's security context:
   securityContext:
@@ -55,16 +55,16 @@ examples:
       spec:
         containers:
           - name: app
-          # ^^^^ no filter holds the system calls of container `app`
+          # ^^^^ container `app` has no seccomp profile
             image: registry.example/web:1.4.2
           - name: helper
             image: registry.example/helper:1.4.2
             securityContext: { runAsNonRoot: true }
-          # ^^^^^^^^^^^^^^^ no filter holds the system calls of container `helper`
+          # ^^^^^^^^^^^^^^^ container `helper` has no seccomp profile
           - name: nameless
             image: registry.example/helper:1.4.2
             securityContext: { seccompProfile: { type: Localhost } }
-            #                  ^^^^^^^^^^^^^^ no filter holds the system calls of container `nameless`
+            #                  ^^^^^^^^^^^^^^ container `nameless` has no seccomp profile
     - |
       apiVersion: v1
       kind: Pod
@@ -77,7 +77,7 @@ examples:
         containers:
           - { name: app, image: "registry.example/web:1.4.2" }
           - { name: helper, image: "registry.example/helper:1.4.2" }
-          #   ^^^^ no filter holds the system calls of container `helper`
+          #   ^^^^ container `helper` has no seccomp profile
   good:
     - |
       apiVersion: v1

@@ -46,7 +46,7 @@ examples:
           spec:
             securityContext:
               seccompProfile: { type: Unconfined }
-              #                       ^^^^^^^^^^ Deployment `web` may make every system call: its filter is switched off
+              #                       ^^^^^^^^^^ Deployment `web` runs without seccomp
             containers:
               - name: app
                 image: registry.example/web:1.4.2
@@ -64,7 +64,7 @@ examples:
             securityContext:
               seccompProfile:
                 type: Unconfined
-                #     ^^^^^^^^^^ init container `setup` may make every system call: its filter is switched off
+                #     ^^^^^^^^^^ init container `setup` runs without seccomp
         containers:
           - name: app
             image: registry.example/web:1.4.2
@@ -81,7 +81,7 @@ examples:
               - name: tracer
                 image: registry.example/tracer:1.4.2
                 securityContext: { seccompProfile: { type: Unconfined } }
-                #                                          ^^^^^^^^^^ info: container `tracer` may make every system call on every node: its filter is switched off
+                #                                          ^^^^^^^^^^ info: container `tracer` runs without seccomp on every node
   good:
     - |
       apiVersion: v1

@@ -20,7 +20,7 @@ peers:
   cis: ['5.7.3']
 
 target: container
-message: neither container `{name}` nor its pod says what it may do
+message: container `{name}` and its pod have no security context
 help: |
   start with the strictest settings that work:
   securityContext:
@@ -46,7 +46,7 @@ cases:
         not:
           required: [securityContext]
           properties: { securityContext: { minProperties: 1 } }
-    message: only container `{name}` itself says what it may do, not its pod
+    message: container `{name}` has a security context, but its pod has none
     help: |
       put shared settings in the pod's security context:
       securityContext:
@@ -56,7 +56,7 @@ cases:
       properties: { securityContext: { maxProperties: 0 } }
   windows-user:
     when: { facts: [windows-pod] }
-    message: container `{name}` does not say as which user of Windows it runs
+    message: container `{name}` does not set its Windows user
     help: |
       use a non-administrator account:
       securityContext:
@@ -77,12 +77,12 @@ examples:
       spec:
         containers:
           - name: app
-          # ^^^^ neither container `app` nor its pod says what it may do
+          # ^^^^ container `app` and its pod have no security context
             image: registry.example/web:1.4.2
           - name: helper
             image: registry.example/helper:1.4.2
             securityContext: {}
-          # ^^^^^^^^^^^^^^^ neither container `helper` nor its pod says what it may do
+          # ^^^^^^^^^^^^^^^ container `helper` and its pod have no security context
     - |
       apiVersion: v1
       kind: Pod
@@ -91,7 +91,7 @@ examples:
         os: { name: windows }
         containers:
           - name: iis
-          # ^^^^ container `iis` does not say as which user of Windows it runs
+          # ^^^^ container `iis` does not set its Windows user
             image: registry.example/iis:2022.4
     - |
       apiVersion: v1
@@ -102,7 +102,7 @@ examples:
           - name: app
             image: registry.example/web:1.4.2
             securityContext: { runAsUser: 1001 }
-          # ^^^^^^^^^^^^^^^ only container `app` itself says what it may do, not its pod
+          # ^^^^^^^^^^^^^^^ container `app` has a security context, but its pod has none
     - |
       # Charts render an empty value like this.
       apiVersion: v1
@@ -112,7 +112,7 @@ examples:
         securityContext: {}
         containers:
           - name: app
-          # ^^^^ neither container `app` nor its pod says what it may do
+          # ^^^^ container `app` and its pod have no security context
             image: registry.example/web:1.4.2
   good:
     - |

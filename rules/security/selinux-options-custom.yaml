@@ -19,7 +19,7 @@ peers:
   nsa: ['1.8']
 
 target: pod
-message: '{kind} `{name}` asks for the SELinux {key} `{value}`'
+message: "{kind} `{name}` sets the SELinux {key} `{value}`"
 help: |
   remove the option; to share a volume, set only the level:
   securityContext:
@@ -59,14 +59,14 @@ examples:
       metadata: { name: backup }
       spec:
         securityContext: { seLinuxOptions: { user: system_u } }
-        #                                          ^^^^^^^^ Pod `backup` asks for the SELinux user `system_u`
+        #                                          ^^^^^^^^ Pod `backup` sets the SELinux user `system_u`
         containers:
           - name: app
             image: registry.example/backup:1.4.2
             securityContext:
               seLinuxOptions: { type: spc_t, role: system_r }
-              #                       ^^^^^ Pod `backup` asks for the SELinux type `spc_t`
-              #                                    ^^^^^^^^ Pod `backup` asks for the SELinux role `system_r`
+              #                       ^^^^^ Pod `backup` sets the SELinux type `spc_t`
+              #                                    ^^^^^^^^ Pod `backup` sets the SELinux role `system_r`
     - |
       # The unconfined type, which backup tools and storage drivers use.
       apiVersion: apps/v1
@@ -78,12 +78,12 @@ examples:
           metadata: { labels: { app: backup } }
           spec:
             securityContext: { seLinuxOptions: { type: spc_t, level: s0 } }
-            #                                          ^^^^^ DaemonSet `backup` asks for the SELinux type `spc_t`
+            #                                          ^^^^^ DaemonSet `backup` sets the SELinux type `spc_t`
             initContainers:
               - name: label
                 image: registry.example/label:1.4.2
                 securityContext: { seLinuxOptions: { role: sysadm_r } }
-                #                                          ^^^^^^^^ DaemonSet `backup` asks for the SELinux role `sysadm_r`
+                #                                          ^^^^^^^^ DaemonSet `backup` sets the SELinux role `sysadm_r`
             containers:
               - { name: backup, image: registry.example/backup:1.4.2 }
   good:

@@ -30,7 +30,7 @@ examples:
           metadata: { labels: { app: api } }
           spec:
             serviceAccountName: shop
-            #                   ---- and here
+            #                   ---- also used here
             containers: [{ name: api, image: 'registry.example/api:1.4.2' }]
       ---
       apiVersion: apps/v1
@@ -42,7 +42,7 @@ examples:
           metadata: { labels: { app: worker } }
           spec:
             serviceAccountName: shop
-            #                   ^^^^ Deployment `worker` shares ServiceAccount `shop`, and its rights, with Deployment `api`
+            #                   ^^^^ Deployment `worker` shares ServiceAccount `shop` with Deployment `api`
             containers: [{ name: worker, image: 'registry.example/worker:1.4.2' }]
       ---
       apiVersion: rbac.authorization.k8s.io/v1
@@ -61,7 +61,7 @@ examples:
           metadata: { labels: { app: agent } }
           spec:
             serviceAccount: tools
-            #               ----- and here
+            #               ----- also used here
             containers: [{ name: agent, image: 'registry.example/agent:1.4.2' }]
       ---
       apiVersion: batch/v1
@@ -75,7 +75,7 @@ examples:
               spec:
                 restartPolicy: Never
                 serviceAccountName: tools
-                #                   ^^^^^ CronJob `sweep` shares ServiceAccount `tools`, and its rights, with DaemonSet `agent`
+                #                   ^^^^^ CronJob `sweep` shares ServiceAccount `tools` with DaemonSet `agent`
                 containers: [{ name: sweep, image: 'registry.example/sweep:1.4.2' }]
       ---
       apiVersion: v1
@@ -83,7 +83,7 @@ examples:
       metadata: { name: shell, namespace: tools }
       spec:
         serviceAccountName: tools
-        #                   ^^^^^ Pod `shell` shares ServiceAccount `tools`, and its rights, with DaemonSet `agent`
+        #                   ^^^^^ Pod `shell` shares ServiceAccount `tools` with DaemonSet `agent`
         containers: [{ name: shell, image: 'registry.example/shell:1.4.2' }]
       ---
       apiVersion: rbac.authorization.k8s.io/v1

@@ -43,7 +43,7 @@ examples:
       kind: Pod
       metadata: { name: web, namespace: shop }
       spec:
-      #^^^ Pod `web` carries a token of ServiceAccount `default`, which nothing here gives any rights
+      #^^^ Pod `web` mounts the token of `default`, which has no known role
         containers:
           - name: app
             image: registry.example/web:1.4.2
@@ -57,7 +57,7 @@ examples:
       metadata: { name: web, namespace: shop }
       spec:
         serviceAccountName: web
-        #                   ^^^ Pod `web` carries a token of ServiceAccount `web`, which nothing here gives any rights
+        #                   ^^^ Pod `web` mounts the token of `web`, which has no known role
         containers:
           - name: app
             image: registry.example/web:1.4.2
@@ -65,12 +65,12 @@ examples:
       apiVersion: v1
       kind: ServiceAccount
       metadata: { name: default, namespace: shop }
-      #                 ^^^^^^^ ServiceAccount `default` gives its token to every pod that does not say no
+      #                 ^^^^^^^ ServiceAccount `default` mounts its token in pods by default
       ---
       apiVersion: v1
       kind: ServiceAccount
       metadata: { name: builder, namespace: shop }
-      #                 ^^^^^^^ ServiceAccount `builder` gives its token to every pod that does not say no
+      #                 ^^^^^^^ ServiceAccount `builder` mounts its token in pods by default
       automountServiceAccountToken: true
     - |
       apiVersion: v1
@@ -78,7 +78,7 @@ examples:
       metadata: { name: operator, namespace: shop }
       spec:
         serviceAccountName: operator
-        #                   ^^^^^^^^ Pod `operator` carries a token of ServiceAccount `operator`, which has rights
+        #                   ^^^^^^^^ Pod `operator` mounts the token of `operator`, which is bound to a role
         containers:
           - name: operator
             image: registry.example/operator:1.4.2

@@ -28,7 +28,7 @@ peers:
   pss: [baseline/sysctls]
 
 target: pod
-message: '{kind} `{name}` sets `{value}`, which the kubelet refuses unless the node allows it by name'
+message: "{kind} `{name}` sets the unsafe sysctl `{value}`"
 help: configure the node instead, or list it in `--allowed-unsafe-sysctls` and `allowed`
 params:
   allowed: []
@@ -46,7 +46,7 @@ assert:
 cases:
   before-1-27:
     kubernetes: <1.27
-    message: &too-new '{kind} `{name}` sets `{value}`, which the kubelet of this version of Kubernetes refuses unless the node allows it by name'
+    message: &too-new "{kind} `{name}` sets `{value}`, unsafe in the target version"
     assert: { properties: { securityContext: { properties: { sysctls: { items: { properties: { name: { anyOf: [{ enum: { param: allowed } }, { not: { pattern: '^net[./]ipv4[./]ip_local_reserved_ports$' } }] } } } } } } } }
   before-1-29:
     kubernetes: <1.29
@@ -76,11 +76,11 @@ examples:
             securityContext:
               sysctls:
                 - name: vm.max_map_count
-                  #     ^^^^^^^^^^^^^^^^ StatefulSet `search` sets `vm.max_map_count`, which the kubelet refuses unless the node allows it by name
+                  #     ^^^^^^^^^^^^^^^^ StatefulSet `search` sets the unsafe sysctl `vm.max_map_count`
                   value: "262144"
                 - { name: net.ipv4.tcp_syncookies, value: "1" }
                 - { name: net/core/somaxconn, value: "1024" }
-                #         ^^^^^^^^^^^^^^^^^^ StatefulSet `search` sets `net/core/somaxconn`, which the kubelet refuses unless the node allows it by name
+                #         ^^^^^^^^^^^^^^^^^^ StatefulSet `search` sets the unsafe sysctl `net/core/somaxconn`
             containers:
               - name: search
                 image: registry.example/search:8.17.1
@@ -94,7 +94,7 @@ examples:
             sysctls:
               - { name: net.ipv4.ip_local_reserved_ports, value: "8080" }
               - { name: net.ipv4.tcp_keepalive_time, value: "60" }
-              #         ^^^^^^^^^^^^^^^^^^^^^^^^^^^ Pod `web` sets `net.ipv4.tcp_keepalive_time`, which the kubelet of this version of Kubernetes refuses unless the node allows it by name
+              #         ^^^^^^^^^^^^^^^^^^^^^^^^^^^ Pod `web` sets `net.ipv4.tcp_keepalive_time`, unsafe in the target version
           containers: [{ name: app, image: 'registry.example/web:1.4.2' }]
   good:
     - |

@@ -21,7 +21,7 @@ when:
       hostNetwork: { not: { const: true } }
       hostPID: { not: { const: true } }
       hostIPC: { not: { const: true } }
-message: root in {kind} `{name}` is root on its node
+message: "{kind} `{name}` has no user namespace, so its root is root on the node"
 help: |
   enable a user namespace:
   hostUsers: false
@@ -36,7 +36,7 @@ examples:
       kind: Pod
       metadata: { name: web }
       spec:
-      #^^^ root in Pod `web` is root on its node
+      #^^^ Pod `web` has no user namespace, so its root is root on the node
         containers:
           - name: app
             image: registry.example/web:1.4.2
@@ -46,7 +46,7 @@ examples:
       metadata: { name: web }
       spec:
         hostUsers: true
-        #          ^^^^ root in Pod `web` is root on its node
+        #          ^^^^ Pod `web` has no user namespace, so its root is root on the node
         containers:
           - name: app
             image: registry.example/web:1.4.2

@@ -45,7 +45,7 @@ examples:
             securityContext:
               windowsOptions:
                 hostProcess: true
-                #            ^^^^ Deployment `tool` runs as processes of its node, with access to all of it
+                #            ^^^^ Deployment `tool` runs as host processes with full access to its node
                 runAsUserName: NT AUTHORITY\SYSTEM
             containers:
               - name: tool
@@ -64,7 +64,7 @@ examples:
               - name: kube-proxy
                 image: registry.example/kube-proxy:1.34.2
                 securityContext: { windowsOptions: { hostProcess: true } }
-                #                                                 ^^^^ info: container `kube-proxy` runs as a process of every node, with access to all of it
+                #                                                 ^^^^ info: container `kube-proxy` runs as a host process with full access to every node
   good:
     - |
       apiVersion: v1

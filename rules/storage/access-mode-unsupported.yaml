@@ -31,7 +31,7 @@ examples:
       kind: StorageClass
       metadata: { name: fast }
       provisioner: ebs.csi.aws.com
-      #            --------------- class `fast` is its
+      #            --------------- provisioner of class `fast`
       ---
       apiVersion: v1
       kind: PersistentVolumeClaim
@@ -40,7 +40,7 @@ examples:
         storageClassName: fast
         accessModes:
           - ReadWriteMany
-          # ^^^^^^^^^^^^^ `ebs.csi.aws.com` makes no volume that several nodes write to
+          # ^^^^^^^^^^^^^ PersistentVolumeClaim `media` needs shared volumes, which `ebs.csi.aws.com` lacks
         resources: { requests: { storage: 10Gi } }
     - |
       # A claim template, a class with a conventional name, and a block device on file storage.
@@ -58,21 +58,21 @@ examples:
             spec:
               storageClassName: rook-ceph-block
               accessModes: [ReadWriteMany]
-              #             ^^^^^^^^^^^^^ warning: `rook-ceph.rbd.csi.ceph.com` makes no volume that several nodes write to
+              #             ^^^^^^^^^^^^^ warning: StatefulSet `web` needs shared volumes, which `rook-ceph.rbd.csi.ceph.com` lacks
               resources: { requests: { storage: 10Gi } }
       ---
       apiVersion: storage.k8s.io/v1
       kind: StorageClass
       metadata: { name: files, annotations: { storageclass.kubernetes.io/is-default-class: "true" } }
       provisioner: nfs.csi.k8s.io
-      #            -------------- class `files` is its
+      #            -------------- provisioner of class `files`
       ---
       apiVersion: v1
       kind: PersistentVolumeClaim
       metadata: { name: disk }
       spec:
         volumeMode: Block
-        #           ^^^^^ `nfs.csi.k8s.io` makes file systems, no block devices
+        #           ^^^^^ PersistentVolumeClaim `disk` needs block volumes, which `nfs.csi.k8s.io` lacks
         accessModes: [ReadWriteOnce]
         resources: { requests: { storage: 10Gi } }
   good:

@@ -46,9 +46,9 @@ examples:
         serviceName: db
         persistentVolumeClaimRetentionPolicy:
           whenDeleted: Delete
-          #            ^^^^^^ the data of `db` is deleted when it is deleted
+          #            ^^^^^^ StatefulSet `db` deletes its claims when it is deleted
           whenScaled: Delete
-          #           ^^^^^^ the data of `db` is deleted when it is scaled down, to zero for a repair too
+          #           ^^^^^^ StatefulSet `db` deletes its claims when it is scaled down
         selector: { matchLabels: { app: db } }
         template:
           metadata: { labels: { app: db } }
@@ -67,7 +67,7 @@ examples:
           type: jbod
           volumes:
             - { id: 0, type: persistent-claim, size: 100Gi, deleteClaim: true }
-            #                                                            ^^^^ the data of `brokers` is deleted with it
+            #                                                            ^^^^ deleting KafkaNodePool `brokers` also deletes its data
       ---
       apiVersion: minio.min.io/v2
       kind: Tenant
@@ -77,13 +77,13 @@ examples:
           - servers: 4
             volumesPerServer: 4
             reclaimStorage: true
-            #               ^^^^ the data of `objects` is deleted with it
+            #               ^^^^ deleting Tenant `objects` also deletes its data
       ---
       apiVersion: elasticsearch.k8s.elastic.co/v1
       kind: Elasticsearch
       metadata: { name: logs }
       spec:
-      #^^^ info: the volumes of `logs` are deleted with it
+      #^^^ info: deleting Elasticsearch `logs` also deletes its volumes
         version: 9.1.2
         nodeSets: [{ name: default, count: 3 }]
   good:

@@ -35,18 +35,18 @@ examples:
               - name: mysql
                 image: mysql:8.4
                 volumeMounts: [{ name: data, mountPath: /var/lib/mysql }]
-                #                                       -------------- its files are here
+                #                                       -------------- data stored here
             volumes:
               - name: data
                 nfs: { server: nas.example.com, path: /export/mysql }
-              # ^^^ MySQL of container `mysql` keeps its files on a file server
+              # ^^^ MySQL in container `mysql` stores its data on a network file system
     - |
       # By the class of a claim, and by the volume that a claim names.
       apiVersion: storage.k8s.io/v1
       kind: StorageClass
       metadata: { name: shared }
       provisioner: efs.csi.aws.com
-      #            --------------- its volumes are on a file server
+      #            --------------- provisions network file systems
       ---
       apiVersion: apps/v1
       kind: StatefulSet
@@ -62,12 +62,12 @@ examples:
                 image: quay.io/prometheus/prometheus:v3.5.0
                 args: [--storage.tsdb.path=/metrics/data]
                 volumeMounts: [{ name: metrics, mountPath: /metrics }]
-                #                                          -------- its files are here
+                #                                          -------- data stored here
         volumeClaimTemplates:
           - metadata: { name: metrics }
             spec:
               storageClassName: shared
-              #                 ^^^^^^ Prometheus of container `prometheus` keeps its files in a volume of class `shared`, which is on a file server
+              #                 ^^^^^^ Prometheus in container `prometheus` stores its data in the network file class `shared`
               accessModes: [ReadWriteOnce]
               resources: { requests: { storage: 50Gi } }
       ---
@@ -78,7 +78,7 @@ examples:
         capacity: { storage: 1Gi }
         accessModes: [ReadWriteMany]
         nfs: { server: nas.example.com, path: /export/wiki }
-      # --- its volume is on a file server
+      # --- network file system
       ---
       apiVersion: v1
       kind: PersistentVolumeClaim
@@ -98,11 +98,11 @@ examples:
                 image: registry.example/wiki:1.0.0
                 env: [{ name: DATABASE_URL, value: 'sqlite:////data/wiki.db?mode=rwc' }]
                 volumeMounts: [{ name: data, mountPath: /data }]
-                #                                       ----- its files are here
+                #                                       ----- data stored here
             volumes:
               - name: data
                 persistentVolumeClaim: { claimName: wiki }
-                #                                   ^^^^ SQLite of container `wiki` keeps its files in volume `wiki`, which is on a file server
+                #                                   ^^^^ SQLite in container `wiki` stores its data on the network file system `wiki`
     - |
       # By the driver of the volume.
       apiVersion: v1
@@ -112,7 +112,7 @@ examples:
         capacity: { storage: 20Gi }
         accessModes: [ReadWriteMany]
         csi: { driver: smb.csi.k8s.io, volumeHandle: nas/orders, volumeAttributes: { source: //nas.example.com/orders } }
-        #              -------------- its volume is on a file server
+        #              -------------- network file system
       ---
       apiVersion: v1
       kind: PersistentVolumeClaim
@@ -131,11 +131,11 @@ examples:
               - name: mysql
                 image: mysql:8.4
                 volumeMounts: [{ name: data, mountPath: /var/lib/mysql }]
-                #                                       -------------- its files are here
+                #                                       -------------- data stored here
             volumes:
               - name: data
                 persistentVolumeClaim: { claimName: orders }
-                #                                   ^^^^^^ MySQL of container `mysql` keeps its files in volume `orders`, which is on a file server
+                #                                   ^^^^^^ MySQL in container `mysql` stores its data on the network file system `orders`
   good:
     - |
       apiVersion: apps/v1

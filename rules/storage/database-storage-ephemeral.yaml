@@ -43,11 +43,11 @@ examples:
                 image: postgres:17
                 env: [{ name: PGDATA, value: /var/lib/postgresql/data/pgdata }]
                 volumeMounts: [{ name: data, mountPath: /var/lib/postgresql/data }]
-                #                                       ------------------------ its data is here
+                #                                       ------------------------ data stored here
             volumes:
               - name: data
                 emptyDir: { sizeLimit: 10Gi }
-              # ^^^^^^^^ PostgreSQL of container `postgres` keeps its data in volume `data`, which is gone with the pod
+              # ^^^^^^^^ PostgreSQL in container `postgres` stores its data in the ephemeral volume `data`
       ---
       apiVersion: apps/v1
       kind: StatefulSet
@@ -61,7 +61,7 @@ examples:
             containers:
               - name: mysql
                 image: docker.io/library/mysql:8.4
-                #      ^^^^^^^^^^^^^^^^^^^^^^^^^^^ MySQL of container `mysql` keeps its data in `/var/lib/mysql`, where no volume is: it is gone with the container
+                #      ^^^^^^^^^^^^^^^^^^^^^^^^^^^ MySQL in container `mysql` has no volume for `/var/lib/mysql`
                 args: [--max-connections=500]
     - |
       apiVersion: apps/v1
@@ -76,11 +76,11 @@ examples:
               - name: redis
                 image: redis:8.2-alpine
                 volumeMounts: [{ name: data, mountPath: /data }]
-                #                                       ----- its data is here
+                #                                       ----- data stored here
             volumes:
               - name: data
                 emptyDir: { sizeLimit: 1Gi }
-              # ^^^^^^^^ warning: Redis of container `redis` keeps its data in volume `data`, which is gone with the pod
+              # ^^^^^^^^ warning: Redis in container `redis` stores its data in the ephemeral volume `data`
   good:
     - |
       apiVersion: apps/v1

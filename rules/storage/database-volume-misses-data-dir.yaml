@@ -42,9 +42,9 @@ examples:
             containers:
               - name: postgres
                 image: postgres:16-alpine
-                #      ------------------ this image says where the data is
+                #      ------------------ image determines the data directory
                 volumeMounts: [{ name: data, mountPath: /var/lib/postgresql }]
-                #                                       ^^^^^^^^^^^^^^^^^^^ the data of PostgreSQL is not in volume `data`: over `/var/lib/postgresql/data` lies a volume of the image itself, which is gone with the container
+                #                                       ^^^^^^^^^^^^^^^^^^^ volume `data` is hidden by the PostgreSQL image's volume at `/var/lib/postgresql/data`
         volumeClaimTemplates:
           - metadata: { name: data }
             spec: { accessModes: [ReadWriteOnce], resources: { requests: { storage: 20Gi } } }
@@ -60,9 +60,9 @@ examples:
             containers:
               - name: postgres
                 image: postgres:18.1
-                #      ------------- this image says where the data is
+                #      ------------- image determines the data directory
                 volumeMounts: [{ name: data, mountPath: /var/lib/postgresql/data }]
-                #                                       ^^^^^^^^^^^^^^^^^^^^^^^^ volume `data` is mounted beside the data of PostgreSQL, which is in `/var/lib/postgresql/18/docker`
+                #                                       ^^^^^^^^^^^^^^^^^^^^^^^^ volume `data` does not cover the PostgreSQL data in `/var/lib/postgresql/18/docker`
             volumes:
               - name: data
                 persistentVolumeClaim: { claimName: new }
@@ -79,10 +79,10 @@ examples:
             containers:
               - name: mongo
                 image: mongo:8.0
-                #      --------- this image says where the data is
+                #      --------- image determines the data directory
                 command: [mongod, --replSet, rs0]
                 volumeMounts: [{ name: data, mountPath: /data }]
-                #                                       ^^^^^ the data of MongoDB is not in volume `data`: over `/data/db` lies a volume of the image itself, which is gone with the container
+                #                                       ^^^^^ volume `data` is hidden by the MongoDB image's volume at `/data/db`
         volumeClaimTemplates:
           - metadata: { name: data }
             spec: { accessModes: [ReadWriteOnce], resources: { requests: { storage: 20Gi } } }

@@ -37,7 +37,7 @@ examples:
         name: local-path
         annotations:
           storageclass.kubernetes.io/is-default-class: "true"
-          #                                            ------ `local-path` is the default here
+          #                                            ------ `local-path` marked as default here
       provisioner: rancher.io/local-path
       ---
       apiVersion: storage.k8s.io/v1
@@ -46,7 +46,7 @@ examples:
         name: ceph-block
         annotations:
           storageclass.kubernetes.io/is-default-class: "true"
-          #                                            ^^^^^^ `local-path` and `ceph-block` are both the default class: the newer one is used
+          #                                            ^^^^^^ StorageClasses `local-path` and `ceph-block` are both marked as the default
       provisioner: rook-ceph.rbd.csi.ceph.com
     - |
       # The beta annotation also counts.
@@ -55,7 +55,7 @@ examples:
       metadata:
         name: old
         annotations: { storageclass.beta.kubernetes.io/is-default-class: "true" }
-        #                                                                ------ `old` is the default here
+        #                                                                ------ `old` marked as default here
       provisioner: ebs.csi.aws.com
       ---
       apiVersion: storage.k8s.io/v1
@@ -63,7 +63,7 @@ examples:
       metadata:
         name: new
         annotations: { team: storage, storageclass.kubernetes.io/is-default-class: 'true' }
-        #                                                                          ^^^^^^ `old` and `new` are both the default class: the newer one is used
+        #                                                                          ^^^^^^ StorageClasses `old` and `new` are both marked as the default
       provisioner: ebs.csi.aws.com
   good:
     - |

@@ -20,7 +20,7 @@ unless: [one-node]
 help: |
   use your platform's CSI driver:
   provisioner: ebs.csi.aws.com
-message: "class `{name}` makes its volumes with `{value}`, which is for tests on one node"
+message: StorageClass `{name}` uses the test provisioner `{value}`
 cases:
   provisioner:
     assert:
@@ -34,7 +34,7 @@ cases:
               - kubernetes.io/host-path
               - microk8s.io/hostpath
   temporary:
-    message: "class `{name}` keeps its volumes in `{value}`, which the node empties by itself"
+    message: StorageClass `{name}` stores volumes in the temporary path `{value}`
     help: |
       use a persistent directory:
       parameters:
@@ -56,7 +56,7 @@ examples:
       kind: StorageClass
       metadata: { name: standard }
       provisioner: k8s.io/minikube-hostpath
-      #            ^^^^^^^^^^^^^^^^^^^^^^^^ class `standard` makes its volumes with `k8s.io/minikube-hostpath`, which is for tests on one node
+      #            ^^^^^^^^^^^^^^^^^^^^^^^^ StorageClass `standard` uses the test provisioner `k8s.io/minikube-hostpath`
       ---
       apiVersion: storage.k8s.io/v1
       kind: StorageClass
@@ -64,7 +64,7 @@ examples:
       provisioner: rancher.io/local-path
       parameters:
         nodePath: /tmp/volumes
-        #         ^^^^^^^^^^^^ class `local` keeps its volumes in `/tmp/volumes`, which the node empties by itself
+        #         ^^^^^^^^^^^^ StorageClass `local` stores volumes in the temporary path `/tmp/volumes`
     - |
       # A sample driver as the default class, and a directory that is cleaned like `/tmp`.
       apiVersion: v1
@@ -74,14 +74,14 @@ examples:
           kind: StorageClass
           metadata: { name: csi-hostpath-sc, annotations: { storageclass.kubernetes.io/is-default-class: "true" } }
           provisioner: hostpath.csi.k8s.io
-          #            ^^^^^^^^^^^^^^^^^^^ class `csi-hostpath-sc` makes its volumes with `hostpath.csi.k8s.io`, which is for tests on one node
+          #            ^^^^^^^^^^^^^^^^^^^ StorageClass `csi-hostpath-sc` uses the test provisioner `hostpath.csi.k8s.io`
           reclaimPolicy: Retain
         - apiVersion: storage.k8s.io/v1
           kind: StorageClass
           metadata: { name: local }
           provisioner: rancher.io/local-path
           parameters: { nodePath: /var/tmp }
-          #                       ^^^^^^^^ class `local` keeps its volumes in `/var/tmp`, which the node empties by itself
+          #                       ^^^^^^^^ StorageClass `local` stores volumes in the temporary path `/var/tmp`
   good:
     - |
       # A local test cluster.

@@ -9,7 +9,7 @@ links:
   - https://kubernetes.io/docs/concepts/storage/volumes/#emptydir
 
 target: pod
-message: "there is no medium `{value}`: the pod never gets beyond `ContainerCreating`"
+message: "{kind} `{name}` cannot start with the unknown `emptyDir` medium `{value}`"
 help: |
   use a valid, case-sensitive medium:
   volumes:
@@ -37,7 +37,7 @@ examples:
         volumes:
           - name: cache
             emptyDir: { medium: memory, sizeLimit: 64Mi }
-            #                   ^^^^^^ there is no medium `memory`: the pod never gets beyond `ContainerCreating`
+            #                   ^^^^^^ Pod `web` cannot start with the unknown `emptyDir` medium `memory`
     - |
       # The kernel's name for it, and huge pages with the wrong case.
       apiVersion: batch/v1
@@ -54,9 +54,9 @@ examples:
                   - { name: report, image: registry.example/report:1.4.2 }
                 volumes:
                   - { name: work, emptyDir: { medium: tmpfs } }
-                  #                                   ^^^^^ there is no medium `tmpfs`: the pod never gets beyond `ContainerCreating`
+                  #                                   ^^^^^ CronJob `report` cannot start with the unknown `emptyDir` medium `tmpfs`
                   - { name: pages, emptyDir: { medium: Hugepages-2Mi } }
-                  #                                    ^^^^^^^^^^^^^ there is no medium `Hugepages-2Mi`: the pod never gets beyond `ContainerCreating`
+                  #                                    ^^^^^^^^^^^^^ CronJob `report` cannot start with the unknown `emptyDir` medium `Hugepages-2Mi`
   good:
     - |
       apiVersion: v1

@@ -40,7 +40,7 @@ examples:
       spec:
         containers:
           - name: render
-          # ---- container `render` mounts it and has no memory limit
+          # ---- container `render` has no memory limit
             image: registry.example/render:1.4.2
             volumeMounts: [{ name: shm, mountPath: /dev/shm }, { name: tmp, mountPath: /tmp }]
           - name: watch
@@ -50,10 +50,10 @@ examples:
         volumes:
           - name: shm
             emptyDir: { medium: Memory }
-            #                   ^^^^^^ volume `shm` may take all the memory of the node
+            #                   ^^^^^^ volume `shm` can use all memory of the node
           - name: tmp
             emptyDir: {}
-          # ^^^^^^^^ info: volume `tmp` may fill the disk of the node
+          # ^^^^^^^^ info: volume `tmp` can fill the node's disk
     - |
       apiVersion: v1
       kind: Pod
@@ -63,12 +63,12 @@ examples:
           - name: render
             image: registry.example/render:1.4.2
             resources: { limits: { memory: 512Mi } }
-            #                              ----- container `render` is killed at its limit before
+            #                              ----- memory limit of container `render`
             volumeMounts: [{ name: shm, mountPath: /dev/shm }]
         volumes:
           - name: shm
             emptyDir: { medium: Memory, sizeLimit: 1Gi }
-            #                                      ^^^ volume `shm` never gets as large as `1Gi`
+            #                                      ^^^ size limit `1Gi` of volume `shm` exceeds the container's memory limit
   good:
     - |
       apiVersion: v1

@@ -60,16 +60,16 @@ examples:
                 image: registry.example/tool:1.4.2
                 volumeMounts:
                   - { name: root, mountPath: /host }
-                  #                          ----- container `tool` writes to it here
+                  #                          ----- container `tool` can write here
                   - { name: cron, mountPath: /cron }
-                  #                          ----- container `tool` writes to it here
+                  #                          ----- container `tool` can write here
             volumes:
               - name: root
                 hostPath: { path: /etc/.. }
-                #                 ^^^^^^^ volume `root` opens `/etc/..` of the node, which is all of it
+                #                 ^^^^^^^ volume `root` exposes the node's entire file system at `/etc/..`
               - name: cron
                 hostPath: { path: /etc/cron.d }
-                #                 ^^^^^^^^^^^ volume `cron` opens `/etc/cron.d`, a part of the node's own system
+                #                 ^^^^^^^^^^^ volume `cron` exposes the node's system path `/etc/cron.d`
     - |
       apiVersion: v1
       kind: Pod
@@ -80,24 +80,24 @@ examples:
             image: registry.example/reader:1.4.2
             volumeMounts:
               - { name: kubelet, mountPath: /kubelet, readOnly: true }
-              #                             -------- container `reader` reads it here
+              #                             -------- container `reader` can read here
               - { name: aws, mountPath: /aws, readOnly: true }
-              #                         ---- container `reader` reads it here
+              #                         ---- container `reader` can read here
               - { name: gpu, mountPath: /dev/dri }
-              #                         -------- container `reader` writes to it here
+              #                         -------- container `reader` can write here
         volumes:
           - name: kubelet
             hostPath: { path: /var/lib/kubelet/pods }
-            #                 ^^^^^^^^^^^^^^^^^^^^^ warning: volume `kubelet` opens `/var/lib/kubelet/pods` of the node, where the secrets and volumes of all its pods lie
+            #                 ^^^^^^^^^^^^^^^^^^^^^ warning: volume `kubelet` exposes other pods' Secrets and volumes at `/var/lib/kubelet/pods`
           - name: aws
             hostPath: { path: /home/admin/.aws }
-            #                 ^^^^^^^^^^^^^^^^ warning: volume `aws` opens `/home/admin/.aws` of the node, where its cloud credentials lie
+            #                 ^^^^^^^^^^^^^^^^ warning: volume `aws` exposes the node's cloud credentials at `/home/admin/.aws`
           - name: gpu
             hostPath: { path: /dev/dri }
-            #                 ^^^^^^^^ info: volume `gpu` opens `/dev/dri` of the node, which leads to its devices
+            #                 ^^^^^^^^ info: volume `gpu` exposes the node's devices at `/dev/dri`
           - name: unused
             hostPath: { path: /sys }
-            #                 ^^^^ info: volume `unused` opens `/sys` of the node, which shows and steers its kernel
+            #                 ^^^^ info: volume `unused` exposes the node's kernel interfaces at `/sys`
     - |
       apiVersion: apps/v1
       kind: DaemonSet
@@ -111,11 +111,11 @@ examples:
               - name: node-exporter
                 image: registry.example/node-exporter:1.10.2
                 volumeMounts: [{ name: root, mountPath: /host/root, readOnly: true }]
-                #                                       ---------- container `node-exporter` reads it here
+                #                                       ---------- container `node-exporter` can read here
             volumes:
               - name: root
                 hostPath: { path: / }
-                #                 ^ info: volume `root` opens `/` of the node, which is all of it
+                #                 ^ info: volume `root` exposes the node's entire file system at `/`
     - |
       apiVersion: apps/v1
       kind: Deployment
@@ -131,11 +131,11 @@ examples:
               - name: nfs
                 image: registry.example/nfsplugin:v4.12.1
                 volumeMounts: [{ name: pods, mountPath: /var/lib/kubelet/pods, mountPropagation: Bidirectional }]
-                #                                       --------------------- container `nfs` writes to it here
+                #                                       --------------------- container `nfs` can write here
             volumes:
               - name: pods
                 hostPath: { path: /var/lib/kubelet/pods, type: Directory }
-                #                 ^^^^^^^^^^^^^^^^^^^^^ info: volume `pods` opens `/var/lib/kubelet/pods` of the node, where the secrets and volumes of all its pods lie
+                #                 ^^^^^^^^^^^^^^^^^^^^^ info: volume `pods` exposes other pods' Secrets and volumes at `/var/lib/kubelet/pods`
   good:
     - |
       apiVersion: v1

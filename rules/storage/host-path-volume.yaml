@@ -64,17 +64,17 @@ examples:
                 image: registry.example/wiki:2.5.0
                 volumeMounts:
                   - { name: data, mountPath: /data }
-                  #                          ----- container `wiki` writes to it here
+                  #                          ----- container `wiki` can write here
                   - { name: media, mountPath: /media, readOnly: true }
-                  #                           ------ container `wiki` reads it here
+                  #                           ------ container `wiki` can read here
             volumes:
               - name: data
                 hostPath:
                   path: /srv/wiki
-                  #     ^^^^^^^^^ what is written to volume `data` stays in `/srv/wiki` of one node when the pod moves
+                  #     ^^^^^^^^^ volume `data` leaves its data in host path `/srv/wiki` when the pod moves
               - name: media
                 hostPath: { path: /mnt/media }
-                #                 ^^^^^^^^^^ info: volume `media` reads `/mnt/media`, which a pod on another node does not find
+                #                 ^^^^^^^^^^ info: volume `media` reads host path `/mnt/media`, which other nodes might lack
     - |
       apiVersion: v1
       kind: Pod
@@ -84,11 +84,11 @@ examples:
           - name: app
             image: registry.example/app:1.4.2
             volumeMounts: [{ name: work, mountPath: /work }]
-            #                                       ----- container `app` writes to it here
+            #                                       ----- container `app` can write here
         volumes:
           - name: work
             hostPath: { path: /tmp/../tmp/work }
-            #                 ^^^^^^^^^^^^^^^^ what is written to volume `work` stays in `/tmp/../tmp/work` of one node when the pod moves, and most systems empty it when they boot
+            #                 ^^^^^^^^^^^^^^^^ volume `work` leaves its data in temporary host path `/tmp/../tmp/work` when the pod moves
     - |
       apiVersion: apps/v1
       kind: DaemonSet
@@ -102,11 +102,11 @@ examples:
               - name: cache
                 image: registry.example/cache:1.4.2
                 volumeMounts: [{ name: blobs, mountPath: /blobs }]
-                #                                        ------ container `cache` writes to it here
+                #                                        ------ container `cache` can write here
             volumes:
               - name: blobs
                 hostPath: { path: /var/cache/blobs }
-                #                 ^^^^^^^^^^^^^^^^ info: volume `blobs` keeps its data in `/var/cache/blobs` of each node
+                #                 ^^^^^^^^^^^^^^^^ info: volume `blobs` stores data in host path `/var/cache/blobs` on each node
     - |
       apiVersion: apps/v1
       kind: Deployment
@@ -122,11 +122,11 @@ examples:
               - name: home
                 image: registry.example/home:2025.11.2
                 volumeMounts: [{ name: config, mountPath: /config }]
-                #                                         ------- container `home` writes to it here
+                #                                         ------- container `home` can write here
             volumes:
               - name: config
                 hostPath: { path: /srv/home }
-                #                 ^^^^^^^^^ info: volume `config` is `/srv/home` of a node that the pod is tied to
+                #                 ^^^^^^^^^ info: volume `config` uses host path `/srv/home` on a fixed node
       ---
       apiVersion: batch/v1
       kind: CronJob
@@ -142,11 +142,11 @@ examples:
                   - name: dump
                     image: registry.example/dump:1.4.2
                     volumeMounts: [{ name: out, mountPath: /out }]
-                    #                                      ---- container `dump` writes to it here
+                    #                                      ---- container `dump` can write here
                 volumes:
                   - name: out
                     hostPath: { path: /backup }
-                    #                 ^^^^^^^ info: what the job writes to volume `out` stays in `/backup` of the node it happened to run on
+                    #                 ^^^^^^^ info: volume `out` leaves the Job's output in host path `/backup`
     - |
       apiVersion: v1
       kind: Pod
@@ -157,19 +157,19 @@ examples:
             image: registry.example/agent:1.4.2
             volumeMounts:
               - { name: modules, mountPath: /lib/modules, readOnly: true }
-              #                             ------------ container `agent` reads it here
+              #                             ------------ container `agent` can read here
               - { name: cni, mountPath: /host/cni }
-              #                         --------- container `agent` writes to it here
+              #                         --------- container `agent` can write here
         volumes:
           - name: modules
             hostPath: { path: /lib/modules }
-            #                 ^^^^^^^^^^^^ info: volume `modules` is `/lib/modules` of the node
+            #                 ^^^^^^^^^^^^ info: volume `modules` uses host path `/lib/modules`
           - name: cni
             hostPath: { path: /opt/cni/bin }
-            #                 ^^^^^^^^^^^^ info: volume `cni` lets a container write to `/opt/cni/bin` of the node
+            #                 ^^^^^^^^^^^^ info: volume `cni` allows writing to host path `/opt/cni/bin`
           - name: unused
             hostPath: { path: /srv/unused }
-            #                 ^^^^^^^^^^^ info: volume `unused` is `/srv/unused` of the node
+            #                 ^^^^^^^^^^^ info: volume `unused` uses host path `/srv/unused`
   good:
     - |
       apiVersion: v1

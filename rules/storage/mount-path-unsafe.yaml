@@ -34,9 +34,9 @@ examples:
             workingDir: /srv/web
             volumeMounts:
               - { name: data, mountPath: data }
-              #                          ^^^^ `data` is mounted at `/data`, wherever container `web` works
+              #                          ^^^^ container `web` has the relative mount path `data`, which means `/data`
               - { name: conf, mountPath: /etc/web }
-              #                          -------- hidden by it
+              #                          -------- this mount is hidden
               - { name: more, mountPath: /etc/web/ }
               #                          ^^^^^^^^^ container `web` mounts two volumes at `/etc/web`
     - |
@@ -52,15 +52,15 @@ examples:
               - name: fetch
                 image: registry.example/fetch:1.4.2
                 volumeMounts: [{ name: cache, mountPath: ~/.cache }]
-                #                                        ^^^^^^^^ `~/.cache` is mounted at `/~/.cache`, wherever container `fetch` works
+                #                                        ^^^^^^^^ container `fetch` has the relative mount path `~/.cache`, which means `/~/.cache`
             containers:
               - name: build
                 image: registry.example/build:1.4.2
                 volumeMounts:
                   - { name: source, mountPath: /src }
-                  #                            ---- hidden by it
+                  #                            ---- this mount is hidden
                   - { name: target, mountPath: ./src }
-                  #                            ^^^^^ `./src` is mounted at `/src`, wherever container `build` works
+                  #                            ^^^^^ container `build` has the relative mount path `./src`, which means `/src`
                   #                            ^^^^^ container `build` mounts two volumes at `/src`
   good:
     - |

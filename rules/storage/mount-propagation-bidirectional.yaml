@@ -15,7 +15,7 @@ peers:
   monokle: [KBP115]
 
 target: container
-message: "what container `{name}` mounts appears on its node"
+message: container `{name}` propagates its mounts to the node
 help: |
   propagate mounts only from the node to the container:
   mountPropagation: HostToContainer
@@ -24,7 +24,7 @@ cases:
     severity: info
     when: { facts: [storage-driver] }
   unprivileged:
-    message: "container `{name}` is refused: only a privileged one may mount for its node"
+    message: container `{name}` must be privileged to use `Bidirectional` propagation
     when:
       self:
         not:
@@ -56,11 +56,11 @@ examples:
                   - name: mounts
                     mountPath: /mnt/fuse
                     mountPropagation: Bidirectional
-                    #                 ^^^^^^^^^^^^^ what container `fuse` mounts appears on its node
+                    #                 ^^^^^^^^^^^^^ container `fuse` propagates its mounts to the node
               - name: helper
                 image: registry.example/helper:1.0.0
                 volumeMounts: [{ name: mounts, mountPath: /mnt, mountPropagation: Bidirectional }]
-                #                                                                 ^^^^^^^^^^^^^ container `helper` is refused: only a privileged one may mount for its node
+                #                                                                 ^^^^^^^^^^^^^ container `helper` must be privileged to use `Bidirectional` propagation
     - |
       apiVersion: apps/v1
       kind: DaemonSet
@@ -77,7 +77,7 @@ examples:
                 image: registry.example/driver:1.0.0
                 securityContext: { privileged: true }
                 volumeMounts: [{ name: pods, mountPath: /var/lib/kubelet/pods, mountPropagation: Bidirectional }]
-                #                                                                                ^^^^^^^^^^^^^ info: what container `driver` mounts appears on its node
+                #                                                                                ^^^^^^^^^^^^^ info: container `driver` propagates its mounts to the node
   good:
     - |
       apiVersion: v1

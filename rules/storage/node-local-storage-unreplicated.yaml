@@ -44,7 +44,7 @@ examples:
           - metadata: { name: data }
             spec:
               storageClassName: fast-disks
-              #                 ^^^^^^^^^^ the only copy of the data of `mysql` and 1 more is on one node: so are volumes of class `fast-disks`
+              #                 ^^^^^^^^^^ class `fast-disks` stores the data of `mysql` and 1 more on only one node
               accessModes: [ReadWriteOnce]
               resources: { requests: { storage: 20Gi } }
       ---
@@ -54,7 +54,7 @@ examples:
       spec:
         instances: 1
         storage: { storageClass: fast-disks, size: 20Gi }
-        #                        ---------- `orders` keeps its data there
+        #                        ---------- used by `orders`
     - |
       # The built-in class of k3s, and replicated storage with one replica.
       apiVersion: v1
@@ -62,7 +62,7 @@ examples:
       metadata: { name: git }
       spec:
         storageClassName: local-path
-        #                 ^^^^^^^^^^ the only copy of the data of `git` is on one node: so are volumes of class `local-path`
+        #                 ^^^^^^^^^^ class `local-path` stores the data of `git` on only one node
         accessModes: [ReadWriteOnce]
         resources: { requests: { storage: 20Gi } }
       ---
@@ -93,7 +93,7 @@ examples:
       kind: MariaDB
       metadata: { name: shop }
       spec: { storage: { storageClassName: longhorn-single, size: 10Gi } }
-      #                                    ^^^^^^^^^^^^^^^ the only copy of the data of `shop` is on one node: so are volumes of class `longhorn-single`
+      #                                    ^^^^^^^^^^^^^^^ class `longhorn-single` stores the data of `shop` on only one node
   good:
     - |
       # The database replicates its own data.

@@ -45,7 +45,7 @@ examples:
         accessModes: [ReadWriteOnce]
         hostPath:
           path: /mnt/pg
-          #     ^^^^^^^ volume `pg` is `/mnt/pg` of whichever node the pod runs on, empty on all but one
+          #     ^^^^^^^ PersistentVolume `pg` uses host path `/mnt/pg` without node affinity
     - |
       apiVersion: v1
       kind: PersistentVolume
@@ -54,7 +54,7 @@ examples:
         capacity: { storage: 20Gi }
         accessModes: [ReadWriteOnce]
         local: { path: /mnt/disks/ssd0 }
-        #              ^^^^^^^^^^^^^^^ local volume `disk` does not say on which node `/mnt/disks/ssd0` lies, and the API server refuses it
+        #              ^^^^^^^^^^^^^^^ local PersistentVolume `disk` lacks the required `nodeAffinity` for `/mnt/disks/ssd0`
     - |
       apiVersion: v1
       kind: PersistentVolume
@@ -63,9 +63,9 @@ examples:
         capacity: { storage: 20Gi }
         accessModes: [ReadWriteOnce]
         hostPath: { path: /mnt/pg }
-        #                 ^^^^^^^ info: volume `tied` is a `hostPath` tied to a node; `local` says the same and is checked
+        #                 ^^^^^^^ info: PersistentVolume `tied` uses `hostPath` with node affinity instead of `local`
         nodeAffinity:
-      # ------------ the node it is tied to
+      # ------------ node affinity set here
           required: { nodeSelectorTerms: [{ matchExpressions: [{ key: kubernetes.io/hostname, operator: In, values: [node-1] }] }] }
       ---
       apiVersion: v1
@@ -75,11 +75,11 @@ examples:
         capacity: { storage: 20Gi }
         accessModes: [ReadWriteOnce]
         local: { path: /mnt/pool }
-        #              ^^^^^^^^^ info: local volume `pool` is tied to a label that several nodes may carry, and `/mnt/pool` to one disk
+        #              ^^^^^^^^^ info: local PersistentVolume `pool` at `/mnt/pool` can match several nodes
         nodeAffinity:
           required:
             nodeSelectorTerms:
-          # ----------------- no term names a node
+          # ----------------- no term selects one node
               - matchExpressions: [{ key: disk.example/kind, operator: In, values: [ssd] }]
   good:
     - |

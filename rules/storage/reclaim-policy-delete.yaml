@@ -27,7 +27,7 @@ examples:
       apiVersion: storage.k8s.io/v1
       kind: StorageClass
       metadata: { name: fast }
-      #           ^^^^ class `fast` deletes a volume with its claim, and the data of `orders` is there
+      #           ^^^^ StorageClass `fast` deletes the data of `orders` together with its claim
       provisioner: ebs.csi.aws.com
       volumeBindingMode: WaitForFirstConsumer
       ---
@@ -37,7 +37,7 @@ examples:
       spec:
         instances: 3
         storage: { storageClass: fast, size: 20Gi }
-        #                        ---- `orders` keeps its data there
+        #                        ---- used by `orders`
     - |
       # A large claim that uses the default class, in a cluster with backups.
       apiVersion: storage.k8s.io/v1
@@ -47,7 +47,7 @@ examples:
         annotations: { storageclass.kubernetes.io/is-default-class: "true" }
       provisioner: rook-ceph.rbd.csi.ceph.com
       reclaimPolicy: Delete
-      #              ^^^^^^ info: class `standard` deletes a volume with its claim, and the data of `git` and 1 more is there
+      #              ^^^^^^ info: StorageClass `standard` deletes the data of `git` and 1 more together with its claim
       ---
       apiVersion: velero.io/v1
       kind: Schedule
@@ -66,10 +66,10 @@ examples:
         volumeClaimTemplates:
           - metadata: { name: data }
             spec: { accessModes: [ReadWriteOnce], resources: { requests: { storage: 10Gi } } }
-          # ---- `git` keeps its data there
+          # ---- used by `git`
           - metadata: { name: more }
             spec: { accessModes: [ReadWriteOnce], resources: { requests: { storage: 10Gi } } }
-          # ---- `git` keeps its data there
+          # ---- used by `git`
       ---
       apiVersion: apps/v1
       kind: StatefulSet
@@ -83,7 +83,7 @@ examples:
         volumeClaimTemplates:
           - metadata: { name: data }
             spec: { accessModes: [ReadWriteOnce], resources: { requests: { storage: 1Ti } } }
-          # ---- `archive` keeps its data there
+          # ---- used by `archive`
   good:
     - |
       apiVersion: storage.k8s.io/v1

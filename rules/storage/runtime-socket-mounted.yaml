@@ -54,19 +54,19 @@ examples:
                 image: registry.example/runner:1.4.2
                 volumeMounts:
                   - { name: docker, mountPath: /var/run/docker.sock, readOnly: true }
-                  #                            -------------------- container `runner` reads it here
+                  #                            -------------------- container `runner` can read here
                   - { name: run, mountPath: /host/run }
-                  #                         --------- container `runner` writes to it here
+                  #                         --------- container `runner` can write here
             volumes:
               - name: docker
                 hostPath: { path: /var/run/docker.sock }
-                #                 ^^^^^^^^^^^^^^^^^^^^ volume `docker` is the node's container runtime (`/var/run/docker.sock`): who reaches it is root on the node
+                #                 ^^^^^^^^^^^^^^^^^^^^ volume `docker` exposes the container runtime socket `/var/run/docker.sock`
               - name: run
                 hostPath: { path: /run }
-                #                 ^^^^ volume `run` holds the socket of the node's container runtime (in `/run`): who reaches it is root on the node
+                #                 ^^^^ volume `run` exposes the container runtime socket in `/run`
               - name: unused
                 hostPath: { path: /run/k3s/containerd/containerd.sock }
-                #                 ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ info: volume `unused` is the node's container runtime (`/run/k3s/containerd/containerd.sock`): who reaches it is root on the node
+                #                 ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ info: volume `unused` exposes the container runtime socket `/run/k3s/containerd/containerd.sock`
     - |
       apiVersion: apps/v1
       kind: DaemonSet
@@ -81,16 +81,16 @@ examples:
                 image: registry.example/scanner:1.4.2
                 volumeMounts:
                   - { name: containerd, mountPath: /containerd.sock }
-                  #                                ---------------- container `scanner` writes to it here
+                  #                                ---------------- container `scanner` can write here
                   - { name: crio, mountPath: /crio }
-                  #                          ----- container `scanner` writes to it here
+                  #                          ----- container `scanner` can write here
             volumes:
               - name: containerd
                 hostPath: { path: /run/containerd/containerd.sock }
-                #                 ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning: volume `containerd` is the node's container runtime (`/run/containerd/containerd.sock`): who reaches it is root on the node
+                #                 ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning: volume `containerd` exposes the container runtime socket `/run/containerd/containerd.sock`
               - name: crio
                 hostPath: { path: /var/run/crio/ }
-                #                 ^^^^^^^^^^^^^^ info: volume `crio` holds the socket of the node's container runtime (in `/var/run/crio/`): who reaches it is root on the node
+                #                 ^^^^^^^^^^^^^^ info: volume `crio` exposes the container runtime socket in `/var/run/crio/`
     - |
       apiVersion: v1
       kind: Pod
@@ -100,7 +100,7 @@ examples:
           - name: runner
             image: registry.example/runner:1.4.2
             volumeMounts: [{ mountPath: /var/run/docker.sock }]
-            #                           ^^^^^^^^^^^^^^^^^^^^ info: container `runner` wants the node's container runtime (`/var/run/docker.sock`): who reaches it is root on the node
+            #                           ^^^^^^^^^^^^^^^^^^^^ info: container `runner` mounts the container runtime socket `/var/run/docker.sock`
   good:
     - |
       apiVersion: v1

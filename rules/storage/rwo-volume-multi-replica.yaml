@@ -31,7 +31,7 @@ examples:
       metadata: { name: media }
       spec:
         accessModes: [ReadWriteOnce]
-      # ----------- one node mounts at a time
+      # ----------- only one node can mount
         resources: { requests: { storage: 10Gi } }
       ---
       apiVersion: apps/v1
@@ -39,7 +39,7 @@ examples:
       metadata: { name: cms }
       spec:
         replicas: 3
-        #         ^ 3 pods of `cms` share claim `media`, which one node mounts at a time
+        #         ^ 3 pods of `cms` share claim `media`, which only one node can mount
         selector: { matchLabels: { app: cms } }
         template:
           metadata: { labels: { app: cms } }
@@ -51,7 +51,7 @@ examples:
             volumes:
               - name: media
                 persistentVolumeClaim: { claimName: media }
-                #                                   ----- the claim
+                #                                   ----- claim used here
     - |
       # Replicas from an autoscaler, and a DaemonSet with one pod per node.
       apiVersion: v1
@@ -59,7 +59,7 @@ examples:
       metadata: { name: spool, namespace: print }
       spec:
         accessModes: [ReadWriteOncePod]
-      # ----------- one pod mounts at a time
+      # ----------- only one pod can mount
         resources: { requests: { storage: 1Gi } }
       ---
       apiVersion: autoscaling/v2
@@ -69,7 +69,7 @@ examples:
         scaleTargetRef: { apiVersion: apps/v1, kind: Deployment, name: queue }
         minReplicas: 1
         maxReplicas: 5
-        #            - the autoscaler's upper bound
+        #            - autoscaler maximum
       ---
       apiVersion: apps/v1
       kind: Deployment
@@ -83,7 +83,7 @@ examples:
             volumes:
               - name: spool
                 persistentVolumeClaim: { claimName: spool }
-                #                                   ^^^^^ up to 5 pods of `queue` share claim `spool`, which one pod mounts at a time
+                #                                   ^^^^^ up to 5 pods of `queue` share claim `spool`, which only one pod can mount
       ---
       apiVersion: apps/v1
       kind: DaemonSet
@@ -97,7 +97,7 @@ examples:
             volumes:
               - name: spool
                 persistentVolumeClaim: { claimName: spool }
-                #                                   ^^^^^ the pods of `printer` on all nodes share claim `spool`, which one pod mounts at a time
+                #                                   ^^^^^ the pods of `printer` on all nodes share claim `spool`, which only one pod can mount
     - |
       # A local volume keeps all pods on one node. Two workloads share another claim.
       apiVersion: v1
@@ -106,8 +106,7 @@ examples:
       spec:
         storageClassName: local-path
         accessModes: [ReadWriteOnce]
-      # ----------- one node mounts at a time
-      # ----------- one node mounts it at a time
+      # ----------- only one node can mount
         resources: { requests: { storage: 10Gi } }
       ---
       apiVersion: apps/v1
@@ -115,14 +114,14 @@ examples:
       metadata: { name: web }
       spec:
         replicas: 2
-        #         ^ warning: 2 pods of `web` share claim `files`, which one node mounts at a time
+        #         ^ warning: 2 pods of `web` share claim `files`, which only one node can mount
         selector: { matchLabels: { app: web } }
         template:
           metadata: { labels: { app: web } }
           spec:
             containers: [{ name: web, image: 'registry.example/web:1.0.0' }]
             volumes: [{ name: files, persistentVolumeClaim: { claimName: files } }]
-            #                                                            ----- the claim
+            #                                                            ----- claim used here
       ---
       apiVersion: apps/v1
       kind: Deployment
@@ -134,7 +133,7 @@ examples:
           spec:
             containers: [{ name: indexer, image: 'registry.example/indexer:1.0.0' }]
             volumes: [{ name: files, persistentVolumeClaim: { claimName: files } }]
-            #                                                            ----- `indexer` mounts it here
+            #                                                            ----- also mounted by `indexer`
       ---
       apiVersion: apps/v1
       kind: Deployment
@@ -147,7 +146,7 @@ examples:
           spec:
             containers: [{ name: editor, image: 'registry.example/editor:1.0.0' }]
             volumes: [{ name: files, persistentVolumeClaim: { claimName: files } }]
-            #                                                            ^^^^^ info: `indexer` and `editor` both mount claim `files`, which one node mounts at a time
+            #                                                            ^^^^^ info: `indexer` and `editor` share claim `files`, which only one node can mount
   good:
     - |
       apiVersion: v1

@@ -32,14 +32,14 @@ examples:
       metadata: { name: grafana }
       spec:
         accessModes: [ReadWriteOnce]
-      # ----------- one node mounts it at a time
+      # ----------- only one node can mount
         resources: { requests: { storage: 5Gi } }
       ---
       apiVersion: apps/v1
       kind: Deployment
       metadata: { name: grafana }
       spec:
-      #^^^ a rollout of `grafana` starts the new pod while the old one has claim `grafana`, which its node does not let go: the rollout hangs
+      #^^^ a rolling update of `grafana` can hang while the old pod holds claim `grafana`
         replicas: 1
         selector: { matchLabels: { app: grafana } }
         template:
@@ -47,7 +47,7 @@ examples:
           spec:
             containers: [{ name: grafana, image: 'grafana/grafana:12.1.0' }]
             volumes: [{ name: data, persistentVolumeClaim: { claimName: grafana } }]
-            #                                                           ------- the claim
+            #                                                           ------- claim used here
     - |
       # Both pods run on the volume's node. This corrupts a database, and has severity `info` for other workloads.
       apiVersion: v1
@@ -56,7 +56,7 @@ examples:
       spec:
         storageClassName: local-path
         accessModes: [ReadWriteOnce]
-      # ----------- one node mounts it at a time
+      # ----------- only one node can mount
         resources: { requests: { storage: 5Gi } }
       ---
       apiVersion: apps/v1
@@ -66,28 +66,28 @@ examples:
         strategy:
           type: RollingUpdate
           rollingUpdate: { maxSurge: 1, maxUnavailable: 0 }
-          #                          ^ a rollout of `db` starts the new pod while the old one has claim `db`, and both write to it
+          #                          ^ a rolling update of `db` lets two pods write to claim `db`
         selector: { matchLabels: { app: db } }
         template:
           metadata: { labels: { app: db } }
           spec:
             containers: [{ name: db, image: 'mysql:8.4' }]
             volumes: [{ name: data, persistentVolumeClaim: { claimName: db } }]
-            #                                                           -- the claim
+            #                                                           -- claim used here
       ---
       apiVersion: apps/v1
       kind: Deployment
       metadata: { name: wiki }
       spec:
         strategy: { type: RollingUpdate }
-        #                 ^^^^^^^^^^^^^ info: a rollout of `wiki` starts the new pod while the old one has claim `db`, and both write to it
+        #                 ^^^^^^^^^^^^^ info: a rolling update of `wiki` lets two pods write to claim `db`
         selector: { matchLabels: { app: wiki } }
         template:
           metadata: { labels: { app: wiki } }
           spec:
             containers: [{ name: wiki, image: 'registry.example/wiki:1.0.0' }]
             volumes: [{ name: data, persistentVolumeClaim: { claimName: db } }]
-            #                                                           -- the claim
+            #                                                           -- claim used here
     - |
       # A host directory does not need to be attached.
       apiVersion: v1
@@ -101,7 +101,7 @@ examples:
       spec:
         storageClassName: manual
         accessModes: [ReadWriteOnce]
-      # ----------- one node mounts it at a time
+      # ----------- only one node can mount
         resources: { requests: { storage: 5Gi } }
       ---
       apiVersion: apps/v1
@@ -109,14 +109,14 @@ examples:
       metadata: { name: notes }
       spec:
         strategy: { type: RollingUpdate }
-        #                 ^^^^^^^^^^^^^ info: a rollout of `notes` starts the new pod while the old one has claim `notes`, and both write to it
+        #                 ^^^^^^^^^^^^^ info: a rolling update of `notes` lets two pods write to claim `notes`
         selector: { matchLabels: { app: notes } }
         template:
           metadata: { labels: { app: notes } }
           spec:
             containers: [{ name: notes, image: 'registry.example/notes:1.0.0' }]
             volumes: [{ name: data, persistentVolumeClaim: { claimName: notes } }]
-            #                                                           ----- the claim
+            #                                                           ----- claim used here
   good:
     - |
       apiVersion: v1

@@ -36,7 +36,7 @@ examples:
       kind: StatefulSet
       metadata: { name: queue }
       spec:
-      #^^^ StatefulSet `queue` keeps a database, and has no claims to keep it in
+      #^^^ StatefulSet `queue` runs a database but has no claims
         serviceName: queue
         selector: { matchLabels: { app: queue } }
         template:
@@ -55,14 +55,14 @@ examples:
           metadata: { labels: { app: ledger } }
           spec:
             containers: [{ name: ledger, image: 'registry.example/ledger:1.0.0', volumeMounts: [{ name: data, mountPath: /var/lib/ledger }] }]
-            #                                                                                                            ^^^^^^^^^^^^^^^ StatefulSet `ledger` has a directory for data that goes with the pod
+            #                                                                                                            ^^^^^^^^^^^^^^^ StatefulSet `ledger` has a data directory on ephemeral storage
             volumes: [{ name: data, emptyDir: {} }]
       ---
       apiVersion: apps/v1
       kind: StatefulSet
       metadata: { name: leader }
       spec:
-      #^^^ info: StatefulSet `leader` keeps nothing: a Deployment may be meant
+      #^^^ info: StatefulSet `leader` has no volumes and could be a Deployment
         serviceName: leader
         selector: { matchLabels: { app: leader } }
         template:

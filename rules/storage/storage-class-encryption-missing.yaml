@@ -29,12 +29,12 @@ examples:
       metadata: { name: fast }
       provisioner: ebs.csi.aws.com
       parameters: { type: gp3 }
-      #^^^^^^^^^ `ebs.csi.aws.com` does not encrypt the volumes of class `fast`
+      #^^^^^^^^^ StorageClass `fast` does not enable encryption in `ebs.csi.aws.com`
     - |
       apiVersion: storage.k8s.io/v1
       kind: StorageClass
       metadata: { name: longhorn }
-      #           ^^^^ `driver.longhorn.io` does not encrypt the volumes of class `longhorn`
+      #           ^^^^ StorageClass `longhorn` does not enable encryption in `driver.longhorn.io`
       provisioner: driver.longhorn.io
       ---
       apiVersion: storage.k8s.io/v1
@@ -43,7 +43,7 @@ examples:
       provisioner: storage.rbd.csi.ceph.com
       parameters:
         encrypted: "false"
-        #          ^^^^^^^ `storage.rbd.csi.ceph.com` does not encrypt the volumes of class `block`
+        #          ^^^^^^^ StorageClass `block` does not enable encryption in `storage.rbd.csi.ceph.com`
   good:
     - |
       apiVersion: storage.k8s.io/v1

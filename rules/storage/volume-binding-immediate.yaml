@@ -18,7 +18,7 @@ links:
 
 target: object
 kinds: [storage.k8s.io/StorageClass]
-message: "class `{name}` makes volumes on a node before it is known whether their pods can run there"
+message: StorageClass `{name}` picks a volume's node before its pod is scheduled
 help: |
   delay binding until the pod is scheduled:
   volumeBindingMode: WaitForFirstConsumer
@@ -46,7 +46,7 @@ cases:
       properties: { volumeBindingMode: { not: { const: Immediate } } }
   zone:
     unless: [one-zone]
-    message: "class `{name}` makes disks in a zone before it is known whether their pods can run there"
+    message: StorageClass `{name}` picks a volume's zone before its pod is scheduled
     when:
       self:
         required: [provisioner]
@@ -73,12 +73,12 @@ examples:
       metadata: { name: local }
       provisioner: kubernetes.io/no-provisioner
       volumeBindingMode: Immediate
-      #                  ^^^^^^^^^ class `local` makes volumes on a node before it is known whether their pods can run there
+      #                  ^^^^^^^^^ StorageClass `local` picks a volume's node before its pod is scheduled
       ---
       apiVersion: storage.k8s.io/v1
       kind: StorageClass
       metadata: { name: fast }
-      #           ^^^^ class `fast` makes disks in a zone before it is known whether their pods can run there
+      #           ^^^^ StorageClass `fast` picks a volume's zone before its pod is scheduled
       provisioner: ebs.csi.aws.com
       parameters: { type: gp3 }
     - config: |
@@ -89,7 +89,7 @@ examples:
         apiVersion: storage.k8s.io/v1
         kind: StorageClass
         metadata: { name: lvm, annotations: { storageclass.kubernetes.io/is-default-class: "true" } }
-        #           ^^^^ class `lvm` makes volumes on a node before it is known whether their pods can run there
+        #           ^^^^ StorageClass `lvm` picks a volume's node before its pod is scheduled
         provisioner: topolvm.io
         ---
         apiVersion: storage.k8s.io/v1

@@ -15,7 +15,7 @@ peers:
 
 target: object
 kinds: [apps/StatefulSet]
-message: "a claim of `{name}` is for many nodes, although one pod uses it"
+message: "{kind} `{name}` requests a multi-node volume for a single pod"
 help: |
   use a single-node access mode:
   accessModes: [ReadWriteOnce]
@@ -47,7 +47,7 @@ examples:
           - metadata: { name: data }
             spec:
               accessModes: [ReadWriteMany]
-            # ^^^^^^^^^^^ a claim of `web` is for many nodes, although one pod uses it
+            # ^^^^^^^^^^^ StatefulSet `web` requests a multi-node volume for a single pod
               resources: { requests: { storage: 1Gi } }
     - |
       apiVersion: apps/v1
@@ -62,10 +62,10 @@ examples:
         volumeClaimTemplates:
           - metadata: { name: data }
             spec: { resources: { requests: { storage: 1Gi } } }
-          # ^^^^ a claim of `web` is for many nodes, although one pod uses it
+          # ^^^^ StatefulSet `web` requests a multi-node volume for a single pod
           - metadata: { name: empty }
             spec: { accessModes: [], resources: { requests: { storage: 1Gi } } }
-            #       ^^^^^^^^^^^ a claim of `web` is for many nodes, although one pod uses it
+            #       ^^^^^^^^^^^ StatefulSet `web` requests a multi-node volume for a single pod
   good:
     - |
       apiVersion: apps/v1

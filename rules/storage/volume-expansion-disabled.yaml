@@ -20,7 +20,7 @@ examples:
       apiVersion: storage.k8s.io/v1
       kind: StorageClass
       metadata: { name: fast }
-      #           ^^^^ volumes of class `fast` cannot be made larger, and the data of `mysql` grows there
+      #           ^^^^ StorageClass `fast` does not allow expanding the volumes of `mysql`
       provisioner: ebs.csi.aws.com
       ---
       apiVersion: apps/v1
@@ -35,20 +35,20 @@ examples:
         volumeClaimTemplates:
           - metadata: { name: data }
             spec: { storageClassName: fast, accessModes: [ReadWriteOnce], resources: { requests: { storage: 20Gi } } }
-            #                         ---- `mysql` keeps its data there
+            #                         ---- used by `mysql`
     - |
       apiVersion: storage.k8s.io/v1
       kind: StorageClass
       metadata: { name: ceph-block }
       provisioner: rook-ceph.rbd.csi.ceph.com
       allowVolumeExpansion: false
-      #                     ^^^^^ volumes of class `ceph-block` cannot be made larger, and the data of `orders` and 1 more grows there
+      #                     ^^^^^ StorageClass `ceph-block` does not allow expanding the volumes of `orders` and 1 more
       ---
       apiVersion: postgresql.cnpg.io/v1
       kind: Cluster
       metadata: { name: orders }
       spec: { instances: 3, storage: { storageClass: ceph-block, size: 20Gi } }
-      #                                              ---------- `orders` keeps its data there
+      #                                              ---------- used by `orders`
       ---
       apiVersion: apps/v1
       kind: Deployment
@@ -66,7 +66,7 @@ examples:
       kind: PersistentVolumeClaim
       metadata: { name: images }
       spec: { storageClassName: ceph-block, accessModes: [ReadWriteOnce], resources: { requests: { storage: 20Gi } } }
-      #                         ---------- `registry` keeps its data there
+      #                         ---------- used by `registry`
   good:
     - |
       apiVersion: storage.k8s.io/v1

@@ -56,14 +56,14 @@ examples:
                 image: registry.example/wiki:2.5.0
                 volumeMounts:
                   - { name: date, mountPath: /data }
-                  #         ^^^^ container `wiki` mounts volume `date`, which the pod does not have; it has `data`
+                  #         ^^^^ container `wiki` mounts the undefined volume `date`; did you mean `data`?
                   - { name: conf, mountPath: /etc/wiki }
-                  #                          --------- here already
+                  #                          --------- path first used here
                   - { name: extra, mountPath: /etc/wiki }
                   #                           ^^^^^^^^^ container `wiki` mounts two volumes at `/etc/wiki`
             volumes:
               - name: data
-              # ^^^^ info: volume `data` is mounted by no container
+              # ^^^^ info: volume `data` is not mounted by any container
                 persistentVolumeClaim: { claimName: wiki }
               - name: conf
                 configMap: { name: wiki }
@@ -83,14 +83,14 @@ examples:
               - name: db
                 image: registry.example/db:16.4
                 volumeMounts: [{ name: data, mountPath: /data }, { name: run, mountPath: /run }, { name: certificates, mountPath: /tls }]
-                #                                                                                        ^^^^^^^^^^^^ container `db` mounts volume `certificates`, which the pod does not have
+                #                                                                                        ^^^^^^^^^^^^ container `db` mounts the undefined volume `certificates`
                 volumeDevices: [{ name: raw, devicePath: /dev/raw }]
-                #                       ^^^ container `db` mounts volume `raw`, which the pod does not have
+                #                       ^^^ container `db` mounts the undefined volume `raw`
             volumes:
               - { name: run, emptyDir: { sizeLimit: 1Mi } }
-              #         --- of this name already
+              #         --- name first used here
               - { name: run, configMap: { name: run } }
-              #         ^^^ the pod has two volumes called `run`
+              #         ^^^ StatefulSet `db` has two volumes named `run`
         volumeClaimTemplates:
           - metadata: { name: data }
             spec: { accessModes: [ReadWriteOnce], resources: { requests: { storage: 8Gi } } }

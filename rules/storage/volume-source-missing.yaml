@@ -34,10 +34,10 @@ examples:
           - name: db
             image: registry.example/db:16.4
             volumeMounts: [{ name: data, mountPath: /data }]
-            #                                       ----- what is written here is gone with the pod
+            #                                       ----- data written here is ephemeral
         volumes:
           - name: data
-          # ^^^^ volume `data` has no source, so it is an empty directory
+          # ^^^^ volume `data` has no source, so it becomes an `emptyDir`
     - |
       apiVersion: v1
       kind: Pod
@@ -49,7 +49,7 @@ examples:
         volumes:
           - name: conf
             configMap:
-          # ^^^^^^^^^ volume `conf` has a `configMap` that is null, so it is an empty directory
+          # ^^^^^^^^^ volume `conf` has a null `configMap`, so it becomes an `emptyDir`
     - |
       apiVersion: v1
       kind: Pod
@@ -60,7 +60,7 @@ examples:
             image: registry.example/mixed:1.4.2
         volumes:
           - name: all
-            #     ^^^ warning: the API server keeps nothing of a source of the projected volume `all`
+            #     ^^^ warning: projected volume `all` has an empty or unsupported source
             projected:
               sources:
                 - configMap: { name: settings }

@@ -36,7 +36,7 @@ examples:
         volumes:
           - name: films
             nfs: { server: nas.example.com, path: /films }
-          # ^^^ volume `films` is of the kind `nfs`, which is not allowed
+          # ^^^ volume `films` has the type `nfs`, which is not allowed
           - name: settings
             configMap: { name: player }
     - |
@@ -53,9 +53,9 @@ examples:
                 containers: [{ name: scan, image: 'registry.example/scan:1.0.0' }]
                 volumes:
                   - { name: host, hostPath: { path: /etc } }
-                  #                                 ^^^^ volume `host` is of the kind `hostPath`, which is not allowed
+                  #                                 ^^^^ volume `host` has the type `hostPath`, which is not allowed
                   - { name: disk, awsElasticBlockStore: { volumeID: vol-1 } }
-                  #               ^^^^^^^^^^^^^^^^^^^^ volume `disk` is of the kind `awsElasticBlockStore`, which is not allowed
+                  #               ^^^^^^^^^^^^^^^^^^^^ volume `disk` has the type `awsElasticBlockStore`, which is not allowed
   good:
     - |
       apiVersion: v1

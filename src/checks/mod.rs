@@ -1,4 +1,4 @@
-//! The rules that a schema cannot express, one function a file, `<group>/<id>.rs`.
+//! The rules that a schema cannot express, one per file: `<group>/<id>.rs`.
 
 pub(crate) mod backup;
 mod bootstrap;
@@ -28,27 +28,27 @@ use crate::rule::{Check, Rule};
 /// The function of each coded rule, sorted by id. `build.rs` derives the list from `rules/`.
 const CHECKS: &[(&str, Check)] = include!(concat!(env!("OUT_DIR"), "/checks.rs"));
 
-/// Every rule there is, sorted by id: each file of `rules/`, with its function if it is a coded one.
+/// Returns all built-in rules, sorted by ID.
 ///
 /// # Errors
-/// What is wrong with a rule; its file's test finds it first.
+/// Fails if a rule is invalid. The rule's tests catch this first.
 pub fn rules() -> Result<Vec<Rule>, String> {
     embedded::all()?.into_iter().map(rule).collect()
 }
 
-/// One rule, with its function if it is a coded one.
+/// Builds one rule, with its function if it is coded.
 ///
 /// # Errors
-/// What is wrong with it.
+/// Fails if the rule is invalid.
 pub fn rule(rule: Embedded) -> Result<Rule, String> {
     let check = check_of(&rule.id);
     Rule::new(&rule.id, &rule.group, rule.file, check).map_err(|fault| fault.message)
 }
 
-/// As [`rule`], for one as it was written, which has been read before: a built-in one by its tests, the user's own as it came in.
+/// Like [`rule`], for a rule that is already validated.
 ///
 /// # Errors
-/// What is wrong with its `kinds`.
+/// Fails if its `kinds` are invalid.
 pub fn as_written(rule: Embedded) -> Result<Rule, String> {
     let check = check_of(&rule.id);
     Rule::unread(&rule.id, &rule.group, rule.file, check).map_err(|fault| fault.message)

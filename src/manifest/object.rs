@@ -1,6 +1,7 @@
 //! Kubernetes objects, found in documents.
 
 use std::borrow::Cow;
+use std::fmt;
 
 use super::ChartValues;
 use crate::finding::ObjectName;
@@ -135,6 +136,16 @@ pub fn objects<'t>(
         }
     }
     found
+}
+
+/// Formats the object for a message: ``Deployment `web` ``, or `` `KubeletConfiguration` `` if it has no name.
+impl fmt::Display for Object<'_> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match &*self.name {
+            "" => write!(f, "`{}`", self.kind),
+            name => write!(f, "{} `{name}`", self.kind),
+        }
+    }
 }
 
 impl<'t> Object<'t> {

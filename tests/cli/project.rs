@@ -55,7 +55,7 @@ fn an_object_elsewhere_in_the_project_is_not_missing() {
         ("web/keeper.yaml", &*keeper),
         ("iam/robot.yaml", &*robot),
     ];
-    let missing = "ServiceAccount `robot` is in none of the files";
+    let missing = "ServiceAccount `robot` is not defined in any checked file";
     said(&files, &["web"]).keeps_quiet_about(missing).exits(0);
     said(&files, &["web/web.yaml"]).keeps_quiet_about(missing);
     said(&files, &["web", "--isolated"]).says(missing);
@@ -156,7 +156,7 @@ fn a_file_outside_of_a_project_is_a_file() {
         ("keeper.yaml", &*keeper),
         ("iam/robot.yaml", &*robot),
     ];
-    let missing = "ServiceAccount `robot` is in none of the files";
+    let missing = "ServiceAccount `robot` is not defined in any checked file";
     let run = |files: &[(&str, &str)], path: &str| {
         let disk = folder(files);
         let typed = check(&disk, "").args(["--select", "service-account-not-found"]);
@@ -187,7 +187,7 @@ fn standard_input_stands_where_its_name_says() {
         ]);
         typed.args(args.iter().copied()).given(&*web).run()
     };
-    let missing = "ServiceAccount `robot` is in none of the files";
+    let missing = "ServiceAccount `robot` is not defined in any checked file";
     given(&["--stdin-filename", "web/other.yaml"])
         .says("web/other.yaml:9:")
         .says(missing);

@@ -52,7 +52,7 @@ fn what_is_missing_is_named_where_its_kind_lives() {
     assert_eq!(said(&[empty, ("a/pod.yaml", POD)]), nothing);
     assert_eq!(
         said(&[empty, ("a/pod.yaml", POD), ("a/other.yaml", OTHER)]),
-        ["warning: ServiceAccount `robot` is in none of the files"]
+        ["warning: ServiceAccount `robot` is not defined in any checked file"]
     );
 }
 
@@ -356,7 +356,7 @@ fn a_delivery_names_the_namespace() {
     assert_eq!(said("shop"), nothing);
     assert_eq!(
         said("bank"),
-        ["warning: ServiceAccount `robot` is in none of the files"]
+        ["warning: ServiceAccount `robot` is not defined in any checked file"]
     );
 }
 

@@ -1,11 +1,11 @@
-//! Passwords of backups that only the cluster knows that the backups are for.
+//! Backup passwords that would be lost with the cluster.
 
 use crate::manifest::graph::{Graph, shares};
 use crate::manifest::{Object, ObjectSet, WorkloadRole, every, host_of};
 use crate::rule::SetContext;
 use crate::value::placeholder;
 
-/// Where products name the Secret with the password of their repository.
+/// Fields that refer to the Secret with a repository's password.
 const REFERENCES: &[((&str, &str), &str)] = &[
     (
         ("volsync.backube", "ReplicationSource"),
@@ -49,18 +49,18 @@ pub(crate) fn check(context: &SetContext) {
                 continue;
             }
             if let Some((maker, case, why)) = maker(graph, namespace, &name) {
-                let message = format!("the password of these backups (`{name}`) {why}");
+                let message = format!("backup password `{name}` {why}");
                 context
                     .report((index, node), message)
                     .case(case)
                     .likely()
-                    .label(context.name_of(maker), "the password comes from here");
+                    .label(context.name_of(maker), "password created here");
             }
         }
     }
 }
 
-/// What makes the Secret, and why nobody has it who has lost the cluster.
+/// Returns the object that creates the Secret, the case, and the end of the message.
 fn maker(
     graph: Graph<'_, '_>,
     namespace: Option<&str>,
@@ -73,7 +73,7 @@ fn maker(
         return Some((
             index,
             "sealed",
-            "can be opened with a key of the same cluster alone",
+            "can be decrypted only with a key in the same cluster",
         ));
     }
     let external = |object: &Object<'_>| {
@@ -87,17 +87,17 @@ fn maker(
         return Some((
             index,
             "generated",
-            "was made up in the cluster, and is written nowhere else",
+            "is generated in the cluster and stored nowhere else",
         ));
     }
     is_kept_inside(graph, object).then_some((
         index,
         "vault",
-        "is kept in a vault of the same cluster",
+        "is stored in a vault in the same cluster",
     ))
 }
 
-/// Whether somebody keeps the sealing key outside, as a manifest that is encrypted by other means.
+/// Whether the set contains a backup of the sealing key.
 fn has_sealing_key(set: &ObjectSet<'_>) -> bool {
     set.objects.iter().any(|object| {
         let label = object
@@ -107,7 +107,8 @@ fn has_sealing_key(set: &ObjectSet<'_>) -> bool {
     })
 }
 
-/// Whether a generator of external-secrets makes the value up: <https://external-secrets.io/latest/api/generator/password/>.
+/// Whether an external-secrets generator creates the value:
+/// <https://external-secrets.io/latest/api/generator/password/>.
 fn is_generated(object: &Object<'_>) -> bool {
     let sources = every(object.root, "/spec/dataFrom/*/sourceRef/generatorRef/kind");
     sources

@@ -38,7 +38,7 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     Some(())
 }
 
-/// How long Velero keeps a backup that says nothing: `defaultBackupTTL` of `pkg/cmd/server/config/config.go`.
+/// Velero's default retention: `defaultBackupTTL` in `pkg/cmd/server/config/config.go`.
 const VELERO_TTL: u64 = 30 * 86_400;
 
 /// A duration in whole seconds.
@@ -58,7 +58,7 @@ fn judge<'t>(
     between: Option<u64>,
 ) -> Option<()> {
     let (kept, between) = (kept?, between?);
-    // Velero takes nothing for its default.
+    // Velero treats zero as its default.
     if kept == 0 || between == 0 {
         return None;
     }
@@ -68,14 +68,14 @@ fn judge<'t>(
             "none-left",
             None,
             format!(
-                "a backup is kept for {}, and the next one is up to {} away: part of the time there is none",
-                words.0, words.1
+                "{} keeps backups for {}, but runs up to {} apart",
+                context.object, words.0, words.1
             ),
         )
     } else if kept < 2 * between {
         let message = format!(
-            "a backup is kept for {}, and the next one is up to {} away: one failure leaves none",
-            words.0, words.1
+            "{} keeps backups for {}, less than two intervals of {}",
+            context.object, words.0, words.1
         );
         ("one-left", Some(Severity::Warning), message)
     } else {

@@ -1,4 +1,4 @@
-//! Snapshots that stay with the volume, and no other backup.
+//! Snapshots in the volume's own storage that are the only backup.
 
 use rustc_hash::FxHashSet;
 
@@ -63,15 +63,15 @@ fn classes<'s, 't>(set: &'s ObjectSet<'t>) -> Vec<Class<'s, 't>> {
     in_pool.collect()
 }
 
-/// What takes data elsewhere.
+/// The backups that copy data to other storage.
 struct Movers<'t> {
-    /// Namespaces in which something does; `None` for one that is not known.
+    /// Namespaces with such a backup; `None` for an unknown namespace.
     namespaces: FxHashSet<Option<String>>,
-    /// Schedules of Velero that do.
+    /// Velero schedules that copy data.
     moving: Vec<Schedule<'t>>,
-    /// Those that leave snapshots where they are.
+    /// Velero schedules that only take snapshots.
     staying: Vec<Schedule<'t>>,
-    /// A recurring backup of Longhorn.
+    /// Whether Longhorn has a recurring backup.
     has_longhorn: bool,
 }
 
@@ -116,7 +116,7 @@ impl<'t> Movers<'t> {
         }
     }
 
-    /// Whether something may take the data of a namespace elsewhere.
+    /// Whether a backup might copy the namespace's data to other storage.
     fn take(&self, namespace: Option<&str>) -> bool {
         let is_any = namespace.is_none() && !self.namespaces.is_empty();
         is_any
@@ -138,8 +138,7 @@ fn task(object: &Object<'_>) -> Option<String> {
     task.map(|task| task.text().into_owned())
 }
 
-const MESSAGE: &str =
-    "snapshots stay in the storage that holds the volumes, and nothing takes the data elsewhere";
+const MESSAGE: &str = "stores its only snapshots in the same storage as the volumes";
 
 fn scheduled<'c, 't>(
     context: &'c SetContext<'_, 't>,
@@ -186,13 +185,16 @@ fn of_longhorn<'c>(
         .filter(|_| is_snapshot && !movers.any())?;
     Some(
         context
-            .report((index, node), MESSAGE)
+            .report(
+                (index, node),
+                format!("{} {MESSAGE}", context.objects[index]),
+            )
             .case("longhorn")
             .likely(),
     )
 }
 
-/// Velero takes the class with its label, else the only one of the driver.
+/// Velero uses the class with its label, or else the driver's only class.
 fn of_velero<'t>(
     context: &SetContext<'_, 't>,
     schedule: &Schedule<'t>,
@@ -225,12 +227,12 @@ fn violation<'c, 't>(
     mark: Anchor<'_, 't>,
     class: &Class<'_, 't>,
 ) -> Diagnostic<'c> {
-    let label = format!(
-        "`{}` keeps snapshots beside the volume",
-        class.driver.text()
-    );
+    let label = format!("`{}` stores snapshots locally", class.driver.text());
     context
-        .report((index, mark), MESSAGE)
+        .report(
+            (index, mark),
+            format!("{} {MESSAGE}", context.objects[index]),
+        )
         .case(case)
         .likely()
         .label((class.index, class.driver), label)

@@ -1,4 +1,4 @@
-//! Backups that are switched off.
+//! Suspended backup schedules.
 
 use super::jobs::makes_backups;
 use super::table;
@@ -12,7 +12,7 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     let kind = &object.kind;
     if let Some(product) = table::product(object) {
         let paused = Some(product.paused).filter(|pointer| !pointer.is_empty());
-        let message = format!("{kind} `{name}` is switched off: no backup is made");
+        let message = format!("{kind} `{name}` is suspended and creates no backups");
         if let Some(node) = paused.and_then(is_true) {
             context.report(node, message).case("product");
         }
@@ -23,7 +23,7 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     if object.is("batch", "CronJob") {
         let node = is_true("/spec/suspend")?;
         if let Some(why) = object_workload(context).and_then(makes_backups) {
-            let message = format!("CronJob `{name}` is suspended: no backup is made ({why})");
+            let message = format!("backup CronJob `{name}` is suspended ({why})");
             context.report(node, message).case("cron-job");
         }
     }
@@ -36,13 +36,16 @@ fn object_workload<'s, 't>(
     context.set.workload(context.index)
 }
 
-/// VolSync copies when its trigger says so; without a trigger it copies again and again.
+/// Reports a manual-only trigger. Without any trigger, VolSync copies continuously.
 fn by_hand(context: &ObjectContext) -> Option<()> {
     let trigger = context.node.at("/spec/trigger")?;
     let manual = trigger.get("manual")?;
     let is_scheduled = trigger.text_at("schedule").is_some();
     if !is_scheduled {
-        let message = "a copy is made only when somebody changes `manual`";
+        let message = format!(
+            "{} creates a backup only when `manual` changes",
+            context.object
+        );
         context
             .report(Anchor::Key(manual), message)
             .case("manual")

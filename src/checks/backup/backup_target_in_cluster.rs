@@ -1,4 +1,4 @@
-//! Backups that go to the cluster that they are to outlive.
+//! Backups that are stored in the cluster that they protect.
 
 use super::endpoints::{Endpoint, Inside, Reached, endpoints};
 use crate::finding::Severity;
@@ -34,40 +34,36 @@ fn judge<'t>(context: &SetContext<'_, 't>, endpoint: &Endpoint<'t>, reached: Rea
     match reached {
         Reached::Store(store) => {
             let (case, what) = match context.workload(store).is_some_and(is_ephemeral) {
-                true => ("ephemeral", ", and loses them with its pod"),
+                true => ("ephemeral", ", on ephemeral storage"),
                 false => ("store", ""),
             };
-            let message = format!(
-                "`{host}` is in the cluster that the backups are for: {} keeps them{what}",
-                name_of(store)
-            );
-            violation(case, message)
-                .labels(label(store, format!("{} is reached there", name_of(store))))
+            let message = format!("backup target `{host}` is in the same cluster{what}");
+            violation(case, message).labels(label(store, format!("served by {}", name_of(store))))
         }
         Reached::Service(service) => violation(
             "store",
-            format!("`{host}` is a Service of the cluster that the backups are for"),
+            format!("backup target `{host}` is a Service in the same cluster"),
         )
-        .labels(label(service, "this Service is meant".to_owned())),
+        .labels(label(service, "Service defined here".to_owned())),
         Reached::Name => violation(
             "name",
-            format!("`{host}` is a name of the cluster that the backups are for"),
+            format!("backup target `{host}` is a cluster-internal name"),
         )
         .severity(Severity::Warning)
         .likely(),
         Reached::Gateway(store, node) => violation(
             "gateway",
             format!(
-                "`{host}` is in the cluster: {} must run before anything can be restored",
+                "restoring from `{host}` needs the in-cluster {}",
                 name_of(store)
             ),
         )
         .severity(Severity::Info)
-        .label((store, node), "its data are outside"),
+        .label((store, node), "data stored externally"),
     };
 }
 
-/// Whether a store has no volume but those that go with the pod.
+/// Whether a store has only ephemeral volumes.
 fn is_ephemeral(workload: Workload<'_, '_>) -> bool {
     let is_kept = workload.pod.volumes().any(|volume| {
         [
@@ -87,6 +83,6 @@ fn is_ephemeral(workload: Workload<'_, '_>) -> bool {
         .root
         .at("/spec/volumeClaimTemplates")
         .is_some();
-    // What a custom resource starts may have claims of its operator.
+    // An operator might add claims to the pods of its custom resource.
     !is_kept && !has_templates && workload.object.is_builtin()
 }

@@ -1,4 +1,4 @@
-//! Backups that nobody has ever read.
+//! Backups that are never checked or restored.
 
 use std::borrow::Cow;
 
@@ -25,7 +25,7 @@ pub(crate) fn check(context: &SetContext) {
     of_jobs(context);
 }
 
-/// Case, place and words.
+/// Case, location and message.
 type Found<'t> = (&'static str, Anchor<'static, 't>, String);
 
 /// <https://docs.k8up.io/k8up/references/object-specifications.html>.
@@ -33,18 +33,18 @@ fn of_k8up<'t>(object: &Object<'t>) -> Option<Found<'t>> {
     let spec = object.root.get("spec")?;
     spec.get("backup")?;
     let mark = Anchor::missing(spec, "check");
-    let message = format!("nothing checks the backups of Schedule `{}`", object.name);
+    let message = format!("Schedule `{}` never checks its backups", object.name);
     spec.get("check")
         .is_none()
         .then_some(("k8up", mark, message))
 }
 
-/// What of the set reads backups.
+/// The restores in a set.
 #[derive(Default)]
 struct Read<'t> {
     /// Repositories of VolSync's destinations, with their namespace.
     repositories: FxHashSet<(Option<Cow<'t, str>>, Cow<'t, str>)>,
-    /// Whether a cluster of CloudNativePG begins with a backup.
+    /// Whether a CloudNativePG cluster bootstraps from a backup.
     begins_with_backup: bool,
 }
 
@@ -64,31 +64,34 @@ impl<'t> Read<'t> {
     }
 }
 
-/// A destination of the same repository is what a backup is read back with:
+/// A destination with the same repository restores the backup:
 /// <https://volsync.readthedocs.io/en/stable/usage/restic/index.html>.
 fn of_volsync<'t>(read: &Read<'t>, object: &Object<'t>) -> Option<Found<'t>> {
     let repository = object.root.at("/spec/restic/repository")?;
     let name = repository.text();
-    let message = format!("nothing reads the backups in `{name}` back");
+    let message = format!("backups in `{name}` are never restored");
     let is_read = read
         .repositories
         .contains(&(object.namespace.clone(), name));
     (!is_read).then_some(("volsync", Anchor::Value(repository), message))
 }
 
-/// A cluster that begins with the backup of another proves that it can be read:
+/// Bootstrapping a cluster from a backup proves that it is readable:
 /// <https://cloudnative-pg.io/documentation/current/recovery/>.
 fn of_cnpg<'t>(read: &Read<'t>, object: &Object<'t>) -> Option<Found<'t>> {
     let cluster = object.root.at("/spec/cluster/name")?;
-    let message = format!("no cluster begins with a backup of `{}`", cluster.text());
+    let message = format!(
+        "no cluster is restored from a backup of `{}`",
+        cluster.text()
+    );
     (!read.begins_with_backup).then_some(("cloudnative-pg", Anchor::Value(cluster), message))
 }
 
-/// Programs that can check what they wrote, and words of commands that do.
+/// Backup tools that can verify a repository, and their commands for it.
 const CHECKING: &[&str] = &["restic", "borg", "kopia"];
 const CHECKS: &[&str] = &["check", "verify", "restore", "extract"];
 
-/// Jobs that write to a repository, where no job of the set checks one.
+/// Reports backup jobs if no job in the set checks a repository.
 fn of_jobs(context: &SetContext) {
     let jobs = context
         .workloads()
@@ -99,7 +102,7 @@ fn of_jobs(context: &SetContext) {
     }
     for job in jobs.into_iter().filter(|job| makes_backups(*job).is_some()) {
         let name = context.name_of(job.index).node;
-        let message = format!("no job checks what CronJob `{}` writes", job.object.name);
+        let message = format!("no job checks the backups of CronJob `{}`", job.object.name);
         context
             .report((job.index, name), message)
             .case("job")

@@ -8,14 +8,14 @@ use crate::manifest::graph::{Graph, shares};
 use crate::manifest::{ObjectSet, VolumeTrait, WorkloadRole, source_of};
 use crate::yaml::Node;
 
-/// A claim for storage: an object, or a template that a StatefulSet makes claims of.
+/// A PersistentVolumeClaim or a StatefulSet's claim template.
 #[derive(Debug)]
 pub(super) struct Claim<'t> {
-    /// Where its object stands in the set.
+    /// The index of its object in the set.
     pub(super) object: usize,
-    /// The place of its name.
+    /// The node of its name.
     pub(super) node: Node<'t>,
-    /// What backups call it: `uploads`, `data-web` for the claims `data-web-0` and so on.
+    /// The name that backups use: `uploads`, or `data-web` for `data-web-0` and its siblings.
     pub(super) name: Cow<'t, str>,
     /// Its mapping, with `metadata` and `spec`.
     pub(super) root: Node<'t>,
@@ -23,7 +23,7 @@ pub(super) struct Claim<'t> {
     pub(super) users: Vec<usize>,
 }
 
-/// Parts of names of claims whose data may be lost, or are copies already.
+/// Name fragments of claims whose data is disposable or already a copy.
 const DISPOSABLE: &[&str] = &[
     "cache",
     "tmp",
@@ -42,7 +42,7 @@ const DISPOSABLE: &[&str] = &[
     "transcode",
 ];
 
-/// Roles whose data come back by themselves, or are no data of anybody's.
+/// Workload roles whose data can be rebuilt or discarded.
 const REBUILT: &[WorkloadRole] = &[
     WorkloadRole::Alertmanager,
     WorkloadRole::CiRunner,
@@ -50,13 +50,13 @@ const REBUILT: &[WorkloadRole] = &[
     WorkloadRole::Prometheus,
 ];
 
-/// The annotation that says that somebody outside saves the data, or that nobody needs to.
+/// The annotation that declares a backup to be external or unnecessary.
 const DECLARATION: &str = "seaworthy/backup";
 
-/// K8up's own: <https://docs.k8up.io/k8up/references/annotations.html>.
+/// The K8up equivalent: <https://docs.k8up.io/k8up/references/annotations.html>.
 const K8UP: &str = "k8up.io/backup";
 
-/// Every claim of a set whose data somebody may miss.
+/// Returns the claims that need a backup.
 pub(super) fn claims<'t>(graph: Graph<'_, 't>) -> Vec<Claim<'t>> {
     let set = graph.set;
     let users = users(set);
@@ -101,7 +101,7 @@ pub(super) fn claims<'t>(graph: Graph<'_, 't>) -> Vec<Claim<'t>> {
     found
 }
 
-/// How many workloads of one claim count.
+/// Maximum number of workloads to consider per claim.
 const MOST_USERS: usize = 32;
 
 /// The workloads that mount a claim, by its name.
@@ -135,7 +135,7 @@ fn is_declared(set: &ObjectSet<'_>, claim: &Claim<'_>) -> bool {
         || set.objects[claim.object].annotation(DECLARATION).is_some()
 }
 
-/// Whether it is bound to a share of a file server, which stands outside and has backups of its own or none.
+/// Whether the claim is bound to an external file share, whose backups are not visible here.
 fn is_share(graph: Graph<'_, '_>, claim: &Claim<'_>) -> bool {
     let name = claim.root.text_at("/spec/volumeName");
     let volume = name.and_then(|name| graph.cluster_wide(("", "PersistentVolume"), &name));

@@ -1,4 +1,4 @@
-//! What the backups of a set cover.
+//! Finds the backups that cover a claim.
 
 use std::borrow::Cow;
 
@@ -12,26 +12,26 @@ use crate::manifest::graph::{Graph, shares};
 use crate::manifest::{Object, Selector, every};
 use crate::yaml::{Kind, Node};
 
-/// Everything in a set that saves data.
+/// All backups in a set.
 #[derive(Debug)]
 pub(super) struct Coverage<'s, 't> {
     graph: Graph<'s, 't>,
     /// The schedules of Velero.
     pub(super) velero: Vec<Schedule<'t>>,
-    /// Namespaces of which something saves all claims; without a name, every one.
+    /// Namespaces whose claims are all backed up; `None` means every namespace.
     namespaces: FxHashMap<Option<Cow<'s, str>>, usize>,
-    /// Claims and workloads that somebody names, with the namespace of who does.
+    /// The backups that refer to each claim or workload name.
     named: FxHashMap<Cow<'t, str>, Vec<usize>>,
-    /// Choices of claims by their labels.
+    /// Backups that select claims by label.
     selectors: Vec<(usize, Selector<'t>)>,
-    /// A recurring backup of Longhorn.
+    /// Whether Longhorn has a recurring backup.
     longhorn: Option<usize>,
 }
 
-/// How many choices by label count: more stand only in a set that was made to be slow.
+/// Maximum number of selectors, to bound the work on hostile input.
 const MOST_SELECTORS: usize = 256;
 
-/// How many backups of one name are compared.
+/// Maximum number of backups to compare per name.
 const MOST_NAMED: usize = 64;
 
 impl<'s, 't> Coverage<'s, 't> {
@@ -59,7 +59,7 @@ impl<'s, 't> Coverage<'s, 't> {
 
     fn read(&mut self, index: usize, object: &'s Object<'t>) {
         match (object.group(), &*object.kind) {
-            // One snapshot, made by hand, saves nothing of tomorrow.
+            // A one-off snapshot does not protect future data.
             ("velero.io" | "snapshot.storage.k8s.io", _) => {}
             ("k8up.io", "Schedule") if object.root.at("/spec/backup").is_some() => {
                 let namespace = object.namespace.clone();
@@ -106,7 +106,7 @@ impl<'s, 't> Coverage<'s, 't> {
         }
     }
 
-    /// Kyverno can make a backup for each claim that it meets: <https://kyverno.io/docs/policy-types/cluster-policy/generate/>.
+    /// Kyverno can generate a backup for each claim: <https://kyverno.io/docs/policy-types/cluster-policy/generate/>.
     fn read_kyverno(&mut self, index: usize, object: &'s Object<'t>) {
         let rules = every(object.root, "/spec/rules/*").into_iter();
         for rule in rules.filter(|rule| generates_backups(*rule)) {
@@ -134,7 +134,7 @@ impl<'s, 't> Coverage<'s, 't> {
         }
     }
 
-    /// Kasten names namespaces by a label of its own: <https://docs.kasten.io/latest/api/policies.html>.
+    /// Kasten selects namespaces with its own label: <https://docs.kasten.io/latest/api/policies.html>.
     fn read_kasten(&mut self, index: usize, object: &'s Object<'t>) {
         let spec = object.root.get("spec").into_iter();
         let mut actions = spec.flat_map(|spec| spec.items_at("actions"));
@@ -162,7 +162,7 @@ impl<'s, 't> Coverage<'s, 't> {
         }
     }
 
-    /// Operators that nobody has a list of name the claim under a key that says so, the selected workload under `target`.
+    /// For unknown operators, looks for keys that typically name a claim, or a workload under `target`.
     fn read_any(&mut self, index: usize, object: &Object<'t>) {
         let mut pending: Vec<(Node<'t>, bool)> = object
             .root
@@ -190,7 +190,7 @@ impl<'s, 't> Coverage<'s, 't> {
         }
     }
 
-    /// What covers a claim.
+    /// Returns a backup that covers the claim.
     pub(super) fn of_claim(&self, claim: &Claim<'t>) -> Option<usize> {
         let object = &self.graph.set.objects[claim.object];
         let namespace = object.namespace.as_deref();
@@ -227,7 +227,7 @@ impl<'s, 't> Coverage<'s, 't> {
         schedules.find(covers).map(|schedule| schedule.object)
     }
 
-    /// What saves every claim of a namespace.
+    /// Returns a backup that covers every claim in the namespace.
     pub(super) fn of_namespace(&self, namespace: Option<&str>) -> Option<usize> {
         let own = namespace.map(|name| Some(Cow::Borrowed(name)));
         let named = match own {
@@ -237,7 +237,7 @@ impl<'s, 't> Coverage<'s, 't> {
         named.or_else(|| self.namespaces.get(&None)).copied()
     }
 
-    /// A claim, the claims `data-web-0` of the template `data-web`, or the workload that mounts it.
+    /// Returns a backup that names the claim, a claim from its template (`data-web-0`), or its workload.
     fn by_name(&self, claim: &Claim<'t>, namespace: Option<&str>) -> Option<usize> {
         let first = format!("{}-0", claim.name);
         let users = claim
@@ -247,7 +247,7 @@ impl<'s, 't> Coverage<'s, 't> {
         self.of_names([&*claim.name, &first].into_iter().chain(users), namespace)
     }
 
-    /// What saves a claim or a workload of one of these names.
+    /// Returns a backup that refers to one of these names.
     pub(super) fn of_names<'n>(
         &self,
         mut names: impl Iterator<Item = &'n str>,
@@ -273,7 +273,7 @@ impl<'s, 't> Coverage<'s, 't> {
         found.map(|(index, _)| *index)
     }
 
-    /// Something that saves data, if there is anything: what it does not cover was forgotten.
+    /// Returns any backup. Its presence suggests that uncovered claims were forgotten.
     pub(super) fn witness(&self) -> Option<usize> {
         let named = self.named.values().flatten();
         let all = named
@@ -286,7 +286,7 @@ impl<'s, 't> Coverage<'s, 't> {
     }
 }
 
-/// Whether a rule of Kyverno makes objects that save data, or jobs that do.
+/// Whether a Kyverno rule generates backup objects or jobs.
 fn generates_backups(rule: Node<'_>) -> bool {
     let Some(made) = rule.get("generate") else {
         return false;
@@ -299,10 +299,10 @@ fn generates_backups(rule: Node<'_>) -> bool {
             .any(|container| table::dump_program(container).is_some())
 }
 
-/// How much of a custom resource is searched for the name of a claim.
+/// Maximum number of nodes to search for a claim name in one custom resource.
 const MOST_NODES: usize = 400;
 
-/// Whether a custom resource is about saving data, by its group or kind; the one that gets data back is not.
+/// Whether the group or kind suggests a backup resource. Restore resources do not count.
 fn is_about_backups(group: &str, kind: &str) -> bool {
     let group = group.to_ascii_lowercase();
     let kind = kind.to_ascii_lowercase();
@@ -317,7 +317,7 @@ fn is_about_backups(group: &str, kind: &str) -> bool {
         && (is_copy(&kind) || (is_source && (is_copy(&group) || group.starts_with("kopiur."))))
 }
 
-/// Keys under which operators name what they save: the claim itself, or the workload that mounts it.
+/// Whether operators use this key for the claim or workload to back up.
 fn names_claim(key: &str) -> bool {
     matches!(
         key,
@@ -334,7 +334,7 @@ fn names_claim(key: &str) -> bool {
     )
 }
 
-/// Whether Longhorn may keep it: its class says so, or says nothing.
+/// Whether the claim's class is Longhorn or unset.
 fn may_be_longhorn(graph: Graph<'_, '_>, claim: &Claim<'_>) -> bool {
     let Some(class) = claim.root.text_at("/spec/storageClassName") else {
         return true;
@@ -346,7 +346,7 @@ fn may_be_longhorn(graph: Graph<'_, '_>, claim: &Claim<'_>) -> bool {
     }
 }
 
-/// Whether it is filled from a backup: what made it goes on making more.
+/// Whether the claim is restored from a backup, which implies ongoing backups.
 fn is_restored(claim: &Claim<'_>) -> bool {
     let source = ["/spec/dataSourceRef/kind", "/spec/dataSource/kind"];
     let kind = source

@@ -1,4 +1,4 @@
-//! Databases that an operator runs and nobody backs up.
+//! Operator-managed databases without backups.
 
 use rustc_hash::FxHashMap;
 
@@ -32,22 +32,19 @@ pub(crate) fn check(context: &SetContext) {
             .or_else(|| coverage.of_namespace(namespace));
         match other {
             None => {}
-            // Files of a running database: better than nothing.
+            // A file backup of a running database offers partial protection.
             Some(other) if context.objects[other].group() == "k8up.io" => {
                 violation
                     .edit(|it| it.labels.clear())
                     .severity(Severity::Info)
-                    .label(
-                        context.name_of(other),
-                        "this copies its files while it runs",
-                    );
+                    .label(context.name_of(other), "backs up only its live files");
             }
             Some(_) => violation.cancel(),
         }
     }
 }
 
-/// Whether it copies another database, or somebody said that its backups are elsewhere.
+/// Whether the database is a replica or declares an external backup.
 fn is_excused(object: &Object<'_>, database: &Database) -> bool {
     let replica = Some(database.replica).filter(|pointer| !pointer.is_empty());
     let replica = replica.and_then(|pointer| object.root.at(pointer));
@@ -55,13 +52,13 @@ fn is_excused(object: &Object<'_>, database: &Database) -> bool {
         || object.annotation("seaworthy/backup").is_some()
 }
 
-/// What makes backups of databases, by kind and by the database's name.
+/// Database backup objects, by kind and database name.
 struct Makers<'s, 't>(
     FxHashMap<(&'static str, String), Vec<usize>>,
     &'s ObjectSet<'t>,
 );
 
-/// How many of one name are compared.
+/// Maximum number of objects to compare per name.
 const MOST: usize = 64;
 
 impl<'s, 't> Makers<'s, 't> {
@@ -87,7 +84,7 @@ impl<'s, 't> Makers<'s, 't> {
         Self(found, set)
     }
 
-    /// Whether something makes backups of the database.
+    /// Whether the database has a backup object.
     fn has(&self, object: &Object<'_>, database: &Database) -> bool {
         database.made_by.iter().any(|((_, kind), _)| {
             let makers = self.0.get(&(*kind, object.name.clone().into_owned()));
@@ -99,7 +96,7 @@ impl<'s, 't> Makers<'s, 't> {
         })
     }
 
-    /// Something of the kind that makes backups of another database.
+    /// Returns an object of this kind that backs up another database.
     fn witness(&self, database: &Database) -> Option<usize> {
         let kinds = || database.made_by.iter().map(|((_, kind), _)| *kind);
         let makers = self
@@ -128,14 +125,14 @@ fn judge<'c>(
     let switch = Some(database.enabled).filter(|pointer| !pointer.is_empty());
     let switch = switch.and_then(|pointer| object.root.at(pointer));
     if let Some(node) = switch.filter(|node| node.as_bool() == Some(false)) {
-        let message = format!("the backups of database `{name}` are switched off");
+        let message = format!("database `{name}` has backups disabled");
         return Some(context.report((index, node), message).case("disabled"));
     }
     let section = is_there(database.section);
     if section.is_none() && !database.section.is_empty() {
         let field = database.section[0].split('/').nth(2).unwrap_or("backup");
         let mark = Anchor::missing(spec, field);
-        // The Zalando operator may be told for all its databases where write-ahead logs go.
+        // The Zalando operator can configure WAL archiving globally.
         let is_global = object.group() == "acid.zalan.do" && !context.cluster.complete;
         return Some(
             context
@@ -151,7 +148,7 @@ fn judge<'c>(
     }
     let place = section.map_or(Anchor::Value(context.name_of(index).node), Anchor::Key);
     if !database.schedules.is_empty() && is_there(database.schedules).is_none() {
-        let message = format!("database `{name}` can be backed up, and no schedule does it");
+        let message = format!("database `{name}` has a backup target but no schedule");
         return Some(
             context
                 .report((index, place), message)
@@ -164,10 +161,9 @@ fn judge<'c>(
     }
     let witness = makers.witness(database);
     let is_known = witness.is_some() || context.cluster.complete;
-    let label =
-        witness.map(|other| label_at_name(context, other, "this backs up another database"));
+    let label = witness.map(|other| label_at_name(context, other, "backs up another database"));
     let kind = database.made_by[0].0.1;
-    let message = format!("no {kind} makes backups of database `{name}`");
+    let message = format!("database `{name}` has no {kind}");
     Some(
         context
             .report((index, place), message)
@@ -182,7 +178,7 @@ fn judge<'c>(
     )
 }
 
-/// Whether an entry of a list of schedules is switched off.
+/// Whether a schedule entry is disabled.
 fn is_off(node: Node<'_>) -> bool {
     node.is_false("enabled")
 }

@@ -1,4 +1,4 @@
-//! Where backups go, and what in the cluster is reached there.
+//! Finds backup targets and resolves them to objects in the cluster.
 
 use std::borrow::Cow;
 
@@ -14,27 +14,27 @@ use crate::manifest::{
 use crate::value::placeholder;
 use crate::yaml::{Node, base64};
 
-/// A place that backups go to, as it is written.
+/// A backup target.
 #[derive(Debug)]
 pub(crate) struct Endpoint<'t> {
-    /// Where its object stands in the set.
+    /// The index of its object in the set.
     pub(crate) object: usize,
-    /// The place.
+    /// The node with the address.
     pub(crate) node: Node<'t>,
-    /// The host in it.
+    /// The host part of the address.
     pub(crate) host: String,
 }
 
-/// Entries of Secrets in which backup programs find where they write: restic, VolSync, Longhorn.
+/// Secret keys that hold the target of restic, VolSync or Longhorn.
 const SECRET_KEYS: &[&str] = &["RESTIC_REPOSITORY", "KOPIA_REPOSITORY", "AWS_ENDPOINTS"];
 
-/// Parts of names of variables that say where a backup goes.
+/// Name fragments of variables that hold a backup target.
 const VARIABLES: &[&str] = &["REPOSITORY", "ENDPOINT", "S3_HOST", "S3_URL"];
 
-/// What the names of variables begin with that say what is saved: those of `etcdctl` and `etcdutl`.
+/// Prefixes of variables that hold the source instead: those of `etcdctl` and `etcdutl`.
 const SOURCES: &str = "ETCDCTL_";
 
-/// Every place that the backups of a set go to.
+/// Returns all backup targets in the set.
 pub(crate) fn endpoints<'t>(set: &ObjectSet<'t>) -> Vec<Endpoint<'t>> {
     let mut found = Vec::new();
     for (object, one) in set.objects.iter().enumerate() {
@@ -94,11 +94,10 @@ fn variables<'t>(workload: Workload<'_, 't>) -> Vec<Node<'t>> {
     named.filter_map(|variable| variable.get("value")).collect()
 }
 
-/// Schemes whose host is a bucket of a cloud.
+/// URL schemes whose host is a cloud bucket.
 const CLOUD_SCHEMES: &[&str] = &["s3", "gs", "gcs", "azblob", "az", "b2", "swift"];
 
-/// The host of a URL, of restic's `s3:https://host/bucket`, of a bare `host:port`; `None` where there is none, or where it is
-/// not known.
+/// Returns the host of a URL, restic's `s3:https://host/bucket` or `host:port`; `None` if it is missing or unknown.
 fn host(text: &str) -> Option<String> {
     let text = text.trim();
     if placeholder::is_unknown(text) || text.contains("$(") {
@@ -116,23 +115,23 @@ fn host(text: &str) -> Option<String> {
     host_of(text).filter(|_| !is_cloud)
 }
 
-/// What of a set is reached at which host.
+/// Maps hosts to objects in the set.
 pub(super) struct Inside<'s, 't> {
     graph: Graph<'s, 't>,
-    /// Hosts of object stores and of whatever else keeps backups here, with what is reached there.
+    /// The in-cluster stores, by host.
     stores: FxHashMap<Cow<'t, str>, usize>,
 }
 
-/// What a host is.
+/// The target that a host resolves to.
 #[derive(Debug)]
 pub(super) enum Reached<'t> {
-    /// A workload, or a custom resource of which an operator makes one.
+    /// A workload, or a custom resource that creates one.
     Store(usize),
     /// A Service of the set, whose pods are not in it.
     Service(usize),
-    /// A name of the cluster's DNS, of nothing that is in the set.
+    /// A cluster DNS name that matches nothing in the set.
     Name,
-    /// A workload whose data are outside the cluster's nodes, with where it says so.
+    /// A workload that stores its data externally, with the node that shows this.
     Gateway(usize, Node<'t>),
 }
 
@@ -154,7 +153,7 @@ impl<'s, 't> Inside<'s, 't> {
         Self { graph, stores }
     }
 
-    /// What of the set a host is, asked from a namespace.
+    /// Resolves a host as seen from a namespace.
     pub(super) fn reached(&self, host: &str, namespace: Option<&str>) -> Option<Reached<'t>> {
         if let Some(&store) = self.stores.get(host) {
             return Some(self.store(store));
@@ -173,7 +172,7 @@ impl<'s, 't> Inside<'s, 't> {
         }
     }
 
-    /// A Service without a selector, or another name, may lead anywhere.
+    /// A Service without a selector or of type `ExternalName` can point anywhere.
     fn service(&self, index: usize, service: &Object<'t>) -> Option<Reached<'t>> {
         let kind = service.root.text_at("/spec/type");
         if kind.as_deref() == Some("ExternalName") {
@@ -197,7 +196,7 @@ impl<'s, 't> Inside<'s, 't> {
         }
     }
 
-    /// Where a workload says that its data are not on the cluster's own nodes.
+    /// Returns the node that shows that a workload stores its data outside the cluster.
     fn outside(&self, workload: Workload<'s, 't>) -> Option<Node<'t>> {
         let mounts = workload
             .pod

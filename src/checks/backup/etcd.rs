@@ -1,4 +1,4 @@
-//! What clusters say of the backups of etcd: files of k3s and RKE2, Rancher, RKE, kops.
+//! Reads etcd backup settings from k3s, RKE2, Rancher, RKE and kops definitions.
 
 use crate::manifest::{Object, ObjectSet, Workload};
 use crate::rule::{Anchor, Diagnostic, SetContext, Site};
@@ -9,13 +9,13 @@ use crate::yaml::Node;
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Definition<'t> {
     source: SourceId,
-    /// Where it stands in the set, if it is an object.
+    /// Its index in the set, if it is an object.
     pub(super) object: Option<usize>,
     pub(super) root: Node<'t>,
     pub(super) form: Form,
 }
 
-/// Whose form a definition has.
+/// The format of a cluster definition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Form {
     /// The configuration file of a server of k3s or RKE2.
@@ -30,13 +30,13 @@ pub(super) enum Form {
     Kops,
     /// kubeadm's ClusterConfiguration.
     Kubeadm,
-    /// A control plane of the Cluster API whose machines keep etcd.
+    /// A Cluster API control plane with etcd on its own machines.
     ClusterApi,
     /// A control plane machine of Talos.
     Talos,
 }
 
-/// Keys of the configuration of k3s and RKE2 (<https://docs.k3s.io/cli/server>); two of them make a file one.
+/// Configuration keys of k3s and RKE2 (<https://docs.k3s.io/cli/server>). Two of them identify such a file.
 const SERVER_KEYS: &[&str] = &[
     "cluster-cidr",
     "cluster-init",
@@ -63,7 +63,7 @@ const SERVER_KEYS: &[&str] = &[
     "write-kubeconfig-mode",
 ];
 
-/// Keys that only a server with etcd of its own has.
+/// Keys that only a server with embedded etcd has.
 const ETCD_KEYS: &[&str] = &[
     "cluster-init",
     "etcd-disable-snapshots",
@@ -135,7 +135,7 @@ fn form_of(object: &Object<'_>) -> Option<Form> {
 }
 
 impl<'t> Definition<'t> {
-    /// A violation at a place of it.
+    /// Reports a violation in this definition.
     pub(super) fn violation<'c>(
         &self,
         context: &'c SetContext<'_, 't>,
@@ -150,17 +150,17 @@ impl<'t> Definition<'t> {
         context.report(spot, message)
     }
 
-    /// A switch that is on.
+    /// Returns the field if it is true.
     pub(super) fn is_on(&self, pointer: &str) -> Option<Node<'t>> {
         self.root.flag_at(pointer, true)
     }
 
-    /// The first of these fields that is there.
+    /// Returns the first of these fields that is set.
     pub(super) fn first(&self, pointers: &[&str]) -> Option<Node<'t>> {
         pointers.iter().find_map(|pointer| self.root.at(pointer))
     }
 
-    /// Where its snapshots are switched off.
+    /// Returns the setting that disables snapshots.
     pub(super) fn switched_off(&self) -> Option<Node<'t>> {
         let on = |pointers: &[&str]| pointers.iter().find_map(|pointer| self.is_on(pointer));
         match self.form {
@@ -181,7 +181,7 @@ impl<'t> Definition<'t> {
     }
 }
 
-/// Programs that save etcd, of those in `tables/backups.yaml`.
+/// The commands from `tables/backups.yaml` that back up etcd.
 const PROGRAMS: &[&str] = &[
     "etcdctl snapshot",
     "etcdutl snapshot",
@@ -189,7 +189,7 @@ const PROGRAMS: &[&str] = &[
     "k0s backup",
 ];
 
-/// Whether a workload saves etcd: by what it runs, or by its image.
+/// Whether a workload backs up etcd, based on its command or image.
 pub(crate) fn saves_etcd(workload: Workload<'_, '_>) -> bool {
     workload.pod.containers().any(|container| {
         let program = super::table::dump_program(container.node);

@@ -1,4 +1,4 @@
-//! Snapshots of etcd that stay on the machines that they are of.
+//! etcd snapshots that are stored only on the etcd nodes.
 
 use super::etcd::{Definition, Form, definitions, saves_etcd};
 use crate::manifest::Workload;
@@ -17,7 +17,7 @@ pub(crate) fn check(context: &SetContext) {
     }
 }
 
-const MESSAGE: &str = "snapshots of etcd stay on the machines that they are of";
+const MESSAGE: &str = "`etcd` snapshots are stored only on the etcd nodes";
 
 fn of_definition<'t>(context: &SetContext<'_, 't>, one: &Definition<'t>) -> Option<()> {
     let (case, mark) = match one.form {
@@ -39,7 +39,7 @@ fn of_definition<'t>(context: &SetContext<'_, 't>, one: &Definition<'t>) -> Opti
     Some(())
 }
 
-/// Where a server's file speaks of snapshots, or of etcd.
+/// Snapshot and etcd fields in a server's configuration file.
 const SERVER_PLACES: [&str; 5] = [
     "/etcd-snapshot-schedule-cron",
     "/etcd-snapshot-retention",
@@ -48,7 +48,7 @@ const SERVER_PLACES: [&str; 5] = [
     "/etcd-expose-metrics",
 ];
 
-/// Whether a server's snapshots go elsewhere: to an object store, or to a directory that is called like another machine's.
+/// Whether a server writes snapshots to an object store or to a directory that looks like a remote mount.
 fn is_server_sent(one: &Definition<'_>) -> bool {
     let s3 = one
         .root
@@ -61,20 +61,20 @@ fn is_server_sent(one: &Definition<'_>) -> bool {
     s3.is_some_and(|s3| s3.as_bool() != Some(false)) || is_elsewhere
 }
 
-/// Words of a command that sends something elsewhere.
+/// Command words that indicate an upload.
 const SENDERS: &[&str] = &[
     "aws", "az", "azcopy", "borg", "curl", "gcloud", "gsutil", "kopia", "mc", "minio", "rclone",
     "restic", "rsync", "s3", "s3cmd", "scp", "sftp", "ssh", "wget",
 ];
 
-/// A job that writes to the machine it runs on, and runs nothing that could send it elsewhere.
+/// Reports a job that writes to its node and has no upload command.
 fn of_job<'t>(context: &SetContext<'_, 't>, job: Workload<'_, 't>) -> Option<()> {
     let mut words = Vec::new();
     for container in job.pod.containers() {
         for list in ["command", "args"] {
             words.extend(container.node.items_at(list).map(Node::text));
         }
-        // An image with a name of its own may do anything.
+        // A custom image might upload the snapshot itself.
         words.push(container.node.text_at("image").unwrap_or_default());
         let variables = container.node.items_at("env");
         words.extend(

@@ -1,4 +1,4 @@
-//! Clusters whose etcd nobody saves.
+//! Clusters without etcd backups.
 
 use super::coverage::Coverage;
 use super::etcd::{Definition, Form, definitions, saves_etcd};
@@ -23,7 +23,7 @@ pub(crate) fn check(context: &SetContext) {
     }
 }
 
-/// What is switched off, or kept for no time.
+/// Reports snapshots that are disabled or have zero retention.
 fn explicit<'t>(context: &SetContext<'_, 't>, one: &Definition<'t>) {
     let off = one.switched_off();
     let retention = [
@@ -34,13 +34,10 @@ fn explicit<'t>(context: &SetContext<'_, 't>, one: &Definition<'t>) {
         .first(&retention)
         .filter(|node| node.as_i64() == Some(0));
     let (node, message) = match (off, none) {
-        (Some(node), _) => (
-            node,
-            "no snapshot of etcd is made: a lost quorum is a lost cluster",
-        ),
+        (Some(node), _) => (node, "`etcd` snapshots are disabled"),
         (None, Some(node)) => (
             node,
-            "no snapshot of etcd is kept: a lost quorum is a lost cluster",
+            "`etcd` snapshot retention is 0, so no snapshot is kept",
         ),
         _ => return,
     };
@@ -48,7 +45,7 @@ fn explicit<'t>(context: &SetContext<'_, 't>, one: &Definition<'t>) {
         .case("disabled");
 }
 
-/// kops saves to its state store unless it is told otherwise: <https://kops.sigs.k8s.io/operations/etcd_backup_restore_encryption/>.
+/// kops backs up to its state store by default: <https://kops.sigs.k8s.io/operations/etcd_backup_restore_encryption/>.
 fn of_kops<'t>(context: &SetContext<'_, 't>, one: &Definition<'t>) {
     for cluster in every(one.root, "/spec/etcdClusters/*") {
         let legacy = cluster
@@ -58,7 +55,7 @@ fn of_kops<'t>(context: &SetContext<'_, 't>, one: &Definition<'t>) {
             one.violation(
                 context,
                 Anchor::Value(node),
-                "this etcd is not managed, and nobody saves it",
+                "etcd with the `Legacy` provider is not backed up",
             )
             .case("disabled");
         }
@@ -70,7 +67,10 @@ fn of_kops<'t>(context: &SetContext<'_, 't>, one: &Definition<'t>) {
             one.violation(
                 context,
                 Anchor::Value(node),
-                "backups of etcd stay on the machine that they are of",
+                format!(
+                    "etcd backup store `{}` is on the etcd node itself",
+                    node.text()
+                ),
             )
             .case("disabled");
         }
@@ -81,7 +81,7 @@ fn of_kops<'t>(context: &SetContext<'_, 't>, one: &Definition<'t>) {
             one.violation(
                 context,
                 Anchor::Value(node),
-                format!("etcd is saved every `{}` only", node.text()),
+                format!("etcd is backed up only every `{}`", node.text()),
             )
             .case("rare")
             .severity(Severity::Warning);
@@ -89,7 +89,7 @@ fn of_kops<'t>(context: &SetContext<'_, 't>, one: &Definition<'t>) {
     }
 }
 
-/// Installers that save nothing by themselves, in a set that saves other things.
+/// Reports an installer without default backups, if the set backs up other data.
 fn absent<'t>(context: &SetContext<'_, 't>, one: &Definition<'t>) {
     let is_saved = context.workloads().any(saves_etcd)
         || context.objects.iter().any(|object| {
@@ -102,21 +102,21 @@ fn absent<'t>(context: &SetContext<'_, 't>, one: &Definition<'t>) {
     if is_saved || context.cluster.managed.is_some() || is_patched {
         return;
     }
-    // A management cluster describes others, whose backups are with them.
+    // A management cluster defines other clusters, whose backups are not in this set.
     let witness = Coverage::of(context.graph())
         .witness()
         .filter(|_| one.form != Form::ClusterApi);
     if witness.is_none() && !context.cluster.complete {
         return;
     }
-    let label = witness.map(|witness| label_at_name(context, witness, "this backs up other data"));
+    let label = witness.map(|witness| label_at_name(context, witness, "backs up other data"));
     let place = one
         .first(&["/machine/type", "/kind"])
         .map_or(Anchor::Key(one.root), Anchor::Value);
     one.violation(
         context,
         place,
-        "nothing saves the etcd of this cluster: its installer does not, and no job does",
+        "`etcd` is not backed up by the installer or by a job",
     )
     .case("absent")
     .severity(Severity::Warning)

@@ -1,10 +1,10 @@
-//! Workloads that make backups: by what they run.
+//! Recognizes backup workloads by their command or image.
 
 use super::table;
 use crate::manifest::{Object, Release, Workload, every, image_of_values};
 use crate::yaml::Node;
 
-/// Why a workload is taken for one that makes backups, in words; `None` for one that does not.
+/// Returns the evidence that a workload makes backups, for use in a message.
 pub(crate) fn makes_backups(workload: Workload<'_, '_>) -> Option<String> {
     if !matches!(
         &*workload.object.kind,
@@ -19,12 +19,12 @@ pub(crate) fn makes_backups(workload: Workload<'_, '_>) -> Option<String> {
             return Some(format!("it runs `{program}`"));
         }
         let image = container.node.text_at("image")?;
-        (is_job && table::is_backup_image(&image)).then(|| format!("it runs the image `{image}`"))
+        (is_job && table::is_backup_image(&image)).then(|| format!("image `{image}`"))
     })
 }
 
-/// Whether a release makes backups on a schedule: one of a chart whose values list the containers, as those of
-/// <https://bjw-s-labs.github.io/helm-charts/docs/app-template/> do.
+/// Whether a release runs scheduled backups. Its values must list the containers, as in
+/// <https://bjw-s-labs.github.io/helm-charts/docs/app-template/>.
 pub(super) fn is_release_with_backups(object: &Object<'_>) -> bool {
     let Some(release) = Release::of(object) else {
         return false;

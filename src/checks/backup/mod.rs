@@ -1,4 +1,4 @@
-//! Whether data are backed up, where backups go, and whether they can work.
+//! Rules about backup coverage, targets and schedules.
 
 pub(super) mod backup_key_in_cluster;
 pub(super) mod backup_retention_too_short;

@@ -1,4 +1,4 @@
-//! Sealed Secrets that nobody can open once the cluster is gone.
+//! Sealed Secrets whose private key is not backed up.
 
 use super::velero::{Schedule, schedules, texts};
 use crate::manifest::{Object, ObjectSet};
@@ -8,7 +8,7 @@ use crate::yaml::Node;
 /// The label of the Secrets that hold keys: <https://github.com/bitnami-labs/sealed-secrets#how-can-i-do-a-backup-of-my-sealedsecrets>.
 const KEY_LABEL: &str = "sealedsecrets.bitnami.com/sealed-secrets-key";
 
-/// Where the controller keeps them.
+/// The namespaces in which the controller stores its keys.
 const NAMESPACES: &[&str] = &["kube-system", "sealed-secrets"];
 
 pub(crate) fn check(context: &SetContext) -> Option<()> {
@@ -18,7 +18,10 @@ pub(crate) fn check(context: &SetContext) -> Option<()> {
         return None;
     }
     let name = context.name_of(first);
-    let message = "nothing of the set keeps the key that opens sealed Secrets: without the cluster nobody reads them";
+    let message = format!(
+        "the key that decrypts {} is not backed up",
+        context.objects[first]
+    );
     let is_whole = context.cluster.complete;
     context
         .report((first, name.node), message)
@@ -36,7 +39,7 @@ fn is_kept(set: &ObjectSet<'_>) -> bool {
         })
 }
 
-/// Whether a schedule of Velero takes the Secrets of the controller.
+/// Whether a Velero schedule includes the controller's Secrets.
 fn takes_keys(schedule: &Schedule<'_>) -> bool {
     let lists = |list: &str| {
         let resources = texts(schedule.template, list);
@@ -50,7 +53,7 @@ fn takes_keys(schedule: &Schedule<'_>) -> bool {
         && !lists("excludedResources")
 }
 
-/// A job or a `PushSecret` that speaks of the keys.
+/// Whether a job or `PushSecret` refers to the keys.
 fn names_key(object: &Object<'_>) -> bool {
     let is_meant = object.is("batch", "CronJob") || object.kind == "PushSecret";
     let text = || object.root.get("spec").map(Node::raw).unwrap_or_default();

@@ -1,44 +1,44 @@
-//! What is known of products that make backups, and of databases: `tables/backups.yaml`.
+//! Facts about backup products and databases, from `tables/backups.yaml`.
 
 use crate::manifest::Object;
 use crate::value::ImageReference;
 use crate::yaml::Node;
 
-/// A resource that makes backups or says where they go.
+/// A kind that creates backups or defines their target.
 #[derive(Debug)]
 pub(super) struct Product {
     kind: (&'static str, &'static str),
-    /// The field that stops it; empty where there is none.
+    /// The field that pauses it; empty if there is none.
     pub(super) paused: &'static str,
     /// Fields with the URL or host that backups go to.
     pub(super) endpoints: &'static [&'static str],
 }
 
-/// A resource of which an operator makes a database.
+/// A kind from which an operator creates a database.
 #[derive(Debug)]
 pub(super) struct Database {
     kind: (&'static str, &'static str),
-    /// Fields one of which must be there for any backup.
+    /// Backups need at least one of these fields.
     pub(super) section: &'static [&'static str],
-    /// The switch that may turn them off; empty where there is none.
+    /// The field that can disable backups; empty if there is none.
     pub(super) enabled: &'static str,
-    /// Fields one of which must be there for backups to be made again and again.
+    /// Recurring backups need at least one of these fields.
     pub(super) schedules: &'static [&'static str],
-    /// Kinds that make them, with the field that names the database.
+    /// Kinds that create its backups, with the field that refers to the database.
     pub(super) made_by: &'static [((&'static str, &'static str), &'static str)],
-    /// Set where it copies another database; empty where that is not said.
+    /// The field that marks it as a replica; empty if there is none.
     pub(super) replica: &'static str,
 }
 
 include!(concat!(env!("OUT_DIR"), "/backups.rs"));
 
-/// What is known of an object that makes backups or says where they go.
+/// Returns the table entry for a backup object.
 pub(super) fn product(object: &Object<'_>) -> Option<&'static Product> {
     let mut rows = PRODUCTS.iter();
     rows.find(|row| object.is(row.kind.0, row.kind.1))
 }
 
-/// Kinds of [`PRODUCTS`] that say where backups go and make none.
+/// Kinds in [`PRODUCTS`] that only define a target.
 const DESTINATIONS: &[&str] = &[
     "BackupStorage",
     "BackupStorageLocation",
@@ -49,22 +49,21 @@ const DESTINATIONS: &[&str] = &[
     "Repository",
 ];
 
-/// Whether an object says where backups go, and makes none.
+/// Whether an object only defines a backup target.
 pub(crate) fn is_destination(object: &Object<'_>) -> bool {
     product(object).is_some() && DESTINATIONS.contains(&&*object.kind)
 }
 
-/// What makes backups.
+/// The state of an object that creates backups.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Maker {
-    /// It makes them.
+    /// It is running.
     Active,
-    /// It would, and is switched off.
+    /// It is paused or disabled.
     Suspended,
 }
 
-/// Whether an object makes backups: a schedule, or a database that is told to save itself. The definition of a cluster says it of
-/// etcd, and is asked elsewhere.
+/// Returns the state of a schedule or of a database's own backups. etcd backups are handled separately.
 pub(crate) fn maker(object: &Object<'_>) -> Option<Maker> {
     let root = object.root;
     if let Some(database) = database(object) {
@@ -83,7 +82,7 @@ pub(crate) fn maker(object: &Object<'_>) -> Option<Maker> {
     })
 }
 
-/// What is known of an object that is a database.
+/// Returns the table entry for a database object.
 pub(super) fn database(object: &Object<'_>) -> Option<&'static Database> {
     let mut rows = DATABASES.iter();
     rows.find(|row| object.is(row.kind.0, row.kind.1))
@@ -100,7 +99,7 @@ pub(super) fn dump_program(container: Node<'_>) -> Option<&'static str> {
         let mut programs = DUMPS.iter();
         programs.any(|program| program.as_bytes().first() == first && program.starts_with(word))
     };
-    // Few containers run anything of the kind: no words are kept before one of them may be the first.
+    // Matches are rare, so skip words until one can start a command.
     let mut words = line
         .split(is_between_words)
         .skip_while(|word| !begins(word));
@@ -114,7 +113,7 @@ pub(super) fn dump_program(container: Node<'_>) -> Option<&'static str> {
     DUMPS.iter().find(is_run).copied()
 }
 
-/// What stands between the words of a shell's line; a path's last segment is a word of its own.
+/// Whether a character separates shell words. The last segment of a path counts as a word.
 fn is_between_words(c: char) -> bool {
     c.is_whitespace()
         || matches!(
@@ -123,7 +122,7 @@ fn is_between_words(c: char) -> bool {
         )
 }
 
-/// Whether an image is one that makes backups, by its name.
+/// Whether the image name is that of a backup tool.
 pub(super) fn is_backup_image(image: &str) -> bool {
     let path = ImageReference::parse(image).map(|image| image.path);
     let last = path.and_then(|path| path.rsplit('/').next());

@@ -1,4 +1,4 @@
-//! What Velero is told: which namespaces a schedule takes, and what of their volumes.
+//! Reads Velero schedules and server settings.
 
 use std::borrow::Cow;
 
@@ -6,19 +6,19 @@ use crate::manifest::{ObjectSet, Release, Selector};
 use crate::value::{glob, placeholder};
 use crate::yaml::Node;
 
-/// How many schedules of a set count: more stand only in a set that was made to be slow.
+/// Maximum number of schedules, to bound the work on hostile input.
 const MOST_SCHEDULES: usize = 64;
 
 /// A schedule that is not paused.
 #[derive(Debug)]
 pub(super) struct Schedule<'t> {
-    /// Where it stands in the set.
+    /// Its index in the set.
     pub(super) object: usize,
-    /// `spec.template`, or the whole object where it has none.
+    /// `spec.template`, or the whole object if that is missing.
     pub(super) template: Node<'t>,
     included: Vec<Cow<'t, str>>,
     excluded: Vec<Cow<'t, str>>,
-    /// One of them must choose what is saved; everything is where there is none.
+    /// An object must match one of these. If there are none, all objects match.
     selectors: Vec<Selector<'t>>,
 }
 
@@ -71,7 +71,7 @@ impl<'t> Schedule<'t> {
 }
 
 impl Schedule<'_> {
-    /// Whether it takes a namespace; one that is not known may be any.
+    /// Whether the schedule includes a namespace. An unknown namespace might match.
     pub(super) fn takes(&self, namespace: Option<&str>) -> bool {
         let Some(namespace) = namespace else {
             return true;
@@ -80,7 +80,7 @@ impl Schedule<'_> {
         (self.included.is_empty() || is_in(&self.included)) && !is_in(&self.excluded)
     }
 
-    /// Whether it takes objects with one of these sets of labels.
+    /// Whether the schedule selects objects with one of these label sets.
     pub(super) fn chooses(&self, labels: &[Option<Node<'_>>]) -> bool {
         let matches = |selector: &Selector<'_>| {
             labels.iter().any(|labels| {
@@ -90,21 +90,21 @@ impl Schedule<'_> {
         self.selectors.is_empty() || self.selectors.iter().any(matches)
     }
 
-    /// A switch of the template.
+    /// Returns a boolean field of the template.
     pub(super) fn switch(&self, name: &str) -> Option<bool> {
         self.template.get(name)?.as_bool()
     }
 }
 
-/// Velero reads `*` in names of namespaces; what something else fills in may be any.
+/// Velero supports `*` in namespace names. A placeholder might match any name.
 fn is_named(glob: &str, namespace: &str) -> bool {
     glob::matches(glob, namespace) || placeholder::is_unknown(glob)
 }
 
-/// What the Velero servers of a set are told.
+/// The settings of the Velero servers in a set.
 #[derive(Debug, Default)]
 pub(super) struct Servers {
-    /// Where their Deployments stand in the set.
+    /// The indexes of their Deployments.
     pub(super) workloads: Vec<usize>,
     /// Their flags, each as written.
     flags: Vec<String>,
@@ -137,7 +137,7 @@ impl Servers {
         found
     }
 
-    /// The value of a flag, `true` for one without.
+    /// Returns the value of a flag, or `true` if it has none.
     pub(super) fn flag(&self, name: &str) -> Option<&str> {
         self.flags.iter().find_map(|flag| {
             let rest = flag.strip_prefix("--")?.strip_prefix(name)?;

@@ -1,4 +1,4 @@
-//! Schedules of Velero whose backups have nowhere to go.
+//! Velero schedules without a storage location.
 
 use super::velero::{self, Servers};
 use crate::checks::references::missing::missing;
@@ -7,7 +7,7 @@ use crate::manifest::ObjectSet;
 use crate::manifest::graph::{Wanted, shares};
 use crate::rule::{Anchor, SetContext};
 
-/// The kind that says where backups go.
+/// The kind that defines a backup target.
 const LOCATION: (&str, &str) = ("velero.io", "BackupStorageLocation");
 
 pub(crate) fn check(context: &SetContext) {
@@ -37,7 +37,7 @@ pub(crate) fn check(context: &SetContext) {
     }
 }
 
-/// Where backups go that name no location.
+/// The default location, for schedules that set none.
 struct Default {
     /// The locations of the set.
     locations: Vec<usize>,
@@ -45,8 +45,8 @@ struct Default {
 }
 
 impl Default {
-    /// A location may say that it is the default; else the server's flag names it, `default` unless told otherwise
-    /// (`pkg/cmd/server/config/config.go` of Velero).
+    /// A location can mark itself as the default. Otherwise the server's flag applies, which defaults to `default`
+    /// (Velero's `pkg/cmd/server/config/config.go`).
     fn of(set: &ObjectSet<'_>) -> Self {
         let servers = Servers::of(set);
         let name = servers
@@ -58,7 +58,7 @@ impl Default {
             .collect();
         let exists = all.iter().any(|(_, location)| {
             let switch = location.root.at("/spec/default");
-            // What is neither `true` nor `false` is filled in later.
+            // Any value other than `true` or `false` is a placeholder.
             location.name == name || switch.is_some_and(|switch| switch.as_bool() != Some(false))
         });
         Self {
@@ -83,8 +83,10 @@ impl Default {
             None => Anchor::Value(context.name_of(schedule.object).node),
         };
         let is_sure = context.cluster.complete;
-        let message =
-            "no location is named, and none is the default: every backup ends `FailedValidation`";
+        let message = format!(
+            "{} has no storage location, and there is no default",
+            context.objects[schedule.object]
+        );
         context
             .report((schedule.object, mark), message)
             .case("default")
@@ -94,10 +96,7 @@ impl Default {
             } else {
                 Confidence::Likely
             })
-            .label(
-                context.name_of(location),
-                "this location is not the default",
-            );
+            .label(context.name_of(location), "not the default location");
         Some(())
     }
 }

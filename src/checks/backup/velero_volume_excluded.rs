@@ -1,4 +1,4 @@
-//! Schedules of Velero that save manifests and leave the data behind.
+//! Velero schedules that omit volume data.
 
 use super::coverage::Coverage;
 use super::velero::{Schedule, Servers, texts};
@@ -25,9 +25,12 @@ pub(crate) fn check(context: &SetContext) {
             && let Some(volume) = lost()
         {
             let workload = volume.workload.object;
-            let label = format!("{} `{}` keeps data here", workload.kind, workload.name);
+            let label = format!("{} `{}` stores data here", workload.kind, workload.name);
             context
-                .report((schedule.object, node), why)
+                .report(
+                    (schedule.object, node),
+                    format!("{} {why}", context.objects[schedule.object]),
+                )
                 .case(case)
                 .label((volume.workload.index, volume.node), label);
         }
@@ -35,17 +38,17 @@ pub(crate) fn check(context: &SetContext) {
     }
 }
 
-/// A volume of a workload that is a claim.
+/// A workload volume that is backed by a claim.
 struct Volume<'s, 't> {
     workload: Workload<'s, 't>,
-    /// What the pod calls it.
+    /// The volume's name in the pod.
     name: String,
-    /// What the claim is called; of a template, without the number.
+    /// The claim's name, without the pod index if it comes from a template.
     claim: String,
     node: Node<'t>,
 }
 
-/// How many volumes of a set are looked at for one that is lost.
+/// Maximum number of volumes to check per set.
 const MOST_VOLUMES: usize = 1024;
 
 fn volumes<'s, 't>(set: &'s ObjectSet<'t>) -> Vec<Volume<'s, 't>> {
@@ -81,7 +84,7 @@ fn volumes<'s, 't>(set: &'s ObjectSet<'t>) -> Vec<Volume<'s, 't>> {
     long.flat_map(of_workload).take(MOST_VOLUMES).collect()
 }
 
-/// Whether a schedule takes a volume's namespace, and nothing else saves what is in it.
+/// Whether the schedule includes the volume's namespace and no other backup covers its data.
 fn is_lost(
     set: &ObjectSet<'_>,
     coverage: &Coverage<'_, '_>,
@@ -125,7 +128,7 @@ fn is_lost(
             .is_none()
 }
 
-/// Why a schedule leaves volumes out: case, place, words.
+/// Returns the case, location and message if a schedule omits volumes.
 fn left_out<'t>(
     schedule: &Schedule<'t>,
     servers: &Servers,
@@ -139,8 +142,7 @@ fn left_out<'t>(
         return Some((
             "snapshot-off",
             node,
-            "volumes are neither snapshotted nor copied: this saves manifests without data"
-                .to_owned(),
+            "backs up no volume data: snapshots and file backup are off".to_owned(),
         ));
     }
     let is_claim = |node: &Node<'_>| {
@@ -160,13 +162,10 @@ fn left_out<'t>(
         .items_at("excludedResources")
         .find(is_claim);
     if let Some(node) = excluded {
-        let message = format!(
-            "`{}` are left out, and the data of the volumes with them",
-            node.text()
-        );
+        let message = format!("excludes `{}`, so it backs up no volume data", node.text());
         return Some(("resource-excluded", node, message));
     }
-    // Who lists pods wants them back with their data; who lists Secrets alone does not.
+    // A schedule that lists pods should include their data. One that lists only Secrets need not.
     let included = schedule.template.get("includedResources")?;
     let listed = texts(schedule.template, "includedResources");
     let has = |name: &str| listed.iter().any(|other| other.eq_ignore_ascii_case(name));
@@ -176,12 +175,12 @@ fn left_out<'t>(
         (
             "resource-not-included",
             included,
-            "`persistentvolumeclaims` are not among these, and the data of the volumes are left out with them".to_owned(),
+            "omits `persistentvolumeclaims`, so it backs up no volume data".to_owned(),
         )
     })
 }
 
-/// A schedule that copies data with the node agent, where nobody runs it beside the server.
+/// Reports a schedule that needs the node agent if the agent is not deployed with the server.
 fn without_agent<'t>(
     context: &SetContext<'_, 't>,
     schedule: &Schedule<'t>,
@@ -205,11 +204,14 @@ fn without_agent<'t>(
     if context.workloads().any(|workload| is_agent(&workload)) {
         return None;
     }
-    let message = "no node agent is there to copy the data: every backup ends `PartiallyFailed`";
+    let message = format!(
+        "{} needs the Velero node agent, which is not deployed",
+        context.objects[schedule.object]
+    );
     context
         .report((schedule.object, node), message)
         .case("node-agent-missing")
         .likely()
-        .label(context.name_of(server), "the server is here");
+        .label(context.name_of(server), "server defined here");
     Some(())
 }

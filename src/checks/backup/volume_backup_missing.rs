@@ -1,4 +1,4 @@
-//! Claims that no backup saves, where others are saved.
+//! Claims without a backup, in sets that back up other data.
 
 use super::claims::claims;
 use super::coverage::Coverage;
@@ -12,19 +12,18 @@ pub(crate) fn check(context: &SetContext) {
         return;
     }
     for claim in claims(graph) {
-        // What patches the claim may make its backup, too.
+        // A patch for the claim might also add its backup.
         if graph.is_patched_at(claim.object) || coverage.of_claim(&claim).is_some() {
             continue;
         }
         let is_template = context.objects[claim.object].kind == "StatefulSet";
         let what = if is_template {
-            "the claims of template"
+            "claim template"
         } else {
             "claim"
         };
-        let message = format!("nothing backs up {what} `{}`", claim.node.text());
-        let label =
-            witness.map(|witness| label_at_name(context, witness, "this backs up other data"));
+        let message = format!("{what} `{}` is not backed up", claim.node.text());
+        let label = witness.map(|witness| label_at_name(context, witness, "backs up other data"));
         context
             .report((claim.object, claim.node), message)
             .likely()

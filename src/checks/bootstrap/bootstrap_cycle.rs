@@ -1,4 +1,4 @@
-//! Parts of a platform of which each waits for the others.
+//! Dependency cycles between platform components.
 
 use crate::checks::registry::way;
 use crate::finding::{Confidence, Label, Severity};
@@ -7,10 +7,10 @@ use crate::manifest::{Object, ObjectSet};
 use crate::rule::{Anchor, SetContext, label_in};
 use crate::value::ImageReference;
 
-/// How many objects of a circle the message names.
+/// Maximum number of objects to name in the message.
 const NAMED: usize = 4;
 
-/// How many places of it are shown: longer ones stand only in a set that was made to be slow.
+/// Maximum number of labels, to bound the output on hostile input.
 const SHOWN: usize = 256;
 
 pub(crate) fn check(context: &SetContext) {
@@ -21,7 +21,7 @@ pub(crate) fn check(context: &SetContext) {
     }
 }
 
-/// What waits for its own kind to be applied is told by `gitops-dependency-broken`.
+/// `gitops-dependency-broken` reports pure `dependsOn` cycles.
 fn is_told(circle: &DependencyCycle<'_>) -> bool {
     let mut needs = circle.dependencies.iter().map(|one| one.need);
     needs.any(|need| need != Need::Order)
@@ -38,9 +38,9 @@ fn of_circle<'t>(context: &SetContext<'_, 't>, circle: &DependencyCycle<'t>) -> 
     }
     let title = |index: usize| way::title(&context.objects[index]);
     if all.len() == 1 {
-        // The way of an object that waits for itself ends at its own name.
+        // If an object depends directly on itself, the path ends at its name.
         let end = context.name_of(first.to);
-        let words = format!("{} is what is reached", title(first.to));
+        let words = format!("resolves to {}", title(first.to));
         labels.push(label_in(context, end.object, end.node, words));
     }
     labels.truncate(SHOWN);
@@ -49,7 +49,7 @@ fn of_circle<'t>(context: &SetContext<'_, 't>, circle: &DependencyCycle<'t>) -> 
     let is_soft = all.iter().any(|one| one.need == Need::Name);
     let confidence = all.iter().map(|one| one.confidence).min();
     let message = format!(
-        "{} waits for itself{}",
+        "{} depends on itself{}",
         title(first.from),
         by_way_of(&between)
     );
@@ -66,15 +66,14 @@ fn by_way_of(between: &[String]) -> String {
     let shown = &between[..between.len().min(NAMED)];
     match (shown.split_last(), between.len() - shown.len()) {
         (None, _) => String::new(),
-        (Some((last, [])), 0) => format!(", by way of {last}"),
-        (Some((last, others)), 0) => format!(", by way of {} and {last}", others.join(", ")),
-        (_, more) => format!(", by way of {} and {more} more", shown.join(", ")),
+        (Some((last, [])), 0) => format!(" via {last}"),
+        (Some((last, others)), 0) => format!(" via {} and {last}", others.join(", ")),
+        (_, more) => format!(" via {} and {more} more", shown.join(", ")),
     }
 }
 
-/// A circle that a name closes may open: the pod may start without an answer. So may one of admission, which only refuses pods that
-/// are made while nobody answers, and one in which nothing runs: somebody brings the first Secret by hand. What is pulled may be on
-/// the nodes already.
+/// Lowers the severity of cycles that might resolve. A pod might start without a host, admission blocks only new pods,
+/// the first Secret can be created manually, and images might be cached.
 fn severity(set: &ObjectSet<'_>, all: &[Dependency<'_>], is_soft: bool) -> Option<Severity> {
     let has = |need| all.iter().any(|one| one.need == need);
     let is_cached = |object: &Object<'_>| object.kind == "ImageCacheConfig";
@@ -104,7 +103,7 @@ fn label<'t>(set: &ObjectSet<'t>, dependency: &Dependency<'t>, step: &Step<'t>) 
     let words = match step.says {
         StepKind::Need => words(set, dependency),
         StepKind::Class => format!(
-            "{} provides volumes of this class",
+            "class provided by {}",
             way::title(&set.objects[dependency.to])
         ),
         StepKind::Way(via) => way::words(via, &object),
@@ -112,45 +111,45 @@ fn label<'t>(set: &ObjectSet<'t>, dependency: &Dependency<'t>, step: &Step<'t>) 
     label_in(set, end.object, mark(dependency, step), words)
 }
 
-/// What a dependency is, in words.
+/// Describes a dependency for a label.
 fn words(set: &ObjectSet<'_>, dependency: &Dependency<'_>) -> String {
     let from = way::title(&set.objects[dependency.from]);
     let to = way::title(&set.objects[dependency.to]);
     match dependency.need {
         Need::Image => format!("{from} is pulled from {to}"),
         Need::Source | Need::Reads => format!("{from} is read from {to}"),
-        Need::Secret => format!("{from} waits for a Secret, which {to} makes"),
-        Need::Store => format!("{from} is filled from {to}"),
-        Need::Certificate => format!("{from} waits for a certificate, which {to} makes"),
+        Need::Secret => format!("{from} needs a Secret from {to}"),
+        Need::Store => format!("{from} syncs from {to}"),
+        Need::Certificate => format!("{from} needs a certificate from {to}"),
         Need::Server => format!("{from} reads from {to}"),
-        Need::Admission => format!("pods of {from} are refused until {to} answers"),
-        Need::Name => format!("{from} is told to talk to {to}"),
-        Need::Order => format!("{from} waits until {to} is applied"),
-        Need::Storage => format!("{from} keeps data on a volume of {to}"),
-        Need::Operator => format!("{to} makes something of {from}"),
+        Need::Admission => format!("{from} needs admission by {to}"),
+        Need::Name => format!("{from} connects to {to}"),
+        Need::Order => format!("{from} is applied after {to}"),
+        Need::Storage => format!("{from} needs a volume from {to}"),
+        Need::Operator => format!("{from} is managed by {to}"),
     }
 }
 
-/// How to do without the dependency that is the easiest to do without.
+/// Suggests how to remove the cheapest dependency.
 fn help(set: &ObjectSet<'_>, cheapest: &Dependency<'_>) -> String {
     let from = way::title(&set.objects[cheapest.from]);
     let to = way::title(&set.objects[cheapest.to]);
     let way = match cheapest.need {
-        Need::Image => format!("pull the image of {from} from a registry outside the cluster"),
+        Need::Image => format!("pull the image of {from} from an external registry"),
         Need::Source | Need::Reads => {
-            format!("let {from} be read from a place outside the cluster")
+            format!("read {from} from an external source")
         }
-        Need::Secret => format!("give {from} this Secret from outside the cluster, not by {to}"),
-        Need::Store => format!("fill {from} from a store outside the cluster"),
-        Need::Certificate => format!("give {from} a certificate that is not issued in the cluster"),
-        Need::Server => format!("let {from} read from a server outside the cluster"),
+        Need::Secret => format!("supply the Secret of {from} without {to}"),
+        Need::Store => format!("sync {from} from an external store"),
+        Need::Certificate => format!("give {from} an externally issued certificate"),
+        Need::Server => format!("point {from} to an external server"),
         Need::Admission => {
-            format!("take the namespace of {from} out of the webhook's `namespaceSelector`")
+            format!("exclude the namespace of {from} in the webhook's `namespaceSelector`")
         }
-        Need::Name => format!("let {from} start without an answer of {to}"),
-        Need::Order => format!("let {from} be applied without waiting for {to}"),
-        Need::Storage => format!("keep the data of {from} on another class of volumes"),
+        Need::Name => format!("configure {from} to start without {to}"),
+        Need::Order => format!("apply {from} without waiting for {to}"),
+        Need::Storage => format!("use another StorageClass for {from}"),
         Need::Operator => format!("run {from} without {to}"),
     };
-    format!("cut the circle where it is cheapest: {way}")
+    format!("break the cycle: {way}")
 }

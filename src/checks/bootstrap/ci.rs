@@ -1,4 +1,4 @@
-//! Who runs builds, and whom they could hurt.
+//! Recognizes CI workloads and the applications that they can affect.
 
 use std::borrow::Cow;
 
@@ -11,7 +11,7 @@ use crate::manifest::{
 };
 use crate::yaml::Node;
 
-/// What of a CI system an object runs: [`WorkloadRole::CiServer`], [`WorkloadRole::CiRunner`] or [`WorkloadRole::Builder`].
+/// Returns the object's CI role: [`WorkloadRole::CiServer`], [`WorkloadRole::CiRunner`] or [`WorkloadRole::Builder`].
 pub(super) fn part(
     object: &Object<'_>,
     workload: Option<Workload<'_, '_>>,
@@ -33,7 +33,7 @@ pub(super) fn part(
     by_kind.or_else(|| roles.next())
 }
 
-/// Whether the image that values name is one of a runner or a builder.
+/// Whether an image in chart values is a runner or builder.
 pub(super) fn is_of_ci(image: Node<'_>) -> bool {
     let Some((_, path)) = image_of_values(image) else {
         return false;
@@ -44,7 +44,7 @@ pub(super) fn is_of_ci(image: Node<'_>) -> bool {
         || is_docker_daemon(&format!("{path}:{tag}"))
 }
 
-/// Docker's own image with a daemon in it: `docker:28-dind`.
+/// Whether the image is Docker in Docker, such as `docker:28-dind`.
 fn is_docker_daemon(image: &str) -> bool {
     let name = image.split('@').next().unwrap_or_default();
     let Some((path, tag)) = name.rsplit_once(':') else {
@@ -54,10 +54,10 @@ fn is_docker_daemon(image: &str) -> bool {
     is_docker && tag.contains("dind")
 }
 
-/// Charts of runners, with where their values have the pod in which builds run.
+/// Runner charts, with the path of the build pod in their values.
 const RUNNER_CHARTS: &[(&str, &str)] = &[("gha-runner-scale-set", "/template/spec")];
 
-/// The `spec` of the pod in which builds run: of a workload, of a resource whose operator completes it, of a release.
+/// Returns the `spec` of the build pod of a workload, custom resource or release.
 pub(super) fn pod_of_builds<'t>(
     object: &Object<'t>,
     workload: Option<Workload<'_, 't>>,
@@ -75,7 +75,7 @@ pub(super) fn pod_of_builds<'t>(
     }
 }
 
-/// Applications of a set: workloads without a known role, to which a Service sends requests, in the order of the set.
+/// Returns the workloads that are behind a Service and have no known role, in set order.
 pub(super) fn applications<'s, 't>(set: &'s ObjectSet<'t>) -> Vec<Workload<'s, 't>> {
     let graph = set.graph();
     let long = set
@@ -88,7 +88,7 @@ pub(super) fn applications<'s, 't>(set: &'s ObjectSet<'t>) -> Vec<Workload<'s, '
             .is_err()
             && part(workload.object, Some(*workload)).is_none()
     });
-    // What answers the API server serves nobody else.
+    // Webhook servers are not applications.
     let answering: FxHashSet<_> = webhooks(set)
         .filter_map(|webhook| {
             let (namespace, name) = webhook.service()?;
@@ -103,14 +103,14 @@ pub(super) fn applications<'s, 't>(set: &'s ObjectSet<'t>) -> Vec<Workload<'s, '
     unknown.filter(serves).collect()
 }
 
-/// Labels by which the parts of one program are known.
+/// Labels that the parts of one application share.
 const PROGRAM: &[&str] = &[
     "app.kubernetes.io/instance",
     "app.kubernetes.io/part-of",
     "release",
 ];
 
-/// Whether two objects are parts of one program.
+/// Whether two objects belong to the same application.
 pub(super) fn are_one_program(one: &Object<'_>, other: &Object<'_>) -> bool {
     let label = |object: &Object<'_>, key: &str| -> Option<String> {
         let labels = object.root.at("/metadata/labels")?;

@@ -1,4 +1,4 @@
-//! Builds that rule the cluster.
+//! Builds with cluster administrator permissions.
 
 use std::borrow::Cow;
 
@@ -23,13 +23,16 @@ pub(crate) fn check(context: &SetContext) {
         let access = release.and_then(|release| release.value("/rbac/clusterWideAccess"));
         let access = access.filter(|access| access.as_bool() == Some(true));
         if let Some(access) = access {
-            let words = "builds start pods and read Secrets in every namespace";
+            let words = format!(
+                "builds of {} can create pods and read Secrets in all namespaces",
+                context.objects[index]
+            );
             context.report((index, access), words).case("cluster-wide");
         }
     }
 }
 
-/// The ServiceAccounts of a set that builds run under, by namespace and name, each with a workload that does.
+/// The ServiceAccounts of builds, by namespace and name, each with one of its workloads.
 type Accounts<'s, 't> = FxHashMap<(Cow<'t, str>, Cow<'t, str>), Workload<'s, 't>>;
 
 fn accounts<'s, 't>(set: &'s ObjectSet<'t>) -> Accounts<'s, 't> {
@@ -75,7 +78,7 @@ fn of_bindings<'t>(context: &SetContext<'_, 't>, accounts: &Accounts<'_, 't>) {
             .find_map(|subject| accounts.get(&access::account(binding, subject)?));
         let Some(workload) = bound else { continue };
         let what = match case {
-            "cluster-admin" => "may do everything in the cluster",
+            "cluster-admin" => "have full control of the cluster",
             _ => "can take over the cluster",
         };
         let message = format!("builds of {} {what}", title(workload.object));
@@ -86,7 +89,7 @@ fn of_bindings<'t>(context: &SetContext<'_, 't>, accounts: &Accounts<'_, 't>) {
         context
             .report((index, name), message)
             .case(case)
-            .label((workload.index, end), "builds run under it here")
+            .label((workload.index, end), "ServiceAccount used here")
             .severity((case == "takeover").then_some(Severity::Warning));
     }
 }

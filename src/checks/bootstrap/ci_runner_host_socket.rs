@@ -20,24 +20,24 @@ pub(crate) fn check(context: &WorkloadContext) {
     }
     for volume in reaching {
         let message = format!(
-            "volume `{}` gives builds the container runtime of their node: whoever changes a build owns the node",
+            "volume `{}` gives builds the node's container runtime",
             volume.volume
         );
         volume.violation(context, None, message);
     }
 }
 
-/// The socket of BuildKit does what the runtime's does.
+/// The BuildKit socket is as powerful as the runtime's.
 fn reaches(path: &str) -> bool {
     reach(path, ["/run/buildkit/buildkitd.sock"].into_iter()).is_some()
 }
 
-/// Words of the names of namespaces in which builds run.
+/// Words that identify a build namespace.
 const WORDS: &[&str] = &[
     "build", "builds", "ci", "drone", "gitlab", "jenkins", "runner", "runners", "tekton",
 ];
 
-/// Whether the namespace is one for builds. A DaemonSet in it is there for its node.
+/// Whether the object is in a build namespace. DaemonSets are node agents and do not count.
 fn is_for_builds(object: &Object<'_>) -> bool {
     let namespace = object.namespace.as_deref().unwrap_or_default();
     object.kind != "DaemonSet" && namespace.split('-').any(|word| WORDS.contains(&word))

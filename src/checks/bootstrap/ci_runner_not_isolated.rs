@@ -1,4 +1,4 @@
-//! Builds that share nodes, or a namespace, with what serves users.
+//! Builds that share nodes or a namespace with applications.
 
 use rustc_hash::FxHashMap;
 
@@ -8,7 +8,7 @@ use crate::manifest::{ClusterRole, Object, ObjectSet, Workload, WorkloadRole};
 use crate::rule::{Anchor, SetContext};
 use crate::yaml::Node;
 
-/// How many applications of a namespace are compared with a runner: the parts of one program are fewer.
+/// Maximum number of applications to compare with a runner. One application has fewer parts.
 const MOST_COMPARED: usize = 64;
 
 pub(crate) fn check(context: &SetContext) {
@@ -53,7 +53,7 @@ pub(crate) fn check(context: &SetContext) {
     }
 }
 
-/// Words by which people call the nodes of builds.
+/// Words that identify build nodes.
 const BUILDS: &[&str] = &[
     "actions",
     "arc",
@@ -73,7 +73,7 @@ const BUILDS: &[&str] = &[
     "woodpecker",
 ];
 
-/// The taint of nodes that a definition keeps for builds, where no runner tolerates it.
+/// Returns the taint of build nodes if no runner tolerates it.
 fn unused<'t>(set: &ObjectSet<'t>, pods: &[Option<Node<'t>>]) -> Option<Taint<'t>> {
     let is_for_builds = |taint: &Taint<'_>| {
         let mut words = [&*taint.key, &*taint.value]
@@ -92,13 +92,13 @@ fn beside_own_nodes<'t>(
     taint: &Taint<'t>,
 ) {
     let message = format!(
-        "builds never run on the nodes that are kept for them: nothing tolerates their taint `{}`",
-        taint.key
+        "{} does not tolerate the build node taint `{}`",
+        context.objects[runner], taint.key
     );
     context
         .report((runner, mark(context, runner, pod)), message)
         .case("taint")
-        .label(taint.spot, "these nodes are for builds");
+        .label(taint.spot, "build nodes defined here");
 }
 
 fn is_runner(set: &ObjectSet<'_>, index: usize) -> bool {
@@ -108,7 +108,7 @@ fn is_runner(set: &ObjectSet<'_>, index: usize) -> bool {
     is_long && matches!(part, Some(WorkloadRole::CiRunner | WorkloadRole::Builder))
 }
 
-/// An application in the runner's own namespace that is no part of what the runner is.
+/// Whether an unrelated application is in the runner's namespace.
 fn is_beside(runner: &Object<'_>, application: &Workload<'_, '_>) -> bool {
     let other = application.object;
     runner.namespace.is_some() && !ci::are_one_program(runner, other)
@@ -123,17 +123,20 @@ fn in_namespace<'t>(
     let object = &context.objects[runner];
     let namespace = object.namespace.as_deref().unwrap_or_default();
     let message = format!(
-        "builds run in namespace `{namespace}`, beside {} `{}`",
-        application.object.kind, application.object.name
+        "{} shares namespace `{namespace}` with {} `{}`",
+        context.objects[runner], application.object.kind, application.object.name
     );
     context
         .report((runner, mark(context, runner, pod)), message)
         .case("namespace")
-        .label(context.name_of(application.index), "this serves requests")
+        .label(
+            context.name_of(application.index),
+            "application defined here",
+        )
         .likely();
 }
 
-/// Where the cluster is for users, or everything of it is known.
+/// Reports shared nodes in a production or complete cluster.
 fn on_nodes<'t>(
     context: &SetContext<'_, 't>,
     runner: usize,
@@ -144,18 +147,24 @@ fn on_nodes<'t>(
     let is_known = cluster.complete && cluster.role.is_none();
     let is_for_users = cluster.role == Some(ClusterRole::Production);
     let application = applications.first().filter(|_| is_known || is_for_users)?;
-    // What nobody wrote may be in values that come from elsewhere.
+    // The pod settings might come from values that are defined elsewhere.
     pod?;
-    let message = "builds may be placed on the nodes of everything else";
+    let message = format!(
+        "{} can run builds on the same nodes as applications",
+        context.objects[runner]
+    );
     context
         .report((runner, mark(context, runner, pod)), message)
         .case("nodes")
-        .label(context.name_of(application.index), "as is this")
+        .label(
+            context.name_of(application.index),
+            "application defined here",
+        )
         .likely();
     Some(())
 }
 
-/// What is missing for nodes of their own: a toleration, or else a selector.
+/// Returns the location of the missing toleration, or else of the missing selector.
 fn mark<'t>(set: &ObjectSet<'t>, runner: usize, pod: Option<Node<'t>>) -> Anchor<'static, 't> {
     match pod {
         Some(parent) => Anchor::missing(
@@ -177,7 +186,7 @@ fn is_own(key: &str) -> bool {
     !COMMON.iter().any(|common| prefix.ends_with(common))
 }
 
-/// Whether pods are placed on nodes of their own: chosen by a label, and tainted so that others stay away.
+/// Whether the pods both select and tolerate dedicated nodes.
 fn is_isolated(pod: Node<'_>) -> bool {
     let mut keys = pod.entries_at("nodeSelector").filter_map(Node::key_text);
     let expressions = pod.items_at(

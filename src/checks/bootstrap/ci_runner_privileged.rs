@@ -1,4 +1,4 @@
-//! Builds that may do everything on their node.
+//! Builds in privileged containers.
 
 use super::ci;
 use crate::manifest::{Object, Release, Workload, every};
@@ -41,12 +41,10 @@ fn of_workload<'t>(context: &SetContext<'_, 't>, workload: Workload<'_, 't>) {
 }
 
 fn of_container(name: &str) -> String {
-    format!(
-        "container `{name}` runs builds and is privileged: whoever changes a build owns the node"
-    )
+    format!("container `{name}` runs builds in privileged mode")
 }
 
-/// Words of runtime classes in which a pod has a kernel of its own.
+/// Name fragments of sandboxed runtime classes.
 const SANDBOXES: &[&str] = &["kata", "gvisor", "runsc", "sysbox", "firecracker"];
 
 fn is_sandboxed(pod: Node<'_>) -> bool {
@@ -64,11 +62,11 @@ const STEPS: &[&str] = &[
     "/spec/pipelineSpec/tasks/*/taskSpec/steps/*/securityContext/privileged",
 ];
 
-/// What an operator, or a chart, makes a privileged container of.
+/// Reports custom resources and releases that create a privileged container.
 fn of_resource<'t>(context: &SetContext<'_, 't>, index: usize, object: &Object<'t>) {
     let root = object.root;
     let daemon = |mark| {
-        let words = "builds get a Docker daemon, which is privileged: whoever changes a build owns the node";
+        let words = format!("{object} gives builds a privileged Docker daemon");
         context.report((index, mark), words).case("daemon")
     };
     if object.is("actions.summerwind.dev", "RunnerDeployment")
@@ -79,7 +77,8 @@ fn of_resource<'t>(context: &SetContext<'_, 't>, index: usize, object: &Object<'
             return;
         };
         let has = |field: &str| spec.bool_at(field);
-        // Enabled unless it is not: <https://github.com/actions/actions-runner-controller/blob/master/docs/using-custom-volumes.md>.
+        // Enabled by default:
+        // <https://github.com/actions/actions-runner-controller/blob/master/docs/using-custom-volumes.md>.
         let mark = match spec.get("dockerEnabled") {
             _ if has("dockerdWithinRunnerContainer") == Some(true) => {
                 spec.get("dockerdWithinRunnerContainer").map(Anchor::Value)
@@ -92,7 +91,7 @@ fn of_resource<'t>(context: &SetContext<'_, 't>, index: usize, object: &Object<'
         let steps = STEPS.iter().flat_map(|pointer| every(root, pointer));
         let privileged = steps.filter(|node| node.as_bool() == Some(true));
         for node in privileged {
-            let words = "this step is privileged: whoever changes the build owns the node";
+            let words = format!("{object} has a privileged build step");
             context.report((index, node), words).case("step");
         }
     } else if let Some(release) = Release::of(object) {
@@ -156,8 +155,7 @@ fn in_text<'t>(context: &SetContext<'_, 't>, index: usize, node: Node<'t>) -> Op
         if is_it {
             let start = at + line.find("privileged")?;
             let part = Span::new(start, start + written.len());
-            let words =
-                "builds of this runner are privileged: whoever changes a build owns the node";
+            let words = format!("{} configures privileged builds", context.objects[index]);
             let mark = Anchor::within(node, &text, part);
             context.report((index, mark), words).case("gitlab-runner");
             return Some(());

@@ -1,4 +1,4 @@
-//! What repairs a cluster, in the cluster.
+//! Git servers and CI that run in the production cluster.
 
 use rustc_hash::FxHashSet;
 
@@ -10,10 +10,10 @@ use crate::yaml::Node;
 
 const TOOLS: &[WorkloadRole] = &[WorkloadRole::Vcs, WorkloadRole::CiServer];
 
-/// How many applications are shown.
+/// Maximum number of applications to label.
 const SHOWN: usize = 3;
 
-/// How many tools of a set are told of: more stand only in a set that was made to be slow.
+/// Maximum number of tools to report, to bound the work on hostile input.
 const MOST_TOOLS: usize = 32;
 
 pub(crate) fn check(context: &SetContext) {
@@ -63,18 +63,20 @@ fn is_of_the_platform(namespace: &str) -> bool {
 
 fn judge(context: &SetContext, index: usize, role: WorkloadRole, beside: &[&Workload<'_, '_>]) {
     let what = match role {
-        WorkloadRole::Vcs => "source code is kept",
-        _ => "builds are ruled",
+        WorkloadRole::Vcs => "hosts Git",
+        _ => "runs CI",
     };
     let more = match beside.len() - 1 {
         0 => String::new(),
         more => format!(" and {more} more"),
     };
     let application = title(beside[0].object);
-    let message =
-        format!("{what} in the cluster that is repaired with it, beside {application}{more}");
+    let message = format!(
+        "{} {what} in the same cluster as {application}{more}",
+        context.objects[index]
+    );
     let labels = beside.iter().take(SHOWN);
-    let labels = labels.map(|one| label_at_name(context, one.index, "this serves requests"));
+    let labels = labels.map(|one| label_at_name(context, one.index, "application defined here"));
     let end = context.name_of(index);
     let is_pinned = context
         .workload(index)
@@ -86,7 +88,7 @@ fn judge(context: &SetContext, index: usize, role: WorkloadRole, beside: &[&Work
         .info_if(is_pinned);
 }
 
-/// Whether its pods run on nodes that are set apart.
+/// Whether the pods run on dedicated nodes.
 fn is_pinned(pod: Node<'_>) -> bool {
     let has_own = pod.get("nodeSelector").is_some() || pod.at("/affinity/nodeAffinity").is_some();
     has_own && pod.get("tolerations").is_some()

@@ -1,4 +1,4 @@
-//! Orders of installation that never come to an end.
+//! GitOps dependencies that can never be satisfied.
 
 mod kinds;
 
@@ -9,16 +9,16 @@ use crate::manifest::graph::{Link, Wanted, circles};
 use crate::rule::{SetContext, label_in};
 use crate::yaml::Node;
 
-/// The kinds of Flux that wait for each other, each only for its own.
+/// The Flux kinds with `dependsOn`. Each can depend only on its own kind.
 const KINDS: &[(&str, &str)] = &[
     ("kustomize.toolkit.fluxcd.io", "Kustomization"),
     ("helm.toolkit.fluxcd.io", "HelmRelease"),
 ];
 
-/// That an object waits for another of its kind.
+/// A `dependsOn` entry.
 struct Waiting<'t> {
     from: usize,
-    /// The name of the other, as it is written.
+    /// The name of the dependency.
     name: Node<'t>,
     to: Option<usize>,
 }
@@ -83,7 +83,7 @@ fn absent<'t>(
     if found.read(|it| it.confidence) == Confidence::Likely
         && others.all(|(other, _)| other == index)
     {
-        // That the one that waits stands here says nothing of others.
+        // The dependent object itself is not evidence that the set is complete.
         found.edit(|it| it.labels.clear());
         found.possible().severity(Severity::Info);
     }
@@ -117,18 +117,21 @@ fn of_circles<'t>(context: &SetContext<'_, 't>, waiting: &[Waiting<'t>]) {
             .collect();
         let by_way = match names.is_empty() {
             true => String::new(),
-            false => format!(", by way of {}", names.join(", ")),
+            false => format!(" via {}", names.join(", ")),
         };
         let labels = others.iter().map(|one| {
             let words = format!(
-                "`{}` waits for `{}`",
+                "`{}` depends on `{}`",
                 context.objects[one.from].name,
                 one.name.text()
             );
             label_in(context, one.from, one.name, words)
         });
         let labels: Vec<_> = labels.collect();
-        let message = format!("{} `{}` waits for itself{by_way}", object.kind, object.name);
+        let message = format!(
+            "{} `{}` depends on itself{by_way}",
+            object.kind, object.name
+        );
         context
             .report((first.from, first.name), message)
             .case("circle")
@@ -136,7 +139,7 @@ fn of_circles<'t>(context: &SetContext<'_, 't>, waiting: &[Waiting<'t>]) {
     }
 }
 
-/// Something is waited for that nobody brings up to date: it is ready only if it was before.
+/// Reports a suspended dependency, which is ready only if it was ready before.
 fn suspended<'t>(context: &SetContext<'_, 't>, one: &Waiting<'t>) -> Option<()> {
     let to = one.to?;
     let object = &context.objects[to];
@@ -145,8 +148,8 @@ fn suspended<'t>(context: &SetContext<'_, 't>, one: &Waiting<'t>) -> Option<()> 
         return None;
     }
     let message = format!(
-        "this waits for {} `{}`, which is suspended",
-        object.kind, object.name
+        "`{}` depends on the suspended {} `{}`",
+        context.objects[one.from].name, object.kind, object.name
     );
     context
         .report((one.from, one.name), message)

@@ -1,4 +1,4 @@
-//! Clusters that are rebuilt from a repository which they keep themselves.
+//! GitOps sources that are hosted in the cluster that they deploy.
 
 use std::borrow::Cow;
 
@@ -12,17 +12,17 @@ use crate::rule::{Diagnostic, SetContext, label_at_name, label_in};
 use crate::value::placeholder;
 use crate::yaml::Node;
 
-/// Where something is read from that a GitOps controller applies.
+/// A source that a GitOps controller reads.
 struct Source<'t> {
-    /// Where its object stands in the set.
+    /// The index of its object in the set.
     object: usize,
     /// The URL.
     url: Node<'t>,
-    /// Whether what is applied says there what else is applied.
+    /// Whether the cluster is built from this source, not just one component.
     is_root: bool,
 }
 
-/// What keeps repositories, charts and images.
+/// Workload roles that host repositories, charts or images.
 const KEEPERS: &[WorkloadRole] = &[
     WorkloadRole::Vcs,
     WorkloadRole::Registry,
@@ -60,18 +60,14 @@ fn kept_here<'c, 't>(
         label_in(context, object, hop.end.node, text)
     });
     let keeper_title = title(&context.objects[keeper]);
-    let end = label_at_name(context, keeper, format!("{keeper_title} keeps it"));
+    let end = label_at_name(context, keeper, format!("hosted by {keeper_title}"));
     let labels: Vec<_> = hops.chain([end]).collect();
-    judge(
-        context,
-        source,
-        format!("which {keeper_title} keeps in the same cluster"),
-    )
-    .confidence(address.confidence)
-    .path(labels)
+    judge(context, source, &keeper_title)
+        .confidence(address.confidence)
+        .path(labels)
 }
 
-/// A name of the cluster's own DNS, whoever is behind it.
+/// Reports a cluster DNS name, even if its workload is unknown.
 fn by_name<'c, 't>(context: &'c SetContext<'_, 't>, source: &Source<'t>) -> Option<Diagnostic<'c>> {
     let host = host_of(&source.url.text()).filter(|host| !placeholder::is_unknown(host))?;
     let service = host.strip_suffix(".svc")?;
@@ -84,35 +80,26 @@ fn by_name<'c, 't>(context: &'c SetContext<'_, 't>, source: &Source<'t>) -> Opti
         let kind = service.root.text_at("/spec/type");
         kind.as_deref() == Some("ExternalName") || service.root.at("/spec/selector").is_none()
     });
-    (!is_elsewhere).then(|| {
-        judge(
-            context,
-            source,
-            format!("a Service of the cluster (`{service}`)"),
-        )
-    })
+    (!is_elsewhere).then(|| judge(context, source, &format!("Service `{service}`")))
 }
 
 fn judge<'c, 't>(
     context: &'c SetContext<'_, 't>,
     source: &Source<'t>,
-    where_it_is: String,
+    server: &str,
 ) -> Diagnostic<'c> {
-    let (case, what) = match source.is_root {
-        true => ("root", "the cluster is built from a repository"),
-        false => ("part", "this is installed from a repository"),
-    };
-    let joined = match where_it_is.starts_with("which") {
-        true => format!("{what}, {where_it_is}"),
-        false => format!("{what} at {where_it_is}"),
-    };
+    let case = if source.is_root { "root" } else { "part" };
+    let message = format!(
+        "{} reads from the in-cluster {server}",
+        context.objects[source.object]
+    );
     context
-        .report((source.object, source.url), joined)
+        .report((source.object, source.url), message)
         .case(case)
         .severity((!source.is_root).then_some(Severity::Warning))
 }
 
-/// Where Argo CD keeps the repositories that it knows:
+/// Identifies Argo CD's repository definitions:
 /// <https://argo-cd.readthedocs.io/en/stable/operator-manual/declarative-setup/#repositories>.
 const ARGO_REPOSITORY: &str = "argocd.argoproj.io/secret-type";
 
@@ -161,7 +148,7 @@ fn sources<'t>(set: &ObjectSet<'t>) -> Vec<Source<'t>> {
     found
 }
 
-/// The repositories of an Application; one that holds no chart is what the cluster is built from.
+/// Returns the repositories of an Application. Those without a chart are root sources.
 fn of_argo<'t>(root: Node<'t>, spec: &str) -> Vec<(Node<'t>, bool)> {
     let one = root.at(&format!("{spec}/source")).into_iter();
     let all = one.chain(every(root, &format!("{spec}/sources/*")));
@@ -170,7 +157,7 @@ fn of_argo<'t>(root: Node<'t>, spec: &str) -> Vec<(Node<'t>, bool)> {
     urls.collect()
 }
 
-/// Who reads from the sources of Flux, by kind and name of the source, with the namespace where one is known.
+/// The consumers of Flux sources, by the source's kind, name and namespace (if known).
 #[derive(Default)]
 struct Readers<'t> {
     kustomizations: Named<'t>,
@@ -203,8 +190,8 @@ impl<'t> Readers<'t> {
         found
     }
 
-    /// Whether a source of Flux is more than the place of some charts: a Kustomization reads from it, or it holds manifests by its
-    /// kind and no release is known to read a chart from it.
+    /// Whether a Flux source supplies manifests: a Kustomization reads it, or its kind holds manifests and no release
+    /// reads a chart from it.
     fn is_root(&self, source: &Object<'t>) -> bool {
         let is_read = |readers: &Named<'t>| {
             let key = (source.kind.clone(), source.name.clone());

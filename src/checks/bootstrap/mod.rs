@@ -1,4 +1,4 @@
-//! Whether a cluster can be built from nothing, and repaired when it is down.
+//! Rules about building a cluster from scratch and recovering it from an outage.
 
 pub(super) mod bootstrap_cycle;
 mod ci;

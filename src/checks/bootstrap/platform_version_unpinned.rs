@@ -1,4 +1,4 @@
-//! Parts of a platform that are another version tomorrow.
+//! Platform components without a pinned version.
 
 use crate::manifest::Object;
 use crate::rule::{Anchor, SetContext, Site};
@@ -31,7 +31,7 @@ pub(crate) fn check(context: &SetContext) {
     }
 }
 
-/// A part without a version of its own.
+/// An unpinned component.
 struct Found<'t> {
     case: &'static str,
     mark: Anchor<'static, 't>,
@@ -48,7 +48,7 @@ impl<'t> Found<'t> {
     }
 }
 
-/// What a version says that is written for a chart.
+/// The strictness of a chart's version constraint.
 enum Version {
     /// One version.
     Exact,
@@ -80,7 +80,7 @@ fn has_wildcard(text: &str) -> bool {
     core.split('.').any(|part| matches!(part, "x" | "X" | "*"))
 }
 
-/// What is said of a version that is written at a node, or nowhere.
+/// Checks a version field, which can be missing.
 fn judge<'t>(
     case: &'static str,
     parent: Node<'t>,
@@ -91,18 +91,18 @@ fn judge<'t>(
         return Some(Found {
             case,
             mark: Anchor::missing(parent, field),
-            message: format!("{what} has no version: the newest is installed"),
+            message: format!("{what} has no pinned version"),
             is_mild: false,
         });
     };
     let text = node.text();
     let message = match version(&text) {
         Version::Exact => return None,
-        Version::Compatible => format!("{what} is installed in the newest version of `{text}`"),
+        Version::Compatible => format!("{what} follows the version range `{text}`"),
         Version::Open if text.starts_with('>') => {
-            format!("{what} is installed in the newest version, whatever comes after `{text}`")
+            format!("{what} has the unbounded version range `{text}`")
         }
-        Version::Open => format!("{what} is installed in the newest version"),
+        Version::Open => format!("{what} always uses the latest version"),
     };
     Some(Found {
         case,
@@ -112,7 +112,8 @@ fn judge<'t>(
     })
 }
 
-/// Only a repository of charts has versions: <https://fluxcd.io/flux/components/helm/helmreleases/#chart-template>.
+/// Only charts from a chart repository have versions:
+/// <https://fluxcd.io/flux/components/helm/helmreleases/#chart-template>.
 fn of_helm_release<'t>(object: &Object<'t>) -> Option<Found<'t>> {
     let spec = object.root.at("/spec/chart/spec")?;
     let kind = spec.text_at("/sourceRef/kind");
@@ -130,7 +131,7 @@ fn of_oci_repository<'t>(object: &Object<'t>) -> Option<Found<'t>> {
         return Some(Found {
             case: "chart",
             mark: Anchor::missing(spec, "ref"),
-            message: format!("{what} has no version: the tag `latest` is installed"),
+            message: format!("{what} has no `ref`, so it uses `latest`"),
             is_mild: false,
         });
     };
@@ -143,7 +144,7 @@ fn of_oci_repository<'t>(object: &Object<'t>) -> Option<Found<'t>> {
     }
 }
 
-/// Charts only: what is read from Git is the user's own, and follows a branch.
+/// Checks only charts. A Git source is the user's own repository and follows a branch.
 fn of_argo(spec: Option<Node<'_>>) -> Vec<Found<'_>> {
     let Some(spec) = spec else { return Vec::new() };
     let many = spec.items_at("sources");
@@ -162,7 +163,7 @@ fn of_argo(spec: Option<Node<'_>>) -> Vec<Found<'_>> {
         .collect()
 }
 
-/// A chart that is an archive, or stands in the object, has its version: <https://docs.k3s.io/helm>.
+/// An archive or inline chart already has a fixed version: <https://docs.k3s.io/helm>.
 fn of_helm_chart<'t>(object: &Object<'t>) -> Option<Found<'t>> {
     let spec = object.root.get("spec")?;
     let chart = spec.get("chart")?.text();
@@ -176,13 +177,12 @@ fn of_kops<'t>(object: &Object<'t>) -> Option<Found<'t>> {
     spec.get("kubernetesVersion").is_none().then(|| Found {
         case: "kubernetes",
         mark: Anchor::missing(spec, "kubernetesVersion"),
-        message: "the cluster has no version of Kubernetes: the newest of its channel is installed"
-            .to_owned(),
+        message: format!("{object} has no pinned `kubernetesVersion`"),
         is_mild: false,
     })
 }
 
-/// Lists of a kustomization that may name what is elsewhere.
+/// Kustomization lists that can contain remote URLs.
 const LISTS: &[&str] = &["resources", "bases", "components", "crds"];
 
 fn of_kustomization(context: &SetContext, source: SourceId, root: Node) {
@@ -201,30 +201,30 @@ fn of_kustomization(context: &SetContext, source: SourceId, root: Node) {
             mark: item.into(),
         };
         context
-            .report(site, format!("this is {words}"))
+            .report(site, format!("remote resource follows {words}"))
             .case("remote");
     }
 }
 
-/// Names of branches that go on, and of what is the newest.
+/// Branch names and aliases that move.
 const MOVING: &[&str] = &[
     "main", "master", "HEAD", "head", "develop", "trunk", "latest",
 ];
 
-/// Words for a URL that is something else tomorrow; `None` for one that is not, or is no URL.
+/// Describes the moving revision of a URL; `None` if it is pinned or not a URL.
 fn moving(url: &str) -> Option<String> {
     if placeholder::is_unknown(url) {
         return None;
     }
     if url.contains("/releases/latest/download/") {
-        return Some("the newest release".to_owned());
+        return Some("the `latest` release".to_owned());
     }
     let raw = url.strip_prefix("https://raw.githubusercontent.com/");
     if let Some(path) = raw {
         let path = path.replacen("/refs/heads/", "/", 1);
         let branch = path.split('/').nth(2)?.to_owned();
         let is_moving = MOVING.contains(&&*branch);
-        return is_moving.then(|| format!("whatever is on branch `{branch}`"));
+        return is_moving.then(|| format!("branch `{branch}`"));
     }
     let is_repository = [
         "https://github.com/",
@@ -243,10 +243,8 @@ fn moving(url: &str) -> Option<String> {
     let mut parameters = query.split('&').filter_map(|one| one.split_once('='));
     let reference = parameters.find(|(key, _)| matches!(*key, "ref" | "version"));
     match reference {
-        None => Some("whatever is on the default branch".to_owned()),
-        Some((_, branch)) if MOVING.contains(&branch) => {
-            Some(format!("whatever is on branch `{branch}`"))
-        }
+        None => Some("the default branch because it has no `ref`".to_owned()),
+        Some((_, branch)) if MOVING.contains(&branch) => Some(format!("branch `{branch}`")),
         Some(_) => None,
     }
 }

@@ -1,4 +1,4 @@
-//! Admission webhooks that nothing gets past while they do not answer, not even themselves.
+//! Admission webhooks whose outage blocks their own recovery.
 
 use crate::checks::registry::way::title;
 use crate::checks::reliability::scale::scale;
@@ -10,12 +10,12 @@ use crate::value::placeholder;
 
 pub(crate) fn check(context: &SetContext) {
     for webhook in webhooks(context) {
-        // A selector that is not there may be patched in.
+        // A patch might add the missing selector.
         let is_patched = context.graph().is_patched_at(webhook.configuration);
         if webhook.node.get("namespaceSelector").is_none() && is_patched {
             continue;
         }
-        // Conditions look at more than what can be seen here.
+        // Match conditions can depend on data that is not in the files.
         let is_conditional = webhook.node.get("matchConditions").is_some();
         if webhook.fails_closed() && webhook.takes_pods() && !is_conditional {
             judge(context, &webhook);
@@ -33,12 +33,13 @@ fn judge<'t>(context: &SetContext<'_, 't>, webhook: &Webhook<'t>) -> Option<()> 
         && chooses_pods_of(webhook, &servers);
     if takes_itself {
         let message = format!(
-            "it must answer before a pod of its own namespace `{namespace}` is made, its own pods included"
+            "webhook `{}` blocks its own pods in `{namespace}` when it is down",
+            context.objects[webhook.configuration].name
         );
         violation(context, webhook, &servers, "own-pods", message);
         return Some(());
     }
-    // A selector of labels that pods must have to be looked at at all is a choice of each pod.
+    // A selector that requires labels makes the webhook opt-in for each pod.
     let takes_all = webhook.node.get("objectSelector").is_none();
     if webhook.chooses_namespace(graph, "kube-system") != Some(true) || !takes_all {
         return None;
@@ -48,15 +49,17 @@ fn judge<'t>(context: &SetContext<'_, 't>, webhook: &Webhook<'t>) -> Option<()> 
         Some(server) => (
             "single-replica",
             format!(
-                "no pod is made in `kube-system` while the one pod of {} does not answer",
+                "new pods in `kube-system` depend on the single webhook replica of {}",
                 title(server.object)
             ),
         ),
         None if servers.iter().any(|server| is_on_node_network(*server)) => return None,
         None => (
             "kube-system",
-            "no pod of `kube-system` is made while it does not answer, not even those of the network that it needs"
-                .to_owned(),
+            format!(
+                "webhook `{}` blocks new pods in `kube-system` when it is down",
+                context.objects[webhook.configuration].name
+            ),
         ),
     };
     violation(context, webhook, &servers, case, message).severity(Severity::Warning);
@@ -77,7 +80,8 @@ fn servers<'s, 't>(graph: Graph<'s, 't>, namespace: &str, service: &str) -> Vec<
         .collect()
 }
 
-/// Whether pods of the servers are looked at; of servers that are not in the set only where no labels decide.
+/// Whether the webhook intercepts its own pods. For servers outside the set, this is known only without a label
+/// selector.
 fn chooses_pods_of(webhook: &Webhook<'_>, servers: &[Workload<'_, '_>]) -> bool {
     webhook.node.get("objectSelector").is_none()
         || servers.iter().any(|server| webhook.chooses_labels(*server))
@@ -103,7 +107,8 @@ fn violation<'c, 't>(
         Some(selector) => Anchor::Value(selector),
         None => Anchor::missing(webhook.node, "namespaceSelector"),
     };
-    let label = |server: &Workload<'_, '_>| label_at_name(context, server.index, "this answers");
+    let label =
+        |server: &Workload<'_, '_>| label_at_name(context, server.index, "webhook served here");
     let labels: Vec<Label> = servers.iter().take(1).map(label).collect();
     context
         .report((webhook.configuration, mark), message)

@@ -1,4 +1,4 @@
-//! Dashboards of Ceph whose password travels in clear text.
+//! Ceph dashboards without TLS.
 
 use super::rook::{Resource, clusters};
 use super::shapes::value_or_gap;
@@ -16,7 +16,7 @@ pub(crate) fn check(context: &SetContext) {
 fn plain<'t>(context: &SetContext<'_, 't>, index: usize, cluster: &Resource<'t>) -> Option<()> {
     let dashboard = cluster.spec.get("dashboard")?;
     let ssl = dashboard.get("ssl");
-    // The chart switches it on.
+    // The chart enables TLS by default.
     let is_plain = match ssl {
         Some(ssl) => ssl.as_bool() == Some(false),
         None => !cluster.has_defaults,
@@ -34,22 +34,28 @@ fn plain<'t>(context: &SetContext<'_, 't>, index: usize, cluster: &Resource<'t>)
     let (case, message) = match way {
         Some(_) => (
             "exposed",
-            "the dashboard is reached from outside, and its password travels in clear text",
+            format!(
+                "{} exposes its dashboard without TLS",
+                context.objects[index]
+            ),
         ),
         None => (
             "inside",
-            "the dashboard's password travels through the cluster in clear text",
+            format!(
+                "{} serves its dashboard inside the cluster without TLS",
+                context.objects[index]
+            ),
         ),
     };
     context
         .report((index, mark), message)
         .case(case)
         .likely()
-        .label_each(way, "by this way");
+        .label_each(way, "exposed here");
     Some(())
 }
 
-/// Where an object leads from outside to the dashboard without TLS.
+/// Returns the node at which an object exposes the dashboard without TLS.
 fn way_in<'t>(object: &Object<'t>) -> Option<Node<'t>> {
     let spec = object.root.get("spec")?;
     if object.is("", "Service") {

@@ -1,4 +1,4 @@
-//! Where monitors keep what they know, and lose it.
+//! Missing, temporary or shared Ceph data directories.
 
 use std::collections::BTreeMap;
 
@@ -31,9 +31,10 @@ pub(crate) fn check(context: &SetContext) {
         match seen.get(&cleaned) {
             Some(&(other, place)) => {
                 let message = format!(
-                    "two Ceph clusters keep their monitors' data in `{cleaned}` of the same nodes"
+                    "{} shares the data directory `{cleaned}` with another cluster",
+                    context.objects[index]
                 );
-                let words = format!("`{}` does, too", context.objects[other].name);
+                let words = format!("also used by `{}`", context.objects[other].name);
                 context
                     .report((index, node), message)
                     .case("shared")
@@ -58,7 +59,7 @@ fn missing<'t>(
     }
     let mark = value_or_gap(cluster.spec, "dataDirHostPath");
     let message = format!(
-        "monitors of `{}` lose all they know when they start anew",
+        "monitors of `{}` lose their data on restart without `dataDirHostPath`",
         cluster.name
     );
     context.report((index, mark), message).case("unset");
@@ -71,19 +72,16 @@ fn unsafe_path<'t>(context: &SetContext<'_, 't>, index: usize, node: Node<'t>, p
             .any(|directory| path::is_at_or_below(path, directory))
     };
     let (case, what) = if is_in(TEMPORARY) {
-        (
-            "temporary",
-            "is emptied when the node boots, and the monitors' data with it",
-        )
+        ("temporary", "is emptied when the node boots")
     } else if is_in(FORBIDDEN) {
-        (
-            "forbidden",
-            "is a directory that Rook mounts something else at",
-        )
+        ("forbidden", "conflicts with one of Rook's own mounts")
     } else {
         return;
     };
     context
-        .report((index, node), format!("`{path}` {what}"))
+        .report(
+            (index, node),
+            format!("Ceph data directory `{path}` {what}"),
+        )
         .case(case);
 }

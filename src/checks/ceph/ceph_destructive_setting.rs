@@ -11,10 +11,7 @@ pub(crate) fn check(context: &ObjectContext) {
         let annotations = object.root.at("/metadata/annotations");
         let forced = annotations.and_then(|it| it.get("rook.io/force-deletion"));
         if let Some(forced) = forced.filter(|it| it.text() == "true") {
-            let message = format!(
-                "`{}` is deleted even while others use it, and its data with it",
-                object.name
-            );
+            let message = format!("{object} can be deleted with its data while it is in use");
             context.report(forced, message).case("force-deletion");
         }
     }
@@ -42,15 +39,14 @@ fn of_cluster<'t>(context: &ObjectContext<'_, 't>, cluster: &Resource<'t>) {
     let (spec, name) = (cluster.spec, &cluster.name);
     let armed = spec.at("/cleanupPolicy/confirmation");
     if let Some(armed) = armed.filter(|it| it.text() == "yes-really-destroy-data") {
-        let message = format!(
-            "`{name}` is not looked after any more, and all its disks are wiped as soon as it is deleted"
-        );
+        let message =
+            format!("Ceph cluster `{name}` is not reconciled and wipes all disks when deleted");
         context.report(armed, message).case("armed");
     }
     if let Some(allowed) = spec.at("/cleanupPolicy/allowUninstallWithVolumes")
         && allowed.as_bool() == Some(true)
     {
-        let message = format!("`{name}` may be deleted while volumes of it are in use");
+        let message = format!("Ceph cluster `{name}` can be deleted while its volumes are in use");
         context.report(allowed, message).case("volumes");
     }
     for place in [
@@ -60,20 +56,20 @@ fn of_cluster<'t>(context: &ObjectContext<'_, 't>, cluster: &Resource<'t>) {
         let node = spec.at(place);
         if let Some(node) = node.filter(|it| it.text().starts_with("yes-really-")) {
             let message =
-                format!("disks of `{name}` are emptied and filled anew, one after the other");
+                format!("Ceph cluster `{name}` is set to wipe and rebuild its OSDs one by one");
             context.report(node, message).case("migration");
         }
     }
 }
 
-/// Something whose pools go when its object is deleted.
+/// Reports a resource whose pools are deleted with it.
 fn unpreserved<'c, 't>(
     context: &'c ObjectContext<'_, 't>,
     resource: &Resource<'t>,
     field: &'static str,
 ) -> Option<Diagnostic<'c>> {
     let spec = resource.spec;
-    // Its pools are not its own.
+    // The resource does not own its pools.
     if spec.is_true(&format!("/{field}"))
         || spec.get("sharedPools").is_some()
         || spec.get("zone").is_some()
@@ -88,6 +84,6 @@ fn unpreserved<'c, 't>(
     if resource.kind == "CephObjectStore" && spec.get("dataPool").is_none() {
         return None;
     }
-    let message = format!("all data of `{}` is deleted with its object", resource.name);
+    let message = format!("deleting `{}` also deletes all its data", resource.name);
     Some(context.report(value_or_gap(spec, field), message))
 }

@@ -1,4 +1,4 @@
-//! Ceph clusters that take every disk they find.
+//! Ceph clusters that use every empty disk.
 
 use super::rook::cluster;
 use crate::rule::{Anchor, ObjectContext};
@@ -12,13 +12,13 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
         .flag_at("/cleanupPolicy/wipeDevicesFromOtherClusters", true)
     {
         let message = format!(
-            "`{}` wipes disks that hold data of another Ceph cluster",
+            "Ceph cluster `{}` wipes disks that belong to other Ceph clusters",
             cluster.name
         );
         context.report(wipe, message).case("wipe");
     }
     let storage = cluster.spec.get("storage")?;
-    // With disks from claims these fields mean nothing.
+    // Clusters on claims ignore these fields.
     if storage
         .get("storageClassDeviceSets")
         .is_some_and(|sets| !sets.is_empty())
@@ -52,14 +52,17 @@ fn everywhere<'t>(
     let nodes = storage.get("nodes").filter(|nodes| !nodes.is_empty());
     let all_nodes = storage.flag_at("/useAllNodes", true);
     let all_devices = storage.flag_at("/useAllDevices", true);
-    let violation = |node, message: &str| context.report(node, message);
+    let violation = |node, message: String| context.report(node, message);
     if let (Some(all), Some(nodes)) = (all_nodes, nodes) {
         violation(
             all,
-            "disks of all nodes are used, and the list of nodes is not",
+            format!(
+                "{} uses all nodes and ignores its node list",
+                context.object
+            ),
         )
         .case("list-ignored")
-        .label(Anchor::Key(nodes), "nobody reads this");
+        .label(Anchor::Key(nodes), "this list is ignored");
         return Some(());
     }
     match (all_nodes, all_devices) {
@@ -69,11 +72,14 @@ fn everywhere<'t>(
             } else {
                 "every-disk"
             };
-            let message = "every empty disk of every node becomes Ceph's, one that is plugged in tomorrow, too";
+            let message = format!("{} formats every empty disk on every node", context.object);
             Some(violation(devices, message).case(case))
         }
         (Some(all), _) => {
-            let message = "a node that gets another label or taint changes where the data is";
+            let message = format!(
+                "{} uses all nodes, so a label or taint change can move data",
+                context.object
+            );
             let found = is_filtered(storage) || storage.is_true("/useAllDevices");
             found.then(|| violation(all, message).case("all-nodes"))
         }
@@ -81,7 +87,10 @@ fn everywhere<'t>(
             let says = |node: Node<'t>| node.get("devices").is_some() || is_filtered(node);
             let mut nodes = nodes?.items();
             nodes.any(|node| !says(node)).then(|| {
-                let message = "every empty disk of the listed nodes becomes Ceph's, one that is plugged in tomorrow, too";
+                let message = format!(
+                    "{} formats every empty disk on the listed nodes",
+                    context.object
+                );
                 violation(devices, message).case("every-disk")
             })
         }
@@ -90,7 +99,7 @@ fn everywhere<'t>(
     Some(())
 }
 
-/// A disk by the name that the kernel gave it when it was found.
+/// Reports a kernel-assigned device name.
 fn unstable<'t>(context: &ObjectContext<'_, 't>, device: Node<'t>) -> Option<()> {
     let node = device.get("name")?;
     let name = node.text();
@@ -102,7 +111,7 @@ fn unstable<'t>(context: &ObjectContext<'_, 't>, device: Node<'t>) -> Option<()>
     if placeholder::is_unknown(&name) || !is_kernel_name {
         return None;
     }
-    let message = format!("`{name}` may be another disk after the next boot");
+    let message = format!("device name `{name}` might refer to another disk after a reboot");
     context.report(node, message).case("unstable-name");
     Some(())
 }

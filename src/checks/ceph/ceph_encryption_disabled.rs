@@ -1,4 +1,4 @@
-//! Ceph clusters that send and store in clear text.
+//! Ceph clusters without encryption.
 
 use super::rook::cluster;
 use crate::rule::{Anchor, ObjectContext};
@@ -15,7 +15,7 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
             Anchor::Value,
         );
         let message = format!(
-            "`{}` sends all its data through the network in clear text",
+            "Ceph cluster `{}` does not encrypt its network traffic",
             cluster.name
         );
         context.report(mark, message).case("network");
@@ -29,7 +29,7 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     };
     if !is_encrypted {
         let mark = all.map_or(Anchor::missing(storage, "config"), Anchor::Value);
-        let message = format!("`{}` writes to its disks in clear text", cluster.name);
+        let message = format!("Ceph cluster `{}` does not encrypt its disks", cluster.name);
         context.report(mark, message).case("disks");
     }
     Some(())

@@ -1,4 +1,4 @@
-//! Erasure coding without anything to spare, or where there must be copies.
+//! Erasure coding with too few chunks, or in pools that must be replicated.
 
 use super::rook::{Pool, Purpose, cluster_of, clusters, over_two_sites, pools};
 use crate::manifest::Object;
@@ -38,33 +38,33 @@ fn coding<'t>(
         Purpose::Metadata => (
             "metadata",
             Anchor::Key(coded),
-            format!("the metadata of `{name}` cannot be erasure coded"),
+            format!("the metadata pool of `{name}` cannot be erasure coded"),
         ),
         Purpose::FirstData => (
             "first-data",
             Anchor::Key(coded),
             format!(
-                "the first data pool of file system `{name}` is erasure coded, and Ceph keeps there what it needs to find all others"
+                "the first data pool of file system `{name}` is erasure coded instead of replicated"
             ),
         ),
         _ if is_stretched => (
             "stretched",
             Anchor::Key(coded),
-            format!("pool `{name}` is erasure coded, which a cluster over two sites cannot be"),
+            format!("pool `{name}` is erasure coded, which a stretch cluster does not support"),
         ),
         _ => {
             let (chunks, message) = match few("codingChunks") {
-                // `OSDMonitor::prepare_pool_size` of Ceph lets a pool with one coding chunk be written to with none left.
+                // With one coding chunk, Ceph accepts writes without redundancy (`OSDMonitor::prepare_pool_size`).
                 Some(chunks) => (
                     chunks,
                     format!(
-                        "pool `{name}` stands the loss of one host, and loses what is written until it is repaired with the next"
+                        "pool `{name}` has fewer than 2 coding chunks, so one failure leaves no redundancy"
                     ),
                 ),
                 None => (
                     few("dataChunks")?,
                     format!(
-                        "pool `{name}` cuts its data into fewer than 2 pieces, which erasure coding needs"
+                        "pool `{name}` has fewer than the 2 data chunks that erasure coding needs"
                     ),
                 ),
             };
@@ -75,7 +75,7 @@ fn coding<'t>(
     Some(())
 }
 
-/// A class of block devices whose images would be in an erasure coded pool, which only holds their data.
+/// Reports a block StorageClass whose `pool` is erasure coded. Such a pool cannot hold image metadata.
 fn class<'t>(context: &SetContext<'_, 't>, index: usize, class: &Object<'t>) -> Option<()> {
     let provisioner = class.root.get("provisioner")?.text();
     let parameters = class.root.get("parameters")?;
@@ -94,12 +94,12 @@ fn class<'t>(context: &SetContext<'_, 't>, index: usize, class: &Object<'t>) -> 
     let (other, coded) =
         pools.find_map(|(index, pool)| Some((index, pool.root.at("/spec/erasureCoded")?)))?;
     let message = format!(
-        "class `{}` keeps whole images in pool `{name}`, which is erasure coded and can hold their data only",
+        "StorageClass `{}` stores image metadata in the erasure-coded pool `{name}`",
         class.name
     );
     context
         .report((index, pool), message)
         .case("class")
-        .label((other, Anchor::Key(coded)), "it is erasure coded");
+        .label((other, Anchor::Key(coded)), "erasure coding set here");
     Some(())
 }

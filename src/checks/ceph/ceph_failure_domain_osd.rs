@@ -1,11 +1,11 @@
-//! Pools whose copies may all be on one machine.
+//! Pools whose replicas can all be on one host.
 
 use super::rook::{number, pools};
 use crate::rule::ObjectContext;
 
 pub(crate) fn check(context: &ObjectContext) {
     for pool in pools(context.object) {
-        // One copy has nothing to be kept apart from; another rule tells of it.
+        // `ceph-pool-unsafe-replication` reports single replicas.
         if number(pool.spec, "/replicated/size") == Some(1) {
             continue;
         }
@@ -20,10 +20,7 @@ pub(crate) fn check(context: &ObjectContext) {
             (false, true) => "spare-chunks",
             (false, false) => "disks",
         };
-        let message = format!(
-            "all copies of pool `{}` may be on disks of one machine",
-            pool.name
-        );
+        let message = format!("all replicas of pool `{}` can be on one host", pool.name);
         context.report(domain, message).case(case);
     }
 }

@@ -1,4 +1,4 @@
-//! Pools that cannot keep all their copies apart.
+//! Pools with more replicas than failure domains.
 
 use super::ceph_pool_unsafe_replication::domains;
 use super::rook::{Pool, Resource, cluster_of, clusters, number, pools};
@@ -17,7 +17,7 @@ pub(crate) fn check(context: &SetContext) {
         if pools.is_empty() {
             continue;
         }
-        // What is patched before it is applied may get more hosts.
+        // A patch might add hosts.
         let cluster = cluster_of(context, &clusters, index);
         let cluster = cluster.filter(|(index, _)| !context.graph().is_patched_at(*index));
         let Some((at, cluster)) = cluster else {
@@ -31,17 +31,17 @@ pub(crate) fn check(context: &SetContext) {
     }
 }
 
-/// Places in which copies can be kept apart.
+/// The available failure domains.
 #[derive(Clone, Copy)]
 struct Places<'t> {
-    /// What they are called.
+    /// Their name in messages.
     what: &'static str,
     count: i64,
-    /// Where the disks are written.
+    /// The node that defines the disks.
     node: Node<'t>,
 }
 
-/// Where the cluster has disks of what a pool keeps apart; `None` when it is not known.
+/// Returns the failure domains that are available to a pool; `None` if they are unknown.
 fn places<'t>(set: &ObjectSet<'t>, cluster: &Resource<'t>, pool: &Pool<'t>) -> Option<Places<'t>> {
     let (what, (count, node)) = match pool.spec.text_at("failureDomain").as_deref() {
         None | Some("host") => ("hosts", hosts(set, cluster)?),
@@ -54,17 +54,17 @@ fn places<'t>(set: &ObjectSet<'t>, cluster: &Resource<'t>, pool: &Pool<'t>) -> O
     Some(Places { what, count, node })
 }
 
-/// How many hosts have disks for the cluster, and where that is written.
+/// Returns the number of storage hosts and the node that defines them.
 fn hosts<'t>(set: &ObjectSet<'t>, cluster: &Resource<'t>) -> Option<(i64, Node<'t>)> {
     let storage = cluster.spec.get("storage")?;
-    // The chart says so where its values do not.
+    // The chart uses all nodes by default.
     let all_nodes = storage.get("useAllNodes").map(Node::as_bool);
     if all_nodes.map_or(cluster.has_defaults, |all| all != Some(false)) {
-        // No more than there are.
+        // The declared node count is an upper bound.
         return Some((i64::from(set.cluster.nodes?), storage));
     }
     if let Some(sets) = storage.get("storageClassDeviceSets") {
-        // One disk a host, at most.
+        // At most one disk per host.
         let count = |set: Node<'t>| is_apart(set).then(|| number(set, "/count")).flatten();
         let mut total = 0i64;
         for set in sets.items() {
@@ -76,7 +76,7 @@ fn hosts<'t>(set: &ObjectSet<'t>, cluster: &Resource<'t>) -> Option<(i64, Node<'
     Some((i64::try_from(nodes.len()).ok()?, nodes))
 }
 
-/// Whether no two disks of a set are given to one host.
+/// Whether each disk of a device set is on a different host.
 fn is_apart(set: Node<'_>) -> bool {
     let mut constraints = set.items_at("/placement/topologySpreadConstraints");
     constraints.any(|constraint| {
@@ -97,7 +97,7 @@ fn judge<'t>(
     let mark = pool.spec.at("/replicated/size").or(coded)?;
     let (case, severity, message) = if need > count {
         let message = format!(
-            "pool `{}` needs {need} {what}, and {count} have disks: what it keeps is never complete",
+            "pool `{}` needs {need} {what}, but the cluster has disks in only {count}",
             pool.name
         );
         ("too-few", None, message)
@@ -107,7 +107,7 @@ fn judge<'t>(
             None => Severity::Info,
         };
         let message = format!(
-            "pool `{}` needs all {count} {what} that have disks: without one of them nothing is repaired",
+            "pool `{}` needs all {count} {what}, so it cannot recover from losing one",
             pool.name
         );
         ("no-spare", Some(severity), message)
@@ -119,6 +119,6 @@ fn judge<'t>(
         .case(case)
         .likely()
         .severity(severity)
-        .label((cluster, Anchor::Key(node)), "the disks are here");
+        .label((cluster, Anchor::Key(node)), "disks defined here");
     Some(())
 }

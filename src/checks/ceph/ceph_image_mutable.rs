@@ -1,4 +1,4 @@
-//! Versions of Ceph that change by themselves.
+//! Ceph images without a pinned version.
 
 use super::rook::cluster;
 use crate::rule::ObjectContext;
@@ -8,7 +8,7 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     let cluster = cluster(context.object)?;
     if let Some(allowed) = cluster.spec.flag_at("/cephVersion/allowUnsupported", true) {
         let message = format!(
-            "`{}` may run a version of Ceph that Rook does not support",
+            "Ceph cluster `{}` allows Ceph versions that Rook does not support",
             cluster.name
         );
         context.report(allowed, message).case("unsupported");
@@ -19,13 +19,12 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     if image.digest.is_some() || placeholder::is_unknown(&text) || !is_moving(image.tag) {
         return None;
     }
-    let message =
-        format!("`{text}` is another version tomorrow: a daemon that starts anew is upgraded");
+    let message = format!("image `{text}` is not pinned, so a restart can upgrade Ceph");
     context.report(node, message).case("moving-tag");
     Some(())
 }
 
-/// Whether a tag is none, `latest`, or a version of fewer than three parts.
+/// Whether a tag is missing, `latest`, or a version with fewer than three parts.
 fn is_moving(tag: Option<&str>) -> bool {
     let Some(tag) = tag.filter(|tag| *tag != "latest") else {
         return true;

@@ -1,4 +1,4 @@
-//! Monitors that lose their majority with one of them, or with one node.
+//! Ceph monitors that lose quorum after one failure.
 
 use super::rook::cluster;
 use crate::rule::{Anchor, ObjectContext};
@@ -6,7 +6,7 @@ use crate::yaml::Node;
 
 pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     let cluster = cluster(context.object)?;
-    // There is nowhere else to run.
+    // A single-node cluster has no alternative.
     let is_one_node = context.cluster.nodes == Some(1);
     if let Some(count) = cluster.spec.at("/mon/count") {
         let stretched = cluster.spec.at("/mon/stretchCluster");
@@ -14,7 +14,7 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     }
     if let Some(several) = cluster.spec.flag_at("/mon/allowMultiplePerNode", true) {
         let message = format!(
-            "monitors of `{}` may share a node, and go down with it together",
+            "monitors of `{}` can share a node and fail together",
             cluster.name
         );
         context
@@ -32,33 +32,39 @@ fn of_count<'t>(
     is_one_node: bool,
 ) -> Option<()> {
     let count = node.as_i64()?;
-    let label = stretched.map(|stretched| context.label(Anchor::Key(stretched), "over two sites"));
+    let label =
+        stretched.map(|stretched| context.label(Anchor::Key(stretched), "stretch mode set here"));
     let (case, message) = match count {
         // The operator's default.
         0 => return None,
         1 | 2 => (
             "too-few",
             format!(
-                "with {} there is no majority left when one is gone, and all storage stops",
+                "{} has only {}, so one failure stops all storage",
+                context.object,
                 words(count)
             ),
         ),
         3 if stretched.is_some() => (
             "stretched-three",
-            "with 3 monitors over two sites, a site that is lost leaves one on the other"
-                .to_owned(),
+            format!(
+                "{} stretches over two sites with only one monitor in each",
+                context.object
+            ),
         ),
         5 => return None,
         _ if stretched.is_some() => (
             "stretched",
             format!(
-                "a cluster over two sites has 3 or 5 monitors, and the operator refuses {count}"
+                "{} has {count} monitors, but a stretch cluster needs 3 or 5",
+                context.object
             ),
         ),
         _ if count % 2 == 0 => (
             "even",
             format!(
-                "{count} monitors stand the loss of no more than {} do",
+                "{} has {count} monitors, which is only as fault tolerant as {}",
+                context.object,
                 count - 1
             ),
         ),

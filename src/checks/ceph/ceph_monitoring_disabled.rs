@@ -1,4 +1,4 @@
-//! Ceph clusters whose state nobody watches.
+//! Ceph clusters without monitoring.
 
 use super::rook::{Resource, clusters, values};
 use super::shapes::value_or_gap;
@@ -31,13 +31,13 @@ pub(crate) fn check(context: &SetContext) {
         let monitoring = values(&context.objects[index])
             .map_or(cluster.spec, |values| values)
             .get("monitoring");
-        // The other values of a release may say it.
+        // Values from other sources might enable it.
         let release = Release::of(&context.objects[index]);
         let is_open = release.is_some_and(|release| !release.is_whole)
             && monitoring.is_none_or(|monitoring| monitoring.get("enabled").is_none());
         let off = cluster.spec.at("/monitoring/metricsDisabled");
         if let Some(off) = off.filter(|off| off.as_bool() == Some(true)) {
-            let message = format!("`{}` measures nothing", cluster.name);
+            let message = format!("Ceph cluster `{}` has metrics disabled", cluster.name);
             context.report((index, off), message).case("metrics");
         } else if !is_watched && !is_open {
             unwatched(context, index, &cluster, monitoring, has_prometheus);
@@ -60,10 +60,7 @@ fn unwatched<'t>(
         Some(monitoring) => value_or_gap(monitoring, "enabled"),
         None => Anchor::missing(cluster.spec, "monitoring"),
     };
-    let message = format!(
-        "nobody is told when `{}` loses a disk, a monitor or its last free space",
-        cluster.name
-    );
+    let message = format!("Ceph cluster `{}` is not monitored", cluster.name);
     context
         .report((index, mark), message)
         .case(if has_prometheus {

@@ -1,4 +1,4 @@
-//! Disks from claims that may all be on one node.
+//! OSDs on claims that can all run on one node.
 
 use super::rook::{cluster, number};
 use super::shapes::value_or_gap;
@@ -31,7 +31,7 @@ fn device_set<'t>(
         .collect();
     let is_local = templates.iter().any(|spec| is_local(context, *spec));
     if let Some(portable) = set.flag_at("/portable", true).filter(|_| is_local) {
-        let message = format!("disks of `{name}` are parts of nodes, and cannot move to others");
+        let message = format!("device set `{name}` is marked portable but uses node-local volumes");
         context.report(portable, message).case("portable");
     }
     for spec in &templates {
@@ -40,7 +40,8 @@ fn device_set<'t>(
             continue;
         }
         let mark = value_or_gap(*spec, "volumeMode");
-        let message = format!("disks of `{name}` are file systems, and Ceph takes block devices");
+        let message =
+            format!("device set `{name}` requests file systems, but Ceph needs block devices");
         context.report(mark, message).case("file-system");
     }
     let count = number(set, "/count").filter(|count| *count >= 2)?;
@@ -54,11 +55,11 @@ fn device_set<'t>(
         _ if is_local => return None,
         Spread::Preferred => (
             "preferred",
-            format!("the {count} disks of `{name}` are spread over nodes only while there is room"),
+            format!("the {count} OSDs of `{name}` are spread across nodes only if possible"),
         ),
         Spread::None => (
             "together",
-            format!("the {count} disks of `{name}` may all be used on one node"),
+            format!("the {count} OSDs of `{name}` can all run on one node"),
         ),
     };
     let mark = Anchor::missing(set, "placement");
@@ -66,7 +67,7 @@ fn device_set<'t>(
     Some(())
 }
 
-/// How pods are kept apart.
+/// How strictly pods are spread.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Spread {
     None,
@@ -85,7 +86,7 @@ fn spread(placement: Node<'_>) -> Spread {
     let preferred = "/podAntiAffinity/preferredDuringSchedulingIgnoredDuringExecution";
     if strict.any(is_strict)
         || placement.at(required).is_some()
-        // Sets that are each given nodes of their own.
+        // Each device set can have its own nodes.
         || placement.get("nodeAffinity").is_some()
     {
         Spread::Required
@@ -96,7 +97,7 @@ fn spread(placement: Node<'_>) -> Spread {
     }
 }
 
-/// Whether volumes of the template's class are parts of nodes, so that they are spread as the nodes are.
+/// Whether the template's class is node-local, so its volumes are already spread across nodes.
 fn is_local<'t>(context: &ObjectContext<'_, 't>, spec: Node<'t>) -> bool {
     let claim = Claim {
         object: context.index,

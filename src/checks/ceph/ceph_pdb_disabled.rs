@@ -1,4 +1,4 @@
-//! Ceph clusters whose nodes may be drained one after the other.
+//! Ceph clusters without disruption budgets.
 
 use super::rook::clusters;
 use super::shapes::value_or_gap;
@@ -27,7 +27,7 @@ pub(crate) fn check(context: &SetContext) {
             None => Anchor::missing(cluster.spec, "disruptionManagement"),
         };
         let message = format!(
-            "a node of `{}` may be drained while the one before it is still being repaired",
+            "Ceph cluster `{}` has no disruption budgets to pace node drains",
             cluster.name
         );
         let is_single = context.cluster.nodes == Some(1);

@@ -1,4 +1,4 @@
-//! Pools with too few copies.
+//! Pools with too few replicas.
 
 use super::rook::{Pool, Purpose, cluster, cluster_of, clusters, number, over_two_sites, pools};
 use crate::finding::Label;
@@ -19,7 +19,7 @@ pub(crate) fn check(context: &SetContext) {
     }
 }
 
-/// A violation of a pool: how bad, where, and in which words.
+/// Checks the replica count of a pool.
 fn replicated<'t>(
     context: &SetContext<'_, 't>,
     index: usize,
@@ -32,9 +32,7 @@ fn replicated<'t>(
         let is_alone = pool.purpose == Purpose::Block && !is_coded;
         if is_alone {
             let mark = Anchor::missing(pool.spec, "replicated");
-            let message = format!(
-                "pool `{name}` says neither how many copies it keeps nor that it is erasure coded"
-            );
+            let message = format!("pool `{name}` sets neither `replicated` nor `erasureCoded`");
             context
                 .report((index, mark), message)
                 .case("unsaid")
@@ -48,22 +46,22 @@ fn replicated<'t>(
         Some(1) => (
             "one-copy",
             size?,
-            format!("pool `{name}` keeps one copy: the first disk that dies takes data along"),
+            format!("pool `{name}` has 1 replica, so one disk failure loses data"),
         ),
         Some(copies) if copies != 4 && stretched.is_some() => (
             "stretched",
             size?,
-            format!("pool `{name}` keeps {copies} copies, and a cluster over two sites 4"),
+            format!("pool `{name}` has {copies} replicas, but a stretch cluster needs 4"),
         ),
         Some(2) => (
             "two-copies",
             size?,
-            format!("pool `{name}` keeps 2 copies: when they differ nobody knows which is right"),
+            format!("pool `{name}` has only 2 replicas"),
         ),
         _ => (
             "unsafe-allowed",
             unsafe_allowed?,
-            format!("pool `{name}` may be set to one copy, and nobody is warned"),
+            format!("pool `{name}` disables the guard against a single replica"),
         ),
     };
     let mut labels: Vec<Label> = Vec::new();
@@ -73,11 +71,11 @@ fn replicated<'t>(
                 context,
                 cluster,
                 Anchor::Key(node),
-                "over two sites",
+                "stretch mode set here",
             ));
         }
         ("one-copy" | "two-copies", _) => {
-            let label = |node| label_in(context, index, node, "and Ceph is told not to mind");
+            let label = |node| label_in(context, index, node, "safety check disabled here");
             labels.extend(unsafe_allowed.map(label));
         }
         _ => {}
@@ -89,30 +87,30 @@ fn replicated<'t>(
     Some(())
 }
 
-/// Settings of Ceph that make pools unsafe, the values that do, and what comes of them:
+/// Unsafe Ceph settings, each with its value and consequence:
 /// <https://docs.ceph.com/en/latest/rados/configuration/pool-pg-config-ref/>.
 const SETTINGS: &[(&str, &str, &str)] = &[
     (
         "mon_warn_on_pool_no_redundancy",
         "false",
-        "nobody is told of those that keep one copy",
+        "single-replica pools raise no warning",
     ),
     (
         "osd_pool_default_min_size",
         "1",
-        "data is written of which one copy is left",
+        "pools accept writes with one replica left",
     ),
     (
         "osd_pool_default_size",
         "1",
-        "one that says nothing else keeps one copy",
+        "pools have one replica by default",
     ),
 ];
 
-/// What a cluster, or the ConfigMap that Rook adds to its configuration, sets for all pools.
+/// Checks the pool defaults in a cluster or in Rook's override ConfigMap.
 fn defaults<'t>(context: &SetContext<'_, 't>, index: usize, object: &Object<'t>) -> Option<()> {
     let violation = |mark, (setting, value, what): &(&str, &str, &str)| {
-        let message = format!("`{setting}` is `{value}` for every pool: {what}");
+        let message = format!("`{setting}` is `{value}`, so {what}");
         context.report((index, mark), message).case("default")
     };
     let global = cluster(object).and_then(|cluster| cluster.spec.at("/cephConfig/global"));
@@ -152,7 +150,7 @@ fn defaults<'t>(context: &SetContext<'_, 't>, index: usize, object: &Object<'t>)
     Some(())
 }
 
-/// How many failure domains a pool needs to keep all its copies or chunks apart.
+/// Returns the number of failure domains that a pool needs.
 pub(super) fn domains(pool: &Pool<'_>) -> Option<i64> {
     if let Some(size) = number(pool.spec, "/replicated/size") {
         let each = number(pool.spec, "/replicated/replicasPerFailureDomain").unwrap_or(1);

@@ -1,15 +1,15 @@
-//! Daemons of Ceph that ask for nothing, or for too little.
+//! Ceph daemons with missing or low resource requests.
 
 use super::rook::{Resource, resources};
 use crate::rule::{Anchor, ObjectContext};
 use crate::value::{Quantity, placeholder};
 use crate::yaml::Node;
 
-/// Daemons without which the cluster stops, and the least memory that Rook accepts for each, in MiB:
+/// The essential daemons, with Rook's minimum memory in MiB:
 /// <https://rook.io/docs/rook/latest/CRDs/Cluster/ceph-cluster-crd/#cluster-wide-resources-configuration-settings>.
 const DAEMONS: &[(&str, i64)] = &[("mon", 1024), ("mgr", 512), ("osd", 2048)];
 
-/// What an OSD wants before it works well, in MiB.
+/// The recommended memory for an OSD, in MiB.
 const ENOUGH_FOR_OSD: i64 = 4096;
 
 pub(crate) fn check(context: &ObjectContext) {
@@ -37,7 +37,7 @@ fn of_cluster<'t>(context: &ObjectContext<'_, 't>, cluster: &Resource<'t>) {
         .collect();
     if !unasked.is_empty() && !cluster.has_defaults && !is_given_requests(context) {
         let message = format!(
-            "{} of `{name}` ask for nothing, and go first when their node runs short",
+            "Ceph cluster `{name}` has no resource requests for {}",
             unasked.join(", ")
         );
         context
@@ -51,7 +51,10 @@ fn of_cluster<'t>(context: &ObjectContext<'_, 't>, cluster: &Resource<'t>) {
         }
     }
     if let Some(limit) = spec.at("/resources/prepareosd/limits/memory") {
-        let message = "the job that prepares disks is killed when it needs more";
+        let message = format!(
+            "{} limits the memory of `prepareosd`, which might be killed",
+            context.object
+        );
         context.report(limit, message).case("prepare-limit");
     }
     let priorities = spec.get("priorityClassNames");
@@ -66,7 +69,7 @@ fn of_cluster<'t>(context: &ObjectContext<'_, 't>, cluster: &Resource<'t>) {
         .collect();
     if !last.is_empty() && !cluster.has_defaults {
         let message = format!(
-            "{} of `{name}` have no priority: any pod that has one may push them off their node",
+            "Ceph cluster `{name}` has no priority class for {}",
             last.join(", ")
         );
         context
@@ -83,7 +86,7 @@ fn missing<'t>(
     written.map_or(Anchor::missing(parent, field), Anchor::Key)
 }
 
-/// Whether something is said of what a daemon needs; of OSDs also by the class of their disks, or with the claims.
+/// Whether a daemon has resources. For OSDs, they can also be set per device class or device set.
 fn asks(spec: Node<'_>, daemon: &str) -> bool {
     let written = spec.entries_at("resources");
     let mut keys = written.filter_map(|entry| entry.key_text());
@@ -108,20 +111,20 @@ fn too_little<'t>(
     let mebibytes = |count: i64| Quantity::from_units(count << 20);
     let value = Quantity::parse(&text).filter(|_| !placeholder::is_unknown(&text))?;
     let (case, words) = if value < mebibytes(least) {
-        (
-            "too-little",
-            format!("{least}Mi, the least that Rook accepts"),
-        )
+        ("too-little", format!("Rook's minimum of {least}Mi"))
     } else if daemon == "osd" && value < mebibytes(ENOUGH_FOR_OSD) {
-        (
-            "tight",
-            format!("{ENOUGH_FOR_OSD}Mi, with which its cache works"),
-        )
+        ("tight", format!("the recommended {ENOUGH_FOR_OSD}Mi"))
     } else {
         return None;
     };
     context
-        .report(node, format!("`{text}` for {daemon} is below {words}"))
+        .report(
+            node,
+            format!(
+                "{} gives {daemon} `{text}`, less than {words}",
+                context.object
+            ),
+        )
         .case(case);
     Some(())
 }
@@ -137,10 +140,7 @@ fn of_daemon<'t>(
         return None;
     }
     let mark = Anchor::missing(daemon, "resources");
-    let message = format!(
-        "`{field}` of `{}` asks for nothing, and goes first when its node runs short",
-        resource.name
-    );
+    let message = format!("`{field}` of `{}` has no resource requests", resource.name);
     context.report(mark, message).case("other-daemon");
     Some(())
 }

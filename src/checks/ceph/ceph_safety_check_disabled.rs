@@ -1,9 +1,9 @@
-//! Checks of Rook that are switched off.
+//! Disabled Rook safety checks.
 
 use super::rook::cluster;
 use crate::rule::{Anchor, ObjectContext};
 
-/// A field, the boolean that is bad, the case, and what comes of it.
+/// A field, its unsafe value, the case, and the message.
 type Switch = (&'static str, bool, &'static str, &'static str);
 
 const SWITCHES: &[Switch] = &[
@@ -11,67 +11,67 @@ const SWITCHES: &[Switch] = &[
         "/skipUpgradeChecks",
         true,
         "upgrade",
-        "daemons are upgraded while others are down and data is at risk",
+        "skips the safety checks during upgrades",
     ),
     (
         "/continueUpgradeAfterChecksEvenIfNotHealthy",
         true,
         "upgrade",
-        "an upgrade goes on while data is at risk",
+        "continues upgrades while it is unhealthy",
     ),
     (
         "/healthCheck/daemonHealth/mon/disabled",
         true,
         "health",
-        "a monitor that is lost is not replaced",
+        "does not replace failed monitors",
     ),
     (
         "/healthCheck/daemonHealth/osd/disabled",
         true,
         "health",
-        "a disk that is lost is not noticed",
+        "does not detect failed OSDs",
     ),
     (
         "/healthCheck/daemonHealth/status/disabled",
         true,
         "health",
-        "the state of the cluster is not looked at",
+        "does not check its health status",
     ),
     (
         "/healthCheck/livenessProbe/mon/disabled",
         true,
         "health",
-        "a monitor that hangs is not started anew",
+        "does not restart hanging monitors",
     ),
     (
         "/healthCheck/livenessProbe/mgr/disabled",
         true,
         "health",
-        "a manager that hangs is not started anew",
+        "does not restart hanging managers",
     ),
     (
         "/healthCheck/livenessProbe/osd/disabled",
         true,
         "health",
-        "a daemon that hangs is not started anew",
+        "does not restart hanging OSDs",
     ),
     (
         "/crashCollector/disable",
         true,
         "traces",
-        "nothing is kept of a daemon that crashes",
+        "does not collect crash reports",
     ),
     (
         "/logCollector/enabled",
         false,
         "traces",
-        "logs of daemons are not kept in files",
+        "does not collect daemon logs in files",
     ),
     (
         "/removeOSDsIfOutAndSafeToRemove",
         true,
         "traces",
-        "a daemon that is out for a while is removed for good",
+        "permanently removes OSDs that are marked out",
     ),
 ];
 
@@ -81,20 +81,22 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
         let node = cluster.spec.at(pointer);
         let node = node.filter(|node| node.as_bool() == Some(*bad));
         if let Some(node) = node {
-            context.report(node, *what).case(*case);
+            context
+                .report(node, format!("{} {what}", context.object))
+                .case(*case);
         }
     }
     let timeout = cluster.spec.at("/healthCheck/daemonHealth/mon/timeout");
     let timeout = timeout.filter(|it| matches!(&*it.text(), "0" | "0s"));
     if let Some(node) = timeout {
-        let what = "a monitor that is lost is not replaced";
+        let what = format!("{} does not replace failed monitors", context.object);
         context.report(node, what).case("health");
     }
     for warning in cluster.spec.entries_at("/healthCheck/muteHealthWarning") {
         let name = warning.key_text().unwrap_or_default();
         let is_muted = warning.is_true("/disabled") || warning.has_text("policy", "mute");
         if is_muted {
-            let what = format!("nobody is told of `{name}` any more");
+            let what = format!("{} mutes the health warning `{name}`", context.object);
             context.report(Anchor::Key(warning), what).case("muted");
         }
     }

@@ -1,4 +1,4 @@
-//! Daemons of Ceph of which there is one.
+//! Ceph daemons without a standby.
 
 use super::rook::{Resource, number, resources};
 use super::shapes::value_or_gap;
@@ -18,10 +18,7 @@ pub(crate) fn check(context: &ObjectContext) {
             "CephNFS" => {
                 let active = resource.spec.at("/server/active");
                 if let Some(active) = active.filter(|it| it.as_i64() == Some(1)) {
-                    let message = format!(
-                        "one server of NFS `{}`: clients wait while it starts anew",
-                        resource.name
-                    );
+                    let message = format!("CephNFS `{}` has only one server", resource.name);
                     context.report(active, message).case("nfs");
                 }
             }
@@ -37,20 +34,17 @@ fn manager<'t>(context: &ObjectContext<'_, 't>, cluster: &Resource<'t>) {
     let (spec, name) = (cluster.spec, &cluster.name);
     let count = spec.at("/mgr/count");
     if let Some(count) = count.filter(|count| count.as_i64() == Some(1)) {
-        let message = format!(
-            "`{name}` has one manager: without it there are no dashboards, no scaling of pools and no new volumes of CephFS"
-        );
+        let message = format!("Ceph cluster `{name}` has only one manager");
         context.report(count, message).case("manager");
     } else if let Some(several) = spec.flag_at("/mgr/allowMultiplePerNode", true) {
-        let message =
-            format!("the managers of `{name}` may share a node, and go down with it together");
+        let message = format!("managers of `{name}` can share a node and fail together");
         context.report(several, message).case("manager");
     }
 }
 
 fn gateway<'t>(context: &ObjectContext<'_, 't>, store: &Resource<'t>) -> Option<()> {
     let gateway = store.spec.get("gateway")?;
-    // It runs elsewhere.
+    // The gateway is external.
     if gateway.get("externalRgwEndpoints").is_some() {
         return None;
     }
@@ -60,10 +54,7 @@ fn gateway<'t>(context: &ObjectContext<'_, 't>, store: &Resource<'t>) -> Option<
         return None;
     }
     let mark = value_or_gap(gateway, "instances");
-    let message = format!(
-        "object store `{}` has one gateway: all requests wait while it starts anew",
-        store.name
-    );
+    let message = format!("object store `{}` has only one gateway", store.name);
     context.report(mark, message).case("gateway");
     Some(())
 }
@@ -72,7 +63,7 @@ fn metadata_server<'t>(context: &ObjectContext<'_, 't>, filesystem: &Resource<'t
     let (server, name) = (filesystem.spec.get("metadataServer")?, &filesystem.name);
     if number(server, "/activeCount") == Some(0) {
         let count = server.get("activeCount")?;
-        let message = format!("file system `{name}` has no metadata server, and cannot be mounted");
+        let message = format!("file system `{name}` has no metadata server and cannot be mounted");
         context.report(count, message).case("no-metadata-server");
         return Some(());
     }
@@ -81,14 +72,12 @@ fn metadata_server<'t>(context: &ObjectContext<'_, 't>, filesystem: &Resource<'t
         return None;
     }
     let mark = value_or_gap(server, "activeStandby");
-    let message = format!(
-        "the standby of file system `{name}` begins with an empty cache: clients wait for it"
-    );
+    let message = format!("file system `{name}` has no active standby, so failover is slow");
     context.report(mark, message).case("cold-standby");
     Some(())
 }
 
-/// A pool that is to be copied to another cluster, and nobody who does it.
+/// Reports a mirrored pool without a mirror daemon.
 fn mirror<'t>(context: &ObjectContext<'_, 't>, pool: &Resource<'t>) -> Option<()> {
     let enabled = pool.spec.flag_at("/mirroring/enabled", true)?;
     let mut objects = context.objects.iter();
@@ -96,7 +85,7 @@ fn mirror<'t>(context: &ObjectContext<'_, 't>, pool: &Resource<'t>) -> Option<()
         return None;
     }
     let message = format!(
-        "pool `{}` is copied nowhere: there is no CephRBDMirror",
+        "pool `{}` enables mirroring, but there is no CephRBDMirror",
         pool.name
     );
     context.report(enabled, message).case("mirror");

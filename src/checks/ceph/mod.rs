@@ -1,4 +1,4 @@
-//! Ceph clusters, as Rook runs them.
+//! Rules about Ceph clusters that Rook manages.
 
 pub(super) mod ceph_dashboard_tls_missing;
 pub(super) mod ceph_data_dir_unsafe;

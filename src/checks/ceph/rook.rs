@@ -1,7 +1,7 @@
-//! What Rook makes a Ceph cluster of: its own resources, and the values of its chart, which has them under other names.
+//! Reads Ceph resources from Rook's custom resources and from its chart's values.
 //!
-//! The fields are those of <https://rook.io/docs/rook/latest/CRDs/specification/>, the values those of
-//! <https://rook.io/docs/rook/latest/Helm-Charts/ceph-cluster-chart/>.
+//! See <https://rook.io/docs/rook/latest/CRDs/specification/> for the fields and
+//! <https://rook.io/docs/rook/latest/Helm-Charts/ceph-cluster-chart/> for the values.
 
 use std::borrow::Cow;
 
@@ -9,43 +9,43 @@ use crate::manifest::graph::shares;
 use crate::manifest::{Object, ObjectSet, Release};
 use crate::yaml::Node;
 
-/// Something that Rook makes.
+/// A Rook resource.
 #[derive(Clone)]
 pub(crate) struct Resource<'t> {
     /// `CephCluster`.
     pub(crate) kind: &'static str,
-    /// Its name; of a chart's cluster the release's.
+    /// Its name. A chart's cluster has the name of the release.
     pub(crate) name: Cow<'t, str>,
     /// Its `spec`.
     pub(crate) spec: Node<'t>,
-    /// Whether the chart fills in what is not written.
+    /// Whether the chart supplies defaults for missing fields.
     pub(super) has_defaults: bool,
 }
 
-/// A pool of Ceph, and what it is for.
+/// A Ceph pool and its purpose.
 #[derive(Clone)]
 pub(super) struct Pool<'t> {
-    /// Its name, or that of what it belongs to.
+    /// Its name, or its owner's name.
     pub(super) name: Cow<'t, str>,
-    /// Where it says how it is kept.
+    /// Its replication settings.
     pub(super) spec: Node<'t>,
     pub(super) purpose: Purpose,
 }
 
-/// What a pool is for.
+/// The purpose of a pool.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Purpose {
     /// Block devices.
     Block,
-    /// The first data of a file system, where Ceph keeps what it needs to find the rest.
+    /// The first data pool of a file system, which also holds backtraces for the others.
     FirstData,
     /// Data of a file system or an object store.
     Data,
-    /// What tells where the data is.
+    /// Metadata of a file system or an object store.
     Metadata,
 }
 
-/// Keys of the chart, and the kind of what they hold.
+/// The chart's list keys, with the kind of their items.
 const LISTS: &[(&str, &str)] = &[
     ("cephBlockPools", "CephBlockPool"),
     ("cephFileSystems", "CephFilesystem"),
@@ -61,8 +61,8 @@ const KINDS: &[&str] = &[
     "CephObjectZone",
 ];
 
-/// Everything that an object has Rook make: one thing, or what the values of the chart list. Not a cluster that runs elsewhere:
-/// nothing but its image is read of it.
+/// Returns the Rook resources that an object or its values define. Skips external clusters, which use only the image
+/// setting.
 pub(crate) fn resources<'t>(object: &Object<'t>) -> Vec<Resource<'t>> {
     let mut all = written(object);
     all.retain(|it| it.kind != "CephCluster" || !it.spec.is_true("/external/enable"));
@@ -105,7 +105,7 @@ fn written<'t>(object: &Object<'t>) -> Vec<Resource<'t>> {
     cluster.into_iter().chain(listed).collect()
 }
 
-/// The values that a release gives the chart of Ceph clusters.
+/// Returns the values of a `rook-ceph-cluster` release.
 pub(super) fn values<'t>(object: &Object<'t>) -> Option<Node<'t>> {
     let release = Release::of(object)?;
     release
@@ -113,13 +113,13 @@ pub(super) fn values<'t>(object: &Object<'t>) -> Option<Node<'t>> {
         .filter(|_| release.chart == "rook-ceph-cluster")
 }
 
-/// The Ceph cluster that an object has Rook make.
+/// Returns the Ceph cluster that an object defines.
 pub(super) fn cluster<'t>(object: &Object<'t>) -> Option<Resource<'t>> {
     let mut all = resources(object).into_iter();
     all.find(|resource| resource.kind == "CephCluster")
 }
 
-/// Every Ceph cluster of a set, with its place.
+/// Returns every Ceph cluster with the index of its object.
 pub(super) fn clusters<'t>(set: &ObjectSet<'t>) -> Vec<(usize, Resource<'t>)> {
     let objects = set.objects.iter().enumerate();
     objects
@@ -127,7 +127,7 @@ pub(super) fn clusters<'t>(set: &ObjectSet<'t>) -> Vec<(usize, Resource<'t>)> {
         .collect()
 }
 
-/// The cluster that a pool is of, by the place of the object that has it made; `None` where there is none, or nobody knows which.
+/// Returns the cluster of the pool at this index; `None` if it is missing or ambiguous.
 pub(super) fn cluster_of<'c, 't>(
     set: &ObjectSet<'t>,
     clusters: &'c [(usize, Resource<'t>)],
@@ -140,12 +140,12 @@ pub(super) fn cluster_of<'c, 't>(
     near.next().filter(|_| near.next().is_none())
 }
 
-/// Where the cluster says that it is over two sites.
+/// Returns the node that makes this a stretch cluster.
 pub(super) fn over_two_sites<'t>(cluster: &Resource<'t>) -> Option<Node<'t>> {
     cluster.spec.at("/mon/stretchCluster")
 }
 
-/// The pools that an object has Rook make.
+/// Returns the pools that an object defines.
 pub(super) fn pools<'t>(object: &Object<'t>) -> Vec<Pool<'t>> {
     let mut found = Vec::new();
     for Resource {
@@ -182,7 +182,7 @@ pub(super) fn pools<'t>(object: &Object<'t>) -> Vec<Pool<'t>> {
     found
 }
 
-/// A whole number that stands there.
+/// Returns the integer at a pointer.
 pub(super) fn number(node: Node<'_>, pointer: &str) -> Option<i64> {
     node.at(pointer).and_then(Node::as_i64)
 }

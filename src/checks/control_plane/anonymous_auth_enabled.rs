@@ -1,4 +1,4 @@
-//! Components that answer those who do not say who they are.
+//! Components that accept anonymous requests.
 
 use super::demand::{FlagRequirement, ask, is_false, is_true};
 use crate::manifest::Program;
@@ -11,20 +11,20 @@ const DEMANDS: &[FlagRequirement] = &[
         Program::ApiServer,
         &["anonymous-auth", "authentication-config"],
         is_false,
-        "answers requests without a login",
+        "accepts anonymous requests",
     ),
     FlagRequirement::when(
         "kubelet",
         Program::Kubelet,
         &["anonymous-auth"],
         is_true,
-        "runs commands in its containers for anybody",
+        "accepts anonymous requests",
     ),
     FlagRequirement::absent(
         "kubelet-default",
         Program::Kubelet,
         &["anonymous-auth", "config"],
-        "answers requests without a login",
+        "accepts anonymous requests",
     ),
 ];
 

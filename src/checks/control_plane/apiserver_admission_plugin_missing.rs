@@ -1,4 +1,4 @@
-//! Admission plugins that are wanted and not on.
+//! Required admission plugins that are not enabled.
 
 use super::demand::at;
 use crate::manifest::{Object, Program};
@@ -24,7 +24,8 @@ pub(crate) fn check(context: &SetContext) {
         for plugin in context.params.strings("required") {
             let is_on = setting.is_some_and(|setting| setting.items().any(|on| on == plugin));
             if !is_on {
-                let message = format!("the admission plugin `{plugin}` is not enabled");
+                let message =
+                    format!("`kube-apiserver` does not enable the admission plugin `{plugin}`");
                 at(context, server, place, message);
             }
         }
@@ -34,7 +35,7 @@ pub(crate) fn check(context: &SetContext) {
     }
 }
 
-/// A file that configures plugins, and says nothing of how many events a client may send.
+/// Reports an admission configuration without an event rate limit.
 fn unlimited<'t>(context: &SetContext<'_, 't>, index: usize, object: &Object<'t>) -> Option<()> {
     let plugins = object
         .root
@@ -44,8 +45,10 @@ fn unlimited<'t>(context: &SetContext<'_, 't>, index: usize, object: &Object<'t>
     if names.any(|name| name.text() == "EventRateLimit") {
         return None;
     }
-    let message =
-        "`EventRateLimit` is not configured: one client may flood the API server with events";
+    let message = format!(
+        "{} does not configure `EventRateLimit`",
+        context.objects[index]
+    );
     context
         .report((index, plugins), message)
         .case("event-rate-limit");

@@ -1,47 +1,47 @@
-//! Admission plugins that admit everything, protective ones that are switched off, and such as there are none.
+//! Admission plugins that are unsafe, wrongly disabled or unknown.
 
 use super::demand::{at, mark_of_item};
 use crate::manifest::{Component, Program, Setting};
 use crate::rule::SetContext;
 use crate::value::{ImageReference, Version, near, placeholder};
 
-/// Plugins that are on by default and protect something, with the case that names them and what is lost without them.
+/// Protective default plugins, each with its case and the effect of disabling it.
 const PROTECTIVE: &[(&str, &str, &str)] = &[
     (
         "ServiceAccount",
         "service-account",
-        "pods get no service account",
+        "pods get no ServiceAccount",
     ),
     (
         "NamespaceLifecycle",
         "namespace-lifecycle",
-        "objects can be made in namespaces that are going away",
+        "terminating namespaces accept objects",
     ),
     (
         "PodSecurity",
         "pod-security",
-        "the Pod Security labels of namespaces say nothing",
+        "Pod Security is not enforced",
     ),
     (
         "ValidatingAdmissionWebhook",
         "other",
-        "no validating webhook is asked",
+        "validating webhooks are skipped",
     ),
     (
         "MutatingAdmissionWebhook",
         "other",
-        "no mutating webhook is asked",
+        "mutating webhooks are skipped",
     ),
     (
         "ValidatingAdmissionPolicy",
         "other",
-        "no admission policy is asked",
+        "admission policies are skipped",
     ),
-    ("LimitRanger", "other", "LimitRanges say nothing"),
-    ("ResourceQuota", "other", "quotas say nothing"),
+    ("LimitRanger", "other", "LimitRanges are not enforced"),
+    ("ResourceQuota", "other", "quotas are not enforced"),
 ];
 
-/// Every plugin of Kubernetes 1.34 (`AllOrderedPlugins` in `pkg/kubeapiserver/options/plugins.go`) that is not in the tables around.
+/// All other plugins of Kubernetes 1.34 (`AllOrderedPlugins` in `pkg/kubeapiserver/options/plugins.go`).
 const HARMLESS: &[&str] = &[
     "AlwaysDeny",
     "AlwaysPullImages",
@@ -72,11 +72,12 @@ const HARMLESS: &[&str] = &[
     "TaintNodesByCondition",
 ];
 
-/// Plugins that are gone, with the first minor version without them: <https://kubernetes.io/docs/concepts/security/pod-security-policy/>,
+/// Removed plugins, with the first minor version without them:
+/// <https://kubernetes.io/docs/concepts/security/pod-security-policy/>,
 /// <https://github.com/kubernetes/kubernetes/blob/master/CHANGELOG/CHANGELOG-1.30.md>.
 const GONE: &[(&str, u16)] = &[("PodSecurityPolicy", 25), ("SecurityContextDeny", 30)];
 
-/// How many plugins of one list are looked at; there are not as many.
+/// Maximum number of plugins to check per list. Real lists are shorter.
 const MOST: usize = 64;
 
 pub(crate) fn check(context: &SetContext) {
@@ -91,8 +92,13 @@ pub(crate) fn check(context: &SetContext) {
             };
             if setting.items().any(|plugin| plugin == "AlwaysAdmit") {
                 let mark = mark_of_item(setting, "AlwaysAdmit");
-                at(context, server, mark, "`AlwaysAdmit` admits every request")
-                    .case("always-admit");
+                at(
+                    context,
+                    server,
+                    mark,
+                    "`kube-apiserver` enables `AlwaysAdmit`, which admits every request",
+                )
+                .case("always-admit");
             }
             unknown(context, server, setting);
         }
@@ -102,14 +108,14 @@ pub(crate) fn check(context: &SetContext) {
         for plugin in setting.items().take(MOST) {
             let row = PROTECTIVE.iter().find(|(name, ..)| *name == plugin);
             if let Some((_, case, lost)) = row {
-                let message = format!("`{plugin}` is switched off: {lost}");
+                let message = format!("plugin `{plugin}` is disabled, so {lost}");
                 at(context, server, mark_of_item(setting, plugin), message).case(*case);
             }
         }
     }
 }
 
-/// The first plugin of a list that there is none of: the API server says so and ends.
+/// Reports the first unknown plugin, at which the API server exits.
 fn unknown<'t>(
     context: &SetContext<'_, 't>,
     server: &Component<'t>,
@@ -124,16 +130,16 @@ fn unknown<'t>(
         .take(MOST)
         .filter_map(|plugin| Some((plugin, why_unknown(plugin, minor)?)));
     let (plugin, why) = found.next()?;
-    let message = format!("{why}, so the API server does not start");
+    let message = format!("`kube-apiserver` cannot start: {why}");
     at(context, server, mark_of_item(list, plugin), message).case("unknown");
     Some(())
 }
 
-/// Why there is no such plugin. One that is written as plugins are may be of a newer version, or of a distribution.
+/// Explains why a plugin is unknown. A well-formed name might belong to a newer version or a distribution.
 fn why_unknown(plugin: &str, minor: u16) -> Option<String> {
     if let Some((_, since)) = GONE.iter().find(|(gone, _)| *gone == plugin) {
         let is_gone = minor >= *since;
-        return is_gone.then(|| format!("`{plugin}` is gone since Kubernetes 1.{since}"));
+        return is_gone.then(|| format!("`{plugin}` was removed in Kubernetes 1.{since}"));
     }
     let protective = PROTECTIVE.iter().map(|(name, ..)| *name);
     let known = || {
@@ -146,10 +152,8 @@ fn why_unknown(plugin: &str, minor: u16) -> Option<String> {
         return None;
     }
     if let Some(meant) = near::nearest(plugin, known()) {
-        return Some(format!(
-            "no admission plugin is called `{plugin}` but `{meant}`"
-        ));
+        return Some(format!("plugin `{plugin}` should be `{meant}`"));
     }
     let is_word = plugin.bytes().all(|byte| byte.is_ascii_lowercase());
-    is_word.then(|| format!("no admission plugin is called `{plugin}`"))
+    is_word.then(|| format!("unknown admission plugin `{plugin}`"))
 }

@@ -4,10 +4,10 @@ use super::demand::{at, is_excerpt};
 use crate::manifest::{Component, Form, Object, Program};
 use crate::rule::{Anchor, SetContext};
 
-/// Where the log goes.
+/// Flags that set the log destination.
 const SINKS: &[&str] = &["audit-log-path", "audit-webhook-config-file"];
 
-/// Definitions of clusters whose installer writes no audit log of its own, and where they would ask for one.
+/// Cluster definitions without a default audit log, with the field that would enable it.
 const DEFINITIONS: &[(&str, &str, &str)] = &[
     ("kops.k8s.io", "Cluster", "/spec"),
     ("kubeadm.k8s.io", "ClusterConfiguration", ""),
@@ -36,7 +36,7 @@ pub(crate) fn check(context: &SetContext) {
         if let Some(parent) = place.filter(|_| !context.is_unbuilt) {
             let place = Anchor::missing(parent, "audit-policy-file");
             context
-                .report((index, place), "the API server writes no audit log")
+                .report((index, place), "`kube-apiserver` writes no audit log")
                 .case("log-path");
         }
     }
@@ -57,11 +57,19 @@ fn of_server<'t>(context: &SetContext<'_, 't>, server: &Component<'t>) {
         _ if is_shown && is_excerpt(server) => None,
         (None, _) if is_complete => {
             let place = missing("audit-log-path");
-            Some(at(context, server, place, "the API server writes no audit log").case("log-path"))
+            Some(
+                at(
+                    context,
+                    server,
+                    place,
+                    "`kube-apiserver` writes no audit log",
+                )
+                .case("log-path"),
+            )
         }
         (Some(sink), None) if is_complete => {
             let message = format!(
-                "`{}` stays empty: the API server has no audit policy",
+                "`kube-apiserver` has `{}` but no audit policy, so it logs nothing",
                 sink.written
             );
             Some(at(context, server, Anchor::of_setting(sink), message).case("policy-file"))
@@ -70,7 +78,7 @@ fn of_server<'t>(context: &SetContext<'_, 't>, server: &Component<'t>) {
     };
 }
 
-/// What is whole says its version, of the kinds that have one; a patch need not.
+/// Whether the object is complete. Patches usually omit the version.
 fn is_whole(object: &Object<'_>) -> bool {
     object.kind != "KubeadmControlPlane" || object.root.at("/spec/version").is_some()
 }

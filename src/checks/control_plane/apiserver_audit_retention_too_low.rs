@@ -1,4 +1,4 @@
-//! Audit logs that are thrown away early.
+//! Audit logs with short retention.
 
 use super::demand::{FlagRequirement, ask_where, at};
 use crate::manifest::{Component, Program, Setting};
@@ -24,17 +24,17 @@ const DEMANDS: &[FlagRequirement] = &[
         Program::ApiServer,
         &["audit-log-maxsize"],
         |setting, params| is_enough(setting, params, "max-size"),
-        "begins a new audit log too early",
+        "rotates its audit log too early",
     ),
 ];
 
-/// Whether it is as much as the parameter wants. Zero means that nothing is thrown away.
+/// Whether the value meets the parameter. Zero means unlimited.
 fn is_enough(setting: &Setting<'_>, params: Params<'_>, param: &str) -> bool {
     let number = setting.value.parse::<i64>();
     number.is_ok_and(|number| number == 0 || number >= params.number(param).unwrap_or_default())
 }
 
-/// Whether there is a file that the API server rotates; `-` is its output.
+/// Whether the log goes to a rotated file; `-` is standard output.
 fn writes_file(server: &Component<'_>) -> bool {
     let path = server.setting("audit-log-path");
     path.is_some_and(|path| !matches!(&*path.value, "-" | ""))
@@ -63,7 +63,7 @@ pub(crate) fn check(context: &SetContext) {
     }
 }
 
-/// What an API server is told that has anything to do with audit logs.
+/// All audit-related flags.
 const EVERYTHING: &[&str] = &[
     "audit-log-path",
     "audit-webhook-config-file",

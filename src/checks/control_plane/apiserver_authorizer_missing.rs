@@ -1,4 +1,4 @@
-//! API servers that do not ask RBAC, or do not hold kubelets to their own node.
+//! API servers without the RBAC or Node authorizer.
 
 use super::demand::{FlagRequirement, ask};
 use crate::manifest::Program;
@@ -12,14 +12,14 @@ const DEMANDS: &[FlagRequirement] = &[
         Program::ApiServer,
         FLAGS,
         |setting, _| setting.items().any(|mode| mode == "Node"),
-        "lets every kubelet read what belongs to other nodes",
+        "lacks the Node authorizer",
     ),
     FlagRequirement::unless(
         "rbac",
         Program::ApiServer,
         FLAGS,
         |setting, _| setting.items().any(|mode| mode == "RBAC"),
-        "does not ask roles and bindings",
+        "lacks the RBAC authorizer",
     ),
 ];
 

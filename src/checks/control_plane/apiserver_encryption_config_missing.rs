@@ -1,4 +1,4 @@
-//! API servers that store Secrets as they are.
+//! API servers that do not encrypt Secrets at rest.
 
 use super::demand::{FlagRequirement, ask};
 use crate::manifest::Program;
@@ -11,7 +11,7 @@ const DEMANDS: &[FlagRequirement] = &[FlagRequirement::absent(
         "encryption-provider-config",
         "experimental-encryption-provider-config",
     ],
-    "writes Secrets into etcd as they are",
+    "does not encrypt Secrets",
 )];
 
 pub(crate) fn check(context: &SetContext) {

@@ -1,4 +1,4 @@
-//! Ports of the API server that ask nobody who they are.
+//! API server ports without TLS or authentication.
 
 use super::demand::{FlagRequirement, ask, is_set};
 use crate::manifest::Program;
@@ -10,21 +10,21 @@ const DEMANDS: &[FlagRequirement] = &[
         Program::ApiServer,
         &["insecure-port"],
         |setting, _| setting.value != "0",
-        "answers without TLS and without a login",
+        "serves without TLS or authentication",
     ),
     FlagRequirement::when(
         "insecure-bind-address",
         Program::ApiServer,
         &["insecure-bind-address"],
         is_set,
-        "is given an address for requests without TLS",
+        "listens without TLS",
     ),
     FlagRequirement::when(
         "secure-port",
         Program::ApiServer,
         &["secure-port"],
         |setting, _| setting.value == "0",
-        "serves no TLS",
+        "disables its TLS port",
     ),
 ];
 

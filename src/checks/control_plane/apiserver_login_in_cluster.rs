@@ -1,4 +1,4 @@
-//! API servers whose users log in at something that runs on the same cluster.
+//! API servers whose identity provider runs in the same cluster.
 
 use rustc_hash::FxHashMap;
 
@@ -15,27 +15,22 @@ pub(crate) fn check(context: &SetContext) {
     let providers = addresses(context);
     for (url, spot) in issuers {
         let Some(host) = host_of(&url) else { continue };
-        let message =
-            format!("users log in at `{host}`, which runs on the cluster that they log in to");
+        let message = format!("identity provider `{host}` runs in the cluster that it protects");
         if let Some((index, address)) = providers.get(&host) {
             let violation = context.report(spot, message);
             let hops = address.hops.iter();
-            violation.labels(hops.take(1).map(|hop| {
-                label_in(
-                    context,
-                    hop.end.object,
-                    hop.end.node,
-                    "the cluster serves the name here",
-                )
-            }));
-            violation.label(context.name_of(*index), "this knows the users");
+            violation
+                .labels(hops.take(1).map(|hop| {
+                    label_in(context, hop.end.object, hop.end.node, "host served here")
+                }));
+            violation.label(context.name_of(*index), "identity provider defined here");
         } else if host.ends_with(".svc") {
             context.report(spot, message);
         }
     }
 }
 
-/// Where API servers are told who knows their users.
+/// Returns the configured OIDC issuers with their locations.
 fn issuers<'t>(set: &ObjectSet<'t>) -> Vec<(String, Site<'t>)> {
     let components = set.components().iter();
     let servers = components.filter(|component| component.program == Program::ApiServer);
@@ -67,7 +62,7 @@ fn issuers<'t>(set: &ObjectSet<'t>) -> Vec<(String, Site<'t>)> {
         .collect()
 }
 
-/// Under which names identity providers of the set are reached.
+/// Returns the identity providers in the set, by host.
 fn addresses<'t>(set: &ObjectSet<'t>) -> FxHashMap<String, (usize, Address<'t>)> {
     let graph = set.graph();
     let providers = graph.playing(WorkloadRole::IdentityProvider);

@@ -5,7 +5,7 @@ use crate::manifest::Program;
 use crate::rule::SetContext;
 use crate::value::duration;
 
-/// A request may take no longer than this many seconds.
+/// Maximum request timeout, in seconds.
 const LONGEST: f64 = 300.0;
 
 const DEMANDS: &[FlagRequirement] = &[
@@ -14,24 +14,24 @@ const DEMANDS: &[FlagRequirement] = &[
         Program::ApiServer,
         &["request-timeout"],
         |setting, _| duration::seconds(&setting.value).is_none_or(|seconds| seconds > LONGEST),
-        "lets requests run for longer than five minutes",
+        "allows requests longer than five minutes",
     ),
     FlagRequirement::when(
         "service-account-lookup",
         Program::ApiServer,
         &["service-account-lookup"],
         is_false,
-        "takes tokens of service accounts that are gone",
+        "accepts revoked tokens",
     ),
 ];
 
-/// The default is true, for clients that do not read their token again.
+/// The default is true, for clients that do not reload their token.
 const TOKENS: FlagRequirement = FlagRequirement::when(
     "token-extension",
     Program::ApiServer,
     &["service-account-extend-token-expiration"],
     is_true,
-    "makes tokens of pods valid for a year",
+    "extends tokens",
 );
 
 pub(crate) fn check(context: &SetContext) {

@@ -1,21 +1,25 @@
-//! Audit policies that leave out what matters, or write down what must not be.
+//! Audit policies that omit key requests or log Secrets.
 
 use crate::finding::Severity;
 use crate::rule::{Anchor, ObjectContext};
 use crate::yaml::Node;
 
-/// Resources whose use must leave a trace, and what is said where it does not.
+/// Resources that must be logged, with the case and message.
 const TRACED: &[(&[&str], &str, &str)] = &[
-    (&["secrets"], "secrets", "who reads Secrets leaves no trace"),
+    (
+        &["secrets"],
+        "secrets",
+        "audit `Policy` does not log access to Secrets",
+    ),
     (
         &["pods", "deployments"],
         "workloads",
-        "who changes workloads leaves no trace",
+        "audit `Policy` does not log changes to workloads",
     ),
     (
         &["pods/exec", "pods/portforward", "pods/proxy"],
         "exec",
-        "who runs commands in pods leaves no trace",
+        "audit `Policy` does not log commands run in pods",
     ),
 ];
 
@@ -26,7 +30,7 @@ pub(crate) fn check(context: &ObjectContext) {
     if all.is_empty() {
         let place = Anchor::missing(root, "rules");
         context
-            .report(place, "the policy has no rule: nothing is logged")
+            .report(place, "audit `Policy` has no rules, so nothing is logged")
             .case("empty");
         return;
     }
@@ -46,7 +50,7 @@ pub(crate) fn check(context: &ObjectContext) {
             .filter(|_| is_body && lists(*rule, "secrets"))
         {
             context
-                .report(node, "the audit log holds the text of Secrets")
+                .report(node, "audit `Policy` logs the contents of Secrets")
                 .case("secret-body")
                 .severity(Severity::Info);
         }
@@ -57,7 +61,7 @@ fn level(rule: Node<'_>) -> String {
     rule.text_at("level").unwrap_or_default().into_owned()
 }
 
-/// Whether a rule is about a resource: it lists it, or says nothing of resources at all.
+/// Whether a rule lists the resource or applies to all resources.
 fn names(rule: Node<'_>, resource: &str) -> bool {
     let is_of_all = [
         "resources",

@@ -1,4 +1,4 @@
-//! Components that allow whatever is asked of them.
+//! Components that authorize every request.
 
 use super::demand::{at, mark_of_item};
 use crate::manifest::Program;
@@ -17,7 +17,7 @@ pub(crate) fn check(context: &SetContext) {
         if setting.items().any(|mode| mode == "AlwaysAllow") {
             let name = component.program.name();
             let message = format!(
-                "`{name}` allows every request: `{}` has `AlwaysAllow`",
+                "`{name}` authorizes every request: `{}` includes `AlwaysAllow`",
                 setting.written
             );
             at(

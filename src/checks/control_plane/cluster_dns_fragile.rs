@@ -1,4 +1,4 @@
-//! The DNS of a cluster, without which nothing finds anything.
+//! Cluster DNS that is not highly available.
 
 use std::borrow::Cow;
 
@@ -30,8 +30,7 @@ pub(crate) fn check(context: &SetContext) {
     }
 }
 
-/// What the chart of CoreDNS makes of its values:
-/// <https://github.com/coredns/helm/blob/master/charts/coredns/values.yaml>.
+/// Checks the values of the CoreDNS chart: <https://github.com/coredns/helm/blob/master/charts/coredns/values.yaml>.
 fn of_release<'t>(
     context: &SetContext<'_, 't>,
     index: usize,
@@ -49,7 +48,13 @@ fn of_release<'t>(
         return;
     }
     let add = |case: &str, mark, message: &str| {
-        context.report((index, mark), message).case(case).likely();
+        context
+            .report(
+                (index, mark),
+                format!("{} {message}", context.objects[index]),
+            )
+            .case(case)
+            .likely();
     };
     let missing = |field| Anchor::missing(values, field);
     let is_scaled = is("/hpa/enabled", "true") || is("/autoscaler/enabled", "true");
@@ -67,11 +72,10 @@ fn of_release<'t>(
     }
 }
 
-const ONE_POD: &str =
-    "one pod answers every name of the cluster: while it restarts, nothing is found";
-const EVICTED: &str = "the cluster's DNS is evicted like any other pod";
+const ONE_POD: &str = "runs the cluster DNS with a single replica";
+const EVICTED: &str = "runs the cluster DNS without a priority class";
 
-/// DNS for something else, such as zones outside, has other labels and names.
+/// Whether this is the cluster DNS. Servers for external zones have other labels and names.
 fn is_of_the_cluster(server: Workload<'_, '_>) -> bool {
     let object = server.object;
     let label = object.root.at("/spec/template/metadata/labels/k8s-app");
@@ -83,7 +87,9 @@ fn is_of_the_cluster(server: Workload<'_, '_>) -> bool {
 
 fn judge<'t>(context: &SetContext<'_, 't>, scaled: &Scaled<'t>, server: Workload<'_, 't>) {
     let add = |case: &'static str, mark: Anchor<'_, 't>, message: &str| {
-        context.report((server.index, mark), message).case(case);
+        context
+            .report((server.index, mark), format!("{} {message}", server.object))
+            .case(case);
     };
     let pod = server.pod.spec;
     let missing = |field| Anchor::missing(pod, field);
@@ -94,7 +100,7 @@ fn judge<'t>(context: &SetContext<'_, 't>, scaled: &Scaled<'t>, server: Workload
         add(
             "unspread",
             place,
-            "all pods of the cluster's DNS may stand on one node",
+            "can run all cluster DNS replicas on one node",
         );
     }
     if pod.get("priorityClassName").is_none() {
@@ -102,7 +108,7 @@ fn judge<'t>(context: &SetContext<'_, 't>, scaled: &Scaled<'t>, server: Workload
     }
 }
 
-/// Where it says that there is one pod.
+/// Returns the location that sets a single replica.
 fn single<'t>(scaled: &Scaled<'t>, server: Workload<'_, 't>) -> Option<Anchor<'static, 't>> {
     let spec = server.object.root.get("spec")?;
     let is_scaled = scaled.by_nodes || scaled.names.contains(&server.object.name);
@@ -112,11 +118,11 @@ fn single<'t>(scaled: &Scaled<'t>, server: Workload<'_, 't>) -> Option<Anchor<'s
     }
 }
 
-/// What something else decides the replicas of.
+/// The workloads that an autoscaler controls.
 struct Scaled<'t> {
     /// The targets of autoscalers.
     names: FxHashSet<Cow<'t, str>>,
-    /// Whether the autoscaler for the DNS of clusters is in the set; its target is an argument.
+    /// Whether the set has the cluster DNS autoscaler, which takes its target as an argument.
     by_nodes: bool,
 }
 

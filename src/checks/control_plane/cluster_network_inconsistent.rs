@@ -1,11 +1,11 @@
-//! Ranges of addresses that contradict each other.
+//! Address ranges that overlap or do not match.
 
 use super::ranges::Use::{Dns, LoadBalancer, Nodes, Plugin, Pods, Proxy, Services};
 use super::ranges::{Range, Use, of_set};
 use crate::rule::SetContext;
 use crate::value::Cidr;
 
-/// How many ranges of one use are compared: more stand only in a set that was made to be slow, or in one of many clusters.
+/// Maximum number of ranges per use. More occur only in hostile input or multi-cluster sets.
 const MOST: usize = 16;
 
 pub(crate) fn check(context: &SetContext) {
@@ -17,7 +17,7 @@ pub(crate) fn check(context: &SetContext) {
             .collect()
     };
     let (pods, services) = (of(Pods), of(Services));
-    // Several clusters in one set have different ranges, and nobody knows whose the others are.
+    // With several clusters in one set, ranges cannot be assigned to a cluster.
     if is_ambiguous(&pods) || is_ambiguous(&services) || ranges.len() > 8 * MOST {
         return;
     }
@@ -47,28 +47,24 @@ pub(crate) fn check(context: &SetContext) {
             }
         }
     };
-    apart(Services, Pods, "Services and pods share addresses");
-    apart(Pods, Nodes, "pods and nodes share addresses");
-    apart(Services, Nodes, "Services and nodes share addresses");
-    apart(
-        LoadBalancer,
-        Pods,
-        "load balancers give out addresses of pods",
-    );
+    apart(Services, Pods, "Service and pod ranges overlap");
+    apart(Pods, Nodes, "pod and node ranges overlap");
+    apart(Services, Nodes, "Service and node ranges overlap");
+    apart(LoadBalancer, Pods, "load balancer and pod ranges overlap");
     apart(
         LoadBalancer,
         Services,
-        "load balancers give out addresses of Services",
+        "load balancer and Service ranges overlap",
     );
-    let message = "the network plugin gives pods addresses outside the cluster's range";
+    let message = "network plugin range is outside the pod range";
     within(Plugin, Pods, "plugin", message);
-    let message = "kube-proxy takes other addresses for those of pods";
+    let message = "kube-proxy range is outside the pod range";
     within(Proxy, Pods, "proxy", message);
-    let message = "pods ask a DNS server at an address that no Service can have";
+    let message = "DNS address is outside the Service range";
     within(Dns, Services, "dns", message);
 }
 
-/// Whether more than one range of a family is meant for the same.
+/// Whether one use has different ranges of the same address family.
 fn is_ambiguous(ranges: &[&Range<'_>]) -> bool {
     let mut pairs = ranges.iter().zip(ranges.iter().skip(1));
     pairs.any(|(one, other)| one.cidr.is_like(&other.cidr) && one.cidr != other.cidr)

@@ -4,7 +4,7 @@ use super::demand::{FlagRequirement, ask};
 use crate::manifest::{Program, Setting};
 use crate::rule::{Params, SetContext};
 
-const SAYS: &str = "listens on every address of its node";
+const SAYS: &str = "listens on all addresses";
 
 const DEMANDS: &[FlagRequirement] = &[
     FlagRequirement::unless(
@@ -38,7 +38,7 @@ fn is_open(setting: &Setting<'_>, _: Params<'_>) -> bool {
     matches!(host(&setting.value), "0.0.0.0" | "::")
 }
 
-/// The host of an address, which may have a port.
+/// Returns the host of an address with an optional port.
 fn host(address: &str) -> &str {
     let bare = address.trim_start_matches('[');
     match bare.split_once(']') {

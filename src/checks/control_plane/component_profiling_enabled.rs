@@ -6,7 +6,7 @@ use crate::rule::SetContext;
 
 const FLAGS: &[&str] = &["profiling", "config"];
 
-const SAYS: &str = "serves profiles of itself";
+const SAYS: &str = "has profiling enabled";
 
 const DEMANDS: &[FlagRequirement] = &[
     FlagRequirement::unless("apiserver", Program::ApiServer, FLAGS, is_false, SAYS),

@@ -25,7 +25,7 @@ const STRONG: &[&str] = &[
     "TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305_SHA256",
 ];
 
-/// How many suites of one list are looked at; there are not half as many.
+/// Maximum number of suites to check per list. Real lists are much shorter.
 const MOST: usize = 64;
 
 const PROGRAMS: &[Program] = &[
@@ -44,9 +44,9 @@ pub(crate) fn check(context: &SetContext) {
             if !STRONG.contains(&suite) && !placeholder::is_unknown(suite) {
                 let name = component.program.name();
                 let message = if suite.starts_with("TLS_") {
-                    format!("`{name}` offers the weak cipher suite `{suite}`")
+                    format!("`{name}` allows the weak cipher suite `{suite}`")
                 } else {
-                    format!("`{name}` does not start: `{suite}` is no cipher suite")
+                    format!("`{name}` cannot start with the unknown cipher suite `{suite}`")
                 };
                 let mark = setting.map(|setting| mark_of_item(setting, suite));
                 let violation = mark.map(|mark| at(context, component, mark, message));
@@ -62,26 +62,26 @@ pub(crate) fn check(context: &SetContext) {
             program,
             &["tls-min-version"],
             is_old,
-            "takes versions of TLS before 1.2",
+            "accepts TLS versions before 1.2",
         )
     });
     ask(context, &demands.collect::<Vec<_>>());
     ask(context, UNSAID);
 }
 
-/// The CIS Benchmark wants it said of those two.
+/// The CIS Benchmark requires an explicit list for these two components.
 const UNSAID: &[FlagRequirement] = &[
     FlagRequirement::absent(
         "absent",
         Program::ApiServer,
         &["tls-cipher-suites"],
-        "offers the cipher suites of Go",
+        "uses Go's default cipher suites",
     ),
     FlagRequirement::absent(
         "absent",
         Program::Kubelet,
         &["tls-cipher-suites", "config"],
-        "offers the cipher suites of Go",
+        "uses Go's default cipher suites",
     ),
 ];
 

@@ -1,4 +1,4 @@
-//! Certificates, keys and authorities that components are not given.
+//! Components with a missing certificate, key or CA.
 
 use super::demand::{FlagRequirement, ask, is_false};
 use crate::manifest::Program;
@@ -9,7 +9,7 @@ const DEMANDS: &[FlagRequirement] = &[
         "serving-cert",
         Program::ApiServer,
         &["tls-cert-file", "tls-sni-cert-key"],
-        "serves a certificate that it signed itself",
+        "uses a self-signed certificate",
     ),
     FlagRequirement::absent(
         "serving-cert",
@@ -21,26 +21,26 @@ const DEMANDS: &[FlagRequirement] = &[
         "client-ca",
         Program::ApiServer,
         &["client-ca-file"],
-        "takes no client certificates",
+        "accepts no client certificates",
     ),
     FlagRequirement::when(
         "kubelet-https",
         Program::ApiServer,
         &["kubelet-https"],
         is_false,
-        "speaks to kubelets without TLS",
+        "connects to kubelets without TLS",
     ),
     FlagRequirement::absent(
         "kubelet-client-cert",
         Program::ApiServer,
         &["kubelet-client-certificate"],
-        "shows kubelets no certificate",
+        "has no kubelet client cert",
     ),
     FlagRequirement::absent(
         "kubelet-client-cert",
         Program::ApiServer,
         &["kubelet-client-key"],
-        "has no key for kubelets",
+        "has no kubelet client key",
     ),
     FlagRequirement::absent(
         "kubelet-ca",
@@ -52,13 +52,13 @@ const DEMANDS: &[FlagRequirement] = &[
         "etcd-client-cert",
         Program::ApiServer,
         &["etcd-certfile"],
-        "shows etcd no certificate",
+        "has no etcd client certificate",
     ),
     FlagRequirement::absent(
         "etcd-client-cert",
         Program::ApiServer,
         &["etcd-keyfile"],
-        "has no key for etcd",
+        "has no etcd client key",
     ),
     FlagRequirement::absent(
         "etcd-ca",
@@ -70,7 +70,7 @@ const DEMANDS: &[FlagRequirement] = &[
         "service-account-key",
         Program::ApiServer,
         &["service-account-key-file"],
-        "verifies tokens with the key of its own certificate",
+        "verifies tokens with its TLS key",
     ),
     FlagRequirement::absent(
         "service-account-key",
@@ -82,7 +82,7 @@ const DEMANDS: &[FlagRequirement] = &[
         "kubelet-serving-cert",
         Program::Kubelet,
         &["tls-cert-file", "rotate-server-certificates", "config"],
-        "serves a certificate that it signed itself",
+        "uses a self-signed certificate",
     ),
     FlagRequirement::absent(
         "kubelet-serving-cert",
@@ -98,7 +98,7 @@ const DEMANDS: &[FlagRequirement] = &[
         "kubelet-client-ca",
         Program::Kubelet,
         &["client-ca-file", "config"],
-        "takes no client certificates",
+        "accepts no client certificates",
     ),
 ];
 

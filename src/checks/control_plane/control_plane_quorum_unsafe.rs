@@ -5,23 +5,31 @@ use crate::finding::Severity;
 use crate::manifest::ClusterRole;
 use crate::rule::{Anchor, SetContext};
 
-/// More members than this only make every write wait for more of them.
+/// Above this count, additional members only slow down writes.
 const MOST: u64 = 7;
 
-/// A cluster with so many workers is no try-out.
+/// A cluster with this many workers counts as production.
 const MANY_WORKERS: u64 = 3;
 
 pub(crate) fn check(context: &SetContext) {
     let is_production =
         context.cluster.role == Some(ClusterRole::Production) || workers(context) >= MANY_WORKERS;
     for members in control_planes(context) {
-        // A patch may say how many.
+        // A patch might change the count.
         let object = members.spot.object;
         let is_patched = object.is_some_and(|index| context.graph().is_patched_at(index));
         if is_patched && matches!(members.spot.mark, Anchor::Missing { .. }) {
             continue;
         }
-        if let Some((case, severity, message)) = verdict(&members, is_production) {
+        let unit = match members.unit {
+            Unit::ControlPlane | Unit::ApiServer => "control plane",
+            Unit::Etcd => "etcd",
+        };
+        let subject = match object.map(|index| &*context.objects[index].name) {
+            None | Some("") => unit.to_owned(),
+            Some(name) => format!("{unit} of `{name}`"),
+        };
+        if let Some((case, severity, message)) = verdict(&members, &subject, is_production) {
             context
                 .report(members.spot, message)
                 .case(case)
@@ -30,11 +38,11 @@ pub(crate) fn check(context: &SetContext) {
     }
 }
 
-fn verdict(members: &Members<'_>, is_production: bool) -> Option<(&'static str, Severity, String)> {
-    let what = match members.unit {
-        Unit::ControlPlane | Unit::ApiServer => "the control plane",
-        Unit::Etcd => "etcd",
-    };
+fn verdict(
+    members: &Members<'_>,
+    subject: &str,
+    is_production: bool,
+) -> Option<(&'static str, Severity, String)> {
     Some(match members.count {
         1 => {
             let severity = if is_production {
@@ -45,20 +53,20 @@ fn verdict(members: &Members<'_>, is_production: bool) -> Option<(&'static str, 
             (
                 "single",
                 severity,
-                format!("{what} has one member: when it stops, so does the cluster"),
+                format!("{subject} has only one member, so one failure stops it"),
             )
         }
         _ if members.unit == Unit::ApiServer => return None,
         2 => (
             "two",
             Severity::Error,
-            format!("{what} has two members: when either of them stops, so does the cluster"),
+            format!("{subject} has two members, so a failure of either stops it"),
         ),
         even if even >= 4 && even % 2 == 0 => (
             "even",
             Severity::Warning,
             format!(
-                "{what} has {even} members and survives the loss of no more than {} would",
+                "{subject} has {even} members, which is only as fault tolerant as {}",
                 even - 1
             ),
         ),
@@ -66,7 +74,7 @@ fn verdict(members: &Members<'_>, is_production: bool) -> Option<(&'static str, 
             "many",
             Severity::Info,
             format!(
-                "{what} has {many} members: every write waits for {} of them",
+                "{subject} has {many} members, so every write waits for {} of them",
                 many / 2 + 1
             ),
         ),

@@ -10,7 +10,8 @@ use super::members::workers;
 pub(crate) fn check(context: &SetContext) {
     let severity = (workers(context) == 0).then_some(Severity::Info);
     for spot in open(context) {
-        let message = "applications may run beside the control plane, and take its memory and disk";
+        let message =
+            "control-plane nodes have no `NoSchedule` taint, so applications can run on them";
         context
             .report(spot, message)
             .case("untainted")
@@ -34,7 +35,7 @@ pub(crate) fn check(context: &SetContext) {
     }
 }
 
-/// Where definitions of clusters let pods onto control-plane nodes.
+/// Returns the settings that allow pods on control-plane nodes.
 fn open<'t>(set: &ObjectSet<'t>) -> Vec<Site<'t>> {
     let objects = set.objects.iter().enumerate();
     let mut found: Vec<_> = objects
@@ -85,13 +86,13 @@ fn opening<'t>(object: &Object<'t>) -> Option<Anchor<'static, 't>> {
     }
 }
 
-/// Where a configuration of kubeadm gives a node no taints at all; where it says nothing, kubeadm has its own.
+/// Returns an explicitly empty taint list. If the list is unset, kubeadm adds its default taint.
 fn untainted<'t>(configuration: Node<'t>) -> Option<Anchor<'static, 't>> {
     let taints = configuration.at("/nodeRegistration/taints")?;
     taints.is_empty().then_some(Anchor::Key(taints))
 }
 
-/// Parts of the names of programs that belong to a cluster, and not to its users.
+/// Name fragments of platform components.
 const PLATFORM: &[&str] = &[
     "operator",
     "controller",
@@ -122,7 +123,7 @@ const TAINTS: &[&str] = &[
     "node-role.kubernetes.io/master",
 ];
 
-/// The label by which a program that keeps running chooses nodes of the control plane. One that reads their files has to be there.
+/// Returns the label with which a long-running workload selects control-plane nodes, unless it needs their files.
 fn pinned<'t>(workload: Workload<'_, 't>) -> Option<Node<'t>> {
     let pod = workload.pod;
     let reads_node = pod.volumes().any(|volume| volume.get("hostPath").is_some())
@@ -138,7 +139,7 @@ fn pinned<'t>(workload: Workload<'_, 't>) -> Option<Node<'t>> {
 
 fn on_control_plane<'t>(context: &SetContext<'_, 't>, workload: Workload<'_, 't>, label: Node<'t>) {
     let name = &workload.object.name;
-    let message = format!("`{name}` runs beside the control plane, and nowhere else");
+    let message = format!("workload `{name}` runs only on control-plane nodes");
     context
         .report((workload.index, Anchor::Key(label)), message)
         .case("pinned");
@@ -151,14 +152,14 @@ fn tolerant<'t>(context: &SetContext<'_, 't>, workload: Workload<'_, 't>) {
         let is_all = text("operator").as_deref() == Some("Exists")
             && toleration.get("key").is_none()
             && text("effect").as_deref() != Some("NoExecute");
-        // Who names the taint has thought of it; who tolerates everything may not have.
+        // Naming the taint is deliberate. Tolerating everything might not be.
         let (node, severity) = match toleration.get("key") {
             Some(key) if TAINTS.contains(&&*key.text()) => (key, Some(Severity::Info)),
             None if is_all => (toleration.get("operator").unwrap_or(toleration), None),
             _ => continue,
         };
         let message = format!(
-            "`{}` may run beside the control plane",
+            "workload `{}` can run on control-plane nodes",
             workload.object.name
         );
         context

@@ -10,20 +10,20 @@ const DEMANDS: &[FlagRequirement] = &[
         Program::ControllerManager,
         &["terminated-pod-gc-threshold"],
         |setting, _| setting.value.parse().is_ok_and(|number: i64| number < 1),
-        "keeps all pods that have ended",
+        "keeps terminated pods",
     ),
     FlagRequirement::unless(
         "shared-credentials",
         Program::ControllerManager,
         &["use-service-account-credentials"],
         is_true,
-        "gives all its controllers the same powers",
+        "has one identity",
     ),
     FlagRequirement::absent(
         "root-ca",
         Program::ControllerManager,
         &["root-ca-file"],
-        "gives pods no authority to verify the API server with",
+        "publishes no CA to pods",
     ),
 ];
 

@@ -11,7 +11,7 @@ pub(super) struct Block<'c> {
     pub(super) plugins: Vec<Plugin<'c>>,
 }
 
-/// A plugin and what stands behind it on its line.
+/// A plugin with its arguments.
 #[derive(Debug, PartialEq, Eq)]
 pub(super) struct Plugin<'c> {
     pub(super) name: &'c str,
@@ -20,7 +20,7 @@ pub(super) struct Plugin<'c> {
     pub(super) span: Span,
 }
 
-/// The servers of a Corefile. Snippets, `(name) { … }`, are none.
+/// Returns the server blocks of a Corefile, without snippets (`(name) { … }`).
 pub(super) fn blocks(text: &str) -> Vec<Block<'_>> {
     let mut found: Vec<Block<'_>> = Vec::new();
     let (mut depth, mut is_snippet, mut at) = (0_usize, false, 0);

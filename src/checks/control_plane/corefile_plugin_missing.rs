@@ -7,13 +7,13 @@ use crate::span::Span;
 use crate::value::placeholder;
 use crate::yaml::Node;
 
-/// What a server for a whole cluster needs, as kubeadm and the chart of CoreDNS write it.
+/// The plugins that cluster DNS needs, as in kubeadm and the CoreDNS chart.
 const WANTED: [&str; 6] = ["errors", "health", "ready", "cache", "loop", "reload"];
 
 /// Plugins that CoreDNS no longer has (release notes of 1.5.0 and 1.7.0).
 const REMOVED: [&str; 2] = ["proxy", "federation"];
 
-/// How many servers, and plugins of each, are looked at.
+/// Maximum number of server blocks, and of plugins per block.
 const MOST: usize = 64;
 
 pub(crate) fn check(context: &SetContext) {
@@ -51,7 +51,7 @@ fn judge<'t>(context: &SetContext<'_, 't>, index: usize, value: Node<'t>) {
                     "removed",
                     plugin.span,
                     format!(
-                        "CoreDNS has no plugin `{}` any more, and does not start",
+                        "CoreDNS cannot start with the removed plugin `{}`",
                         plugin.name
                     ),
                 );
@@ -67,7 +67,7 @@ fn judge<'t>(context: &SetContext<'_, 't>, index: usize, value: Node<'t>) {
                 add(
                     "loop",
                     plugin.span,
-                    format!("CoreDNS asks itself: `forward` leads to `{target}`"),
+                    format!("CoreDNS forwards queries to itself at `{target}`"),
                 );
             }
         }
@@ -79,7 +79,7 @@ fn judge<'t>(context: &SetContext<'_, 't>, index: usize, value: Node<'t>) {
                 add(
                     "kubernetes",
                     first.span,
-                    "no Service has a name: the plugin `kubernetes` is missing".to_owned(),
+                    "CoreDNS cannot resolve Services without the `kubernetes` plugin".to_owned(),
                 );
             }
         }
@@ -93,7 +93,7 @@ fn judge<'t>(context: &SetContext<'_, 't>, index: usize, value: Node<'t>) {
                 add(
                     "missing",
                     main.span,
-                    format!("the cluster's DNS runs without {}", missing.join(", ")),
+                    format!("CoreDNS runs without {}", missing.join(", ")),
                 );
             }
         }
@@ -101,7 +101,7 @@ fn judge<'t>(context: &SetContext<'_, 't>, index: usize, value: Node<'t>) {
     }
 }
 
-/// The address of the cluster's DNS, where a Service of the set has it.
+/// Returns the address of the cluster DNS Service, if it is in the set.
 fn dns_address(set: &ObjectSet<'_>) -> Option<String> {
     let service = set.objects.iter().find(|object| {
         object.is("", "Service") && matches!(&*object.name, "kube-dns" | "coredns")

@@ -1,42 +1,42 @@
-//! What is asked of the settings of components, one row a question.
+//! Checks component flags against tables of requirements.
 
 use crate::manifest::{Component, Form, Program, Setting};
 use crate::rule::{Anchor, Diagnostic, Params, SetContext, Site};
 use crate::span::Span;
 
-/// One question about one flag of one program.
+/// A requirement for one flag of one component.
 #[derive(Clone, Copy)]
 pub(super) struct FlagRequirement {
     /// The case of the rule.
     pub(super) case: &'static str,
     pub(super) program: Program,
-    /// The flag; those after it take its place.
+    /// The flag, followed by its alternatives.
     pub(super) flags: &'static [&'static str],
     pub(super) bad: Bad,
-    /// What it means for the program, after its name.
+    /// The consequence, which follows the component's name in the message.
     pub(super) says: &'static str,
 }
 
-/// When a flag is bad.
+/// The condition that violates a requirement.
 #[derive(Clone, Copy)]
 pub(super) enum Bad {
-    /// When it is certainly not set.
+    /// The flag is certainly not set.
     Absent,
-    /// When it is set so.
+    /// The flag is set and matches.
     When(Judge),
-    /// When it is not set so, or not set.
+    /// The flag is not set or does not match.
     Unless(Judge),
 }
 
-/// Tells something of a setting.
+/// A predicate on a setting.
 pub(super) type Judge = fn(&Setting<'_>, Params<'_>) -> bool;
 
-/// Asks every row of every component of a set.
+/// Checks every component in the set against the requirements.
 pub(super) fn ask(context: &SetContext, demands: &[FlagRequirement]) {
     ask_where(context, demands, |_, _| true);
 }
 
-/// Asks the rows that make sense for a component of every component of a set.
+/// Checks every component against the requirements that the filter accepts for it.
 pub(super) fn ask_where(
     context: &SetContext,
     demands: &[FlagRequirement],
@@ -54,16 +54,15 @@ pub(super) fn ask_where(
     }
 }
 
-/// A command line with fewer settings is an excerpt: what really runs has a dozen and more.
+/// A command line with fewer settings is an excerpt. Real ones have a dozen or more.
 const FEW: usize = 6;
 
-/// Whether a command line shows a few of its settings only.
+/// Whether a command line is only an excerpt.
 pub(super) fn is_excerpt(component: &Component<'_>) -> bool {
     component.form == Form::CommandLine && component.settings.len() < FEW
 }
 
-/// Whether what is absent can be told from what is left out: in an excerpt that shows one of the settings, the others are left out, but
-/// for those that go with it.
+/// Whether a missing flag is meaningful. An excerpt omits flags, except those related to the ones that it shows.
 fn may_ask(component: &Component<'_>, own: &[&FlagRequirement], demand: &FlagRequirement) -> bool {
     let mut shown = own
         .iter()
@@ -78,7 +77,7 @@ fn may_ask(component: &Component<'_>, own: &[&FlagRequirement], demand: &FlagReq
 }
 
 impl FlagRequirement {
-    /// Of a flag that must be set.
+    /// Requires the flag to be set.
     pub(super) const fn absent(
         case: &'static str,
         program: Program,
@@ -94,7 +93,7 @@ impl FlagRequirement {
         }
     }
 
-    /// Of a flag that must not be set so.
+    /// Forbids values that match.
     pub(super) const fn when(
         case: &'static str,
         program: Program,
@@ -111,7 +110,7 @@ impl FlagRequirement {
         }
     }
 
-    /// Of a flag that must be set so.
+    /// Requires a value that matches.
     pub(super) const fn unless(
         case: &'static str,
         program: Program,
@@ -146,8 +145,7 @@ impl FlagRequirement {
                 at(context, component, Anchor::of_setting(setting), message)
             }
             (Some(setting), Bad::Absent) if is_first(setting) && is_prose(component, setting) => {
-                let says = format!("{}, or none that is called so", self.says);
-                told(context, component, setting, &says).possible()
+                told(context, component, setting, "might be misconfigured").possible()
             }
             (Some(setting), Bad::When(is_bad)) if !setting.is_unknown() => {
                 is_bad(setting, params).then(|| told(context, component, setting, self.says))?
@@ -163,7 +161,7 @@ impl FlagRequirement {
     }
 }
 
-/// A violation at a setting: the program, what that means, and how it is set.
+/// Reports a setting with its component, consequence and value.
 pub(super) fn told<'c, 't>(
     context: &'c SetContext<'_, 't>,
     component: &Component<'t>,
@@ -180,7 +178,7 @@ pub(super) fn told<'c, 't>(
     at(context, component, Anchor::of_setting(setting), message)
 }
 
-/// A violation where a component is told none of these.
+/// Reports a component that has none of these flags.
 fn absent<'c, 't>(
     context: &'c SetContext<'_, 't>,
     component: &Component<'t>,
@@ -194,7 +192,7 @@ fn absent<'c, 't>(
     Some(at(context, component, place, message))
 }
 
-/// A violation at a place of a component.
+/// Reports a violation in a component.
 pub(super) fn at<'c, 't>(
     context: &'c SetContext<'_, 't>,
     component: &Component<'t>,
@@ -206,7 +204,7 @@ pub(super) fn at<'c, 't>(
         .container(component.container.as_deref())
 }
 
-/// A place of a component.
+/// Returns a location in a component.
 pub(super) fn spot<'t>(component: &Component<'t>, mark: Anchor<'static, 't>) -> Site<'t> {
     Site {
         source: component.source,
@@ -215,7 +213,7 @@ pub(super) fn spot<'t>(component: &Component<'t>, mark: Anchor<'static, 't>) -> 
     }
 }
 
-/// The place of one item of a setting's list; of the whole where the item cannot be told apart.
+/// Returns the location of a list item, or of the whole setting if the item cannot be located.
 pub(super) fn mark_of_item<'t>(setting: &Setting<'t>, item: &str) -> Anchor<'static, 't> {
     let node = setting.node;
     let listed = node.items().find(|child| child.text() == item);
@@ -245,12 +243,12 @@ pub(super) fn mark_of_item<'t>(setting: &Setting<'t>, item: &str) -> Anchor<'sta
     )
 }
 
-/// Whether a flag is written without anything behind its `=`.
+/// Whether a flag has nothing after its `=`.
 fn is_blank(component: &Component<'_>, setting: &Setting<'_>) -> bool {
     component.form == Form::CommandLine && setting.value.trim().is_empty()
 }
 
-/// Whether a flag names a file for people to read, where one with a key or a certificate belongs.
+/// Whether a flag refers to a text document instead of a key or certificate.
 fn is_prose(component: &Component<'_>, setting: &Setting<'_>) -> bool {
     let endings = [".txt", ".md", ".log"];
     component.form == Form::CommandLine
@@ -267,7 +265,7 @@ pub(super) fn is_false(setting: &Setting<'_>, _: Params<'_>) -> bool {
     setting.is_bool(false)
 }
 
-/// Whether it is set to something.
+/// Whether it has a value.
 pub(super) fn is_set(setting: &Setting<'_>, _: Params<'_>) -> bool {
     !setting.value.is_empty()
 }

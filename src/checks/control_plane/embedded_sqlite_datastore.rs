@@ -1,4 +1,4 @@
-//! Servers of k3s that keep their cluster in a file of SQLite.
+//! k3s servers that use SQLite.
 
 use crate::rule::{Anchor, SetContext, Site};
 use crate::span::SourceId;
@@ -14,7 +14,7 @@ const OWN: &[&str] = &[
     "secrets-encryption",
 ];
 
-/// Options that say where the cluster is kept, or that it is kept by others.
+/// Options that select a datastore or join another server.
 const KEPT: &[&str] = &[
     "cluster-init",
     "datastore-endpoint",
@@ -31,7 +31,7 @@ pub(crate) fn check(context: &SetContext) {
             violation(context, *source, Anchor::Value(endpoint));
         }
     }
-    // Files of `config.yaml.d` are put together: one that says where speaks for all.
+    // Files in `config.yaml.d` are merged, so one datastore setting is enough.
     let is_kept = |root: &Node<'_>| KEPT.iter().any(|key| root.get(key).is_some());
     if documents.iter().any(|(_, root)| is_kept(root)) {
         return;
@@ -63,6 +63,6 @@ fn violation<'t>(context: &SetContext<'_, 't>, source: SourceId, mark: Anchor<'s
         object: None,
         mark,
     };
-    let message = "k3s keeps the whole cluster in one file of SQLite on this server";
+    let message = "k3s stores the cluster in a local SQLite file because `cluster-init` is not set";
     context.report(spot, message);
 }

@@ -1,4 +1,4 @@
-//! etcd that trusts everybody whom the API server trusts.
+//! etcd servers that trust the API server's client CA.
 
 use rustc_hash::FxHashMap;
 
@@ -23,7 +23,7 @@ pub(crate) fn check(context: &SetContext) {
     for (etcd, trusted) in of(Program::Etcd, "trusted-ca-file") {
         if let Some((server, authority)) = servers.get(&*trusted.value) {
             let message = format!(
-                "`etcd` trusts the authority of the API server's clients, `{}`",
+                "`etcd` trusts the API server's client CA `{}`",
                 trusted.value
             );
             let violation = at(context, etcd, Anchor::of_setting(trusted), message);

@@ -1,4 +1,4 @@
-//! etcd without certificates, or that does not ask for one.
+//! etcd servers without mutual TLS.
 
 use super::demand::{FlagRequirement, ask_where, is_true};
 use crate::manifest::{Component, Program};
@@ -21,31 +21,31 @@ const DEMANDS: &[FlagRequirement] = &[
         "peer-cert",
         Program::Etcd,
         &["peer-cert-file", "peer-auto-tls"],
-        "speaks to its peers without TLS",
+        "connects to peers without TLS",
     ),
     FlagRequirement::absent(
         "peer-cert",
         Program::Etcd,
         &["peer-key-file", "peer-auto-tls"],
-        "has no key for its peers",
+        "has no peer key",
     ),
     FlagRequirement::unless(
         "client-auth",
         Program::Etcd,
         &["client-cert-auth"],
         is_true,
-        "asks clients for no certificate",
+        "does not require client certificates",
     ),
     FlagRequirement::unless(
         "peer-client-auth",
         Program::Etcd,
         &["peer-client-cert-auth"],
         is_true,
-        "asks its peers for no certificate",
+        "does not require peer certificates",
     ),
 ];
 
-/// Whether nobody outside its pod or node reaches it at these addresses.
+/// Whether etcd listens only on local addresses.
 fn is_local(etcd: &Component<'_>, listens: &str) -> bool {
     let Some(urls) = etcd.setting(listens) else {
         return false;

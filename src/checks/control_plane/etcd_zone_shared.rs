@@ -1,4 +1,4 @@
-//! Members of etcd that are lost together with one zone.
+//! etcd clusters with a quorum in one zone.
 
 use rustc_hash::FxHashMap;
 
@@ -40,8 +40,10 @@ pub(crate) fn check(context: &SetContext) {
         let is_one_zone = all.len() < 2 || context.cluster.is_in_one_zone();
         for members in etcd_members(spec) {
             if let Some((zone, held, total)) = shared(members, own, &zones) {
-                let message =
-                    format!("{held} of {total} members of etcd stand in the zone `{zone}`");
+                let message = format!(
+                    "{} has {held} of {total} etcd members in zone `{zone}`",
+                    context.objects[index]
+                );
                 context
                     .report((index, Anchor::Key(members)), message)
                     .info_if(is_one_zone);
@@ -74,7 +76,8 @@ fn zones_of_subnets(spec: Node<'_>) -> FxHashMap<String, String> {
     named.collect()
 }
 
-/// The zone that holds a quorum of three or more members, how many of them, and of how many. `None` where the zone of a member is unknown.
+/// Returns the zone with a quorum, its member count and the total (at least three). `None` if any member's zone is
+/// unknown.
 fn shared(
     members: Node<'_>,
     groups: &Groups<'_>,

@@ -1,4 +1,4 @@
-//! Kubelets whose certificates are not replaced before they expire.
+//! Kubelets without certificate rotation.
 
 use super::demand::{FlagRequirement, ask, is_false};
 use crate::manifest::{Program, Setting};
@@ -10,21 +10,21 @@ const DEMANDS: &[FlagRequirement] = &[
         Program::Kubelet,
         &["rotate-certificates"],
         is_false,
-        "loses the cluster when its certificate expires",
+        "does not renew its client certificate",
     ),
     FlagRequirement::when(
         "server",
         Program::Kubelet,
         &["feature-gates"],
         forbids_rotation,
-        "does not renew the certificate that it serves",
+        "skips cert rotation",
     ),
     FlagRequirement::when(
         "server",
         Program::ControllerManager,
         &["feature-gates"],
         forbids_rotation,
-        "renews no certificates that kubelets serve",
+        "skips cert rotation",
     ),
 ];
 

@@ -4,7 +4,7 @@ use super::demand::at;
 use crate::manifest::{Component, Form, Pair, Program, Setting};
 use crate::rule::{Anchor, SetContext};
 
-/// The signals of the kubelet's default; a list of one's own replaces all of them (pkg/kubelet/eviction/defaults_linux.go).
+/// The kubelet's default signals. A custom list replaces all of them (pkg/kubelet/eviction/defaults_linux.go).
 const SIGNALS: [&str; 4] = [
     "memory.available",
     "nodefs.available",
@@ -43,7 +43,7 @@ fn partial<'t>(context: &SetContext<'_, 't>, kubelet: &Component<'t>, hard: &Set
         .collect();
     if !missing.is_empty() {
         let message = format!(
-            "`{}` replaces all of the kubelet's thresholds and has none for {}",
+            "`{}` drops the defaults for {}",
             hard.written,
             missing.join(", ")
         );
@@ -51,7 +51,7 @@ fn partial<'t>(context: &SetContext<'_, 't>, kubelet: &Component<'t>, hard: &Set
     }
 }
 
-/// Says which thresholds are never reached; whether there are any.
+/// Reports disabled thresholds, and returns whether there are any.
 fn disabled<'t>(context: &SetContext<'_, 't>, kubelet: &Component<'t>, hard: &Setting<'t>) -> bool {
     let pairs = hard.pairs();
     let is_off = |pair: &&Pair<'t>| {
@@ -65,7 +65,7 @@ fn disabled<'t>(context: &SetContext<'_, 't>, kubelet: &Component<'t>, hard: &Se
     };
     let names: Vec<_> = off.iter().map(|pair| format!("`{}`", pair.name)).collect();
     let message = format!(
-        "`{}` switches the eviction off: of {}",
+        "threshold `{}` disables eviction for {}",
         first.value,
         names.join(", ")
     );
@@ -75,7 +75,7 @@ fn disabled<'t>(context: &SetContext<'_, 't>, kubelet: &Component<'t>, hard: &Se
     true
 }
 
-/// Images are to be deleted before a full disk evicts pods.
+/// Image garbage collection must start before disk eviction.
 fn images<'t>(
     context: &SetContext<'_, 't>,
     kubelet: &Component<'t>,
@@ -89,7 +89,7 @@ fn images<'t>(
         && percent > 100.0 - free
     {
         let message = format!(
-            "images are deleted when the disk is {percent} % full, and pods are evicted from {} % on",
+            "`kubelet` evicts pods at {}% disk usage, before it deletes images at {percent}%",
             100.0 - free
         );
         at(context, kubelet, Anchor::of_setting(high), message).case("images");
@@ -108,7 +108,7 @@ fn soft<'t>(context: &SetContext<'_, 't>, kubelet: &Component<'t>) -> Option<()>
     for pair in soft.pairs() {
         if periods.iter().all(|period| period.name != pair.name) {
             let message = format!(
-                "the kubelet does not start: the soft threshold of `{}` has no grace period",
+                "`kubelet` cannot start: soft threshold `{}` has no grace period",
                 pair.name
             );
             let node = soft.node.get(&pair.name).filter(|_| soft.span.is_none());

@@ -1,4 +1,4 @@
-//! Kubelets that let a reboot kill pods without a word.
+//! Kubelets without a valid graceful shutdown.
 
 use super::demand::at;
 use crate::manifest::{Component, Form, Program, Setting};
@@ -23,7 +23,7 @@ fn judge<'c, 't>(
     let by_priority = kubelet.setting("shutdown-grace-period-by-pod-priority");
     if let (Some(period), Some(_)) = (period, by_priority) {
         let message = format!(
-            "the kubelet does not start: `{}` and a list by priority exclude each other",
+            "`kubelet` cannot start with both `{}` and periods by priority",
             period.written
         );
         return Some((
@@ -38,7 +38,7 @@ fn judge<'c, 't>(
     match (period, critical) {
         (_, Some(critical)) if part > whole => {
             let message = format!(
-                "the kubelet does not start: critical pods get {part} s of a shutdown of {whole} s"
+                "`kubelet` cannot start: critical pods get {part} s of a {whole} s shutdown period"
             );
             Some((
                 "inconsistent",
@@ -51,7 +51,7 @@ fn judge<'c, 't>(
                 context,
                 kubelet,
                 Anchor::of_setting(period),
-                "a reboot of the node kills its pods without a word",
+                "`kubelet` has no shutdown grace period, so a reboot kills its pods",
             ),
         )),
         (None, _) if by_priority.is_none() && kubelet.form == Form::File => {
@@ -62,7 +62,7 @@ fn judge<'c, 't>(
                     context,
                     kubelet,
                     place,
-                    "a reboot of the node kills its pods without a word",
+                    "`kubelet` has no shutdown grace period, so a reboot kills its pods",
                 ),
             ))
         }

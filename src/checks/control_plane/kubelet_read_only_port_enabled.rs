@@ -1,4 +1,4 @@
-//! The kubelet's port that asks nobody who they are.
+//! The kubelet's unauthenticated read-only port.
 
 use super::demand::{FlagRequirement, ask};
 use crate::manifest::Program;
@@ -11,13 +11,13 @@ const DEMANDS: &[FlagRequirement] = &[
         Program::Kubelet,
         &["read-only-port"],
         |setting, _| !matches!(&*setting.value, "0" | ""),
-        "lets anybody read its pods and metrics",
+        "exposes pods without authentication",
     ),
     FlagRequirement::absent(
         "absent",
         Program::Kubelet,
         &["read-only-port", "config"],
-        "lets anybody read its pods and metrics on port 10255",
+        "serves the unauthenticated port 10255",
     ),
 ];
 

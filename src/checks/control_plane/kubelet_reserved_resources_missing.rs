@@ -1,4 +1,4 @@
-//! Kubelets that give pods all of their node.
+//! Kubelets that reserve no resources for system daemons.
 
 use super::demand::at;
 use crate::manifest::{Component, Form, ObjectSet, Program};
@@ -19,7 +19,7 @@ pub(crate) fn check(context: &SetContext) {
             .object
             .is_some_and(|index| context.graph().is_patched_at(index))
     };
-    // Fragments are put together on the node: one that reserves speaks for all.
+    // Fragments are merged on the node, so one reservation is enough.
     if kubelets.iter().any(|kubelet| reserves(kubelet, "memory")) {
         return;
     }
@@ -29,9 +29,9 @@ pub(crate) fn check(context: &SetContext) {
     {
         let place = Anchor::missing(kubelet.place, "systemReserved");
         let message = if reserves(kubelet, "cpu") {
-            "the kubelet keeps no memory for the node's own programs"
+            "`kubelet` reserves no memory for system daemons"
         } else {
-            "the kubelet keeps nothing for the node's own programs"
+            "`kubelet` reserves no resources for system daemons"
         };
         let is_definite = kubelet.form == Form::File || is_kops(context, kubelet);
         at(context, kubelet, place, message)
@@ -40,7 +40,7 @@ pub(crate) fn check(context: &SetContext) {
     }
 }
 
-/// Whether it keeps some of a resource for the node.
+/// Whether the kubelet reserves some of a resource.
 fn reserves(kubelet: &Component<'_>, resource: &str) -> bool {
     let names = ["system-reserved", "kube-reserved"];
     let settings = names.iter().filter_map(|name| kubelet.setting(name));
@@ -64,7 +64,7 @@ fn is_kops(set: &ObjectSet<'_>, kubelet: &Component<'_>) -> bool {
     object.is_some_and(|object| object.group() == "kops.k8s.io")
 }
 
-/// The kubelet does not start when it is to enforce a reservation and has no cgroup for it (its validation of `enforceNodeAllocatable`).
+/// The kubelet's validation of `enforceNodeAllocatable` requires a cgroup for each enforced reservation.
 fn cgroup<'t>(context: &SetContext<'_, 't>, kubelet: &Component<'t>) -> Option<()> {
     let enforced = kubelet.setting("enforce-node-allocatable")?;
     for (item, flag, field) in [
@@ -81,7 +81,7 @@ fn cgroup<'t>(context: &SetContext<'_, 't>, kubelet: &Component<'t>) -> Option<(
     ] {
         let is_enforced = enforced.items().any(|name| name == item);
         if kubelet.form == Form::File && is_enforced && kubelet.setting(flag).is_none() {
-            let message = format!("the kubelet is to enforce `{item}` and has no `{field}`");
+            let message = format!("`kubelet` enforces `{item}` but has no `{field}`");
             at(
                 context,
                 kubelet,

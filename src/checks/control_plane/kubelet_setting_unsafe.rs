@@ -10,43 +10,43 @@ const DEMANDS: &[FlagRequirement] = &[
         Program::Kubelet,
         &["streaming-connection-idle-timeout"],
         |setting, _| matches!(&*setting.value, "0" | "0s" | "0m" | "0h"),
-        "never closes an idle `kubectl exec`",
+        "never closes idle sessions",
     ),
     FlagRequirement::when(
         "kernel-defaults",
         Program::Kubelet,
         &["protect-kernel-defaults"],
         is_false,
-        "changes settings of the kernel by itself",
+        "can change kernel settings",
     ),
     FlagRequirement::when(
         "iptables-chains",
         Program::Kubelet,
         &["make-iptables-util-chains"],
         is_false,
-        "leaves the rules of the firewall to others",
+        "does not manage iptables chains",
     ),
     FlagRequirement::when(
         "hostname-override",
         Program::Kubelet,
         &["hostname-override"],
         is_set,
-        "has a name that its certificate may not have",
+        "might not match its certificate",
     ),
-    // Of the kubelet's validation of its configuration: "must not be a negative number".
+    // From the kubelet's validation: "must not be a negative number".
     FlagRequirement::when(
         "event-qps",
         Program::Kubelet,
         &["event-qps"],
         |setting, _| setting.value.starts_with('-'),
-        "does not start",
+        "cannot start",
     ),
     FlagRequirement::when(
         "pod-pids",
         Program::Kubelet,
         &["pod-max-pids"],
         |setting, _| setting.value == "-1",
-        "lets one pod take all process ids of the node",
+        "does not limit processes per pod",
     ),
 ];
 

@@ -1,4 +1,4 @@
-//! Versions of Kubernetes that nobody repairs any more.
+//! Unsupported Kubernetes versions.
 
 use super::versions::{Part, end_of_life, wanted};
 use crate::rule::SetContext;
@@ -14,10 +14,10 @@ pub(crate) fn check(context: &SetContext) {
         };
         let who = match one.part {
             Part::ControlPlane => "the cluster runs",
-            Part::Nodes => "these nodes run",
+            Part::Nodes => "the nodes run",
         };
         let message = format!(
-            "{who} Kubernetes {}, whose support ended on {day}",
+            "{who} Kubernetes `{}`, unsupported since {day}",
             one.version
         );
         context.report(one.spot, message);

@@ -1,4 +1,4 @@
-//! Machines of Cluster API that nobody replaces when they break.
+//! Cluster API machines without a health check.
 
 use std::borrow::Cow;
 
@@ -11,7 +11,7 @@ use crate::yaml::Node;
 /// The label that Cluster API puts onto control-plane machines.
 const CONTROL_PLANE: &str = "cluster.x-k8s.io/control-plane";
 
-/// How many health checks of one cluster are asked about one group of machines.
+/// Maximum number of health checks to compare with one group of machines.
 const MOST: usize = 64;
 
 pub(crate) fn check(context: &SetContext) {
@@ -26,7 +26,7 @@ pub(crate) fn check(context: &SetContext) {
         } else if object.is("cluster.x-k8s.io", "Cluster")
             && object.root.at("/spec/topology").is_none()
         {
-            // A topology says itself how its machines are kept healthy.
+            // A topology defines its own health checks.
             clusters.insert(&*object.name);
         }
     }
@@ -42,7 +42,7 @@ pub(crate) fn check(context: &SetContext) {
         let mut own = checks.get(&cluster).into_iter().flatten().take(MOST);
         if !own.any(|selector| selector.matches(|key| label(object, labels, key))) {
             let place = object.root.at("/metadata/name").unwrap_or(object.root);
-            let message = format!("nobody replaces a broken machine of `{}`", object.name);
+            let message = format!("{object} has no MachineHealthCheck");
             context.report((index, place), message);
         }
     }

@@ -1,22 +1,22 @@
-//! How many machines the definition of a cluster gives its control plane, and its workers.
+//! Counts the control-plane members and workers in cluster definitions.
 
 use crate::manifest::{Inventory, Object, ObjectSet};
 use crate::rule::{Anchor, Site};
 use crate::span::SourceId;
 use crate::yaml::Node;
 
-/// What a group of members is for.
+/// The role of a group of members.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Unit {
     /// API servers, each with its etcd.
     ControlPlane,
-    /// API servers alone: any of them will do.
+    /// API servers without etcd, which need no quorum.
     ApiServer,
     /// etcd alone.
     Etcd,
 }
 
-/// So many members, and where it says so.
+/// A member count and its location.
 #[derive(Debug)]
 pub(crate) struct Members<'t> {
     pub(crate) unit: Unit,
@@ -24,7 +24,7 @@ pub(crate) struct Members<'t> {
     pub(crate) spot: Site<'t>,
 }
 
-/// Kinds of Cluster API whose `spec.replicas` are control-plane machines; absent, it is one.
+/// Cluster API kinds whose `spec.replicas` (default 1) counts control-plane machines.
 const CONTROL_PLANES: &[&str] = &[
     "KubeadmControlPlane",
     "RKE2ControlPlane",
@@ -32,7 +32,7 @@ const CONTROL_PLANES: &[&str] = &[
     "TalosControlPlane",
 ];
 
-/// Every control plane and etcd cluster whose size is written.
+/// Returns every control plane and etcd cluster with a known size.
 pub(crate) fn control_planes<'t>(set: &ObjectSet<'t>) -> Vec<Members<'t>> {
     let mut found = Vec::new();
     for (index, object) in set.objects.iter().enumerate() {
@@ -64,7 +64,7 @@ fn of_object<'t>(index: usize, object: &Object<'t>, found: &mut Vec<Members<'t>>
             let unit = unit(root.at(external).is_some());
             match root.at("/spec/replicas") {
                 Some(replicas) => add(unit, number(replicas), Anchor::Value(replicas)),
-                // What is whole says its version; a patch need not.
+                // Patches usually omit the version.
                 None if root.at("/spec/version").is_some() => {
                     if let Some(parent) = root.get("spec") {
                         add(unit, Some(1), Anchor::missing(parent, "replicas"));
@@ -120,7 +120,7 @@ fn of_object<'t>(index: usize, object: &Object<'t>, found: &mut Vec<Members<'t>>
     }
 }
 
-/// What machines of a control plane are for, whose etcd may run elsewhere.
+/// Returns the role of control-plane machines, which depends on whether etcd is external.
 fn unit(is_etcd_elsewhere: bool) -> Unit {
     match is_etcd_elsewhere {
         true => Unit::ApiServer,
@@ -128,7 +128,7 @@ fn unit(is_etcd_elsewhere: bool) -> Unit {
     }
 }
 
-/// The machines of Rancher's pools that have a role; `None` where one of them says no number.
+/// Counts the machines with a role in Rancher's pools; `None` if a pool has no quantity.
 fn quantity(pools: Node<'_>, role: &str) -> Option<u64> {
     let own = pools
         .items()
@@ -137,13 +137,13 @@ fn quantity(pools: Node<'_>, role: &str) -> Option<u64> {
         .sum()
 }
 
-/// kops: one control-plane group may hold several machines, each of them a member of etcd.
+/// In kops, one control-plane group can have several machines, each an etcd member.
 fn kops<'t>(set: &ObjectSet<'t>, found: &mut Vec<Members<'t>>) {
     for (index, object) in set.objects.iter().enumerate() {
         if !object.is("kops.k8s.io", "Cluster") {
             continue;
         }
-        // The other one, of events, has the same machines.
+        // The events cluster runs on the same machines.
         let main = object
             .root
             .at("/spec/etcdClusters")
@@ -218,7 +218,7 @@ fn of_document<'t>(source: SourceId, root: Node<'t>, found: &mut Vec<Members<'t>
     }
 }
 
-/// How many workers the definitions of the set ask for.
+/// Counts the workers in the set's cluster definitions.
 pub(super) fn workers(set: &ObjectSet<'_>) -> u64 {
     let of = |object: &Object<'_>| {
         let root = object.root;

@@ -1,4 +1,4 @@
-//! What the programs of a control plane and its nodes are told, and what a cluster is made of.
+//! Rules about control-plane components, kubelets and cluster definitions.
 
 pub(super) mod anonymous_auth_enabled;
 pub(super) mod apiserver_admission_plugin_missing;

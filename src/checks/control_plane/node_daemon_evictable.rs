@@ -1,4 +1,4 @@
-//! Daemons without which a node is none: network, Services, volumes, names.
+//! Critical node daemons that can be evicted or miss nodes.
 
 use super::taints::{Taint, taints};
 use crate::manifest::{Workload, WorkloadRole};
@@ -21,9 +21,9 @@ pub(crate) fn check(context: &SetContext) {
     }
 }
 
-/// What nodes need a daemon for.
+/// The function that a daemon provides to its node.
 struct Work {
-    /// What a node lacks without it.
+    /// Its name in messages.
     what: &'static str,
     /// Whether every node needs it, whatever its taints.
     is_everywhere: bool,
@@ -39,7 +39,7 @@ fn work_of(role: WorkloadRole, daemon: Workload<'_, '_>) -> Option<Work> {
         WorkloadRole::ClusterDns => ("names", true),
         WorkloadRole::Storage if daemon.pod.is_storage_driver() => ("volumes", true),
         WorkloadRole::ImageMirror => ("images", false),
-        WorkloadRole::LoadBalancer => ("addresses of load balancers", false),
+        WorkloadRole::LoadBalancer => ("load balancing", false),
         _ => return None,
     };
     Some(Work {
@@ -48,7 +48,7 @@ fn work_of(role: WorkloadRole, daemon: Workload<'_, '_>) -> Option<Work> {
     })
 }
 
-/// How many taints are asked whether a daemon tolerates them.
+/// Maximum number of taints to check per daemon.
 const MOST_TAINTS: usize = 256;
 
 fn judge<'t>(
@@ -61,15 +61,20 @@ fn judge<'t>(
     let case = |case, mark, message| context.report((daemon.index, mark), message).case(case);
     let lacks = |field| Anchor::missing(pod, field);
     if pod.get("priorityClassName").is_none() {
-        let message = format!("a full node evicts this daemon, and has no {what} then");
+        let message = format!(
+            "{} provides {what} but has no priority class",
+            daemon.object
+        );
         case("priority", lacks("priorityClassName"), message);
     }
     if work.is_everywhere && !tolerates_all(pod) {
-        let message =
-            format!("tainted nodes have no {what}: this daemon does not tolerate all taints");
+        let message = format!(
+            "{} provides {what} but does not tolerate all taints",
+            daemon.object
+        );
         let mut taints = taints.iter().take(MOST_TAINTS);
         let missed = taints.find(|taint| taint.keeps_off(pod));
-        let label = missed.map(|taint| taint.spot.label("these nodes are without it"));
+        let label = missed.map(|taint| taint.spot.label("taint set here"));
         case("toleration", lacks("tolerations"), message).labels(label);
     }
     let most = daemon
@@ -80,8 +85,10 @@ fn judge<'t>(
     if let (true, Some(most), Some(percent)) = (work.is_everywhere, most, percent)
         && percent > 50
     {
-        let message =
-            format!("an update takes the {what} of {percent} % of the nodes away at once");
+        let message = format!(
+            "{} interrupts {what} on {percent}% of nodes during updates",
+            daemon.object
+        );
         case("update", Anchor::Value(most), message);
     }
 }

@@ -1,4 +1,4 @@
-//! Where a cluster's ranges of addresses are written.
+//! Collects the address ranges of a cluster.
 
 use super::demand::spot;
 use crate::manifest::{Object, ObjectSet, Program, every};
@@ -7,18 +7,18 @@ use crate::span::SourceId;
 use crate::value::{Cidr, placeholder};
 use crate::yaml::{Kind, Node, Syntax, Tree};
 
-/// What a range is for.
+/// The purpose of a range.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Use {
-    /// Pods, as the definition of the cluster has it.
+    /// Pods, according to the cluster definition.
     Pods,
-    /// Services, as the definition of the cluster has it.
+    /// Services, according to the cluster definition.
     Services,
     /// Nodes, or the network around them.
     Nodes,
-    /// Pods, as the network plugin has it.
+    /// Pods, according to the network plugin.
     Plugin,
-    /// Pods, as kube-proxy has it.
+    /// Pods, according to kube-proxy.
     Proxy,
     /// The address of the cluster's DNS.
     Dns,
@@ -26,7 +26,7 @@ pub(super) enum Use {
     LoadBalancer,
 }
 
-/// One range, and where it is written.
+/// A range and its location.
 #[derive(Debug)]
 pub(super) struct Range<'t> {
     pub(super) used_for: Use,
@@ -86,7 +86,7 @@ const FIELDS: &[(&str, &str, &str, Use)] = &[
     ),
 ];
 
-/// Fields of documents that are no objects: k3s and RKE2, Talos, the variables of kubespray.
+/// Fields of non-object documents: k3s, RKE2, Talos and kubespray variables.
 const DOCUMENT_FIELDS: &[(&str, Use)] = &[
     ("/cluster-cidr", Use::Pods),
     ("/service-cidr", Use::Services),
@@ -190,7 +190,7 @@ fn add<'t>(
 }
 
 fn push<'t>(used_for: Use, text: &str, spot: Site<'t>, found: &mut Vec<Range<'t>>) {
-    // A pool of MetalLB may be `first-last`: its first address stands for it.
+    // A MetalLB pool can be `first-last`. Only the first address is compared.
     let first = text.split('-').next().unwrap_or(text);
     if placeholder::is_unknown(text) {
         return;

@@ -1,4 +1,4 @@
-//! Sandboxed runtimes that pods land beside, or that pods break out of by request.
+//! Sandboxed runtimes that have no node selector or are bypassed.
 
 use rustc_hash::FxHashMap;
 
@@ -6,7 +6,7 @@ use crate::manifest::{Object, ObjectSet, Workload};
 use crate::rule::{Anchor, SetContext};
 use crate::yaml::Node;
 
-/// Beginnings of the handlers that put pods into a kernel or machine of their own.
+/// Prefixes of sandbox runtime handlers.
 const HANDLERS: &[&str] = &["runsc", "gvisor", "kata", "firecracker"];
 
 pub(crate) fn check(context: &SetContext) {
@@ -58,7 +58,7 @@ fn unscheduled<'t>(context: &SetContext<'_, 't>, index: usize, class: &Object<'t
     if selector.is_none_or(Node::is_empty) {
         let place = Anchor::missing(class.root, "scheduling");
         let message = format!(
-            "pods of `{}` may land on nodes that do not have its runtime",
+            "RuntimeClass `{}` does not select the nodes that have its runtime",
             class.name
         );
         context.report((index, place), message).case("scheduling");
@@ -79,10 +79,10 @@ fn defeated<'t>(context: &SetContext<'_, 't>, class: usize, workload: Workload<'
     });
     for node in host.chain(volumes).chain(privileged) {
         let key = node.key_text().unwrap_or_default();
-        let message = format!("`{key}` leads out of the sandbox that the pod runs in");
+        let message = format!("{} bypasses its sandbox with `{key}`", workload.object);
         context
             .report((workload.index, node), message)
-            .label(context.name_of(class), "the sandbox")
+            .label(context.name_of(class), "sandbox defined here")
             .case("defeated");
     }
 }

@@ -7,7 +7,7 @@ use crate::rule::{Anchor, Site};
 use crate::span::SourceId;
 use crate::yaml::{Kind, Node};
 
-/// A taint, and where a definition has it.
+/// A taint and its location.
 #[derive(Clone, Debug)]
 pub(crate) struct Taint<'t> {
     pub(crate) key: Cow<'t, str>,
@@ -17,7 +17,7 @@ pub(crate) struct Taint<'t> {
     pub(crate) spot: Site<'t>,
 }
 
-/// Where objects list the taints of nodes: as Kubernetes does, or each as `key=value:NoSchedule`.
+/// Taint lists in objects, in Kubernetes format or as `key=value:NoSchedule`.
 ///
 /// <https://kops.sigs.k8s.io/instance_groups/>, <https://cluster-api.sigs.k8s.io/reference/api/reference>,
 /// <https://karpenter.sh/docs/concepts/nodepools/>, <https://eksctl.io/usage/schema/>,
@@ -75,8 +75,7 @@ const LISTS: &[(&str, &str, &str)] = &[
 const BOOTSTRAP: &str = "bootstrap.cluster.x-k8s.io";
 const INFRASTRUCTURE: &str = "infrastructure.cluster.x-k8s.io";
 
-/// Where documents that are no objects have them: the configuration of k3s and RKE2, of a machine of Talos, of talhelper, and the variables of
-/// kubespray.
+/// Taint lists in non-object documents: k3s, RKE2, Talos, talhelper and kubespray variables.
 const PLAIN: &[&str] = &[
     "/node-taint/*",
     "/machine/nodeTaints/*",
@@ -120,7 +119,7 @@ impl<'t> Taint<'t> {
             let written = node.text();
             let (rest, effect) = written.rsplit_once(':')?;
             let (key, value) = rest.split_once('=').unwrap_or((rest, ""));
-            // Talos and eksctl have the key apart: `pool: ci:NoSchedule`.
+            // Talos and eksctl use a mapping: `pool: ci:NoSchedule`.
             let apart = node.key_text().filter(|_| !rest.contains('='));
             let (key, value) = match apart {
                 Some(apart) => (apart, rest),
@@ -146,7 +145,8 @@ impl<'t> Taint<'t> {
         self.effect != "PreferNoSchedule" && !self.is_tolerated_by(pod)
     }
 
-    /// Whether one of the pod's tolerations is for it: <https://kubernetes.io/docs/concepts/scheduling-eviction/taint-and-toleration/>.
+    /// Whether the pod tolerates this taint:
+    /// <https://kubernetes.io/docs/concepts/scheduling-eviction/taint-and-toleration/>.
     fn is_tolerated_by(&self, pod: Node<'_>) -> bool {
         let mut tolerations = pod.items_at("tolerations");
         tolerations.any(|toleration| {
@@ -160,7 +160,7 @@ impl<'t> Taint<'t> {
     }
 }
 
-/// As Kubernetes writes it: managed pools of AWS have `no-schedule`, those of Google `NO_SCHEDULE`.
+/// Normalizes an effect. AWS managed pools use `no-schedule`, and Google uses `NO_SCHEDULE`.
 fn effect_of(effect: Cow<'_, str>) -> Cow<'_, str> {
     let letters = effect.chars().filter(char::is_ascii_alphabetic);
     let plain: String = letters.map(|letter| letter.to_ascii_lowercase()).collect();

@@ -1,4 +1,4 @@
-//! Nodes that are too far from their control plane.
+//! Node versions outside the supported skew.
 
 use std::borrow::Cow;
 
@@ -8,7 +8,7 @@ use super::versions::{Part, Wanted, of_groups, wanted};
 use crate::rule::SetContext;
 use crate::span::SourceId;
 
-/// How many minor versions a kubelet may be older: three since Kubernetes 1.28 (KEP-3935), two before.
+/// Returns how many minor versions a kubelet can lag: three since Kubernetes 1.28 (KEP-3935), two before.
 fn most_behind(control_plane: u16) -> u16 {
     if control_plane >= 28 { 3 } else { 2 }
 }
@@ -30,7 +30,7 @@ pub(crate) fn check(context: &SetContext) {
     }
 }
 
-/// What the control plane and its nodes have in common: the name of their cluster, or the configuration of one machine.
+/// Returns the key that links nodes to their control plane: the cluster name or the machine's configuration.
 fn whose<'t>(one: &Wanted<'t>) -> (Option<Cow<'t, str>>, Option<SourceId>) {
     let source = one.spot.source;
     (one.cluster.clone(), one.cluster.is_none().then_some(source))
@@ -41,15 +41,13 @@ fn judge<'t>(context: &SetContext<'_, 't>, plane: &Wanted<'t>, nodes: &Wanted<'t
     let (case, message) = if own > main {
         (
             "newer",
-            format!(
-                "nodes of Kubernetes {own} are newer than their control plane, which is {main}"
-            ),
+            format!("node version `{own}` is newer than control plane version `{main}`"),
         )
     } else if main.minor - own.minor > most_behind(main.minor) {
         (
             "older",
             format!(
-                "nodes of Kubernetes {own} are {} versions older than their control plane, which is {main}",
+                "node version `{own}` is {} minor versions behind control plane version `{main}`",
                 main.minor - own.minor
             ),
         )
@@ -59,5 +57,5 @@ fn judge<'t>(context: &SetContext<'_, 't>, plane: &Wanted<'t>, nodes: &Wanted<'t
     context
         .report(nodes.spot, message)
         .case(case)
-        .label(plane.spot, "the control plane");
+        .label(plane.spot, "control plane version");
 }

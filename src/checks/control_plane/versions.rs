@@ -1,4 +1,4 @@
-//! Which Kubernetes the definition of a cluster asks for.
+//! Collects the Kubernetes versions in cluster definitions.
 
 use std::borrow::Cow;
 
@@ -10,18 +10,18 @@ use crate::span::SourceId;
 use crate::value::{Date, ImageReference, Version};
 use crate::yaml::Node;
 
-/// A version of Kubernetes that is asked for.
+/// A configured Kubernetes version.
 #[derive(Clone, Debug)]
 pub(crate) struct Wanted<'t> {
     pub(crate) version: Version,
-    /// Whose it is.
+    /// The part that runs it.
     pub(super) part: Part,
-    /// The cluster's name, where several may stand in the set.
+    /// The cluster's name, if the set can contain several.
     pub(super) cluster: Option<Cow<'t, str>>,
     pub(crate) spot: Site<'t>,
 }
 
-/// What of a cluster has a version of its own.
+/// A part of a cluster that has its own version.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Part {
     ControlPlane,
@@ -33,14 +33,14 @@ mod table {
     include!(concat!(env!("OUT_DIR"), "/kubernetes_releases.rs"));
 }
 
-/// The day on which support of the version ends; `None` for one that is not known.
+/// Returns the day on which support ends; `None` for an unknown version.
 pub(super) fn end_of_life(version: Version) -> Option<(&'static str, Date)> {
     let mut rows = table::END_OF_LIFE.iter();
     let (_, day) = rows.find(|(minor, _)| version.major == 1 && *minor == version.minor)?;
     Some((day, Date::parse(day)?))
 }
 
-/// Where kinds of cluster definitions say it: kops, kubeadm, Cluster API and its providers, Rancher, k0s.
+/// The version fields of kops, kubeadm, Cluster API and its providers, Rancher and k0s.
 const PLACES: &[(&str, &str, &str, Part)] = &[
     (
         "kops.k8s.io",
@@ -110,7 +110,7 @@ const PLACES: &[(&str, &str, &str, Part)] = &[
     ),
 ];
 
-/// Every version that is written, in the order of the set.
+/// Returns every configured version, in set order.
 pub(crate) fn wanted<'t>(set: &ObjectSet<'t>) -> Vec<Wanted<'t>> {
     let mut found = Vec::new();
     let planes = planes(set);
@@ -151,7 +151,8 @@ fn planes<'t>(set: &ObjectSet<'t>) -> Planes<'t> {
     named.collect()
 }
 
-/// The cluster that an object of Cluster API is of: nodes name it, a control plane is named by it.
+/// Returns the cluster of a Cluster API object. Nodes refer to their cluster, and a cluster refers to its control
+/// plane.
 fn cluster_of<'t>(planes: &Planes<'t>, object: &Object<'t>) -> Option<Cow<'t, str>> {
     if !object.group().ends_with("cluster.x-k8s.io") {
         return None;
@@ -172,11 +173,11 @@ fn of_plan<'t>(object: &Object<'t>, index: usize) -> Option<Wanted<'t>> {
     let image = object.root.at("/spec/upgrade/image")?.text();
     let is_kubernetes = image.contains("k3s-upgrade") || image.contains("rke2-upgrade");
     let node = object.root.at("/spec/version").filter(|_| is_kubernetes)?;
-    // Which nodes a plan is for is decided by labels.
+    // A plan selects its nodes by label, so their role is unknown.
     of_text(node, Part::ControlPlane, None, object.source, Some(index))
 }
 
-/// The images of a machine's configuration of Talos, the version of talhelper's, and of the variables of kubespray.
+/// Reads the versions in Talos images, talhelper configuration and kubespray variables.
 fn of_document<'t>(source: SourceId, root: Node<'t>, found: &mut Vec<Wanted<'t>>) {
     let is_talos = root.get("machine").is_some() && root.has_text("version", "v1alpha1");
     if is_talos {
@@ -234,7 +235,7 @@ fn of_image<'t>(node: Node<'t>, part: Part, source: SourceId) -> Option<Wanted<'
     })
 }
 
-/// `v1.34.1`, `1.34.1+k0s.0`, `v1.34.1+rke2r1`; a name of a channel, or what is not known, is none.
+/// Parses `v1.34.1`, `1.34.1+k0s.0` or `v1.34.1+rke2r1`; `None` for channels and placeholders.
 fn version(text: &str) -> Option<Version> {
     let text = text.trim();
     let core = text.split(['+', '-']).next()?;

@@ -1,23 +1,23 @@
-//! Command lines, and the scripts that shells are given in them.
+//! Parses command lines and inline shell scripts.
 
 use crate::yaml::Node;
 
-/// What a list of words runs.
+/// A parsed command line.
 pub(super) enum Command<'t> {
-    /// A program, by its name without its folder, with its arguments.
+    /// A program and its arguments.
     Program(Vec<Node<'t>>),
     /// A script that is given to a shell.
     Script(Node<'t>),
 }
 
 impl<'t> Command<'t> {
-    /// Takes a command line apart; `None` for an empty one.
+    /// Parses a command line; `None` if it is empty.
     pub(super) fn of(words: Vec<Node<'t>>) -> Option<Self> {
         let first = words.first()?.text();
         if !matches!(name(&first), "sh" | "bash" | "ash" | "dash" | "zsh") {
             return Some(Self::Program(words));
         }
-        // `-c`, `-ec`, `-exc`: the script is the next word that is no flag.
+        // After `-c`, `-ec` or `-exc`, the first non-flag word is the script.
         let is_script_flag = |word: &Node<'_>| {
             let word = word.text();
             word.starts_with('-') && !word.starts_with("--") && word.ends_with('c')
@@ -30,7 +30,7 @@ impl<'t> Command<'t> {
         Some(Self::Script(*script))
     }
 
-    /// What a container runs, as far as it says so itself.
+    /// Returns the command that a container declares.
     pub(super) fn of_container(container: Node<'t>) -> Option<Self> {
         let command = container.get("command")?;
         let args = container.items_at("args");
@@ -38,13 +38,13 @@ impl<'t> Command<'t> {
     }
 }
 
-/// The name of a program without its folder.
+/// Returns a program's name without its directory.
 pub(super) fn name(path: &str) -> &str {
     path.rsplit('/').next().unwrap_or_default()
 }
 
-/// The commands of a script, one after the other, each with what follows it: `;`, `&`, `&&`, `||`, `|`, a line's end, or
-/// nothing. Quotes keep a command together; comments are left out.
+/// Splits a script into commands, each with its terminator: `;`, `&`, `&&`, `||`, `|`, a newline or nothing. Respects
+/// quotes and skips comments.
 pub(super) fn commands(script: &str) -> Vec<(&str, &str)> {
     let mut found = Vec::new();
     let mut scan = Scan::default();
@@ -72,7 +72,7 @@ fn push<'s>(found: &mut Vec<(&'s str, &'s str)>, command: &'s str, separator: &'
     }
 }
 
-/// Where in a script one is.
+/// The state of the script scanner.
 #[derive(Default)]
 struct Scan {
     quote: Option<u8>,
@@ -81,7 +81,7 @@ struct Scan {
 }
 
 impl Scan {
-    /// How many bytes long the separator at this place is; 0 where there is none.
+    /// Returns the length in bytes of the separator at this position, or 0.
     fn separator(&mut self, bytes: &[u8], at: usize) -> usize {
         let byte = bytes[at];
         if std::mem::take(&mut self.is_escaped) {

@@ -1,4 +1,4 @@
-//! Configuration that pods read once, when they start, and that changes without them.
+//! ConfigMaps whose changes do not restart the pods that read them.
 
 use rustc_hash::FxHashSet;
 
@@ -23,17 +23,17 @@ pub(crate) fn check(context: &WorkloadContext) {
             continue;
         }
         let message = format!(
-            "a change of ConfigMap `{text}` does not reach the pods of `{}` until somebody restarts them",
-            context.name()
+            "{} is not restarted when ConfigMap `{text}` changes",
+            context.object
         );
         let end = graph.name_of(index);
         context
             .report(name, message)
-            .label((index, end.node), "the ConfigMap");
+            .label((index, end.node), "ConfigMap defined here");
     }
 }
 
-/// Where a container names a ConfigMap whose content becomes variables.
+/// Returns a container's ConfigMap references in `env` and `envFrom`.
 fn read_once(container: Node<'_>) -> impl Iterator<Item = Node<'_>> {
     let list = |name: &str| container.get(name).into_iter().flat_map(Node::items);
     let all = list("envFrom").filter_map(|from| from.at("/configMapRef/name"));

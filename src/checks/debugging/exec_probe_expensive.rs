@@ -4,7 +4,7 @@ use super::command::{self, Command};
 use crate::rule::{Anchor, ContainerContext};
 use crate::yaml::Node;
 
-/// Programs that take a good part of a second to start: virtual machines, interpreters, and tools that are written in one.
+/// Programs that are slow to start: virtual machines, interpreters and tools that use them.
 const HEAVY: &[&str] = &[
     "ceph",
     "cqlsh",
@@ -51,23 +51,21 @@ fn judge<'t>(context: &ContainerContext<'_, 't>, probe: Node<'t>) -> Option<()> 
     let program = heavy(&command);
     if let Some(program) = program.filter(|_| timeout < 5 || period < 10) {
         let message = format!(
-            "`{kind}` of container `{name}` starts `{program}` every {}, and gives it {}",
-            seconds(period),
-            seconds(timeout)
+            "`{kind}` of container `{name}` runs `{program}` every {} (timeout {timeout}s)",
+            seconds(period)
         );
         violation("heavy", Anchor::Key(probe), message);
         return Some(());
     }
     if asks_itself(&command) {
-        let message = format!(
-            "`{kind}` of container `{name}` starts a program for a request that the kubelet can send itself"
-        );
+        let message =
+            format!("`{kind}` of container `{name}` runs a command instead of using `httpGet`");
         violation("local-request", Anchor::Key(probe), message);
         return Some(());
     }
     let field = probe.get("periodSeconds").filter(|_| period < 5)?;
     let message = format!(
-        "`{kind}` of container `{name}` starts a program every {}",
+        "`{kind}` of container `{name}` runs a command every {}",
         seconds(period)
     );
     violation("frequent", Anchor::Value(field), message);
@@ -95,7 +93,7 @@ fn heavy(command: &Command<'_>) -> Option<String> {
     HEAVY.contains(&stem).then(|| name.to_owned())
 }
 
-/// Words of a request that a probe of the kubelet cannot send: credentials, certificates, a body, the choice of an answer.
+/// Options that a kubelet probe cannot replace: credentials, certificates, a body or response filtering.
 const SPECIAL: &[&str] = &[
     "$",
     "|",
@@ -123,7 +121,7 @@ const SPECIAL: &[&str] = &[
     "grep",
 ];
 
-/// Whether the command does nothing but to ask the container itself by HTTP or TCP.
+/// Whether the command only sends a request to the container itself.
 fn asks_itself(command: &Command<'_>) -> bool {
     let text = match command {
         Command::Program(words) => {
@@ -132,7 +130,7 @@ fn asks_itself(command: &Command<'_>) -> bool {
         }
         Command::Script(script) => script.text().into_owned(),
     };
-    // A file that is thrown away, and what is to be done when it fails, are no part of the request.
+    // Ignore discarded output and error handling.
     let text = text.replace("-o /dev/null", "").replace("-O /dev/null", "");
     let text = text.trim().trim_end_matches("|| exit 1").trim();
     let program = text.split_whitespace().next().map(command::name);

@@ -1,4 +1,4 @@
-//! Containers that go on, or end well, when what they run has failed.
+//! Containers that hide the failure of their command.
 
 use super::command::{self, Command, commands};
 use crate::rule::ContainerContext;
@@ -17,9 +17,7 @@ pub(crate) fn check(context: &ContainerContext) -> Option<()> {
         if !is_endless(&commands) {
             return None;
         }
-        let message = format!(
-            "container `{name}` waits with `{last}` whatever becomes of `{daemon}`, and looks healthy"
-        );
+        let message = format!("container `{name}` keeps running `{last}` if `{daemon}` fails");
         ("kept-alive", message)
     } else {
         let [.., (run, "||"), ("true" | ":" | "exit 0", "")] = commands.as_slice() else {
@@ -36,21 +34,20 @@ pub(crate) fn check(context: &ContainerContext) -> Option<()> {
         if !is_one || MAY_FAIL.contains(&program) {
             return None;
         }
-        let message =
-            format!("a run of container `{name}` counts as a success when `{program}` has failed");
+        let message = format!("container `{name}` reports success even if `{program}` fails");
         ("ignored", message)
     };
     context.report(script, message).case(case).likely();
     Some(())
 }
 
-/// Programs that fail where there is nothing to do.
+/// Programs that fail when there is nothing to do.
 const MAY_FAIL: &[&str] = &[
     "[", "chmod", "chown", "createdb", "cp", "echo", "grep", "kill", "kubectl", "ln", "mkdir",
     "mv", "pkill", "rm", "rmdir", "test",
 ];
 
-/// What a command leaves behind in the background: the program, or the service that it has started.
+/// Returns the program or service that a command starts in the background.
 fn daemon<'s>((command, next): &(&'s str, &str)) -> Option<&'s str> {
     let mut words = command.split_whitespace();
     let program = words.next()?;
@@ -73,12 +70,12 @@ fn daemon<'s>((command, next): &(&'s str, &str)) -> Option<&'s str> {
     }
 }
 
-/// Programs in the background that are not what the container is there for.
+/// Background helpers that are not the container's main process.
 const SMALL: &[&str] = &[
     "(", "{", "do", "sleep", "tail", "then", "while", "for", "until", "wait",
 ];
 
-/// Whether the script ends in waiting for ever, for nothing.
+/// Whether the script ends in an endless wait.
 fn is_endless(commands: &[(&str, &str)]) -> bool {
     let is_sleep = |command: &str| {
         let mut words = command.split_whitespace();

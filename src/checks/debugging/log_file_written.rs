@@ -1,4 +1,4 @@
-//! Logs that go to a file, where nobody who asks for them finds them.
+//! Containers that log to a file.
 
 use std::borrow::Cow;
 
@@ -12,7 +12,7 @@ pub(crate) fn check(context: &WorkloadContext) {
     if !context.workload.is_long_running() {
         return;
     }
-    // What a DaemonSet writes on its node is mostly the node's own business, as is what a static pod does.
+    // DaemonSets and static pods often log to their node on purpose.
     let is_of_node = context.object.kind == "DaemonSet" || context.object.is("", "Pod");
     if is_of_node || !context.object.is_builtin() {
         return;
@@ -29,7 +29,7 @@ pub(crate) fn check(context: &WorkloadContext) {
     }
 }
 
-/// Parts of the names of images whose business logs are.
+/// Name fragments of log processor images.
 const COLLECTORS: &[&str] = &[
     "agent",
     "alloy",
@@ -53,13 +53,13 @@ fn reads_logs(container: Node<'_>) -> bool {
     name.is_some_and(|name| COLLECTORS.iter().any(|part| name.contains(part)))
 }
 
-/// Where a program is told to write its log.
+/// A configured log file.
 struct File<'t> {
     node: Node<'t>,
     path: String,
 }
 
-/// Flags whose value is the file, or the folder, of a log: klog and glog, Grafana's and Prometheus' tools, MySQL, Redis.
+/// Flags that set a log file or directory: klog, glog, Grafana and Prometheus tools, MySQL, Redis.
 const FLAGS: &[&str] = &[
     "log-dir",
     "log-error",
@@ -71,7 +71,7 @@ const FLAGS: &[&str] = &[
     "logging.file.name",
 ];
 
-/// Flags that send the log to both.
+/// Flags that also send the log to a standard stream.
 const BOTH: &[&str] = &["alsologtostderr", "also-log-to-stderr", "alsologtostdout"];
 
 /// Variables whose value is the file of a log: many programs, Spring Boot, Tomcat.
@@ -112,7 +112,7 @@ fn file(container: Node<'_>) -> Option<File<'_>> {
     })
 }
 
-/// A path that is a file on a disk; streams of the process are none.
+/// Returns the path if it is a regular file, not a standard stream.
 fn file_at<'t>(node: Node<'t>, text: &str) -> Option<File<'t>> {
     let path = path::clean(text);
     let is_stream = path.starts_with("/dev/") || path.starts_with("/proc/");
@@ -126,7 +126,7 @@ fn in_file<'c, 't>(
     file: &File<'t>,
 ) -> Diagnostic<'c> {
     let message = format!(
-        "container `{}` writes its log to `{}`, and `kubectl logs` shows nothing of it",
+        "container `{}` logs to the file `{}`",
         container.name(),
         file.path
     );
@@ -139,12 +139,12 @@ fn in_file<'c, 't>(
         Some((mount, name)) => violation
             .case("read")
             .severity(Severity::Info)
-            .label(mount, format!("container `{name}` can read it")),
+            .label(mount, format!("read by container `{name}`")),
         None => violation,
     }
 }
 
-/// The mount of another container that has the volume in which the file is.
+/// Returns another container's mount of the volume with the log file.
 fn reader<'t>(
     workload: Workload<'_, 't>,
     writer: Container<'t>,
@@ -165,7 +165,7 @@ fn reader<'t>(
     })
 }
 
-/// A folder of the node's logs that the container may write to.
+/// Reports a writable mount of the node's log directory.
 fn on_node<'c, 't>(
     context: &'c WorkloadContext<'_, 't>,
     container: Container<'t>,
@@ -184,7 +184,7 @@ fn on_node<'c, 't>(
             return None;
         }
         let message = format!(
-            "container `{}` writes its log to `{folder}` of whatever node it runs on",
+            "container `{}` logs to `{folder}` on its node",
             container.name()
         );
         Some(
@@ -193,7 +193,7 @@ fn on_node<'c, 't>(
                 .case("node")
                 .container(container)
                 .likely()
-                .label(host, "a folder of the node"),
+                .label(host, "host path set here"),
         )
     })
 }

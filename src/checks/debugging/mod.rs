@@ -1,4 +1,4 @@
-//! What a person needs to find out why something failed: logs, exit codes, what is left of a run, and the configuration in use.
+//! Rules about debugging: logs, exit codes, Job history and stale configuration.
 
 mod command;
 pub(super) mod config_change_not_rolled_out;

@@ -6,7 +6,7 @@ use crate::manifest::graph::Wanted;
 use crate::manifest::{ObjectSet, Workload};
 use crate::yaml::Node;
 
-/// Whether a change of any configuration changes the pod's template, or something replaces the pods then.
+/// Whether a configuration change updates the pod template or triggers a reloader.
 pub(super) fn is_rolled_out(workload: Workload<'_, '_>) -> bool {
     let of_object = workload.object.root.at("/metadata/annotations");
     let of_pod = workload.pod.metadata.and_then(|it| it.get("annotations"));
@@ -39,7 +39,7 @@ pub(super) fn is_rolled_out(workload: Workload<'_, '_>) -> bool {
         || of_pod.iter().any(|key| is_watched(key) || is_digest(key))
 }
 
-/// Whether the object with this name never changes: a new content gets a new name, or none at all.
+/// Whether the named object is immutable or has a content hash in its name.
 pub(super) fn is_fixed(
     set: &ObjectSet<'_>,
     kind: &str,
@@ -58,7 +58,7 @@ pub(super) fn is_fixed(
     is_immutable || has_hash(name) || graph.is_made(wanted) || graph.is_patched()
 }
 
-/// The ending that kustomize gives to what it generates: ten letters and digits without vowels
+/// Whether the name has a kustomize hash suffix: ten letters and digits without vowels
 /// (`sigs.k8s.io/kustomize/api/hasher`).
 fn has_hash(name: &str) -> bool {
     let letters = "bcdfghkmt2456789";

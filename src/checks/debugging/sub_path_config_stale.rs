@@ -1,4 +1,4 @@
-//! Configuration that a container sees as it was when it started.
+//! `subPath` mounts of ConfigMaps and Secrets, which are never updated.
 
 use super::rollout::{is_fixed, is_rolled_out};
 use crate::manifest::{Container, Role};
@@ -19,7 +19,7 @@ pub(crate) fn check(context: &WorkloadContext) {
         let mut said: Vec<String> = Vec::new();
         for mount in container.node.items_at("volumeMounts") {
             let volume = mount.text_at("name").unwrap_or_default();
-            // One of a volume is enough: the others are mounted the same way.
+            // Report each volume once.
             if said.iter().any(|name| *name == volume) {
                 continue;
             }
@@ -49,18 +49,18 @@ fn judge<'c, 't>(
         return None;
     }
     let message = format!(
-        "container `{}` never sees changes of {kind} `{source_name}`, for it mounts a part of it",
+        "container `{}` never gets updates of {kind} `{source_name}` because of `subPath`",
         container.name()
     );
     Some(
         context
             .report(part, message)
             .container(container)
-            .label(source, "where it comes from"),
+            .label(source, "volume source"),
     )
 }
 
-/// The object whose content a volume shows: its kind, and where its name is written.
+/// Returns the kind and name of a volume's ConfigMap or Secret.
 fn source(volume: Node<'_>) -> Option<(&'static str, Node<'_>)> {
     let config = volume.at("/configMap/name").map(|name| ("ConfigMap", name));
     config

@@ -1,4 +1,4 @@
-//! Annotations and node labels whose place a field or another label took.
+//! Deprecated annotations and node labels.
 
 use std::borrow::Cow;
 
@@ -12,7 +12,7 @@ pub(crate) fn check(context: &ObjectContext) {
         .as_workload()
         .and_then(|workload| workload.pod.metadata);
     let own = context.node.get("metadata");
-    // A Pod's metadata are both.
+    // For a Pod, the object's and the template's metadata are the same node.
     let pod = pod.filter(|pod| own.is_none_or(|own| own.id() != pod.id()));
     for metadata in own.into_iter().chain(pod) {
         for annotation in metadata.entries_at("annotations") {
@@ -21,7 +21,7 @@ pub(crate) fn check(context: &ObjectContext) {
     }
     let labels = node_labels(context);
     let names: Vec<_> = labels.iter().filter_map(Label::name).collect();
-    // Beside the new one the old one is for clusters that do not know that yet.
+    // Next to the new label, the old one supports older clusters.
     let is_alone = |row: &Retired| !names.iter().any(|name| name == row.instead);
     for label in labels.iter() {
         of_label(context, label, is_alone);
@@ -36,12 +36,11 @@ fn of_annotation<'t>(context: &ObjectContext<'_, 't>, annotation: Node<'t>) -> O
     if !row.is_deprecated(cluster) || is_needed(context, case, annotation) {
         return None;
     }
-    let message = format!(
-        "annotation `{key}` {}; use {}",
-        row.fate(cluster),
-        row.instead
-    );
-    context.report(Anchor::Key(annotation), message).case(case);
+    let message = format!("`{key}` {}", row.fate(cluster));
+    context
+        .report(Anchor::Key(annotation), message)
+        .case(case)
+        .help(format!("use {}", row.instead));
     Some(())
 }
 
@@ -58,10 +57,10 @@ fn case_of(key: &str) -> &'static str {
     }
 }
 
-/// Whether the annotation does something that nothing else does, or stands beside the field for clusters that do not know it.
+/// Whether the annotation has no replacement here, or accompanies its replacement for older clusters.
 fn is_needed(context: &ObjectContext, case: &str, annotation: Node<'_>) -> bool {
     match case {
-        // GKE's own controller knows no classes.
+        // GKE's controller ignores `ingressClassName`.
         "ingress-class" => annotation.text().starts_with("gce") || !is_ingress(context),
         "seccomp" => has_profile(context, "seccompProfile"),
         "apparmor" => has_profile(context, "appArmorProfile"),
@@ -87,7 +86,7 @@ fn has_profile(context: &ObjectContext, field: &str) -> bool {
     })
 }
 
-/// A label of nodes as it is named: as the key of an entry, or as the value of `key` or `topologyKey`.
+/// A use of a node label: as a mapping key, or as the value of `key` or `topologyKey`.
 enum Label<'t> {
     Key(Node<'t>),
     Value(Node<'t>),
@@ -102,7 +101,7 @@ impl<'t> Label<'t> {
     }
 }
 
-/// Every label by which nodes are chosen, or told apart. Tolerations are none: one too many does no harm.
+/// Returns the labels that select or group nodes. Skips tolerations, which are harmless when unused.
 fn node_labels<'t>(context: &ObjectContext<'_, 't>) -> Vec<Label<'t>> {
     let mut labels = Vec::new();
     if let Some(workload) = context.as_workload() {
@@ -161,26 +160,20 @@ fn of_label<'t>(
         return None;
     }
     let message = match row.removed.filter(|_| row.is_removed(cluster)) {
-        Some(removed) => format!(
-            "nodes have no label `{name}` since Kubernetes {removed}; use `{}`",
-            row.instead
-        ),
-        None => format!(
-            "node label `{name}` {}; use `{}`",
-            row.fate(cluster),
-            row.instead
-        ),
+        Some(removed) => format!("node label `{name}` was removed in Kubernetes {removed}"),
+        None => format!("node label `{name}` {}", row.fate(cluster)),
     };
     context
         .report(mark, message)
         .case("node-label")
-        // Nodes still have the old one beside the new one.
+        .help(format!("use `{}`", row.instead))
+        // Nodes still have both labels.
         .info_if(!row.is_removed(cluster))
         .fix(rename(context, place, &name, row.instead));
     Some(())
 }
 
-/// Writes the new label in place of the old one, whatever quotes are around it.
+/// Replaces the old label and preserves its quotes.
 fn rename<'t>(
     context: &ObjectContext<'_, 't>,
     place: Node<'t>,
@@ -189,7 +182,7 @@ fn rename<'t>(
 ) -> Option<Fix> {
     let written = place.source_text().get(place.span().range())?;
     written.contains(old).then(|| Fix {
-        title: format!("write `{new}`"),
+        title: format!("replace with `{new}`"),
         applicability: Applicability::Safe,
         edits: vec![Edit {
             location: context.location(Anchor::start_of(place, old, old.len())),

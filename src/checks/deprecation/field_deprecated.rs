@@ -1,4 +1,4 @@
-//! Fields that another one has replaced.
+//! Deprecated fields.
 
 use crate::finding::{Applicability, Edit, Fix, Severity};
 use crate::rule::{Anchor, ObjectContext};
@@ -24,7 +24,7 @@ pub(crate) fn check(context: &ObjectContext) {
     }
 }
 
-/// The alias of `serviceAccountName`. The server fills in both, so that two equal ones are fine.
+/// Checks the alias of `serviceAccountName`. The server sets both, so equal values are fine.
 fn service_account<'t>(context: &ObjectContext<'_, 't>) -> Option<()> {
     let spec = context.as_workload()?.pod.spec;
     let alias = spec
@@ -33,11 +33,14 @@ fn service_account<'t>(context: &ObjectContext<'_, 't>) -> Option<()> {
     let name = spec
         .get("serviceAccountName")
         .filter(|name| !name.text().is_empty());
-    // The server takes the old name for the new one.
+    // The server falls back to the old field.
     let severity = name.is_none().then_some(Severity::Info);
     let (message, fix) = match name {
         None => {
-            let message = "`serviceAccount` is the old name of `serviceAccountName`".to_owned();
+            let message = format!(
+                "{} uses the deprecated field `serviceAccount`",
+                context.object
+            );
             (message, Some(rename(context, alias)?))
         }
         Some(name) => {
@@ -50,7 +53,7 @@ fn service_account<'t>(context: &ObjectContext<'_, 't>) -> Option<()> {
                 return None;
             }
             let message = format!(
-                "`serviceAccount` is `{other}`, and what counts is `serviceAccountName`, `{own}`"
+                "`serviceAccount: {other}` is ignored because `serviceAccountName` is `{own}`"
             );
             (message, None)
         }
@@ -59,7 +62,7 @@ fn service_account<'t>(context: &ObjectContext<'_, 't>) -> Option<()> {
         .report(Anchor::Key(alias), message)
         .case("service-account")
         .severity(severity)
-        .help("write `serviceAccountName` alone")
+        .help("set only `serviceAccountName`")
         .fix(fix);
     Some(())
 }
@@ -67,7 +70,7 @@ fn service_account<'t>(context: &ObjectContext<'_, 't>) -> Option<()> {
 fn rename<'t>(context: &ObjectContext<'_, 't>, alias: Node<'t>) -> Option<Fix> {
     let key = alias.key()?;
     Some(Fix {
-        title: "write `serviceAccountName`".to_owned(),
+        title: "rename to `serviceAccountName`".to_owned(),
         applicability: Applicability::Safe,
         edits: vec![Edit {
             location: context.location(Anchor::start_of(
@@ -88,23 +91,28 @@ fn load_balancer_ip<'t>(context: &ObjectContext<'_, 't>, spec: Node<'t>) -> Opti
     if context.cluster.oldest() < Version::of_minor(24) {
         return None;
     }
-    let message =
-        "`loadBalancerIP` is deprecated since Kubernetes 1.24, and means what each provider likes";
+    let message = format!(
+        "{} uses `loadBalancerIP`, deprecated since Kubernetes 1.24",
+        context.object
+    );
     context
         .report(Anchor::Key(address), message)
         .case("load-balancer-ip")
-        .help("ask for the address with the annotation of the provider");
+        .help("request the address with your provider's annotation");
     Some(())
 }
 
-/// Deprecated in 1.21, and gone with 1.22, where it is a field that nobody knows
+/// Deprecated in 1.21. From 1.22, it is an unknown field
 /// (<https://github.com/kubernetes/enhancements/tree/master/keps/sig-network/536-topology-aware-routing>).
 fn topology_keys<'t>(context: &ObjectContext<'_, 't>, spec: Node<'t>) -> Option<()> {
     let keys = spec.get("topologyKeys")?;
     if context.cluster.newest() != Version::of_minor(21) {
         return None;
     }
-    let message = "`topologyKeys` is deprecated since Kubernetes 1.21 and goes in 1.22";
+    let message = format!(
+        "{} uses `topologyKeys`, which Kubernetes 1.22 removes",
+        context.object
+    );
     context
         .report(Anchor::Key(keys), message)
         .case("topology-keys")
@@ -118,11 +126,13 @@ fn recycled<'t>(context: &ObjectContext<'_, 't>, spec: Node<'t>) -> Option<()> {
     if policy.text() != "Recycle" {
         return None;
     }
-    let message =
-        "reclaim policy `Recycle` is deprecated: only `nfs` and `hostPath` volumes know it";
+    let message = format!(
+        "{} uses the deprecated reclaim policy `Recycle`",
+        context.object
+    );
     context
         .report(policy, message)
         .case("generic")
-        .help("let a StorageClass make and delete the volumes, or write `Retain`");
+        .help("use `Retain`, or provision volumes with a StorageClass");
     Some(())
 }

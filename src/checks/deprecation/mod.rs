@@ -1,4 +1,4 @@
-//! APIs and what belongs to them that are on their way out, or not there yet.
+//! Rules about deprecated, removed and not yet available APIs.
 
 pub(super) mod annotation_deprecated;
 mod api;

@@ -1,22 +1,22 @@
-//! What has been deprecated or dropped inside of APIs that go on. Made of `tables/retired.yaml` when it is compiled.
+//! Deprecated and removed parts of current APIs, generated from `tables/retired.yaml`.
 
 use crate::manifest::Cluster;
 use crate::value::Version;
 
-/// A volume plugin, a label of nodes or an annotation on its way out.
+/// A deprecated volume plugin, node label or annotation.
 #[derive(Debug)]
 pub(super) struct Retired {
-    /// What it is called. A key that ends in `/` stands for every key that begins with it.
+    /// Its name. A name that ends in `/` is a prefix.
     pub(super) name: &'static str,
-    /// The first version of Kubernetes that says so.
+    /// The Kubernetes version that deprecated it.
     pub(super) deprecated: Option<Version>,
-    /// The first one in which it does nothing, or nothing without its successor.
+    /// The first version in which it has no effect without its replacement.
     pub(super) removed: Option<Version>,
-    /// What to write instead; empty where the driver says it.
+    /// Its replacement; empty if that is the driver.
     pub(super) instead: &'static str,
-    /// The CSI driver that takes over the volumes of a plugin; empty where there is none.
+    /// The CSI driver that replaces a plugin; empty if there is none.
     pub(super) driver: &'static str,
-    /// What a plugin is called in a StorageClass, after `kubernetes.io/`; empty where it makes no volumes.
+    /// A plugin's provisioner name after `kubernetes.io/`; empty if it has none.
     pub(super) provisioner: &'static str,
 }
 
@@ -36,17 +36,17 @@ impl Retired {
         self.removed.is_some_and(|removed| removed <= newest)
     }
 
-    /// Whether the oldest version already has what takes its place.
+    /// Whether the oldest target version already has the replacement.
     pub(super) fn is_deprecated(&self, cluster: &Cluster) -> bool {
         self.deprecated
             .is_some_and(|first| first <= cluster.oldest())
     }
 
-    /// What has become of it in the newest version, as the end of a sentence.
+    /// Describes its status in the newest target version, as a predicate for a message.
     pub(super) fn fate(&self, cluster: &Cluster) -> String {
         let removed = self.removed.filter(|_| self.is_removed(cluster));
         match (removed, self.deprecated) {
-            (Some(removed), _) => format!("does nothing since Kubernetes {removed}"),
+            (Some(removed), _) => format!("is ignored since Kubernetes {removed}"),
             (None, Some(first)) => format!("is deprecated since Kubernetes {first}"),
             (None, None) => "is deprecated".to_owned(),
         }

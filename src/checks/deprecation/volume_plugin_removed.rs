@@ -45,10 +45,7 @@ fn class<'t>(context: &ObjectContext<'_, 't>) -> Option<()> {
     let is_class = object.is("storage.k8s.io", "StorageClass");
     let is_it = |plugin: &&Retired| is_class && plugin.provisioner == name;
     let plugin = VOLUME_PLUGINS.iter().find(is_it)?;
-    let what = format!(
-        "class `{}` makes its volumes with `{provisioner}`",
-        object.name
-    );
+    let what = format!("StorageClass `{}` uses `{provisioner}`", object.name);
     violation(context, Anchor::Value(node), plugin, &what);
     Some(())
 }
@@ -64,22 +61,20 @@ fn violation<'c, 't>(
         .filter(|_| plugin.is_removed(&context.cluster))?;
     let driver = plugin.driver;
     if driver.is_empty() {
-        let message = format!("{what}, which Kubernetes does not have since {removed}");
+        let message = format!("{what}, which was removed in Kubernetes {removed}");
         return Some(
             context
                 .report(mark, message)
                 .help(format!("use {}", plugin.instead)),
         );
     }
-    let message = format!(
-        "{what}, which works only through the driver `{driver}` since Kubernetes {removed}"
-    );
+    let message = format!("{what}, which needs a CSI driver since {removed}");
     Some(
         context
             .report(mark, message)
             .case("csi-migrated")
             .help(format!(
-                "install the driver, and write `{driver}` where the plugin is named"
+                "install the driver `{driver}` and use it instead of the plugin"
             )),
     )
 }

@@ -1,4 +1,4 @@
-//! Components that nobody mends any more.
+//! Unmaintained components.
 
 use crate::manifest::{Container, Object, Workload};
 use crate::rule::SetContext;
@@ -6,14 +6,14 @@ use crate::value::ImageReference;
 use crate::yaml::Node;
 
 /// <https://helm.sh/blog/helm-v2-deprecation-timeline/>
-const TILLER: &str = "Tiller belongs to Helm 2, which ended in November 2020";
+const TILLER: &str = "runs Tiller (Helm 2), unsupported since November 2020";
 /// <https://github.com/kubernetes-retired/dashboard>
-const DASHBOARD: &str = "the Kubernetes Dashboard is archived and gets no fixes";
+const DASHBOARD: &str = "runs the archived Kubernetes Dashboard";
 
 /// <https://kubernetes.io/blog/2025/11/11/ingress-nginx-retirement/>
-const INGRESS_NGINX: &str = "ingress-nginx is retired: no holes are mended after March 2026";
+const INGRESS_NGINX: &str = "runs ingress-nginx, unmaintained after March 2026";
 
-/// The case, the last segments of its images, and what is to be said of it.
+/// The case, image names and message of each component.
 const RETIRED: &[(&str, &[&str], &str)] = &[
     ("tiller", &["tiller"], TILLER),
     (
@@ -45,7 +45,9 @@ pub(crate) fn check(context: &SetContext) {
     }
     for (index, object) in context.objects.iter().enumerate() {
         if let Some((case, node, message)) = of_object(object) {
-            context.report((index, node), message).case(case);
+            context
+                .report((index, node), format!("{object} {message}"))
+                .case(case);
         }
     }
 }
@@ -58,7 +60,7 @@ fn of_workload<'t>(context: &SetContext<'_, 't>, workload: Workload<'_, 't>) {
         };
         found = true;
         context
-            .report((workload.index, image), message)
+            .report((workload.index, image), format!("{container} {message}"))
             .case(case)
             .container(container);
         if case == "tiller" {
@@ -81,11 +83,19 @@ fn of_workload<'t>(context: &SetContext<'_, 't>, workload: Workload<'_, 't>) {
         } else {
             ("dashboard", DASHBOARD)
         };
-        context.report((workload.index, known), message).case(case);
+        context
+            .report(
+                (workload.index, known),
+                format!("{} {message}", workload.object),
+            )
+            .case(case);
     } else if let Some(account) = workload.pod.spec.get("serviceAccountName")
         && account.text() == ACCOUNT
     {
-        let message = "this pod has the powers of the Kubernetes Dashboard";
+        let message = format!(
+            "{} uses the Kubernetes Dashboard's ServiceAccount",
+            workload.object
+        );
         context
             .report((workload.index, account), message)
             .case("dashboard-account");
@@ -115,7 +125,7 @@ fn labelled(labels: Node<'_>) -> Option<Node<'_>> {
         .or_else(|| of("name", "tiller"))
 }
 
-/// Tiller that listens beyond its own pod; `--listen=localhost:44134` keeps it in.
+/// Reports Tiller unless it listens only locally (`--listen=localhost:44134`).
 fn listener<'t>(
     context: &SetContext<'_, 't>,
     workload: Workload<'_, 't>,
@@ -132,7 +142,7 @@ fn listener<'t>(
             || text == "--listen"
     });
     if !is_local {
-        let message = "everybody in the cluster reaches Tiller, which asks nobody who they are";
+        let message = format!("{container} exposes Tiller to the cluster without authentication");
         context
             .report((workload.index, container.node), message)
             .case("tiller-listener")
@@ -140,17 +150,13 @@ fn listener<'t>(
     }
 }
 
-/// Services of Tiller, and bindings that give somebody else the dashboard's powers, or it more.
+/// Finds Tiller Services, and bindings that share or extend the Dashboard's permissions.
 fn of_object<'t>(object: &Object<'t>) -> Option<(&'static str, Node<'t>, &'static str)> {
     let root = object.root;
     if object.is("", "Service") {
         let labels = [root.at("/metadata/labels"), root.at("/spec/selector")];
         let label = labels.into_iter().flatten().find_map(labelled)?;
-        return (label.text() == "tiller").then_some((
-            "tiller-service",
-            label,
-            "the Service makes Tiller reachable",
-        ));
+        return (label.text() == "tiller").then_some(("tiller-service", label, "exposes Tiller"));
     }
     let is_binding =
         object.group() == "rbac.authorization.k8s.io" && object.kind.ends_with("RoleBinding");
@@ -159,14 +165,8 @@ fn of_object<'t>(object: &Object<'t>) -> Option<(&'static str, Node<'t>, &'stati
     let account =
         subjects.find_map(|subject| subject.get("name").filter(|name| name.text() == ACCOUNT));
     let (node, message) = match (role.text() == ACCOUNT, account) {
-        (false, Some(account)) => (
-            account,
-            "the binding gives the archived Kubernetes Dashboard powers",
-        ),
-        (true, None) => (
-            role,
-            "the binding gives somebody the powers of the Kubernetes Dashboard",
-        ),
+        (false, Some(account)) => (account, "grants a role to the archived Dashboard"),
+        (true, None) => (role, "grants the archived Dashboard's role"),
         _ => return None,
     };
     Some(("dashboard-account", node, message))

@@ -1,3 +1,3 @@
-//! Other projects that run beside Kubernetes.
+//! Rules about Kubernetes add-ons.
 
 pub(super) mod component_retired;

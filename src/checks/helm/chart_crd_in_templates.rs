@@ -1,4 +1,4 @@
-//! Definitions that a chart installs together with the first objects of their kind.
+//! Charts that install a CRD together with its resources.
 
 use rustc_hash::FxHashMap;
 
@@ -26,23 +26,23 @@ pub(crate) fn check(context: &SetContext) {
         if !is_template(object) || object.annotation("helm.sh/hook").is_some() {
             continue;
         }
-        // One word for each kind: all its objects wait for the same.
+        // Report each kind once.
         let Some(definition) = kinds.remove(&key) else {
             continue;
         };
         let message = format!(
-            "the first install fails: Helm looks for the kind `{}` before it creates its definition",
+            "the first install fails because the chart both defines and uses the kind `{}`",
             object.kind
         );
         let name = context.objects[definition].root.at("/metadata/name");
         let mark = Anchor::Value(name.unwrap_or(context.objects[definition].root));
         context
             .report((definition, mark), message)
-            .label(context.name_of(index), "an object of the kind");
+            .label(context.name_of(index), "kind used here");
     }
 }
 
-/// Whether Helm rendered it; what stands in `crds/` is installed before.
+/// Whether the object comes from a template. Helm installs `crds/` earlier.
 fn is_template(object: &Object<'_>) -> bool {
     let template = object.template.unwrap_or_default();
     template.split('/').any(|part| part == "templates")

@@ -1,11 +1,11 @@
-//! Passwords that a chart gives to everybody who installs it.
+//! Well-known default passwords in charts.
 
 use super::version_label::is_of_helm;
 use crate::checks::secrets::names;
 use crate::rule::{Anchor, ObjectContext};
 use crate::yaml::base64;
 
-/// What charts, images and their documentation put where a password belongs, in small letters.
+/// Common default passwords from charts, images and documentation, in lowercase.
 const KNOWN: &[&str] = &[
     "123456",
     "12345678",
@@ -44,7 +44,7 @@ pub(crate) fn check(context: &ObjectContext) {
             let key = value.key_text().unwrap_or_default();
             if names::is_secret(&key) && is_known(&value.text(), is_encoded) {
                 let message = format!(
-                    "`{key}` of Secret `{}` is a password that everybody tries first",
+                    "`{key}` of Secret `{}` is a well-known default password",
                     secret.name
                 );
                 context.report(Anchor::Key(value), message);

@@ -1,4 +1,4 @@
-//! Dependencies of a chart whose version is anything.
+//! Chart dependencies without an upper version bound.
 
 use super::chart_file;
 use crate::rule::{Anchor, DocumentContext};
@@ -11,7 +11,7 @@ pub(crate) fn check(context: &DocumentContext) {
     for dependency in context.node.items_at("dependencies") {
         let text = |key| dependency.get(key).map(Node::text).unwrap_or_default();
         let repository = text("repository");
-        // Without one it lies in `charts/`.
+        // A dependency without a repository is in `charts/`.
         let is_beside = repository.is_empty() || repository.starts_with("file:");
         if is_beside || !is_open(&text("version")) {
             continue;
@@ -19,15 +19,12 @@ pub(crate) fn check(context: &DocumentContext) {
         let mark = dependency
             .get("version")
             .map_or(Anchor::missing(dependency, "version"), Anchor::Value);
-        let message = format!(
-            "the chart takes every new version of `{}`, the next major one, too",
-            text("name")
-        );
+        let message = format!("dependency `{}` has no upper version bound", text("name"));
         context.report(mark, message);
     }
 }
 
-/// Whether a range has no end: `*`, `>=1.2.0`, nothing at all.
+/// Whether a range is unbounded: `*`, `>=1.2.0` or empty.
 fn is_open(range: &str) -> bool {
     let range = range.trim();
     matches!(range, "" | "*" | "x" | "X" | "latest")

@@ -1,8 +1,8 @@
-//! The description of a chart, `Chart.yaml`.
+//! Recognizes `Chart.yaml`.
 
 use crate::yaml::Node;
 
-/// Whether the document is one: it has an API version as nothing of Kubernetes has, and no kind.
+/// Whether the document has a chart API version and no kind.
 pub(super) fn is_one(document: Node<'_>) -> bool {
     let version = document.text_at("apiVersion");
     let says = |key| document.get(key).is_some();

@@ -1,4 +1,4 @@
-//! Hooks that never run, that are gone too soon, or that stay.
+//! Helm hooks with an invalid event or unsafe cleanup.
 
 use crate::rule::{Anchor, ObjectContext};
 use crate::value::placeholder;
@@ -33,7 +33,7 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     let is_job = object.is("batch", "Job");
     if let Some(ttl) = ttl.filter(|ttl| is_job && ttl.as_i64() == Some(0)) {
         let message = format!(
-            "`{}` may be gone before Argo CD sees that it has finished",
+            "hook `{}` might be deleted before Argo CD sees it finish",
             object.name
         );
         context.report(ttl, message).case("ttl-zero");
@@ -43,7 +43,7 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
             .get("argocd.argoproj.io/hook-delete-policy")
             .is_none();
     if stays && ttl.is_none() && (is_job || object.is("", "Pod")) {
-        let message = format!("`{}` stays until the next run", object.name);
+        let message = format!("hook `{}` is not deleted until its next run", object.name);
         context
             .report(Anchor::Key(hook), message)
             .case("delete-policy-missing");
@@ -51,13 +51,13 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     Some(())
 }
 
-/// Helm leaves out the whole object if it does not know one of the events.
+/// Helm skips the whole object if any event is unknown.
 fn invalid_hook(hook: Node<'_>) -> Option<String> {
     let text = hook.text();
     let is_known = |event: &&str| EVENTS.contains(&&*event.trim().to_ascii_lowercase());
     let unknown = text.split(',').find(|event| !is_known(event))?.trim();
     Some(match unknown {
-        "" => "a hook for no event is left out by Helm".to_owned(),
-        unknown => format!("Helm knows no hook `{unknown}` and leaves the object out"),
+        "" => "`helm.sh/hook` has an empty event, so Helm skips the object".to_owned(),
+        unknown => format!("hook event `{unknown}` is unknown, so Helm skips the object"),
     })
 }

@@ -1,4 +1,4 @@
-//! What Helm refuses or misreads in the description of a chart.
+//! Invalid fields in `Chart.yaml`.
 
 use super::chart_file;
 use crate::rule::{Anchor, DocumentContext};
@@ -13,7 +13,7 @@ pub(crate) fn check(context: &DocumentContext) {
     for field in ["name", "version"] {
         if chart.get(field).is_none() {
             let mark = Anchor::missing(chart, field);
-            let message = format!("Helm refuses a chart without `{field}`");
+            let message = format!("chart is missing the required field `{field}`");
             context.report(mark, message);
         }
     }
@@ -23,28 +23,28 @@ pub(crate) fn check(context: &DocumentContext) {
         (!placeholder::is_unknown(&text)).then_some((node, text))
     };
     if let Some((node, version)) = known("version").filter(|(_, version)| !is_version(version)) {
-        let message = format!("Helm refuses the chart: `{version}` is no semantic version");
+        let message = format!("chart version `{version}` is not a semantic version");
         context.report(node, message);
     }
     if let Some((node, kind)) = known("type")
         && !matches!(&*kind, "application" | "library")
     {
-        let message = format!("Helm refuses the chart: there is no type `{kind}`");
+        let message = format!("chart type `{kind}` is invalid");
         context.report(node, message);
     }
     for (node, text) in ["version", "appVersion"].into_iter().filter_map(known) {
         if let Some(read) = misread(node, &text) {
-            let message = format!("without quotes it is a number, and Helm reads `{read}`");
+            let message = format!("Helm reads the unquoted version `{text}` as `{read}`");
             context.report(node, message).case("number");
         }
     }
     if let Some((node, _)) = known("apiVersion").filter(|(_, version)| version == "v1") {
-        let message = "a chart of Helm 2: its dependencies stand in a file of their own";
+        let message = "chart uses the Helm 2 format `apiVersion: v1`";
         context.report(node, message).case("api-version-v1");
     }
 }
 
-/// Whether Helm takes it (`semver.NewVersion`): minor and patch may be absent.
+/// Whether Helm accepts the version (`semver.NewVersion`). Minor and patch are optional.
 fn is_version(text: &str) -> bool {
     let text = text.strip_prefix('v').unwrap_or(text);
     let end = text.find(['-', '+']).unwrap_or(text.len());
@@ -57,7 +57,7 @@ fn is_version(text: &str) -> bool {
         && rest.bytes().all(is_rest)
 }
 
-/// What becomes of a version that YAML takes for a number, where that is something else.
+/// Returns the value that Helm reads from an unquoted version, if it differs.
 fn misread(node: Node<'_>, text: &str) -> Option<String> {
     let is_fraction = text.bytes().all(|it| it.is_ascii_digit() || it == b'.');
     let is_plain = node.style() == Style::Plain && is_fraction && text.contains('.');

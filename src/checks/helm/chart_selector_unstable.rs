@@ -1,4 +1,4 @@
-//! Labels in fields that never change, with a value that each version of the chart changes.
+//! Version labels in immutable fields.
 
 use super::version_label::{is_of_helm, unstable};
 use crate::rule::ObjectContext;
@@ -12,10 +12,7 @@ pub(crate) fn check(context: &ObjectContext) {
     let root = context.node;
     for label in entries(root.at("/spec/selector/matchLabels")) {
         if let Some(text) = unstable(object, label) {
-            let message = format!(
-                "the next version is not `{text}`, and a selector cannot be changed: the upgrade of `{}` fails",
-                object.name
-            );
+            let message = format!("{object} has the version `{text}` in its immutable selector");
             context.report(label, message);
         }
     }
@@ -24,10 +21,8 @@ pub(crate) fn check(context: &ObjectContext) {
         .flat_map(|claim| entries(claim.at("/metadata/labels")));
     for label in of_claims {
         if let Some(text) = unstable(object, label) {
-            let message = format!(
-                "the next version is not `{text}`, and claim templates cannot be changed: the upgrade of `{}` fails",
-                object.name
-            );
+            let message =
+                format!("{object} has the version `{text}` in an immutable claim template");
             context.report(label, message).case("claim-template-label");
         }
     }

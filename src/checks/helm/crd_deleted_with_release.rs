@@ -1,10 +1,10 @@
-//! Definitions of custom kinds that go when the release goes.
+//! CRDs that are deleted with their Helm release.
 
 use crate::rule::ObjectContext;
 
 pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     let object = context.object;
-    // What stands in `crds/` of a chart or a subchart, Helm never deletes.
+    // Helm never deletes objects from `crds/` of a chart or subchart.
     let is_template = object
         .template
         .is_some_and(|template| template.split('/').any(|part| part == "templates"));
@@ -15,7 +15,7 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     let name = context.node.at("/metadata/name")?;
     if is_template && !is_kept && !is_hook {
         let message = format!(
-            "`helm uninstall` deletes `{}`, and with it every object of the kind",
+            "`helm uninstall` deletes CRD `{}` and all its objects",
             object.name
         );
         context.report(name, message);

@@ -1,4 +1,4 @@
-//! Jobs of a chart that its next version cannot change.
+//! Jobs whose immutable template changes with each chart version.
 
 use super::version_label::{is_of_helm, unstable};
 use crate::rule::{ObjectContext, label_of};
@@ -9,7 +9,7 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     let is_hook = ["helm.sh/hook", "argocd.argoproj.io/hook"]
         .iter()
         .any(|key| object.annotation(key).is_some());
-    // Argo CD replaces what is marked so instead of changing it.
+    // Argo CD replaces such objects instead of patching them.
     let is_replaced = object
         .annotation("argocd.argoproj.io/sync-options")
         .is_some_and(|options| options.contains("Replace=true") || options.contains("Force=true"));
@@ -29,18 +29,18 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     });
     let changing = labels.next().or_else(|| sums.next())?;
     let text = changing.text();
-    // A name that changes with it is another Job.
+    // If the name also changes, the upgrade creates a new Job.
     let own = object.name.replace(['.', '_'], "-");
     let version = text.rsplit_once('-').map_or(&*text, |(_, version)| version);
     if own.contains(&version.trim_start_matches('v').replace(['.', '_'], "-")) {
         return None;
     }
     let message = format!(
-        "the next version changes the pod template of Job `{}`, which cannot be changed: the upgrade fails",
+        "the next chart version changes the immutable pod template of Job `{}`",
         object.name
     );
     context
         .report(name, message)
-        .labels([label_of(object, changing, "this changes")]);
+        .labels([label_of(object, changing, "changes with each version")]);
     Some(())
 }

@@ -1,4 +1,4 @@
-//! What Helm makes of objects that it installs, upgrades and removes.
+//! Rules about installing, upgrading and uninstalling Helm charts.
 
 pub(super) mod chart_crd_in_templates;
 pub(super) mod chart_default_credential;

@@ -1,4 +1,4 @@
-//! Labels whose value each version of a chart changes.
+//! Recognizes labels that change with each chart version.
 
 use std::borrow::Cow;
 
@@ -9,7 +9,7 @@ use crate::yaml::Node;
 /// Labels that hold name and version of the chart (<https://helm.sh/docs/chart_best_practices/labels/>).
 const CHART: &[&str] = &["helm.sh/chart", "chart", "app.kubernetes.io/chart"];
 
-/// Whether a chart rendered it: Helm says so in a comment, or its labels do.
+/// Whether a source comment or label shows that Helm rendered the object.
 pub(super) fn is_of_helm(object: &Object<'_>) -> bool {
     let is_managed = label(object, "app.kubernetes.io/managed-by").or(label(object, "heritage"));
     object.template.is_some()
@@ -17,7 +17,7 @@ pub(super) fn is_of_helm(object: &Object<'_>) -> bool {
         || is_managed.is_some_and(|by| matches!(&*by, "Helm" | "Tiller"))
 }
 
-/// What the label says, if a version of the chart or of the application is in it.
+/// Returns the label's value if it contains the chart or application version.
 pub(super) fn unstable<'t>(object: &Object<'_>, label_node: Node<'t>) -> Option<Cow<'t, str>> {
     let key = label_node.key_text()?;
     let text = label_node.text();
@@ -26,7 +26,7 @@ pub(super) fn unstable<'t>(object: &Object<'_>, label_node: Node<'t>) -> Option<
     }
     let changes = match &*key {
         "app.kubernetes.io/version" => is_version(&text),
-        // Others keep two versions side by side, and mean it.
+        // Other values separate two versions on purpose.
         "version" => {
             is_version(&text)
                 && label(object, "app.kubernetes.io/version").is_some_and(|version| version == text)

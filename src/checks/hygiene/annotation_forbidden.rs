@@ -1,4 +1,4 @@
-//! Annotations that whoever set the parameters does not want.
+//! Annotations that the parameters forbid.
 
 use super::wanted::Wanted;
 use crate::rule::{Anchor, ObjectContext};
@@ -28,11 +28,14 @@ pub(crate) fn check(context: &ObjectContext) {
         let (mark, message) = match one.value() {
             "*" => (
                 Anchor::Key(entry),
-                format!("annotation `{key}` is forbidden"),
+                format!("{} has the forbidden annotation `{key}`", context.object),
             ),
             _ => (
                 Anchor::Value(entry),
-                format!("annotation `{key}: {value}` is forbidden"),
+                format!(
+                    "{} has the forbidden annotation `{key}: {value}`",
+                    context.object
+                ),
             ),
         };
         context.report(mark, message);

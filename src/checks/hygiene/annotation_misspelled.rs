@@ -1,4 +1,4 @@
-//! Annotations that nobody knows, next to ones that somebody does.
+//! Misspelled annotation keys and values.
 
 use super::known_annotations::{KNOWN, VALUES};
 use crate::rule::{Anchor, Diagnostic, ObjectContext};
@@ -10,7 +10,7 @@ pub(crate) fn check(context: &ObjectContext) {
     let pod = context
         .as_workload()
         .and_then(|workload| workload.pod.metadata);
-    // A Pod's metadata are both.
+    // For a Pod, the object's and the template's metadata are the same node.
     let pod = pod.filter(|pod| own.is_none_or(|own| own.id() != pod.id()));
     for metadata in own.into_iter().chain(pod) {
         for annotation in metadata.entries_at("annotations") {
@@ -26,16 +26,17 @@ fn key_of<'c, 't>(
     key: &str,
 ) -> Option<Diagnostic<'c>> {
     let near = meant(key)?;
-    let message = format!("nobody knows `{key}`; `{near}` is one");
+    let message = format!("annotation `{key}` looks misspelled");
     Some(
         context
             .report(Anchor::Key(annotation), message)
             .case("key")
+            .help(format!("did you mean `{near}`?"))
             .likely(),
     )
 }
 
-/// The known key that an unknown one was meant to be.
+/// Returns the known key that is closest to an unknown key.
 fn meant(key: &str) -> Option<String> {
     let (prefix, name) = key.split_once('/')?;
     if let Some((_, names)) = KNOWN.iter().find(|(known, _)| *known == prefix) {
@@ -48,18 +49,18 @@ fn meant(key: &str) -> Option<String> {
         }
         return Some(format!("{prefix}/{near}"));
     }
-    // A prefix that is itself misspelled, before a name that is not.
+    // A misspelled prefix with a correct name.
     let prefixes = KNOWN.iter().filter(|(_, names)| names.contains(&name));
     let near = near::within(prefix, prefixes.map(|(known, _)| *known), 2)?;
     Some(format!("{near}/{name}"))
 }
 
-/// How many letters may be wrong: short words have neighbours of their own.
+/// Returns the allowed edit distance, which is lower for short words.
 fn edits(word: &str) -> usize {
     if word.len() < 8 { 1 } else { 2 }
 }
 
-/// Whether one short word stands where the other name has another: `release-time` is no `release-name`.
+/// Whether the names differ by a whole short word, like `release-time` and `release-name`.
 fn is_another_word(name: &str, near: &str) -> bool {
     let (words, near_words) = (name.split('-'), near.split('-'));
     let is_alike = |(word, near): (&str, &str)| near::within(word, [near], edits(word)).is_some();
@@ -81,6 +82,11 @@ fn value_of<'c, 't>(
         let near = near::within(value, values.iter().copied(), edits(value))?;
         (!is_known).then_some((value, near))
     })?;
-    let message = format!("`{key}` knows no `{value}`; `{near}` is one");
-    Some(context.report(annotation, message).case("value"))
+    let message = format!("invalid value `{value}` for `{key}`");
+    Some(
+        context
+            .report(annotation, message)
+            .case("value")
+            .help(format!("did you mean `{near}`?")),
+    )
 }

@@ -23,11 +23,15 @@ pub(crate) fn check(context: &WorkloadContext) {
         if let Some(node) = container.node.get("name").filter(is_known)
             && let Some(earlier) = containers.insert(node.text(), node)
         {
-            let message = format!("two containers of the pod are called `{}`", node.text());
+            let message = format!(
+                "{} has two containers named `{}`",
+                context.object,
+                node.text()
+            );
             violation(context, "container-name", node, earlier, message);
             continue;
         }
-        // What runs before the others is gone when they listen.
+        // Init containers exit before the others listen.
         let listens = matches!(container.role, Role::Regular | Role::Sidecar);
         let mut own = Names::default();
         for port in container.node.items_at("ports") {
@@ -59,13 +63,13 @@ fn name<'c, 't>(
         return None;
     };
     let message = format!(
-        "two ports of container `{}` are called `{name}`",
+        "container `{}` has two ports named `{name}`",
         container.name()
     );
     Some(violation(context, "name", node, *earlier, message).container(container))
 }
 
-/// A name that a port of another container has, where a Service asks for it.
+/// Reports a port name that two containers use, if a Service targets it.
 fn name_across<'t>(
     context: &WorkloadContext<'_, 't>,
     container: Container<'t>,
@@ -82,13 +86,14 @@ fn name_across<'t>(
         return None;
     }
     let message = format!(
-        "ports of two containers are called `{name}`, and a Service that asks for it gets the first"
+        "{} has two ports named `{name}`, and a Service uses only the first",
+        context.object
     );
     violation(context, "name-across", node, *earlier, message).container(container);
     Some(())
 }
 
-/// Whether a Service that selects the pod goes to a port by this name.
+/// Whether a Service that selects the pod targets this port name.
 fn is_asked_for<'t>(context: &WorkloadContext<'_, 't>, name: &str) -> bool {
     let services = context.graph().services_of(context.workload);
     let mut ports = services
@@ -116,12 +121,15 @@ fn number<'t>(
     if *owner == container.name() {
         return None;
     }
-    let message = format!("two containers listen on port `{}` of the pod", key.0);
+    let message = format!(
+        "two containers of {} declare port `{}`",
+        context.object, key.0
+    );
     context
         .report(node, message)
         .case("number")
         .container(container)
-        .label(*earlier, format!("container `{owner}` has it already"));
+        .label(*earlier, format!("already used by container `{owner}`"));
     Some(())
 }
 
@@ -135,5 +143,5 @@ fn violation<'c, 't>(
     context
         .report(node, message)
         .case(case)
-        .label(earlier, "of this name already")
+        .label(earlier, "name first used here")
 }

@@ -24,13 +24,13 @@ pub(crate) fn check(context: &ContainerContext) {
             let value = variable.text_at("value").unwrap_or_default();
             value.contains(&format!("$({name})"))
         };
-        // The later one needs both.
+        // The later entry refers to the earlier one.
         if takes_it_up(variable) {
             continue;
         }
         let label = match variables[before + 1..at].iter().any(takes_it_up) {
-            true => "only variables between the two see this one",
-            false => "this one is never seen",
+            true => "applies only until the duplicate",
+            false => "this value is ignored",
         };
         let message = format!("container `{}` sets `{name}` twice", context.name());
         context.report(node, message).label(earlier, label);

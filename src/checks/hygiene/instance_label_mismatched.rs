@@ -1,4 +1,4 @@
-//! Workloads that are labelled as another release's.
+//! Workloads whose instance label does not match their name.
 
 use crate::rule::WorkloadContext;
 use crate::value::placeholder;
@@ -14,9 +14,9 @@ pub(crate) fn check(context: &WorkloadContext) -> Option<()> {
     } else {
         object.name.starts_with(&*instance)
     };
-    // A full name that is cut off at 63 characters may end before the release does.
+    // A name that is truncated to 63 characters can be shorter than the release name.
     if is_known && !object.name.is_empty() && !is_right && !instance.starts_with(&*object.name) {
-        let message = format!("`{}` is labelled as an object of `{instance}`", object.name);
+        let message = format!("{object} is labeled as part of the instance `{instance}`");
         context.report(node, message);
     }
     Some(())

@@ -1,9 +1,9 @@
-//! Keys that do not stand in their order.
+//! Unsorted keys.
 
 use crate::rule::{Anchor, ObjectContext};
 use crate::yaml::Kind;
 
-/// What Kubernetes writes first.
+/// The keys that come first by convention.
 const FIRST: &[&str] = &["apiVersion", "kind", "metadata", "spec"];
 
 pub(crate) fn check(context: &ObjectContext) {
@@ -11,7 +11,7 @@ pub(crate) fn check(context: &ObjectContext) {
     let is_shallow = context.params.is_set("shallow");
     let mut pending = vec![context.node];
     while let Some(node) = pending.pop() {
-        // What an alias stands for is judged where it is written.
+        // An aliased node is checked at its anchor.
         if node.alias().is_some() {
             continue;
         }
@@ -22,7 +22,7 @@ pub(crate) fn check(context: &ObjectContext) {
                 |other: &String| rank(&key, is_alphabetical) < rank(other, is_alphabetical);
             match last {
                 Some(other) if is_before(&other) => {
-                    let message = format!("`{key}` stands after `{other}`");
+                    let message = format!("key `{key}` should come before `{other}`");
                     context.report(Anchor::Key(entry), message);
                     break;
                 }

@@ -1,4 +1,4 @@
-//! Kinds of objects that whoever set the parameters does not want.
+//! Kinds that the parameters forbid.
 
 use super::wanted::is_of_kind;
 use crate::rule::ObjectContext;
@@ -8,7 +8,10 @@ pub(crate) fn check(context: &ObjectContext) {
     let mut forbidden = context.params.strings("forbidden");
     if forbidden.any(|pattern| is_of_kind(object, pattern)) {
         let node = context.node.get("kind").unwrap_or(context.node);
-        let message = format!("`{}` of `{}` is forbidden", object.kind, object.api_version);
+        let message = format!(
+            "{object} is of a forbidden kind in `{}`",
+            object.api_version
+        );
         context.report(node, message);
     }
 }

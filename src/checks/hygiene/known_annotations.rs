@@ -279,7 +279,7 @@ pub(super) const KNOWN: &[(&str, &[&str])] = &[
     ("secret.reloader.stakater.com", &["auto", "reload"]),
 ];
 
-/// The values of annotations that take one of a few; letters count in either case.
+/// The allowed values of enumerated annotations, ignoring case.
 pub(super) const VALUES: &[(&str, &[&str])] = &[
     (
         "argocd.argoproj.io/hook",

@@ -1,10 +1,9 @@
-//! Labels that everybody, or whoever set the parameters, wants to find on an object.
+//! Missing required or recommended labels.
 
 use super::required;
 use crate::rule::ObjectContext;
 
-/// Labels that tell which application an object belongs to, of which one is enough: the recommended ones, and what was usual
-/// before them.
+/// Recommended and legacy labels that identify an application. One is enough.
 const NAMES: &[&str] = &[
     "app.kubernetes.io/name",
     "app.kubernetes.io/instance",
@@ -12,7 +11,7 @@ const NAMES: &[&str] = &[
     "k8s-app",
 ];
 
-/// What a label is called that says whose an object is.
+/// Names of owner labels.
 const OWNERS: &[&str] = &["owner", "team"];
 
 /// The recommended ones: <https://kubernetes.io/docs/concepts/overview/working-with-objects/common-labels/>.
@@ -27,7 +26,7 @@ const RECOMMENDED: &[&str] = &[
 
 pub(crate) fn check(context: &ObjectContext) {
     required::check(context, "labels", "label");
-    let message = "nothing says whose it is: label `owner` is missing";
+    let message = "has no `owner` label";
     let unowned = required::unsaid(context, "labels", OWNERS, message);
     if let Some(violation) = unowned {
         violation.case("owner");
@@ -36,7 +35,7 @@ pub(crate) fn check(context: &ObjectContext) {
 }
 
 fn recommended<'t>(context: &ObjectContext<'_, 't>) -> Option<()> {
-    // A template that is not written may have them.
+    // A template that is defined elsewhere might have the labels.
     let workload = context
         .as_workload()
         .filter(|workload| workload.pod.is_written())?;
@@ -59,8 +58,7 @@ fn recommended<'t>(context: &ObjectContext<'_, 't>) -> Option<()> {
             .filter(|_| !NAMES.iter().any(|name| has(&name)))
     };
     let name = *missing?;
-    let message =
-        format!("nothing says which application it belongs to: label `{name}` is missing");
+    let message = format!("{} has no `{name}` label", context.object);
     context
         .report(required::missing(context.node, "labels", name), message)
         .case("recommended");

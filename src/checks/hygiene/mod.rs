@@ -1,4 +1,4 @@
-//! What is written twice, not at all, or in the wrong letters.
+//! Rules about duplicates, omissions and typos.
 
 pub(super) mod annotation_forbidden;
 pub(super) mod annotation_misspelled;

@@ -1,4 +1,4 @@
-//! Objects that nobody has given a namespace.
+//! Objects in the `default` namespace.
 
 use crate::rule::{Anchor, ObjectContext};
 
@@ -15,15 +15,15 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     match metadata.get("namespace") {
         Some(node) if node.text() == "default" => {
             context
-                .report(node, "the object is put into the namespace `default`")
+                .report(node, format!("{object} is in the `default` namespace"))
                 .case("written");
         }
-        // What a chart renders is put where its release is.
+        // Helm installs rendered objects in the release's namespace.
         None if object.namespace.is_none()
             && (object.is_builtin() || object.is_deployment_config())
             && object.template.is_none() =>
         {
-            let message = "the object names no namespace";
+            let message = format!("{object} has no namespace");
             context
                 .report(Anchor::missing(metadata, "namespace"), message)
                 .case("absent");

@@ -1,19 +1,19 @@
-//! Values that nobody, or no template, has filled in.
+//! Unfilled placeholders.
 
 use crate::manifest::is_template;
 use crate::rule::ObjectContext;
 use crate::yaml::{Kind, Node};
 
-/// What Go templates print for a value that is not there, or not of the kind they want.
+/// Go template output for a missing or mistyped value.
 const TEMPLATE: &[&str] = &["<no value>", "%!s(", "%!d(", "%!v(", "%!q("];
 
-/// Fields whose value no program takes for a template.
+/// Fields that never hold a template on purpose.
 const NAMES: &[&str] = &["host", "hosts", "image", "name", "namespace", "path"];
 
-/// Lists of what is to do are kept by programs of this name.
+/// A common name for to-do list applications.
 const PROGRAM: &str = "todo";
 
-/// Fields that hold text for somebody else than Kubernetes.
+/// Fields whose text is meant for other software.
 const OTHERS_TEXT: &[&str] = &[
     "annotations",
     "args",
@@ -25,7 +25,7 @@ const OTHERS_TEXT: &[&str] = &[
 ];
 
 pub(crate) fn check(context: &ObjectContext) {
-    // Through an alias, it has been seen where it stands.
+    // An aliased node is checked at its anchor.
     let is_seen = context.node.alias().is_some();
     if context.object.is_builtin() && context.object.kind != "CustomResourceDefinition" && !is_seen
     {
@@ -37,10 +37,10 @@ pub(crate) fn check(context: &ObjectContext) {
     }
 }
 
-/// What people write where a value is still to come.
+/// The placeholder words.
 struct Words<'s> {
     all: Vec<&'s str>,
-    /// A bit for each length that one of them has: few values have one of these.
+    /// One bit per word length, to reject most values quickly.
     lengths: u64,
 }
 
@@ -86,12 +86,12 @@ fn is_others_text(value: Node<'_>) -> bool {
     !key.is_empty() && OTHERS_TEXT.contains(&&*key)
 }
 
-/// Whether it has a character that every mark of a template has. Most texts are shorter than the way into a faster search.
+/// Whether the text has a template character. Most values are too short to benefit from a vectorized search.
 fn is_marked(text: &str) -> bool {
     text.bytes().any(|byte| matches!(byte, b'<' | b'%' | b'{'))
 }
 
-/// Whether a scalar was never filled in; what stands in a list is called after the list.
+/// Reports a placeholder scalar. List items are named after their list.
 fn judge<'t>(
     context: &ObjectContext<'_, 't>,
     words: &Words<'_>,
@@ -102,9 +102,9 @@ fn judge<'t>(
     let (is_word, is_marked) = (words.has(&text), is_marked(&text));
     let key = node.key_text().or_else(|| parent.key_text())?;
     let (case, why) = if is_marked && TEMPLATE.iter().any(|mark| text.contains(mark)) {
-        ("template", ": a template had nothing to write")
+        ("template", "an empty template value")
     } else if is_marked && text.contains("{{") && text.contains("}}") && NAMES.contains(&&*key) {
-        // Beside templates it is one that happens to be YAML.
+        // Next to other templates, this is a template that happens to be valid YAML.
         if context
             .documents
             .iter()
@@ -112,14 +112,17 @@ fn judge<'t>(
         {
             return None;
         }
-        ("braces", ": nothing has rendered it")
+        ("braces", "an unrendered template")
     } else if is_word && key != "name" && text != PROGRAM {
-        ("word", ", which nobody has filled in")
+        ("word", "a placeholder")
     } else {
         return None;
     };
     context
-        .report(node, format!("`{key}` is `{text}`{why}"))
+        .report(
+            node,
+            format!("`{key}` of {} is {why}: `{text}`", context.object),
+        )
         .case(case);
     Some(())
 }

@@ -1,10 +1,10 @@
-//! Ports that are called by their number.
+//! Ports that are used by number.
 
 use crate::manifest::Workload;
 use crate::rule::{Diagnostic, ObjectContext};
 use crate::yaml::Node;
 
-/// How many workloads of one Service, and Services of one name, are looked at: more stand only in a set made to be slow.
+/// Maximum number of workloads per Service and Services per name, to bound the work on hostile input.
 const MOST_COMPARED: usize = 64;
 
 pub(crate) fn check(context: &ObjectContext) {
@@ -18,7 +18,7 @@ pub(crate) fn check(context: &ObjectContext) {
     }
 }
 
-/// The violation of a number at `node`; `name` is what its port is called, where it has a name.
+/// Reports the port number at `node`. `name` is the port's name, if it has one.
 fn by_number<'c, 't>(
     context: &'c ObjectContext<'_, 't>,
     case: &'static str,
@@ -27,9 +27,18 @@ fn by_number<'c, 't>(
 ) -> Option<Diagnostic<'c>> {
     let is_number = node.text().parse::<u16>().is_ok();
     let message = match name {
-        Some(name) => format!("port `{}` has a name: `{}`", node.text(), name.text()),
+        Some(name) => format!(
+            "{} refers to port `{}` by number instead of as `{}`",
+            context.object,
+            node.text(),
+            name.text()
+        ),
         None if context.params.is_set("strict") => {
-            format!("port `{}` is called by its number", node.text())
+            format!(
+                "{} refers to port `{}` by number",
+                context.object,
+                node.text()
+            )
         }
         None => return None,
     };
@@ -48,7 +57,10 @@ fn of_containers<'t>(context: &ObjectContext<'_, 't>, workload: Workload<'_, 't>
                 continue;
             };
             context
-                .report(number, format!("port `{}` has no name", number.text()))
+                .report(
+                    number,
+                    format!("port `{}` of {container} has no name", number.text()),
+                )
                 .case("container")
                 .container(container);
         }

@@ -1,12 +1,12 @@
-//! What is said of an object that lacks a label or an annotation that its users ask for.
+//! Shared checks for required labels and annotations.
 
 use super::wanted::Wanted;
 use crate::rule::{Anchor, Diagnostic, ObjectContext};
 use crate::yaml::Node;
 
-/// Judges the object, its pod template and the templates of its claims by a list of the parameters.
+/// Checks the object and its pod and claim templates against the parameters.
 ///
-/// `field` is `labels` or `annotations`, `what` the word for one of them.
+/// `field` is `labels` or `annotations`, and `what` is its singular.
 pub(super) fn check(context: &ObjectContext, field: &'static str, what: &'static str) {
     for wanted in Wanted::all(context.params, "required") {
         if !wanted.is_about(context.object) {
@@ -31,8 +31,8 @@ pub(super) fn check(context: &ObjectContext, field: &'static str, what: &'static
     }
 }
 
-/// A workload that does not say something which is asked for where nobody has set what is required: under no key of which the last part is
-/// one of `names`, the first of which is usual.
+/// If no requirements are configured, reports a workload without a key that ends in one of `names`. The first name is
+/// the usual one.
 pub(super) fn unsaid<'c, 't>(
     context: &'c ObjectContext<'_, 't>,
     field: &'static str,
@@ -54,10 +54,13 @@ pub(super) fn unsaid<'c, 't>(
     if keys.any(says) {
         return None;
     }
-    Some(context.report(missing(context.node, field, names.first()?), message))
+    Some(context.report(
+        missing(context.node, field, names.first()?),
+        format!("{} {message}", context.object),
+    ))
 }
 
-/// The nearest place to a label or annotation that is not there.
+/// Returns the closest location to a missing label or annotation.
 pub(super) fn missing<'f, 't>(
     object: Node<'t>,
     field: &'static str,
@@ -87,7 +90,12 @@ fn judge<'t>(
             context
                 .report(
                     node,
-                    format!("{what} `{}` is not `{}`", wanted.key, wanted.value()),
+                    format!(
+                        "{what} `{}` of {} does not match `{}`",
+                        wanted.key,
+                        context.object,
+                        wanted.value()
+                    ),
                 )
                 .case("custom"),
         ),
@@ -98,7 +106,10 @@ fn judge<'t>(
             };
             Some(
                 context
-                    .report(mark, format!("{what} `{}` is missing", wanted.key))
+                    .report(
+                        mark,
+                        format!("{} has no `{}` {what}", context.object, wanted.key),
+                    )
                     .case("custom"),
             )
         }

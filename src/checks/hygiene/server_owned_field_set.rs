@@ -1,9 +1,9 @@
-//! What only the server writes, in a manifest.
+//! Server-managed fields in manifests.
 
 use crate::rule::{Anchor, ObjectContext};
 use crate::yaml::{Kind, Node};
 
-/// Fields of `metadata` that the server writes; those first that make the manifest fail elsewhere.
+/// Server-managed `metadata` fields. Those that fail on another cluster come first.
 const METADATA: &[&str] = &[
     "uid",
     "resourceVersion",
@@ -14,7 +14,7 @@ const METADATA: &[&str] = &[
     "creationTimestamp",
 ];
 
-/// `kubectl`'s own note.
+/// The annotation that `kubectl apply` writes.
 const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
 
 pub(crate) fn check(context: &ObjectContext) {
@@ -35,12 +35,12 @@ fn fields<'t>(context: &ObjectContext<'_, 't>, metadata: Node<'t>) -> Option<()>
     let mut written = METADATA.iter().filter_map(|field| metadata.get(field));
     let first = written.next()?;
     let name = |node: Node<'_>| format!("`{}`", node.key_text().unwrap_or_default());
-    let mut message = format!("the server writes {}", name(first));
+    let mut message = format!("{} sets the server-managed {}", context.object, name(first));
     let others: Vec<_> = written.map(name).collect();
     if !others.is_empty() {
-        message.push_str(&format!(", and {}", others.join(", ")));
+        message.push_str(&format!(", {}", others.join(", ")));
     }
-    // The server writes its own over these without a word.
+    // The server silently overwrites these.
     let is_ballast = matches!(&*first.key_text()?, "generation" | "creationTimestamp");
     context
         .report(Anchor::Key(first), message)
@@ -51,7 +51,10 @@ fn fields<'t>(context: &ObjectContext<'_, 't>, metadata: Node<'t>) -> Option<()>
 
 fn last_applied<'t>(context: &ObjectContext<'_, 't>, metadata: Node<'t>) -> Option<()> {
     let note = metadata.get("annotations")?.get(LAST_APPLIED)?;
-    let message = "this is `kubectl`'s note of what was applied last";
+    let message = format!(
+        "{} contains kubectl's `last-applied-configuration`",
+        context.object
+    );
     context
         .report(Anchor::Key(note), message)
         .case("last-applied");
@@ -62,8 +65,10 @@ fn owners<'t>(context: &ObjectContext<'_, 't>, metadata: Node<'t>) -> Option<()>
     let owners = metadata
         .get("ownerReferences")
         .filter(|owners| !owners.is_empty())?;
-    let message =
-        "this object is deleted as soon as it is made, unless an owner with this `uid` is there";
+    let message = format!(
+        "{} is garbage-collected unless its owner's `uid` exists",
+        context.object
+    );
     context
         .report(Anchor::Key(owners), message)
         .case("owner-references");
@@ -75,14 +80,15 @@ fn finalizer<'t>(context: &ObjectContext<'_, 't>, metadata: Node<'t>) -> Option<
     let of_deletion =
         finalizers.find(|name| matches!(&*name.text(), "foregroundDeletion" | "orphan"))?;
     let message = format!(
-        "`{}` is of a deletion that was under way",
+        "{} has the finalizer `{}` from a deletion in progress",
+        context.object,
         of_deletion.text()
     );
     context.report(of_deletion, message).case("finalizer");
     Some(())
 }
 
-/// An address together with the list of addresses that only the server makes of it.
+/// Reports `clusterIP` together with `clusterIPs`, which only the server adds.
 fn cluster_ip<'t>(context: &ObjectContext<'_, 't>) -> Option<()> {
     let object = context.object;
     let address = object.root.at("/spec/clusterIP")?;
@@ -91,7 +97,8 @@ fn cluster_ip<'t>(context: &ObjectContext<'_, 't>) -> Option<()> {
         return None;
     }
     let message = format!(
-        "`{}` was the address of this service on another cluster",
+        "{} has the address `{}` from another cluster",
+        context.object,
         address.text()
     );
     context.report(address, message).case("cluster-ip");
@@ -107,12 +114,15 @@ fn status<'t>(context: &ObjectContext<'_, 't>) -> Option<()> {
     if !object.is_builtin() || object.kind == "CustomResourceDefinition" {
         return None;
     }
-    let message = "the server writes `status`, and takes none from a manifest";
+    let message = format!(
+        "{} sets `status`, which the API server ignores",
+        context.object
+    );
     context.report(Anchor::Key(status), message).case("status");
     Some(())
 }
 
-/// Whether there is anything in it; generators write `status: {loadBalancer: {}}` and zeros.
+/// Whether the status has content. Generators write `status: {loadBalancer: {}}` and zeros.
 fn says_something(node: Node<'_>) -> bool {
     match node.kind() {
         Kind::Scalar => !matches!(&*node.text(), "" | "0"),

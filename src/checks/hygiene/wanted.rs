@@ -1,4 +1,4 @@
-//! Labels and annotations as a user describes them in the parameters of a rule.
+//! Label and annotation patterns from a rule's parameters.
 
 use serde_json::{Map, Value};
 
@@ -7,23 +7,23 @@ use crate::rule::Params;
 use crate::value::{glob, placeholder};
 use crate::yaml::Node;
 
-/// A label or an annotation.
+/// A pattern for a label or annotation.
 #[derive(Clone, Copy)]
 pub(super) struct Wanted<'p> {
     /// A glob of its key.
     pub(super) key: &'p str,
-    /// A glob of its value; any value without one.
+    /// A glob for its value; `None` matches any value.
     value: Option<&'p str>,
-    /// Kinds of objects that it is about; all without any.
+    /// The kinds that it applies to; `None` means all.
     kinds: Option<&'p Vec<Value>>,
-    /// Whether it is about pod templates as well as about objects.
+    /// Whether it also applies to pod templates.
     pub(super) on_templates: bool,
-    /// Whether it is about the templates of a StatefulSet's claims.
+    /// Whether it applies to a StatefulSet's claim templates.
     pub(super) on_claims: bool,
 }
 
 impl<'p> Wanted<'p> {
-    /// The entries of a list: a key, or a mapping with `key`, and `value`, `kinds` and `on` if it says more.
+    /// Parses a list of keys, or of mappings with `key` and optional `value`, `kinds` and `on`.
     pub(super) fn all(params: Params<'p>, list: &'p str) -> Vec<Self> {
         let of_key = |key| Self {
             key,
@@ -47,25 +47,25 @@ impl<'p> Wanted<'p> {
         keys.chain(rows).collect()
     }
 
-    /// Whether it is about such objects.
+    /// Whether the pattern applies to the object.
     pub(super) fn is_about(&self, object: &Object<'_>) -> bool {
         let is_kind = |kind: &Value| kind.as_str().is_some_and(|kind| is_of_kind(object, kind));
         self.kinds.is_none_or(|kinds| kinds.iter().any(is_kind))
     }
 
-    /// The entry of a map that it describes.
+    /// Returns the matching entry of a mapping.
     pub(super) fn find<'t>(&self, map: Option<Node<'t>>) -> Option<Node<'t>> {
         let mut entries = map.into_iter().flat_map(Node::entries);
         entries.find(|entry| glob::matches(self.key, &entry.key_text().unwrap_or_default()))
     }
 
-    /// Whether the value is one that it takes; what is not known may be.
+    /// Whether the value matches. A placeholder always does.
     pub(super) fn takes(&self, value: &str) -> bool {
         placeholder::is_unknown(value)
             || self.value.is_none_or(|wanted| glob::matches(wanted, value))
     }
 
-    /// Its value in words.
+    /// Returns the value pattern for a message.
     pub(super) fn value(&self) -> &'p str {
         self.value.unwrap_or("*")
     }

@@ -1,4 +1,4 @@
-//! A handful of versions with holes through which clusters were taken.
+//! Image versions with well-known severe vulnerabilities.
 
 use crate::rule::{Anchor, ContainerContext};
 use crate::value::ImageReference;
@@ -6,14 +6,14 @@ use crate::yaml::Node;
 
 type Version = [u32; 3];
 
-/// A hole in some versions of one program.
+/// A vulnerability and the affected versions.
 struct Hole {
     /// Repositories, without their registry.
     repositories: &'static [&'static str],
-    /// From the first version that has it up to, not including, the first that is mended.
+    /// Ranges from the first affected version up to, but excluding, the first fixed version.
     versions: &'static [(Version, Version)],
     cve: &'static str,
-    mended: &'static str,
+    fixed_in: &'static str,
 }
 
 const HOLES: &[Hole] = &[
@@ -21,7 +21,7 @@ const HOLES: &[Hole] = &[
         repositories: &["argoproj/argocd"],
         versions: &[([0, 0, 0], [2, 1, 9]), ([2, 2, 0], [2, 2, 4])],
         cve: "CVE-2022-24348",
-        mended: "2.1.9, 2.2.4 and 2.3.0",
+        fixed_in: "2.1.9, 2.2.4 and 2.3.0",
     },
     Hole {
         repositories: &[
@@ -31,7 +31,7 @@ const HOLES: &[Hole] = &[
         ],
         versions: &[([9, 2, 0], [9, 2, 4])],
         cve: "CVE-2022-39328",
-        mended: "9.2.4",
+        fixed_in: "9.2.4",
     },
     Hole {
         repositories: &[
@@ -40,13 +40,13 @@ const HOLES: &[Hole] = &[
         ],
         versions: &[([0, 0, 0], [1, 11, 5]), ([1, 12, 0], [1, 12, 1])],
         cve: "CVE-2025-1974",
-        mended: "1.11.5 and 1.12.1",
+        fixed_in: "1.11.5 and 1.12.1",
     },
     Hole {
         repositories: &["kyverno/kyverno"],
         versions: &[([1, 8, 3], [1, 8, 5])],
         cve: "CVE-2022-47633",
-        mended: "1.8.5",
+        fixed_in: "1.8.5",
     },
 ];
 
@@ -55,8 +55,13 @@ pub(crate) fn check(context: &ContainerContext) -> Option<()> {
     let text = node.text();
     let (tag, hole) = hole(&text)?;
     let name = text.split(&format!(":{tag}")).next().unwrap_or_default();
-    let message = format!("`{name}` {tag} has {}, mended in {}", hole.cve, hole.mended);
-    context.report(mark(node, &text, tag), message);
+    let message = format!("`{name}` {tag} is vulnerable to {}", hole.cve);
+    context
+        .report(mark(node, &text, tag), message)
+        .help(format!(
+            "upgrade to a maintained version (fixed in {})",
+            hole.fixed_in
+        ));
     Some(())
 }
 
@@ -66,19 +71,20 @@ fn hole(image: &str) -> Option<(&str, &'static Hole)> {
     let version = version(tag)?;
     let hole = HOLES.iter().find(|hole| {
         let is_meant = hole.repositories.iter().any(|name| is_of(image.path, name));
-        let has_it = |(first, mended): &(Version, Version)| (*first..*mended).contains(&version);
+        let has_it =
+            |(first, fixed_in): &(Version, Version)| (*first..*fixed_in).contains(&version);
         is_meant && hole.versions.iter().any(has_it)
     })?;
     Some((tag, hole))
 }
 
-/// Whether a path is the repository, or a copy of it below a name of somebody's own: `mirror/ghcr.io/kyverno/kyverno`.
+/// Whether a path is the repository or a mirror of it, such as `mirror/ghcr.io/kyverno/kyverno`.
 fn is_of(path: &str, repository: &str) -> bool {
     let above = path.strip_suffix(repository);
     above.is_some_and(|above| above.is_empty() || above.ends_with('/'))
 }
 
-/// `v1.11.4`, `9.2.0-ubuntu`; `None` for what does not name all three numbers, and for what came before a release.
+/// Parses `v1.11.4` or `9.2.0-ubuntu`; `None` for partial versions and prereleases.
 fn version(tag: &str) -> Option<Version> {
     let numbers = tag.strip_prefix('v').unwrap_or(tag);
     let numbers = numbers.split(['-', '+']).next()?;
@@ -87,7 +93,7 @@ fn version(tag: &str) -> Option<Version> {
     parts.next().is_none().then_some(version)
 }
 
-/// The tag, in front of a digest too.
+/// Returns the location of the tag, even if a digest follows.
 fn mark<'t>(node: Node<'t>, text: &str, tag: &str) -> Anchor<'static, 't> {
     match text.split_once('@') {
         Some((name, _)) => Anchor::end_of(node, name, tag.len()),

@@ -13,7 +13,7 @@ pub(crate) fn check(context: &ContainerContext) {
     context.report(mark, message);
 }
 
-/// Whether somebody else writes the image: the operator of a custom resource, or OpenShift, which marks the place with a space.
+/// Whether an operator or OpenShift sets the image. OpenShift uses a space as the placeholder.
 pub(super) fn is_filled_in(context: &ContainerContext) -> bool {
     let triggers = context.object.annotation("image.openshift.io/triggers");
     !context.object.is_builtin() || triggers.is_some()

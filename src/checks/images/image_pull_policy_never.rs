@@ -1,4 +1,4 @@
-//! Images that no node pulls.
+//! Containers with `imagePullPolicy: Never`.
 
 use crate::rule::ContainerContext;
 use crate::yaml::Node;
@@ -9,7 +9,7 @@ pub(crate) fn check(context: &ContainerContext) -> Option<()> {
         return None;
     }
     let message = format!(
-        "container `{}` starts only on nodes that have its image already",
+        "container `{}` starts only on nodes that already have its image",
         context.name()
     );
     context.report(policy, message);

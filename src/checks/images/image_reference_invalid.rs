@@ -1,11 +1,11 @@
-//! Images whose text can be no reference.
+//! Invalid image references.
 
 use super::image_missing;
 use crate::rule::ContainerContext;
 use crate::value::placeholder;
 use crate::yaml::Node;
 
-/// What a Go template prints for a value that is not there.
+/// Go template output for a missing value.
 const NO_VALUE: &str = "<no value>";
 
 pub(crate) fn check(context: &ContainerContext) -> Option<()> {
@@ -16,30 +16,28 @@ pub(crate) fn check(context: &ContainerContext) -> Option<()> {
         return None;
     }
     let (image, fault) = image.zip(fault(&text))?;
-    let message = format!("`{text}` is no image reference: {fault}");
+    let message = format!("invalid image `{text}`: {fault}");
     context.report(image, message);
     Some(())
 }
 
-/// What the grammar of `github.com/distribution/reference` has against the text.
+/// Explains how the text violates the grammar of `github.com/distribution/reference`.
 fn fault(text: &str) -> Option<&'static str> {
     if text.contains(NO_VALUE) {
-        return Some("a template put `<no value>` in it");
+        return Some("a template value is missing");
     }
     if text.contains(char::is_whitespace) {
-        return Some("there is a space in it");
+        return Some("it contains whitespace");
     }
     if text.contains("://") {
-        return Some("it begins as an address does");
+        return Some("it has a URL scheme");
     }
     let (name, digest) = match text.split_once('@') {
         Some((name, digest)) => (name, Some(digest)),
         None => (text, None),
     };
     if digest.is_some_and(|digest| !is_digest(digest)) {
-        return Some(
-            "the digest does not have the hexadecimal digits of its algorithm, 64 for `sha256`",
-        );
+        return Some("the digest is malformed");
     }
     let (authority, path) = match name.split_once('/') {
         Some((first, rest)) if first.contains(['.', ':']) || first == "localhost" => {
@@ -54,17 +52,17 @@ fn fault(text: &str) -> Option<&'static str> {
     match tag {
         _ if path.is_empty() || authority == Some("") => Some("the name is empty"),
         Some("") => Some("the tag is empty"),
-        Some(tag) if tag.contains(':') => Some("there is more than one tag"),
-        Some(tag) if !is_tag(tag) => Some("the tag has letters that no tag has"),
+        Some(tag) if tag.contains(':') => Some("it has more than one tag"),
+        Some(tag) if !is_tag(tag) => Some("the tag has invalid characters"),
         _ if path.bytes().any(|byte| byte.is_ascii_uppercase()) => {
-            Some("the name is not all in lower case")
+            Some("the name must be lowercase")
         }
-        _ if !path.split('/').all(is_component) => Some("the name has letters that no name has"),
+        _ if !path.split('/').all(is_component) => Some("the name has invalid characters"),
         _ => None,
     }
 }
 
-/// `sha256:` and 64 digits; of another algorithm at least 32.
+/// `sha256:` needs 64 digits. Other algorithms need at least 32.
 fn is_digest(digest: &str) -> bool {
     digest.split_once(':').is_some_and(|(algorithm, hex)| {
         let fits = match algorithm {

@@ -1,4 +1,4 @@
-//! Images whose tag says nothing about what is in them.
+//! Images with a mutable tag or no tag.
 
 use super::official::{is_nowhere, is_official};
 use crate::finding::Severity;
@@ -50,46 +50,39 @@ fn judge<'c, 't>(
         Some(policy) => policy.text() == "Always",
         None => image.tag.is_none_or(|tag| tag == "latest"),
     };
-    let when = if is_pulled_anew {
-        "the day it is pulled"
-    } else {
-        "the day each node first pulled it"
-    };
+
     let violation = match image.tag {
         None => context.report(
             node,
-            format!("image `{text}` has no tag: what runs is `latest` on {when}"),
+            format!("image `{text}` has no tag, so it defaults to `latest`"),
         ),
         Some(tag) => {
             let mark = Anchor::end_of(node, &text, tag.len());
             let name = name(&text, tag);
             if is_floating(tag, context) {
-                let message =
-                    format!("tag `{tag}` of image `{name}` moves: what runs depends on {when}");
+                let message = format!("image `{name}` uses the mutable tag `{tag}`");
                 context.report(mark, message)
             } else if is_major(tag, &image) {
-                let message = format!(
-                    "tag `{tag}` of image `{name}` moves with every release of that major version"
-                );
+                let message = format!("image `{name}` is pinned only to the major version `{tag}`");
                 context.report(mark, message).case("major-only")
             } else {
                 return None;
             }
         }
     };
-    // A task with the newest image is what was asked for; a node that keeps an old copy is not.
+    // A run-once task probably wants the newest image, but not a stale cached copy.
     let is_task = context.workload.runs_once();
     if is_nowhere(&image) || is_task && is_pulled_anew {
         violation.severity(Severity::Info);
     }
     let policy = policy.filter(|_| !is_pulled_anew);
-    let keeps = |policy| context.label(policy, "each node keeps the copy it has");
+    let keeps = |policy| context.label(policy, "nodes keep their cached copy");
     violation.labels(policy.map(keeps));
     Some(violation)
 }
 
-/// Whether it is a stream that OpenShift fills itself, with what goes with the version of the cluster: `openshift/cli:latest`.
-/// <https://github.com/openshift/cluster-samples-operator/blob/master/manifests/08-openshift-imagestreams.yaml>
+/// Whether this is an OpenShift image stream that follows the cluster version, such as `openshift/cli:latest`:
+/// <https://github.com/openshift/cluster-samples-operator/blob/master/manifests/08-openshift-imagestreams.yaml>.
 fn is_of_openshift(image: &ImageReference<'_>) -> bool {
     let is_internal = |host: &str| host.starts_with("image-registry.openshift-image-registry.svc");
     image.host.is_some_and(is_internal) && image.path.starts_with("openshift/")
@@ -102,7 +95,7 @@ fn is_floating(tag: &str, context: &WorkloadContext) -> bool {
         .any(|floating| floating.eq_ignore_ascii_case(tag))
 }
 
-/// `3`; more digits are those of a build. `v3` is what most people call their third image, and a major version where releases have others.
+/// Whether the tag is a major version such as `3`. Longer numbers are builds, and so is `v3` outside official images.
 fn is_major(tag: &str, image: &ImageReference<'_>) -> bool {
     let release = tag.strip_prefix('v').filter(|_| is_official(image));
     let digits = release.unwrap_or(tag);

@@ -1,4 +1,4 @@
-//! Image references.
+//! Rules about image references.
 
 pub(super) mod image_known_vulnerable;
 pub(super) mod image_missing;

@@ -1,8 +1,8 @@
-//! The images that Docker Hub has under a name without an owner.
+//! Docker Hub's official images.
 
 use crate::value::ImageReference;
 
-/// Their names, with four that are kept and not built any more.
+/// Their names, including four that are no longer built.
 ///
 /// Source: <https://github.com/docker-library/official-images/tree/37079fb336f572a88700cf32e5e1f6be54a04e8f/library>
 const OFFICIAL: [&str; 148] = [
@@ -157,12 +157,12 @@ const OFFICIAL: [&str; 148] = [
     "zookeeper",
 ];
 
-/// Whether no registry has the image: it is built on the spot, or stands for what a tool such as Skaffold or kustomize puts in its place.
+/// Whether the image is in no registry, because it is built locally or replaced by Skaffold or kustomize.
 pub(super) fn is_nowhere(image: &ImageReference<'_>) -> bool {
     image.host.is_none() && !image.path.contains('/') && !is_official(image)
 }
 
-/// Whether it is one of them.
+/// Whether this is an official image.
 pub(super) fn is_official(image: &ImageReference<'_>) -> bool {
     image.host.is_none() && OFFICIAL.contains(&image.path)
 }

@@ -1,4 +1,4 @@
-//! Alerts that leave the cluster on no way.
+//! Alerts whose receivers all run in the cluster.
 
 use super::alerting::configurations;
 use super::inside::Inside;
@@ -29,6 +29,14 @@ pub(crate) fn check(context: &SetContext) {
         }
     }
     if let Some((object, mark)) = marks.into_iter().next() {
-        context.report((object, mark), "every alert ends in the cluster that it is about: whatever breaks may take its message with it").likely();
+        context
+            .report(
+                (object, mark),
+                format!(
+                    "{} sends all alerts to receivers in the same cluster",
+                    context.objects[object]
+                ),
+            )
+            .likely();
     }
 }

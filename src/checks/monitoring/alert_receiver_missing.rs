@@ -1,4 +1,4 @@
-//! Alerts that are sent to nobody.
+//! Alerts that are not delivered.
 
 use super::alerting::{Alerting, Origin, configurations};
 use super::releases::releases;
@@ -16,7 +16,7 @@ pub(crate) fn check(context: &SetContext) {
         }
         return;
     }
-    // A team's part may be quiet beneath a file that is not here.
+    // A team's partial configuration might rely on a main file outside the set.
     let whole = configurations.iter().filter(|one| {
         one.origin != Origin::Part || one.receivers.iter().all(|own| own.name != "null")
     });
@@ -33,7 +33,7 @@ pub(crate) fn check(context: &SetContext) {
         };
         let name = one.route.receiver.as_deref().unwrap_or_default();
         let message = format!(
-            "no alert reaches anybody: receiver `{name}` has no integration, nor has any other"
+            "no alert is delivered: neither `{name}` nor any other receiver has an integration"
         );
         context
             .report((one.object, one.route.mark), message)
@@ -49,14 +49,14 @@ pub(crate) fn check(context: &SetContext) {
     }
 }
 
-/// Critical alerts that reach nobody where others do.
+/// Reports undelivered critical alerts if other alerts are delivered.
 fn without_critical<'t>(context: &SetContext<'_, 't>, one: &Alerting<'t>) -> Option<()> {
     if one.origin == Origin::Part || one.active().is_empty() {
         return None;
     }
     let (route, receiver) = one.route.of_critical();
     let receiver = receiver.filter(|name| !one.is_active(name))?;
-    // Who lets only named teams' alerts through has routes for these.
+    // A configuration that routes by team handles critical alerts in those routes.
     let mut critical = one
         .route
         .selecting("severity", &|value| value.contains("critical"))
@@ -64,7 +64,7 @@ fn without_critical<'t>(context: &SetContext<'_, 't>, one: &Alerting<'t>) -> Opt
     if critical.any(|found| found.receiver.is_some_and(|name| one.is_active(name))) {
         return None;
     }
-    let message = format!("critical alerts reach nobody: receiver `{receiver}` has no integration");
+    let message = format!("critical alerts go to receiver `{receiver}`, which has no integration");
     context
         .report((one.object, route.mark), message)
         .case("critical")
@@ -73,7 +73,7 @@ fn without_critical<'t>(context: &SetContext<'_, 't>, one: &Alerting<'t>) -> Opt
     Some(())
 }
 
-/// Whether Prometheus is told of an Alertmanager besides those of the set.
+/// Whether Prometheus also uses an Alertmanager outside the set.
 fn sends_elsewhere(set: &ObjectSet<'_>) -> bool {
     let mut all = set
         .objects
@@ -87,7 +87,7 @@ fn sends_elsewhere(set: &ObjectSet<'_>) -> bool {
     })
 }
 
-/// Releases of the stack that leave Alertmanager as the chart has it: with the receiver `null`.
+/// Reports kube-prometheus-stack releases that keep the default `null` receiver.
 fn untouched(context: &SetContext) {
     let elsewhere = [
         "configSecret",
@@ -115,8 +115,10 @@ fn untouched(context: &SetContext) {
     for release in found {
         let parent = release.values.get("alertmanager").unwrap_or(release.values);
         let mark = Anchor::missing(parent, "config");
-        let message =
-            "no alert reaches anybody: the chart's own configuration has the receiver `null` alone";
+        let message = format!(
+            "{} sends all alerts to the default `null` receiver",
+            context.objects[release.object]
+        );
         context
             .report((release.object, mark), message)
             .case("chart-default")

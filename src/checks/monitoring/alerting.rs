@@ -1,4 +1,4 @@
-//! What Alertmanager is told: routes, receivers, and where these send alerts.
+//! Reads Alertmanager routes, receivers and their targets.
 
 use std::borrow::Cow;
 
@@ -11,11 +11,11 @@ use crate::yaml::{Kind, Node, Syntax, Tree, base64};
 /// One configuration of Alertmanager.
 #[derive(Debug)]
 pub(crate) struct Alerting<'t> {
-    /// Where its object stands in the set.
+    /// The index of its object in the set.
     pub(crate) object: usize,
-    /// Who wrote it.
+    /// Its origin.
     pub(crate) origin: Origin,
-    /// The route of all alerts.
+    /// The root route.
     pub(crate) route: Route<'t>,
     pub(crate) receivers: Vec<Receiver<'t>>,
 }
@@ -25,28 +25,28 @@ pub(crate) struct Alerting<'t> {
 pub(crate) enum Origin {
     /// A file of Alertmanager.
     File,
-    /// The same, as a chart renders it: most likely its default.
+    /// A file from a rendered chart, probably its default.
     Chart,
     /// The values of a release.
     Values,
-    /// A resource whose routes go beneath somebody else's.
+    /// A custom resource whose routes are nested under a main configuration.
     Part,
 }
 
-/// A route and those beneath it.
+/// A route and its children.
 #[derive(Debug)]
 pub(crate) struct Route<'t> {
-    /// Where it names its receiver, or begins.
+    /// The location of its receiver, or of the route itself.
     pub(crate) mark: Anchor<'static, 't>,
-    /// Where it says how often an alert is repeated.
+    /// The location and value of its repeat interval.
     pub(crate) repeat: Option<(Anchor<'static, 't>, String)>,
-    /// `None` for its parent's.
+    /// `None` if it inherits its parent's receiver.
     pub(crate) receiver: Option<String>,
     matchers: Vec<Matcher>,
     routes: Vec<Route<'t>>,
 }
 
-/// What one label must be.
+/// A condition on one label.
 #[derive(Debug)]
 struct Matcher {
     name: String,
@@ -54,22 +54,22 @@ struct Matcher {
     value: String,
 }
 
-/// Somebody who is told.
+/// An alert receiver.
 #[derive(Debug)]
 pub(crate) struct Receiver<'t> {
     pub(crate) name: String,
-    /// The ways on which he is told.
+    /// Its integrations.
     pub(crate) channels: Vec<Channel<'t>>,
 }
 
-/// One way to tell somebody.
+/// One integration of a receiver.
 #[derive(Debug)]
 pub(crate) struct Channel<'t> {
-    /// The URL or host, with its place; `None` where it is a service of somebody's, or kept in a Secret.
+    /// The URL or host with its location; `None` for a hosted service or a URL in a Secret.
     pub(crate) target: Option<(Anchor<'static, 't>, String)>,
 }
 
-/// How a part of a configuration becomes a place.
+/// Maps a configuration node to a location in the manifest.
 type At<'a, 'd, 't> = &'a dyn Fn(Node<'d>) -> Anchor<'static, 't>;
 
 /// Every configuration of a set that can be read.
@@ -115,7 +115,7 @@ pub(crate) fn configurations<'t>(set: &ObjectSet<'t>) -> Vec<Alerting<'t>> {
     found
 }
 
-/// `alertmanager.yaml`, or any file of an object that is called after Alertmanager.
+/// Matches `alertmanager.yaml`, or any file in an object that is named after Alertmanager.
 fn is_configuration_key(value: Node<'_>, object: &str) -> bool {
     let key = value.key_text().unwrap_or_default();
     let is_yaml = key.ends_with(".yaml") || key.ends_with(".yml");
@@ -168,7 +168,7 @@ fn read<'d, 't>(
     })
 }
 
-/// How deep routes are read.
+/// Maximum nesting depth of routes.
 const MAX_DEPTH: usize = 16;
 
 impl<'t> Route<'t> {
@@ -188,15 +188,15 @@ impl<'t> Route<'t> {
         }
     }
 
-    /// The names of all receivers that it leads to.
+    /// Returns the receivers of this route and its children.
     pub(super) fn receivers(&self) -> Vec<&str> {
         let mut found: Vec<&str> = self.receiver.as_deref().into_iter().collect();
         found.extend(self.routes.iter().flat_map(Self::receivers));
         found
     }
 
-    /// The first route, depth first, that says of a label that it is this value, with the receiver and the repetition that it
-    /// has or inherits.
+    /// Returns the first route (depth first) that matches a label value, with its effective receiver and repeat
+    /// interval.
     pub(super) fn selecting<'r>(
         &'r self,
         label: &str,
@@ -223,7 +223,7 @@ impl<'t> Route<'t> {
         })
     }
 
-    /// The route that takes an alert of which nothing is known but that it is critical.
+    /// Returns the route for an alert whose only known label is its critical severity.
     pub(super) fn of_critical(&self) -> (&Self, Option<&str>) {
         let takes = |route: &&Self| {
             route.matchers.iter().all(|matcher| {
@@ -248,7 +248,7 @@ impl<'t> Route<'t> {
     }
 }
 
-/// A route that was looked for.
+/// The result of a route search.
 #[derive(Debug)]
 pub(super) struct Selected<'r, 't> {
     pub(super) route: &'r Route<'t>,
@@ -256,7 +256,7 @@ pub(super) struct Selected<'r, 't> {
     pub(super) repeat: Option<&'r (Anchor<'static, 't>, String)>,
 }
 
-/// The matchers of a route in every form there is: `match`, `match_re`, `matchers` as strings or as mappings.
+/// Reads `match`, `match_re` and `matchers` (as strings or mappings).
 fn matchers(node: Node<'_>) -> Vec<Matcher> {
     let mut found = Vec::new();
     for (key, operator) in [("match", "="), ("match_re", "=~")] {
@@ -305,7 +305,7 @@ fn matcher(text: &str) -> Option<Matcher> {
     })
 }
 
-/// Fields of a channel that name where it goes.
+/// Fields that hold an integration's target.
 const TARGETS: &[&str] = &[
     "url",
     "webhook_url",
@@ -347,7 +347,7 @@ impl<'t> Receiver<'t> {
 }
 
 impl<'t> Alerting<'t> {
-    /// Whether a receiver tells anybody. One that is filled in later may.
+    /// Whether a receiver has an integration. A placeholder might.
     pub(super) fn is_active(&self, receiver: &str) -> bool {
         placeholder::is_unknown(receiver)
             || self
@@ -356,7 +356,7 @@ impl<'t> Alerting<'t> {
                 .any(|own| own.name == receiver && !own.channels.is_empty())
     }
 
-    /// The receivers that alerts reach and that tell somebody.
+    /// Returns the routed receivers that have an integration.
     pub(crate) fn active(&self) -> Vec<&Receiver<'t>> {
         let reached = self.route.receivers();
         let mut found: Vec<_> = self

@@ -1,4 +1,4 @@
-//! Monitoring whose own death nobody notices.
+//! Monitoring without an external heartbeat.
 
 use super::alerting::{Alerting, Origin, configurations};
 use super::inside::Inside;
@@ -7,10 +7,10 @@ use crate::rule::{Anchor, Diagnostic, SetContext};
 use crate::value::duration;
 use crate::yaml::Node;
 
-/// Alerts that always fire: kube-prometheus' and the older name of it.
+/// The current and older names of the always-firing alert in kube-prometheus.
 const ALWAYS: &[&str] = &["Watchdog", "DeadMansSwitch"];
 
-/// What a job says that tells somebody outside that it is alive.
+/// Words that identify a heartbeat job.
 const HEARTBEATS: &[&str] = &[
     "hc-ping.com",
     "healthchecks",
@@ -19,7 +19,7 @@ const HEARTBEATS: &[&str] = &[
     "uptime",
 ];
 
-/// How many seconds may pass between two signs of life.
+/// Maximum heartbeat interval, in seconds.
 const LONGEST_REPEAT: f64 = 15.0 * 60.0;
 
 pub(crate) fn check(context: &SetContext) {
@@ -42,14 +42,24 @@ pub(crate) fn check(context: &SetContext) {
         violation(context, one, mark, message).case(case);
         return;
     }
-    // A team's resource sees its own namespace's alerts alone.
+    // A team's resource matches only alerts from its own namespace.
     let whole = told.into_iter().find(|one| one.origin != Origin::Part);
     if let Some(one) = whole {
-        violation(context, one, one.route.mark, "no route takes the alert that always fires to somebody who misses it: silence looks like health").case("unrouted").likely();
+        violation(
+            context,
+            one,
+            one.route.mark,
+            format!(
+                "{} has no route for the heartbeat alert",
+                context.objects[one.object]
+            ),
+        )
+        .case("unrouted")
+        .likely();
     }
 }
 
-/// Whether somebody outside misses a sign of life of this monitoring.
+/// Whether an external system would notice a monitoring outage.
 pub(super) fn is_watched(set: &ObjectSet<'_>) -> bool {
     if is_watched_otherwise(set) {
         return true;
@@ -78,9 +88,8 @@ fn judge<'t>(set: &ObjectSet<'t>, one: &Alerting<'t>, inside: &Inside<'_, 't>) -
     };
     let receiver = selected.receiver.unwrap_or_default();
     if !one.is_active(receiver) {
-        let message = format!(
-            "the alert that always fires goes to `{receiver}`, which tells nobody: silence looks like health"
-        );
+        let message =
+            format!("the heartbeat alert goes to receiver `{receiver}`, which has no integration");
         return Verdict::Bad("dropped", selected.route.mark, message);
     }
     let namespace = set.objects[one.object].namespace.as_deref();
@@ -101,14 +110,14 @@ fn judge<'t>(set: &ObjectSet<'t>, one: &Alerting<'t>, inside: &Inside<'_, 't>) -
         return Verdict::Bad(
             "in-cluster",
             mark,
-            "who misses the alert that always fires is in the cluster that it is about".to_owned(),
+            format!("the heartbeat alert goes to receiver `{receiver}` in the same cluster"),
         );
     }
     if let Some((mark, text)) = selected.repeat
         && duration::prometheus_seconds(text).is_some_and(|repeat| repeat > LONGEST_REPEAT)
     {
         let message =
-            format!("a sign of life every `{text}`: nobody notices sooner that monitoring is dead");
+            format!("the heartbeat alert reaches receiver `{receiver}` only every `{text}`");
         return Verdict::Bad("rare", *mark, message);
     }
     Verdict::Good
@@ -126,7 +135,7 @@ fn violation<'c, 't>(
         .info_if(is_default)
 }
 
-/// Whether metrics go to a system outside, which notices when they stop, or a job says that it is alive.
+/// Whether metrics go to an external system or a job sends a heartbeat.
 fn is_watched_otherwise(set: &ObjectSet<'_>) -> bool {
     let writes_out = set.objects.iter().any(|object| {
         let writes = object.root.items_at("/spec/remoteWrite");

@@ -1,4 +1,4 @@
-//! What of a set is reached at a host that an alert is sent to.
+//! Decides whether an alert target is inside the cluster.
 
 use std::borrow::Cow;
 
@@ -14,7 +14,7 @@ pub(super) struct Inside<'s, 't> {
     routed: FxHashMap<Cow<'t, str>, usize>,
 }
 
-/// Parts of names of Services that only hand alerts on to somebody outside.
+/// Name fragments of Services that only relay alerts.
 const RELAYS: &[&str] = &[
     "bot", "bridge", "discord", "gateway", "mail", "matrix", "msteams", "pushover", "relay",
     "signal", "sms", "smtp", "sns", "teams", "telegram",
@@ -36,7 +36,7 @@ impl<'s, 't> Inside<'s, 't> {
         Self { graph, routed }
     }
 
-    /// Whether a URL or host is in the cluster, and what is there goes no further, as far as can be seen.
+    /// Whether a URL or host is in the cluster and does not appear to be a relay.
     pub(super) fn ends_at(&self, target: &str, namespace: Option<&str>) -> bool {
         let Some(host) = host_of(target) else {
             return false;
@@ -64,7 +64,7 @@ impl<'s, 't> Inside<'s, 't> {
         }
     }
 
-    /// Whether a workload is told of a place outside, to which it may hand alerts on.
+    /// Whether a workload has an external address to which it might forward alerts.
     fn hands_on(&self, workload: usize) -> bool {
         let Some(workload) = self.graph.workload(workload) else {
             return true;
@@ -77,7 +77,7 @@ fn is_relay(name: &str) -> bool {
     RELAYS.iter().any(|part| name.contains(part))
 }
 
-/// What a workload's containers are told; a Secret or ConfigMap may tell them more.
+/// Returns the settings of a workload's containers. Secrets and ConfigMaps can add more.
 fn texts<'t>(workload: Workload<'_, 't>) -> Vec<Cow<'t, str>> {
     let mut found = Vec::new();
     for container in workload.pod.containers() {
@@ -96,7 +96,7 @@ fn texts<'t>(workload: Workload<'_, 't>) -> Vec<Cow<'t, str>> {
     found
 }
 
-/// Stands for what a workload is told in a place that is not read.
+/// A placeholder for settings that are not read.
 const SECRET: &str = "https://unknown.example";
 
 fn is_outside(text: &str) -> bool {

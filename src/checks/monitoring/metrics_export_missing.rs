@@ -1,4 +1,4 @@
-//! Metrics of which the only copy is in the cluster that they are about.
+//! Metrics that are stored only in the monitored cluster.
 
 use super::monitors::GROUP;
 use super::releases::releases;
@@ -6,10 +6,10 @@ use crate::manifest::ClusterRole;
 use crate::rule::{Anchor, SetContext};
 use crate::yaml::Node;
 
-/// What takes metrics elsewhere, in a `Prometheus` or in the chart's `prometheusSpec`.
+/// Fields that export metrics, in a `Prometheus` or the chart's `prometheusSpec`.
 pub(super) const EXPORTS: &[&str] = &["remoteWrite", "thanos", "additionalRemoteWrite"];
 
-const WORDS: &str = "the only copy of the metrics is in the cluster that they are about";
+const MESSAGE: &str = "stores metrics only in the cluster that it monitors";
 
 pub(crate) fn check(context: &SetContext) {
     use ClusterRole::{Monitoring, Tools};
@@ -26,7 +26,10 @@ pub(crate) fn check(context: &SetContext) {
         let spec = spec.filter(|spec| !exports(*spec));
         if let Some(spec) = spec {
             context
-                .report((index, missing(spec)), WORDS)
+                .report(
+                    (index, missing(spec)),
+                    format!("{} {MESSAGE}", context.objects[index]),
+                )
                 .case("resource");
         }
     }
@@ -43,13 +46,16 @@ pub(crate) fn check(context: &SetContext) {
             .or_else(|| release.values.get("prometheus"))
             .unwrap_or(release.values);
         context
-            .report((release.object, missing(parent)), WORDS)
+            .report(
+                (release.object, missing(parent)),
+                format!("{} {MESSAGE}", context.objects[release.object]),
+            )
             .case("release")
             .likely();
     }
 }
 
-/// Whether metrics are taken elsewhere.
+/// Whether metrics are exported.
 pub(super) fn exports(spec: Node<'_>) -> bool {
     EXPORTS
         .iter()

@@ -1,4 +1,4 @@
-//! Metrics that a workload offers and nobody takes.
+//! Metrics ports that are not scraped.
 
 use rustc_hash::FxHashSet;
 
@@ -7,10 +7,10 @@ use crate::manifest::{ObjectSet, Workload, WorkloadRole};
 use crate::rule::{Anchor, SetContext};
 use crate::yaml::Node;
 
-/// What scrapes by annotations, or by rules of its own.
+/// Scrapers that use annotations or their own configuration.
 const OWN_RULES: &[WorkloadRole] = &[WorkloadRole::TelemetryAgent];
 
-/// Kinds of the operators that say what is scraped.
+/// Operator kinds that define scrape targets.
 const MONITORS: &[(&str, &str)] = &[
     (GROUP, "ServiceMonitor"),
     (GROUP, "PodMonitor"),
@@ -38,8 +38,14 @@ pub(crate) fn check(context: &SetContext) {
             continue;
         }
         let message = match what {
-            Offer::Port(name) => format!("nothing of the set scrapes port `{name}`"),
-            Offer::Annotation => "the Prometheus operator does not read this annotation: nothing of the set scrapes these pods".to_owned(),
+            Offer::Port(name) => format!(
+                "metrics port `{name}` of {} is not scraped",
+                workload.object
+            ),
+            Offer::Annotation => format!(
+                "the Prometheus operator ignores the scrape annotation of {}",
+                workload.object
+            ),
         };
         let case = match mark {
             Anchor::Key(_) => "annotation",
@@ -52,7 +58,8 @@ pub(crate) fn check(context: &SetContext) {
     }
 }
 
-/// Rules that are not read here: of an agent, of a Prometheus without operator, of a ScrapeConfig or VictoriaMetrics' own.
+/// Whether the set has scrape rules that are not read here: an agent, plain Prometheus, a ScrapeConfig or
+/// VictoriaMetrics.
 fn scrapes_otherwise(set: &ObjectSet<'_>) -> bool {
     let graph = set.graph();
     let mut plain = graph.playing(WorkloadRole::Prometheus);
@@ -70,7 +77,7 @@ fn scrapes_otherwise(set: &ObjectSet<'_>) -> bool {
         })
 }
 
-/// The workloads that a monitor selects, by their pods or by a Service of theirs.
+/// Returns the workloads that a monitor selects, directly or through a Service.
 fn covered(set: &ObjectSet<'_>) -> FxHashSet<usize> {
     let targets = Targets::of(set);
     let mut covered = FxHashSet::default();
@@ -87,13 +94,13 @@ fn covered(set: &ObjectSet<'_>) -> FxHashSet<usize> {
     covered
 }
 
-/// What tells that there are metrics.
+/// The evidence that a workload exposes metrics.
 enum Offer {
     Port(String),
     Annotation,
 }
 
-/// Names of ports at which metrics are offered.
+/// Names of metrics ports.
 const PORTS: &[&str] = &[
     "metrics",
     "http-metrics",

@@ -1,4 +1,4 @@
-//! Whether anybody watches, and whether anybody is told.
+//! Rules about metrics and alerts.
 
 pub(super) mod alert_receiver_in_cluster;
 pub(super) mod alert_receiver_missing;

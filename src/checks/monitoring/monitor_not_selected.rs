@@ -1,4 +1,4 @@
-//! Monitors and rules that no Prometheus takes.
+//! Monitors and rules that no Prometheus selects.
 
 use rustc_hash::FxHashMap;
 
@@ -9,7 +9,7 @@ use crate::rule::{Anchor, SetContext};
 use crate::value::placeholder;
 use crate::yaml::Node;
 
-/// Kinds that are selected, with the beginning of the fields that select them.
+/// The selectable kinds, with the prefix of their selector fields.
 const KINDS: &[(&str, &str)] = &[
     ("ServiceMonitor", "serviceMonitor"),
     ("PodMonitor", "podMonitor"),
@@ -21,7 +21,7 @@ const KINDS: &[(&str, &str)] = &[
 /// Kinds that select.
 const SELECTING: &[&str] = &["Prometheus", "PrometheusAgent", "ThanosRuler"];
 
-/// How many of them count: more stand only in a set that was made to be slow.
+/// Maximum number of selecting objects, to bound the work on hostile input.
 const MOST: usize = 32;
 
 pub(crate) fn check(context: &SetContext) {
@@ -36,7 +36,7 @@ pub(crate) fn check(context: &SetContext) {
         .filter(|(_, object)| SELECTING.contains(&&*object.kind))
         .take(MOST)
         .collect();
-    // Agents of others take monitors, too, by rules of their own.
+    // Other agents also read monitors, with their own selectors.
     let has_others = [WorkloadRole::TelemetryAgent, WorkloadRole::MetricsAgent]
         .into_iter()
         .any(|role| {
@@ -67,7 +67,7 @@ pub(crate) fn check(context: &SetContext) {
     }
 }
 
-/// node-exporter sends nothing on.
+/// node-exporter only exposes metrics and is not an agent.
 fn is_exporter(set: &ObjectSet<'_>, index: usize) -> bool {
     set.objects[index].name.contains("exporter")
 }
@@ -87,14 +87,14 @@ fn judge<'t>(
     let key = format!("{field}Selector");
     let selector = first.root.get("spec").and_then(|spec| spec.get(&key));
     let (node, text) = match selector {
-        Some(node) => (Anchor::Key(node), "this selects others".to_owned()),
+        Some(node) => (Anchor::Key(node), "selector does not match".to_owned()),
         None => (
             Anchor::Value(context.name_of(*at).node),
-            format!("without `{key}` it selects none"),
+            format!("`{key}` is not set"),
         ),
     };
     let message = format!(
-        "no Prometheus selects {} `{}`: it is ignored",
+        "{} `{}` is not selected by any Prometheus",
         object.kind, object.name
     );
     context
@@ -103,7 +103,7 @@ fn judge<'t>(
     Some(())
 }
 
-/// What one Prometheus takes of a kind.
+/// The selectors of one Prometheus for one kind.
 struct Choice<'s, 't> {
     by: &'s Object<'t>,
     selector: Option<Selector<'t>>,
@@ -176,7 +176,7 @@ impl<'t> Namespaces<'t> {
         )
     }
 
-    /// Whether a selector chooses a namespace, as far as its labels are known.
+    /// Whether a selector might match a namespace, given its known labels.
     fn may_be_chosen(&self, selector: &Selector<'_>, namespace: Option<&str>) -> bool {
         let Some(namespace) = namespace else {
             return true;

@@ -1,4 +1,4 @@
-//! Monitors that scrape a port which nothing that they select has.
+//! Monitors that refer to a missing port.
 
 use std::borrow::Cow;
 
@@ -16,7 +16,7 @@ pub(crate) fn check(context: &SetContext) {
     let targets = Targets::of(context);
     for monitor in &monitors {
         let selected = targets.selected(monitor);
-        // Without a label it selects whatever there is, here and elsewhere.
+        // An empty selector also matches objects outside the set.
         let mut places = selected.iter().copied().chain([monitor.index]);
         let is_patched = places.any(|place| context.graph().is_patched_at(place));
         if is_patched || selected.is_empty() || monitor.selector.equalities().next().is_none() {
@@ -59,23 +59,23 @@ fn judge<'t>(
     let first = *selected.first()?;
     let object = &context.objects[first];
     let message = format!(
-        "`{wanted}` is the name of no port of {} `{}`: nothing is scraped",
+        "{} `{}` has no port named `{wanted}`, so nothing is scraped",
         object.kind, object.name
     );
     let near = near::within(&wanted, names.iter().map(|name| &**name), 2);
     let all: Vec<_> = names.iter().map(|name| format!("`{name}`")).collect();
     let help = match near {
-        Some(near) => format!("name a port that is there: `{near}`"),
-        None => format!("name a port that is there: {}", all.join(", ")),
+        Some(near) => format!("use an existing port: `{near}`"),
+        None => format!("use an existing port: {}", all.join(", ")),
     };
     context
         .report((monitor.index, node), message)
-        .label(context.name_of(first), "this is selected")
+        .label(context.name_of(first), "selected by the monitor")
         .help(help);
     Some(())
 }
 
-/// The names of the ports of Services. A port without a name has none.
+/// Returns the port names of Services.
 fn service_ports<'t>(set: &ObjectSet<'t>, services: &[usize]) -> Vec<Cow<'t, str>> {
     let ports = services
         .iter()
@@ -89,7 +89,7 @@ fn service_ports<'t>(set: &ObjectSet<'t>, services: &[usize]) -> Vec<Cow<'t, str
     names
 }
 
-/// The pods behind Services; `None` where one of them has pods that are not in the set.
+/// Returns the pods behind Services; `None` if any are outside the set.
 fn pods_of(set: &ObjectSet<'_>, services: &[usize]) -> Option<Vec<usize>> {
     let mut found = Vec::new();
     for &service in services {
@@ -107,8 +107,7 @@ fn pods_of(set: &ObjectSet<'_>, services: &[usize]) -> Option<Vec<usize>> {
     Some(found)
 }
 
-/// The names of the ports of pods; `None` where a container may have more than it says: an operator's, or one that is
-/// injected.
+/// Returns the port names of pods; `None` if an operator or injector might add ports.
 fn pod_ports<'t>(set: &ObjectSet<'t>, workloads: &[usize]) -> Option<Vec<Cow<'t, str>>> {
     let mut names = Vec::new();
     for &index in workloads {

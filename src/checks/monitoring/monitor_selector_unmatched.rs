@@ -7,7 +7,7 @@ use crate::rule::{Anchor, SetContext, label_at_name};
 use crate::value::near;
 use crate::yaml::Node;
 
-/// What the Prometheus operator, or a cluster's installer, makes the Services of.
+/// Components whose Services the Prometheus operator or the installer creates.
 const COMPONENTS: &[&str] = &[
     "apiserver",
     "kubelet",
@@ -34,7 +34,10 @@ pub(crate) fn check(context: &SetContext) {
             .any(|external| external == name);
         if monitor.takes_all() {
             let what = monitor.scraped.words();
-            let message = format!("this selects every {what} of its namespace, and those to come");
+            let message = format!(
+                "{} selects every {what} in its namespace",
+                context.objects[monitor.index]
+            );
             let mark = Anchor::Key(monitor.node);
             context
                 .report((monitor.index, mark), message)
@@ -55,7 +58,10 @@ pub(crate) fn check(context: &SetContext) {
 fn judge<'t>(context: &SetContext<'_, 't>, monitor: &Monitor<'_, 't>, targets: &Targets<'_, 't>) {
     let first = targets.population(monitor).next();
     let what = monitor.scraped.words();
-    let message = format!("no {what} has these labels: nothing is scraped");
+    let message = format!(
+        "{} selects no {what}, so nothing is scraped",
+        context.objects[monitor.index]
+    );
     let violation = |confidence| {
         context
             .report((monitor.index, Anchor::Key(monitor.node)), message.clone())
@@ -67,12 +73,12 @@ fn judge<'t>(context: &SetContext<'_, 't>, monitor: &Monitor<'_, 't>, targets: &
             .case("near-miss")
             .label((index, other), text)
             .help(format!(
-                "ask for the label that is there: `{label}: {}`",
+                "select the existing label: `{label}: {}`",
                 other.text()
             ));
         return;
     }
-    // Operators make Services of their own for what they are asked to run.
+    // Operators create Services for their custom resources.
     let has_makers = context.objects.iter().any(|object| {
         object.group().contains('.')
             && !object.is_builtin()
@@ -83,7 +89,7 @@ fn judge<'t>(context: &SetContext<'_, 't>, monitor: &Monitor<'_, 't>, targets: &
         violation(Confidence::Possible).case("possible");
         return;
     }
-    let text = format!("a {what} that it does not select");
+    let text = format!("this {what} does not match");
     let label = witness.map(|witness| label_at_name(context, witness, text));
     violation(if context.cluster.complete {
         Confidence::Certain
@@ -95,7 +101,7 @@ fn judge<'t>(context: &SetContext<'_, 't>, monitor: &Monitor<'_, 't>, targets: &
     .labels(label);
 }
 
-/// The Service that may be meant and stand in another folder: it mostly bears the name of its monitor.
+/// Returns the Service to look for in other sets. It usually has the monitor's name.
 fn elsewhere(set: &ObjectSet<'_>, monitor: &Monitor<'_, '_>) -> Option<ObjectName> {
     let Object {
         name, namespace, ..
@@ -111,7 +117,7 @@ fn elsewhere(set: &ObjectSet<'_>, monitor: &Monitor<'_, '_>) -> Option<ObjectNam
     })
 }
 
-/// The label of something in sight that is one letter away from what is asked for, all others being right.
+/// Finds a target that matches except for a one-letter difference in one label.
 fn nearly_selected<'t>(
     monitor: &Monitor<'_, 't>,
     targets: &Targets<'_, 't>,

@@ -1,4 +1,4 @@
-//! Monitoring that stands still together with the storage that it watches.
+//! Monitoring that depends on the storage that it monitors.
 
 use super::dead_mans_switch_missing::is_watched;
 use super::metrics_export_missing::exports;
@@ -7,8 +7,7 @@ use crate::manifest::Object;
 use crate::rule::{Diagnostic, SetContext};
 use crate::value::glob::matches;
 
-/// Storage whose servers are pods of the cluster: the provisioner, the group and kind by which it is known that it is this cluster, and
-/// its name.
+/// In-cluster storage systems: the provisioner, the group and kind that show it runs here, and its name.
 const SYSTEMS: &[(&str, &str, &str, &str)] = &[
     ("*.rbd.csi.ceph.com", "ceph.rook.io", "CephCluster", "Ceph"),
     (
@@ -33,7 +32,7 @@ const SYSTEMS: &[(&str, &str, &str, &str)] = &[
     ),
 ];
 
-/// How many objects of a kind are looked at for the storage's servers.
+/// Maximum number of objects per kind to search for storage servers.
 const MOST_COMPARED: usize = 1024;
 
 pub(crate) fn check(context: &SetContext) {
@@ -43,7 +42,7 @@ pub(crate) fn check(context: &SetContext) {
             found.extend(judge(context, index, object));
         }
     }
-    // Who misses a sign of life outside learns of the stall.
+    // An external heartbeat would detect the stall.
     if !found.is_empty() && is_watched(context) {
         found.into_iter().for_each(Diagnostic::cancel);
     }
@@ -74,11 +73,13 @@ fn judge<'c, 't>(
         Some((server?.0, words))
     })?;
     let message = format!(
-        "{} `{}` stands still together with {words}, which it is to watch",
+        "{} `{}` stores its data on {words}, which it monitors",
         object.kind, object.name
     );
-    Some(context.report((index, class), message).likely().label(
-        context.name_of(server),
-        format!("{words} is in the same cluster"),
-    ))
+    Some(
+        context
+            .report((index, class), message)
+            .likely()
+            .label(context.name_of(server), format!("{words} defined here")),
+    )
 }

@@ -1,4 +1,4 @@
-//! Monitoring that one node takes with it.
+//! Monitoring that does not survive a node failure.
 
 use super::monitors::GROUP;
 use super::releases::{Release, releases};
@@ -39,7 +39,8 @@ pub(crate) fn check(context: &SetContext) {
     }
 }
 
-/// What kube-prometheus-stack makes one pod of: <https://github.com/prometheus-community/helm-charts>.
+/// The kube-prometheus-stack components that default to one replica:
+/// <https://github.com/prometheus-community/helm-charts>.
 const PARTS: &[(&str, &str, &str)] = &[
     ("prometheus", "prometheusSpec", "Prometheus"),
     ("alertmanager", "alertmanagerSpec", "Alertmanager"),
@@ -59,7 +60,10 @@ fn of_release<'t>(context: &SetContext<'_, 't>, release: &Release<'t>) {
         }
         let missing = Anchor::missing(spec.or(part).unwrap_or(release.values), "replicas");
         let mark = replicas.map_or(missing, Anchor::Value);
-        let message = format!("{what} is one pod: the node that it is on takes it along");
+        let message = format!(
+            "{what} of {} has a single replica",
+            context.objects[release.object]
+        );
         context
             .report((release.object, mark), message)
             .case("single")
@@ -69,7 +73,7 @@ fn of_release<'t>(context: &SetContext<'_, 't>, release: &Release<'t>) {
 
 fn single(object: &Object<'_>) -> String {
     format!(
-        "{} `{}` is one pod: the node that it is on takes it along",
+        "{} `{}` has a single replica and stops when its node fails",
         object.kind, object.name
     )
 }
@@ -93,7 +97,7 @@ fn of_resource<'t>(
             let spread = ["affinity", "topologySpreadConstraints"];
             let is_spread = spread.iter().any(|field| spec.get(field).is_some());
             let message = format!(
-                "all {many} pods of {} `{}` may be on one node",
+                "all {many} replicas of {} `{}` can run on one node",
                 object.kind, object.name
             );
             let mark = Anchor::missing(spec, "topologySpreadConstraints");

@@ -1,4 +1,4 @@
-//! Metrics that are gone when their pod moves.
+//! Metrics on ephemeral storage.
 
 use super::monitors::GROUP;
 use super::releases::{Release, releases};
@@ -23,9 +23,8 @@ pub(crate) fn check(context: &SetContext) {
         };
         let name = server.container.text_at("name").unwrap_or_default();
         let directory = &server.directory;
-        let message = format!(
-            "container `{name}` keeps its metrics (`{directory}`) in a place that goes with the pod"
-        );
+        let message =
+            format!("container `{name}` stores metrics (`{directory}`) on ephemeral storage");
         let writes_out = server
             .arguments
             .iter()
@@ -41,7 +40,7 @@ pub(crate) fn check(context: &SetContext) {
     }
 }
 
-/// The chart makes an `emptyDir` of storage that is not asked for, too:
+/// The chart also defaults to an `emptyDir`:
 /// <https://github.com/prometheus-community/helm-charts/blob/main/charts/kube-prometheus-stack/values.yaml>.
 fn of_release<'t>(
     context: &SetContext<'_, 't>,
@@ -64,7 +63,10 @@ fn of_release<'t>(
             "storageSpec",
         ),
     };
-    let message = "Prometheus keeps its metrics in an `emptyDir`, which goes with the pod";
+    let message = format!(
+        "Prometheus of {} stores its metrics in an `emptyDir`",
+        context.objects[release.object]
+    );
     context
         .report((release.object, mark), message)
         .case("release")
@@ -73,7 +75,7 @@ fn of_release<'t>(
     Some(())
 }
 
-/// Resources of operators that make an `emptyDir` of storage that is not asked for.
+/// Checks custom resources whose storage defaults to an `emptyDir`.
 fn of_operator<'t>(
     context: &SetContext<'_, 't>,
     index: usize,
@@ -114,8 +116,7 @@ fn of_operator<'t>(
     });
     let name = &object.name;
     let kind = &object.kind;
-    let message =
-        format!("{kind} `{name}` keeps its {what} in an `emptyDir`, which goes with the pod");
+    let message = format!("{kind} `{name}` stores its {what} in an `emptyDir`");
     context
         .report((index, mark), message)
         .case(case)

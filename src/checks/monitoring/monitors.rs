@@ -1,4 +1,4 @@
-//! ServiceMonitors and PodMonitors, and what they select.
+//! Resolves the targets of ServiceMonitors and PodMonitors.
 
 use std::borrow::Cow;
 
@@ -12,11 +12,10 @@ use crate::yaml::Node;
 /// The API group of the Prometheus operator.
 pub(super) const GROUP: &str = "monitoring.coreos.com";
 
-/// How many objects are compared to find those that a monitor selects: more share its rarest label only in a set that was
-/// made to be slow.
+/// Maximum number of candidates per monitor, to bound the work on hostile input.
 const MOST_COMPARED: usize = 1024;
 
-/// What one kind of monitor scrapes.
+/// The kind of target that a monitor scrapes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Scraped {
     /// Services, by their own labels.
@@ -26,7 +25,7 @@ pub(super) enum Scraped {
 }
 
 impl Scraped {
-    /// One of them.
+    /// Its name in messages.
     pub(super) fn words(self) -> &'static str {
         match self {
             Self::Services => "Service",
@@ -38,17 +37,17 @@ impl Scraped {
 /// A monitor whose selector is known.
 #[derive(Debug)]
 pub(super) struct Monitor<'s, 't> {
-    /// Where it stands in the set.
+    /// Its index in the set.
     pub(super) index: usize,
     pub(super) object: &'s Object<'t>,
     pub(super) scraped: Scraped,
     pub(super) selector: Selector<'t>,
-    /// The selector's place.
+    /// The selector's node.
     pub(super) node: Node<'t>,
     namespaces: Namespaces<'t>,
 }
 
-/// In which namespaces a monitor looks.
+/// The namespaces that a monitor searches.
 #[derive(Debug)]
 enum Namespaces<'t> {
     Any,
@@ -56,7 +55,7 @@ enum Namespaces<'t> {
     Named(Vec<Cow<'t, str>>),
 }
 
-/// The monitors of a set that select by labels that are known.
+/// Returns the monitors whose selectors have no placeholders.
 pub(super) fn monitors<'s, 't>(set: &'s ObjectSet<'t>) -> Vec<Monitor<'s, 't>> {
     let objects = set.objects.iter().enumerate();
     objects
@@ -92,12 +91,12 @@ impl<'s, 't> Monitor<'s, 't> {
         })
     }
 
-    /// Whether it selects whatever there is in its own namespace.
+    /// Whether it selects everything in its own namespace.
     pub(super) fn takes_all(&self) -> bool {
         self.selector.is_empty() && matches!(self.namespaces, Namespaces::Own)
     }
 
-    /// Whether it looks into a namespace; one that is not known may be any.
+    /// Whether it searches a namespace. An unknown namespace might match.
     pub(super) fn looks_into(&self, namespace: Option<&str>) -> bool {
         match &self.namespaces {
             Namespaces::Any => true,
@@ -110,7 +109,7 @@ impl<'s, 't> Monitor<'s, 't> {
         }
     }
 
-    /// The mappings that say what is scraped, one an endpoint.
+    /// Returns the scrape endpoints.
     pub(super) fn endpoints(&self) -> impl Iterator<Item = Node<'t>> + use<'t> {
         let list = match self.scraped {
             Scraped::Services => "/spec/endpoints",
@@ -120,13 +119,13 @@ impl<'s, 't> Monitor<'s, 't> {
     }
 }
 
-/// What monitors can select, by labels.
+/// The possible targets of monitors, indexed by label.
 #[derive(Debug)]
 pub(super) struct Targets<'s, 't> {
     set: &'s ObjectSet<'t>,
     services: FxHashMap<(Cow<'t, str>, Cow<'t, str>), Vec<usize>>,
     pods: FxHashMap<(Cow<'t, str>, Cow<'t, str>), Vec<usize>>,
-    /// Where the Services stand, and where the workloads.
+    /// The indexes of the Services and of the workloads.
     all: [Vec<usize>; 2],
 }
 
@@ -159,7 +158,7 @@ impl<'s, 't> Targets<'s, 't> {
         found
     }
 
-    /// The labels by which a monitor of this kind selects the object at this place.
+    /// Returns the labels that a monitor matches for the object at this index.
     pub(super) fn labels(&self, scraped: Scraped, index: usize) -> Option<Node<'t>> {
         match scraped {
             Scraped::Services => self.set.objects[index].root.at("/metadata/labels"),
@@ -167,7 +166,7 @@ impl<'s, 't> Targets<'s, 't> {
         }
     }
 
-    /// Where those of a kind stand that a monitor looks at, whatever their labels.
+    /// Returns the candidates in a monitor's namespaces, regardless of labels.
     pub(super) fn population(&self, monitor: &Monitor<'_, 't>) -> impl Iterator<Item = usize> {
         let all = match monitor.scraped {
             Scraped::Services => &self.all[0],
@@ -177,7 +176,7 @@ impl<'s, 't> Targets<'s, 't> {
         all.filter(|&index| monitor.looks_into(self.set.objects[index].namespace.as_deref()))
     }
 
-    /// What a monitor selects.
+    /// Returns the objects that a monitor selects.
     pub(super) fn selected(&self, monitor: &Monitor<'_, 't>) -> Vec<usize> {
         let (by_label, all) = match monitor.scraped {
             Scraped::Services => (&self.services, &self.all[0]),

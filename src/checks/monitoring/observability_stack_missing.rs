@@ -1,4 +1,4 @@
-//! Clusters of which everything is known, and that nobody watches.
+//! Complete clusters without metrics or log collection.
 
 use crate::manifest::{ObjectSet, WorkloadRole};
 use crate::rule::SetContext;
@@ -22,7 +22,7 @@ pub(crate) fn check(context: &SetContext) {
             .case(case)
             .likely();
     };
-    // What is in the cluster that somebody would want to know of.
+    // Report at the first object that needs monitoring.
     let first = context
         .workloads()
         .find(|workload| workload.is_long_running())
@@ -33,18 +33,14 @@ pub(crate) fn check(context: &SetContext) {
             add(
                 first,
                 "metrics",
-                format!(
-                    "nothing in cluster `{name}` collects metrics: nobody learns that this is down"
-                ),
+                format!("cluster `{name}` has no metrics collector"),
             );
         }
         if !has(&[LogCollector, TelemetryAgent]) {
             add(
                 first,
                 "logs",
-                format!(
-                    "nothing in cluster `{name}` collects logs: those of this are gone with its pod"
-                ),
+                format!("cluster `{name}` has no log collector"),
             );
         }
     }
@@ -58,13 +54,14 @@ pub(crate) fn check(context: &SetContext) {
             scaler,
             "metrics-server",
             format!(
-                "nothing in cluster `{name}` answers how much CPU and memory pods use: this never scales"
+                "{} needs a metrics server in cluster `{name}`",
+                context.objects[scaler]
             ),
         );
     }
 }
 
-/// Whether it asks how much CPU or memory pods use.
+/// Whether the autoscaler uses CPU or memory metrics.
 fn is_by_resources(root: Node<'_>) -> bool {
     let metrics = root.items_at("/spec/metrics");
     let mut kinds = metrics.filter_map(|metric| metric.get("type"));
@@ -72,7 +69,7 @@ fn is_by_resources(root: Node<'_>) -> bool {
         || root.at("/spec/targetCPUUtilizationPercentage").is_some()
 }
 
-/// kops brings one when it is asked to: <https://kops.sigs.k8s.io/addons/#metrics-server>.
+/// kops can install a metrics server: <https://kops.sigs.k8s.io/addons/#metrics-server>.
 fn kops_has_one(set: &ObjectSet<'_>) -> bool {
     set.objects.iter().any(|object| {
         object.is("kops.k8s.io", "Cluster") && object.root.is_true("/spec/metricsServer/enabled")

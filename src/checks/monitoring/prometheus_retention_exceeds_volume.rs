@@ -1,4 +1,4 @@
-//! Prometheus that is told to keep more than its volume holds.
+//! Prometheus retention that exceeds its volume.
 
 use super::monitors::GROUP;
 use super::storage::servers;
@@ -45,7 +45,7 @@ pub(crate) fn check(context: &SetContext) {
                     .get("name")
                     .map(|name| name.text().into_owned()),
             )
-            .label((claim.object, room), "the volume");
+            .label((claim.object, room), "volume size set here");
         }
     }
 }
@@ -67,7 +67,7 @@ fn of_operator<'t>(context: &SetContext<'_, 't>, index: usize, object: &Object<'
             &size.text(),
             &room.text(),
         )
-        .label((index, room), "the volume");
+        .label((index, room), "volume size set here");
     }
     Some(())
 }
@@ -80,12 +80,13 @@ fn violation<'c, 't>(
     room: &str,
 ) -> Diagnostic<'c> {
     let message = format!(
-        "Prometheus deletes nothing before it holds `{size}`, and its volume has `{room}`: it runs full and stops"
+        "{} retains up to `{size}`, which fills its `{room}` volume",
+        context.objects[index]
     );
     context.report((index, mark), message).case("size")
 }
 
-/// Two weeks of a small cluster fit into twenty gigabytes; who keeps metrics for longer cannot know what will.
+/// Two weeks of a small cluster fit in 20 GB. Longer retention has an unpredictable size.
 fn by_time_alone<'t>(
     context: &SetContext<'_, 't>,
     index: usize,
@@ -97,29 +98,28 @@ fn by_time_alone<'t>(
     let kept = duration::prometheus_seconds(&text);
     let is_long = kept.is_some_and(|seconds| seconds > 15.0 * 86_400.0);
     if is_long {
-        let message =
-            format!("metrics are kept for `{text}`, whatever they take: the volume may run full");
+        let message = format!("{object} retains metrics for `{text}` without a size limit");
         context
             .report((index, time), message)
             .case("time-alone")
             .severity(Severity::Info)
             .likely()
-            .label((index, room), "the volume");
+            .label((index, room), "volume size set here");
     }
     Some(())
 }
 
-/// Whether a size of Prometheus is nearly all of a claim, or more: blocks that are being written come on top.
+/// Whether the retention size leaves too little room for the blocks that are being written.
 fn exceeds(size: &str, room: &str) -> Option<bool> {
     let kept = bytes(size)?;
     let room = Quantity::parse(room)?;
-    // 95 hundredths, without fractions.
+    // Compare with 95% in integer arithmetic.
     let twenty = (0..20).fold(Quantity::from_units(0), |sum, _| sum + kept);
     let nineteen = (0..19).fold(Quantity::from_units(0), |sum, _| sum + room);
     Some(!kept.is_zero() && twenty >= nineteen)
 }
 
-/// Prometheus counts by 1024 under names that others use for 1000: `units.Base2Bytes` of `alecthomas/units`.
+/// Prometheus uses decimal unit names for powers of 1024 (`units.Base2Bytes` of `alecthomas/units`).
 fn bytes(size: &str) -> Option<Quantity> {
     let number = size.trim().trim_end_matches("iB").trim_end_matches('B');
     let binary = match number.chars().last()? {

@@ -1,4 +1,4 @@
-//! Releases of charts for monitoring that somebody else renders.
+//! Unrendered releases of monitoring charts.
 
 use crate::manifest::{self, ObjectSet};
 use crate::yaml::Node;
@@ -6,7 +6,7 @@ use crate::yaml::Node;
 /// A release of kube-prometheus-stack.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Release<'t> {
-    /// Where it stands in the set.
+    /// Its index in the set.
     pub(super) object: usize,
     /// Its values.
     pub(super) values: Node<'t>,
@@ -14,10 +14,10 @@ pub(super) struct Release<'t> {
     pub(super) has_more: bool,
 }
 
-/// The chart that brings Prometheus and Alertmanager.
+/// The chart that installs Prometheus and Alertmanager.
 const CHART: &str = "kube-prometheus-stack";
 
-/// The chart that brings those of VictoriaMetrics, and takes the configuration of Alertmanager in the same place.
+/// The VictoriaMetrics equivalent, which configures Alertmanager under the same key.
 const VICTORIA: &str = "victoria-metrics-k8s-stack";
 
 /// The releases of a set that have values.
@@ -27,7 +27,7 @@ pub(super) fn releases<'s, 't>(
     of_charts(set, &[CHART])
 }
 
-/// The releases of a set that may configure Alertmanager.
+/// Returns the releases that can configure Alertmanager.
 pub(super) fn alerting_releases<'s, 't>(
     set: &'s ObjectSet<'t>,
 ) -> impl Iterator<Item = Release<'t>> + use<'s, 't> {

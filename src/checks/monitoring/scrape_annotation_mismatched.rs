@@ -1,11 +1,11 @@
-//! Annotations for Prometheus that lead to no metrics.
+//! Prometheus scrape annotations that have no effect.
 
 use crate::manifest::Workload;
 use crate::rule::{Anchor, WorkloadContext};
 use crate::value::placeholder;
 use crate::yaml::Node;
 
-/// By convention of the examples of Prometheus' own configuration.
+/// A convention from the Prometheus example configuration.
 const SCRAPE: &str = "prometheus.io/scrape";
 const PORT: &str = "prometheus.io/port";
 
@@ -14,7 +14,7 @@ pub(crate) fn check(context: &WorkloadContext) {
     wrong_port(context, context.workload);
 }
 
-/// The annotation is on what makes the pods, and neither on these nor on a Service of theirs.
+/// Reports an annotation that is only on the workload, not on its pods or Service.
 fn wrong_object<'s, 't>(
     context: &WorkloadContext<'s, 't>,
     workload: Workload<'s, 't>,
@@ -30,10 +30,7 @@ fn wrong_object<'s, 't>(
         let service = &context.objects[edge.from.object];
         service.annotation(SCRAPE).is_some()
     });
-    let message = format!(
-        "this is on the {}, and Prometheus looks at pods and Services: nothing is scraped",
-        object.kind
-    );
+    let message = format!("the scrape annotation is on {object} instead of its pods");
     let is_wrong = scrape.text() == "true" && !is_on_pods && !is_on_service;
     if is_wrong {
         context
@@ -50,7 +47,7 @@ fn on_pods<'t>(workload: Workload<'_, 't>, key: &str) -> Option<Node<'t>> {
 /// Ports of the proxy that Istio puts into pods: <https://istio.io/latest/docs/ops/deployment/application-requirements/>.
 const INJECTED: &[u16] = &[15020, 15090];
 
-/// The port is none, or none of the pod's.
+/// Reports an invalid or undeclared port.
 fn wrong_port<'s, 't>(context: &WorkloadContext<'s, 't>, workload: Workload<'s, 't>) -> Option<()> {
     let port = on_pods(workload, PORT)?;
     let text = port.text();
@@ -58,7 +55,10 @@ fn wrong_port<'s, 't>(context: &WorkloadContext<'s, 't>, workload: Workload<'s, 
         return None;
     }
     let Ok(number) = text.parse::<u16>() else {
-        let message = format!("`{text}` is no number of a port: nothing is scraped");
+        let message = format!(
+            "scrape port `{text}` of {} is not a port number",
+            context.object
+        );
         context.report(port, message).case("value");
         return Some(());
     };
@@ -71,11 +71,14 @@ fn wrong_port<'s, 't>(context: &WorkloadContext<'s, 't>, workload: Workload<'s, 
     if ports.contains(&i64::from(number)) || INJECTED.contains(&number) {
         return None;
     }
-    let message = format!("no container of the pod says that it listens at port {number}");
+    let message = format!(
+        "{} does not declare the scrape port {number}",
+        context.object
+    );
     context
         .report(port, message)
         .case("port")
-        // That a port is not listed keeps nobody from listening there.
+        // A container can listen on an undeclared port.
         .info_if(ports.is_empty());
     Some(())
 }

@@ -1,16 +1,16 @@
-//! Where Prometheus keeps its metrics.
+//! Finds the storage of Prometheus servers.
 
 use crate::checks::registry::data::{Data, data_at};
 use crate::manifest::{ObjectSet, Workload, WorkloadRole, role_of_image};
 use crate::yaml::Node;
 
-/// A server of metrics that is a plain workload.
+/// A metrics server that runs as a plain workload.
 #[derive(Clone, Debug)]
 pub(super) struct Server<'s, 't> {
     pub(super) workload: Workload<'s, 't>,
     /// The container that keeps the metrics.
     pub(super) container: Node<'t>,
-    /// The directory that it keeps them in.
+    /// Its data directory.
     pub(super) directory: String,
     /// Its arguments, as written.
     pub(super) arguments: Vec<Node<'t>>,
@@ -31,7 +31,7 @@ pub(super) fn servers<'s, 't>(set: &'s ObjectSet<'t>) -> Vec<Server<'s, 't>> {
     let long = set
         .workloads()
         .filter(|workload| workload.is_long_running());
-    // An operator knows what its own resources need.
+    // Operators manage the storage of their own resources.
     let plain = long.filter(|workload| workload.object.is_builtin());
     plain.filter_map(server).collect()
 }
@@ -62,7 +62,7 @@ fn server<'s, 't>(workload: Workload<'s, 't>) -> Option<Server<'s, 't>> {
     })
 }
 
-/// Where a flag is given, and its value; empty for one without.
+/// Returns a flag's node and value, which can be empty.
 pub(super) fn flag_of<'t>(arguments: &[Node<'t>], name: &str) -> Option<(Node<'t>, String)> {
     arguments.iter().enumerate().find_map(|(at, node)| {
         let text = node.text();
@@ -85,11 +85,11 @@ pub(super) fn flag_of<'t>(arguments: &[Node<'t>], name: &str) -> Option<(Node<'t
 }
 
 impl<'t> Server<'_, 't> {
-    /// Where the directory is.
+    /// Returns the storage behind the data directory.
     pub(super) fn data(&self) -> Option<Data<'t>> {
         let directory = match self.directory.starts_with('/') {
             true => self.directory.clone(),
-            // Relative to the image's working directory, which both programs have at their data.
+            // Relative paths start at the image's working directory.
             false => format!("/prometheus/{}", self.directory),
         };
         data_at(self.workload, self.container, &directory)

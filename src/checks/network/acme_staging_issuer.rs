@@ -1,4 +1,4 @@
-//! Hostnames that are served with certificates for tests.
+//! Hosts that use ACME staging certificates.
 
 use rustc_hash::FxHashMap;
 
@@ -14,7 +14,7 @@ const STAGING: &[&str] = &[
     "api.test4.buypass.no",
 ];
 
-/// Words in names that say that an object is for tests.
+/// Words that identify a test object.
 const MARKERS: &[&str] = &[
     "dev",
     "development",
@@ -75,7 +75,7 @@ pub(crate) fn check(context: &SetContext) {
                     .at("/spec/acme/server")
                     .unwrap_or(node),
             ),
-            "its server is for tests",
+            "staging server set here",
         )];
         if object.kind == "Certificate" {
             let secret = object.root.text_at("/spec/secretName").unwrap_or_default();
@@ -93,11 +93,11 @@ pub(crate) fn check(context: &SetContext) {
                 context,
                 user.object,
                 user.secret,
-                "it is served here",
+                "certificate served here",
             ));
         }
         let message = format!(
-            "certificates of `{}` are trusted by no browser",
+            "{object} uses the untrusted staging issuer `{}`",
             node.text()
         );
         context
@@ -107,7 +107,7 @@ pub(crate) fn check(context: &SetContext) {
     }
 }
 
-/// The issuer that an object asks for a certificate, with its kind.
+/// Returns the name and kind of the issuer that an object uses.
 fn asked_by<'t>(object: &Object<'t>) -> Option<(Node<'t>, String)> {
     let root = object.root;
     match (object.group(), &*object.kind) {
@@ -128,7 +128,7 @@ fn asked_by<'t>(object: &Object<'t>) -> Option<(Node<'t>, String)> {
     }
 }
 
-/// Whether a name, a namespace or a hostname of the object says that it is for tests.
+/// Whether the name, namespace or hostname identifies a test object.
 fn is_marked(object: &Object<'_>) -> bool {
     let is_word = |text: &str| {
         let mut words = text.split(|c: char| !c.is_ascii_alphanumeric());

@@ -1,4 +1,4 @@
-//! Surfaces by which a cluster or a machine is ruled, open to the outside.
+//! Admin interfaces that are exposed outside the cluster.
 
 use super::exposure::{Exposure, exposures, violation};
 use crate::checks::registry::exposure::is_filtered;
@@ -7,9 +7,9 @@ use crate::rule::WorkloadContext;
 use crate::value::ImageReference;
 use crate::yaml::Node;
 
-/// Images, by the end of their path, that serve such a surface, and let whoever comes in run code, read everything or change it.
+/// Path suffixes of images whose users can run code or access all data.
 ///
-/// From the documentation of each about who may come in when nothing is configured, and
+/// Sources: each project's documentation of its default authentication, and
 /// <https://microsoft.github.io/Threat-Matrix-for-Kubernetes/techniques/Exposed%20sensitive%20interfaces/>.
 const IMAGES: &[&str] = &[
     "alertmanager",
@@ -42,7 +42,7 @@ const IMAGES: &[&str] = &[
     "weave-scope",
 ];
 
-/// Annotations by which a proxy asks who comes in.
+/// Annotations that enable authentication at a proxy.
 const ASKING: &[&str] = &[
     "alb.ingress.kubernetes.io/auth-type",
     "haproxy.org/auth-type",
@@ -55,7 +55,7 @@ const ASKING: &[&str] = &[
     "traefik.ingress.kubernetes.io/router.middlewares",
 ];
 
-/// Containers beside the surface that ask who comes in.
+/// Images of authenticating sidecars.
 const ASKING_IMAGES: &[&str] = &["kube-rbac-proxy", "oauth2-proxy"];
 
 pub(crate) fn check(context: &WorkloadContext) -> Option<()> {
@@ -77,7 +77,7 @@ pub(crate) fn check(context: &WorkloadContext) -> Option<()> {
     }
     let mut ways = exposures(context, workload).into_iter();
     let exposure = ways.find(|way| !asks(context, way))?;
-    let what = "this surface is open to the outside";
+    let what = "has an admin interface exposed";
     violation(context, image, &exposure, what).likely();
     Some(())
 }
@@ -89,7 +89,7 @@ fn is_one_of(image: Node<'_>, names: &[&str]) -> bool {
     name.is_some_and(|name| names.contains(&name))
 }
 
-/// Whether a way in lets in only whom it knows, or hands that to something else.
+/// Whether an entry point restricts access or delegates authentication.
 fn asks(set: &ObjectSet<'_>, way: &Exposure<'_, '_>) -> bool {
     let object = &set.objects[way.entry];
     let is_filtered = way

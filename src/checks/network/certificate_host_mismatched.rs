@@ -1,4 +1,4 @@
-//! Certificates that are served for names they do not hold.
+//! Certificates that do not cover their hosts.
 
 use super::certificates::{covers, served};
 use crate::manifest::Object;
@@ -33,18 +33,18 @@ pub(crate) fn check(context: &SetContext) {
             }
             let place = object.root.at("/spec/dnsNames").unwrap_or(object.root);
             let message = format!(
-                "Certificate `{}` does not hold `{}`",
+                "Certificate `{}` does not cover the host `{}`",
                 object.name,
                 host.text()
             );
             context
                 .report((user.object, host), message)
-                .label((index, place), "the names it holds");
+                .label((index, place), "covered names");
         }
     }
 }
 
-/// In lower case.
+/// Returns the certificate's names in lowercase.
 fn names_of(certificate: &Object<'_>) -> Vec<String> {
     let names = certificate.root.at("/spec/dnsNames").into_iter();
     let common = certificate.root.at("/spec/commonName");

@@ -1,4 +1,4 @@
-//! Two objects whose controllers write one Secret, and undo each other's work.
+//! Objects whose controllers overwrite the same Secret.
 
 use std::borrow::Cow;
 
@@ -21,21 +21,21 @@ pub(crate) fn check(context: &SetContext) {
         let key = (&object.kind, &object.namespace, secret.clone());
         let (other, place) = *first.entry(key).or_insert((index, node));
         let earlier = &context.objects[other];
-        // The same object, written twice, is another rule's.
+        // `resource-duplicate` reports duplicate objects.
         if other == index || earlier.name == object.name {
             continue;
         }
         let message = format!(
-            "Secret `{secret}` is written by {} `{}`, too",
+            "Secret `{secret}` is also written by {} `{}`",
             object.kind, earlier.name
         );
         context
             .report((index, node), message)
-            .label((other, place), "the other one writes it here");
+            .label((other, place), "also written here");
     }
 }
 
-/// The Secret that an object's controller keeps writing, and the place that names it.
+/// Returns the node and name of the Secret that an object's controller writes.
 fn written_by<'t>(object: &Object<'t>) -> Option<(Node<'t>, Cow<'t, str>)> {
     let root = object.root;
     match (object.group(), &*object.kind) {
@@ -45,7 +45,7 @@ fn written_by<'t>(object: &Object<'t>) -> Option<(Node<'t>, Cow<'t, str>)> {
         }
         ("external-secrets.io", "ExternalSecret") => {
             let policy = root.text_at("/spec/target/creationPolicy");
-            // These add to a Secret, or only look.
+            // These policies merge into a Secret or do not write it.
             if matches!(policy.as_deref(), Some("Merge" | "None")) {
                 return None;
             }

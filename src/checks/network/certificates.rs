@@ -1,4 +1,4 @@
-//! Who serves which certificate.
+//! Maps TLS Secrets to the Ingresses and Gateways that serve them.
 
 use std::borrow::Cow;
 
@@ -7,11 +7,11 @@ use rustc_hash::FxHashMap;
 use crate::manifest::ObjectSet;
 use crate::yaml::Node;
 
-/// A place that serves what a Secret holds.
+/// A use of a TLS Secret.
 pub(super) struct Served<'t> {
     /// The Ingress or Gateway.
     pub(super) object: usize,
-    /// Where the Secret is named.
+    /// The reference to the Secret.
     pub(super) secret: Node<'t>,
     /// The hostnames it is served for.
     pub(super) hosts: Vec<Node<'t>>,
@@ -20,7 +20,7 @@ pub(super) struct Served<'t> {
 /// A namespace and a Secret in it.
 pub(super) type SecretName<'t> = (Option<Cow<'t, str>>, Cow<'t, str>);
 
-/// Everything that is served, by its Secret.
+/// Returns all uses, by Secret.
 pub(super) fn served<'t>(set: &ObjectSet<'t>) -> FxHashMap<SecretName<'t>, Vec<Served<'t>>> {
     let mut found: FxHashMap<SecretName<'t>, Vec<Served<'t>>> = FxHashMap::default();
     for (index, object) in set.objects.iter().enumerate() {
@@ -42,16 +42,16 @@ pub(super) fn served<'t>(set: &ObjectSet<'t>) -> FxHashMap<SecretName<'t>, Vec<S
     found
 }
 
-/// Whether a name of a certificate is the host's, or a wildcard for its first part (RFC 6125, 6.4.3); both in lower case.
+/// Whether a certificate name matches the host, exactly or by wildcard (RFC 6125, 6.4.3). Both must be lowercase.
 pub(super) fn covers(name: &str, host: &str) -> bool {
     let wildcard = name.strip_prefix("*.").zip(host.split_once('.'));
     name == host || wildcard.is_some_and(|(ending, (_, rest))| ending == rest)
 }
 
-/// A namespace that is named, a Secret, and the hostnames it is served for.
+/// An explicit namespace, a Secret, and its hostnames.
 type Entry<'t> = (Option<Cow<'t, str>>, Node<'t>, Vec<Node<'t>>);
 
-/// An entry without hosts is for those of the rules.
+/// An entry without hosts applies to the hosts of all rules.
 fn of_ingress(root: Node<'_>) -> Vec<Entry<'_>> {
     let entries = root.items_at("/spec/tls").filter_map(|entry| {
         let secret = entry.get("secretName")?;
@@ -67,7 +67,7 @@ fn of_ingress(root: Node<'_>) -> Vec<Entry<'_>> {
     entries.collect()
 }
 
-/// Of several certificates of one listener, each is for some of its names.
+/// If a listener has several certificates, each covers only some of its names.
 fn of_gateway(root: Node<'_>) -> Vec<Entry<'_>> {
     let mut found = Vec::new();
     for listener in root.items_at("/spec/listeners") {

@@ -1,4 +1,4 @@
-//! Cilium's own policies: which pods they select, and in which directions they hold.
+//! Reads the selectors and directions of Cilium policies.
 //!
 //! <https://docs.cilium.io/en/stable/security/policy/intro/>
 
@@ -10,10 +10,10 @@ use crate::yaml::Node;
 /// The API group of Cilium.
 pub(super) const GROUP: &str = "cilium.io";
 
-/// The kind of its policies that stand in no namespace.
+/// Cilium's cluster-scoped policy kind.
 pub(super) const CLUSTERWIDE: &str = "CiliumClusterwideNetworkPolicy";
 
-/// The specs of Cilium's policies that select the pods of a workload, or may.
+/// Returns the specs of the Cilium policies that might select a workload's pods.
 pub(super) fn choosing<'s, 't>(
     graph: Graph<'s, 't>,
     namespace: Option<&'s str>,
@@ -26,7 +26,7 @@ pub(super) fn choosing<'s, 't>(
     specs.filter(move |spec| chooses(*spec, workload))
 }
 
-/// Whether a policy may close all pods of a namespace, and not only those with some label of their own.
+/// Whether a policy might select all pods of a namespace.
 pub(super) fn may_hold_everywhere(policy: &Object<'_>) -> bool {
     let closes = |spec: &Node<'_>| ["ingress", "egress"].iter().any(|way| holds(*spec, way));
     specs(policy).filter(closes).any(|spec| {
@@ -43,7 +43,7 @@ fn specs<'t>(policy: &Object<'t>) -> impl Iterator<Item = Node<'t>> + use<'t> {
     policy.root.get("spec").into_iter().chain(more)
 }
 
-/// Whether a spec closes `ingress` or `egress`: it has rules of that way, be they none, and is not told to leave the rest open.
+/// Whether a spec restricts `ingress` or `egress`: it has that list, even if empty, and keeps default deny.
 pub(super) fn holds(spec: Node<'_>, way: &str) -> bool {
     let denies = spec.get("enableDefaultDeny").and_then(|ways| ways.get(way));
     denies.and_then(Node::as_bool) != Some(false)
@@ -67,12 +67,12 @@ fn chooses(spec: Node<'_>, workload: Workload<'_, '_>) -> bool {
     selector.matches(|key| labels?.get(bare(key)).map(Node::text))
 }
 
-/// Whether Cilium gives the label, such as the namespace's: it is not the pod's.
+/// Whether Cilium adds the label, as it does for the namespace.
 fn is_given_by_cilium(key: &str) -> bool {
     bare(key).contains("io.kubernetes.") || key.contains("reserved")
 }
 
-/// A label's key without the word for where it comes from.
+/// Returns a label key without its source prefix.
 fn bare(key: &str) -> &str {
     ["k8s:", "any:"]
         .iter()

@@ -1,8 +1,8 @@
-//! Which controller an Ingress is for.
+//! Reads the class of an Ingress.
 
 use crate::yaml::Node;
 
-/// Where an Ingress names its class, in either of the two ways to say it.
+/// Returns the class from the field or the annotation.
 pub(super) fn class<'t>(ingress: Node<'t>) -> Option<Node<'t>> {
     let annotations = ingress.at("/metadata/annotations");
     ingress

@@ -1,14 +1,14 @@
-//! Networks of pods in which no policy holds.
+//! Network plugins that do not enforce policies.
 
 use super::policy::OTHER_POLICIES;
 use crate::manifest::Object;
 use crate::rule::{Anchor, ObjectContext, label_in};
 use crate::value::ImageReference;
 
-/// Keys of a ConfigMap under which network plugins keep what becomes their configuration on every node.
+/// ConfigMap keys that hold CNI configuration.
 const CONFIGURATIONS: &[&str] = &["cni-conf.json", "cni_network_config"];
 
-/// Plugins that connect pods and know nothing of policies: <https://www.cni.dev/plugins/current/>, and flannel.
+/// Plugins without policy support: flannel and <https://www.cni.dev/plugins/current/>.
 const PLAIN: &[&str] = &[
     "bridge",
     "flannel",
@@ -18,7 +18,7 @@ const PLAIN: &[&str] = &[
     "ptp",
 ];
 
-/// Images, by the end of their path, that keep policies beside such a plugin.
+/// Path suffixes of policy controller images.
 const ENGINES: &[&str] = &[
     "cilium",
     "kube-network-policies",
@@ -28,7 +28,7 @@ const ENGINES: &[&str] = &[
     "weave-npc",
 ];
 
-/// How many workloads are looked at for an engine: more stand only in a set that was made to be slow.
+/// Maximum number of workloads to search for a policy controller, to bound the work on hostile input.
 const MOST_COMPARED: usize = 1024;
 
 pub(crate) fn check(context: &ObjectContext) -> Option<()> {
@@ -58,10 +58,10 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     }
     let label = policy.map(|(index, object): (usize, &Object<'_>)| {
         let place = graph.name_of(index).node;
-        let words = format!("NetworkPolicy `{}` restricts nothing", object.name);
+        let words = format!("NetworkPolicy `{}` has no effect", object.name);
         label_in(context, index, place, words)
     });
-    let message = format!("the network plugin `{plugin}` keeps no NetworkPolicy");
+    let message = format!("network plugin `{plugin}` does not enforce NetworkPolicies");
     context
         .report(Anchor::Key(node), message)
         .likely()
@@ -69,7 +69,7 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     Some(())
 }
 
-/// The plugin of a configuration that connects pods, if it is a plain one.
+/// Returns the configuration's plugin if it has no policy support.
 fn plain_plugin(text: &str) -> Option<&'static str> {
     let configuration: serde_json::Value = serde_json::from_str(text).ok()?;
     let plugins = configuration

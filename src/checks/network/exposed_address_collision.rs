@@ -11,7 +11,7 @@ use crate::rule::SetContext;
 use crate::value::placeholder;
 use crate::yaml::Node;
 
-/// Annotations that ask a load balancer for addresses, with commas between.
+/// Annotations with comma-separated load balancer addresses.
 const ADDRESS_ANNOTATIONS: &[&str] = &[
     "io.cilium/lb-ipam-ips",
     "kube-vip.io/loadbalancerIPs",
@@ -20,10 +20,10 @@ const ADDRESS_ANNOTATIONS: &[&str] = &[
     "metallb.universe.tf/loadBalancerIPs",
 ];
 
-/// How many workloads with one port of the node are compared: more stand only in a set that was made to be slow.
+/// Maximum number of workloads to compare per host port, to bound the work on hostile input.
 const MOST_COMPARED: usize = 16;
 
-/// Something of which the cluster has one.
+/// An address that must be unique in the cluster.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 enum Address<'t> {
     NodePort(i64, Cow<'t, str>),
@@ -39,7 +39,7 @@ pub(crate) fn check(context: &SetContext) {
     let mut first: FxHashMap<Address<'_>, Claim<'_>> = FxHashMap::default();
     let services = context.objects.iter().enumerate();
     for (index, service) in services.filter(|(_, object)| object.is("", "Service")) {
-        // One is enough: a copy of a Service claims all of them.
+        // Report only one collision, because a copied Service repeats all its addresses.
         for (address, node) in of_service(service) {
             let (other, place) = *first.entry(address.clone()).or_insert((index, node));
             if other != index {
@@ -59,7 +59,7 @@ fn of_service<'t>(service: &Object<'t>) -> Vec<(Address<'t>, Node<'t>)> {
     let address = spec
         .get("clusterIP")
         .filter(|node| is_address(&node.text()));
-    // The server gives a copy of an object that it has read another one.
+    // In a cluster export, the server assigned this address.
     if let Some(node) = address.filter(|_| !service.is_live()) {
         found.push((Address::ClusterIp(node.text()), node));
     }
@@ -92,7 +92,8 @@ fn of_service<'t>(service: &Object<'t>) -> Vec<(Address<'t>, Node<'t>)> {
     found
 }
 
-/// Whether it is one address and no word (`None`), and known. `0.0.0.0` asks for any (<https://kube-vip.io/docs/usage/kubernetes-services/#using-dhcp-for-load-balancers-experimental>).
+/// Whether the text is a specific, known address. `0.0.0.0` requests any address
+/// (<https://kube-vip.io/docs/usage/kubernetes-services/#using-dhcp-for-load-balancers-experimental>).
 fn is_address(text: &str) -> bool {
     let address = text.parse::<std::net::IpAddr>();
     address.is_ok_and(|address| !address.is_unspecified()) && !placeholder::is_unknown(text)
@@ -108,15 +109,15 @@ fn of_address<'t>(
     let (case, message) = match address {
         Address::NodePort(port, _) => (
             "node-port",
-            format!("port `{port}` of the nodes is that of Service `{name}`"),
+            format!("node port `{port}` is already used by Service `{name}`"),
         ),
         Address::ClusterIp(address) => (
             "cluster-ip",
-            format!("address `{address}` is that of Service `{name}`"),
+            format!("address `{address}` is already used by Service `{name}`"),
         ),
         Address::LoadBalancer(address, port, _) => (
             "load-balancer-ip",
-            format!("port `{port}` of `{address}` is that of Service `{name}`"),
+            format!("port `{port}` of `{address}` is already used by Service `{name}`"),
         ),
     };
     let is_together = context.are_together(other, index);
@@ -129,7 +130,7 @@ fn of_address<'t>(
             Confidence::Likely
         })
         .severity((!is_together).then_some(Severity::Warning))
-        .label((other, place), "it is claimed here");
+        .label((other, place), "first used here");
 }
 
 /// Ports of a node that two workloads claim, of which at least one runs on every node.
@@ -155,7 +156,7 @@ fn host_ports(context: &SetContext) {
     }
 }
 
-/// The ports that a workload's pods take of their node, with their protocol.
+/// Returns a workload's host ports with their protocols.
 fn ports_of<'t>(workload: Workload<'_, 't>) -> Vec<(i64, Cow<'t, str>, Node<'t>)> {
     let network = workload.pod.spec.bool_at("hostNetwork");
     let containers = workload.pod.containers();
@@ -169,7 +170,7 @@ fn ports_of<'t>(workload: Workload<'_, 't>) -> Vec<(i64, Cow<'t, str>, Node<'t>)
     claimed.collect()
 }
 
-/// Whether pods of both come to one node and want the port there.
+/// Whether pods of both workloads need the port on the same node.
 fn meet<'t>(
     one: Workload<'_, 't>,
     node: Node<'t>,
@@ -221,7 +222,7 @@ fn of_port<'t>(
 ) {
     let object = &context.objects[other];
     let message = format!(
-        "port `{port}` of the node is that of {} `{}`, too: one of the two does not start",
+        "host port `{port}` is already used by {} `{}`",
         object.kind, object.name
     );
     let violation = context
@@ -229,6 +230,6 @@ fn of_port<'t>(
         .case("host-port")
         .likely()
         .severity(Severity::Warning)
-        .label((other, place), "it is claimed here");
+        .label((other, place), "first used here");
     unless_alternatives(context, (other, index), violation);
 }

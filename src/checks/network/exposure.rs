@@ -1,24 +1,24 @@
-//! How the pods of a workload are reached from outside the cluster.
+//! Finds the paths from outside the cluster to a workload.
 
 use crate::manifest::graph::Route;
 use crate::manifest::{Object, ObjectSet, Workload};
 use crate::rule::{Diagnostic, ObjectContext, label_in};
 use crate::yaml::Node;
 
-/// A way into the cluster that leads to a workload.
+/// A path from outside the cluster to a workload.
 pub(super) struct Exposure<'s, 't> {
-    /// The object by which the cluster is entered.
+    /// The object that is the entry point.
     pub(super) entry: usize,
-    /// What that object says; `None` for a Service that is reached itself.
+    /// Its route; `None` for a directly exposed Service.
     pub(super) route: Option<&'s Route<'t>>,
-    /// The places of the way, from outside to the Service's selector.
+    /// The steps from the entry point to the Service's selector.
     way: Vec<(usize, Node<'t>, String)>,
 }
 
-/// How many Services of a workload, and routes of a Service, are looked at: more stand only in a set made to be slow.
+/// Maximum number of Services per workload and routes per Service, to bound the work on hostile input.
 const MOST: usize = 64;
 
-/// Every way in; a Service that is one itself comes before the routes to it.
+/// Returns all paths. A directly exposed Service comes before its routes.
 pub(super) fn exposures<'s, 't>(
     set: &'s ObjectSet<'t>,
     workload: Workload<'s, 't>,
@@ -41,7 +41,7 @@ pub(super) fn exposures<'s, 't>(
         }
         for (route, edge) in graph.routes_to(service).take(MOST) {
             let object = &set.objects[route.object];
-            let words = format!("{} `{}` leads to the Service", object.kind, object.name);
+            let words = format!("routed by {} `{}`", object.kind, object.name);
             found.push(Exposure {
                 entry: route.object,
                 route: Some(route),
@@ -52,7 +52,7 @@ pub(super) fn exposures<'s, 't>(
     found
 }
 
-/// The object by which a Service is reached from outside, and where it says so.
+/// Returns the object and node that expose a Service.
 pub(super) fn way_to<'t>(set: &ObjectSet<'t>, service: usize) -> Option<(usize, Node<'t>)> {
     if let Some((node, _)) = opened(&set.objects[service]) {
         return Some((service, node));
@@ -61,7 +61,7 @@ pub(super) fn way_to<'t>(set: &ObjectSet<'t>, service: usize) -> Option<(usize, 
     Some((route.object, edge.from.node))
 }
 
-/// The violation of what is found through a way in, with each of its places.
+/// Reports an exposed workload, with a label for each step.
 pub(super) fn violation<'c, 't>(
     context: &'c ObjectContext<'_, 't>,
     node: Node<'t>,
@@ -71,14 +71,17 @@ pub(super) fn violation<'c, 't>(
     let entry = &context.objects[exposure.entry];
     let places = exposure.way.iter();
     let labels = places.map(|(object, node, words)| label_in(context, *object, *node, words));
-    let message = format!("{what} through {} `{}`", entry.kind, entry.name);
+    let message = format!(
+        "{} {what} through {} `{}`",
+        context.object, entry.kind, entry.name
+    );
     context
         .report(node, message)
         .hops(exposure.way.len())
         .labels(labels)
 }
 
-/// Where a Service says that it is reached from outside.
+/// Returns the node that exposes a Service directly.
 fn opened<'t>(service: &Object<'t>) -> Option<(Node<'t>, String)> {
     let spec = service.root.get("spec")?;
     let kind = spec
@@ -86,8 +89,5 @@ fn opened<'t>(service: &Object<'t>) -> Option<(Node<'t>, String)> {
         .filter(|kind| matches!(&*kind.text(), "LoadBalancer" | "NodePort"));
     let addresses = spec.get("externalIPs").filter(|list| !list.is_empty());
     let node = kind.or(addresses)?;
-    Some((
-        node,
-        format!("Service `{}` is reached from outside", service.name),
-    ))
+    Some((node, format!("Service `{}` is exposed", service.name)))
 }

@@ -4,10 +4,10 @@ use crate::rule::{Anchor, ObjectContext};
 use crate::value::placeholder;
 use crate::yaml::Node;
 
-/// The controllers that take snippets, by the prefix of their annotations.
+/// Annotation prefixes of controllers that support snippets.
 const PREFIXES: &[&str] = &["nginx.ingress.kubernetes.io/", "nginx.org/"];
 
-/// Annotations that are put into the configuration between quotes or braces that they can close.
+/// Annotations whose value can escape its quotes or braces in the configuration.
 const QUOTED: &[&str] = &[
     "auth-tls-match-cn",
     "auth-url",
@@ -39,15 +39,19 @@ pub(crate) fn check(context: &ObjectContext) {
         if name.ends_with("-snippet") || name.ends_with("-snippets") {
             snippet(context, annotation, name, &text);
         } else if QUOTED.contains(&name) && breaks_out(&text) {
-            let message = format!("`{name}` breaks out of its place in the proxy's configuration");
+            let message = format!("`{name}` of {} injects NGINX configuration", context.object);
             context.report(annotation, message).case("injection");
         } else if let Some(refused) = refused(&key, &text) {
             let message = format!(
-                "ingress-nginx refuses `{name}`, because `{refused}` may not stand in it, and closes the path"
+                "ingress-nginx rejects `{name}` of {} because it contains `{refused}`",
+                context.object
             );
             context.report(annotation, message).case("refused");
         } else if name == "mirror-host" && !is_host(&text) {
-            let message = format!("`{text}` is no host: every mirrored request is sent with it");
+            let message = format!(
+                "{} mirrors requests with the invalid host `{text}`",
+                context.object
+            );
             context.report(annotation, message).case("refused");
         }
     }
@@ -58,19 +62,25 @@ fn snippet<'t>(context: &ObjectContext<'_, 't>, node: Node<'t>, name: &str, text
     let (case, message) = if is_dangerous {
         (
             "dangerous",
-            format!("`{name}` opens files of the proxy or runs code in it"),
+            format!(
+                "`{name}` of {} reads files or runs code in the proxy",
+                context.object
+            ),
         )
     } else {
         (
             "snippet",
-            format!("`{name}` writes into the configuration that all tenants of the proxy share"),
+            format!(
+                "`{name}` of {} changes the shared NGINX configuration",
+                context.object
+            ),
         )
     };
     context.report(Anchor::Key(node), message).case(case);
 }
 
-/// The first character for which ingress-nginx refuses the address that it asks whether a request may pass
-/// (`URLWithNginxVariableRegex` of its annotation parser; `--enable-annotation-validation` is on by default).
+/// Returns the first character that ingress-nginx rejects in an authentication URL (`URLWithNginxVariableRegex` in its
+/// annotation parser; validation is on by default).
 fn refused(key: &str, text: &str) -> Option<char> {
     let is_asked = key == "nginx.ingress.kubernetes.io/auth-url" && !placeholder::is_unknown(text);
     let is_allowed = |c: &char| c.is_ascii_alphanumeric() || "-._~/:, ?&=$".contains(*c);
@@ -78,7 +88,7 @@ fn refused(key: &str, text: &str) -> Option<char> {
     others.next().filter(|_| is_asked)
 }
 
-/// Whether it can stand in the `Host` header, into which ingress-nginx writes it as it is; a variable of NGINX can.
+/// Whether the text is a valid `Host` header or an NGINX variable. ingress-nginx copies it unchanged.
 fn is_host(text: &str) -> bool {
     let may_stand = |c: char| c.is_ascii_alphanumeric() || "-._:[]$".contains(c);
     placeholder::is_unknown(text) || text.trim().chars().all(may_stand)

@@ -1,10 +1,10 @@
-//! Ingresses of no class, in a cluster that has no class for them.
+//! Ingresses without a class in a cluster without a default.
 
 use super::class::class;
 use crate::manifest::{Object, ObjectSet};
 use crate::rule::{Anchor, ObjectContext};
 
-/// Controllers that take an Ingress without a class, unless they are told otherwise.
+/// Controllers that serve classless Ingresses by default.
 ///
 /// From <https://doc.traefik.io/traefik/reference/install-configuration/providers/kubernetes/kubernetes-ingress/> and
 /// <https://haproxy-ingress.github.io/docs/configuration/command-line/>.
@@ -13,10 +13,10 @@ const TAKES_ALL: &[&str] = &[
     "haproxy-ingress.github.io/controller",
 ];
 
-/// The arguments by which others are told to.
+/// Flags that enable this in other controllers.
 const TAKES_ALL_FLAGS: &[&str] = &["watch-ingress-without-class", "empty-ingress-class"];
 
-/// How many classes and controllers are looked at: more stand only in a set that was made to be slow.
+/// Maximum number of classes and controllers, to bound the work on hostile input.
 const MOST_COMPARED: usize = 64;
 
 pub(crate) fn check(context: &ObjectContext) -> Option<()> {
@@ -29,24 +29,28 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     let classes: Vec<_> = graph.of_kind(kind, None).take(MOST_COMPARED).collect();
     let (first, object) = classes.first()?;
     let takes = |(_, class): &(usize, &Object<'_>)| takes_all(class);
-    // GKE has a controller of its own that takes them: <https://cloud.google.com/kubernetes-engine/docs/concepts/ingress#controller_summary>.
+    // GKE's built-in controller serves them:
+    // <https://cloud.google.com/kubernetes-engine/docs/concepts/ingress#controller_summary>.
     let is_gke = context.cluster.managed.as_deref() == Some("gke");
     if is_gke || classes.iter().any(takes) || is_told(context) || graph.is_patched() {
         return None;
     }
-    let message = "the Ingress has no class, and none is the default: no controller takes it";
+    let message = format!(
+        "{} has no class, and there is no default class",
+        context.object
+    );
     context
         .report(Anchor::missing(spec, "ingressClassName"), message)
         .likely()
-        .label(context.name_of(*first), "this class is not the default one")
+        .label(context.name_of(*first), "not the default class")
         .help(format!(
-            "say which controller it is for:\nspec:\n  ingressClassName: {}",
+            "set the class:\nspec:\n  ingressClassName: {}",
             object.name
         ));
     Some(())
 }
 
-/// Whether what has no class is of this one.
+/// Whether this class serves classless Ingresses.
 fn takes_all(class: &Object<'_>) -> bool {
     let is_default = class
         .annotation("ingressclass.kubernetes.io/is-default-class")
@@ -55,7 +59,7 @@ fn takes_all(class: &Object<'_>) -> bool {
     is_default || controller.is_some_and(|controller| TAKES_ALL.contains(&&*controller))
 }
 
-/// Whether a controller of the set is told to take those without a class.
+/// Whether a controller in the set is configured to serve classless Ingresses.
 fn is_told(set: &ObjectSet<'_>) -> bool {
     let controllers = set
         .graph()

@@ -1,4 +1,4 @@
-//! Two objects that route one host and path to different places.
+//! Objects that route the same host and path to different backends.
 
 use std::borrow::Cow;
 
@@ -20,10 +20,10 @@ const SHARING: &[&str] = &[
     "traefik.ingress.kubernetes.io/rule-type",
 ];
 
-/// How many paths of one object are looked at: more stand only in a set that was made to be slow.
+/// Maximum number of paths per object, to bound the work on hostile input.
 const MOST_PATHS: usize = 1024;
 
-/// Who asks: class, or Gateway; host; path; how the path is compared.
+/// Class or Gateway, host, path and path type.
 type Key<'t> = (Cow<'t, str>, Cow<'t, str>, Cow<'t, str>, Cow<'t, str>);
 
 /// One path of an object.
@@ -61,12 +61,12 @@ fn violation<'t>(
     let (_, host, words, _) = &path.key;
     let object = &context.objects[other];
     let message = format!(
-        "`{host}{words}` is routed elsewhere by {} `{}`, too",
+        "`{host}{words}` is also routed to another Service by {} `{}`",
         object.kind, object.name
     );
     let violation = context
         .report((index, path.node), message)
-        .label((other, place), "the other route is here");
+        .label((other, place), "conflicting route");
     unless_alternatives(context, (other, index), violation);
 }
 
@@ -104,7 +104,7 @@ fn of_ingress<'t>(object: &Object<'t>) -> Vec<Path<'t>> {
     found.filter(|path| is_known(&path.key)).collect()
 }
 
-/// Matches that look at more than the path are left alone: they tell requests apart.
+/// Skips matches with conditions other than the path, because they can separate the requests.
 fn of_route<'t>(object: &Object<'t>) -> Vec<Path<'t>> {
     let mut found = Vec::new();
     let parents: Vec<String> = object
@@ -151,7 +151,7 @@ fn of_route<'t>(object: &Object<'t>) -> Vec<Path<'t>> {
     found
 }
 
-/// What a reference names, in full.
+/// Returns the full name of a reference's target.
 fn named(object: &Object<'_>, reference: Node<'_>) -> String {
     let text = |key| reference.get(key).map(Node::text).unwrap_or_default();
     let namespace = reference.text_at("namespace");

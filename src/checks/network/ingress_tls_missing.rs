@@ -1,4 +1,4 @@
-//! Hosts of an Ingress that no certificate stands for.
+//! Ingress hosts without TLS.
 
 use super::certificates::covers;
 use super::class::class;
@@ -7,7 +7,7 @@ use crate::rule::{Anchor, ObjectContext};
 use crate::value::placeholder;
 use crate::yaml::Node;
 
-/// Annotations, by their beginnings, that give a certificate to what stands in front, or pass TLS on unopened.
+/// Prefixes of annotations for external TLS termination or passthrough.
 const TLS_ELSEWHERE: &[&str] = &[
     "alb.ingress.kubernetes.io/certificate-arn",
     "alb.ingress.kubernetes.io/listen-ports",
@@ -24,7 +24,7 @@ const TLS_ELSEWHERE: &[&str] = &[
     "traefik.ingress.kubernetes.io/router.tls",
 ];
 
-/// Classes whose load balancer or tunnel ends TLS.
+/// Classes whose load balancer or tunnel terminates TLS.
 const CLASSES_ELSEWHERE: &[&str] = &[
     "alb",
     "azure-application-gateway",
@@ -42,7 +42,7 @@ pub(crate) fn check(context: &ObjectContext) {
     }
     let tls = context.node.at("/spec/tls");
     let entries: Vec<Node<'_>> = tls.into_iter().flat_map(Node::items).collect();
-    // Without hosts, an entry stands for all there are.
+    // An entry without hosts covers all hosts.
     if entries
         .iter()
         .any(|entry| entry.get("hosts").is_none_or(Node::is_empty))
@@ -73,8 +73,8 @@ pub(crate) fn check(context: &ObjectContext) {
         if name.is_empty() || placeholder::is_unknown(&name) || is_ignored || is_covered {
             continue;
         }
-        let message = format!("host `{text}` is served without TLS");
-        let label = tls.map(|tls| context.label(Anchor::Key(tls), "none of these hosts is it"));
+        let message = format!("{} serves host `{text}` without TLS", context.object);
+        let label = tls.map(|tls| context.label(Anchor::Key(tls), "host not listed here"));
         context
             .report(host, message)
             .labels(label.into_iter().filter(|_| !covered.is_empty()));
@@ -97,7 +97,7 @@ fn ends_elsewhere(object: &Object<'_>) -> bool {
         })
 }
 
-/// Whether all that the rule serves are the challenges by which ACME learns who owns the host; they come in clear.
+/// Whether the rule serves only ACME challenges, which use plain HTTP.
 fn is_challenge(rule: Node<'_>) -> bool {
     let mut paths = rule.items_at("/http/paths").peekable();
     paths.peek().is_some()
@@ -107,7 +107,7 @@ fn is_challenge(rule: Node<'_>) -> bool {
         })
 }
 
-/// `*.local`: any name that ends so; else the name itself.
+/// Matches a suffix pattern such as `*.local`, or an exact name.
 fn matches_ending(pattern: &str, name: &str) -> bool {
     match pattern.strip_prefix('*') {
         Some(ending) => name.ends_with(ending),

@@ -1,8 +1,8 @@
-//! Services that are served on those nodes only that happen to have a pod of them.
+//! Services that are reachable only from nodes with one of their pods.
 
 use crate::rule::ObjectContext;
 
-/// How many workloads of one Service are looked at: more stand only in a set that was made to be slow.
+/// Maximum number of workloads per Service, to bound the work on hostile input.
 const MOST_COMPARED: usize = 64;
 
 pub(crate) fn check(context: &ObjectContext) -> Option<()> {
@@ -16,7 +16,7 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
         .filter_map(|edge| Some((edge, context.workload(edge.to.object)?)))
         .filter(|(_, workload)| workload.is_long_running())
         .collect();
-    // A pod whose node is chosen, or one that is wanted beside its clients, is somebody's design.
+    // Explicit placement, or affinity to the clients, is intentional.
     let is_on_all = selected.iter().any(|(_, workload)| {
         workload.object.kind == "DaemonSet"
             || workload.object.kind == "Pod"
@@ -24,7 +24,10 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     });
     let (edge, workload) = selected.first().filter(|_| !is_on_all)?;
     let what = format!("{} `{}`", workload.object.kind, workload.object.name);
-    let message = format!("on a node without a pod of {what} nobody answers");
+    let message = format!(
+        "{} drops traffic from nodes without a pod of {what}",
+        context.object
+    );
     context.report(node, message).label(
         (workload.index, edge.to.node),
         format!("the pods of {what}"),

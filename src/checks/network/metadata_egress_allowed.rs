@@ -1,11 +1,11 @@
-//! Policies that let pods ask the cloud for the credentials of their node.
+//! Policies that allow access to the cloud metadata service.
 
 use super::policy::{self, Direction};
 use crate::rule::ObjectContext;
 use crate::value::Cidr;
 use crate::yaml::Node;
 
-/// Where clouds answer their machines: AWS, Azure, Google, OpenStack, and AWS over IPv6.
+/// The metadata addresses of AWS (IPv4 and IPv6), Azure, Google and OpenStack.
 const ADDRESSES: &[&str] = &["169.254.169.254", "fd00:ec2::254"];
 
 pub(crate) fn check(context: &ObjectContext) -> Option<()> {
@@ -29,8 +29,8 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
             };
             if let Some(address) = ADDRESSES.iter().find(is_open) {
                 let message = format!(
-                    "`{}` holds `{address}`, which gives out the credentials of the node",
-                    cidr.text()
+                    "{} allows egress to the metadata address `{address}`",
+                    context.object
                 );
                 context.report(cidr, message);
             }
@@ -39,7 +39,7 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     Some(())
 }
 
-/// Whether a port of a rule is the one that the cloud answers at; one with a name may be.
+/// Whether a port includes the metadata service's port. A named port might.
 fn is_http(port: Node<'_>) -> bool {
     let number = |key| port.get(key).and_then(Node::as_i64);
     match (number("port"), number("endPort")) {
@@ -49,7 +49,7 @@ fn is_http(port: Node<'_>) -> bool {
     }
 }
 
-/// Whether a range of addresses holds one.
+/// Whether a range contains an address.
 fn holds(cidr: &str, address: &str) -> bool {
     let both = Cidr::parse(cidr).zip(Cidr::parse(address));
     both.is_some_and(|(cidr, address)| cidr.holds(&address))

@@ -1,4 +1,4 @@
-//! Services, Ingresses and ports.
+//! Rules about Services, Ingresses, ports and network policies.
 
 pub(super) mod acme_staging_issuer;
 pub(super) mod admin_interface_exposed;

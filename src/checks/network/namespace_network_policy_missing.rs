@@ -1,4 +1,4 @@
-//! Namespaces in which everybody may speak to everybody.
+//! Namespaces without a NetworkPolicy.
 
 use super::cilium;
 use super::policy::{self, Direction, MOST_COMPARED, OTHER_POLICIES};
@@ -30,19 +30,16 @@ pub(crate) fn check(context: &ObjectContext) {
     }
     let message = if is_strict {
         format!(
-            "no NetworkPolicy of namespace `{}` closes what no other opens",
+            "Namespace `{}` has no default-deny NetworkPolicy",
             object.name
         )
     } else {
-        format!(
-            "namespace `{}` has no NetworkPolicy: its pods take requests from everywhere",
-            object.name
-        )
+        format!("Namespace `{}` has no NetworkPolicy", object.name)
     };
     context.report(graph.name_of(context.index).node, message);
 }
 
-/// Whether a policy closes all pods of its namespace to what comes in, and opens nothing.
+/// Whether a policy denies all ingress to all pods of its namespace.
 fn denies_by_default(object: &Object<'_>) -> bool {
     let Some(spec) = object.root.get("spec") else {
         return false;

@@ -1,4 +1,4 @@
-//! Policies that let everything through in a direction that they are there to restrict.
+//! Policies that allow all traffic in one direction.
 
 use super::policy::{self, Direction};
 use crate::manifest::Selector;
@@ -12,8 +12,10 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
         .all(|field| spec.get(field).is_none());
     if says_nothing && !spec.is_empty() {
         let place = Anchor::missing(spec, "podSelector");
-        let message =
-            "the policy does not say for which pods it is, and closes all of its namespace";
+        let message = format!(
+            "{} has no `podSelector` and isolates every pod in its namespace",
+            context.object
+        );
         context.report(place, message).case("unsaid");
     }
     for direction in [Direction::Ingress, Direction::Egress] {
@@ -25,13 +27,13 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
             continue;
         };
         let way = match direction {
-            Direction::Ingress => "everything may come in",
-            Direction::Egress => "everything may go out",
+            Direction::Ingress => format!("{} allows all ingress", context.object),
+            Direction::Egress => format!("{} allows all egress", context.object),
         };
         let is_default =
             Selector::new(spec.get("podSelector")).is_none_or(|one| one.keys().next().is_none());
         let whose = if is_default {
-            ", for every pod of the namespace"
+            " for every pod in its namespace"
         } else {
             ""
         };
@@ -42,7 +44,7 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     Some(())
 }
 
-/// The place of a rule that lets everything through, on every port.
+/// Returns the node at which a rule allows all peers on all ports.
 fn opening<'t>(rule: Node<'t>, direction: Direction) -> Option<Node<'t>> {
     if rule.get("ports").is_some_and(|ports| !ports.is_empty()) {
         return None;

@@ -1,4 +1,4 @@
-//! Policies that let pods speak to others, but not ask for their addresses.
+//! Egress policies that block DNS.
 
 use super::policy::{self, Direction, MOST_COMPARED, OTHER_POLICIES};
 use crate::manifest::{Object, Selector};
@@ -6,10 +6,10 @@ use crate::rule::{Anchor, ObjectContext};
 use crate::value::placeholder;
 use crate::yaml::Node;
 
-/// Ports at which the pods of a cluster's DNS listen: everywhere, on OpenShift, on clusters of Gardener.
+/// The cluster DNS ports: standard, OpenShift and Gardener.
 const DNS_PORTS: &[i64] = &[53, 5353, 8053];
 
-/// Networks as large as this may hold the cluster's DNS.
+/// Networks of at least this size might contain the cluster DNS.
 const WIDE: u8 = 16;
 
 pub(crate) fn check(context: &ObjectContext) -> Option<()> {
@@ -25,19 +25,22 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
         Some(port) => (
             "tcp-only",
             Anchor::Value(port),
-            "port 53 is open for TCP only: names are asked for over UDP",
+            format!(
+                "{} allows port 53 only over TCP, but DNS uses UDP",
+                context.object
+            ),
         ),
         None => (
             "blocked",
             Anchor::Key(egress),
-            "what goes out is restricted, and DNS is not among it: no name resolves",
+            format!("{} restricts egress and does not allow DNS", context.object),
         ),
     };
     context.report(mark, message).case(case).likely();
     Some(())
 }
 
-/// Whether a rule lets DNS through, as far as can be told.
+/// Whether a rule might allow DNS.
 fn allows(rule: Node<'_>, policy: &Object<'_>) -> bool {
     let ports = rule.get("ports").filter(|ports| !ports.is_empty());
     match ports {
@@ -49,7 +52,7 @@ fn allows(rule: Node<'_>, policy: &Object<'_>) -> bool {
     }
 }
 
-/// Whether a port of a rule is that of DNS over UDP; one with a name, or that is filled in later, may be.
+/// Whether a port is DNS over UDP. A named port or placeholder might be.
 fn is_dns(port: Node<'_>) -> bool {
     let protocol = port.text_at("protocol");
     let is_udp =
@@ -66,7 +69,7 @@ fn is_dns_number(port: Node<'_>) -> bool {
     }
 }
 
-/// Where a rule opens the port for TCP.
+/// Returns the port if a rule allows DNS only over TCP.
 fn tcp_only(rule: Node<'_>) -> Option<Node<'_>> {
     let mut ports = rule
         .get("ports")?
@@ -75,7 +78,7 @@ fn tcp_only(rule: Node<'_>) -> Option<Node<'_>> {
     ports.find(|port| port.as_i64() == Some(53))
 }
 
-/// Whether the DNS of the cluster may be among the peers.
+/// Whether the peers might include the cluster DNS.
 fn may_hold_dns(peer: Node<'_>, policy: &Object<'_>) -> bool {
     if let Some(block) = peer.at("/ipBlock/cidr") {
         let text = block.text();
@@ -93,13 +96,13 @@ fn may_hold_dns(peer: Node<'_>, policy: &Object<'_>) -> bool {
         return policy.namespace.as_deref() == Some("kube-system") && is_of_dns;
     };
     let mut values = namespaces.values().peekable();
-    // Whatever chooses by more than a name may choose the system's namespace.
+    // A selector on anything but the name might match the system namespace.
     let is_system = values.peek().is_none()
         || values.any(|value| value.contains("system") || value.contains("dns"));
     is_system && is_of_dns
 }
 
-/// Whether another policy may let the pods ask: each adds to what the others allow.
+/// Whether another policy might allow DNS. Policies are additive.
 fn is_complemented(context: &ObjectContext) -> bool {
     let graph = context.graph();
     let namespace = context.object.namespace.as_deref();
@@ -126,7 +129,7 @@ fn is_complemented(context: &ObjectContext) -> bool {
     })
 }
 
-/// Whether two selectors of one namespace may choose the same pods.
+/// Whether two selectors in one namespace might match the same pods.
 fn overlaps(
     context: &ObjectContext,
     own: &Selector<'_>,

@@ -1,4 +1,4 @@
-//! Workloads to which everybody in the cluster may speak.
+//! Workloads that no NetworkPolicy selects.
 
 use super::cilium;
 use super::policy::{self, Direction, MOST_COMPARED, OTHER_POLICIES};
@@ -7,7 +7,7 @@ use crate::rule::WorkloadContext;
 pub(crate) fn check(context: &WorkloadContext) {
     let workload = context.workload;
     let network = context.pod.spec.bool_at("hostNetwork");
-    // Policies do not hold for pods in the node's network, and a chart's test runs for a moment.
+    // Policies do not apply to the host network, and chart tests are short-lived.
     if network == Some(true) || workload.is_helm_test() {
         return;
     }
@@ -40,8 +40,12 @@ pub(crate) fn check(context: &WorkloadContext) {
             continue;
         }
         let message = match direction {
-            Direction::Ingress => "no NetworkPolicy selects the pods: everybody may speak to them",
-            Direction::Egress => "no NetworkPolicy selects the pods: they may speak to everybody",
+            Direction::Ingress => {
+                format!("no NetworkPolicy restricts ingress to {}", context.object)
+            }
+            Direction::Egress => {
+                format!("no NetworkPolicy restricts egress from {}", context.object)
+            }
         };
         let place = context.name_of(context.index).node;
         context.report(place, message).case(direction.fields().0);

@@ -1,9 +1,9 @@
-//! What a NetworkPolicy says: in which directions it holds, and what its rules let through.
+//! Reads the directions, rules and selector of a NetworkPolicy.
 
 use crate::manifest::{Object, Selector, Workload};
 use crate::yaml::Node;
 
-/// A way that traffic goes, seen from the pods that a policy selects.
+/// A traffic direction, relative to the selected pods.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Direction {
     /// To them.
@@ -13,7 +13,7 @@ pub(super) enum Direction {
 }
 
 impl Direction {
-    /// Its word in `policyTypes`.
+    /// Its name in `policyTypes`.
     pub(super) fn name(self) -> &'static str {
         match self {
             Self::Ingress => "Ingress",
@@ -21,7 +21,7 @@ impl Direction {
         }
     }
 
-    /// The list of its rules, and of their peers.
+    /// The names of its rule list and peer list.
     pub(super) fn fields(self) -> (&'static str, &'static str) {
         match self {
             Self::Ingress => ("ingress", "from"),
@@ -30,10 +30,10 @@ impl Direction {
     }
 }
 
-/// Whether a policy holds for the direction.
+/// Whether a policy applies to the direction.
 ///
-/// Without `policyTypes` it holds for what comes in, and with rules for what goes out for that, too
-/// (`SetDefaults_NetworkPolicy` of the API server).
+/// Without `policyTypes`, it applies to ingress, and also to egress if it has egress rules (`SetDefaults_NetworkPolicy`
+/// in the API server).
 pub(super) fn holds(spec: Node<'_>, direction: Direction) -> bool {
     let types = spec.get("policyTypes").filter(|types| !types.is_empty());
     match types {
@@ -51,13 +51,13 @@ pub(super) fn rules<'t>(spec: Node<'t>, direction: Direction) -> impl Iterator<I
     spec.get(rules).into_iter().flat_map(Node::items)
 }
 
-/// The peers of a rule; none for a rule about all there are.
+/// Returns the peers of a rule. No peers means all peers.
 pub(super) fn peers<'t>(rule: Node<'t>, direction: Direction) -> impl Iterator<Item = Node<'t>> {
     let (_, peers) = direction.fields();
     rule.get(peers).into_iter().flat_map(Node::items)
 }
 
-/// The pods that a policy selects; `None` for a selector that the API server refuses.
+/// Returns the pod selector; `None` if it is invalid.
 pub(super) fn selector<'t>(policy: &Object<'t>) -> Option<Selector<'t>> {
     match policy.root.at("/spec/podSelector") {
         None => Some(Selector::default()),
@@ -65,7 +65,7 @@ pub(super) fn selector<'t>(policy: &Object<'t>) -> Option<Selector<'t>> {
     }
 }
 
-/// Whether a selector chooses the pods of a workload.
+/// Whether a selector matches a workload's pods.
 pub(super) fn chooses(selector: &Selector<'_>, workload: Workload<'_, '_>) -> bool {
     let labels = workload
         .pod
@@ -74,7 +74,7 @@ pub(super) fn chooses(selector: &Selector<'_>, workload: Workload<'_, '_>) -> bo
     selector.matches(|key| labels?.get(key).map(Node::text))
 }
 
-/// Kinds of policies that other network plugins have of their own.
+/// The custom policy kinds of network plugins.
 pub(super) const OTHER_POLICIES: &[(&str, &str)] = &[
     ("cilium.io", "CiliumClusterwideNetworkPolicy"),
     ("cilium.io", "CiliumNetworkPolicy"),
@@ -87,5 +87,5 @@ pub(super) const OTHER_POLICIES: &[(&str, &str)] = &[
     ("projectcalico.org", "NetworkPolicy"),
 ];
 
-/// How many policies of one namespace are compared with another object: more stand only in a set that was made to be slow.
+/// Maximum number of policies to compare per namespace, to bound the work on hostile input.
 pub(super) const MOST_COMPARED: usize = 128;

@@ -1,4 +1,4 @@
-//! Containers and Services that let somebody log in.
+//! Containers and Services that expose SSH.
 
 use crate::rule::ObjectContext;
 use crate::yaml::Node;
@@ -27,7 +27,7 @@ pub(crate) fn check(context: &ObjectContext) {
                 tcp(container.node.get("ports")).filter_map(|port| port.get("containerPort"))
             {
                 if is_ssh(port) {
-                    let message = format!("container `{}` offers SSH", container.name());
+                    let message = format!("container `{}` exposes SSH", container.name());
                     context.report(port, message).container(container);
                 }
             }
@@ -44,7 +44,7 @@ pub(crate) fn check(context: &ObjectContext) {
         let fields = ["port", "targetPort"];
         let mut numbers = fields.iter().filter_map(|field| port.get(field));
         if let Some(number) = numbers.find(|number| is_ssh(*number)) {
-            context.report(number, format!("Service `{}` offers SSH", object.name));
+            context.report(number, format!("Service `{}` exposes SSH", object.name));
         }
     }
 }

@@ -1,4 +1,4 @@
-//! Workloads that are reached from outside the cluster, with the way in.
+//! Workloads that are exposed outside the cluster.
 
 use super::exposure::{exposures, violation, way_to};
 use crate::manifest::Object;
@@ -10,15 +10,15 @@ pub(crate) fn check(context: &ObjectContext) {
         let first = exposures.first().filter(|_| workload.is_long_running());
         let name = context.name_of(context.index).node;
         if let Some(first) = first {
-            violation(context, name, first, "reached from outside");
+            violation(context, name, first, "is exposed");
         }
     } else if context.object.is("", "Service") {
         unseen(context, context.index);
     }
 }
 
-/// The way to a Service whose pods stand in none of the files: an operator makes them, or they are applied from elsewhere. Where the
-/// other pods of its namespace stand here, its own do not exist.
+/// Reports an exposed Service whose pods are not in the files. If the namespace's other pods are, its own probably do
+/// not exist.
 fn unseen(context: &SetContext, service: usize) -> Option<()> {
     let graph = context.graph();
     let namespace = context.objects[service].namespace.as_deref();
@@ -29,12 +29,12 @@ fn unseen(context: &SetContext, service: usize) -> Option<()> {
     let (entry, node) = way_to(context, service)?;
     let name = &context.objects[service].name;
     let opened = if entry == service {
-        format!("Service `{name}` is open to the outside")
+        format!("Service `{name}` is exposed")
     } else {
         let Object { kind, name: by, .. } = &context.objects[entry];
-        format!("{kind} `{by}` opens Service `{name}` to the outside")
+        format!("{kind} `{by}` exposes Service `{name}`")
     };
-    let message = format!("{opened}, and its pods are not in these files");
+    let message = format!("{opened}, but its pods are not in the checked files");
     context.report((entry, node), message).case("unseen");
     Some(())
 }

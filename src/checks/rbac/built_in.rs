@@ -1,9 +1,10 @@
-//! The names that roles use for what Kubernetes itself has.
+//! The built-in API groups, resources and verbs of RBAC.
 
 use crate::schema::{Scope, resources};
 
-/// What no objects are of, by group: whom one may act as (<https://kubernetes.io/docs/reference/access-authn-authz/user-impersonation/>),
-/// and signers of certificates, that may be approved; and where `replicationcontrollers/scale` once was.
+/// Virtual resources by group: impersonation targets
+/// (<https://kubernetes.io/docs/reference/access-authn-authz/user-impersonation/>), certificate signers, and the former
+/// `replicationcontrollers/scale`.
 const WITHOUT_OBJECTS: &[(&str, &str)] = &[
     ("", "groups"),
     ("", "users"),
@@ -40,7 +41,7 @@ pub(super) const SUBRESOURCES: &[&str] = &[
     "token",
 ];
 
-/// Verbs of requests, and those that only roles know.
+/// Request verbs and RBAC-only verbs.
 pub(super) const VERBS: &[&str] = &[
     "*",
     "approve",
@@ -68,7 +69,7 @@ pub(super) fn is_group(group: &str) -> bool {
     resources().iter().any(|resource| resource.group == group)
 }
 
-/// The groups that have the resource, those that the newest version serves first.
+/// Returns the groups that have the resource, currently served groups first.
 pub(super) fn groups_of(name: &str) -> impl Iterator<Item = &'static str> {
     let of_objects = resources().iter().map(|it| (it.group, it.name.as_str()));
     let all = of_objects.chain(WITHOUT_OBJECTS.iter().copied());
@@ -76,7 +77,7 @@ pub(super) fn groups_of(name: &str) -> impl Iterator<Item = &'static str> {
         .map(|(group, _)| group)
 }
 
-/// Whether the objects of the resource stand in no namespace. A namespace itself counts as standing in itself.
+/// Whether the resource is cluster-scoped. For RBAC, a Namespace is inside itself.
 pub(super) fn is_cluster_scoped(group: &str, name: &str) -> bool {
     let mut named = resources()
         .iter()
@@ -84,7 +85,7 @@ pub(super) fn is_cluster_scoped(group: &str, name: &str) -> bool {
     name != "namespaces" && named.any(|it| it.scope == Scope::Cluster)
 }
 
-/// The resource of the group that was meant by a singular or the name of a kind.
+/// Returns the resource that matches a singular or a kind name.
 pub(super) fn meant(group: &str, written: &str) -> Option<&'static str> {
     let mut all = resources().iter().filter(|it| it.group == group);
     let meant = all.find(|it| {

@@ -1,4 +1,4 @@
-//! Who may do what.
+//! Rules about roles and bindings.
 
 mod built_in;
 pub(super) mod rbac_anonymous_bound;

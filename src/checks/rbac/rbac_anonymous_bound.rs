@@ -1,4 +1,4 @@
-//! Bindings to people nobody knows.
+//! Bindings to unauthenticated users or to all users.
 
 use super::roles;
 use crate::manifest::Object;
@@ -6,7 +6,7 @@ use crate::manifest::access::{self, Access};
 use crate::rule::{ObjectContext, SetContext};
 use crate::yaml::Node;
 
-/// Roles that Kubernetes itself gives to everybody.
+/// Roles that Kubernetes grants to everyone.
 const PUBLIC: &[&str] = &[
     "system:basic-user",
     "system:discovery",
@@ -37,24 +37,21 @@ pub(crate) fn check(context: &SetContext) {
     }
 }
 
-/// Whether it is meant for nodes and clients that have no credentials yet, or is Kubernetes' own.
+/// Whether the binding is built in or meant for nodes and clients without credentials.
 fn is_for_everybody(binding: &Object<'_>) -> bool {
     access::is_reserved(&binding.name)
         || binding.namespace.as_deref() == Some("kube-public")
         || PUBLIC.contains(&&*binding.root.text_at("/roleRef/name").unwrap_or_default())
 }
 
-/// What is open as it comes: an inventory of what is read without credentials.
+/// Reports a built-in public binding for review.
 fn of_kubernetes<'t>(context: &ObjectContext<'_, 't>, binding: &Object<'t>, bound: Node<'t>) {
     let name = bound.get("name").unwrap_or(bound);
-    let message = format!(
-        "{} `{}` lets whoever reaches the API server read what is public",
-        binding.kind, binding.name
-    );
+    let message = format!("{} `{}` allows anonymous reads", binding.kind, binding.name);
     context.report(name, message).case("built-in");
 }
 
-/// How many may be meant by one name.
+/// A subject that covers many users.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Crowd {
     Anonymous,
@@ -77,8 +74,8 @@ impl Crowd {
 
     fn words(self) -> &'static str {
         match self {
-            Self::Anonymous => "whoever reaches the API server",
-            Self::Users => "every user and every pod",
+            Self::Anonymous => "unauthenticated users",
+            Self::Users => "every user and pod",
             Self::Pods => "every pod",
         }
     }
@@ -103,7 +100,7 @@ fn judge<'t>(
     let (case, powerful) = match rules.as_deref() {
         _ if crowd == Crowd::Anonymous => ("anonymous", ""),
         Some(rules) if rules.iter().any(|rule| is_powerful(*rule)) => {
-            ("authenticated-powerful", ", powerful ones among them")
+            ("authenticated-powerful", " powerful")
         }
         Some(rules) if rules.iter().all(|rule| only_reads(*rule)) => {
             ("authenticated-read-only", "")
@@ -112,7 +109,7 @@ fn judge<'t>(
     };
     let name = bound.get("name").unwrap_or(bound);
     let message = format!(
-        "{} `{}` gives its rights to {}{powerful}",
+        "{} `{}` grants a{powerful} role to {}",
         binding.kind,
         binding.name,
         crowd.words()
@@ -121,17 +118,17 @@ fn judge<'t>(
     context
         .report(name, message)
         .case(case)
-        .label_each(role, "what they get");
+        .label_each(role, "role granted here");
 }
 
-/// Whether the objects are named one by one, or are no objects at all but pages of the API server.
+/// Whether a rule covers only named objects or non-resource URLs.
 fn is_public(rule: Node<'_>) -> bool {
     let mut pages = rule.items_at("nonResourceURLs").map(Node::text).peekable();
     roles::is_narrow(rule)
         || pages.peek().is_some() && pages.all(|page| page != "*" && page != "/*")
 }
 
-/// Resources whose writers run code of theirs, or become somebody else.
+/// Resources whose writers can run code or gain another identity.
 const WORKLOADS: &[&str] = &[
     "cronjobs",
     "daemonsets",

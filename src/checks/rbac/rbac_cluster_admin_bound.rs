@@ -1,4 +1,4 @@
-//! Bindings that make somebody cluster-admin.
+//! Bindings that grant `cluster-admin`.
 
 use rustc_hash::FxHashSet;
 
@@ -30,7 +30,7 @@ pub(crate) fn check(context: &SetContext) {
         let Some(role) = access::bound_name(binding) else {
             continue;
         };
-        // A ClusterRoleBinding binds no Role: the server refuses it, and its author means the ClusterRole.
+        // A ClusterRoleBinding cannot refer to a Role, so its author meant the ClusterRole.
         let is_meant = role.0 == "ClusterRole" || binding.kind == "ClusterRoleBinding";
         let is_named = is_meant && is_listed(&role.2);
         if !is_meant && is_listed(&role.2) && !declared.contains(&role) {
@@ -45,25 +45,26 @@ pub(crate) fn check(context: &SetContext) {
     }
 }
 
-/// A binding to a Role that has the name of a ClusterRole and stands in none of the files.
+/// Reports a binding to an undefined Role with the name of such a ClusterRole.
 fn by_name(context: &ObjectContext) -> Option<()> {
     let name = context.node.at("/roleRef/name")?;
     let message = format!(
-        "this binds a Role `{}` of the namespace, not the ClusterRole: it is missing, or grants as much",
+        "{} binds an undefined Role `{}`, not the ClusterRole",
+        context.object,
         name.text()
     );
     context.report(name, message).case("role-of-that-name");
     Some(())
 }
 
-/// A binding in the whole cluster to a role that Kubernetes has for the administrators or users of one namespace.
+/// Reports a cluster-wide binding of `admin` or `edit`.
 fn of_every_namespace<'t>(context: &ObjectContext<'_, 't>, binding: &Object<'t>) -> Option<()> {
     let role = binding.root.at("/roleRef/name")?;
     let first = access::subjects(binding).next()?;
     let name = role.text();
     if matches!(&*name, "admin" | "edit") {
         let who = access::described(first);
-        let message = format!("{who} gets `{name}` in every namespace, `kube-system` included");
+        let message = format!("{who} gets `{name}` in every namespace, including `kube-system`");
         context.report(role, message).case("every-namespace");
     }
     Some(())
@@ -72,20 +73,20 @@ fn of_every_namespace<'t>(context: &ObjectContext<'_, 't>, binding: &Object<'t>)
 fn judge(context: &ObjectContext, binding: &Object) -> Option<()> {
     let is_cluster_wide = binding.kind == "ClusterRoleBinding";
     let scope = if is_cluster_wide {
-        "in the whole cluster"
+        "the cluster"
     } else {
-        "in the namespace"
+        "the namespace"
     };
     let role = binding.root.at("/roleRef/name")?;
     let mut others = Vec::new();
     for bound in access::subjects(binding) {
         match everybody(bound).filter(|_| is_cluster_wide) {
             Some(who) => {
-                let message = format!("{who} may do everything {scope}");
+                let message = format!("{who} has full control of {scope}");
                 context
                     .report(bound.get("name").unwrap_or(bound), message)
                     .case("broad-subject")
-                    .label(role, "what they get");
+                    .label(role, "role granted here");
             }
             None => others.push(bound),
         }
@@ -96,7 +97,7 @@ fn judge(context: &ObjectContext, binding: &Object) -> Option<()> {
         count => format!(" and {} more", count - 1),
     };
     let message = format!(
-        "{}{more} may do everything {scope}",
+        "full control of {scope} is granted to {}{more}",
         access::described(*first)
     );
     let case = match is_cluster_wide {
@@ -108,11 +109,11 @@ fn judge(context: &ObjectContext, binding: &Object) -> Option<()> {
     context
         .report(role, message)
         .case(case)
-        .label(name, "to whom it is given");
+        .label(name, "granted to this subject");
     Some(())
 }
 
-/// Controllers that apply what stands in git, whatever it is.
+/// GitOps controllers, which must be able to apply anything.
 const DEPLOYERS: [&str; 5] = [
     "argocd-application-controller",
     "fleet-agent",
@@ -121,13 +122,13 @@ const DEPLOYERS: [&str; 5] = [
     "kustomize-controller",
 ];
 
-/// Whether it is somebody who runs the cluster: a person, or a controller that exists to apply anything.
+/// Whether the subject is a person or a GitOps controller.
 fn is_operator(subject: Node<'_>) -> bool {
     let (kind, name) = access::who(subject);
     kind != "ServiceAccount" || DEPLOYERS.iter().any(|deployer| name.ends_with(deployer))
 }
 
-/// Words for a subject that is nobody in particular.
+/// Describes a subject that covers many users or pods.
 fn everybody(subject: Node<'_>) -> Option<String> {
     let (kind, name) = access::who(subject);
     match (&*kind, &*name) {
@@ -138,12 +139,12 @@ fn everybody(subject: Node<'_>) -> Option<String> {
                 unknown if placeholder::is_unknown(unknown) => "the namespace".to_owned(),
                 namespace => format!("`{namespace}`"),
             };
-            Some(format!("every pod of {place} that names no ServiceAccount"))
+            Some(format!("the `default` ServiceAccount of {place}"))
         }
         ("Group", "system:authenticated" | "system:unauthenticated" | "system:serviceaccounts")
-        | ("User", "system:anonymous") => Some(format!("everybody of `{name}`")),
+        | ("User", "system:anonymous") => Some(format!("everyone in `{name}`")),
         ("Group", group) if group.starts_with("system:serviceaccounts:") => {
-            Some(format!("everybody of `{name}`"))
+            Some(format!("everyone in `{name}`"))
         }
         _ => None,
     }

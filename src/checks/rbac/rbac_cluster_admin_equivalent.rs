@@ -24,7 +24,7 @@ pub(crate) fn check(context: &SetContext) {
         for rule in access::rules(role).filter(|rule| roles::grants_everything(*rule)) {
             let is_cluster_wide = role.kind == "ClusterRole";
             let (case, what) = if is_cluster_wide {
-                (None, "in the whole cluster, as `cluster-admin` does")
+                (None, "in the cluster, like `cluster-admin`")
             } else {
                 (Some("namespace"), "in its namespace")
             };

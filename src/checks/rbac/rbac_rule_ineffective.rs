@@ -14,7 +14,8 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     if let Some(name) = roles::pattern_among_names(context.node).filter(|_| rule.is_by_name()) {
         let pattern = name.text();
         let message = format!(
-            "`resourceNames` knows no patterns: this is about an object called `{pattern}`, and there is none"
+            "{} lists `{pattern}`, but `resourceNames` does not support wildcards",
+            context.object
         );
         context.report(name, message).case("resource-name");
         return None;
@@ -54,7 +55,7 @@ impl<'t> Rule<'t> {
         (!rule.groups.is_empty() && !rule.resources.is_empty()).then_some(rule)
     }
 
-    /// Whether it is about all groups, or about something that is not known yet.
+    /// Whether the rule covers all groups or contains a placeholder.
     fn is_beyond_us(&self) -> bool {
         let all = self.groups.iter().chain(&self.resources).chain(&self.verbs);
         let mut all = all.map(|node| node.text());
@@ -62,15 +63,15 @@ impl<'t> Rule<'t> {
             || all.any(|text| placeholder::is_unknown(&text))
     }
 
-    /// Whether it is about groups of Kubernetes itself.
+    /// Whether the rule covers built-in groups.
     fn is_built_in(&self) -> bool {
         let mut groups = self.groups.iter();
         groups.all(|group| built_in::is_group(&group.text()))
     }
 
-    /// Whether what it grants is compared with the names of objects, and nothing else. Signers are allowed by their domain, too
-    /// (`example.com/*`, <https://kubernetes.io/docs/reference/access-authn-authz/certificate-signing-requests/#authorization>), and other
-    /// groups may compare as they like: the policies of a tier of Calico are `default.*`
+    /// Whether `resourceNames` are compared literally. Signers also match by domain (`example.com/*`,
+    /// <https://kubernetes.io/docs/reference/access-authn-authz/certificate-signing-requests/#authorization>), and
+    /// custom groups can have patterns, such as Calico's `default.*`
     /// (<https://docs.tigera.io/calico/latest/network-policy/policy-tiers/rbac-tiered-policies>).
     fn is_by_name(&self) -> bool {
         self.is_built_in() && !self.resources.iter().any(|node| node.text() == "signers")
@@ -80,7 +81,7 @@ impl<'t> Rule<'t> {
         self.groups.iter().any(|node| node.text() == group)
     }
 
-    /// A group that cannot be one, unless all resources are granted through another.
+    /// Reports an invalid group, unless another group grants all the resources.
     fn misspelled_group<'c>(&self, context: &'c ObjectContext<'_, 't>) -> Option<Diagnostic<'c>> {
         let (node, meant) = self
             .groups
@@ -104,7 +105,10 @@ impl<'t> Rule<'t> {
             return None;
         }
         let name = node.text();
-        let message = format!("no API group is called `{name}`, so this grants nothing: {meant}");
+        let message = format!(
+            "{} has the invalid API group `{name}`; did you mean {meant}?",
+            context.object
+        );
         Some(context.report(node, message).case("api-group"))
     }
 
@@ -129,23 +133,20 @@ impl<'t> Rule<'t> {
         let first = **wrong.first()?;
         let name = first.text();
         let group = built_in::groups_of(parts(&name).0).next()?;
-        let (what, on) = match wrong.len() {
-            1 => (format!("`{name}` is"), "it"),
-            count => (format!("`{name}` and {} more are", count - 1), "them"),
+        let what = match wrong.len() {
+            1 => format!("`{name}` is"),
+            count => format!("`{name}` and {} more are", count - 1),
         };
         let here = match self.groups.as_slice() {
             [one] => in_words(&one.text()),
-            _ => "any of these groups".to_owned(),
+            _ => "the listed groups".to_owned(),
         };
-        let message = format!(
-            "{what} not in {here}, so this grants nothing on {on}: the group is {}",
-            quoted(group)
-        );
+        let message = format!("{what} in API group {}, not in {here}", quoted(group));
         context.report(first, message).case("wrong-group");
         Some(())
     }
 
-    /// Singulars and kinds in place of resources, and subresources that are nearly one.
+    /// Reports singulars, kind names and misspelled subresources.
     fn misspelled_resources<'c>(&self, context: &'c ObjectContext<'_, 't>) -> Vec<Diagnostic<'c>> {
         let misspelled = |resource: &Node<'t>| {
             let text = resource.text();
@@ -158,7 +159,8 @@ impl<'t> Rule<'t> {
                     .filter_map(|group| built_in::meant(&group.text(), name));
                 let meant = meant.next()?;
                 let message = format!(
-                    "no resource is called `{name}`, so this grants nothing on it: it is `{meant}`"
+                    "{} lists the unknown resource `{name}`; did you mean `{meant}`?",
+                    context.object
                 );
                 return Some(context.report(*resource, message).case("resource"));
             }
@@ -173,14 +175,15 @@ impl<'t> Rule<'t> {
                     .all(|group| built_in::is_group(&group.text()))
             })?;
             let message = format!(
-                "`{name}` have no `{wrong}`, so this grants nothing on it: it is `{name}/{meant}`"
+                "{} lists the unknown `{name}/{wrong}`; did you mean `{name}/{meant}`?",
+                context.object
             );
             Some(context.report(*resource, message).case("subresource"))
         };
         self.resources.iter().filter_map(misspelled).collect()
     }
 
-    /// A resource whose objects stand in no namespace, in a Role, which reaches one namespace.
+    /// Reports a cluster-scoped resource in a Role.
     fn beyond_its_namespace(&self, context: &ObjectContext<'_, 't>) -> Option<()> {
         if context.object.kind != "Role" {
             return None;
@@ -192,15 +195,16 @@ impl<'t> Rule<'t> {
         })?;
         let name = resource.text();
         let message = format!(
-            "`{name}` stand in no namespace, so a Role grants nothing on them: a ClusterRole does"
+            "{} cannot grant access to the cluster-scoped `{name}`",
+            context.object
         );
         context.report(resource, message).case("cluster-scoped");
         Some(())
     }
 
-    /// `create` with a list of names: when it is asked, the object has none.
+    /// Reports `create` with `resourceNames`. The name is unknown at authorization time.
     ///
-    /// A subresource is created of an object that exists, and server-side apply creates by name, after `patch`.
+    /// Subresources and server-side apply (with `patch`) do have a name.
     fn create_by_name(&self, context: &ObjectContext<'_, 't>) -> Option<()> {
         let verb = |name| self.verbs.iter().find(|verb| verb.text() == name);
         let create = *verb("create")
@@ -221,13 +225,16 @@ impl<'t> Rule<'t> {
         if self.resources.iter().all(is_created_elsewhere) {
             return None;
         }
-        let message = "`create` cannot be restricted by `resourceNames`, so it grants nothing";
+        let message = format!(
+            "{} restricts `create` by `resourceNames`, so it grants nothing",
+            context.object
+        );
         context.report(create, message).case("resource-name");
         Some(())
     }
 }
 
-/// The resource and, behind a slash, its part.
+/// Splits a resource from its subresource.
 fn parts(text: &str) -> (&str, Option<&str>) {
     match text.split_once('/') {
         Some((resource, subresource)) => (resource, Some(subresource)),
@@ -243,21 +250,21 @@ fn is_granted_elsewhere(context: &ObjectContext, group: &str, resource: &str) ->
     })
 }
 
-/// What was meant by a group that cannot be one: the groups of custom resources have a dot in them.
+/// Suggests a correction for an invalid group. Custom groups always contain a dot.
 fn hint(group: &str) -> Option<String> {
     if let Some((name, _)) = group.split_once('/') {
-        return Some(format!("a group has no version, it is {}", quoted(name)));
+        return Some(quoted(name));
     }
     let is_version = group
         .strip_prefix('v')
         .is_some_and(|rest| rest.starts_with(|c: char| c.is_ascii_digit()));
-    (matches!(group, "core" | "Core") || is_version).then(|| "the core group is `\"\"`".to_owned())
+    (matches!(group, "core" | "Core") || is_version).then(|| "`\"\"`".to_owned())
 }
 
 fn in_words(group: &str) -> String {
     match group {
         "" => "the core group".to_owned(),
-        group => format!("group `{group}`"),
+        group => format!("`{group}`"),
     }
 }
 
@@ -268,7 +275,7 @@ fn quoted(group: &str) -> String {
     }
 }
 
-/// Words of other languages for what RBAC has verbs for.
+/// Verbs from other APIs that RBAC does not have.
 const NO_VERBS: &[&str] = &[
     "add", "all", "any", "apply", "describe", "edit", "exec", "modify", "post", "put", "read",
     "remove", "view", "write",
@@ -277,7 +284,7 @@ const NO_VERBS: &[&str] = &[
 fn unknown_verb<'t>(context: &ObjectContext<'_, 't>, node: Node<'t>) {
     let verb = node.text();
     let lower = verb.to_ascii_lowercase();
-    // Kubernetes 1.35 spells out what may be impersonated behind a colon.
+    // Kubernetes 1.35 adds constrained impersonation verbs with a colon.
     if built_in::VERBS.contains(&&*verb) || verb.contains(':') {
         return;
     }
@@ -290,10 +297,10 @@ fn unknown_verb<'t>(context: &ObjectContext<'_, 't>, node: Node<'t>) {
     );
     let is_none = NO_VERBS.contains(&&*lower);
     let hint: Cow<'_, str> = match meant {
-        Some(meant) if !is_none => format!(": it is `{meant}`").into(),
+        Some(meant) if !is_none => format!("; did you mean `{meant}`?").into(),
         _ if is_none => "".into(),
         _ => return,
     };
-    let message = format!("no verb is called `{verb}`, so it grants nothing{hint}");
+    let message = format!("{} lists the unknown verb `{verb}`{hint}", context.object);
     context.report(node, message).case("verb");
 }

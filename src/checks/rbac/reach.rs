@@ -1,4 +1,4 @@
-//! What each account can do to the cluster, by its own rights and through the accounts that these lead to.
+//! Finds the ServiceAccounts that can take over the cluster, directly or through other accounts.
 
 use std::borrow::Cow;
 use std::collections::{BTreeSet, VecDeque};
@@ -21,33 +21,33 @@ pub(super) struct Reach<'t> {
     by_account: FxHashMap<Account<'t>, usize>,
 }
 
-/// What makes an account one of them.
+/// The permission that lets an account take over the cluster.
 pub(super) struct Power<'t> {
     account: Account<'t>,
-    /// The case of the rule: `cluster-admin`, `takeover`, or `escalation` where it takes another account.
+    /// The rule's case: `cluster-admin`, `takeover`, or `escalation` through another account.
     pub(super) case: &'static str,
-    /// What its token is.
+    /// The method, for the message.
     pub(super) words: String,
     steps: Vec<Label>,
-    /// The power of the account that it leads to.
+    /// The next account in an escalation.
     next: Option<usize>,
 }
 
-/// What lets an account act as others of a namespace.
+/// A permission to act as other accounts in a namespace.
 struct Step<'t> {
     account: Account<'t>,
     words: &'static str,
     labels: Vec<Label>,
 }
 
-/// The steps into a namespace: to any account of it, and to those whose pods run.
+/// The steps into a namespace: to any of its accounts, and to accounts with running pods.
 #[derive(Default)]
 struct Steps<'t> {
     to_accounts: Vec<Step<'t>>,
     to_pods: Vec<Step<'t>>,
 }
 
-/// More labels than anybody follows.
+/// Maximum number of labels in a finding.
 const MAX_STEPS: usize = 12;
 
 impl<'t> Reach<'t> {
@@ -65,7 +65,7 @@ impl<'t> Reach<'t> {
         reach
     }
 
-    /// The power of an account; of one whose namespace is not known, that of the only account of its name.
+    /// Looks up an account. If its namespace is unknown, its name must be unique.
     pub(super) fn power(&self, namespace: Option<&str>, name: &str) -> Option<&Power<'t>> {
         let found = match namespace {
             Some(namespace) => self
@@ -81,7 +81,7 @@ impl<'t> Reach<'t> {
         Some(&self.powers[found?])
     }
 
-    /// The way from the account to the cluster, hop by hop.
+    /// Returns a label for each step from the account to the takeover.
     pub(super) fn way(&self, power: &Power<'t>) -> Vec<Label> {
         let mut way = power.steps.clone();
         let mut next = power.next;
@@ -91,7 +91,7 @@ impl<'t> Reach<'t> {
         {
             let mut steps = power.steps.clone();
             if let Some(first) = steps.first_mut() {
-                first.message = format!("account `{}` is bound here", power.account.1);
+                first.message = format!("ServiceAccount `{}` bound here", power.account.1);
             }
             way.append(&mut steps);
             next = power.next;
@@ -99,7 +99,7 @@ impl<'t> Reach<'t> {
         way
     }
 
-    /// What an account can do by itself: the worst, or else the steps that it can take.
+    /// Records an account's strongest direct permission, or else its possible steps.
     fn judge(
         &mut self,
         access: &Access<'_, 't>,
@@ -156,7 +156,7 @@ impl<'t> Reach<'t> {
         self.powers.push(power);
     }
 
-    /// Goes back from those that can take over the cluster to those that can act as them, the shortest way first.
+    /// Searches backward from privileged accounts to those that can act as them, shortest path first.
     fn follow(
         &mut self,
         running: &FxHashSet<Account<'t>>,
@@ -181,10 +181,7 @@ impl<'t> Reach<'t> {
                 self.add(Power {
                     account: step.account,
                     case: "escalation",
-                    words: format!(
-                        "a token that {} in `{namespace}`, and as `{name}` there can take over the cluster",
-                        step.words
-                    ),
+                    words: format!("{} as `{namespace}/{name}`", step.words),
                     steps: step.labels,
                     next: Some(at),
                 });
@@ -193,7 +190,7 @@ impl<'t> Reach<'t> {
     }
 }
 
-/// What a binding gives: a rule, or what the name of a role of Kubernetes' own stands for.
+/// A rule, or the permissions of a built-in role.
 enum Right<'t> {
     Rule(Node<'t>),
     Everything,
@@ -204,23 +201,20 @@ impl Right<'_> {
     fn takeover(&self) -> Option<(&'static str, &'static str)> {
         match self {
             Self::Rule(rule) => takeover(*rule),
-            Self::Everything => Some(("cluster-admin", "the token of a cluster administrator")),
-            Self::Editing => Some((
-                "takeover",
-                "a token that starts pods anywhere, and so can take over the cluster",
-            )),
+            Self::Everything => Some(("cluster-admin", "using its `cluster-admin` token")),
+            Self::Editing => Some(("takeover", "creating pods in any namespace")),
         }
     }
 
     fn control(&self) -> Option<Control> {
         match self {
             Self::Rule(rule) => control(*rule),
-            Self::Everything | Self::Editing => Some(Control::Accounts("starts pods")),
+            Self::Everything | Self::Editing => Some(Control::Accounts("creating pods")),
         }
     }
 }
 
-/// Everything that a binding gives, each with where it is bound and granted.
+/// Returns a binding's permissions, with labels for the binding and the rule.
 fn rights<'t>(access: &Access<'_, 't>, binding: &Object<'t>) -> Vec<(Right<'t>, Vec<Label>)> {
     let Some(name) = binding.root.at("/roleRef/name") else {
         return Vec::new();
@@ -246,7 +240,7 @@ fn rights<'t>(access: &Access<'_, 't>, binding: &Object<'t>) -> Vec<(Right<'t>, 
     rules.collect()
 }
 
-/// Every account that something of the set names, in an order that does not depend on it.
+/// Returns every account that the set refers to, in sorted order.
 fn accounts<'t>(set: &ObjectSet<'t>) -> BTreeSet<Account<'t>> {
     let declared = set
         .objects

@@ -1,8 +1,8 @@
-//! What the rules of roles grant, at a glance.
+//! Predicates on RBAC rules.
 
 use crate::yaml::Node;
 
-/// Whether a list of a rule holds the word, or `*`.
+/// Whether a rule's list contains the value or `*`.
 pub(super) fn covers(rule: Node<'_>, list: &str, word: &str) -> bool {
     let items = rule.items_at(list);
     items
@@ -10,7 +10,7 @@ pub(super) fn covers(rule: Node<'_>, list: &str, word: &str) -> bool {
         .any(|item| item == word || item == "*")
 }
 
-/// Every verb there is for an object.
+/// All verbs for objects.
 const VERBS: &[&str] = &[
     "get", "list", "watch", "create", "update", "patch", "delete",
 ];
@@ -23,13 +23,13 @@ pub(super) fn grants_everything(rule: Node<'_>) -> bool {
         && !is_narrow(rule)
 }
 
-/// The first of the names of a rule that is a pattern to its author, and to the API server the name of no object.
+/// Returns the first resource name that looks like a pattern. The API server treats it literally.
 pub(super) fn pattern_among_names(rule: Node<'_>) -> Option<Node<'_>> {
     let mut names = rule.get("resourceNames")?.items();
     names.find(|name| name.text().contains('*'))
 }
 
-/// Whether a rule names the objects it is about.
+/// Whether a rule is limited by `resourceNames`.
 pub(super) fn is_narrow(rule: Node<'_>) -> bool {
     rule.get("resourceNames")
         .is_some_and(|names| !names.is_empty())

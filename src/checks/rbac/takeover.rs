@@ -1,10 +1,10 @@
-//! Rules from which one becomes cluster-admin, or whoever else runs in a namespace.
+//! Recognizes RBAC rules that allow privilege escalation.
 
 use super::roles;
 use crate::manifest::access::Request;
 use crate::yaml::Node;
 
-/// What starts pods, by group.
+/// Resources that create pods, by group.
 const WORKLOADS: &[(&str, &str)] = &[
     ("", "pods"),
     ("apps", "deployments"),
@@ -14,65 +14,65 @@ const WORKLOADS: &[(&str, &str)] = &[
     ("batch", "cronjobs"),
 ];
 
-/// `cluster-admin` or `takeover`, and the words for a rule from which one becomes cluster-admin.
+/// Returns the case (`cluster-admin` or `takeover`) and the method if a rule leads to `cluster-admin`.
 pub(in crate::checks) fn takeover(rule: Node<'_>) -> Option<(&'static str, &'static str)> {
     if roles::grants_everything(rule) {
-        return Some(("cluster-admin", "the token of a cluster administrator"));
+        return Some(("cluster-admin", "using its `cluster-admin` token"));
     }
     let rbac = "rbac.authorization.k8s.io";
     let hooks = "admissionregistration.k8s.io";
     let words = if may(rule, &["get", "list", "watch"], "", "secrets") {
-        "a token that reads every Secret, and so can take over the cluster"
+        "reading every Secret"
     } else if may(rule, &["get", "create"], "", "pods/exec") {
-        "a token that runs commands in every pod, and so can take over the cluster"
+        "running commands in any pod"
     } else if may(rule, &["get", "create"], "", "nodes/proxy") {
-        "a token that reaches every kubelet, and so can take over the cluster"
+        "accessing every kubelet"
     } else if may(rule, &["impersonate"], "", "users")
         || may(rule, &["impersonate"], "", "groups")
         || may(rule, &["impersonate"], "", "serviceaccounts")
     {
-        "a token that acts as anybody, and so can take over the cluster"
+        "impersonating anyone"
     } else if may(rule, &["create"], "", "serviceaccounts/token") {
-        "a token that makes tokens of every account, and so can take over the cluster"
+        "creating ServiceAccount tokens"
     } else if may(rule, &["bind", "escalate"], rbac, "clusterroles") {
-        "a token that hands out any rights, and so can take over the cluster"
+        "granting itself any permission"
     } else if may(
         rule,
         &["create", "update", "patch"],
         hooks,
         "mutatingwebhookconfigurations",
     ) {
-        "a token that rewrites what is stored, and so can take over the cluster"
+        "modifying admission webhooks"
     } else if starts_pods(rule) {
-        "a token that starts pods anywhere, and so can take over the cluster"
+        "creating pods in any namespace"
     } else {
         return None;
     };
     Some(("takeover", words))
 }
 
-/// How a rule that counts in one namespace lets one act as the accounts of that namespace.
+/// The accounts that a namespaced rule lets its subject act as.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Control {
-    /// As any of them.
+    /// Any account in the namespace.
     Accounts(&'static str),
-    /// As those whose pods run.
+    /// Accounts with running pods.
     Pods(&'static str),
 }
 
-/// What a rule that counts in one namespace lets one do with the accounts of that namespace.
+/// Returns the control that a rule gives over its namespace's accounts.
 pub(super) fn control(rule: Node<'_>) -> Option<Control> {
     let rbac = "rbac.authorization.k8s.io";
     if starts_pods(rule) {
-        Some(Control::Accounts("starts pods"))
+        Some(Control::Accounts("creating pods"))
     } else if may(rule, &["create"], "", "serviceaccounts/token") {
-        Some(Control::Accounts("makes tokens"))
+        Some(Control::Accounts("creating tokens"))
     } else if may(rule, &["impersonate"], "", "serviceaccounts") {
-        Some(Control::Accounts("acts as any account"))
+        Some(Control::Accounts("acting"))
     } else if may(rule, &["escalate"], rbac, "roles") {
-        Some(Control::Accounts("hands out any rights"))
+        Some(Control::Accounts("escalating to act"))
     } else if may(rule, &["get", "create"], "", "pods/exec") {
-        Some(Control::Pods("runs commands in pods"))
+        Some(Control::Pods("running commands"))
     } else {
         None
     }

@@ -1,4 +1,4 @@
-//! Workloads whose token leads to the whole cluster.
+//! Workloads whose token can take over the cluster.
 
 use super::reach::Reach;
 use crate::checks::security::account::Accounts;
@@ -32,7 +32,10 @@ fn judge<'t>(
     if !accounts.gives_token(workload.pod, namespace) {
         return None;
     }
-    let message = format!("{} `{}` carries {}", object.kind, object.name, power.words);
+    let message = format!(
+        "{} `{}` can take over the cluster by {}",
+        object.kind, object.name, power.words
+    );
     let mark = account.map_or(
         Anchor::missing(workload.pod.spec, "serviceAccountName"),
         Anchor::Value,

@@ -1,10 +1,9 @@
-//! What is said of two objects of which perhaps only one is applied.
+//! Handles conflicts between objects that might not both be applied.
 
 use crate::finding::Severity;
 use crate::rule::{Diagnostic, SetContext};
 
-/// A violation about two objects of the set: possible only, and advice, where they stand in different files, which may be
-/// alternatives.
+/// Lowers confidence and severity if the two objects are in different files, which might be alternatives.
 pub(in crate::checks) fn unless_alternatives<'c>(
     context: &'c SetContext,
     (one, other): (usize, usize),

@@ -1,4 +1,4 @@
-//! ConfigMaps, and keys of them, that a pod needs and that are not there.
+//! Missing ConfigMaps and ConfigMap keys.
 
 use super::pod;
 use crate::manifest::graph::Referent;

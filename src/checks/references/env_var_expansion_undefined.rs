@@ -1,4 +1,4 @@
-//! `$(NAME)` where nothing says what NAME is: Kubernetes leaves such text as it is.
+//! `$(NAME)` references to undefined variables.
 
 use std::borrow::Cow;
 
@@ -15,7 +15,7 @@ const SHELLS: &[&str] = &[
 
 pub(crate) fn check(context: &ContainerContext) {
     let graph = context.graph();
-    // A kustomization has variables that are written the same way.
+    // Kustomize variables use the same syntax.
     if !context.node.raw().contains("$(") || graph.is_patched_at(context.index) {
         return;
     }
@@ -43,7 +43,10 @@ pub(crate) fn check(context: &ContainerContext) {
                 Some(_) => context
                     .report(
                         mark,
-                        format!("`$({name})` is left as it is: `{name}` is not defined before it"),
+                        format!(
+                            "{} uses `$({name})` before it is defined",
+                            context.container
+                        ),
                     )
                     .case("later")
                     .help(format!("move `{name}` before the variable that uses it")),
@@ -69,7 +72,10 @@ fn undefined<'c, 't>(
     mark: Anchor<'_, 't>,
     name: &str,
 ) -> Diagnostic<'c> {
-    let message = format!("`$({name})` is left as it is: the container has no variable `{name}`");
+    let message = format!(
+        "{} uses the undefined variable `$({name})`",
+        context.container
+    );
     context.report(mark, message).case("undefined")
 }
 
@@ -77,9 +83,9 @@ fn items<'t>(node: Node<'t>, list: &str) -> Vec<Node<'t>> {
     node.items_at(list).collect()
 }
 
-/// What a container takes from ConfigMaps and Secrets as a whole.
+/// The variables that a container imports with `envFrom`.
 struct Imported {
-    /// Whether one of them is not known, so that it may hold anything.
+    /// Whether a source is unknown and might define any variable.
     is_open: bool,
     keys: Vec<String>,
 }
@@ -87,9 +93,9 @@ struct Imported {
 impl Imported {
     fn of(context: &ContainerContext) -> Self {
         let mut found = Self {
-            // The controller of a custom kind puts in what its pods are to know of each other.
+            // Operators can inject variables into the pods of their custom resources.
             is_open: !context.object.is_builtin(),
-            // Each pod of an Indexed Job is told its own.
+            // Each pod of an Indexed Job gets its index.
             keys: vec!["JOB_COMPLETION_INDEX".to_owned()],
         };
         let namespace = context.object.namespace.as_deref();
@@ -115,7 +121,7 @@ impl Imported {
         found
     }
 
-    /// Whether it, or a Service of the namespace, may define the variable.
+    /// Whether an import or a Service link might define the variable.
     fn may_have(&self, name: &str) -> bool {
         let is_of_service = name.contains("_SERVICE_HOST")
             || name.contains("_SERVICE_PORT")
@@ -125,7 +131,7 @@ impl Imported {
     }
 }
 
-/// The keys of an object of the set; `None` where it is not there, or is filled by somebody else.
+/// Returns an object's keys; `None` if it is missing or filled at run time.
 fn keys_of(
     set: &ObjectSet<'_>,
     kind: &str,
@@ -141,9 +147,9 @@ fn keys_of(
     is_known.then_some(keys)
 }
 
-/// Every `$(NAME)` of a scalar, with its bytes; `$$(NAME)` is text.
+/// Returns each `$(NAME)` with its span, except the escaped `$$(NAME)`.
 ///
-/// Names in lower case are left alone: `$(hostname)` is meant for a shell.
+/// Lowercase names such as `$(hostname)` are meant for a shell and are skipped.
 fn expansions(node: Node<'_>) -> Vec<(String, Span)> {
     let raw = node.raw();
     let mut found = Vec::new();

@@ -1,4 +1,4 @@
-//! Routes of the Gateway API that hang on nothing, or lead to nothing.
+//! Gateway API routes with a missing parent or backend.
 
 use super::missing::missing;
 use super::{MOST_COMPARED, MOST_OF_A_NAME};
@@ -43,7 +43,7 @@ fn class(context: &ObjectContext) -> Option<()> {
     Some(())
 }
 
-/// What is wrong with a `parentRef`: its Gateway, or the listener of it, is not there, or takes no routes of this namespace.
+/// Checks that a `parentRef`'s Gateway and listener exist and allow the route's namespace.
 fn on_gateway<'t>(
     context: &ObjectContext<'_, 't>,
     route: &Object<'t>,
@@ -66,7 +66,7 @@ fn on_gateway<'t>(
     let named = graph.named((GROUP, "Gateway"), namespace.as_deref(), &name);
     let gateways: Vec<_> = named.take(MOST_OF_A_NAME).collect();
     let [(other, gateway)] = gateways[..] else {
-        // Of several that it may mean, one is right.
+        // If several Gateways match, assume that one of them fits.
         let is_absent = gateways.is_empty();
         let found = is_absent.then(|| missing(context, context.index, node, wanted));
         found??.case("parent");
@@ -75,7 +75,7 @@ fn on_gateway<'t>(
     if graph.is_patched_at(other) {
         return None;
     }
-    let label = |at: Node<'t>| label_in(context, other, at, "the listeners are here");
+    let label = |at: Node<'t>| label_in(context, other, at, "listeners defined here");
     let listeners: Vec<_> = gateway
         .root
         .items_at("/spec/listeners")
@@ -107,13 +107,20 @@ fn on_gateway<'t>(
     };
     let is_out = own != there && !meant.is_empty() && meant.iter().all(is_shut);
     if is_out {
-        let message = format!("Gateway `{name}` takes routes of its own namespace `{there}` only");
-        context.report(node, message).case("namespace").labels([label(place)]).help("let the listener take them: `allowedRoutes: {namespaces: {from: All}}`, or a `Selector`");
+        let message =
+            format!("Gateway `{name}` accepts routes only from its own namespace `{there}`");
+        context
+            .report(node, message)
+            .case("namespace")
+            .labels([label(place)])
+            .help(
+                "set the listener's `allowedRoutes: {namespaces: {from: All}}`, or use `Selector`",
+            );
     }
     Some(())
 }
 
-/// What is wrong with a `backendRef`: its Service, or a port of it, is not there, or nothing lets the route into its namespace.
+/// Checks that a `backendRef`'s Service and port exist, and that a cross-namespace reference is granted.
 fn to_service<'t>(
     context: &ObjectContext<'_, 't>,
     route: &Object<'t>,
@@ -154,7 +161,7 @@ fn to_service<'t>(
                 .case("port")
                 .label(
                     (*other, ports.unwrap_or(graph.name_of(*other).node)),
-                    "its ports are here",
+                    "ports defined here",
                 );
             return Some(());
         }
@@ -162,9 +169,7 @@ fn to_service<'t>(
     let there =
         namespace.filter(|there| route.namespace.as_ref().is_some_and(|own| own != there))?;
     if !is_granted(context, route, &there) && !graph.is_patched_at(context.index) {
-        let message = format!(
-            "no ReferenceGrant of namespace `{there}` lets the route reach Service `{name}`"
-        );
+        let message = format!("{route} needs a ReferenceGrant for Service `{there}/{name}`");
         context
             .report(node, message)
             .case("grant")
@@ -174,12 +179,12 @@ fn to_service<'t>(
                 Confidence::Likely
             })
             .severity(Severity::Warning)
-            .label(context.name_of(*other), "the Service is here");
+            .label(context.name_of(*other), "Service defined here");
     }
     Some(())
 }
 
-/// Whether a Service has the port. What its alias stands for is not known here.
+/// Whether a Service has the port. The ports behind an `ExternalName` are unknown.
 fn has_port(service: &Object<'_>, wanted: &str) -> bool {
     let kind = service.root.text_at("/spec/type");
     let mut ports = service
@@ -190,7 +195,7 @@ fn has_port(service: &Object<'_>, wanted: &str) -> bool {
         || ports.any(|port| port.text() == wanted || placeholder::is_unknown(&port.text()))
 }
 
-/// Whether an object of the namespace lets routes of this kind and namespace in.
+/// Whether a ReferenceGrant allows routes of this kind and namespace.
 fn is_granted(context: &ObjectContext, route: &Object<'_>, there: &str) -> bool {
     let graph = context.graph();
     let mut grants = graph

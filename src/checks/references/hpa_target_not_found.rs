@@ -1,4 +1,4 @@
-//! Autoscalers of something that does not exist.
+//! Autoscalers with a missing target.
 
 use super::missing::missing;
 use crate::finding::Severity;
@@ -18,19 +18,19 @@ pub(crate) fn check(context: &ObjectContext) {
             "scaleTargetRef"
         };
         let mark = Anchor::missing(parent.unwrap_or(context.node), field);
-        let message = format!("`{}` does not say what it scales", context.object.name);
+        let message = format!("{} has no scale target", context.object);
         context.report(mark, message).case("unnamed");
         return;
     };
     let text = |key| reference.get(key).map(Node::text);
     let version = text("apiVersion");
-    // KEDA scales a Deployment unless it is told otherwise: <https://keda.sh/docs/latest/reference/scaledobject-spec/>.
+    // KEDA's default kind is Deployment: <https://keda.sh/docs/latest/reference/scaledobject-spec/>.
     let kind = text("kind").unwrap_or("Deployment".into());
     let group = match version.as_deref() {
         Some(version) => version.split_once('/').map_or("", |(group, _)| group),
         None => "apps",
     };
-    // Before apps/v1 the same objects stood in this group.
+    // These kinds were in `extensions` before `apps/v1`.
     let group = if group == "extensions" { "apps" } else { group };
     let name = node.text();
     let wanted = Wanted {

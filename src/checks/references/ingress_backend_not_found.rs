@@ -24,7 +24,7 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     Some(())
 }
 
-/// Where a backend writes the Service's name, and its port; as it was before `networking.k8s.io/v1`, too.
+/// Returns a backend's Service name and port, in the current or the pre-v1 format.
 fn named(backend: Node<'_>) -> Option<(Node<'_>, Option<Node<'_>>)> {
     match backend.get("service") {
         Some(service) => {
@@ -42,7 +42,7 @@ fn judge<'t>(
     port: Option<Node<'t>>,
 ) -> Option<()> {
     let name = node.text();
-    // The controller of AWS takes such a backend from an annotation.
+    // The AWS controller reads such a backend from an annotation.
     let is_annotated = port.is_some_and(|port| port.text() == "use-annotation");
     if is_annotated || is_virtual(context.object, &name) {
         return None;
@@ -75,12 +75,12 @@ fn judge<'t>(
         .case("port")
         .label(
             (*first, ports.unwrap_or(graph.name_of(*first).node)),
-            "its ports are here",
+            "ports defined here",
         );
     Some(())
 }
 
-/// Whether the name is an action or a backend that the controller makes of an annotation.
+/// Whether an annotation defines an action or backend with this name.
 fn is_virtual(object: &Object<'_>, name: &str) -> bool {
     [
         "alb.ingress.kubernetes.io/actions.",
@@ -90,7 +90,7 @@ fn is_virtual(object: &Object<'_>, name: &str) -> bool {
     .any(|prefix| object.annotation(&format!("{prefix}{name}")).is_some())
 }
 
-/// Whether a Service has the port, by number or name. What its alias stands for is not known here.
+/// Whether a Service has the port, by number or name. The ports behind an `ExternalName` are unknown.
 fn has_port(service: &Object<'_>, wanted: &str) -> bool {
     let spec = service.root.get("spec");
     let is_alias = spec

@@ -1,4 +1,4 @@
-//! What is said of an object that somebody names and that is not there.
+//! Shared reporting for references to missing objects.
 
 use crate::finding::{ObjectName, Severity};
 use crate::manifest::graph::{MissingReason, Wanted};
@@ -6,7 +6,7 @@ use crate::rule::{Anchor, Diagnostic, SetContext, label_in};
 use crate::value::placeholder;
 use crate::yaml::Node;
 
-/// The violation of the set's object at `index`, which names the wanted one at `node`; `None` where that may be there.
+/// Reports the reference at `node` in the object at `index`, unless its target might exist.
 pub(in crate::checks) fn missing<'c, 't>(
     context: &'c SetContext<'_, 't>,
     index: usize,
@@ -30,28 +30,27 @@ pub(in crate::checks) fn missing<'c, 't>(
             let message = format!("{kind} `{name}` does not exist; did you mean `{other}`?");
             violation(message)
                 .case("near-miss")
-                .labels(label(near, format!("{kind} `{other}` is here")))
-                .help(format!("name it as it is called: `{other}`"))
+                .labels(label(near, format!("{kind} `{other}` defined here")))
+                .help(format!("change the name to `{other}`"))
         }
         MissingReason::Complete => {
             let cluster = &context.cluster.name;
             let message = format!("{kind} `{name}` does not exist in cluster `{cluster}`");
             violation(message).case("object")
         }
-        MissingReason::Outlier(other) => {
-            violation(format!("{kind} `{name}` is in none of the files"))
-                .case("object")
-                .likely()
-                .severity(Severity::Warning)
-                .labels(label(
-                    other,
-                    format!("another {kind} of the namespace is here"),
-                ))
-        }
-        MissingReason::Unknown => violation(format!("{kind} `{name}` is in none of the files"))
-            .case("object")
-            .possible()
-            .severity(Severity::Info),
+        MissingReason::Outlier(other) => violation(format!(
+            "{kind} `{name}` is not defined in any checked file"
+        ))
+        .case("object")
+        .likely()
+        .severity(Severity::Warning)
+        .labels(label(other, format!("another {kind} in this namespace"))),
+        MissingReason::Unknown => violation(format!(
+            "{kind} `{name}` is not defined in any checked file"
+        ))
+        .case("object")
+        .possible()
+        .severity(Severity::Info),
     };
     Some(violation.absent(name_of(wanted)))
 }

@@ -1,4 +1,4 @@
-//! Objects that name each other, and what one of them names and is not there.
+//! Rules about references between objects.
 
 pub(super) mod alternatives;
 pub(super) mod config_map_ref_not_found;
@@ -27,7 +27,7 @@ pub(super) mod stateful_set_service_not_found;
 mod unmatched;
 pub(super) mod volume_claim_ref_not_found;
 
-/// How many objects of one name are looked at: more stand only in a set that was made to be slow.
+/// Maximum number of objects per name, to bound the work on hostile input.
 const MOST_OF_A_NAME: usize = 32;
 
 /// How many pods of a Service, or backends of an Ingress, are looked at, for the same reason.

@@ -1,4 +1,4 @@
-//! Network policies that open a way for nobody.
+//! NetworkPolicy peers that match nothing.
 
 use super::MOST_COMPARED;
 use super::unmatched::is_open;
@@ -45,7 +45,13 @@ fn pod<'c, 't>(
     let is_possible = graph.makes_pods() || is_patched || graph.inhabitant(namespace).is_none();
     graph.chooses_none(&selector, namespace).then(|| {
         context
-            .report(node, "no pod of the files is this peer")
+            .report(
+                node,
+                format!(
+                    "a peer of {} matches no pod in the checked files",
+                    context.object
+                ),
+            )
             .case("pod")
             .confidence(if is_possible {
                 Confidence::Possible
@@ -73,7 +79,13 @@ fn namespace<'c, 't>(context: &'c ObjectContext<'_, 't>, node: Node<'t>) -> Opti
     });
     (!is_given && !is_chosen).then(|| {
         context
-            .report(node, "no namespace of the files is this peer")
+            .report(
+                node,
+                format!(
+                    "a peer of {} matches no Namespace in the checked files",
+                    context.object
+                ),
+            )
             .case("namespace")
             .confidence(if context.cluster.complete {
                 Confidence::Certain
@@ -83,7 +95,7 @@ fn namespace<'c, 't>(context: &'c ObjectContext<'_, 't>, node: Node<'t>) -> Opti
     })
 }
 
-/// A selector that asks for something, all of it known.
+/// Returns the selector if it is not empty and has no placeholders.
 fn known<'t>(node: Node<'t>) -> Option<Selector<'t>> {
     let selector = Selector::new(Some(node))?;
     let asks = selector.keys().next().is_some();

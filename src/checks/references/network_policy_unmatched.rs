@@ -1,4 +1,4 @@
-//! Network policies that hold for no pod.
+//! NetworkPolicies that select no pods.
 
 use super::unmatched::unmatched;
 use crate::manifest::Selector;
@@ -6,9 +6,9 @@ use crate::rule::ObjectContext;
 
 pub(crate) fn check(context: &ObjectContext) {
     let node = context.node.at("/spec/podSelector");
-    // What the server cannot read is the schema's to say.
+    // The schema rules report invalid selectors.
     if let (Some(node), Some(selector)) = (node, Selector::new(node)) {
-        // An empty one is for every pod there will ever be.
+        // An empty selector also matches future pods.
         if selector.keys().next().is_some() {
             unmatched(context, node, node.get("matchLabels"), &selector);
         }

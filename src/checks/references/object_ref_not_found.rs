@@ -1,4 +1,4 @@
-//! Names of objects, in all other places that hold one, that lead nowhere.
+//! References to missing objects that no other rule covers.
 
 use std::borrow::Cow;
 
@@ -10,9 +10,9 @@ use crate::manifest::graph::{Wanted, is_usual_class};
 use crate::rule::ObjectContext;
 use crate::yaml::Node;
 
-/// A place that names an object.
+/// A reference to an object.
 struct Named<'t> {
-    /// Of the rule.
+    /// The rule's case.
     case: &'static str,
     node: Node<'t>,
     group: Cow<'t, str>,
@@ -20,8 +20,8 @@ struct Named<'t> {
     namespace: Option<Cow<'t, str>>,
 }
 
-/// StorageClasses that clusters come with, beside those of which it is known who makes their volumes: of AKS
-/// (<https://learn.microsoft.com/azure/aks/concepts-storage>), Docker Desktop, Longhorn, and of GKE
+/// Preinstalled StorageClasses, in addition to those with a known provisioner: AKS
+/// (<https://learn.microsoft.com/azure/aks/concepts-storage>), Docker Desktop, Longhorn, GKE
 /// (<https://cloud.google.com/kubernetes-engine/docs/concepts/persistent-volumes>), kind and minikube.
 const GIVEN_CLASSES: &[&str] = &[
     "default",
@@ -58,21 +58,21 @@ fn judge<'t>(context: &ObjectContext<'_, 't>, named: &Named<'t>) -> Option<()> {
             .next();
         if let Some((other, _)) = other {
             found.cancel();
-            let message = format!(
-                "{} `{name}` does not exist; `{name}` is a {kind}",
-                named.kind
-            );
+            let message = format!("`{name}` has the kind {kind}, not {}", named.kind);
             context
                 .report(named.node, message)
                 .case("kind")
                 .likely()
                 .absent(name_of(wanted))
-                .label(context.name_of(other), format!("{kind} `{name}` is here"))
-                .help(format!("say `kind: {kind}`"));
+                .label(
+                    context.name_of(other),
+                    format!("{kind} `{name}` defined here"),
+                )
+                .help(format!("set `kind: {kind}`"));
             return Some(());
         }
     }
-    // Where classes, policies and providers stand is the platform's business.
+    // The platform usually defines classes, policies and providers elsewhere.
     if found.is_case("near-miss") {
         found.severity(Severity::Warning);
     } else {
@@ -81,7 +81,7 @@ fn judge<'t>(context: &ObjectContext<'_, 't>, named: &Named<'t>) -> Option<()> {
     Some(())
 }
 
-/// The kind with the same names for the cluster, or for one namespace.
+/// Returns the cluster-scoped variant of a namespaced kind, or the reverse.
 fn twin(kind: &str) -> Option<&'static str> {
     Some(match kind {
         "Issuer" => "ClusterIssuer",
@@ -94,7 +94,7 @@ fn twin(kind: &str) -> Option<&'static str> {
     })
 }
 
-/// Everything an object names, but for what other rules ask about.
+/// Returns the object's references, except those that other rules check.
 fn named<'t>(object: &Object<'t>, pod: Option<Node<'t>>) -> Vec<Named<'t>> {
     let places = Places { object };
     let mut found = Vec::new();
@@ -152,7 +152,7 @@ fn named<'t>(object: &Object<'t>, pod: Option<Node<'t>>) -> Vec<Named<'t>> {
     found
 }
 
-/// The places of an object that name others.
+/// Collects the references of an object.
 struct Places<'o, 't> {
     object: &'o Object<'t>,
 }
@@ -169,7 +169,7 @@ impl<'t> Places<'_, 't> {
         pointer: &str,
         (group, kind): (&'static str, &'static str),
     ) -> Option<Named<'t>> {
-        // An empty one means none.
+        // An empty name is not a reference.
         let node = of.at(pointer).filter(|node| !node.text().is_empty())?;
         Some(Named {
             case,
@@ -217,7 +217,7 @@ impl<'t> Places<'_, 't> {
             "PersistentVolumeClaim" => {
                 let volume = ("", "PersistentVolume");
                 out.extend(self.cluster_wide("claim-volume", root, "/spec/volumeName", volume));
-                // A volume that is named may have a class that nobody has made.
+                // A static volume can use a class name that does not exist.
                 if out.is_empty() {
                     out.extend(self.cluster_wide("class", root, "/spec/storageClassName", class));
                 }
@@ -255,7 +255,7 @@ impl<'t> Places<'_, 't> {
         let Some(issuer) = self.object.root.at("/spec/issuerRef") else {
             return;
         };
-        // Issuers of other groups are other programs' business.
+        // Issuers in other groups belong to external controllers.
         let group = issuer.text_at("group");
         if group.is_none_or(|group| group == "cert-manager.io") {
             let kind = issuer.text_at("kind");
@@ -287,7 +287,7 @@ impl<'t> Places<'_, 't> {
 
     fn of_application(&self, out: &mut Vec<Named<'t>>) {
         let project = self.object.root.at("/spec/project");
-        // Argo CD makes this one itself.
+        // Argo CD creates this project.
         let project = project.filter(|project| !matches!(&*project.text(), "" | "default"));
         out.extend(project.map(|node| self.own("project", node, "argoproj.io", "AppProject")));
     }
@@ -312,7 +312,7 @@ impl<'t> Places<'_, 't> {
         }
     }
 
-    /// A name under `of` of something of the object's namespace or, where its kind says so, of the cluster.
+    /// Reads a reference under `of` whose kind decides whether it is namespaced.
     fn scoped(
         &self,
         case: &'static str,

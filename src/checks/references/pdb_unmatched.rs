@@ -8,7 +8,7 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     let spec = context.node.get("spec")?;
     match spec.get("selector") {
         None => {
-            let message = "the budget has no selector, so that it protects no pod";
+            let message = format!("{} has no selector, so it protects no pods", context.object);
             context
                 .report(Anchor::missing(spec, "selector"), message)
                 .case("selector-missing");

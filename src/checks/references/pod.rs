@@ -1,4 +1,4 @@
-//! What a pod names and is not there: an object, or a key of one.
+//! Shared checks for a pod's references to objects and keys.
 
 use super::missing::missing;
 use super::{MOST_COMPARED, MOST_OF_A_NAME};
@@ -8,7 +8,7 @@ use crate::rule::{Anchor, ObjectContext};
 use crate::value::placeholder;
 use crate::yaml::Node;
 
-/// Judges everything of one kind that a pod names and cannot start without.
+/// Checks a pod's required references to one kind.
 pub(super) fn check(context: &ObjectContext, to: Referent) {
     let Some(workload) = context.as_workload() else {
         return;
@@ -49,14 +49,14 @@ fn judge<'t>(context: &ObjectContext<'_, 't>, index: usize, reference: &Referenc
             context
                 .report(node, message)
                 .case("key")
-                .label((*first, Anchor::Key(mark)), "its keys are here");
+                .label((*first, Anchor::Key(mark)), "keys defined here");
         }
     }
 }
 
-/// Whether the object has keys, all of them written, and not this one.
+/// Whether the object's keys are all known and do not include this one.
 ///
-/// One without any is filled at run time, as are the token of an account and what [`MAP`] lists.
+/// Empty objects, ServiceAccount tokens and the keys in [`MAP`] are filled at run time.
 fn lacks(object: &Object<'_>, key: &str) -> bool {
     let keys = || {
         data(object)
@@ -70,7 +70,8 @@ fn lacks(object: &Object<'_>, key: &str) -> bool {
     keys().next().is_some() && !is_token && !keys().any(|other| may_be(&other))
 }
 
-/// The key that says which others Conjur's Secrets Provider adds (<https://github.com/cyberark/secrets-provider-for-k8s>).
+/// The key that lists the keys that Conjur's Secrets Provider adds
+/// (<https://github.com/cyberark/secrets-provider-for-k8s>).
 const MAP: &str = "conjur-map";
 
 /// The mappings that hold an object's keys.

@@ -1,4 +1,4 @@
-//! Objects that stand in a set twice: what is applied last wins.
+//! Objects that are defined twice in a set.
 
 use rustc_hash::FxHashMap;
 
@@ -17,7 +17,7 @@ pub(crate) fn check(context: &SetContext) {
             &object.name,
         );
         let earlier = first.entry(key).or_insert(index);
-        // Few names stand twice: only those are looked at closely.
+        // Duplicate names are rare, so inspect only those.
         if *earlier == index || !is_named(object) {
             continue;
         }
@@ -37,7 +37,7 @@ pub(crate) fn check(context: &SetContext) {
 /// Whether it has a name of its own, and is applied with all the others.
 fn is_named(object: &Object<'_>) -> bool {
     let name = object.root.at("/metadata/name").is_some();
-    // Of hooks only one may stand in the cluster at a time: the one before is deleted.
+    // Only one such hook exists at a time, because the previous one is deleted.
     let is_hook = ["helm.sh/hook", "argocd.argoproj.io/hook"]
         .iter()
         .any(|key| object.annotation(key).is_some());
@@ -62,18 +62,18 @@ fn is_named(object: &Object<'_>) -> bool {
 
 fn violation(context: &SetContext, earlier: usize, index: usize) {
     let (one, other) = (&context.objects[earlier], &context.objects[index]);
-    // What stands behind an alias may do so a thousand times.
+    // Aliases can expand to huge trees.
     let is_same = one.root.raw().trim_end() == other.root.raw().trim_end()
         || other.root.alias().is_none() && one.root.says_the_same_as(other.root);
     let what = format!("{} `{}`", other.kind, other.name);
     let message = if is_same {
-        format!("{what} is written a second time")
+        format!("{what} is defined twice")
     } else {
-        format!("{what} is written a second time, and differently: what is applied last wins")
+        format!("{what} is defined twice with different contents")
     };
     context
         .report(context.name_of(index), message)
         .case(if is_same { "same" } else { "different" })
         .severity(is_same.then_some(Severity::Warning))
-        .label(context.name_of(earlier), "the first one is here");
+        .label(context.name_of(earlier), "first defined here");
 }

@@ -1,4 +1,4 @@
-//! Objects that stand there for others, and that no other names.
+//! Objects that nothing refers to.
 
 mod mentions;
 
@@ -14,7 +14,7 @@ use crate::manifest::{Object, ObjectSet};
 use crate::rule::{Params, SetContext};
 use crate::value::placeholder;
 
-/// How many claims that no pod mounts are looked for in the text of the others: more stand only in a set made to be slow.
+/// Maximum number of unmounted claims to search for in other objects, to bound the work on hostile input.
 const MOST_SOUGHT: usize = 64;
 
 pub(crate) fn check(context: &SetContext) {
@@ -28,7 +28,7 @@ pub(crate) fn check(context: &SetContext) {
 /// Kinds and names.
 type Named<'t> = FxHashSet<(&'t str, Cow<'t, str>)>;
 
-/// What pods refer to, in whatever namespace.
+/// Returns the references of all pods, regardless of namespace.
 fn named_by_pods<'t>(set: &ObjectSet<'t>) -> Named<'t> {
     let mut found = Named::default();
     for workload in set.workloads() {
@@ -45,7 +45,7 @@ fn is_among(named: &Named<'_>, object: &Object<'_>) -> bool {
     named.contains(&(&*object.kind, Cow::Borrowed(&*object.name)))
 }
 
-/// Claims for storage that nobody mounts.
+/// Reports unmounted claims.
 fn claims(context: &SetContext, named: &Named<'_>) {
     let graph = context.graph();
     let claims = context.objects.iter().enumerate();
@@ -63,13 +63,13 @@ fn claims(context: &SetContext, named: &Named<'_>) {
         let others = context.objects.iter().enumerate();
         let mut others = others.filter(|(other, _)| *other != index);
         if !others.any(|(_, other)| other.root.raw().contains(&*claim.name)) {
-            let message = format!("no pod mounts the claim `{}`", claim.name);
+            let message = format!("claim `{}` is not mounted by any pod", claim.name);
             violation(context, index, "claim", message);
         }
     }
 }
 
-/// Configuration, Secrets, accounts and roles that no other object names, in whatever text.
+/// Reports ConfigMaps, Secrets, ServiceAccounts and roles that no other object mentions.
 fn objects(context: &SetContext, named: &Named<'_>, params: Params<'_>) {
     let sought = context.objects.iter().enumerate();
     let sought = sought.filter(|(_, object)| {
@@ -85,13 +85,16 @@ fn objects(context: &SetContext, named: &Named<'_>, params: Params<'_>) {
     for (index, object) in sought {
         let is_found = readable.contains(&&*object.kind);
         if !is_found && !mentions.are_elsewhere(&object.name, index) {
-            let message = format!("nothing here names {} `{}`", object.kind, object.name);
+            let message = format!(
+                "{} `{}` is not referred to in the checked files",
+                object.kind, object.name
+            );
             violation(context, index, "object", message);
         }
     }
 }
 
-/// Kinds of which a program may read every object through the API: it knows the names of its own.
+/// Returns the kinds that an application can read through the API without a reference.
 fn readable(set: &ObjectSet<'_>) -> Vec<&'static str> {
     let is_readable = |resource: &str| {
         let request = Request::Object {
@@ -109,11 +112,11 @@ fn readable(set: &ObjectSet<'_>) -> Vec<&'static str> {
     readable.map(|(kind, _)| kind).collect()
 }
 
-/// Whether an object does nothing by itself, and nobody finds it but by its name.
+/// Whether an object has an effect only when it is referred to by name.
 fn is_for_others(object: &Object<'_>, params: Params<'_>) -> bool {
     let is_kind = match &*object.kind {
         "ConfigMap" => true,
-        // The others are read by whoever knows the type.
+        // Other Secret types are discovered by type.
         "Secret" => {
             let kind = object.root.text_at("type");
             matches!(kind.as_deref(), None | Some("Opaque"))
@@ -123,7 +126,7 @@ fn is_for_others(object: &Object<'_>, params: Params<'_>) -> bool {
         _ => false,
     };
     let mut labels = object.root.entries_at("/metadata/labels");
-    // Components of Kubernetes read theirs by names that they know.
+    // Kubernetes components read their objects by fixed names.
     is_kind
         && !matches!(
             object.namespace.as_deref(),
@@ -137,7 +140,7 @@ fn is_for_others(object: &Object<'_>, params: Params<'_>) -> bool {
         })
 }
 
-/// Whether it has a name that is known, and is no copy of one that runs.
+/// Whether the object has a known name and is not a cluster export.
 fn is_sought(claim: &Object<'_>) -> bool {
     !claim.name.is_empty() && !placeholder::is_unknown(&claim.name) && !claim.is_live()
 }
@@ -146,7 +149,7 @@ fn violation(context: &SetContext, index: usize, case: &str, message: String) ->
     let graph = context.graph();
     let object = &context.objects[index];
     let other = graph.inhabitant(object.namespace.as_deref())?;
-    // Whoever mounts it may stand in another file, unless a chart or a file is whole.
+    // The consumer might be in another file, unless the chart or file is self-contained.
     let is_whole = (object.template.is_some() && other.object.template.is_some())
         || context.are_together(index, other.index);
     let is_certain = is_whole && !graph.makes_pods();
@@ -163,9 +166,6 @@ fn violation(context: &SetContext, index: usize, case: &str, message: String) ->
         } else {
             Severity::Info
         })
-        .label(
-            context.name_of(other.index),
-            "other pods of the namespace are here",
-        );
+        .label(context.name_of(other.index), "other pods in this namespace");
     Some(())
 }

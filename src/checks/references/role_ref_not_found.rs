@@ -1,4 +1,4 @@
-//! Bindings of a role, or to an account, that does not exist.
+//! Bindings with a missing role or ServiceAccount.
 
 use super::missing::{missing, name_of};
 use crate::finding::{Confidence, Severity};
@@ -8,13 +8,13 @@ use crate::yaml::Node;
 
 const GROUP: &str = "rbac.authorization.k8s.io";
 
-/// How many subjects of one binding are looked at: more stand only in a set that was made to be slow.
+/// Maximum number of subjects per binding, to bound the work on hostile input.
 const MOST_SUBJECTS: usize = 1024;
 
 pub(crate) fn check(context: &ObjectContext) {
     role(context);
     let subjects = context.node.items_at("subjects").take(MOST_SUBJECTS);
-    // An installer binds a role to all that it may install.
+    // Installers also bind roles for optional components.
     let is_here = |account: Node<'_>| {
         let (namespace, name) = (account.get("namespace"), account.get("name"));
         let found = namespace.zip(name).and_then(|(namespace, name)| {
@@ -41,7 +41,7 @@ pub(crate) fn check(context: &ObjectContext) {
             namespace: Some(&namespace),
             name: &node.text(),
         };
-        // The control plane makes accounts for its controllers.
+        // The control plane creates accounts for its controllers.
         let is_of_platform = namespace == "kube-system" || namespace.starts_with("openshift-");
         let violation = missing(context, context.index, node, wanted);
         let violation = violation.map(|violation| match has_other || is_of_platform {
@@ -61,7 +61,7 @@ fn role<'t>(context: &ObjectContext<'_, 't>) -> Option<()> {
     let namespace = match &*kind {
         "Role" => context.object.namespace.as_deref(),
         "ClusterRole" => None,
-        // The schema's to say.
+        // The schema rules report other kinds.
         _ => return None,
     };
     let wanted = Wanted {
@@ -82,7 +82,8 @@ fn role<'t>(context: &ObjectContext<'_, 't>) -> Option<()> {
     violation.cancel();
     let there = role.namespace.as_deref().unwrap_or_default();
     let message = format!(
-        "Role `{name}` is in namespace `{there}`, and a binding reaches those of its own only"
+        "{} cannot bind Role `{name}` from the other namespace `{there}`",
+        context.object
     );
     context
         .report(node, message)
@@ -90,14 +91,15 @@ fn role<'t>(context: &ObjectContext<'_, 't>) -> Option<()> {
         .likely()
         .label(
             context.name_of(other),
-            format!("the one of namespace `{there}` is here"),
+            format!("defined in namespace `{there}`"),
         )
         .absent(name_of(wanted))
-        .help("put the role into the namespace of the binding, or bind a ClusterRole");
+        .help("move the Role to the binding's namespace, or bind a ClusterRole");
     Some(())
 }
 
-/// What programs bring for others, such as ClusterRoles: that another one stands in the files says nothing of this one.
+/// Lowers confidence for objects that other applications install, such as ClusterRoles. Their siblings in the files
+/// prove nothing.
 fn brought<'c>(violation: Diagnostic<'c>) -> Diagnostic<'c> {
     if violation.read(|it| it.confidence) == Confidence::Certain {
         return violation;

@@ -1,4 +1,4 @@
-//! Secrets, and keys of them, that a pod, an account, an Ingress or a Gateway needs and that are not there.
+//! Missing Secrets and Secret keys in pods, ServiceAccounts, Ingresses and Gateways.
 
 use std::borrow::Cow;
 
@@ -20,7 +20,7 @@ pub(crate) fn check(context: &ObjectContext) {
             namespace: namespace.as_deref(),
             name: &node.text(),
         };
-        // Names are alike by chance; what is meant has what is needed.
+        // A similar name counts as a typo only if that Secret fits the purpose.
         if let Some(MissingReason::Misspelled(near)) = context.graph().absence(wanted)
             && !is_fit(case, &context.objects[near])
         {
@@ -33,7 +33,7 @@ pub(crate) fn check(context: &ObjectContext) {
     }
 }
 
-/// Whether a Secret can be what the case asks for.
+/// Whether a Secret fits the purpose of the case.
 fn is_fit(case: &str, secret: &Object<'_>) -> bool {
     let kind = secret.root.text_at("type").unwrap_or_default();
     let holds = |key: &str| {
@@ -51,7 +51,7 @@ fn is_fit(case: &str, secret: &Object<'_>) -> bool {
     }
 }
 
-/// Without a name's Secret nothing is refused: the kubelet pulls without it, the controller serves its own certificate.
+/// These references have a fallback: an anonymous pull, or the controller's default certificate.
 fn milder(case: &str, found: Diagnostic) {
     if found.is_case("near-miss") {
         return;
@@ -59,10 +59,10 @@ fn milder(case: &str, found: Diagnostic) {
     found.case(case).severity(Severity::Info);
 }
 
-/// A case of the rule, the place of a Secret's name, and its namespace.
+/// The rule's case, the node with the Secret's name, and its namespace.
 type Named<'t> = (&'static str, Node<'t>, Option<Cow<'t, str>>);
 
-/// What is named outside the pod's volumes and variables.
+/// Returns the references outside the pod's volumes and variables.
 fn named<'t>(object: &Object<'t>, pod: Option<Node<'t>>) -> Vec<Named<'t>> {
     let root = object.root;
     let own = || object.namespace.clone();
@@ -76,7 +76,7 @@ fn named<'t>(object: &Object<'t>, pod: Option<Node<'t>>) -> Vec<Named<'t>> {
     match (object.group(), &*object.kind) {
         ("", "ServiceAccount") => pulling(Some(root)),
         ("networking.k8s.io" | "extensions", "Ingress") => {
-            // cert-manager makes it, by an older annotation, too.
+            // This older annotation also makes cert-manager create the Secret.
             if object.annotation("kubernetes.io/tls-acme").is_some() {
                 return Vec::new();
             }
@@ -96,7 +96,7 @@ fn named<'t>(object: &Object<'t>, pod: Option<Node<'t>>) -> Vec<Named<'t>> {
                 let namespace = secret.text_at("namespace");
                 Some(("tls", secret.get("name")?, namespace.or_else(own)))
             });
-            // cert-manager makes what a Gateway with its annotation names.
+            // cert-manager creates the Secrets of an annotated Gateway.
             let is_issued = ["cert-manager.io/cluster-issuer", "cert-manager.io/issuer"]
                 .iter()
                 .any(|key| object.annotation(key).is_some());

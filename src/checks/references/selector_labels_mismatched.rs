@@ -1,4 +1,4 @@
-//! Workloads whose selector does not choose their own pods: the API server refuses them.
+//! Workloads whose selector does not match their pod template.
 
 use crate::manifest::Selector;
 use crate::rule::{Anchor, ObjectContext};
@@ -9,7 +9,7 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     let object = context.object;
     if context.node.at("/spec/selector").is_none() && object.group() == "apps" {
         let mark = Anchor::missing(context.node.get("spec").unwrap_or(context.node), "selector");
-        let message = format!("`{}` does not say which pods are its own", object.name);
+        let message = format!("{object} has no selector");
         context.report(mark, message).case("absent");
         return None;
     }
@@ -26,10 +26,10 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     } else {
         Selector::new(Some(node))
     };
-    // What the server cannot read is the schema's to say.
+    // The schema rules report invalid selectors.
     let selector = selector?;
     let labels = template.at("/metadata/labels");
-    // A patch has no containers, and the labels that it leaves out are in what it patches.
+    // A template without a spec is a patch, and its base has the labels.
     if labels.is_none() && template.get("spec").is_none() {
         return None;
     }
@@ -43,13 +43,22 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     let message = match wrong {
         Some((key, value)) => match label(key) {
             Some(own) => {
-                format!("selector asks for `{key}: {value}`, the pod template has `{own}`")
+                format!(
+                    "{} selects `{key}: {value}`, but its pod template has `{own}`",
+                    context.object
+                )
             }
             None => {
-                format!("selector asks for label `{key}`, which the pod template does not have")
+                format!(
+                    "{} selects the label `{key}`, which its pod template lacks",
+                    context.object
+                )
             }
         },
-        None => "selector does not match the labels of the pod template".to_owned(),
+        None => format!(
+            "the selector of {} does not match its pod template",
+            context.object
+        ),
     };
     let map = if is_map {
         Some(node)
@@ -59,15 +68,15 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     let asked = wrong.and_then(|(key, _)| map?.get(key)).unwrap_or(node);
     let place = place(template);
     let own = wrong.and_then(|(key, _)| labels?.get(key));
-    let asked = context.label(asked, "the selector asks here");
-    let own = own.map(|own| context.label(own, "its pods have this"));
+    let asked = context.label(asked, "selector set here");
+    let own = own.map(|own| context.label(own, "pod label set here"));
     context
         .report(place, message)
         .labels([asked].into_iter().chain(own));
     Some(())
 }
 
-/// The labels of the template, or the nearest place to where they would be: what the API server names.
+/// Returns the location of the template's labels, which is the field that the API server reports.
 fn place(template: Node<'_>) -> Anchor<'static, '_> {
     let missing = |parent, field| Anchor::missing(parent, field);
     match template.get("metadata") {
@@ -79,7 +88,7 @@ fn place(template: Node<'_>) -> Anchor<'static, '_> {
     }
 }
 
-/// Whether a label of either side will be replaced, or is merged into the mapping from elsewhere.
+/// Whether either side has a placeholder or a merge key.
 fn is_open(selector: Node<'_>, labels: Option<Node<'_>>) -> bool {
     let is_unknown = |node: Node<'_>| {
         let key = node.key_text().unwrap_or_default();

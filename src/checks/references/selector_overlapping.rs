@@ -1,4 +1,4 @@
-//! Workloads that choose each other's pods, and Services that mix the pods of two.
+//! Workloads that select each other's pods, and Services that mix two workloads.
 
 use super::MOST_COMPARED;
 use super::alternatives::unless_alternatives;
@@ -27,7 +27,7 @@ pub(crate) fn check(context: &ObjectContext) {
     }
 }
 
-/// An earlier workload of the namespace that chooses the pods of this one, and this one its.
+/// Reports an earlier workload in the namespace whose selector overlaps in both directions.
 fn mutual<'t>(context: &ObjectContext<'_, 't>, own: Workload<'_, 't>) -> Option<()> {
     let (node, selector) = selector_of(own)?;
     if super::unmatched::is_open(&selector) || own.object.is_controlled() {
@@ -51,10 +51,10 @@ fn mutual<'t>(context: &ObjectContext<'_, 't>, own: Workload<'_, 't>) -> Option<
     let violation = context
         .report(
             node,
-            format!("the selector chooses the pods of {what}, too, and that one's these"),
+            format!("{} and {what} select each other's pods", context.object),
         )
         .case("workload")
-        .label(context.name_of(other.index), format!("{what} is here"));
+        .label(context.name_of(other.index), format!("{what} defined here"));
     let both = (own.index, other.index);
     unless_alternatives(context, both, violation);
     Some(())
@@ -72,7 +72,7 @@ fn selector_of<'t>(workload: Workload<'_, 't>) -> Option<(Node<'t>, Selector<'t>
     Some((node, selector.filter(|one| one.keys().next().is_some())?))
 }
 
-/// Whether the pods of two workloads are told apart by the nodes they run on, as those of a DaemonSet for each system are.
+/// Whether two workloads run on different nodes, like one DaemonSet per operating system.
 fn is_elsewhere(one: Workload<'_, '_>, other: Workload<'_, '_>) -> bool {
     let nodes = |workload: Workload<'_, '_>| {
         let selector = workload.pod.spec.get("nodeSelector").map(text_of);
@@ -86,12 +86,12 @@ fn text_of(node: Node<'_>) -> String {
     node.raw().split_whitespace().collect()
 }
 
-/// Whether it is the same object, written twice.
+/// Whether both define the same object.
 fn is_same(one: Workload<'_, '_>, other: Workload<'_, '_>) -> bool {
     one.object.kind == other.object.kind && one.object.name == other.object.name
 }
 
-/// Two workloads of different names whose pods one Service sends requests to, though they declare different ports.
+/// Reports a Service that selects two workloads with different ports.
 fn mixed<'t>(context: &ObjectContext<'_, 't>) -> Option<()> {
     let index = context.index;
     let edges = context.graph().workloads_of(index).take(MOST_COMPARED);
@@ -111,8 +111,8 @@ fn mixed<'t>(context: &ObjectContext<'_, 't>) -> Option<()> {
         label_in(context, index, node, words)
     };
     let message = format!(
-        "the Service mixes the pods of `{}` and `{}`, which have different ports",
-        first.object.name, other.object.name
+        "{} selects both `{}` and `{}`, which have different ports",
+        context.object, first.object.name, other.object.name
     );
     context
         .report(edge.from.node, message)
@@ -123,9 +123,9 @@ fn mixed<'t>(context: &ObjectContext<'_, 't>) -> Option<()> {
     Some(())
 }
 
-/// Which ports of the Service lead to a port that the workload's pods declare; all, where they declare none.
+/// Returns which Service ports the workload declares, or all if it declares no ports.
 ///
-/// A name leads to those pods only that declare it.
+/// A named port reaches only pods that declare it.
 fn reached(service: Node<'_>, workload: Workload<'_, '_>) -> Vec<bool> {
     let containers = workload.pod.containers();
     let declared = containers.filter_map(|container| container.node.get("ports"));

@@ -1,4 +1,4 @@
-//! Accounts that a pod runs under and that are not there.
+//! Pods with a missing ServiceAccount.
 
 use super::pod;
 use crate::manifest::graph::Referent;

@@ -1,4 +1,4 @@
-//! Services that send requests to nobody.
+//! Services that select no pods.
 
 use super::unmatched::unmatched;
 use crate::manifest::{Object, Selector};
@@ -22,7 +22,7 @@ pub(crate) fn check(context: &ObjectContext) {
     }
 }
 
-/// A Service without a selector, whose endpoints somebody has to write, and that are not in the set.
+/// Reports a Service that has neither a selector nor endpoints in the set.
 fn unserved<'c>(context: &'c ObjectContext) -> Option<Diagnostic<'c>> {
     let service = context.object;
     let graph = context.graph();
@@ -40,14 +40,17 @@ fn unserved<'c>(context: &'c ObjectContext) -> Option<Diagnostic<'c>> {
         return None;
     }
     let mark = Anchor::missing(context.node.get("spec").unwrap_or(context.node), "selector");
-    let message = "Service has no selector, and its endpoints are in none of the files";
+    let message = format!(
+        "{} has no selector and no endpoints in the checked files",
+        context.object
+    );
     Some(context.report(mark, message).case("no-selector"))
 }
 
-/// The label that says whose endpoints a slice holds.
+/// The label that links an EndpointSlice to its Service.
 const SERVICE: &str = "kubernetes.io/service-name";
 
-/// Labels of pods that the cluster itself brings.
+/// Whether the selector targets built-in system pods.
 fn is_of_system_pods(selector: Node<'_>) -> bool {
     ["k8s-app", "component"]
         .iter()

@@ -1,4 +1,4 @@
-//! Services that send requests to pods which do not serve.
+//! Services that select the pods of a Job or hook.
 
 use std::borrow::Cow;
 
@@ -28,24 +28,27 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     let is_reached = !workload.is_helm_test() && has_a_port(context.node, *workload);
     let what = format!("{} `{}`", workload.object.kind, workload.object.name);
     let message = if is_reached {
-        format!("while it runs, the pods of {what} get requests, too")
+        format!(
+            "{} also sends traffic to the pods of {what}",
+            context.object
+        )
     } else {
-        format!("the selector chooses the pods of {what}, too")
+        format!("{} also selects the pods of {what}", context.object)
     };
     context
         .report(edge.from.node, message)
         .case(if is_reached { "reached" } else { "selected" })
         .info_if(!is_reached)
-        .label((workload.index, edge.to.node), "the labels of its pods");
+        .label((workload.index, edge.to.node), "pod labels set here");
     Some(())
 }
 
-/// Whether its pods are started to end: a job, or what a release runs at one of its moments.
+/// Whether the workload is a Job or a release hook.
 fn is_run_to_its_end(workload: Workload<'_, '_>) -> bool {
     matches!(&*workload.object.kind, "Job" | "CronJob") || workload.is_hook()
 }
 
-/// Whether a request that the Service takes finds a port of the pods: a number does, declared or not.
+/// Whether the Service sends traffic to these pods. A numeric port always does.
 fn has_a_port(service: Node<'_>, workload: Workload<'_, '_>) -> bool {
     let ports = service.items_at("/spec/ports");
     let mut targets = ports.filter_map(|port| port.get("targetPort").or_else(|| port.get("port")));

@@ -53,8 +53,12 @@ fn judge<'c, 't>(
             .iter()
             .any(|(workload, _)| ports(*workload).next().is_some())
     };
-    let message =
-        |what: &str| format!("{what} `{text}` is no port of the pods that the Service selects");
+    let message = |what: &str| {
+        format!(
+            "the pods of {} declare no port with the {what} `{text}`",
+            context.object
+        )
+    };
     let violation = |message| context.report(target, message);
     if text.parse::<u16>().is_ok() {
         return has_ports().then(|| {
@@ -70,7 +74,7 @@ fn judge<'c, 't>(
         .flat_map(|(workload, _)| ports(*workload))
         .filter_map(|port| port.text_at("name"))
         .collect();
-    // Something of the pod may declare what a later step fills in.
+    // A later patch might add the port.
     let mut places = selected.iter().map(|(workload, _)| workload.index);
     let is_patched = places.any(|place| context.graph().is_patched_at(place));
     if is_patched || names.iter().any(|name| placeholder::is_unknown(name)) {
@@ -86,7 +90,7 @@ fn judge<'c, 't>(
                 "named"
             })
             .severity(severity)
-            .help(near.map(|near| format!("name a port that the pods have: `{near}`"))),
+            .help(near.map(|near| format!("use a port that the pods declare: `{near}`"))),
     )
 }
 

@@ -1,4 +1,4 @@
-//! StatefulSets whose pods get no name of their own from the Service they name.
+//! StatefulSets without a matching headless Service.
 
 use super::missing::missing;
 use crate::finding::Severity;
@@ -14,7 +14,10 @@ pub(crate) fn check(context: &WorkloadContext) {
             context.node.get("spec").unwrap_or(context.node),
             "serviceName",
         );
-        let message = "the StatefulSet names no Service: its pods get no DNS names";
+        let message = format!(
+            "{} has no `serviceName`, so its pods get no DNS names",
+            context.object
+        );
         context.report(mark, message).case("unnamed");
         return;
     };
@@ -34,10 +37,11 @@ pub(crate) fn check(context: &WorkloadContext) {
         }
         return;
     };
-    let label = |node| label_in(context, other, node, "the Service is here");
+    let label = |node| label_in(context, other, node, "Service defined here");
     if let Some(selector) = stranger(service, context.workload) {
         let message = format!(
-            "Service `{name}` does not select the pods of the StatefulSet: they get no DNS names"
+            "Service `{name}` does not select the pods of {}",
+            context.object
         );
         context
             .report(node, message)
@@ -47,7 +51,7 @@ pub(crate) fn check(context: &WorkloadContext) {
     }
     let address = service.root.text_at("/spec/clusterIP");
     if address.as_deref() != Some("None") {
-        let message = format!("Service `{name}` is not headless: the pods get no DNS names");
+        let message = format!("Service `{name}` of {} is not headless", context.object);
         context
             .report(node, message)
             .case("not-headless")
@@ -56,7 +60,7 @@ pub(crate) fn check(context: &WorkloadContext) {
     }
 }
 
-/// A Service that is missing costs the names of the pods: advice, where nothing uses them and the name is no slip.
+/// Lowers the severity to `info` if the pods' DNS names are unused and the name is not a typo.
 fn milder<'t>(context: &WorkloadContext<'_, 't>, service: &str, found: Diagnostic) {
     let is_slip = found.is_case("near-miss");
     if is_slip || is_named(context, service) {
@@ -65,7 +69,7 @@ fn milder<'t>(context: &WorkloadContext<'_, 't>, service: &str, found: Diagnosti
     found.severity(Severity::Info);
 }
 
-/// Whether the workload, or configuration that it takes, has the name of one of its pods: `<set>-0.<service>`.
+/// Whether the workload or its configuration uses a pod DNS name: `<set>-0.<service>`.
 fn is_named<'t>(context: &WorkloadContext<'_, 't>, service: &str) -> bool {
     let end = format!(".{service}");
     let is_in = |text: &str| {
@@ -87,7 +91,7 @@ fn is_named<'t>(context: &WorkloadContext<'_, 't>, service: &str) -> bool {
     is_in(context.object.root.raw()) || objects.any(|object| is_in(object.root.raw()))
 }
 
-/// The selector of a Service that does not choose the pods of the workload.
+/// Returns the Service's selector if it does not match the workload's pods.
 fn stranger<'t>(service: &Object<'t>, workload: Workload<'_, '_>) -> Option<Node<'t>> {
     let node = service.root.at("/spec/selector")?;
     let selector = Selector::of_map(Some(node))?;

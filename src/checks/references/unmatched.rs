@@ -1,4 +1,4 @@
-//! What is said of a selector that chooses no pod.
+//! Shared reporting for selectors that match no pods.
 
 use super::missing::name_of;
 use crate::finding::Severity;
@@ -8,10 +8,10 @@ use crate::rule::{Anchor, Diagnostic, ObjectContext};
 use crate::value::placeholder;
 use crate::yaml::Node;
 
-/// Labels that a controller gives its pods when it makes them; no template has them.
+/// Labels that controllers add to pods at run time.
 ///
-/// The names are those of <https://kubernetes.io/docs/reference/labels-annotations-taints/>, of CloudNativePG, Strimzi, Elastic
-/// Cloud on Kubernetes, Rook, Vault, Patroni and the operators built with Kubebuilder's examples.
+/// Sources: <https://kubernetes.io/docs/reference/labels-annotations-taints/>, CloudNativePG, Strimzi, Elastic Cloud on
+/// Kubernetes, Rook, Vault, Patroni and Kubebuilder's examples.
 const RUN_TIME_LABELS: &[&str] = &[
     "app.kubernetes.io/managed-by",
     "apps.kubernetes.io/pod-index",
@@ -41,9 +41,9 @@ const RUN_TIME_GROUPS: &[&str] = &[
     "zalan.do/",
 ];
 
-/// The violation of an object whose selector, written at `node`, chooses no pod; `None` where it does, or may.
+/// Reports the selector at `node` unless it might match a pod.
 ///
-/// `map` is where the labels stand that are asked for.
+/// `map` is the mapping with the required labels.
 pub(super) fn unmatched<'c, 't>(
     context: &'c ObjectContext<'_, 't>,
     node: Node<'t>,
@@ -60,20 +60,22 @@ pub(super) fn unmatched<'c, 't>(
         return Some(misspelled(context, node, map, near));
     }
     let mark = Anchor::Value(node);
-    let kind = &object.kind;
     let is_hidden = graph.makes_pods() || graph.has_hole() || graph.is_patched_at(context.index);
     let Some(inhabitant) = graph.inhabitant(namespace).filter(|_| !is_hidden) else {
         return Some(
             context
-                .report(mark, format!("{kind} selects no pod of the files"))
+                .report(
+                    mark,
+                    format!("{} selects no pods in the checked files", context.object),
+                )
                 .case("possible")
                 .possible()
                 .severity(Severity::Info),
         );
     };
-    // A chart whose component is switched off leaves what belongs to it behind.
+    // Charts often still render the objects of a disabled component.
     let is_rendered = object.template.is_some();
-    // Deployments and their Services may stand in folders of their own.
+    // Deployments and their Services can be in separate directories.
     let elsewhere = graph.unknown_label(selector, namespace);
     let elsewhere = elsewhere.map(|(key, value)| {
         name_of(Wanted {
@@ -85,7 +87,10 @@ pub(super) fn unmatched<'c, 't>(
     });
     Some(
         context
-            .report(mark, format!("{kind} selects no pod of the files"))
+            .report(
+                mark,
+                format!("{} selects no pods in the checked files", context.object),
+            )
             .case(if is_rendered { "component-off" } else { "pods" })
             .absent(elsewhere)
             .likely()
@@ -96,7 +101,7 @@ pub(super) fn unmatched<'c, 't>(
             })
             .label(
                 context.name_of(inhabitant.index),
-                "other pods of the namespace are here",
+                "other pods in this namespace",
             ),
     )
 }
@@ -112,7 +117,8 @@ fn misspelled<'c, 't>(
     let asked = map.and_then(|map| map.get(&key)).unwrap_or(node);
     let workload = near.workload.object;
     let message = format!(
-        "no pod has `{key}: {}`; did you mean `{own}`?",
+        "{} selects no pods with `{key}: {}`; did you mean `{own}`?",
+        context.object,
         asked.text()
     );
     context
@@ -124,11 +130,11 @@ fn misspelled<'c, 't>(
             format!("the pods of {} `{}`", workload.kind, workload.name),
         )
         .help(format!(
-            "ask for the label that the pods have: `{key}: {own}`"
+            "select the label that the pods have: `{key}: {own}`"
         ))
 }
 
-/// Whether it asks for something that is filled in later, by whoever writes the manifest or by a controller.
+/// Whether the selector has a placeholder or a run-time label.
 pub(super) fn is_open(selector: &Selector<'_>) -> bool {
     let is_added = |key: &str| {
         RUN_TIME_LABELS.contains(&key) || RUN_TIME_GROUPS.iter().any(|group| key.contains(group))

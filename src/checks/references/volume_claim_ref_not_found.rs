@@ -1,4 +1,4 @@
-//! Claims that a pod mounts and that are not there.
+//! Pods with a missing PersistentVolumeClaim.
 
 use super::pod;
 use crate::manifest::graph::Referent;

@@ -1,4 +1,4 @@
-//! What must run before a node can pull from a registry.
+//! Finds the workloads that a registry needs before it can serve images.
 
 mod secrets;
 mod storage;
@@ -11,22 +11,22 @@ use crate::finding::{Confidence, Label};
 use crate::manifest::{HopKind, Workload, WorkloadRole};
 use crate::rule::label_in;
 
-/// Why the workload that pulls must run before the registry can serve it.
+/// A registry's dependency on a workload.
 #[derive(Debug)]
 pub(super) struct Need {
-    /// `this DNS server`, as the subject of "must run before the registry serves".
+    /// The workload's role, such as `the cluster DNS`, as the subject of the message.
     pub(super) who: &'static str,
-    /// Where the set says so.
+    /// The location that shows the dependency.
     pub(super) because: Option<Label>,
     pub(super) confidence: Confidence,
 }
 
-/// Why the registry needs the workload that pulls from it; `None` when it does not.
+/// Returns the registry's dependency on a workload that pulls from it, if any.
 pub(super) fn need(registries: &Registries<'_, '_>, pull: &Pull<'_>) -> Option<Need> {
     let object = pull.image.object;
     let registry = &registries.all[pull.registry];
     if registry.members.contains(&object) {
-        return Some(Need::certain("this registry", None));
+        return Some(Need::certain("the registry", None));
     }
     let roles = registries.graph.roles();
     let first = roles.partition_point(|(other, _)| *other < object);
@@ -60,16 +60,16 @@ fn by_role(registries: &Registries<'_, '_>, pull: &Pull<'_>, role: WorkloadRole)
     let registry = &registries.all[pull.registry];
     let object = pull.image.object;
     match role {
-        WorkloadRole::Network => Some(Need::certain("the network of every pod", None)),
-        WorkloadRole::KubeProxy => Some(Need::certain("the Service network", None)),
+        WorkloadRole::Network => Some(Need::certain("the network plugin", None)),
+        WorkloadRole::KubeProxy => Some(Need::certain("kube-proxy", None)),
         WorkloadRole::ClusterDns if is_of_the_cluster(registries, object) => {
-            Some(Need::certain("the cluster's DNS", None))
+            Some(Need::certain("the cluster DNS", None))
         }
         WorkloadRole::Database | WorkloadRole::ObjectStore => {
             let own = release::key(set, *registry.members.first()?);
             let shared =
                 matches!(own, release::Release::Named(..)) && own == release::key(set, object);
-            shared.then(|| Need::likely("a part of the registry", None))
+            shared.then(|| Need::likely("the registry's backend", None))
         }
         WorkloadRole::IngressController => controller(registries, registry, object),
         WorkloadRole::LoadBalancer => {
@@ -80,7 +80,7 @@ fn by_role(registries: &Registries<'_, '_>, pull: &Pull<'_>, role: WorkloadRole)
             let hop = hops
                 .into_iter()
                 .find(|hop| hop.via == HopKind::LoadBalancer)?;
-            let words = "the registry's address is a load balancer's";
+            let words = "registry uses a load balancer";
             let label = label_in(set, hop.end.object, hop.end.node, words);
             Some(Need::likely("the load balancer", Some(label)))
         }
@@ -91,7 +91,7 @@ fn by_role(registries: &Registries<'_, '_>, pull: &Pull<'_>, role: WorkloadRole)
     }
 }
 
-/// A DNS server of its own is somebody else's.
+/// Whether this is the cluster DNS, not an application's own server.
 fn is_of_the_cluster(registries: &Registries<'_, '_>, object: usize) -> bool {
     let object = &registries.graph.set.objects[object];
     let label = object.root.text_at("/metadata/labels/k8s-app");
@@ -99,7 +99,7 @@ fn is_of_the_cluster(registries: &Registries<'_, '_>, object: usize) -> bool {
         || matches!(label.as_deref(), Some("kube-dns" | "coredns"))
 }
 
-/// The controller of a route to the registry. One that is told to serve another class is not.
+/// Matches the controller of the registry's route, unless it serves another class.
 fn controller<'t>(
     registries: &Registries<'_, 't>,
     registry: &Registry<'t>,
@@ -127,7 +127,7 @@ fn controller<'t>(
         _ => Confidence::Likely,
     };
     let node = class.unwrap_or(hop.end.node);
-    let words = format!("{} is served by it", title(route));
+    let words = format!("{} needs the controller", title(route));
     let because = label_in(graph.set, hop.end.object, node, words);
     Some(Need {
         who: "the ingress controller",

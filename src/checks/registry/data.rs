@@ -1,11 +1,11 @@
-//! The volume that holds what a container keeps in a directory.
+//! Finds the volume behind a container's directory.
 
 use super::settings::Settings;
 use crate::manifest::Workload;
 use crate::value::path;
 use crate::yaml::Node;
 
-/// Where a container keeps a directory.
+/// The storage behind a directory.
 #[derive(Clone, Copy, Debug)]
 pub(in crate::checks) enum Data<'t> {
     /// In the container's own file system.
@@ -14,17 +14,17 @@ pub(in crate::checks) enum Data<'t> {
     Volume {
         /// The volume.
         volume: Node<'t>,
-        /// Where it is mounted.
+        /// Its mount.
         mount: Node<'t>,
     },
     /// In a volume that is made from a claim template.
     Template {
-        /// Where it is mounted.
+        /// Its mount.
         mount: Node<'t>,
     },
 }
 
-/// Where a registry keeps its images; `None` where that is not on its file system, or not known.
+/// Returns a registry's image storage; `None` if it is unknown or not a file system.
 pub(super) fn data<'t>(workload: Workload<'_, 't>, settings: &Settings<'t>) -> Option<Data<'t>> {
     let directory = settings
         .directory
@@ -33,7 +33,7 @@ pub(super) fn data<'t>(workload: Workload<'_, 't>, settings: &Settings<'t>) -> O
     data_at(workload, settings.container.node, directory)
 }
 
-/// Where a container keeps a directory; `None` where parts of it are mounted one by one.
+/// Returns the storage behind a directory; `None` if its subdirectories have separate mounts.
 pub(in crate::checks) fn data_at<'t>(
     workload: Workload<'_, 't>,
     container: Node<'t>,
@@ -48,7 +48,7 @@ pub(in crate::checks) fn data_at<'t>(
         .iter()
         .filter(|(at, _)| path::is_at_or_below(&directory, at));
     let Some((_, mount)) = above.max_by_key(|(at, _)| at.len()) else {
-        // Parts of the directory may be mounted one by one.
+        // Subdirectories can have separate mounts.
         let is_split = placed
             .iter()
             .any(|(at, _)| path::is_at_or_below(at, &directory));

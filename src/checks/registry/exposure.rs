@@ -1,22 +1,22 @@
-//! Ways into a registry from outside the cluster.
+//! Finds the external entry points of a registry.
 
 use super::registries::Registry;
 use crate::manifest::graph::{Edge, Graph, Host, Route};
 use crate::yaml::Node;
 
-/// A way into a registry from outside the cluster.
+/// An external entry point of a registry.
 pub(super) struct Exposure<'s, 't> {
     pub(super) member: usize,
     /// From a Service to the pods.
     pub(super) selection: Edge<'t>,
-    /// The hostname that is routed to the Service; `None` for a Service that is reached itself.
+    /// The route and hostname; `None` for a directly exposed Service.
     pub(super) route: Option<(&'s Route<'t>, &'s Host<'t>)>,
-    /// The place that says so.
+    /// The node that exposes it.
     pub(super) node: Node<'t>,
     pub(super) object: usize,
 }
 
-/// Every way into a registry.
+/// Returns all entry points of a registry.
 pub(super) fn of<'s, 't>(graph: Graph<'s, 't>, registry: &Registry<'t>) -> Vec<Exposure<'s, 't>> {
     let mut found = Vec::new();
     for workload in registry
@@ -51,10 +51,10 @@ pub(super) fn of<'s, 't>(graph: Graph<'s, 't>, registry: &Registry<'t>) -> Vec<E
     found
 }
 
-/// Whether a way in asks who you are, lets only some addresses in, or hands that to something else.
+/// Whether an entry point authenticates, restricts addresses, or delegates either.
 pub(super) fn asks(graph: Graph<'_, '_>, exposure: &Exposure<'_, '_>) -> bool {
     let Some((route, _)) = exposure.route else {
-        // A port of the nodes is for the nodes; a load balancer is for everybody it lets in.
+        // A node port is meant for the nodes. A load balancer is public unless it is restricted.
         let service = &graph.set.objects[exposure.object];
         let sources = service.root.at("/spec/loadBalancerSourceRanges").is_some();
         return exposure.node.text() == "NodePort"
@@ -76,7 +76,7 @@ pub(super) fn asks(graph: Graph<'_, '_>, exposure: &Exposure<'_, '_>) -> bool {
         )
 }
 
-/// Whether something else looks at what a route sends on, and may ask who you are.
+/// Whether a route has a filter, which might authenticate.
 pub(in crate::checks) fn is_filtered(graph: Graph<'_, '_>, route: &Route<'_>) -> bool {
     let object = &graph.set.objects[route.object];
     let mut rules = object.root.items_at("/spec/rules");
@@ -90,7 +90,7 @@ pub(in crate::checks) fn is_filtered(graph: Graph<'_, '_>, route: &Route<'_>) ->
         || object.root.at("/spec/virtualhost/authorization").is_some()
 }
 
-/// Whether an annotation speaks of one of the words, in its key or its value.
+/// Whether an annotation's key or value contains one of the words.
 pub(super) fn is_annotated(graph: Graph<'_, '_>, object: usize, words: &[&str]) -> bool {
     let mut entries = graph.set.objects[object]
         .root
@@ -103,7 +103,7 @@ pub(super) fn is_annotated(graph: Graph<'_, '_>, object: usize, words: &[&str]) 
     })
 }
 
-/// Classes of Ingress whose controller encrypts whatever it serves.
+/// Whether the Ingress class always uses TLS.
 pub(super) fn has_tunnel(graph: Graph<'_, '_>, object: usize) -> bool {
     let class = graph.set.objects[object]
         .root

@@ -1,4 +1,4 @@
-//! Images on a host whose name exists inside pods only: nodes pull, and nodes do not ask the cluster's DNS.
+//! Image hosts that only the cluster DNS resolves. Nodes do not use it for pulls.
 
 use std::borrow::Cow;
 
@@ -32,15 +32,14 @@ fn judge(
     let image = ImageReference::parse(&text)?;
     let host = image.host?;
     let (case, what) = if host.ends_with(".svc") || host.ends_with(".svc.cluster.local") {
-        ("cluster-domain", "a name of the cluster's DNS")
+        ("cluster-domain", "a cluster DNS name")
     } else if image.port.is_some() && services.are_called(host) {
-        ("service-name", "the name of a Service")
+        ("service-name", "a Service name")
     } else {
         return None;
     };
     if !is_known(host) {
-        let message =
-            format!("image host `{host}` is {what}, which nodes do not resolve when they pull");
+        let message = format!("nodes cannot resolve image host `{host}`, {what}");
         context
             .report((used.object, mark(node, &text, host)), message)
             .case(case)
@@ -81,7 +80,7 @@ impl<'t> Services<'t> {
     }
 }
 
-/// Where the configuration of nodes maps hosts to mirrors: k3s and RKE2, Talos, kops, Rancher.
+/// The mirror mappings in node configurations: k3s, RKE2, Talos, kops and Rancher.
 const MIRRORS: &[&str] = &[
     "/mirrors",
     "/machine/registries/mirrors",
@@ -89,7 +88,7 @@ const MIRRORS: &[&str] = &[
     "/spec/rkeConfig/registries/mirrors",
 ];
 
-/// The hosts that the set teaches its nodes.
+/// Returns the hosts that have a mirror on the nodes.
 fn mirrored(set: &ObjectSet<'_>) -> FxHashSet<String> {
     let mut hosts = FxHashSet::default();
     let mut last = None;
@@ -115,7 +114,7 @@ fn mirrored(set: &ObjectSet<'_>) -> FxHashSet<String> {
     hosts
 }
 
-/// The hosts of `certs.d/<host>/hosts.toml`, wherever a text names such a file: containerd reads them.
+/// Returns the hosts of all containerd `certs.d/<host>/hosts.toml` paths in a text.
 fn configured_by_file(text: &str) -> impl Iterator<Item = String> {
     let rest = text.split("certs.d/").skip(1);
     rest.filter_map(|rest| {

@@ -4,7 +4,7 @@ use super::image_registry_not_allowed::registry_mark;
 use super::prefix::{begins_with, name_in_full};
 use crate::rule::ContainerContext;
 
-/// What `public` in the list stands for.
+/// The registries that the entry `public` covers.
 const PUBLIC: &[&str] = &[
     "docker.io",
     "quay.io",
@@ -29,7 +29,7 @@ pub(crate) fn check(context: &ContainerContext) -> Option<()> {
     let text = image.text();
     let name = name_in_full(&text)?;
     if let Some(prefix) = forbidden.iter().find(|prefix| begins_with(&name, prefix)) {
-        let message = format!("image `{name}` is from `{prefix}`, which is forbidden");
+        let message = format!("image `{name}` comes from the forbidden `{prefix}`");
         context.report(registry_mark(image, &text), message);
     }
     Some(())

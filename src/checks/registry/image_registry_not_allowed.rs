@@ -15,16 +15,15 @@ pub(crate) fn check(context: &ContainerContext) -> Option<()> {
     }
     let name = name_in_full(&text)?;
     if !allowed.iter().any(|prefix| begins_with(&name, prefix)) {
-        let message = format!(
-            "image `{name}` is from none of the allowed registries: {}",
-            allowed.join(", ")
-        );
-        context.report(registry_mark(image, &text), message);
+        let message = format!("image `{name}` is not from an allowed registry");
+        context
+            .report(registry_mark(image, &text), message)
+            .help(format!("use an allowed registry: {}", allowed.join(", ")));
     }
     Some(())
 }
 
-/// The registry of an image, if it is written; else all of it.
+/// Returns the location of the image's registry, or of the whole image if it has none.
 pub(super) fn registry_mark<'t>(node: Node<'t>, text: &str) -> Anchor<'static, 't> {
     let host = ImageReference::parse(text).and_then(|image| image.host);
     let length = host.and_then(|_| text.find('/'));

@@ -1,4 +1,4 @@
-//! Images of registries and namespaces that have ended.
+//! Images from retired registries and repositories.
 
 use rustc_hash::FxHashMap;
 use serde_json::{Map, Value};
@@ -10,23 +10,23 @@ use crate::rule::{Anchor, SetContext, label_in};
 use crate::span::Location;
 use crate::value::ImageReference;
 
-/// How many further images are shown.
+/// Maximum number of additional images to label.
 const SHOWN: usize = 4;
 
-/// A prefix that has ended.
+/// A retired prefix.
 struct Retired<'r> {
     prefix: &'r str,
-    /// What became of it, as the end of a sentence.
+    /// Its status, as a predicate for the message.
     what: &'r str,
-    /// What to do.
+    /// The migration advice.
     help: Option<&'r str>,
-    /// The prefix under which the same images are.
+    /// The new prefix of the same images.
     renamed: Option<&'r str>,
-    /// Prefixes below it that have not ended.
+    /// Prefixes below it that are still active.
     except: Vec<&'r str>,
     /// Whether its images can no longer be pulled.
     is_gone: bool,
-    /// Whether only images with a version are meant: what has no tag or `latest` is still there.
+    /// Whether only versioned tags are affected, and `latest` is still available.
     only_versions: bool,
 }
 
@@ -99,12 +99,12 @@ pub(crate) fn check(context: &SetContext) {
     }
 }
 
-/// The chart that was rendered, whichever of its dependencies a template is of: `shop` for `shop/charts/db/templates/x.yaml`.
+/// Returns the top-level chart: `shop` for `shop/charts/db/templates/x.yaml`.
 fn chart_of(template: Option<&str>) -> Option<&str> {
     template?.split_once('/').map(|(chart, _)| chart)
 }
 
-/// One violation for all images of a chart that come from there.
+/// Reports a chart's images with the same retired prefix once.
 fn of_group<'t>(
     context: &SetContext<'_, 't>,
     retired: &Retired<'_>,
@@ -114,16 +114,13 @@ fn of_group<'t>(
     let prefix = retired.prefix;
     let more = match others.len() {
         0 => String::new(),
-        1 => "; 1 more image is from there".to_owned(),
-        more => format!("; {more} more images are from there"),
+        1 => " (2 images)".to_owned(),
+        more => format!(" ({} images)", more + 1),
     };
-    let message = format!(
-        "this image is from `{prefix}`, which {}{more}",
-        retired.what
-    );
+    let message = format!("`{prefix}` {}{more}", retired.what);
     let labels = others.iter().take(SHOWN);
     let labels =
-        labels.map(|image| label_in(context, image.object, mark(image, prefix), "so is this one"));
+        labels.map(|image| label_in(context, image.object, mark(image, prefix), "also affected"));
     context
         .report((first.object, mark(first, prefix)), message)
         .case(if retired.is_gone { "gone" } else { "frozen" })
@@ -134,7 +131,7 @@ fn of_group<'t>(
     Some(())
 }
 
-/// The prefix, as far as it is written.
+/// Returns the location of the explicit part of the prefix.
 fn mark<'t>(image: &Image<'t>, prefix: &str) -> Anchor<'static, 't> {
     let written = image.text.starts_with(prefix);
     let implied = prefix
@@ -162,7 +159,7 @@ fn fix<'t>(set: &ObjectSet<'t>, images: &[Image<'t>], prefix: &str, now: &str) -
         _ => None,
     });
     Fix {
-        title: format!("Take images from `{now}`"),
+        title: format!("pull images from `{now}`"),
         applicability: Applicability::Safe,
         edits: edits.collect(),
     }

@@ -1,4 +1,4 @@
-//! Where images come from, and the registries that a cluster runs itself.
+//! Rules about image sources and in-cluster registries.
 
 mod closure;
 pub(super) mod data;

@@ -1,7 +1,7 @@
-//! What nodes are told of registries: mirrors, whether they fall back from them, whether they verify whom they talk to.
+//! Reads the registry settings of nodes: mirrors, fallback and TLS verification.
 //!
-//! Read are `registries.yaml` of k3s and RKE2 (a file of its own, in a ConfigMap, in a cluster of Rancher), Talos in both
-//! its forms, kops, and containerd's `hosts.toml` in ConfigMaps.
+//! Supports `registries.yaml` of k3s and RKE2 (standalone, in a ConfigMap or in a Rancher cluster), both Talos formats,
+//! kops, and containerd's `hosts.toml` in ConfigMaps.
 
 mod text;
 
@@ -9,39 +9,39 @@ use crate::manifest::ObjectSet;
 use crate::rule::{Anchor, Site};
 use crate::yaml::Node;
 
-/// Everything that nodes are told.
+/// The registry settings of all nodes.
 #[derive(Debug, Default)]
 pub(super) struct NodeConfig<'t> {
     pub(super) mirrors: Vec<Mirror<'t>>,
-    /// Where the identity of a host is not verified, with the host.
+    /// The hosts without TLS verification, with the setting's location.
     pub(super) unverified: Vec<(String, Site<'t>)>,
-    /// Where nodes are told to share images with each other.
+    /// The setting that enables the embedded registry.
     pub(super) embedded: Option<Site<'t>>,
-    /// Whether they have images before they start.
+    /// Whether nodes have preloaded images.
     pub(super) has_preloaded_images: bool,
 }
 
-/// Other places for the images of a registry.
+/// The mirrors of one registry.
 #[derive(Debug)]
 pub(super) struct Mirror<'t> {
-    /// The registry; `*` for all, empty where the file does not say.
+    /// The registry; `*` for all, or empty if the file does not name it.
     pub(super) host: String,
     /// The URLs of the mirrors.
     pub(super) endpoints: Vec<(String, Site<'t>)>,
-    /// Where nodes are told not to ask the registry itself.
+    /// The setting that disables fallback to the upstream registry.
     pub(super) no_fallback: Option<Site<'t>>,
 }
 
-/// Where a mapping of registries stands in a document that is about more.
+/// Pointers to registry settings inside larger documents.
 const REGISTRIES: &[&str] = &["/machine/registries", "/spec/rkeConfig/registries"];
 
-/// Where k3s and RKE2 are told not to ask the registry itself.
+/// The k3s and RKE2 settings that disable fallback.
 const SWITCHES: &[&str] = &[
     "/disable-default-registry-endpoint",
     "/spec/rkeConfig/machineGlobalConfig/disable-default-registry-endpoint",
 ];
 
-/// Where they are told to share images.
+/// The settings that enable their embedded registry.
 const EMBEDDED: &[&str] = &[
     "/embedded-registry",
     "/spec/rkeConfig/machineGlobalConfig/embedded-registry",
@@ -81,7 +81,7 @@ impl<'t> NodeConfig<'t> {
         config
     }
 
-    /// Reads a document; `switch` takes where k3s or RKE2 is told for all its mirrors not to ask the registry itself.
+    /// Reads a document. `switch` receives the k3s or RKE2 setting that disables fallback for all mirrors.
     fn read_document(
         &mut self,
         root: Node<'t>,

@@ -1,8 +1,8 @@
-//! Images by the beginning of their names.
+//! Matches image names against prefixes.
 
 use crate::value::{ImageReference, placeholder};
 
-/// An image's registry and repository in full: `docker.io/library/nginx` for `nginx`. `None` for what is not known.
+/// Returns the full name, such as `docker.io/library/nginx` for `nginx`; `None` for placeholders.
 pub(super) fn name_in_full(image: &str) -> Option<String> {
     if placeholder::is_unknown(image) {
         return None;
@@ -28,8 +28,7 @@ pub(super) fn name_in_full(image: &str) -> Option<String> {
     ))
 }
 
-/// Whether a name begins with a prefix that ends where a segment does. `*.` at its beginning stands for one or more parts
-/// of a host, on whatever port.
+/// Whether a name starts with a prefix at a segment boundary. A leading `*.` matches any subdomain on any port.
 pub(super) fn begins_with(name: &str, prefix: &str) -> bool {
     let prefix = prefix.trim_end_matches('/');
     if let Some(parent) = prefix

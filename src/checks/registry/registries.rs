@@ -13,11 +13,11 @@ use crate::value::ImageReference;
 /// A registry that runs in the cluster of the set.
 #[derive(Debug)]
 pub(super) struct Registry<'t> {
-    /// Where its objects stand in the set: the workloads of one release, or the release that nobody rendered.
+    /// The indexes of its objects: the workloads of one release, or an unrendered release.
     pub(super) members: Vec<usize>,
-    /// Whether it only hands on images that are kept elsewhere.
+    /// Whether it is only a pull-through cache.
     pub(super) is_mirror: bool,
-    /// Where it is reached, each with the member that is reached there.
+    /// Its addresses, each with the member that serves it.
     pub(super) addresses: Vec<(usize, Address<'t>)>,
 }
 
@@ -30,7 +30,7 @@ pub(super) struct Registries<'s, 't> {
     book: AddressBook<'t, (usize, usize)>,
     /// Admission webhooks.
     pub(super) webhooks: Vec<Webhook<'t>>,
-    /// Whether the set describes a cluster on somebody's laptop: kind or k3d.
+    /// Whether the set defines a local kind or k3d cluster.
     pub(super) is_on_a_laptop: bool,
 }
 
@@ -38,14 +38,14 @@ pub(super) struct Registries<'s, 't> {
 #[derive(Clone, Debug)]
 pub(super) struct Pull<'t> {
     pub(super) image: Image<'t>,
-    /// Which of [`Registries::all`].
+    /// An index into [`Registries::all`].
     pub(super) registry: usize,
-    /// Which of its addresses.
+    /// An index into its addresses.
     pub(super) address: usize,
 }
 
 impl<'s, 't> Registries<'s, 't> {
-    /// The registries of a set; `None`, after a look at the images, where there are none.
+    /// Returns the registries of a set; `None` if there are none.
     pub(super) fn of(set: &'s ObjectSet<'t>) -> Option<Self> {
         let graph = set.graph();
         let mut all: Vec<Registry<'t>> = Vec::new();
@@ -86,13 +86,13 @@ impl<'s, 't> Registries<'s, 't> {
         })
     }
 
-    /// Registry and address that a host and port mean.
+    /// Resolves a host and port to a registry and address.
     pub(super) fn at(&self, host: &str, port: Option<u16>) -> Option<(usize, usize)> {
         self.book.at(host, port)
     }
 
-    /// Every image that comes from one of them, in the order of the set. An image that is never pulled does not; a host
-    /// with a placeholder in it is equal to one that is written the same.
+    /// Returns the images that are pulled from these registries, in set order. Hosts with placeholders match if their
+    /// text is equal.
     pub(super) fn pulls(&self) -> Vec<Pull<'t>> {
         let pulled = images(self.graph.set)
             .into_iter()
@@ -111,7 +111,7 @@ impl<'s, 't> Registries<'s, 't> {
     }
 }
 
-/// The first of all registries and addresses counts; a registry before a mirror.
+/// The first match wins, and registries take precedence over mirrors.
 fn book<'t>(set: &ObjectSet<'t>, all: &[Registry<'t>]) -> AddressBook<'t, (usize, usize)> {
     let mut book = AddressBook::of(set);
     for is_mirror in [false, true] {

@@ -1,4 +1,4 @@
-//! A registry that must serve before it can start: it, or something it needs, is pulled from it.
+//! Registries that serve their own image or that of a dependency.
 
 use super::node_config::NodeConfig;
 use super::registries::{Pull, Registries};
@@ -6,7 +6,7 @@ use super::registry_in_cluster::{host_mark, host_of};
 use super::{closure, way};
 use crate::rule::{Diagnostic, SetContext, label_in};
 
-/// How many further workloads of the circle are shown.
+/// Maximum number of additional workloads to label.
 const SHOWN: usize = 4;
 
 pub(crate) fn check(context: &SetContext) -> Option<()> {
@@ -28,7 +28,7 @@ pub(crate) fn check(context: &SetContext) -> Option<()> {
     Some(())
 }
 
-/// One violation for a registry: the first image that closes the circle, and the way round.
+/// Reports the first image that closes a registry's cycle.
 fn of_registry<'c, 't>(
     context: &'c SetContext<'_, 't>,
     registries: &Registries<'_, 't>,
@@ -38,7 +38,10 @@ fn of_registry<'c, 't>(
     let mut circle = circle.into_iter();
     let (pull, need) = circle.next()?;
     let host = host_of(&pull);
-    let message = format!("{} must run before `{host}` can serve its image", need.who);
+    let message = format!(
+        "{} is pulled from `{host}`, which needs it to start",
+        need.who
+    );
     let mut labels = way::way(registries, &pull);
     labels.extend(need.because);
     let hops = labels.len();
@@ -48,7 +51,7 @@ fn of_registry<'c, 't>(
             set,
             other.image.object,
             mark,
-            format!("{} waits for it, too", need.who),
+            format!("also blocks {}", need.who),
         )
     }));
     Some(

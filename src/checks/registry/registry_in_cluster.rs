@@ -10,7 +10,7 @@ use crate::manifest::images_of_pods;
 use crate::rule::{Anchor, Diagnostic, SetContext, label_in};
 use crate::value::{ImageReference, placeholder};
 
-/// How many further images are shown.
+/// Maximum number of additional images to label.
 const SHOWN: usize = 4;
 
 pub(crate) fn check(context: &SetContext) {
@@ -21,7 +21,7 @@ pub(crate) fn check(context: &SetContext) {
             by_registry[pull.registry].push(pull);
         }
         for mut pulls in by_registry {
-            // What the registry itself needs is another rule's: first comes what only wants it.
+            // Prefer ordinary clients. `registry-bootstrap-deadlock` reports the registry's dependencies.
             pulls.sort_by_cached_key(|pull| closure::need(registries, pull).is_some());
             of_registry(context, registries, &pulls);
         }
@@ -43,16 +43,15 @@ fn of_registry<'t>(
     let host = host_of(first);
     let more = match others.len() {
         0 => String::new(),
-        1 => "; 1 more image does".to_owned(),
-        more => format!("; {more} more images do"),
+        1 => " (2 images)".to_owned(),
+        more => format!(" ({} images)", more + 1),
     };
-    let message =
-        format!("this image comes from `{host}`, a registry that runs in the same cluster{more}");
+    let message = format!("image registry `{host}` runs in the same cluster{more}");
     let mut labels = way::way(registries, first);
     let hops = labels.len();
     labels.extend(others.iter().take(SHOWN).map(|pull| {
         let image = &pull.image;
-        label_in(set, image.object, host_mark(pull), "so does this one")
+        label_in(set, image.object, host_mark(pull), "also pulled from there")
     }));
     let is_mild = registry.is_mirror || registries.is_on_a_laptop;
     context
@@ -68,7 +67,7 @@ fn of_registry<'t>(
     Some(())
 }
 
-/// What stands for a placeholder may still differ from place to place.
+/// A placeholder might have different values in different files.
 fn confidence(of_address: Confidence, host: &str) -> Confidence {
     if placeholder::is_unknown(host) {
         Confidence::Likely
@@ -92,11 +91,10 @@ pub(super) fn host_of(pull: &Pull<'_>) -> String {
         .to_owned()
 }
 
-/// How an image's host says that it is the node.
+/// Hosts that refer to the node itself.
 const LOOPBACK: &[&str] = &["localhost", "127.0.0.1", "[::1]"];
 
-/// Images on a port of the node itself, of which the set does not say who serves it, nor that nodes take it for another
-/// registry: one violation a port.
+/// Reports each loopback port once, unless the set defines a registry or mirror for it.
 fn loopback<'t>(context: &SetContext<'_, 't>, registries: Option<&Registries<'_, 't>>) {
     let mut by_port: FxHashMap<String, Diagnostic> = FxHashMap::default();
     let mut mirrors = None;
@@ -122,13 +120,11 @@ fn loopback<'t>(context: &SetContext<'_, 't>, registries: Option<&Registries<'_,
         let mark = Anchor::start_of(image.node, &image.text, host.len() + 1 + port.len());
         if let Some(&first) = by_port.get(port) {
             if first.read(|it| it.labels.len()) < SHOWN {
-                first.label((image.object, mark), "so does this one");
+                first.label((image.object, mark), "also pulled from there");
             }
             continue;
         }
-        let message = format!(
-            "this image comes from `{authority}`: every node must run a registry on that port"
-        );
+        let message = format!("image host `{authority}` requires a registry on every node");
         let violation = context
             .report((image.object, mark), message)
             .case("loopback")

@@ -1,4 +1,4 @@
-//! Mirrors in the cluster without which its nodes cannot pull anything.
+//! In-cluster mirrors without a fallback.
 
 use super::node_config::{Mirror, NodeConfig, authority};
 use super::registries::Registries;
@@ -25,7 +25,7 @@ pub(crate) fn check(context: &SetContext) {
             }
             _ => of_embedded(context, &config, mirror),
         };
-        // One switch may stand for many mirrors.
+        // One setting can affect many mirrors.
         if let Some(violation) = violation {
             let location = violation.read(|it| it.location);
             if seen.contains(&location) {
@@ -37,7 +37,7 @@ pub(crate) fn check(context: &SetContext) {
     }
 }
 
-/// A mirror of which every endpoint is in the cluster.
+/// Reports a mirror whose endpoints are all in the cluster.
 fn of_endpoints<'c, 't>(
     context: &'c SetContext<'_, 't>,
     registries: &Registries<'_, 't>,
@@ -59,17 +59,17 @@ fn of_endpoints<'c, 't>(
                 .is_some_and(|name| mirror.host == "*" || prefix::begins_with(&name, &mirror.host))
     });
     let even = if own.is_some() {
-        ", not even the mirror's own"
+        ", even for its own image"
     } else {
         ""
     };
     let of = if mirror.host.is_empty() {
         String::new()
     } else {
-        format!(" of `{}`", mirror.host)
+        format!(" for `{}`", mirror.host)
     };
-    let message = format!("images{of} come from a mirror in the cluster or not at all{even}");
-    let mut labels = vec![endpoint.label(format!("`{url}` is all that nodes ask"))];
+    let message = format!("the in-cluster mirror{of} has no fallback{even}");
+    let mut labels = vec![endpoint.label(format!("only endpoint: `{url}`"))];
     labels.extend(way::to(registries, registry, address));
     let hops = labels.len();
     Some(
@@ -81,7 +81,7 @@ fn of_endpoints<'c, 't>(
     )
 }
 
-/// A mirror without endpoints, where nodes share the images they have.
+/// Reports a mirror that uses only the embedded registry.
 fn of_embedded<'c, 't>(
     context: &'c SetContext<'_, 't>,
     config: &NodeConfig<'t>,
@@ -89,13 +89,13 @@ fn of_embedded<'c, 't>(
 ) -> Option<Diagnostic<'c>> {
     let embedded = config.embedded.filter(|_| mirror.endpoints.is_empty())?;
     let message = format!(
-        "images of `{}` come from another node of the cluster or not at all",
+        "images from `{}` can be pulled only from other nodes",
         mirror.host
     );
     Some(
         context
             .report(mirror.no_fallback?, message)
-            .labels([embedded.label("nodes ask each other")])
+            .labels([embedded.label("embedded registry enabled here")])
             .likely(),
     )
 }

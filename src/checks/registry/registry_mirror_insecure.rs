@@ -5,7 +5,7 @@ use crate::manifest::Object;
 use crate::rule::{Anchor, SetContext};
 use crate::yaml::Node;
 
-/// Arguments that turn verification off, and the end of the image that means it by them; none for any image.
+/// Arguments that disable verification, each with the image suffix that it is limited to, if any.
 const ARGUMENTS: &[(&str, Option<&str>)] = &[
     ("--insecure-registry", None),
     ("--insecure-registries", None),
@@ -33,7 +33,10 @@ pub(crate) fn check(context: &SetContext) {
                 .flat_map(Node::items)
                 .filter(|word| turns_off(&word.text(), &image))
             {
-                let message = format!("`{}` turns off the verification of a registry", word.text());
+                let message = format!(
+                    "{container} disables registry verification: `{}`",
+                    word.text()
+                );
                 context
                     .report((workload.index, word), message)
                     .container(container);
@@ -44,11 +47,14 @@ pub(crate) fn check(context: &SetContext) {
         if object.group().ends_with("toolkit.fluxcd.io") && SOURCES.contains(&&*object.kind) {
             let switch = object.root.flag_at("/spec/insecure", true);
             if let Some(switch) = switch {
-                context.report((index, switch), "the registry is asked in plain text");
+                context.report(
+                    (index, switch),
+                    format!("{object} connects to its registry without TLS"),
+                );
             }
         }
         if let Some(switch) = argo_switch(object) {
-            let message = "the registry is not verified";
+            let message = format!("{object} disables registry verification");
             context.report((index, switch), message);
         }
         if object.is("", "ConfigMap") {
@@ -58,7 +64,7 @@ pub(crate) fn check(context: &SetContext) {
     }
 }
 
-/// Argo CD's description of a repository that is a registry: `insecure` turns the verification off.
+/// Returns the `insecure` setting of an Argo CD registry definition.
 fn argo_switch<'t>(object: &Object<'t>) -> Option<Node<'t>> {
     let labels = object.root.at("/metadata/labels")?;
     let kind = labels.get("argocd.argoproj.io/secret-type")?.text();
@@ -79,7 +85,7 @@ fn turns_off(word: &str, image: &str) -> bool {
     })
 }
 
-/// `daemon.json` of Docker, and buildkit's configuration. A registry on the same machine needs no verifying.
+/// Checks Docker's `daemon.json` and BuildKit's configuration. Local registries need no verification.
 fn of_file<'t>(context: &SetContext<'_, 't>, index: usize, value: Node<'t>) {
     let key = value.key_text().unwrap_or_default();
     let places = match &*key {
@@ -94,13 +100,16 @@ fn of_file<'t>(context: &SetContext<'_, 't>, index: usize, value: Node<'t>) {
     for (at, length) in places {
         let start = value.span().start as usize + at;
         let span = crate::span::Span::new(start, start + length);
-        let message = format!("`{key}` turns off the verification of a registry");
+        let message = format!(
+            "`{key}` of {} disables registry verification",
+            context.objects[index]
+        );
         let mark = Anchor::Bytes { node: value, span };
         context.report((index, mark), message);
     }
 }
 
-/// Whether Docker is told of registries elsewhere that it need not verify.
+/// Whether Docker lists a remote insecure registry.
 fn lists_insecure(json: &str) -> bool {
     let settings: serde_json::Value = serde_json::from_str(json).unwrap_or_default();
     let hosts = settings["insecure-registries"].as_array();
@@ -108,7 +117,7 @@ fn lists_insecure(json: &str) -> bool {
     hosts.any(|host| !is_loopback(host))
 }
 
-/// Where `http = true` and `insecure = true` of buildkit's TOML are written, and how long they are.
+/// Returns the offset and length of `http = true` and `insecure = true` in BuildKit's TOML.
 fn switches(toml: &str, written: &str) -> Vec<(usize, usize)> {
     let mut places = Vec::new();
     let (mut from, mut is_near) = (0, false);

@@ -1,4 +1,4 @@
-//! Registries that one node, or one pod, can take away.
+//! Registries that depend on a single node or pod.
 
 use rustc_hash::FxHashSet;
 
@@ -30,7 +30,7 @@ pub(crate) fn check(context: &SetContext) -> Option<()> {
     Some(())
 }
 
-/// The first member that stands alone. Advice only, where no image of the set comes from the registry.
+/// Reports the first member without redundancy. The severity is `info` if the set pulls nothing from the registry.
 fn of_registry<'t>(
     context: &SetContext<'_, 't>,
     registry: &Registry<'t>,
@@ -43,7 +43,7 @@ fn of_registry<'t>(
         .filter_map(|&member| context.graph().workload(member));
     let violation = members.find_map(|member| judge(context, member, scaled))?;
     if let Some(pull) = pull {
-        let words = format!("images come from it, as `{}`", host_of(pull));
+        let words = format!("image pulled from `{}`", host_of(pull));
         violation.label((pull.image.object, host_mark(pull)), words);
     }
     let is_mild = pull.is_none() && !context.cluster.complete;
@@ -66,7 +66,7 @@ fn judge<'c, 't>(
     let written = volumes.find(|other| other.get("name").is_some_and(|name| name.text() == volume));
     if let Some(path) = written.and_then(|volume| volume.get("hostPath")) {
         let message = format!(
-            "the images of registry `{}` are on one node",
+            "registry `{}` stores its images on a single node",
             workload.object.name
         );
         return Some(
@@ -79,7 +79,7 @@ fn judge<'c, 't>(
     node_bound(context, workload, claim).or_else(|| one_pod(context, workload, claim, scaled))
 }
 
-/// A claim of a class whose volumes are a part of one node.
+/// Reports a claim with a node-local class.
 fn node_bound<'c, 't>(
     context: &'c SetContext<'_, 't>,
     workload: Workload<'_, 't>,
@@ -90,7 +90,7 @@ fn node_bound<'c, 't>(
     class.provisioner.as_deref().filter(|it| is_local(it))?;
     let node = claim.spec.get("storageClassName")?;
     let message = format!(
-        "the images of registry `{}` are on one node: so are volumes of class `{}`",
+        "registry `{}` stores its images in the node-local class `{}`",
         workload.object.name, class.name
     );
     Some(
@@ -100,7 +100,7 @@ fn node_bound<'c, 't>(
     )
 }
 
-/// A volume that one node mounts at a time, and one pod, or pods that cannot all have it.
+/// Reports a single-node volume with one replica, or with replicas that cannot share it.
 fn one_pod<'c, 't>(
     context: &'c SetContext<'_, 't>,
     workload: Workload<'_, 't>,
@@ -129,7 +129,7 @@ fn one_pod<'c, 't>(
         1 => (
             "one-pod",
             format!(
-                "registry `{}` is one pod on a volume that one node mounts at a time",
+                "registry `{}` has a single replica on a single-node volume",
                 object.name
             ),
         ),
@@ -137,7 +137,7 @@ fn one_pod<'c, 't>(
         2.. if claim.edge.is_some() => (
             "volume-not-shared",
             format!(
-                "{count} pods of registry `{}` share a volume that one node mounts at a time",
+                "{count} replicas of registry `{}` share a single-node volume",
                 object.name
             ),
         ),
@@ -147,11 +147,11 @@ fn one_pod<'c, 't>(
         context
             .report((workload.index, mark), message)
             .case(case)
-            .label((claim.object, modes), "the volume"),
+            .label((claim.object, modes), "access mode set here"),
     )
 }
 
-/// Kind and name of what an autoscaler keeps at two pods or more.
+/// Returns the kind and name of workloads whose autoscaler keeps at least two pods.
 fn scaled(set: &ObjectSet<'_>) -> FxHashSet<(String, String)> {
     let scalers = set
         .objects

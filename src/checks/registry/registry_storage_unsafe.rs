@@ -1,4 +1,4 @@
-//! Registries whose images are gone when their pod moves.
+//! Registries on ephemeral storage.
 
 use super::data::{Data, data};
 use super::registries::Registries;
@@ -33,7 +33,7 @@ pub(crate) fn check(context: &SetContext) -> Option<()> {
     Some(())
 }
 
-/// Charts of registries: where their values switch claims on, whether they are on by default, and where they name a store that is none.
+/// Registry charts: the value that enables persistence, its default, and the value that selects an object store.
 const CHARTS: &[(&str, bool, &str)] = &[
     // <https://github.com/twuni/docker-registry.helm/blob/main/values.yaml>
     ("docker-registry", false, "/storage"),
@@ -41,7 +41,7 @@ const CHARTS: &[(&str, bool, &str)] = &[
     ("harbor", true, "/persistence/imageChartStorage/type"),
 ];
 
-/// What a release keeps its images in, before anybody renders it.
+/// Checks the storage of an unrendered release.
 fn of_release<'t>(context: &SetContext<'_, 't>, index: usize, release: &Release<'t>) -> Option<()> {
     let (chart, is_on, store) = CHARTS.iter().find(|(chart, ..)| *chart == release.chart)?;
     let enabled = release.value("/persistence/enabled");
@@ -57,7 +57,10 @@ fn of_release<'t>(context: &SetContext<'_, 't>, index: usize, release: &Release<
             "persistence",
         ),
     };
-    let message = format!("chart `{chart}` keeps images in an `emptyDir`, which goes with the pod");
+    let message = format!(
+        "{} stores the images of `{chart}` in an `emptyDir`",
+        context.objects[index]
+    );
     context
         .report((index, mark), message)
         .case("release")
@@ -76,12 +79,7 @@ fn judge<'t>(
     let (case, mark, what, label) = match data(workload, settings)? {
         Data::Unmounted => {
             let mark = Anchor::missing(container.node, "volumeMounts");
-            (
-                "none",
-                mark,
-                "its own file system, which goes with the container".to_owned(),
-                None,
-            )
+            ("none", mark, "the container's file system".to_owned(), None)
         }
         Data::Template { .. } => return None,
         Data::Volume { volume, mount } => {
@@ -89,13 +87,13 @@ fn judge<'t>(
                 context,
                 workload.index,
                 mount.get("mountPath")?,
-                "here are the images",
+                "images stored here",
             );
             let (case, field, what) = kind(workload, volume)?;
             (case, Anchor::Key(field), what, Some(label))
         }
     };
-    let message = format!("registry `{name}` keeps its images (`{directory}`) in {what}");
+    let message = format!("registry `{name}` stores images (`{directory}`) in {what}");
     let labels: Vec<Label> = label.into_iter().collect();
     context
         .report((workload.index, mark), message)
@@ -113,24 +111,14 @@ fn kind<'t>(
     let field = |name| volume.get_written(name);
     if let Some(field) = field("emptyDir").or_else(|| field("ephemeral")) {
         let what = field.key_text().unwrap_or_default();
-        return Some((
-            "empty-dir",
-            field,
-            format!("an `{what}` volume, which goes with the pod"),
-        ));
+        return Some(("empty-dir", field, format!("an `{what}` volume")));
     }
     let field = field("hostPath")?;
     let is_placed = is_pinned(workload) || workload.object.kind == "DaemonSet";
-    (!is_placed).then(|| {
-        (
-            "host-path",
-            field,
-            "a directory of whatever node it runs on".to_owned(),
-        )
-    })
+    (!is_placed).then(|| ("host-path", field, "a `hostPath` on any node".to_owned()))
 }
 
-/// Whether the pod is told which node to run on.
+/// Whether the pod is tied to a node.
 fn is_pinned(workload: Workload<'_, '_>) -> bool {
     let spec = workload.pod.spec;
     let affinity = "/affinity/nodeAffinity/requiredDuringSchedulingIgnoredDuringExecution";

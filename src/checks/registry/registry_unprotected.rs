@@ -1,4 +1,4 @@
-//! Registries that talk in plain text, take images from anybody, or are not verified by the nodes.
+//! Registries without TLS, authentication or certificate verification.
 
 use super::exposure::{self, Exposure, asks, has_tunnel, is_annotated};
 use super::node_config::{NodeConfig, is_loopback};
@@ -22,7 +22,7 @@ pub(crate) fn check(context: &SetContext) -> Option<()> {
     Some(())
 }
 
-/// The first way in that is not encrypted.
+/// Reports the first entry point without TLS.
 fn no_tls<'t>(
     context: &SetContext<'_, 't>,
     registries: &Registries<'_, 't>,
@@ -44,7 +44,7 @@ fn no_tls<'t>(
         Some((_, host)) => format!("`{}`", host.name),
         None => title(&set.objects[plain.object]),
     };
-    let message = format!("{what} leads to a registry in plain text");
+    let message = format!("{what} exposes a registry without TLS");
     context
         .report((plain.object, plain.node), message)
         .case("no-tls")
@@ -70,7 +70,7 @@ fn labels<'t>(
     ]
 }
 
-/// A Service that hands on what it gets, to a program that is not told to encrypt.
+/// Whether a Service forwards traffic unchanged to a registry without TLS.
 fn is_plain_service(graph: Graph<'_, '_>, exposure: &Exposure<'_, '_>) -> bool {
     let service = &graph.set.objects[exposure.object];
     let mut ports = service.root.items_at("/spec/ports");
@@ -90,7 +90,7 @@ fn is_plain_service(graph: Graph<'_, '_>, exposure: &Exposure<'_, '_>) -> bool {
         })
 }
 
-/// A program that asks nobody who he is, behind a way in that does not either.
+/// Reports a registry if neither it nor its entry point authenticates.
 fn no_auth<'t>(
     context: &SetContext<'_, 't>,
     registries: &Registries<'_, 't>,
@@ -116,8 +116,8 @@ fn no_auth<'t>(
         Some((workload, settings, exposure))
     })?;
     let name = settings.container.name();
-    let message = format!("registry `{name}` takes images from anybody who reaches it");
-    let way = format!("{} leads here", title(&set.objects[exposure.object]));
+    let message = format!("registry `{name}` accepts pushes without authentication");
+    let way = format!("exposed by {}", title(&set.objects[exposure.object]));
     context
         .report(
             (
@@ -133,18 +133,18 @@ fn no_auth<'t>(
     Some(())
 }
 
-/// Nodes that are told not to verify a registry, or to ask it in plain text.
+/// Reports nodes that skip verification or use plain HTTP.
 fn unverified(context: &SetContext) {
     let config = NodeConfig::of(context);
     for (host, spot) in &config.unverified {
-        let message = format!("nodes do not verify that `{host}` is who answers");
+        let message = format!("nodes do not verify the certificate of `{host}`");
         context.report(*spot, message).case("unverified");
     }
     let endpoints = config.mirrors.iter().flat_map(|mirror| &mirror.endpoints);
     let plain = endpoints
         .filter(|(url, _)| url.starts_with("http://") && !is_loopback(url) && !url.contains('$'));
     for (url, spot) in plain {
-        let message = format!("nodes ask `{url}` in plain text");
+        let message = format!("nodes pull from `{url}` without TLS");
         context.report(*spot, message).case("unverified");
     }
 }

@@ -1,20 +1,20 @@
-//! What belongs to one release.
+//! Groups objects by release.
 
 use crate::manifest::ObjectSet;
 
-/// What the objects of one release share.
+/// The identity of a release.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) enum Release {
     /// A namespace, and the release's name as a label.
     Named(String, String),
-    /// An object of its own.
+    /// A standalone object.
     Alone(usize),
 }
 
-/// Labels that name a release: Kubernetes' own and the one that charts had before it.
+/// The recommended and the legacy release label.
 const LABELS: &[&str] = &["app.kubernetes.io/instance", "release"];
 
-/// The release that the object at this place belongs to.
+/// Returns the release of the object at this index.
 pub(super) fn key(set: &ObjectSet<'_>, index: usize) -> Release {
     let object = &set.objects[index];
     let labels = object.root.at("/metadata/labels");

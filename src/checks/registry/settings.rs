@@ -1,4 +1,4 @@
-//! What a registry is told: where it keeps images, whom it lets in, whether it encrypts.
+//! Reads a registry's storage, authentication and TLS settings.
 
 mod file;
 
@@ -8,38 +8,38 @@ use crate::value::{ImageReference, path};
 use crate::yaml::Node;
 use file::Stored;
 
-/// What one container of a registry is told.
+/// The settings of one registry container.
 #[derive(Clone, Debug)]
 pub(super) struct Settings<'t> {
     /// The container that keeps the images.
     pub(super) container: Container<'t>,
     pub(super) software: Software,
-    /// Where it keeps them on its file system; `None` where it keeps them elsewhere, or where nobody knows.
+    /// Its image directory; `None` if it is unknown or the storage is remote.
     pub(super) directory: Option<String>,
-    /// Whether everything it is told is in the set.
+    /// Whether all its configuration is in the set.
     pub(super) is_known: bool,
-    /// Whether it asks who you are.
+    /// Whether it requires authentication.
     pub(super) has_auth: bool,
-    /// Whether it encrypts by itself.
+    /// Whether it serves TLS.
     pub(super) has_tls: bool,
-    /// Whether it is told to refuse images.
+    /// Whether it rejects pushes.
     pub(super) is_read_only: bool,
-    /// Whether it hands on another registry.
+    /// Whether it is a pull-through cache.
     pub(super) is_proxy: bool,
 }
 
-/// Programs that keep images, as far as their settings are known.
+/// Known registry implementations.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Software {
     /// CNCF Distribution: `registry:3`, and Harbor's copy of it.
     Distribution,
     /// zot.
     Zot,
-    /// One whose settings are kept in its own data.
+    /// A registry that stores its settings with its data.
     Other,
 }
 
-/// The end of an image's repository, the program, and where it keeps images unless told otherwise.
+/// The image suffix, implementation and default image directory.
 const PROGRAMS: &[(&str, Software, &str)] = &[
     ("registry", Software::Distribution, "/var/lib/registry"),
     ("distribution", Software::Distribution, "/var/lib/registry"),
@@ -119,7 +119,7 @@ impl<'t> Settings<'t> {
         }
     }
 
-    /// Variables, which count more than the file (distribution: `REGISTRY_` and the path of the setting).
+    /// Reads variables, which override the file. Distribution uses `REGISTRY_` followed by the setting's path.
     fn read_variables<'s>(&mut self, graph: Graph<'s, 't>, workload: Workload<'s, 't>) {
         for variable in self.container.node.items_at("env") {
             let name = variable.text_at("name").unwrap_or_default();
@@ -148,7 +148,7 @@ impl<'t> Settings<'t> {
                 .into_iter()
                 .filter_map(|list| object?.root.get(list));
             for value in lists.flat_map(Node::entries) {
-                // A Secret's values are encoded; the names say enough.
+                // Secret values are encoded, and their names are enough here.
                 let text = (reference.to == Referent::ConfigMap).then(|| value.text());
                 self.read_variable(&value.key_text().unwrap_or_default(), text.as_deref());
             }

@@ -1,4 +1,4 @@
-//! The way from an image to the registry it comes from, as labels.
+//! Builds the labels that trace an image to its registry.
 
 use super::registries::{Pull, Registries};
 use crate::finding::Label;
@@ -6,12 +6,12 @@ use crate::manifest::{HopKind, Object};
 use crate::rule::label_in;
 use crate::yaml::Node;
 
-/// The places from the image to the registry, in order: a route's host, the Service, the registry.
+/// Returns labels for the route's host, the Service and the registry, in that order.
 pub(super) fn way(registries: &Registries<'_, '_>, pull: &Pull<'_>) -> Vec<Label> {
     to(registries, pull.registry, pull.address)
 }
 
-/// The places from an address of a registry to it.
+/// Returns the labels from an address to its registry.
 pub(super) fn to(registries: &Registries<'_, '_>, registry: usize, address: usize) -> Vec<Label> {
     let (member, address) = &registries.all[registry].addresses[address];
     let set = registries.graph.set;
@@ -33,16 +33,16 @@ pub(super) fn to(registries: &Registries<'_, '_>, registry: usize, address: usiz
     labels
 }
 
-/// What a place on the way from an address says, for its label.
+/// Returns the label text for one step.
 pub(in crate::checks) fn words(via: HopKind, what: &str) -> String {
     match via {
         HopKind::Host => format!("{what} routes this host"),
-        HopKind::Backend => format!("{what} sends it on"),
+        HopKind::Backend => format!("{what} forwards here"),
         HopKind::Selector => format!("{what} selects these pods"),
         HopKind::ServiceAddress | HopKind::LoadBalancer => format!("{what} has this address"),
-        HopKind::NodePort => format!("{what} has this port on every node"),
-        HopKind::HostPort => format!("{what} has this port of its node"),
-        HopKind::Declared => format!("{what} is told that this is its address"),
+        HopKind::NodePort => format!("{what} has this node port"),
+        HopKind::HostPort => format!("{what} has this host port"),
+        HopKind::Declared => format!("{what} declares this address"),
     }
 }
 
@@ -54,7 +54,7 @@ pub(in crate::checks) fn title(object: &Object<'_>) -> String {
     }
 }
 
-/// The image that makes a member a registry; its name where it runs none.
+/// Returns a member's registry image, or its name if it has no containers.
 pub(super) fn image_of<'t>(registries: &Registries<'_, 't>, member: usize) -> Node<'t> {
     let containers = registries
         .graph

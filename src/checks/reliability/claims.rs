@@ -1,10 +1,10 @@
-//! Workloads that hold a volume which one node has at a time.
+//! Recognizes workloads with a single-node volume.
 
 use crate::manifest::{ObjectSet, Workload};
 use crate::yaml::Node;
 
-/// Whether all pods of the workload share a claim that, as far as the set says, is mounted by one node at a time: there
-/// cannot be two of them, nor a new one beside the old one. The claims of a StatefulSet's template are each pod's own.
+/// Whether all pods share a single-node claim, which rules out replicas and rolling updates. StatefulSet claim
+/// templates are not shared.
 pub(super) fn holds_one<'s, 't>(set: &'s ObjectSet<'t>, workload: Workload<'s, 't>) -> bool {
     workload.pod.volumes().any(|volume| {
         if volume.get("persistentVolumeClaim").is_none() {

@@ -52,17 +52,17 @@ fn judge<'t>(
             context,
             workload.index,
             mark,
-            format!("no request of {resource} here"),
+            format!("no {resource} request here"),
         )
     };
     let more = match without.len() {
         1 => String::new(),
-        2 => " and another one do".to_owned(),
-        more => format!(" and {} others do", more - 1),
+        2 => " and 1 other".to_owned(),
+        more => format!(" and {} others", more - 1),
     };
-    let does = if more.is_empty() { " does" } else { "" };
+
     let message = format!(
-        "`{}` never scales by {resource}: container `{}`{more}{does} not request any",
+        "autoscaler `{}` needs a {resource} request in container `{}`{more}",
         context.name(),
         first.name()
     );

@@ -1,4 +1,4 @@
-//! Autoscalers whose bounds leave no room.
+//! Autoscalers without a range to scale in.
 
 use crate::rule::{Anchor, ObjectContext};
 
@@ -7,7 +7,7 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     let (lower, upper) = (spec.get("minReplicas"), spec.get("maxReplicas"));
     let Some(upper) = upper else {
         let mark = Anchor::missing(spec, "maxReplicas");
-        let message = format!("`{}` has no upper bound", context.name());
+        let message = format!("autoscaler `{}` has no `maxReplicas`", context.name());
         context.report(mark, message).case("unbounded");
         return None;
     };
@@ -22,17 +22,17 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
         let pods = if most == 1 { "pod" } else { "pods" };
         (
             "equal",
-            format!("`{name}` never scales: it has {most} {pods} at least and at most"),
+            format!(
+                "autoscaler `{name}` never scales: its minimum and maximum are both {most} {pods}"
+            ),
         )
     } else {
         (
             "inverted",
-            format!(
-                "`{name}` is refused: its upper bound of {most} pods is below its lower bound of {least}"
-            ),
+            format!("autoscaler `{name}` has a maximum of {most}, below its minimum of {least}"),
         )
     };
-    let label = |lower| context.label(lower, "the lower bound");
+    let label = |lower| context.label(lower, "minimum set here");
     context
         .report(upper, message)
         .case(case)

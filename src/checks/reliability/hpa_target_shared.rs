@@ -1,4 +1,4 @@
-//! Two autoscalers that pull at one workload.
+//! Workloads with two conflicting autoscalers.
 
 use crate::finding::Severity;
 use crate::manifest::graph::{Autoscaler, Axis};
@@ -25,13 +25,13 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     Some(())
 }
 
-/// Both decide how many pods there are.
+/// Reports two autoscalers that both set the replica count.
 fn horizontal<'c, 't>(
     context: &'c ObjectContext<'_, 't>,
     own: &Autoscaler<'_, 't>,
     rival: &Autoscaler<'_, 't>,
 ) -> Option<Diagnostic<'c>> {
-    // KEDA takes over an autoscaler where it is told to: <https://keda.sh/docs/latest/concepts/scaling-deployments/>.
+    // KEDA can adopt an existing autoscaler: <https://keda.sh/docs/latest/concepts/scaling-deployments/>.
     let takes_over = |one: &Autoscaler<'_, '_>| {
         let annotation = "scaledobject.keda.sh/transfer-hpa-ownership";
         one.object.annotation(annotation).as_deref() == Some("true")
@@ -41,9 +41,8 @@ fn horizontal<'c, 't>(
         return None;
     }
     let message = format!(
-        "`{}` and {} `{}` both scale {} `{}`",
+        "autoscalers `{}` and `{}` both scale {} `{}`",
         own.object.name,
-        rival.object.kind,
         rival.object.name,
         own.target.kind,
         own.target.name.text()
@@ -51,7 +50,7 @@ fn horizontal<'c, 't>(
     Some(violation(context, own, rival, message).case("horizontal"))
 }
 
-/// One decides how much a pod requests, the other how many there are, by how much of it they use.
+/// Reports a vertical autoscaler that changes the request on which a horizontal one scales.
 fn vertical<'c, 't>(
     context: &'c ObjectContext<'_, 't>,
     own: &Autoscaler<'_, 't>,
@@ -68,12 +67,8 @@ fn vertical<'c, 't>(
         .find(|metric| controls(spec, &metric.resource))?;
     let Metric { resource, .. } = both;
     let message = format!(
-        "`{}` changes the {resource} request of {} `{}`, and {} `{}` scales by how much of it is used",
-        own.object.name,
-        own.target.kind,
-        own.target.name.text(),
-        rival.object.kind,
-        rival.object.name
+        "autoscaler `{}` changes the {resource} request that {} `{}` uses",
+        own.object.name, rival.object.kind, rival.object.name
     );
     Some(
         violation(context, own, rival, message)
@@ -95,7 +90,7 @@ fn controls(spec: Node<'_>, resource: &str) -> bool {
         let is_listed = listed.is_none_or(|listed| listed.items().any(|it| it.text() == resource));
         !is_off && is_listed
     };
-    // Of containers without a policy of their own, both resources are controlled.
+    // For containers without a policy, both resources are controlled.
     policies.peek().is_none() || policies.any(controls)
 }
 
@@ -108,5 +103,5 @@ fn violation<'c, 't>(
     let first = Anchor::Value(rival.target.name);
     context
         .report(own.target.name, message)
-        .label((rival.index, first), "scaled from here, too")
+        .label((rival.index, first), "also scaled here")
 }

@@ -8,7 +8,7 @@ use crate::rule::{ContainerContext, Diagnostic};
 use crate::value::placeholder;
 use crate::yaml::Node;
 
-/// Paths, without the slash at their end, that by their names answer for dependencies.
+/// Paths that usually check dependencies, without a trailing slash.
 const DEEP_PATHS: &[&str] = &[
     "actuator/health",
     "actuator/health/readiness",
@@ -17,13 +17,13 @@ const DEEP_PATHS: &[&str] = &[
     "status/dependencies",
 ];
 
-/// The same of readiness. Many programs answer there as they do at `/livez`.
+/// Readiness paths. Many applications treat them like `/livez`.
 const READY_PATHS: &[&str] = &["ready", "readyz", "readiness"];
 
-/// Parts of a query that ask for dependencies too.
+/// Query fragments that enable dependency checks.
 const DEEP_QUERIES: &[&str] = &["deep=true", "verbose=dependencies"];
 
-/// Programs that take the other side as the value of `-h` or `--host`.
+/// Clients that take the server from `-h` or `--host`.
 const HOST_CLIENTS: &[&str] = &[
     "mysql",
     "mysqladmin",
@@ -74,19 +74,19 @@ fn deep_path<'c, 't>(
     };
     let is_deep = DEEP_PATHS.iter().any(|deep| ends_deep(deep))
         || query.split('&').any(|part| DEEP_QUERIES.contains(&part));
-    // Where both ask the same, another rule says so.
+    // `liveness-probe-same-as-readiness` reports identical probes.
     let is_shared = || {
         let other = context.node.at("/readinessProbe/httpGet/path");
         other.is_some_and(|other| other.text() == text)
     };
     let is_ready = || READY_PATHS.iter().any(|ready| ends_deep(ready)) && !is_shared();
     let (case, severity, asks) = match is_deep {
-        true => ("path", None, "asks for more than this process"),
-        false if is_ready() => ("readiness", Some(Severity::Info), "tells readiness"),
+        true => ("path", None, "deep health check"),
+        false if is_ready() => ("readiness", Some(Severity::Info), "readiness endpoint"),
         false => return None,
     };
     let message = format!(
-        "container `{}` is restarted when `{text}` fails, which by its name {asks}",
+        "liveness of container `{}` depends on the {asks} `{text}`",
         context.name()
     );
     Some(
@@ -98,9 +98,9 @@ fn deep_path<'c, 't>(
     )
 }
 
-/// A client of something that runs elsewhere.
+/// Reports a command that connects to another service.
 fn client<'t>(context: &ContainerContext<'_, 't>, command: Node<'t>) {
-    // One entry of the list is one word, unless it is a shell's script, which is many.
+    // Each list entry is one word, except a shell script.
     let words: Vec<(Node<'t>, String)> = command
         .items()
         .flat_map(|node| {
@@ -114,7 +114,7 @@ fn client<'t>(context: &ContainerContext<'_, 't>, command: Node<'t>) {
         match program(word) {
             "kubectl" => {
                 let message = format!(
-                    "container `{}` is restarted when the API server does not answer",
+                    "container `{}` is restarted when the API server is down",
                     context.name()
                 );
                 context.report(*node, message).case("command");
@@ -150,7 +150,7 @@ fn program(word: &str) -> &str {
     word.rsplit('/').next().unwrap_or_default()
 }
 
-/// The words up to where the next program begins.
+/// Returns the words up to the next command.
 fn arguments<'w, 't>(words: &'w [(Node<'t>, String)]) -> &'w [(Node<'t>, String)] {
     let ends = |word: &str| matches!(word, "&&" | "||" | "|" | ";");
     let end = words.iter().position(|(_, word)| ends(word));
@@ -204,7 +204,7 @@ fn remote<'c, 't>(
     host: &str,
 ) -> Diagnostic<'c> {
     let message = format!(
-        "container `{}` is restarted when `{host}` does not answer",
+        "container `{}` is restarted when `{host}` is down",
         context.name()
     );
     context.report(node, message).case(case)

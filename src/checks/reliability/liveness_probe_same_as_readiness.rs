@@ -1,4 +1,4 @@
-//! A liveness probe that fails whenever the readiness probe does, and as soon.
+//! Liveness probes that fail together with the readiness probe.
 
 use std::borrow::Cow;
 
@@ -23,9 +23,7 @@ pub(crate) fn check(context: &ContainerContext) -> Option<()> {
         _ => "http-tcp-grpc",
     };
     let name = context.name();
-    let message = format!(
-        "container `{name}` is restarted as soon as it is not ready: both probes ask the same"
-    );
+    let message = format!("container `{name}` uses the same check for liveness and readiness");
     context
         .report(Anchor::Key(liveness), message)
         .case(case)
@@ -33,7 +31,7 @@ pub(crate) fn check(context: &ContainerContext) -> Option<()> {
     Some(())
 }
 
-/// What a probe asks, defaults filled in and ports resolved, so that equal questions are equal.
+/// A probe's handler, with defaults and named ports resolved for comparison.
 #[derive(PartialEq, Eq)]
 enum Handler<'t> {
     Http {
@@ -54,7 +52,7 @@ enum Handler<'t> {
     Exec(Vec<Cow<'t, str>>),
 }
 
-/// Whether the command is the one with which pods were asked by gRPC before probes could.
+/// Whether the command is the gRPC health client that predates native gRPC probes.
 fn asks_by_grpc(command: &[Cow<'_, str>]) -> bool {
     let program = command
         .first()
@@ -102,7 +100,7 @@ fn port<'t>(container: Node<'t>, handler: Node<'t>) -> Option<Cow<'t, str>> {
     Some(number.unwrap_or(written))
 }
 
-/// Seconds of failing until the probe acts; `None` where that is not written as numbers. Defaults are the API's.
+/// Returns the seconds of failure before the probe acts, using API defaults; `None` for non-numeric values.
 fn patience(probe: Node<'_>) -> Option<i64> {
     let number = |key, default| probe.get(key).map_or(Some(default), Node::as_i64);
     number("periodSeconds", 10)?.checked_mul(number("failureThreshold", 3)?)

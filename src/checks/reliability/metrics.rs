@@ -1,4 +1,4 @@
-//! The metrics of an autoscaler that are shares of what pods request.
+//! Reads the utilization metrics of an autoscaler.
 
 use std::borrow::Cow;
 
@@ -10,13 +10,13 @@ use crate::yaml::Node;
 pub(super) struct Metric<'t> {
     /// `cpu`, `memory`.
     pub(super) resource: Cow<'t, str>,
-    /// The one container that is measured; else all of them are.
+    /// The measured container; `None` means all.
     pub(super) container: Option<Cow<'t, str>>,
-    /// Where it is written.
+    /// Its location.
     pub(super) mark: Anchor<'static, 't>,
 }
 
-/// The metrics of an autoscaler that are shares of what pods request.
+/// Reads the utilization metrics of an autoscaler.
 pub(super) fn metrics<'t>(autoscaler: &Autoscaler<'_, 't>) -> Vec<Metric<'t>> {
     let Some(spec) = autoscaler.object.root.get("spec") else {
         return Vec::new();

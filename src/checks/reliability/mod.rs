@@ -1,4 +1,4 @@
-//! Probes, rollouts and what keeps pods running.
+//! Rules about probes, rollouts, scaling and disruptions.
 
 mod claims;
 pub(super) mod hpa_metric_request_missing;

@@ -1,7 +1,7 @@
-//! Disruption budgets that never let a pod go.
+//! Disruption budgets that block all evictions.
 //!
-//! The numbers are those of `getExpectedPodCount` in `k8s.io/kubernetes/pkg/controller/disruption`: a budget counts the pods
-//! of all workloads that it selects together, and shares of them are rounded up.
+//! The calculation follows `getExpectedPodCount` in `k8s.io/kubernetes/pkg/controller/disruption`: it sums the pods of
+//! all selected workloads and rounds percentages up.
 
 use super::scale::{Scale, scale};
 use crate::finding::{Confidence, Severity};
@@ -18,7 +18,7 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
         (None, Some(least)) => {
             all_must_stay(context, least).or_else(|| too_many_must_stay(context, least))
         }
-        // Neither and both are another rule's; of both, each may block all the same once the other is gone.
+        // `pdb-threshold-missing` reports having both fields, but either might still block on its own.
         (Some(most), Some(least)) => {
             none_may_go(context, most).or_else(|| all_must_stay(context, least))
         }
@@ -27,18 +27,18 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     Some(())
 }
 
-/// `maxUnavailable: 0`; any share above that lets at least one go.
+/// Reports `maxUnavailable: 0`. Any higher percentage allows one eviction.
 fn none_may_go<'c, 't>(
     context: &'c ObjectContext<'_, 't>,
     most: Node<'t>,
 ) -> Option<Diagnostic<'c>> {
-    // The server refuses `"0"`, and whoever writes it means this.
+    // The server rejects `"0"`, but the intent is the same.
     let is_nothing = |text: &str| text == "0" || share::percent(text) == Some(0);
     let is_none = most.as_i64() == Some(0) || most.as_str().is_some_and(|text| is_nothing(&text));
     is_none.then(|| {
         let message = format!(
-            "budget `{}` lets no pod be evicted, so no node with one can be drained",
-            context.name()
+            "{} allows no evictions, which blocks node drains",
+            context.object
         );
         context.report(most, message).case("zero-unavailable")
     })
@@ -52,14 +52,14 @@ fn all_must_stay<'c, 't>(
     let share = share::percent(&least.as_str()?)?;
     (share >= 100).then(|| {
         let message = format!(
-            "budget `{}` wants all pods to stay, so no node with one can be drained",
-            context.name()
+            "{} requires all pods, which blocks node drains",
+            context.object
         );
         context.report(least, message).case("all-available")
     })
 }
 
-/// As many as there are.
+/// Reports a `minAvailable` that is at least the replica count.
 fn too_many_must_stay<'c, 't>(
     context: &'c ObjectContext<'_, 't>,
     least: Node<'t>,
@@ -70,7 +70,7 @@ fn too_many_must_stay<'c, 't>(
     for (workload, _) in set.graph().budgeted(index) {
         if workload.is_long_running() {
             let mut scale = scale(set, workload)?;
-            // What an autoscaler puts to sleep wakes up with one pod.
+            // A workload that scales from zero starts with one pod.
             scale.least = scale.least.max(i64::from(scale.is_autoscaled));
             pods = pods.saturating_add(scale.least);
             selected.push((workload, scale));
@@ -80,7 +80,7 @@ fn too_many_must_stay<'c, 't>(
         Some(text) => share::of(share::percent(&text)?, pods)?,
         None => least.as_i64()?,
     };
-    // What is patched before it is applied may have other numbers.
+    // A patch might change the numbers.
     let places = selected.iter().map(|(workload, _)| workload.index);
     let is_patched = places
         .chain([index])
@@ -93,16 +93,16 @@ fn too_many_must_stay<'c, 't>(
     let (kind, name) = (&first.object.kind, &first.object.name);
     let whose = match selected.len() {
         1 => format!("{kind} `{name}` has"),
-        more => format!("the {more} workloads that it selects have"),
+        more => format!("its {more} workloads have"),
     };
-    let when = if is_autoscaled { " at least" } else { "" };
+    let when = if is_autoscaled { " at minimum" } else { "" };
     let staying = if wanted == 1 {
         "1 pod"
     } else {
         &format!("{wanted} pods")
     };
     let message = format!(
-        "budget `{}` wants {staying} to stay, and {whose} {pods}{when}: no node with one can be drained",
+        "budget `{}` blocks drains: it needs {staying}, and {whose} {pods}{when}",
         context.name()
     );
     let case = match pods {
@@ -125,7 +125,7 @@ fn too_many_must_stay<'c, 't>(
             .severity(Severity::Warning)
             .confidence(match scale.end {
                 Some(_) => Confidence::Certain,
-                // An autoscaler elsewhere may decide.
+                // An autoscaler outside the set might set the count.
                 None => Confidence::Likely,
             })
             .label(end, words),

@@ -1,4 +1,4 @@
-//! Workloads that a drain may take away as a whole.
+//! Replicated workloads without a disruption budget.
 
 use super::scale::scale;
 use crate::finding::Confidence;
@@ -9,7 +9,7 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     let least = context.params.number("min-replicas")?;
     let graph = context.graph();
     let scale = scale(context, workload)?;
-    // Who leaves the number out leaves it to somebody else: an autoscaler of another place, or a hand.
+    // Without `replicas`, the count is probably set manually or by an autoscaler elsewhere.
     let is_open = scale.end.is_none() && scale.least > 0;
     if scale.least < least && !is_open {
         return None;
@@ -36,13 +36,11 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     });
     let (kind, name) = (&workload.object.kind, &workload.object.name);
     let (case, message) = if is_open {
-        let message = format!(
-            "no disruption budget protects the pods of {kind} `{name}`, whose number is left open"
-        );
+        let message = format!("{kind} `{name}` has no PodDisruptionBudget and no replica count");
         (Some("open"), message)
     } else {
         let pods = scale.least;
-        let message = format!("no disruption budget protects the {pods} pods of {kind} `{name}`");
+        let message = format!("{kind} `{name}` has {pods} replicas but no PodDisruptionBudget");
         (None, message)
     };
     context

@@ -1,4 +1,4 @@
-//! Pods that two disruption budgets protect: the eviction API refuses to choose.
+//! Pods that match two disruption budgets and cannot be evicted.
 
 use rustc_hash::FxHashSet;
 
@@ -16,19 +16,19 @@ pub(crate) fn check(context: &SetContext) {
                 &context.objects[first.from.object],
                 &context.objects[second.from.object],
             );
-            // One of no namespace may be that of another overlay, which is never applied beside this one.
+            // A budget without a namespace might belong to another overlay.
             let are_together = one.namespace == other.namespace && !one.is_rendered_again(other);
             if !are_together || !said.insert((first.from.object, second.from.object)) {
                 continue;
             }
             let message = format!(
-                "the pods of {} `{}` are in budgets `{}` and `{}`, and cannot be evicted",
+                "{} `{}` matches both budgets `{}` and `{}`, so evictions fail",
                 workload.object.kind, workload.object.name, one.name, other.name
             );
             context
                 .report(second.from, message)
-                .label(first.from, "also in here")
-                .label((workload.index, second.to.node), "these pods");
+                .label(first.from, "also selected here")
+                .label((workload.index, second.to.node), "pod labels set here");
         }
     }
 }

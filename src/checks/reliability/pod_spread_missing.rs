@@ -1,4 +1,4 @@
-//! Replicas that may all land on one node.
+//! Replicas that can all run on one node.
 
 use super::scale::{Scale, scale};
 use super::spread::{is_spread, repulsions};
@@ -9,7 +9,10 @@ pub(crate) fn check(context: &WorkloadContext) {
     let terms = repulsions(context.pod);
     for term in terms.filter(|term| term.get("topologyKey").is_none()) {
         let mark = Anchor::missing(term, "topologyKey");
-        let message = "this term does not say apart in what, and keeps no pods apart";
+        let message = format!(
+            "{} has a placement term without `topologyKey`",
+            context.object
+        );
         context.report(mark, message).case("topology");
     }
 }
@@ -17,7 +20,7 @@ pub(crate) fn check(context: &WorkloadContext) {
 fn together(context: &WorkloadContext) -> Option<()> {
     let workload = context.workload;
     let least = context.params.number("min-replicas")?;
-    // Without a number, an autoscaler elsewhere may decide. Whoever wrote a constraint thought of it.
+    // Without `replicas`, an autoscaler elsewhere might add pods. Any constraint shows that spreading was considered.
     let may_grow = context.pod.spec.get("topologySpreadConstraints").is_none();
     let is_asked = |scale: &Scale<'_>| scale.least >= least || scale.end.is_none() && may_grow;
     let scale = scale(context, workload).filter(is_asked);
@@ -33,8 +36,8 @@ fn together(context: &WorkloadContext) -> Option<()> {
     let mark = Anchor::missing(context.pod.spec, "topologySpreadConstraints");
     if scale.least < least {
         let message = format!(
-            "nothing keeps the pods of `{}` on different nodes, once there are more",
-            context.name()
+            "replicas of {} can share one node if it is scaled up",
+            context.object
         );
         context.report(mark, message).case("unscaled").possible();
         return None;
@@ -44,9 +47,8 @@ fn together(context: &WorkloadContext) -> Option<()> {
         label_in(context, end.object, end.node, words)
     });
     let message = format!(
-        "nothing keeps the {} pods of `{}` on different nodes",
-        scale.least,
-        context.name()
+        "all {} replicas of {} can run on one node",
+        scale.least, context.object
     );
     context.report(mark, message).labels(label);
     Some(())

@@ -1,4 +1,4 @@
-//! Containers that end while requests are still sent to them.
+//! Containers without a `preStop` hook.
 
 use super::readiness_probe_missing::has_services;
 use crate::manifest::graph::Edge;
@@ -18,16 +18,15 @@ pub(crate) fn check(context: &ContainerContext) {
     match edge {
         Some(Edge { from, .. }) => {
             let service = &context.objects[from.object].name;
-            let words = format!("Service `{service}` sends requests to it");
+            let words = format!("selected by Service `{service}`");
             let message =
-                format!("container `{name}` ends while requests are still on their way to it");
+                format!("container `{name}` receives Service traffic but has no `preStop` hook");
             context
                 .report(mark, message)
                 .label((from.object, Anchor::Key(from.node)), words)
         }
         None => {
-            let message =
-                format!("container `{name}` ends at once, whoever still sends requests to it");
+            let message = format!("container `{name}` has no `preStop` hook");
             context.report(mark, message).case("service-unknown")
         }
     };

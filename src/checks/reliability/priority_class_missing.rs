@@ -1,4 +1,4 @@
-//! Pods without a priority class, where no class is everybody's.
+//! Pods without a priority class, in sets without a default class.
 
 use crate::manifest::Object;
 use crate::rule::{Anchor, SetContext};
@@ -14,12 +14,12 @@ pub(crate) fn check(context: &SetContext) {
             continue;
         }
         let mark = Anchor::missing(workload.pod.spec, "priorityClassName");
-        let message = format!("pods of `{}` have no priority class", workload.object.name);
+        let message = format!("{} has no priority class", workload.object);
         context.report((workload.index, mark), message);
     }
 }
 
-/// A class that pods have which name none.
+/// Whether the class is the global default.
 fn is_default(object: &Object<'_>) -> bool {
     let is_set = |field: Node<'_>| field.as_bool() == Some(true);
     object.is("scheduling.k8s.io", "PriorityClass")

@@ -1,9 +1,9 @@
-//! Pods that are more important than they may be.
+//! Pods with a priority class that is not allowed.
 
 use crate::rule::WorkloadContext;
 use crate::value::placeholder;
 
-/// The classes that every cluster has, for what it does not work without.
+/// The built-in classes for critical system pods.
 const SYSTEM: &[&str] = &["system-cluster-critical", "system-node-critical"];
 
 pub(crate) fn check(context: &WorkloadContext) -> Option<()> {
@@ -19,15 +19,22 @@ pub(crate) fn check(context: &WorkloadContext) -> Option<()> {
             return None;
         }
         let allowed = allowed.join(", ");
-        let message = format!("priority class `{name}` is not one of the allowed ones: {allowed}");
+        let message = format!(
+            "{} uses priority class `{name}` (allowed: {allowed})",
+            context.object
+        );
         ("list", message)
     } else if !SYSTEM.contains(&&*name) {
-        let message = format!("priority class `{name}` is in no list of classes that may be used");
+        let message = format!(
+            "{} uses the unlisted priority class `{name}`",
+            context.object
+        );
         ("unlisted", message)
     } else {
         let namespace = namespace.filter(|it| *it != "kube-system")?;
         let message = format!(
-            "pods of namespace `{namespace}` have priority class `{name}`, which is for those that the cluster does not work without"
+            "{} in `{namespace}` uses the reserved class `{name}`",
+            context.object
         );
         ("system", message)
     };

@@ -1,18 +1,20 @@
-//! Probes of containers that run to an end.
+//! Probes in Job containers.
 
 use crate::rule::{Anchor, ContainerContext};
 
 pub(crate) fn check(context: &ContainerContext) -> Option<()> {
     let name = context.name();
     if let Some(probe) = context.node.get("livenessProbe") {
-        let message = format!("container `{name}` may be killed in the middle of its work");
+        let message =
+            format!("container `{name}` has a liveness probe that might interrupt its Job");
         context.report(Anchor::Key(probe), message).case("liveness");
     }
-    // Workers of one job may find each other by a Service.
+    // A Job's workers might find each other through a Service.
     let mut services = context.graph().services_of(context.workload);
     let probe = context.node.get("readinessProbe")?;
     if services.next().is_none() {
-        let message = format!("nobody asks whether container `{name}` is ready");
+        let message =
+            format!("container `{name}` has a readiness probe, but no Service selects its Job");
         context
             .report(Anchor::Key(probe), message)
             .case("readiness");

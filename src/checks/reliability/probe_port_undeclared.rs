@@ -1,11 +1,11 @@
-//! Probes and hooks that go to a port which the container does not declare.
+//! Probes and hooks that use an undeclared port.
 
 use crate::manifest::Object;
 use crate::rule::ContainerContext;
 use crate::value::placeholder;
 use crate::yaml::{Node, Scalar};
 
-/// Where a container says that it is to be asked over the network, and what that is called.
+/// The probes and hooks, with their names in messages.
 const HANDLERS: &[(&str, &str)] = &[
     ("/livenessProbe", "liveness probe"),
     ("/readinessProbe", "readiness probe"),
@@ -15,7 +15,7 @@ const HANDLERS: &[(&str, &str)] = &[
 ];
 
 pub(crate) fn check(context: &ContainerContext) {
-    // The operator of a custom resource may add ports of its own.
+    // An operator might add ports to its custom resource's pods.
     let is_plain = |object: &Object<'_>| object.is_builtin() || object.is_deployment_config();
     if !is_plain(context.object)
         || names(context.node).any(|name| placeholder::is_unknown(&name.text()))
@@ -43,7 +43,7 @@ pub(crate) fn check(context: &ContainerContext) {
     }
 }
 
-/// A number that stands in no port of the container: nothing fails, as the list of ports is for readers.
+/// Reports an undeclared port number. It works, because declarations are informational.
 fn numeric<'t>(context: &ContainerContext<'_, 't>, port: Node<'t>, what: &str) -> Option<()> {
     let number = port.as_i64()?;
     let ports = context.node.items_at("ports");
@@ -52,14 +52,12 @@ fn numeric<'t>(context: &ContainerContext<'_, 't>, port: Node<'t>, what: &str) -
         return None;
     }
     let container = context.name();
-    let message = format!(
-        "the {what} of container `{container}` goes to port {number}, which the container does not declare"
-    );
+    let message = format!("{what} of container `{container}` uses the undeclared port {number}");
     context.report(port, message).case("numeric");
     Some(())
 }
 
-/// Whether a port speaks another protocol than probes do.
+/// Whether a port uses a protocol that probes do not support.
 fn is_datagram(port: Node<'_>) -> bool {
     let protocol = port.text_at("protocol");
     protocol.is_some_and(|protocol| matches!(&*protocol, "UDP" | "SCTP"))
@@ -71,7 +69,7 @@ fn may_be(declared: Node<'_>, number: i64) -> bool {
         .is_some_and(|own| own.as_i64().is_none_or(|own| own == number))
 }
 
-/// The text of a port that is given by name. A number in quotes is refused by the server as what it is.
+/// Returns the name of a named port. A quoted number is invalid and is not treated as a name.
 fn port_name(port: Node<'_>) -> Option<String> {
     let Scalar::Str(name) = port.scalar() else {
         return None;
@@ -90,21 +88,19 @@ fn names(container: Node<'_>) -> impl Iterator<Item = Node<'_>> {
 fn violation<'t>(context: &ContainerContext<'_, 't>, port: Node<'t>, name: &str, what: &str) {
     let container = context.name();
     if let Some((other, node)) = elsewhere(context, name) {
-        let message = format!(
-            "the {what} of container `{container}` goes to port `{name}`, which only container `{other}` declares"
-        );
+        let message =
+            format!("{what} of container `{container}` uses port `{name}` of container `{other}`");
         context
             .report(port, message)
             .case("named")
-            .label(node, "a name is known inside its container only");
+            .label(node, "declared in another container");
     } else {
-        let message = format!(
-            "the {what} of container `{container}` goes to port `{name}`, which the container does not declare"
-        );
+        let message =
+            format!("{what} of container `{container}` uses the undeclared port `{name}`");
         context
             .report(port, message)
             .case("named")
-            .label_each(names(context.node), "a port it declares");
+            .label_each(names(context.node), "declared port");
     }
 }
 

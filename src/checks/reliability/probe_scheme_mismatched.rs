@@ -1,9 +1,9 @@
-//! HTTP probes of ports that wait for HTTPS.
+//! HTTP probes on HTTPS ports.
 
 use crate::rule::ContainerContext;
 use crate::yaml::Node;
 
-/// The probes of a container, and what they are called.
+/// The probes, with their names in messages.
 const PROBES: &[(&str, &str)] = &[
     ("/livenessProbe/httpGet", "liveness probe"),
     ("/readinessProbe/httpGet", "readiness probe"),
@@ -56,14 +56,14 @@ fn violation<'t>(
     declared: Option<Node<'t>>,
 ) {
     let message = format!(
-        "the {what} of container `{}` speaks HTTP to port `{}`, which waits for HTTPS",
+        "{what} of container `{}` uses HTTP on the HTTPS port `{}`",
         context.name(),
         port.text()
     );
     let named =
         declared.and_then(|declared| Some((declared.get("containerPort")?, declared.get("name")?)));
     let label = named.map(|(number, name)| {
-        let words = format!("the container calls this port `{}`", name.text());
+        let words = format!("port named `{}` here", name.text());
         context.label(number, words)
     });
     context.report(port, message).labels(label);

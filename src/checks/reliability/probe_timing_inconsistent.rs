@@ -1,9 +1,9 @@
-//! Probes whose numbers kill too soon, or do not mean what they say.
+//! Probes with overly strict or inconsistent timing.
 
 use crate::rule::{Anchor, ContainerContext, Diagnostic};
 use crate::yaml::Node;
 
-/// Seconds of failing below which a restart is rash.
+/// Minimum seconds of failure before a restart.
 const RASH: i64 = 10;
 
 pub(crate) fn check(context: &ContainerContext) -> Option<()> {
@@ -20,7 +20,7 @@ pub(crate) fn check(context: &ContainerContext) -> Option<()> {
     Some(())
 }
 
-/// Whether the probe has anything to ask; one without is refused, or switched off by a chart.
+/// Whether the probe has a handler. Without one, it is invalid or disabled by a chart.
 fn asks(probe: Node<'_>) -> bool {
     ["httpGet", "tcpSocket", "grpc", "exec"]
         .iter()
@@ -32,7 +32,7 @@ fn number(probe: Node<'_>, field: &str, default: i64) -> Option<i64> {
     probe.get(field).map_or(Some(default), Node::as_i64)
 }
 
-/// Seconds of failing until the probe acts; `None` where they are not written as numbers.
+/// Returns the seconds of failure before the probe acts; `None` for non-numeric values.
 fn patience(probe: Node<'_>) -> Option<i64> {
     number(probe, "periodSeconds", 10)?.checked_mul(number(probe, "failureThreshold", 3)?)
 }
@@ -44,10 +44,10 @@ fn slow<'t>(context: &ContainerContext<'_, 't>, probe: Node<'t>) -> Option<()> {
         return None;
     }
     let message = format!(
-        "a check of container `{}` may take {timeout} seconds, longer than the {period} until the next is due",
+        "container `{}` has a probe timeout of {timeout} seconds, above its period of {period}",
         context.name()
     );
-    let label = |node| context.label(node, format!("a check every {period} seconds"));
+    let label = |node| context.label(node, format!("runs every {period} seconds"));
     context
         .report(field, message)
         .case("timeout-exceeds-period")
@@ -64,7 +64,7 @@ fn single_failure<'c, 't>(
         return None;
     }
     let message = format!(
-        "container `{}` is restarted as soon as one check fails",
+        "container `{}` is restarted after a single failed probe",
         context.name()
     );
     Some(context.report(threshold, message).case("single-failure"))
@@ -76,7 +76,7 @@ fn impatient<'c, 't>(
 ) -> Option<Diagnostic<'c>> {
     let seconds = patience(liveness).filter(|seconds| (1..RASH).contains(seconds))?;
     let message = format!(
-        "container `{}` is restarted after {seconds} seconds of failing",
+        "container `{}` is restarted after only {seconds} seconds of failed probes",
         context.name()
     );
     Some(
@@ -96,7 +96,7 @@ fn before_readiness<'c, 't>(
         return None;
     }
     let message = format!(
-        "container `{}` is restarted after {seconds} seconds of failing, before readiness gives up",
+        "container `{}` is restarted after {seconds} seconds, before it is marked unready",
         context.name()
     );
     Some(
@@ -105,7 +105,7 @@ fn before_readiness<'c, 't>(
             .case("liveness-before-readiness")
             .label(
                 Anchor::Key(readiness),
-                format!("it fails for {longer} seconds first"),
+                format!("fails after {longer} seconds"),
             ),
     )
 }

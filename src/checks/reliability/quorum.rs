@@ -1,16 +1,16 @@
-//! Systems whose members vote, by their official images.
+//! Recognizes quorum-based systems by their official images.
 
 use crate::manifest::{Container, Role, Workload};
 use crate::value::ImageReference;
 use crate::yaml::Node;
 
-/// A system that works as long as more than half of its members do.
+/// A system that needs a majority of its members.
 pub(super) struct Quorum {
-    /// What people call it.
+    /// Its name in messages.
     pub(super) name: &'static str,
-    /// Repositories of its images, the registry left out.
+    /// Its image repositories, without the registry.
     repositories: &'static [&'static str],
-    /// Whether each member has a vote, so that an even number of them is no better than one less.
+    /// Whether every member votes, so an even count adds no fault tolerance.
     pub(super) all_vote: bool,
     /// A word of the command line, or the name of a variable, that only voting members have.
     sign: Option<&'static str>,
@@ -47,7 +47,7 @@ const SYSTEMS: &[Quorum] = &[
     Quorum {
         name: "MongoDB",
         repositories: &["mongo", "mongodb/mongodb-community-server"],
-        // An arbiter may stand in another workload.
+        // An arbiter can run in another workload.
         all_vote: false,
         sign: Some("--replSet"),
     },
@@ -61,13 +61,13 @@ const SYSTEMS: &[Quorum] = &[
     Quorum {
         name: "Kafka",
         repositories: &["apache/kafka", "confluentinc/cp-kafka"],
-        // Brokers and controllers may be the same.
+        // Brokers can also be controllers.
         all_vote: false,
         sign: Some("KAFKA_PROCESS_ROLES"),
     },
 ];
 
-/// The system whose members a workload's pods are, with the container that is one.
+/// Returns the quorum system that a workload runs, and its container.
 pub(super) fn quorum<'t>(workload: Workload<'_, 't>) -> Option<(&'static Quorum, Container<'t>)> {
     let regular = |container: &Container<'_>| container.role == Role::Regular;
     let mut containers = workload.pod.containers().filter(regular);
@@ -85,7 +85,7 @@ fn system(container: Container<'_>) -> Option<&'static Quorum> {
     has_sign.then_some(system)
 }
 
-/// Whether the command line has the word, also within a script, or the container the variable.
+/// Whether the word is in the command line or its script, or names a variable.
 fn says(container: Node<'_>, sign: &str) -> bool {
     let list = |name: &str| container.get(name).into_iter().flat_map(Node::items);
     let mut words = list("command").chain(list("args")).map(Node::text);

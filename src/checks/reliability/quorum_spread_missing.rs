@@ -1,4 +1,4 @@
-//! Members of a voting system that stand or fall together.
+//! Quorum members that are not spread or have an even count.
 
 use super::quorum::{Quorum, quorum};
 use super::scale::scale;
@@ -24,14 +24,12 @@ pub(crate) fn check(context: &WorkloadContext) {
         .filter(|_| *all_vote && members > 1 && members % 2 == 0)
     {
         let (case, message) = if members == 2 {
-            let message = format!(
-                "{name} `{set}` stops when either of its 2 members does: one alone is safer"
-            );
+            let message = format!("{name} `{set}` has 2 members, so a failure of either stops it");
             ("two", message)
         } else {
             let fewer = members - 1;
             let message = format!(
-                "{name} `{set}` survives with {members} members no more failures than with {fewer}"
+                "{name} `{set}` has {members} members, which is only as fault tolerant as {fewer}"
             );
             ("even", message)
         };
@@ -45,8 +43,7 @@ pub(crate) fn check(context: &WorkloadContext) {
     }
     let parent = context.pod.spec;
     let mark = Anchor::missing(parent, "topologySpreadConstraints");
-    let message =
-        format!("nothing keeps the {members} members of {name} `{set}` on different nodes");
+    let message = format!("all {members} members of {name} `{set}` can run on one node");
     let image = container.node.get("image");
     let image =
         image.map(|image| label_in(context, context.index, image, format!("{name} runs here")));

@@ -1,4 +1,4 @@
-//! Containers that get requests before they say that they are ready.
+//! Containers behind a Service without a readiness probe.
 
 use crate::finding::Label;
 use crate::manifest::{ObjectSet, Role, Workload};
@@ -6,7 +6,7 @@ use crate::rule::{Anchor, ContainerContext, label_in};
 use crate::value::ImageReference;
 use crate::yaml::Node;
 
-/// Sidecars of service meshes, which the mesh itself asks.
+/// Service mesh sidecars, which the mesh probes.
 const MESH: &[&str] = &["istio-proxy", "linkerd-proxy"];
 
 pub(crate) fn check(context: &ContainerContext) {
@@ -24,10 +24,10 @@ pub(crate) fn check(context: &ContainerContext) {
     if context.params.is_set("strict") {
         context.report(mark, format!("container `{name}` has no readiness probe"));
     } else if let Some((service, label)) = service_of(context) {
-        // Nothing replaces the pod in a rollout; it is only asked too early when it starts.
+        // A bare pod has no rollouts, so only its startup is affected.
         let is_bare = context.object.is("", "Pod");
         let message =
-            format!("container `{name}` serves Service `{service}` and has no readiness probe");
+            format!("container `{name}` serves Service `{service}` but has no readiness probe");
         context
             .report(mark, message)
             .case(is_bare.then_some("bare-pod"))
@@ -38,7 +38,7 @@ pub(crate) fn check(context: &ContainerContext) {
     }
 }
 
-/// Whether Services of the workload's namespace stand in the set: then one that sent requests to it would, too.
+/// Whether the set has Services in the namespace, which suggests that it has all of them.
 pub(super) fn has_services(set: &ObjectSet<'_>, workload: Workload<'_, '_>) -> bool {
     let namespace = workload.object.namespace.as_deref();
     let mut services = set.graph().of_kind(("", "Service"), namespace);
@@ -57,12 +57,12 @@ fn service_of<'t>(context: &ContainerContext<'_, 't>) -> Option<(String, Label)>
     served.next()
 }
 
-/// Whether nobody asks too early: a container that has yet to start is not ready, and Prometheus asks again.
+/// Whether a readiness probe is unnecessary: a startup probe delays readiness, and Prometheus retries an exporter.
 fn says_itself(container: Node<'_>) -> bool {
     container.get("startupProbe").is_some() || is_exporter(container)
 }
 
-/// Whether its image says that it answers to Prometheus alone, or hands on what another container answers.
+/// Whether the image is an exporter or a proxy for another container.
 fn is_exporter(container: Node<'_>) -> bool {
     let image = container.text_at("image").unwrap_or_default();
     let name = ImageReference::parse(&image).and_then(|image| image.path.rsplit('/').next());
@@ -84,17 +84,16 @@ fn served_by<'t>(
     let mut ports = spec.items_at("ports");
     let port = ports.find(|port| !is_for_metrics(*port) && is_of(*port, workload, container))?;
     let node = port.get("targetPort").or_else(|| port.get("port"))?;
-    let label = label_in(set, index, node, "requests go to this port of it");
+    let label = label_in(set, index, node, "Service targets this port");
     Some((service.name.clone().into_owned(), label))
 }
 
-/// Whether a Service's port leads to the container: to a port that it declares, or, in a pod of one container, to a number
-/// that nobody declares.
+/// Whether a Service port reaches the container: it declares the port, or it is the only container.
 fn is_of(port: Node<'_>, workload: Workload<'_, '_>, container: Node<'_>) -> bool {
     let Some(target) = port.get("targetPort").or_else(|| port.get("port")) else {
         return false;
     };
-    // The kubelet asks by no datagram, and nobody waits for an answer to one.
+    // The kubelet cannot probe UDP.
     if port.has_text("protocol", "UDP") {
         return false;
     }
@@ -114,7 +113,7 @@ fn is_of(port: Node<'_>, workload: Workload<'_, '_>, container: Node<'_>) -> boo
     is_alone && !others && target.as_i64().is_some()
 }
 
-/// The port of a container that a Service means by name or number.
+/// Returns the container port with this name or number.
 fn declared<'t>(container: Node<'t>, target: Node<'_>) -> Option<Node<'t>> {
     let mut ports = container.items_at("ports");
     let key = if target.as_i64().is_some() {
@@ -125,7 +124,7 @@ fn declared<'t>(container: Node<'t>, target: Node<'_>) -> Option<Node<'t>> {
     ports.find(|port| port.get(key).is_some_and(|own| own.text() == target.text()))
 }
 
-/// Whether a port is named as one that only Prometheus reads, or who looks for a fault.
+/// Whether the name suggests a metrics or debug port.
 fn is_for_metrics(port: Node<'_>) -> bool {
     let name = port.text_at("name").unwrap_or_default();
     [

@@ -1,4 +1,4 @@
-//! Deployments that are away when one pod is.
+//! Deployments with too few replicas.
 
 use super::claims::holds_one;
 use super::scale::{counting, scale};
@@ -23,8 +23,8 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
         None => Anchor::missing(context.node.get("spec").unwrap_or(context.node), "replicas"),
     };
     let pods = match scale.least {
-        1 => "1 pod".to_owned(),
-        more => format!("{more} pods"),
+        1 => "1 replica".to_owned(),
+        more => format!("{more} replicas"),
     };
     let label = service.map(|edge| {
         let name = &context.objects[edge.from.object].name;
@@ -33,7 +33,7 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
             context,
             edge.from.object,
             mark,
-            format!("Service `{name}` sends requests to it"),
+            format!("selected by Service `{name}`"),
         )
     });
     let case = match &label {
@@ -41,13 +41,13 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
         Some(_) => None,
         None => Some("unserved"),
     };
-    let message = format!("`{}` has {pods}, fewer than {least}", context.name());
+    let message = format!("{} has {pods}, fewer than {least}", context.object);
     context
         .report(mark, message)
         .case(case)
         .confidence(match scale.end {
             Some(_) => Confidence::Certain,
-            // An autoscaler elsewhere may decide.
+            // An autoscaler outside the set might set the count.
             None => Confidence::Likely,
         })
         .labels(label);

@@ -1,20 +1,20 @@
-//! How many pods a workload has.
+//! Determines a workload's replica count.
 
 use crate::manifest::graph::{Autoscaler, Axis, End};
 use crate::manifest::{ObjectSet, Workload};
 use crate::yaml::Node;
 
-/// How many pods a workload has when there is least to do.
+/// A workload's minimum replica count.
 pub(in crate::checks) struct Scale<'t> {
     /// The number.
     pub(in crate::checks) least: i64,
-    /// Where it is written; `None` where it is the API's default.
+    /// Its location; `None` for the API's default.
     pub(super) end: Option<End<'t>>,
-    /// Whether an autoscaler of the set decides.
+    /// Whether it comes from an autoscaler in the set.
     pub(in crate::checks) is_autoscaled: bool,
 }
 
-/// The scale of a workload; `None` for a kind without one, and for a number that is not known.
+/// Returns a workload's scale; `None` if it is unknown or the kind has none.
 pub(in crate::checks) fn scale<'t>(
     set: &ObjectSet<'t>,
     workload: Workload<'_, 't>,
@@ -26,7 +26,7 @@ pub(in crate::checks) fn scale<'t>(
         end: node.map(|node| End { object, node }),
         is_autoscaled: object != workload.index,
     };
-    // Autoscalers let a workload alone whose replicas are set to 0.
+    // Autoscalers ignore a workload with zero replicas.
     if own == 0 {
         return Some(by(own, workload.index, replicas));
     }
@@ -43,7 +43,7 @@ pub(in crate::checks) fn scale<'t>(
     Some(lowest.unwrap_or_else(|| by(own, workload.index, replicas)))
 }
 
-/// `spec.replicas` of a kind that has it: `None` within where it is not written.
+/// Returns `spec.replicas` for kinds that have it; `Some(None)` if it is unset.
 pub(super) fn replicas<'t>(workload: Workload<'_, 't>) -> Option<Option<Node<'t>>> {
     let object = workload.object;
     let has_replicas = matches!(
@@ -58,7 +58,7 @@ pub(super) fn replicas<'t>(workload: Workload<'_, 't>) -> Option<Option<Node<'t>
     has_replicas.then(|| object.root.at("/spec/replicas"))
 }
 
-/// The autoscalers that decide how many pods a workload has.
+/// Returns the workload's horizontal autoscalers.
 pub(super) fn counting<'s, 't>(
     set: &'s ObjectSet<'t>,
     workload: Workload<'s, 't>,

@@ -1,22 +1,22 @@
-//! Programs that take the variables which Kubernetes makes of a Service for their own.
+//! Service link variables that conflict with application settings.
 
 use crate::manifest::{Container, Object};
 use crate::rule::WorkloadContext;
 use crate::value::ImageReference;
 use crate::yaml::Node;
 
-/// A variable that a program reads as a port or a section of its configuration, while the one of a Service is an address.
+/// An application that misreads a Service link variable.
 struct Reader {
-    /// Repositories of the program's images, the registry left out.
+    /// Its image repositories, without the registry.
     repositories: &'static [&'static str],
     /// `N8N_PORT`.
     variable: &'static str,
-    /// What becomes of it.
+    /// The consequence, for the message.
     effect: &'static str,
 }
 
-const NO_PORT: &str = "does not start with an address for a port";
-const REFUSES: &str = "does not start while the variable is set";
+const NO_PORT: &str = "expects a port number there";
+const REFUSES: &str = "refuses to start with it";
 
 const READERS: &[Reader] = &[
     // <https://github.com/n8n-io/n8n/issues/8650>
@@ -77,7 +77,7 @@ const READERS: &[Reader] = &[
     Reader {
         repositories: &["registry", "distribution/distribution"],
         variable: "REGISTRY_AUTH_PORT",
-        effect: "does not start, for the variable is no configuration of `auth`",
+        effect: "misreads it",
     },
 ];
 
@@ -93,7 +93,7 @@ pub(crate) fn check(context: &WorkloadContext) {
     }
 }
 
-/// What the container's image reads, and the container does not set itself.
+/// Returns the variables that the image reads and the container does not set.
 fn readers<'t>(container: Container<'t>) -> impl Iterator<Item = (&'static Reader, Node<'t>)> {
     let image = container.node.get("image");
     let found = image.into_iter().flat_map(|image| {
@@ -102,7 +102,7 @@ fn readers<'t>(container: Container<'t>) -> impl Iterator<Item = (&'static Reade
         let path = path.map(|path| path.strip_prefix("library/").unwrap_or(path));
         let is_of_image =
             |reader: &&Reader| path.is_some_and(|path| reader.repositories.contains(&path));
-        // Of each image there is one at most.
+        // Each image has at most one entry.
         let reader = READERS.iter().find(is_of_image);
         reader.map(|reader| (reader, image))
     });
@@ -130,7 +130,7 @@ fn judge<'t>(
         variable, effect, ..
     } = reader;
     let message = format!(
-        "Service `{name}` puts its address into variable `{variable}`, and container `{}` {effect}",
+        "Service `{name}` sets `{variable}`, but container `{}` {effect}",
         container.name()
     );
     let end = graph.name_of(index);
@@ -138,11 +138,11 @@ fn judge<'t>(
         .report(image, message)
         .container(container)
         .likely()
-        .label((index, end.node), "this name makes the variable");
+        .label((index, end.node), "variable named after this");
     Some(())
 }
 
-/// Pods get variables only of Services with an address in the cluster.
+/// Only Services with a cluster IP create variables.
 fn has_address(service: &Object<'_>) -> bool {
     let text = |field: &str| {
         let spec = service.root.get("spec");

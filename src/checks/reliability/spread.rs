@@ -1,4 +1,4 @@
-//! What keeps the pods of a workload apart.
+//! Reads topology spread constraints and pod anti-affinity.
 
 use std::borrow::Cow;
 
@@ -6,8 +6,7 @@ use crate::manifest::{ObjectSet, PodSpec, Program, Selector, Workload, every};
 use crate::value::placeholder;
 use crate::yaml::{Kind, Node};
 
-/// Whether the pods of a workload are kept apart, in a topology that counts: by a topology spread constraint, or by an anti-affinity,
-/// required or preferred, that chooses the pods themselves.
+/// Whether a spread constraint or any anti-affinity separates the workload's own pods in an accepted topology.
 pub(super) fn is_spread(workload: Workload<'_, '_>, counts: impl Fn(&str) -> bool) -> bool {
     let pod = workload.pod;
     let namespace = workload.object.namespace.as_deref();
@@ -24,10 +23,10 @@ pub(super) fn is_spread(workload: Workload<'_, '_>, counts: impl Fn(&str) -> boo
         })
 }
 
-/// How many configurations of schedulers are looked at.
+/// Maximum number of scheduler configurations to check.
 const MOST_SCHEDULERS: usize = 16;
 
-/// Whether the scheduler is told to spread pods over nodes that say nothing of it themselves:
+/// Whether the scheduler has default constraints that spread pods across nodes:
 /// <https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/#cluster-level-default-constraints>.
 pub(super) fn is_spread_by_default(set: &ObjectSet<'_>) -> bool {
     let components = set.components().iter();
@@ -50,7 +49,7 @@ pub(super) fn repulsions<'t>(pod: PodSpec<'t>) -> impl Iterator<Item = Node<'t>>
     })
 }
 
-/// Whether a term looks at the pods of this namespace: its own, unless the term names others.
+/// Whether a term applies to this namespace, which is the default.
 fn reaches(term: Node<'_>, namespace: Option<&str>) -> bool {
     let mut named = term.items_at("namespaces").peekable();
     let is_own = |one: Node<'_>| {
@@ -60,7 +59,7 @@ fn reaches(term: Node<'_>, namespace: Option<&str>) -> bool {
     named.peek().is_none() || term.get("namespaceSelector").is_some() || named.any(is_own)
 }
 
-/// Whether a selector chooses the pod itself, or may, since a part of it is not known.
+/// Whether a selector matches the pod, or might because of unknown values.
 pub(super) fn chooses(pod: PodSpec<'_>, selector: Option<Node<'_>>) -> bool {
     let Some(node) = selector else {
         return false;
@@ -75,7 +74,7 @@ fn label<'t>(pod: PodSpec<'t>, key: &str) -> Option<Cow<'t, str>> {
     labels.get(key).map(Node::text)
 }
 
-/// Labels that controllers give their pods, so that no template has them.
+/// Labels that controllers add to pods at run time.
 const GIVEN: &[&str] = &[
     "apps.kubernetes.io/pod-index",
     "batch.kubernetes.io/controller-uid",
@@ -89,7 +88,7 @@ const GIVEN: &[&str] = &[
     "statefulset.kubernetes.io/pod-name",
 ];
 
-/// Whether a selector asks for what is filled in later, or is given to pods by their controller.
+/// Whether a selector has a placeholder or a run-time label.
 fn has_unknown(selector: Node<'_>) -> bool {
     let is_given = |key: &str| GIVEN.contains(&key) || placeholder::is_unknown(key);
     let mut labels = selector.entries_at("matchLabels");
@@ -100,7 +99,7 @@ fn has_unknown(selector: Node<'_>) -> bool {
     }) || expressions.any(|it| it.get("key").is_some_and(|key| is_given(&key.text())))
 }
 
-/// Whether something is put into these fields before they are applied.
+/// Whether these fields are filled in before they are applied.
 fn is_open(spec: Node<'_>) -> bool {
     let is_scalar = |field: &str| {
         let node = spec.get(field);

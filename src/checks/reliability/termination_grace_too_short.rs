@@ -1,4 +1,4 @@
-//! Pods that are killed before they could shut down.
+//! Pods with too little time to shut down.
 
 use crate::manifest::Container;
 use crate::rule::WorkloadContext;
@@ -21,8 +21,8 @@ pub(crate) fn check(context: &WorkloadContext) -> Option<()> {
             return None;
         }
         let message = format!(
-            "the pods of `{}` are killed at once, without SIGTERM",
-            context.name()
+            "pods of {} are killed without a grace period",
+            context.object
         );
         context.report(field, message).case("zero");
     }
@@ -35,7 +35,7 @@ fn is_pause(container: Container<'_>) -> bool {
     image.is_some_and(|image| image.path.rsplit('/').next() == Some("pause"))
 }
 
-/// A hook that sleeps as long as the pod has, or longer.
+/// Reports a hook that sleeps for the whole grace period.
 fn hook<'t>(
     context: &WorkloadContext<'_, 't>,
     container: Container<'t>,
@@ -48,11 +48,11 @@ fn hook<'t>(
         return None;
     }
     let message = format!(
-        "the hook of container `{}` sleeps {seconds} seconds, and the grace period is {grace}",
+        "`preStop` of container `{}` sleeps {seconds} seconds, but the grace period is {grace}",
         container.name()
     );
     let killed = |field| {
-        let words = format!("and at {grace} seconds it is killed");
+        let words = format!("killed after {grace} seconds");
         context.label(field, words)
     };
     context
@@ -63,7 +63,7 @@ fn hook<'t>(
     Some(())
 }
 
-/// Where the hook says how long it sleeps, and how long that is.
+/// Returns the node and duration of the hook's sleep.
 fn slept(hook: Node<'_>) -> Option<(Node<'_>, i64)> {
     if let Some(seconds) = hook.at("/sleep/seconds") {
         return Some((seconds, seconds.as_i64()?));
@@ -87,7 +87,7 @@ fn is_program(word: Node<'_>, names: &[&str]) -> bool {
     names.contains(&name)
 }
 
-/// The seconds that a script sleeps one after the other; `None` for one that does not always come to it.
+/// Returns a script's total sleep in seconds; `None` if the sleep is conditional.
 fn slept_in_script(script: &str) -> Option<i64> {
     let mut words =
         script.split(|c: char| c.is_whitespace() || matches!(c, ';' | '&' | '|' | '(' | ')'));

@@ -1,4 +1,4 @@
-//! Topology spread constraints that do not count the pods which they are to spread.
+//! Topology spread constraints that are invalid or do not select their own pods.
 
 use super::spread::chooses;
 use crate::rule::{Anchor, WorkloadContext};
@@ -12,8 +12,8 @@ pub(crate) fn check(context: &WorkloadContext) {
         let Some(selector) = constraint.get("labelSelector") else {
             let mark = Anchor::missing(constraint, "labelSelector");
             let message = format!(
-                "constraint of `{}` has no `labelSelector`, so it counts no pods and spreads none",
-                context.name()
+                "spread constraint of {} has no `labelSelector`, so it has no effect",
+                context.object
             );
             context.report(mark, message).case("selector-missing");
             continue;
@@ -22,11 +22,10 @@ pub(crate) fn check(context: &WorkloadContext) {
             continue;
         }
         let labels = pod.metadata.and_then(|metadata| metadata.get("labels"));
-        let label = |labels| context.label(Anchor::Key(labels), "the labels of its pods");
+        let label = |labels| context.label(Anchor::Key(labels), "pod labels set here");
         let message = format!(
-            "constraint of `{}` does not count the pods of `{}` themselves, and does not spread them",
-            context.name(),
-            context.name()
+            "spread constraint of {} does not select its own pods",
+            context.object
         );
         context
             .report(selector, message)
@@ -35,7 +34,7 @@ pub(crate) fn check(context: &WorkloadContext) {
     }
 }
 
-/// What the API server refuses: a constraint without a topology, one that no number of pods can hold, and words that it does not know.
+/// Reports values that the API server rejects.
 fn incomplete<'t>(context: &WorkloadContext<'_, 't>, constraint: Node<'t>) {
     let name = context.name();
     let key = constraint.get("topologyKey");
@@ -54,24 +53,20 @@ fn incomplete<'t>(context: &WorkloadContext<'_, 't>, constraint: Node<'t>) {
     {
         (None, ..) => {
             let mark = Anchor::missing(constraint, "topologyKey");
-            let message =
-                format!("constraint of `{name}` does not say over what its pods are spread");
+            let message = format!("spread constraint of `{name}` has no `topologyKey`");
             ("topology-key", mark, message)
         }
         (_, Some(skew), ..) => {
-            let message = format!(
-                "constraint of `{name}` allows no difference between two places, which no pods have"
-            );
+            let message = format!("spread constraint of `{name}` has a `maxSkew` below 1");
             ("max-skew", Anchor::Value(skew), message)
         }
         (_, _, Some(domains), _) => {
-            let message =
-                format!("constraint of `{name}` counts places, and the least of them is 1");
+            let message = format!("spread constraint of `{name}` has a `minDomains` below 1");
             ("min-domains", Anchor::Value(domains), message)
         }
         (.., Some(word)) => {
             let message = format!(
-                "constraint of `{name}` does not say what happens where no place is left: `{}` is no answer",
+                "spread constraint of `{name}` has the invalid `whenUnsatisfiable` value `{}`",
                 word.text()
             );
             ("when-unsatisfiable", Anchor::Value(word), message)

@@ -18,12 +18,12 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     let (case, message) = if first >= count {
         (
             "all",
-            format!("no pod of `{name}` is numbered {first} or above, so no update reaches any"),
+            format!("StatefulSet `{name}` updates no pods because its partition is {first}"),
         )
     } else {
         (
             "canary",
-            format!("an update reaches only the pods of `{name}` numbered {first} or above"),
+            format!("StatefulSet `{name}` updates only pods with an index of {first} or higher"),
         )
     };
     let label = |replicas| {

@@ -17,21 +17,20 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     let share = strategy.at("/rollingUpdate/maxUnavailable");
     let (case, node, message) = match (kind, share) {
         (Some(kind), _) if kind.text() == "Recreate" => {
-            let message =
-                format!("an update of `{name}` ends all its pods before it starts new ones");
+            let message = format!("updating `{name}` stops all its pods before it starts new ones");
             ("recreate", kind, message)
         }
         (Some(kind), _) if kind.text() == "OnDelete" => {
-            let message = format!("an update of `{name}` reaches no pod until somebody deletes it");
+            let message = format!("updating `{name}` has no effect until its pods are deleted");
             ("on-delete", kind, message)
         }
         (_, Some(share)) if share.text() == "100%" => {
-            let message = format!("an update of `{name}` may end all its pods at once");
+            let message = format!("updating `{name}` can stop all its pods at the same time");
             ("all-unavailable", share, message)
         }
         _ => return None,
     };
-    // Two pods cannot have the volume, so that the old one has to go first.
+    // With a single-node volume, the old pod must stop first.
     let holds_one = |workload| is_deployment && holds_one(context, workload);
     let is_out = context.params.is_set("behind-service-only") && !is_served(context);
     if is_out || context.as_workload().is_some_and(holds_one) {

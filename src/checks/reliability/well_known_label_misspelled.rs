@@ -1,4 +1,4 @@
-//! Labels of nodes that no node has.
+//! Misspelled well-known node labels.
 
 use crate::rule::{Anchor, WorkloadContext};
 use crate::value::near;
@@ -24,7 +24,7 @@ const KNOWN: &[&str] = &[
     "topology.kubernetes.io/zone",
 ];
 
-/// Labels whose names are often looked for under the prefix of another.
+/// Labels that are often written with the wrong prefix.
 const PLACES: &[&str] = &[
     "kubernetes.io/arch",
     "kubernetes.io/hostname",
@@ -37,8 +37,10 @@ const PLACES: &[&str] = &[
 pub(crate) fn check(context: &WorkloadContext) {
     for (mark, key) in keys(context.node) {
         if let Some(near) = meant(&key) {
-            let message = format!("no node has the label `{key}`; `{near}` is one");
-            context.report(mark, message);
+            let message = format!("{} uses the unknown node label `{key}`", context.object);
+            context
+                .report(mark, message)
+                .help(format!("did you mean `{near}`?"));
         }
     }
 }
@@ -94,7 +96,7 @@ fn meant(key: &str) -> Option<&'static str> {
     misplaced(key).or_else(|| near::within(key, KNOWN.iter().copied(), 2))
 }
 
-/// The label of this name, where the key has the prefix of another one.
+/// Returns the correct label for a key with the wrong prefix.
 fn misplaced(key: &str) -> Option<&'static str> {
     let (prefix, name) = key.split_once('/')?;
     let mut known = KNOWN.iter().filter_map(|label| label.split_once('/'));
@@ -103,7 +105,7 @@ fn misplaced(key: &str) -> Option<&'static str> {
     PLACES.iter().copied().find(is_meant)
 }
 
-/// Roles have names of anybody's choice.
+/// Node role names are arbitrary.
 fn is_role(key: &str) -> bool {
     key.starts_with("node-role.kubernetes.io/")
 }

@@ -1,29 +1,29 @@
-//! Quantities of a manifest: where they are written, how, and how much they are.
+//! Reads resource quantities with their locations.
 
 use std::borrow::Cow;
 
 use crate::value::{Quantity, placeholder};
 use crate::yaml::{Node, Scalar};
 
-/// An amount of a resource that is written as a quantity.
+/// A quantity in a manifest.
 #[derive(Clone)]
 pub(super) struct Amount<'t> {
     /// The scalar.
     pub(super) node: Node<'t>,
-    /// What the API server reads: of a number, its digits.
+    /// The text that the API server parses.
     pub(super) text: Cow<'t, str>,
-    /// How much it is.
+    /// The parsed value.
     pub(super) value: Quantity,
 }
 
-/// The amount that is written there; `None` for what is no quantity, or not known.
+/// Parses a node; `None` for invalid quantities and placeholders.
 pub(super) fn amount(node: Node<'_>) -> Option<Amount<'_>> {
     let text = text(node)?;
     let value = Quantity::parse(&text)?;
     Some(Amount { node, text, value })
 }
 
-/// The amount under a key of a mapping; one that is null is zero, as it is to the server.
+/// Parses the value of a key. Null is zero, as in the API server.
 pub(super) fn amount_under<'t>(mapping: Node<'t>, key: &str) -> Option<Amount<'t>> {
     let node = mapping.get_written(key)?;
     if node.is_null() {
@@ -39,7 +39,7 @@ pub(super) fn amounts(list: Option<Node<'_>>) -> impl Iterator<Item = (Cow<'_, s
     entries.filter_map(|node| Some((node.key_text()?, amount(node)?)))
 }
 
-/// What the API server reads as a quantity, a number as its digits; `None` for what is not known before it is applied.
+/// Returns the text that the API server parses; `None` for placeholders.
 pub(super) fn text(node: Node<'_>) -> Option<Cow<'_, str>> {
     match node.scalar() {
         Scalar::Str(text) => Some(trimmed(text)).filter(|text| !placeholder::is_blank(text)),

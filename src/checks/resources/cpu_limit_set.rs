@@ -15,7 +15,7 @@ pub(crate) fn check(context: &ContainerContext) -> Option<()> {
         return None;
     }
     let message = format!(
-        "container `{}` waits once it has used `{}` of cpu, although its node may be idle",
+        "container `{}` is throttled at `{}` CPU, even on an idle node",
         context.name(),
         limit.text
     );

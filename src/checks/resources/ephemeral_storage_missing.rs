@@ -1,4 +1,4 @@
-//! Containers that may write until the disk of their node is full.
+//! Containers without an ephemeral storage limit.
 
 use super::amount::amount;
 use crate::manifest::PodSpec;
@@ -19,14 +19,14 @@ pub(crate) fn check(context: &ContainerContext) {
     // A limit implies the request.
     if let Some(mark) = unlimited(context.node) {
         let message = format!(
-            "container `{}` may write until the disk of its node is full",
+            "container `{}` has no ephemeral storage limit",
             context.name()
         );
         context.report(mark, message);
     }
 }
 
-/// Where a limit is missing, or is nothing; `None` where there is one, or one that is not known.
+/// Returns the location of a missing or zero limit.
 fn unlimited(container: Node<'_>) -> Option<Anchor<'static, '_>> {
     let Some(resources) = container.get("resources") else {
         return Some(Anchor::missing(container, "resources"));

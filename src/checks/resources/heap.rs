@@ -1,4 +1,4 @@
-//! How much memory a container tells its program to use: the flags of Java, Node.js, Go and of databases.
+//! Reads the memory settings of Java, Node.js, Go and databases.
 
 use crate::manifest::Container;
 use crate::rule::Anchor;
@@ -6,34 +6,34 @@ use crate::span::Span;
 use crate::value::{ImageReference, Quantity, placeholder};
 use crate::yaml::Node;
 
-/// A flag or variable that says how much.
+/// A flag or variable that sets a memory size.
 pub(super) struct Setting<'t> {
     node: Node<'t>,
     /// The flag as it is written.
     pub(super) text: String,
-    /// What it sets.
+    /// The kind of memory.
     pub(super) what: What,
-    /// How much.
+    /// The size.
     pub(super) size: Quantity,
 }
 
-/// What a setting sets.
+/// The kind of memory that a setting controls.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum What {
-    /// The heap of a program that keeps other things, too: Java, Node.js.
+    /// The maximum heap of Java or Node.js, which also need other memory.
     Heap,
-    /// The heap that Java begins with.
+    /// Java's initial heap.
     FirstHeap,
-    /// What Go tries to stay below, everything included.
+    /// Go's soft limit for all memory.
     SoftLimit,
-    /// What a database keeps its pages or values in.
+    /// A database's buffer or cache.
     Buffer,
-    /// The heap of Java, in hundredths of the limit.
+    /// Java's heap as a percentage of the limit.
     Percentage,
 }
 
 impl<'t> Setting<'t> {
-    /// Where it is written.
+    /// Its location.
     pub(super) fn mark(&self) -> Anchor<'static, 't> {
         let start = self.node.span().start as usize;
         match self.node.raw().find(&self.text) {
@@ -59,7 +59,7 @@ const JAVA_VARIABLES: &[&str] = &[
     "OPENSEARCH_JAVA_OPTS",
 ];
 
-/// Every setting of the container; of those that repeat in one place the last, which is the one that counts.
+/// Returns the container's settings. If a flag repeats in one value, the last applies.
 pub(super) fn settings(container: Container<'_>) -> Vec<Setting<'_>> {
     let mut found = Vec::new();
     for variable in container.node.items_at("env") {
@@ -93,7 +93,7 @@ fn of_variable<'t>(name: &str, value: Node<'t>, out: &mut Vec<Setting<'t>>) {
     }
 }
 
-/// A flag: what it sets, and how much.
+/// Parses a flag into its kind and size.
 type Flag = fn(&str) -> Option<(What, Quantity)>;
 
 fn of_flags<'t>(node: Node<'t>, flag: Flag, out: &mut Vec<Setting<'t>>) {

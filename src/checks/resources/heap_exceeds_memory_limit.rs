@@ -1,4 +1,4 @@
-//! Programs that are told to use more memory than their container may have.
+//! Memory settings that do not fit in the container's limit.
 
 use super::amount::{Amount, amount};
 use super::heap::{Setting, What, settings};
@@ -19,14 +19,14 @@ pub(crate) fn check(context: &ContainerContext) -> Option<()> {
     Some(())
 }
 
-/// Java refuses to start with more heap than it may ever have.
+/// Java does not start if the initial heap exceeds the maximum.
 fn inverted<'t>(context: &ContainerContext<'_, 't>, settings: &[Setting<'t>]) {
     let of = |what| settings.iter().find(|setting| setting.what == what);
     if let (Some(first), Some(most)) = (of(What::FirstHeap), of(What::Heap))
         && first.size > most.size
     {
         let message = format!(
-            "container `{}` does not start: the first heap `{}` is above the largest `{}`",
+            "container `{}` cannot start: initial heap `{}` exceeds maximum `{}`",
             context.name(),
             first.text,
             most.text
@@ -34,7 +34,7 @@ fn inverted<'t>(context: &ContainerContext<'_, 't>, settings: &[Setting<'t>]) {
         context
             .report(first.mark(), message)
             .case("inverted")
-            .label(most.mark(), "the largest heap");
+            .label(most.mark(), "maximum heap set here");
     }
 }
 
@@ -55,20 +55,20 @@ fn judge<'t>(context: &ContainerContext<'_, 't>, setting: &Setting<'t>, limit: &
         (
             "over",
             format!(
-                "`{}` is all that container `{}` may have, or more: it is killed at `{}`",
+                "`{}` does not fit in the `{}` limit of container `{}`",
                 setting.text,
-                context.name(),
-                limit.text
+                limit.text,
+                context.name()
             ),
         )
     } else if is_tight {
         (
             "tight",
             format!(
-                "`{}` leaves container `{}` too little of its `{}` for what is not heap",
+                "`{}` is too close to the `{}` limit of container `{}`",
                 setting.text,
-                context.name(),
-                limit.text
+                limit.text,
+                context.name()
             ),
         )
     } else {
@@ -77,11 +77,11 @@ fn judge<'t>(context: &ContainerContext<'_, 't>, setting: &Setting<'t>, limit: &
     context
         .report(setting.mark(), message)
         .case(case)
-        .label(limit.node, "its memory limit");
+        .label(limit.node, "memory limit set here");
 }
 
-/// How many hundredths of the limit a heap may take. Elasticsearch and Kafka read and write through the page cache, which
-/// counts, too: <https://www.elastic.co/docs/deploy-manage/deploy/self-managed/important-settings-configuration>.
+/// Returns the highest safe heap percentage. Elasticsearch and Kafka also need page cache:
+/// <https://www.elastic.co/docs/deploy-manage/deploy/self-managed/important-settings-configuration>.
 fn most_of_limit(container: Container<'_>) -> i64 {
     let image = container.node.text_at("image").unwrap_or_default();
     let caches = ["elasticsearch", "kafka", "opensearch"];

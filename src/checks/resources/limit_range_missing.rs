@@ -21,11 +21,7 @@ pub(crate) fn check(context: &SetContext) {
             if lacking.is_empty() {
                 continue;
             }
-            let message = format!(
-                "LimitRange `{}` does not give containers {}",
-                object.name,
-                lacking.join(", ")
-            );
+            let message = format!("LimitRange `{}` lacks {}", object.name, lacking.join(", "));
             let mark = Anchor::missing(limit, "default");
             context.report((index, mark), message).case("incomplete");
         }
@@ -41,6 +37,6 @@ fn lacking(limit: Node<'_>, fields: &[&str]) -> Vec<String> {
     };
     pairs
         .filter(is_absent)
-        .map(|(field, resource)| format!("{field} of {resource}"))
+        .map(|(field, resource)| format!("{field}.{resource}"))
         .collect()
 }

@@ -1,4 +1,4 @@
-//! Requests and limits.
+//! Rules about requests, limits and quotas.
 
 mod amount;
 pub(super) mod cpu_limit_set;

@@ -1,4 +1,4 @@
-//! Pods that the policies of their own namespace refuse.
+//! Pods that their namespace's policies reject.
 
 mod admission;
 mod quota;
@@ -19,7 +19,7 @@ const MAX_POLICIES: usize = 32;
 struct Namespace {
     quotas: Vec<usize>,
     ranges: Vec<usize>,
-    /// Everything that stands in it.
+    /// All its objects.
     objects: Vec<usize>,
     /// The Namespace itself.
     object: Option<usize>,
@@ -29,7 +29,7 @@ pub(crate) fn check(context: &SetContext) {
     let is_policy = |object: &Object<'_>| {
         object.is("", "ResourceQuota") || object.is("", "LimitRange") || object.is("", "Namespace")
     };
-    // Most sets have none of them.
+    // Most sets have no such policies.
     if !context.objects.iter().any(is_policy) || context.graph().is_patched() {
         return;
     }

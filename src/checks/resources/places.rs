@@ -1,4 +1,4 @@
-//! Where quantities are written: in pods, claims, LimitRanges, quotas and autoscalers.
+//! Finds the quantities in pods, claims, LimitRanges, quotas and autoscalers.
 
 use std::borrow::Cow;
 
@@ -6,20 +6,20 @@ use crate::manifest::{Container, PodSpec};
 use crate::rule::ObjectContext;
 use crate::yaml::Node;
 
-/// A place where a quantity is written.
+/// A field with a quantity.
 pub(super) struct Place<'t> {
     /// The scalar.
     pub(super) node: Node<'t>,
     purpose: Purpose<'t>,
-    /// What is measured.
+    /// The measured resource.
     pub(super) measure: Measure,
-    /// What the amount does.
+    /// The role of the amount.
     pub(super) bound: Bound,
     /// The container it belongs to.
     pub(super) container: Option<Container<'t>>,
 }
 
-/// What a quantity is for. Put into words only when somebody asks: nearly all quantities are fine.
+/// The purpose of a quantity. It is formatted lazily, because most quantities are fine.
 #[derive(Clone)]
 enum Purpose<'t> {
     Request(Owner<'t>),
@@ -29,7 +29,7 @@ enum Purpose<'t> {
     SizeLimit(Node<'t>),
 }
 
-/// Whose requests and limits they are.
+/// The owner of a request or limit.
 #[derive(Clone)]
 enum Owner<'t> {
     Container(Container<'t>),
@@ -38,7 +38,7 @@ enum Owner<'t> {
     Volume(Node<'t>),
 }
 
-/// What is measured.
+/// The measured resource.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Measure {
     /// Cores.
@@ -47,33 +47,33 @@ pub(super) enum Measure {
     Memory,
     /// Bytes, on a disk.
     Storage,
-    /// Bytes in pages, which may be small.
+    /// Bytes of huge pages, which can be few.
     HugePages,
-    /// Pieces: devices, pods.
+    /// A count, such as devices or pods.
     Other,
 }
 
-/// What the amount does.
+/// The role of the amount.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Bound {
-    /// Nobody gets more.
+    /// An upper limit.
     Limit,
-    /// It is asked for.
+    /// A request.
     Request,
-    /// A sum over many pods, or the lowest that may be asked for.
+    /// A total for many pods, or a lower bound.
     Frame,
 }
 
 impl Place<'_> {
-    /// For the message: "the memory limit of container `app`".
+    /// Describes the field: "memory limit of container `app`".
     pub(super) fn what(&self) -> String {
         let resource = self.node.key_text().unwrap_or_default();
         match &self.purpose {
-            Purpose::Request(owner) => format!("the {resource} request of {}", owner.words()),
-            Purpose::Limit(owner) => format!("the {resource} limit of {}", owner.words()),
-            Purpose::Quota => format!("the quota of {resource}"),
+            Purpose::Request(owner) => format!("{resource} request of {}", owner.words()),
+            Purpose::Limit(owner) => format!("{resource} limit of {}", owner.words()),
+            Purpose::Quota => format!("{resource} quota"),
             Purpose::Field(field) => format!("`{field}` of {resource}"),
-            Purpose::SizeLimit(volume) => format!("the size limit of volume `{}`", name(*volume)),
+            Purpose::SizeLimit(volume) => format!("size limit of volume `{}`", name(*volume)),
         }
     }
 }
@@ -93,7 +93,7 @@ fn name(node: Node<'_>) -> Cow<'_, str> {
     node.text_at("name").unwrap_or_default()
 }
 
-/// Every place of the object where a quantity is written.
+/// Returns all quantity fields of the object.
 pub(super) fn places<'t>(context: &ObjectContext<'_, 't>) -> Vec<Place<'t>> {
     let mut places = Vec::new();
     let object = context.object;
@@ -218,7 +218,7 @@ fn push_list<'t>(
     }
 }
 
-/// What a resource's name measures, in a quota too: `requests.storage`, `gold.storageclass.storage.k8s.io/requests.storage`.
+/// Classifies a resource name, including quota keys such as `gold.storageclass.storage.k8s.io/requests.storage`.
 fn measure(resource: &str) -> Measure {
     let name = resource.rsplit('/').next().unwrap_or(resource);
     let name = name

@@ -1,4 +1,4 @@
-//! Pods on which all others rest, and which go first.
+//! Platform pods without resource requests or priority.
 
 use crate::manifest::{Object, Role, Workload, WorkloadRole, role_of_image};
 use crate::rule::{Anchor, SetContext};
@@ -7,14 +7,14 @@ use crate::yaml::Node;
 
 use super::amount::amount;
 
-/// Workloads without which a node, or every workload of the cluster, does not work.
+/// Roles that every node or workload depends on.
 const VITAL: &[WorkloadRole] = &[
     WorkloadRole::ClusterDns,
     WorkloadRole::KubeProxy,
     WorkloadRole::Network,
 ];
 
-/// Workloads that others rest on.
+/// Roles that other workloads depend on.
 const PLATFORM: &[WorkloadRole] = &[
     WorkloadRole::Alertmanager,
     WorkloadRole::CertManager,
@@ -43,7 +43,7 @@ pub(crate) fn check(context: &SetContext) {
         let Some(workload) = context.workload(index).filter(|it| is_platform(*it)) else {
             continue;
         };
-        // An object may play several roles, and says so in a row.
+        // An object with several roles appears in consecutive entries.
         if last == Some(index) {
             continue;
         }
@@ -57,7 +57,7 @@ pub(crate) fn check(context: &SetContext) {
     }
 }
 
-/// Whether the container that the pod is for does such work: no proxy beside it, and no shell in the image for people.
+/// Whether the main container has a platform role. Sidecar proxies and toolbox shells do not count.
 fn is_platform(workload: Workload<'_, '_>) -> bool {
     let mut containers = workload.pod.containers();
     let Some(first) = containers.find(|it| it.role == Role::Regular) else {
@@ -70,7 +70,7 @@ fn is_platform(workload: Workload<'_, '_>) -> bool {
     workload.is_long_running() && !is_shell && role.is_some_and(|role| PLATFORM.contains(&role))
 }
 
-/// A workload none of whose containers asks for anything.
+/// Reports a workload without any requests.
 fn best_effort<'t>(context: &SetContext<'_, 't>, workload: Workload<'_, 't>) -> Option<()> {
     let asks = |node: Node<'_>| {
         let lists = ["/resources/requests", "/resources/limits"];
@@ -91,7 +91,7 @@ fn best_effort<'t>(context: &SetContext<'_, 't>, workload: Workload<'_, 't>) -> 
     let container = containers.find(|container| container.role == Role::Regular)?;
     let mark = Anchor::missing(container.node, "resources");
     let message = format!(
-        "`{}`, on which others rest, asks for nothing and is the first to go when its node runs short",
+        "platform workload `{}` has no resource requests and is evicted first",
         workload.object.name
     );
     context
@@ -109,7 +109,7 @@ fn without_priority<'t>(context: &SetContext<'_, 't>, workload: Workload<'_, 't>
     }
     let mark = Anchor::missing(spec, "priorityClassName");
     let message = format!(
-        "`{}`, on which others rest, has no priority: any pod that has one may push it off its node",
+        "platform workload `{}` has no priority class and can be preempted",
         workload.object.name
     );
     context
@@ -126,10 +126,10 @@ fn is_default(class: &Object<'_>) -> bool {
     class.root.is_true("globalDefault")
 }
 
-/// The highest priority that users may give: `HighestUserDefinablePriority` of `k8s.io/kubernetes/pkg/apis/scheduling`.
+/// The highest user priority: `HighestUserDefinablePriority` in `k8s.io/kubernetes/pkg/apis/scheduling`.
 const MOST: Quantity = Quantity::from_units(1_000_000_000);
 
-/// A priority that is reserved, or that everybody gets and that is high.
+/// Reports a reserved priority or a high global default.
 fn priority_class<'t>(
     context: &SetContext<'_, 't>,
     index: usize,
@@ -139,14 +139,14 @@ fn priority_class<'t>(
     let is_reserved = value.value > MOST && !class.name.starts_with("system-");
     let (case, message) = if is_reserved {
         let message = format!(
-            "`{}` is above 1000000000, which is reserved for the system",
+            "{class} has the value `{}`, above the maximum of 1000000000",
             value.text
         );
         ("reserved", message)
     } else if is_default(class) && value.value > Quantity::from_units(1_000_000) {
         let message = format!(
-            "every pod gets the priority `{}` of class `{}`: none comes before another",
-            value.text, class.name
+            "{class} gives every pod the high priority `{}` by default",
+            value.text
         );
         ("high-default", message)
     } else {

@@ -7,7 +7,7 @@ use crate::rule::ObjectContext;
 use crate::value::Quantity;
 use crate::yaml::Node;
 
-/// What the containers ask for against what their pod as a whole has.
+/// Compares the containers' resources with the pod-level resources.
 pub(super) fn check<'t>(context: &ObjectContext<'_, 't>, pod: PodSpec<'t>) {
     let Some(resources) = pod.spec.get("resources") else {
         return;
@@ -20,8 +20,8 @@ pub(super) fn check<'t>(context: &ObjectContext<'_, 't>, pod: PodSpec<'t>) {
         };
         if sum > request.value {
             let message = format!(
-                "the pod requests `{}` of {name}, less than its containers together",
-                request.text
+                "{} requests `{}` of {name} per pod, less than its containers need",
+                context.object, request.text
             );
             context.report(request.node, message).case("pod-sum");
         }
@@ -47,21 +47,21 @@ fn above_limit<'t>(
             };
             let who = container.name();
             let message = format!(
-                "container `{who}` has a limit of `{}` of {name}, more than its pod with `{}`",
+                "container `{who}` has a {name} limit of `{}`, above the pod's limit of `{}`",
                 limit.text, most.text
             );
             context
                 .report(limit.node, message)
                 .case("pod-limit")
                 .container(&who)
-                .label(most.node, "the pod's limit");
+                .label(most.node, "pod limit set here");
         }
     }
     Some(())
 }
 
-/// What the containers of a pod request together, as the API server adds it up: sidecars run beside the others, init
-/// containers one by one before them. `None` when something is not known.
+/// Sums requests like the API server: sidecars run alongside the containers, and init containers run one at a time.
+/// `None` if a value is unknown.
 fn sum_of_requests(containers: &[Container<'_>], resource: &str) -> Option<Quantity> {
     let mut together = Quantity::from_units(0);
     let mut peak = Quantity::from_units(0);
@@ -85,7 +85,7 @@ fn sum_of_requests(containers: &[Container<'_>], resource: &str) -> Option<Quant
     Some(peak.max(together))
 }
 
-/// The request of a container, which its limit implies; nothing when it has neither, `None` when it is not known.
+/// Returns the request, which defaults to the limit and then to zero; `None` if it is unknown.
 fn request_of(container: Node<'_>, resource: &str) -> Option<Quantity> {
     let Some(resources) = container.get("resources") else {
         return Some(Quantity::from_units(0));

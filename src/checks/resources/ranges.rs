@@ -1,10 +1,10 @@
-//! Bounds that must be in order: of a LimitRange, of a VerticalPodAutoscaler.
+//! Checks the order of bounds in LimitRanges and VerticalPodAutoscalers.
 
 use super::amount::{amount_under, amounts};
 use crate::rule::ObjectContext;
 use crate::yaml::Node;
 
-/// Pairs of fields of a LimitRange of which the first must not be above the second.
+/// Pairs of LimitRange fields in which the first must not exceed the second.
 const ORDERED: &[(&str, &str)] = &[
     ("min", "max"),
     ("min", "defaultRequest"),
@@ -38,8 +38,8 @@ fn in_order<'t>(context: &ObjectContext<'_, 't>, fields: Node<'t>, (low, high): 
             continue;
         };
         let message = format!(
-            "`{low}` of {name} is `{}`, above `{high}` with `{}`",
-            lower.text, upper.text
+            "{} sets {name} `{low}` to `{}`, above the `{high}` of `{}`",
+            context.object, lower.text, upper.text
         );
         context
             .report(lower.node, message)

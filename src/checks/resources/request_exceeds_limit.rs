@@ -42,7 +42,7 @@ fn container_resources<'t>(context: &ObjectContext<'_, 't>, container: Container
     }
 }
 
-/// Requests above the limits beside them, and those of resources that must equal their limit.
+/// Reports requests above their limit, or different from it for extended resources.
 fn compare<'t>(context: &ObjectContext<'_, 't>, resources: Node<'t>, who: impl Fn() -> String) {
     for (name, request) in amounts(resources.get("requests")) {
         let limits = resources.get("limits");
@@ -54,10 +54,10 @@ fn compare<'t>(context: &ObjectContext<'_, 't>, resources: Node<'t>, who: impl F
             }
             Some(limit) if !is_overcommitted(&name) && request.value != limit.value => (
                 Some("extended"),
-                format!("and must request exactly its limit of `{}`", limit.text),
+                format!("which must equal its limit of `{}`", limit.text),
             ),
             None if !is_written && !is_overcommitted(&name) => {
-                (Some("extended"), "and must set an equal limit".to_owned())
+                (Some("extended"), "which requires an equal limit".to_owned())
             }
             _ => continue,
         };
@@ -65,11 +65,11 @@ fn compare<'t>(context: &ObjectContext<'_, 't>, resources: Node<'t>, who: impl F
         context
             .report(request.node, message)
             .case(case)
-            .labels(limit.map(|limit| context.label(limit.node, "the limit")));
+            .labels(limit.map(|limit| context.label(limit.node, "limit set here")));
     }
 }
 
-/// A request above the limit that a LimitRange of the namespace gives to containers without one.
+/// Reports a request above the namespace's default limit.
 fn above_default<'t>(
     context: &ObjectContext<'_, 't>,
     who: impl Fn() -> String,
@@ -82,7 +82,7 @@ fn above_default<'t>(
         return None;
     }
     let message = format!(
-        "{} requests `{}` of {resource}, more than the limit of `{}` that the LimitRange gives it",
+        "{} requests `{}` of {resource}, above the LimitRange's default limit of `{}`",
         who(),
         request.text,
         default.text
@@ -93,8 +93,8 @@ fn above_default<'t>(
     Some(())
 }
 
-/// Whether a node may promise more of the resource than it has: not of huge pages, and of nothing that is a device.
-/// `IsOvercommitAllowed` of `k8s.io/kubernetes/pkg/apis/core/v1/helper`.
+/// Whether the resource can be overcommitted. Huge pages and devices cannot (`IsOvercommitAllowed` in
+/// `k8s.io/kubernetes/pkg/apis/core/v1/helper`).
 fn is_overcommitted(resource: &str) -> bool {
     let is_native = !resource.contains('/') || resource.contains("kubernetes.io/");
     is_native && !resource.starts_with("hugepages-")

@@ -1,4 +1,4 @@
-//! Requests below the limits beside them.
+//! Requests that differ from their limits.
 
 use super::amount::amount;
 use crate::rule::ContainerContext;
@@ -25,15 +25,15 @@ fn compare(context: &ContainerContext, resource: &str) -> Option<()> {
         return None;
     }
     let most = limit.as_ref().map_or_else(
-        || "all its node has".to_owned(),
-        |limit| format!("`{}`", limit.text),
+        || "no limit".to_owned(),
+        |limit| format!("a limit of `{}`", limit.text),
     );
     let message = format!(
-        "container `{}` requests `{}` of {resource} and may use {most}",
+        "container `{}` requests `{}` of {resource} but has {most}",
         context.name(),
         request.text
     );
-    let label = limit.map(|limit| context.label(limit.node, "the limit"));
+    let label = limit.map(|limit| context.label(limit.node, "limit set here"));
     context
         .report(request.node, message)
         .case(resource)

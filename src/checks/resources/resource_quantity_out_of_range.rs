@@ -1,4 +1,4 @@
-//! Requests and limits outside of what a platform allows.
+//! Requests and limits outside the configured range.
 
 use super::amount::{Amount, amounts};
 use crate::rule::ContainerContext;
@@ -24,7 +24,7 @@ pub(crate) fn check(context: &ContainerContext) -> Option<()> {
     Some(())
 }
 
-/// An amount beyond a bound, of which the parameter of the same name tells.
+/// Reports an amount beyond the `min` or `max` parameter.
 fn compare<'t>(
     context: &ContainerContext<'_, 't>,
     what: &str,
@@ -35,8 +35,8 @@ fn compare<'t>(
     let word = context.params.word(bound, resource)?;
     let most = Quantity::parse(&word)?;
     let (is_beyond, than) = match bound {
-        "min" => (amount.value < most, "less than the least allowed"),
-        _ => (amount.value > most, "more than the most allowed"),
+        "min" => (amount.value < most, "below the minimum"),
+        _ => (amount.value > most, "above the maximum"),
     };
     let message = format!(
         "container `{}` {what} `{}` of {resource}, {than} of `{word}`",
@@ -49,7 +49,7 @@ fn compare<'t>(
     Some(())
 }
 
-/// A limit that is too many times the request.
+/// Reports an excessive limit-to-request ratio.
 fn ratio<'t>(
     context: &ContainerContext<'_, 't>,
     resources: Node<'t>,
@@ -61,7 +61,7 @@ fn ratio<'t>(
     let mut requests = amounts(resources.get("requests"));
     let (_, request) = requests.find(|(name, _)| name == resource)?;
     let message = format!(
-        "the limit of container `{}` is `{}` of {resource}, more than {word} times its request",
+        "container `{}` has a {resource} limit of `{}`, more than {word} times its request",
         context.name(),
         limit.text
     );
@@ -69,7 +69,7 @@ fn ratio<'t>(
         context
             .report(limit.node, message)
             .case("ratio")
-            .label(request.node, "the request");
+            .label(request.node, "request set here");
     }
     Some(())
 }

@@ -1,4 +1,4 @@
-//! Quantities that mean something else than their author: `512m` of memory is half a byte.
+//! Quantities with a wrong unit, such as `512m` of memory.
 
 use std::borrow::Cow;
 
@@ -27,11 +27,8 @@ pub(crate) fn check(context: &ObjectContext) {
 fn judge(place: &Place<'_>, text: &str) -> Option<(&'static str, Cow<'static, str>)> {
     let (Some(value), Some(suffix)) = (Quantity::parse(text), Quantity::suffix(text)) else {
         let instead =
-            likely(text).map_or_else(String::new, |likely| format!("; `{likely}` is one"));
-        return Some((
-            "grammar",
-            format!("which is no quantity and refused{instead}").into(),
-        ));
+            likely(text).map_or_else(String::new, |likely| format!("; did you mean `{likely}`?"));
+        return Some(("grammar", format!("which is invalid{instead}").into()));
     };
     if value <= Quantity::from_units(0) {
         return None;
@@ -52,22 +49,16 @@ fn cpu(
     text: &str,
 ) -> Option<(&'static str, Cow<'static, str>)> {
     if matches!(suffix, Suffix::Binary | Suffix::Decimal) {
-        return Some((
-            "cpu-unit",
-            "a unit of memory: cores are counted in ones and thousandths (`500m`)".into(),
-        ));
+        return Some(("cpu-unit", "which uses a memory unit".into()));
     }
     if value < Quantity::from_millis(1) {
-        return Some((
-            "cpu-tiny",
-            "less than the smallest share of a core, `1m`".into(),
-        ));
+        return Some(("cpu-tiny", "below the minimum of `1m`".into()));
     }
     let is_many = value > Quantity::from_units(256) && bound != Bound::Frame;
     is_many.then(|| {
         (
             "cpu-many",
-            format!("which is whole cores; thousandths of one are `{text}m`").into(),
+            format!("in whole cores; did you mean `{text}m`?").into(),
         )
     })
 }
@@ -82,12 +73,9 @@ fn bytes(
     let is_small = value < MEBIBYTE;
     if is_small && (suffix == Suffix::Fraction || !value.is_whole()) {
         let instead = text.strip_suffix('m').map_or_else(String::new, |number| {
-            format!("; `{number}Mi` are mebibytes")
+            format!("; did you mean `{number}Mi`?")
         });
-        return Some((
-            "milli",
-            format!("a fraction of one byte or of a few{instead}").into(),
-        ));
+        return Some(("milli", format!("in millibytes{instead}").into()));
     }
     if place.measure == Measure::HugePages {
         return None;
@@ -99,9 +87,9 @@ fn bytes(
             "tiny-request"
         };
         let unit = if suffix == Suffix::Absent {
-            "bytes, as it has no unit"
+            "which means bytes without a unit"
         } else {
-            "less than a mebibyte"
+            "less than 1Mi"
         };
         return Some((case, unit.into()));
     }
@@ -110,10 +98,10 @@ fn bytes(
         _ => Quantity::from_units(1 << 50),
     };
     let is_huge = value > most && place.bound != Bound::Frame;
-    is_huge.then(|| ("huge", "more than all but the largest machines have".into()))
+    is_huge.then(|| ("huge", "which is implausibly large".into()))
 }
 
-/// What was probably meant by something that is no quantity: `1GB`, `512mi`, `1 Gi`.
+/// Suggests a correction for an invalid quantity such as `1GB`, `512mi` or `1 Gi`.
 fn likely(text: &str) -> Option<String> {
     let compact: String = text.chars().filter(|c| !c.is_whitespace()).collect();
     let digits = compact

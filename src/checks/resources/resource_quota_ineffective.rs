@@ -1,10 +1,10 @@
-//! Quotas of things that nobody counts.
+//! Quota keys that have no effect.
 
 use crate::rule::{Anchor, ObjectContext};
 use crate::schema::{Scope, resources};
 use crate::value::{near, placeholder};
 
-/// Devices by the names that their plugins give them; what is nearly one of them is a slip.
+/// Well-known device names, for detecting typos.
 const DEVICES: &[&str] = &["amd.com/gpu", "gpu.intel.com/i915", "nvidia.com/gpu"];
 
 pub(crate) fn check(context: &ObjectContext) -> Option<()> {
@@ -14,29 +14,32 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
         if placeholder::is_unknown(&key) {
             continue;
         }
-        let Some((case, why)) = uncounted(&key) else {
+        let Some((case, help)) = uncounted(&key) else {
             continue;
         };
-        let message = format!("the quota of `{key}` counts nothing: {why}");
-        context.report(Anchor::Key(amount), message).case(case);
+        let message = format!("{} ignores the key `{key}`", context.object);
+        context
+            .report(Anchor::Key(amount), message)
+            .case(case)
+            .help(help);
     }
     Some(())
 }
 
-/// Why the server accepts a key and counts nothing by it.
+/// Returns the case and help for a key that the server accepts but ignores.
 fn uncounted(key: &str) -> Option<(&'static str, String)> {
     let (before, after) = key.split_once('/')?;
     if before == "count" {
-        return object(after).map(|why| ("object", why));
+        return object(after).map(|help| ("object", help));
     }
     if before.ends_with(".storageclass.storage.k8s.io") {
         let counted = ["persistentvolumeclaims", "requests.storage"];
         return (!counted.contains(&after)).then(|| {
-            let why = "of a class, `requests.storage` and `persistentvolumeclaims` are counted";
-            ("storage-class", why.to_owned())
+            let help = "use `requests.storage` or `persistentvolumeclaims` after the slash";
+            ("storage-class", help.to_owned())
         });
     }
-    // What is below this domain is Kubernetes' own.
+    // These domains are reserved for Kubernetes.
     if before.ends_with("kubernetes.io") || before.ends_with("k8s.io") {
         return None;
     }
@@ -54,13 +57,13 @@ fn uncounted(key: &str) -> Option<(&'static str, String)> {
                 DEVICES.iter().any(|known| known == key || domain(known))
             };
             let device = limit.or_else(|| Some(key).filter(is_device))?;
-            let why = format!("devices are counted by `requests.{device}`");
-            Some(("device", why))
+            let help = format!("use `requests.{device}`");
+            Some(("device", help))
         }
     }
 }
 
-/// Why no object is counted by `count/<key>`.
+/// Returns the help if `count/<key>` matches no resource.
 fn object(key: &str) -> Option<String> {
     let (name, group) = key.split_once('.').unwrap_or((key, ""));
     let counted = || {
@@ -78,9 +81,11 @@ fn object(key: &str) -> Option<String> {
     let elsewhere = counted().find(|resource| resource.name == name);
     let near = || near::nearest(name, of_group().map(|resource| &*resource.name));
     Some(match (elsewhere, near()) {
-        (Some(other), _) => format!("they are counted by {}", written(name, other.group)),
+        (Some(other), _) => format!("use {}", written(name, other.group)),
         (None, Some(near)) => format!("did you mean {}?", written(near, group)),
-        (None, None) if group.is_empty() => format!("there is no `{name}` without a group"),
-        (None, None) => format!("there is no `{name}` in `{group}`"),
+        (None, None) if group.is_empty() => format!("add the API group of `{name}`"),
+        (None, None) => {
+            format!("look up `{name}` with `kubectl api-resources --api-group={group}`")
+        }
     })
 }

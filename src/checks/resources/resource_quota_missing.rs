@@ -1,4 +1,4 @@
-//! Namespaces that may take all a cluster has.
+//! Namespaces without a complete ResourceQuota.
 
 use rustc_hash::FxHashMap;
 
@@ -11,7 +11,7 @@ pub(crate) fn check(context: &SetContext) {
     let mut by_namespace: FxHashMap<_, Vec<(usize, Node<'_>)>> = FxHashMap::default();
     for (index, object) in context.objects.iter().enumerate() {
         if object.is("", "ResourceQuota") {
-            // One without bounds bounds nothing.
+            // A quota without `hard` limits nothing.
             let hard = object.root.at("/spec/hard").unwrap_or(object.root);
             let namespace = object.namespace.clone();
             by_namespace
@@ -36,7 +36,7 @@ pub(crate) fn check(context: &SetContext) {
             continue;
         };
         let message = format!(
-            "ResourceQuota `{}` does not bound {}",
+            "ResourceQuota `{}` does not limit {}",
             context.objects[*index].name,
             lacking.join(", ")
         );

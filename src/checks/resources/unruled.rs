@@ -1,4 +1,4 @@
-//! Namespaces without a policy of a kind.
+//! Shared check for namespaces without a LimitRange or ResourceQuota.
 
 use rustc_hash::{FxHashMap, FxHashSet};
 
@@ -6,11 +6,11 @@ use crate::rule::{Params, SetContext};
 use crate::value::placeholder;
 use crate::yaml::Node;
 
-/// Namespaces that Kubernetes makes and keeps itself.
+/// The built-in namespaces.
 const OWN: &[&str] = &["kube-node-lease", "kube-public", "kube-system"];
 
-/// Each namespace of the set that holds no object of the core kind: those that are declared, and, when the parameter
-/// `namespaces` is `used`, those that workloads name.
+/// Reports each declared namespace without an object of the kind. With `namespaces: used`, includes those that
+/// workloads refer to.
 pub(super) fn namespaces(context: &SetContext, params: Params<'_>, kind: &str) {
     if context.graph().is_patched() {
         return;
@@ -22,7 +22,7 @@ pub(super) fn namespaces(context: &SetContext, params: Params<'_>, kind: &str) {
         let metadata = object.root.get("metadata");
         let at = |key| metadata.and_then(|metadata| metadata.get(key));
         if object.is("", kind) {
-            // One that names no namespace may be in any.
+            // An object without a namespace might be in any of them.
             let Some(namespace) = object.namespace.clone() else {
                 return;
             };
@@ -41,7 +41,7 @@ pub(super) fn namespaces(context: &SetContext, params: Params<'_>, kind: &str) {
         !ruled.contains(name) && !OWN.contains(&&**name) && !placeholder::is_unknown(name)
     });
     for (name, (index, node)) in found {
-        let message = format!("namespace `{name}` has no {kind}");
+        let message = format!("Namespace `{name}` has no {kind}");
         context.report((index, node), message).case("missing");
     }
 }

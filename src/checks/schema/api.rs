@@ -1,9 +1,9 @@
-//! How the places of an object are called that the API server refuses.
+//! Formats field paths for messages.
 
 use crate::manifest::pointer_to;
 use crate::yaml::Node;
 
-/// `spec.containers[0].ports`; the empty text for the object itself.
+/// Returns a path such as `spec.containers[0].ports`; empty for the object itself.
 pub(super) fn path<'t>(root: Node<'t>, node: Node<'t>) -> String {
     let mut path = String::new();
     for token in pointer_to(root, node.id()).split('/').skip(1) {

@@ -1,4 +1,4 @@
-//! Schedules that the API server refuses, and those that never come due.
+//! Schedules that are invalid or never run.
 
 use super::refused;
 use crate::rule::ObjectContext;
@@ -12,7 +12,10 @@ pub(crate) fn check(context: &ObjectContext) {
     }
     let schedule = context.object.root.at("/spec/schedule");
     if let Some(schedule) = schedule.filter(|schedule| cron::never_runs(&schedule.text())) {
-        let message = "`spec.schedule` names no day that there is: the job never runs";
+        let message = format!(
+            "{} never runs because `spec.schedule` matches no date",
+            context.object
+        );
         context.report(schedule, message).case("never-fires");
     }
 }

@@ -1,4 +1,4 @@
-//! Fields that the API server accepts and throws away.
+//! Fields that the API server silently drops.
 
 use super::api;
 use crate::rule::{Anchor, ObjectContext};

@@ -1,4 +1,4 @@
-//! Labels, annotations and selectors that are no such.
+//! Invalid labels, annotation keys and selectors.
 
 use super::refused;
 use crate::rule::ObjectContext;

@@ -1,4 +1,4 @@
-//! The YAML itself, and whether the API server can read what it says.
+//! Rules about YAML syntax, schemas and API server validation.
 
 mod api;
 pub(super) mod build_failed;

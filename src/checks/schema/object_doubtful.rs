@@ -1,4 +1,4 @@
-//! What the API server takes with a warning: it reads something else than is written there, or does nothing with it.
+//! Values that the API server accepts with a warning.
 
 use rustc_hash::FxHashSet;
 
@@ -8,7 +8,7 @@ use crate::rule::ObjectContext;
 use crate::value::{Grammar, ip};
 use crate::yaml::{Kind, Node};
 
-/// Where networks stand, by group and kind.
+/// CIDR fields, by group and kind.
 const NETWORKS: &[(&str, &str, &str)] = &[
     ("", "Service", "/spec/loadBalancerSourceRanges/*"),
     (
@@ -33,7 +33,7 @@ const NETWORKS: &[(&str, &str, &str)] = &[
     ),
 ];
 
-/// Where addresses stand.
+/// IP address fields.
 const ADDRESSES: &[(&str, &str, &str)] = &[
     ("", "Endpoints", "/subsets/*/addresses/*/ip"),
     ("", "Service", "/spec/clusterIP"),
@@ -46,7 +46,7 @@ const ADDRESSES: &[(&str, &str, &str)] = &[
     ),
 ];
 
-/// Kinds whose name becomes that of a host.
+/// Kinds whose name becomes a hostname.
 const HOSTS: &[(&str, &str)] = &[
     ("", "Pod"),
     ("", "ReplicationController"),
@@ -56,10 +56,10 @@ const HOSTS: &[(&str, &str)] = &[
     ("batch", "Job"),
 ];
 
-/// No file system has longer paths, and Kubernetes takes none.
+/// The maximum path length that Kubernetes accepts.
 const LONGEST_PATH: usize = 4096;
 
-/// A case, its place, and what is said of it.
+/// Case, location and message.
 type Doubt<'t> = (&'static str, Node<'t>, String);
 
 pub(crate) fn check(context: &ObjectContext) {
@@ -72,12 +72,12 @@ pub(crate) fn check(context: &ObjectContext) {
         doubts.extend(paths(volume));
     }
     for (case, node, said) in doubts {
-        let message = format!("`{}`: {said}", api::path(object.root, node));
+        let message = format!("`{}` {said}", api::path(object.root, node));
         context.report(node, message).case(case);
     }
 }
 
-/// Addresses and networks that are not what they look like.
+/// Finds ambiguous addresses and networks.
 fn addresses<'t>(object: &Object<'t>) -> Vec<Doubt<'t>> {
     let of = |places: &'static [(&str, &str, &str)]| {
         let own = places
@@ -103,21 +103,18 @@ fn doubt_of_network(text: &str) -> Option<String> {
         return doubt_of_address(written);
     }
     let whole = if address.is_ipv4() { 32 } else { 128 };
-    Some(format!(
-        "is the network `{first}/{length}`; the one address is `{address}/{whole}`"
-    ))
+    Some(format!("means `{first}/{length}`, not `{address}/{whole}`"))
 }
 
-/// `GetWarningsForIP`: zeros in front.
+/// `GetWarningsForIP`: leading zeros.
 fn doubt_of_address(text: &str) -> Option<String> {
     let address = ip::parse(text).filter(|address| address.is_ipv4())?;
     let is_plain = text == address.to_string();
-    (!is_plain && !text.contains(':')).then(|| {
-        format!("is `{address}` here, and another address to programs that read `010` as eight")
-    })
+    (!is_plain && !text.contains(':'))
+        .then(|| format!("means `{address}`, but might be read as octal"))
 }
 
-/// Fields that a Service of this type does nothing with: `GetWarningsForService`.
+/// Finds fields that the Service's type ignores (`GetWarningsForService`).
 fn ignored<'t>(object: &Object<'t>) -> Vec<Doubt<'t>> {
     let Some(spec) = object.root.get("spec").filter(|_| object.is("", "Service")) else {
         return Vec::new();
@@ -130,9 +127,9 @@ fn ignored<'t>(object: &Object<'t>) -> Vec<Doubt<'t>> {
         (false, false) => &["externalName"],
     };
     let why = match is_headless {
-        true => "is ignored: the Service is headless",
-        false if is_external => "is ignored: the type of the Service is `ExternalName`",
-        false => "is ignored: the type of the Service is not `ExternalName`",
+        true => "is ignored because the Service is headless",
+        false if is_external => "is ignored because the Service type is `ExternalName`",
+        false => "is ignored because the Service type is not `ExternalName`",
     };
     let is_set = |value: &Node<'_>| match value.kind() {
         Kind::Scalar => !value.text().is_empty(),
@@ -145,19 +142,19 @@ fn ignored<'t>(object: &Object<'t>) -> Vec<Doubt<'t>> {
         .collect()
 }
 
-/// A name that is allowed for the object, and none for the host that its pods are.
+/// Finds a name that is valid for the object but not as a pod hostname.
 fn host_name<'t>(object: &Object<'t>) -> Option<Doubt<'t>> {
-    // Nobody chose the name of a static pod in a running cluster.
+    // In a cluster export, the name of a static pod is generated.
     let is_host = !object.is_live() && HOSTS.iter().any(|(group, kind)| object.is(group, kind));
     let name = object.root.at("/metadata/name").filter(|_| is_host)?;
     let text = name.text();
     let is_name = Grammar::Subdomain.fault(&text).is_none();
     let said = Grammar::Label.fault(&text).filter(|_| is_name)?;
-    let said = format!("its pods are called so, and as the name of a host it {said}");
+    let said = format!("is used as a pod hostname, which {said}");
     Some(("host-name", name, said))
 }
 
-/// Two keys of one volume that go to the same file, or one of them to a folder that the other is.
+/// Finds keys of one volume with the same path, or with a path below another's file.
 fn paths<'t>(volume: Node<'t>) -> Vec<Doubt<'t>> {
     let items = [
         "/configMap/items/*",
@@ -181,7 +178,7 @@ fn paths<'t>(volume: Node<'t>) -> Vec<Doubt<'t>> {
             || folders.contains(path)
             || above.iter().any(|folder| files.contains(folder));
         if is_taken {
-            let said = "another key of the volume goes to this path, and one of them is lost";
+            let said = "conflicts with another path";
             doubts.push(("path", node, said.to_owned()));
         }
         files.insert(path.to_owned());

@@ -1,4 +1,4 @@
-//! Objects that the API server reads, and refuses.
+//! Objects that fail API server validation.
 
 use super::refused;
 use crate::rule::ObjectContext;

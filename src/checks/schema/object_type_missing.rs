@@ -1,4 +1,4 @@
-//! Documents that say half of what they are: an `apiVersion` without a `kind`, or the other way round.
+//! Documents with only one of `apiVersion` and `kind`.
 
 use crate::rule::DocumentContext;
 use crate::schema::{self, Scope, ServedKind};
@@ -22,38 +22,35 @@ pub(crate) fn check(context: &DocumentContext) -> Option<()> {
     };
     let newest = newest?;
     let help = match (slip(root, missing), missing) {
-        (Some(slip), _) => format!("`{slip}` is no field: write `{missing}`"),
-        (None, "apiVersion") => format!("write `apiVersion: {}`", newest.api_version),
-        _ => "say what it is, as in `kind: ConfigMap`".to_owned(),
+        (Some(slip), _) => format!("rename `{slip}` to `{missing}`"),
+        (None, "apiVersion") => format!("set `apiVersion: {}`", newest.api_version),
+        _ => "set the kind, for example `kind: ConfigMap`".to_owned(),
     };
-    let message = format!(
-        "`{}` without `{missing}`: no cluster takes it",
-        known.text()
-    );
+    let message = format!("`{}` manifest has no `{missing}`", known.text());
     context.report(known, message).help(help);
     Some(())
 }
 
-/// Whether it is named as objects are.
+/// Whether the document has an object name.
 fn is_named(root: Node<'_>) -> bool {
     let metadata = root.get("metadata");
     let says = |field| metadata.is_some_and(|metadata| said(metadata, field).is_some());
     says("name") || says("generateName")
 }
 
-/// What only patches say: `$patch: delete`.
+/// Whether the document has a patch directive such as `$patch: delete`.
 fn is_directive(value: Node<'_>) -> bool {
     let key = value.key_text();
     key.is_some_and(|key| schema::is_directive(&key))
 }
 
-/// The field, if it holds a text that says something.
+/// Returns the field if it is a non-empty string.
 fn said<'t>(node: Node<'t>, field: &str) -> Option<Node<'t>> {
     node.get(field)
         .filter(|value| value.as_str().is_some_and(|text| !text.is_empty()))
 }
 
-/// The newest of the kinds that Kubernetes serves and people write.
+/// Returns the newest matching kind that can appear in manifests.
 fn newest(is_meant: impl Fn(&ServedKind) -> bool) -> Option<&'static ServedKind> {
     let is_written = |kind: &&ServedKind| kind.scope != Scope::None && is_meant(kind);
     let is_served = |kind: &&ServedKind| schema::lifecycle(kind.api_version, kind.kind).is_none();
@@ -62,7 +59,7 @@ fn newest(is_meant: impl Fn(&ServedKind) -> bool) -> Option<&'static ServedKind>
     kinds.find(is_served).or(any)
 }
 
-/// The key that was meant to be the missing one: `Kind`, `api_version`.
+/// Finds a misspelling of the missing key, such as `Kind` or `api_version`.
 fn slip<'t>(root: Node<'t>, missing: &str) -> Option<std::borrow::Cow<'t, str>> {
     let keys = root.entries().filter(|value| value.kind() == Kind::Scalar);
     keys.filter_map(Node::key_text)

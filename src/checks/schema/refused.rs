@@ -1,4 +1,4 @@
-//! What the API server refuses although it can read it, for the rules that say so.
+//! Shared reporting for API server validation errors.
 
 use super::api;
 use crate::rule::{Anchor, Diagnostic, ObjectContext};
@@ -7,7 +7,7 @@ use crate::schema::{Fault, Problem};
 use crate::span::SourceId;
 use crate::yaml::{Document, Node};
 
-/// Says what is refused about these topics.
+/// Reports the validation errors with these topics.
 pub(super) fn say(context: &ObjectContext, topic: Topic) {
     let index = context.index;
     let refusals = context.refusals(index).iter();
@@ -21,15 +21,14 @@ pub(super) fn say(context: &ObjectContext, topic: Topic) {
     }
 }
 
-/// Whether a kustomization may still give it: a name by `namespace:`, `namePrefix:` and `nameSuffix:`, a selector by `commonLabels:`, what is missing by
-/// a patch.
+/// Whether a kustomization might fix the error with `namespace`, `namePrefix`, `nameSuffix`, `commonLabels` or a patch.
 fn is_given(refusal: &Invalid<'_>) -> bool {
     let is_selector =
         matches!(&refusal.said, FieldErrorKind::Invalid(why) if why.starts_with("empty selector"));
     refusal.topic == Topic::Name || is_selector || matches!(refusal.place, Place::Missing(..))
 }
 
-/// Whether a namespace is missing, which a kustomization gives to what it lists, once it does.
+/// Whether the error is a missing namespace, which a kustomization can supply.
 fn is_namespace(refusal: &Invalid<'_>) -> bool {
     matches!(&refusal.place, Place::Missing(_, field) if *field == "namespace")
 }
@@ -42,7 +41,7 @@ fn is_kustomization((_, document): &(SourceId, Document<'_>)) -> bool {
     })
 }
 
-/// What cannot be read is not judged, and one cause at a place is enough.
+/// Skips values that could not be decoded, and repeated errors at one location.
 fn is_said(faults: &[Fault<'_>], refusal: &Invalid<'_>) -> bool {
     faults
         .iter()
@@ -70,26 +69,23 @@ fn violation<'t>(
         (FieldErrorKind::Required(why), Place::Missing(_, field)) => {
             with(format!("`{path}` needs the field `{field}`"), why)
         }
-        (FieldErrorKind::Required(why), _) => {
-            with(format!("`{path}` is required, and this is empty"), why)
-        }
+        (FieldErrorKind::Required(why), _) => with(format!("`{path}` must not be empty"), why),
         (FieldErrorKind::Invalid(why), _) => format!("`{path}`: {why}"),
         (FieldErrorKind::Forbidden(why), _) => format!("`{path}` is forbidden: {why}"),
-        (FieldErrorKind::Duplicate, _) => format!("`{path}` stands there twice"),
-        (FieldErrorKind::Unsupported(words), _) => format!("`{path}` is one of {words}"),
+        (FieldErrorKind::Duplicate, _) => format!("`{path}` is a duplicate"),
+        (FieldErrorKind::Unsupported(words), _) => format!("`{path}` must be one of {words}"),
         (FieldErrorKind::NotFound(why), _) => format!("`{path}` is not found: {why}"),
     };
     let violation = place(context, root, &refusal.place, message);
     if refusal.follows {
         violation
             .case("consequence")
-            .help("this follows from another mistake, and goes with it");
+            .help("fix the other error in this object, which causes this one");
         return;
     }
 }
 
-/// The violation at its place. A field that is written without a value marks its key; one that the object itself lacks, the
-/// name of its kind.
+/// Reports at the error's location: the key for a null field, or the kind for a missing top-level field.
 fn place<'c, 't>(
     context: &'c ObjectContext<'_, 't>,
     root: Node<'t>,

@@ -1,4 +1,4 @@
-//! Names that no object of the kind may have.
+//! Invalid object names.
 
 use super::refused;
 use crate::rule::ObjectContext;

@@ -1,4 +1,4 @@
-//! Scalars that YAML reads as another type than their authors meant.
+//! Unquoted scalars with an unintended type.
 
 use super::api;
 use crate::finding::{Applicability, Edit, Fix, Severity};
@@ -25,15 +25,15 @@ pub(crate) fn check(context: &ObjectContext) {
 
 fn unquoted<'t>(context: &ObjectContext<'_, 't>, root: Node<'t>, node: Node<'t>, what: &str) {
     let (path, raw) = (api::path(root, node), node.raw());
-    let message = format!("`{path}` is a string, and without quotes `{raw}` is {what}");
+    let message = format!("`{path}` must be a string, but `{raw}` is {what}");
     let fixed = format!("\"{raw}\"");
     context
         .report(node, message)
-        .help(format!("write `{fixed}`"))
+        .help(format!("use `{fixed}`"))
         .fix(fix(context, node, fixed));
 }
 
-/// The modes of files that stand in volumes.
+/// Returns the file modes in volumes.
 fn modes(volumes: Node<'_>) -> Vec<Node<'_>> {
     let (mut found, mut pending) = (Vec::new(), vec![volumes]);
     while let Some(node) = pending.pop() {
@@ -49,7 +49,7 @@ fn modes(volumes: Node<'_>) -> Vec<Node<'_>> {
     found
 }
 
-/// A mode such as `400`, which only reads as one to whoever takes it for octal.
+/// Reports a decimal mode such as `400` that was meant to be octal.
 fn decimal<'t>(context: &ObjectContext<'_, 't>, root: Node<'t>, node: Node<'t>) -> Option<()> {
     let (raw, value) = (node.raw(), node.as_i64()?);
     let octal = i64::from_str_radix(raw, 8).ok()?;
@@ -58,7 +58,7 @@ fn decimal<'t>(context: &ObjectContext<'_, 't>, root: Node<'t>, node: Node<'t>) 
         return None;
     }
     let path = api::path(root, node);
-    let message = format!("`{path}` is decimal: {raw} is the mode 0{value:o}");
+    let message = format!("`{path}` is decimal: {raw} means 0{value:o}");
     // JSON has no octal numbers.
     let fixed = match root.raw().starts_with('{') {
         true => octal.to_string(),
@@ -67,14 +67,14 @@ fn decimal<'t>(context: &ObjectContext<'_, 't>, root: Node<'t>, node: Node<'t>) 
     context
         .report(node, message)
         .case("file-mode")
-        // The API server refuses what is no mode.
+        // The API server rejects modes above the maximum.
         .severity((value <= HIGHEST_MODE).then_some(Severity::Warning))
-        .help(format!("write `{fixed}`"))
+        .help(format!("use `{fixed}`"))
         .fix(fix(context, node, fixed));
     Some(())
 }
 
-/// Whether people give files such a mode: the owner reads, and nobody may do what he may not.
+/// Whether a mode is plausible: the owner can read, and has every permission that others have.
 fn is_mode(mode: i64) -> bool {
     let [owner, group, others] = [mode >> 6, mode >> 3 & 7, mode & 7];
     let is_within = |inner: i64, outer: i64| inner & !outer == 0 && (inner == 0 || inner >= 4);
@@ -83,7 +83,7 @@ fn is_mode(mode: i64) -> bool {
 
 fn fix<'t>(context: &ObjectContext<'_, 't>, node: Node<'t>, text: String) -> Fix {
     Fix {
-        title: format!("write `{text}`"),
+        title: format!("replace with `{text}`"),
         applicability: Applicability::Safe,
         edits: vec![Edit {
             location: context.location(Anchor::Value(node)),

@@ -1,4 +1,4 @@
-//! Kinds that nobody describes: of a group of Kubernetes' own, a mistake; else one whose fields are not looked at.
+//! Kinds without a schema. In a built-in group, this is a mistake.
 
 use super::user_schema;
 use crate::manifest::Object;
@@ -7,8 +7,7 @@ use crate::schema::{self, Located, Scope, ServedKind};
 use crate::source::shown;
 use crate::value::{near, placeholder};
 
-/// Kinds of the core group that something else than a cluster reads: the configuration of `kubectl`, the policy of an old scheduler, and
-/// what OpenShift had there before it had groups.
+/// Core group kinds that are not cluster objects: kubeconfig, the old scheduler policy and legacy OpenShift kinds.
 const NOT_OF_A_CLUSTER: &[&str] = &[
     "BuildConfig",
     "Config",
@@ -25,7 +24,7 @@ const NOT_OF_A_CLUSTER: &[&str] = &[
     "Template",
 ];
 
-/// What the documents of a machine of Talos name, which has kinds of its own; Kubernetes' core group never had it:
+/// The API version of Talos machine documents, which the core group never had:
 /// <https://docs.siderolabs.com/talos/v1.11/reference/configuration/overview>.
 const TALOS: &str = "v1alpha1";
 
@@ -49,14 +48,14 @@ pub(crate) fn check(context: &ObjectContext) {
     let mistake = mistake(context).or_else(|| undefined(context));
     if mistake.is_none() && !is_ignored(context) {
         let (api, kind) = (&object.api_version, &object.kind);
-        let message = format!("the fields of `{api}` {kind} are not known, and were not looked at");
+        let message = format!("no schema found for `{api}` {kind}, so its fields are not checked");
         context
             .report(mark(object, "kind"), message)
             .case("unknown");
     }
 }
 
-/// Whether it is the business of the rules about APIs that are gone: they know it, and its fields are no longer published.
+/// Whether the API was removed. It has no published schema, and the deprecation rules report it.
 fn has_ended(object: &Object<'_>) -> bool {
     schema::lifecycle(&object.api_version, &object.kind).is_some()
 }
@@ -71,11 +70,11 @@ fn is_ignored(context: &ObjectContext) -> bool {
     context.params.strings("ignore").any(is_of)
 }
 
-/// A kind that a group of Kubernetes' own does not have in this version, or in none.
+/// Reports a kind that a built-in group lacks in this version.
 fn mistake<'c, 't>(context: &'c ObjectContext<'_, 't>) -> Option<Diagnostic<'c>> {
     let object = context.object;
     let group = object.group();
-    // `kind: ksonnet.io/app` is the business of another program.
+    // `kind: ksonnet.io/app` belongs to another tool.
     let is_own = group.is_empty()
         && (NOT_OF_A_CLUSTER.contains(&&*object.kind) || object.kind.contains('/'));
     let mut own = kinds().filter(|kind| group_of(kind) == group).peekable();
@@ -91,11 +90,11 @@ fn mistake<'c, 't>(context: &'c ObjectContext<'_, 't>) -> Option<Diagnostic<'c>>
     let (field, help) = match elsewhere {
         Some(kind) => (
             "apiVersion",
-            Some(format!("write `apiVersion: {}`", kind.api_version)),
+            Some(format!("set `apiVersion: {}`", kind.api_version)),
         ),
         None => ("kind", meant(object, &own)),
     };
-    let message = format!("Kubernetes has no `{name}` in `{api}`");
+    let message = format!("Kubernetes has no kind `{name}` in `{api}`");
     Some(
         context
             .report(mark(object, field), message)
@@ -104,18 +103,18 @@ fn mistake<'c, 't>(context: &'c ObjectContext<'_, 't>) -> Option<Diagnostic<'c>>
     )
 }
 
-/// A kind that the run defines in other versions only, or one that is a slip away from what it defines.
+/// Reports a kind that a CRD defines only in other versions or with a similar name.
 fn undefined<'c, 't>(context: &'c ObjectContext<'_, 't>) -> Option<Diagnostic<'c>> {
     let object = context.object;
     let (api, name) = (&object.api_version, &object.kind);
     let (field, help) = match context.defines_in(object) {
-        Some(version) => ("apiVersion", format!("write `apiVersion: {version}`")),
+        Some(version) => ("apiVersion", format!("set `apiVersion: {version}`")),
         None => {
             let meant = context.nearly_defines(object)?;
             ("kind", format!("did you mean `{meant}`?"))
         }
     };
-    let message = format!("no definition has `{name}` in `{api}`");
+    let message = format!("no CRD defines `{name}` in `{api}`");
     Some(
         context
             .report(mark(object, field), message)
@@ -124,19 +123,19 @@ fn undefined<'c, 't>(context: &'c ObjectContext<'_, 't>) -> Option<Diagnostic<'c
     )
 }
 
-/// What was meant by a kind that the group does not have.
+/// Suggests a correction for an unknown kind.
 fn meant(object: &Object<'_>, own: &[&ServedKind]) -> Option<String> {
     let name = &*object.kind;
     let newest = kinds()
         .rfind(|kind| kind.kind == name && schema::lifecycle(kind.api_version, name).is_none());
     if let Some(kind) = newest {
-        return Some(format!("write `apiVersion: {}`", kind.api_version));
+        return Some(format!("set `apiVersion: {}`", kind.api_version));
     }
     let near = near::nearest(name, own.iter().map(|kind| kind.kind))?;
     Some(format!("did you mean `{near}`?"))
 }
 
-/// Kinds that stand in files.
+/// Returns the kinds that can appear in manifests.
 fn kinds() -> impl DoubleEndedIterator<Item = &'static ServedKind> {
     let is_written = |kind: &&ServedKind| kind.scope != Scope::None;
     schema::kinds().iter().filter(is_written)

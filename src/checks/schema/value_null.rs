@@ -1,11 +1,11 @@
-//! Keys without a value that the API server does not take for nothing, or whose absence means something else than emptiness.
+//! Null values with an unexpected effect.
 
 use super::api;
 use crate::manifest::Object;
 use crate::rule::{Anchor, ObjectContext};
 use crate::schema::{Problem, Type};
 
-/// What people fill with text for others to read: an empty one is rarely meant.
+/// String maps in which an empty value is rarely intended.
 const TEXTS: &[&str] = &["data", "matchLabels", "selector", "stringData"];
 
 pub(crate) fn check(context: &ObjectContext) {
@@ -18,13 +18,13 @@ pub(crate) fn check(context: &ObjectContext) {
         let parent = path.strip_suffix(&*key).unwrap_or_default();
         if let Some((case, words)) = meaning(context.object, of, parent.trim_end_matches('.'), &key)
         {
-            let message = format!("`{path}` has no value, {words}");
+            let message = format!("`{path}` is null, {words}");
             context.report(Anchor::Key(fault.node), message).case(case);
         }
     }
 }
 
-/// What becomes of it, and the case that it is.
+/// Returns the case and the effect of a null.
 fn meaning(
     object: &Object<'_>,
     of: Type,
@@ -34,21 +34,16 @@ fn meaning(
     let owner = parent.rsplit('.').next().unwrap_or_default();
     let is_affinity = parent.contains("ffinity.");
     match of {
-        Type::Quantity => Some(("amount", "which is 0 to the API server")),
+        Type::Quantity => Some(("amount", "which means 0")),
         Type::String if TEXTS.contains(&owner) || key == "value" && owner.starts_with("env[") => {
-            Some(("text", "which is an empty text to the API server"))
+            Some(("text", "which means an empty string"))
         }
         Type::Object(_) => match (key, &*object.kind) {
-            ("selector", "PodDisruptionBudget") => {
-                Some(("selector", "and selects no pod; `{}` selects all"))
+            ("selector", "PodDisruptionBudget") => Some(("selector", "so it selects no pods")),
+            ("labelSelector", _) if is_affinity => Some(("selector", "so it selects no pods")),
+            ("namespaceSelector", kind) if is_affinity || kind == "NetworkPolicy" => {
+                Some(("selector", "so it selects only its own namespace"))
             }
-            ("labelSelector", _) if is_affinity => {
-                Some(("selector", "and selects no pod; `{}` selects all"))
-            }
-            ("namespaceSelector", kind) if is_affinity || kind == "NetworkPolicy" => Some((
-                "selector",
-                "and selects the own namespace; `{}` selects all",
-            )),
             _ => None,
         },
         _ => None,

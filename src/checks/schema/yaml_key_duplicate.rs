@@ -1,14 +1,14 @@
-//! A key written twice in one mapping.
+//! Duplicate mapping keys.
 
 use rustc_hash::{FxHashMap, FxHashSet};
 
 use crate::rule::{Anchor, DocumentContext};
 use crate::yaml::{Kind, Node};
 
-/// How many of the other places a violation shows.
+/// Maximum number of labels per violation.
 const SHOWN: usize = 8;
 
-/// The values of one key, in the order written: two at least.
+/// The two or more values of one key, in source order.
 struct Repeated<'t> {
     values: Vec<Node<'t>>,
 }
@@ -22,14 +22,14 @@ pub(crate) fn check(context: &DocumentContext) {
     merely_repeated(context, &same);
 }
 
-/// A key of which all values but the last are lost.
+/// Reports a key whose earlier values are lost.
 fn replaced<'t>(context: &DocumentContext<'_, 't>, key: &Repeated<'t>) -> Option<()> {
     let (&last, dropped) = key.values.split_last()?;
     let name = last.key_text().unwrap_or_default();
     let message = match dropped.len() {
-        1 => format!("key `{name}` is written twice, and this value replaces the first"),
+        1 => format!("duplicate key `{name}` overrides its first value"),
         count => format!(
-            "key `{name}` is written {} times, and this value replaces the others",
+            "key `{name}` appears {} times, and only the last value is used",
             count + 1
         ),
     };
@@ -37,29 +37,29 @@ fn replaced<'t>(context: &DocumentContext<'_, 't>, key: &Repeated<'t>) -> Option
     context
         .report(context.location(Anchor::Key(last)), message)
         .case("other-value")
-        .labels(dropped.map(|value| context.label(Anchor::Key(*value), "this value is dropped")));
+        .labels(dropped.map(|value| context.label(Anchor::Key(*value), "this value is ignored")));
     Some(())
 }
 
-/// One violation for all keys of the document that say the same again: mostly one template wrote them all.
+/// Reports all harmless duplicates of a document once, because one template usually causes them all.
 fn merely_repeated<'t>(context: &DocumentContext<'_, 't>, keys: &[Repeated<'t>]) -> Option<()> {
     let (first, others) = keys.split_first()?;
     let &last = first.values.last()?;
     let name = last.key_text().unwrap_or_default();
     let message = match others.len() {
-        0 => format!("key `{name}` is written twice, with the same value"),
-        1 => format!("key `{name}` and one other are written twice, with the same values"),
-        count => format!("key `{name}` and {count} others are written twice, with the same values"),
+        0 => format!("duplicate key `{name}` repeats the same value"),
+        1 => format!("duplicate key `{name}` and 1 other repeat the same values"),
+        count => format!("duplicate key `{name}` and {count} others repeat the same values"),
     };
     let written = first
         .values
         .first()
-        .map(|value| context.label(Anchor::Key(*value), "first written here"));
+        .map(|value| context.label(Anchor::Key(*value), "first defined here"));
     let others = others
         .iter()
         .filter_map(|key| key.values.last())
         .take(SHOWN);
-    let others = others.map(|value| context.label(Anchor::Key(*value), "written twice, too"));
+    let others = others.map(|value| context.label(Anchor::Key(*value), "also duplicated"));
     context
         .report(context.location(Anchor::Key(last)), message)
         .case("same-value")
@@ -68,7 +68,7 @@ fn merely_repeated<'t>(context: &DocumentContext<'_, 't>, keys: &[Repeated<'t>])
 }
 
 impl Repeated<'_> {
-    /// Whether its values are written alike, or are the same string.
+    /// Whether all values have the same source text or string value.
     fn is_same(&self) -> bool {
         let alike = |one: Node<'_>, other: Node<'_>| {
             let is_same_text = || {
@@ -83,7 +83,7 @@ impl Repeated<'_> {
     }
 }
 
-/// Every key of the document that is written more than once, in the order of the first time.
+/// Returns the duplicate keys in order of first occurrence.
 fn repeated<'t>(context: &DocumentContext<'_, 't>) -> Vec<Repeated<'t>> {
     let pairs = context
         .document
@@ -117,13 +117,13 @@ fn repeated<'t>(context: &DocumentContext<'_, 't>) -> Vec<Repeated<'t>> {
     repeated
 }
 
-/// The values behind these keys, by the key's id.
+/// Returns the values of these keys, by key ID.
 fn values_of<'t>(root: Node<'t>, keys: &FxHashSet<u32>) -> FxHashMap<u32, Node<'t>> {
     let mut values = FxHashMap::default();
     let mut seen = FxHashSet::default();
     let mut pending = vec![root];
     while let Some(node) = pending.pop() {
-        // What aliases share is looked at once.
+        // Visit aliased nodes once.
         if node.kind() == Kind::Scalar || !seen.insert(node.id()) {
             continue;
         }

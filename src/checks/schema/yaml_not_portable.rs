@@ -1,10 +1,10 @@
-//! What Kubernetes reads, and a strict reader of YAML 1.2 refuses.
+//! YAML that Kubernetes accepts and strict YAML 1.2 parsers reject.
 
 use crate::rule::{Diagnostic, SetContext};
 use crate::span::{Location, SourceId};
 use crate::yaml::Document;
 
-/// How many of the other places a violation shows.
+/// Maximum number of labels per violation.
 const SHOWN: usize = 8;
 
 pub(crate) fn check(context: &SetContext) {
@@ -15,7 +15,7 @@ pub(crate) fn check(context: &SetContext) {
     }
 }
 
-/// One violation for each kind of lenience in a document, at the first place.
+/// Reports each kind of deviation once per document.
 fn check_document(context: &SetContext, source: SourceId, document: Document) {
     let mut reported: Vec<(&str, Diagnostic)> = Vec::new();
     for lenience in document.leniences() {
@@ -24,7 +24,7 @@ fn check_document(context: &SetContext, source: SourceId, document: Document) {
         match reported.iter().find(|(other, _)| *other == what) {
             None => reported.push((what, context.report(location, what))),
             Some((_, first)) if first.read(|it| it.labels.len()) < SHOWN => {
-                first.label(location, "here, too");
+                first.label(location, "also here");
             }
             Some(_) => {}
         }

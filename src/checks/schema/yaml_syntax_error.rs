@@ -20,17 +20,19 @@ pub(crate) fn check(context: &SetContext) {
             source: *source,
             span,
         };
-        // What is applied as it stands has nobody who fills it in.
+        // A file that is applied directly is never rendered.
         if is_template(document) && !context.is_unbuilt {
             // One template, one finding.
             if template.replace(*source) == Some(*source) {
                 continue;
             }
             let (case, message) = if context.objects.is_empty() {
-                ("template", "a template is no YAML before it is filled in")
+                (
+                    "template",
+                    "template is not valid YAML until it is rendered",
+                )
             } else {
-                let message =
-                    "a template stands among manifests, and is no YAML before it is filled in";
+                let message = "unrendered template is in a directory with plain manifests";
                 ("template-applied", message)
             };
             context.report(at(error.span), message).case(case);
@@ -50,18 +52,18 @@ pub(crate) fn check(context: &SetContext) {
     }
 }
 
-/// What other programs read, and no tool of Kubernetes: JSON with comments or a comma too many, as editors keep their settings, JSON that a
-/// template fills in or that is none, YAML that makes objects of Python, and templates of Terraform. What was not understood is counted all the same.
+/// Whether the file is for another tool: JSON with comments or trailing commas, JSON templates, Python-tagged YAML or
+/// Terraform templates. It still counts as not checked.
 fn is_for_another_program(text: &str, message: &str) -> bool {
-    // The manifest of a plugin of `kubectl`, a template until it is released.
+    // A Krew plugin manifest is a template until it is released.
     if text.contains("krew.googlecontainertools.github.com/") {
         return true;
     }
     let is_comment = |line: &str| line.trim_start().starts_with("//");
-    // A comment behind a value.
+    // A comment after a value.
     let is_commented = message.starts_with("invalid character '/'");
     let start = text.trim_start();
-    // The words of a reader of JSON.
+    // The JSON parser's error text.
     let is_called_json = message.contains(" looking for beginning of ");
     let is_json =
         start.starts_with(['{', '[', '/']) && (is_called_json || !start.starts_with("{{"));

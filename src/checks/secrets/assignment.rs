@@ -1,4 +1,4 @@
-//! Lines of configuration files that give a name a value.
+//! Parses assignments in embedded configuration files.
 
 use crate::rule::Anchor;
 use crate::span::Span;
@@ -12,8 +12,7 @@ pub(super) struct Assignment<'a> {
     line: &'a str,
 }
 
-/// The assignment of a line, if it is one and no comment; a value is one word, its quotes taken off. Letters without quotes behind a name in
-/// quotes are a variable of a program: `"password": password`.
+/// Parses a line with a one-word value and removes its quotes. Skips comments, and code such as `"password": password`.
 pub(super) fn of(line: &str) -> Option<Assignment<'_>> {
     let line = line.trim();
     let is_comment = ["#", "//", ";", "--", "*", "/*", "%"]
@@ -43,7 +42,7 @@ fn unquoted(text: &str) -> &str {
 }
 
 impl Assignment<'_> {
-    /// The bytes of the value in the text of a scalar, if they are written there as they are read; else the scalar.
+    /// Returns the value's span if it appears literally in the source, or else the whole scalar.
     pub(super) fn mark<'t>(&self, scalar: Node<'t>) -> Anchor<'static, 't> {
         let raw = scalar.raw();
         let at = raw.find(self.line).zip(self.line.rfind(self.value));

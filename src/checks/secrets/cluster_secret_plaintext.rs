@@ -1,4 +1,4 @@
-//! Files from which a cluster is built, with its root keys in them.
+//! Cluster configuration files with plain-text root credentials.
 
 use crate::rule::DocumentContext;
 use crate::value::placeholder;
@@ -21,14 +21,12 @@ pub(crate) fn check(context: &DocumentContext) -> Option<()> {
         0 => " is".to_owned(),
         count => format!(" and {count} more are"),
     };
-    let message = format!(
-        "{whose} `{name}`{more} written here in plain text: whoever reads it owns the cluster"
-    );
+    let message = format!("{whose} `{name}`{more} stored in plain text");
     context.report(node, message).case(case);
     Some(())
 }
 
-/// The secrets of a file, each with its path, and what the file is.
+/// The case, the file's description, and its secrets with their paths.
 type Keys<'t> = (&'static str, &'static str, Vec<(String, Node<'t>)>);
 
 fn keys(root: Node<'_>) -> Option<Keys<'_>> {
@@ -66,7 +64,7 @@ const TALOS_MACHINE: &[&str] = &[
     "/cluster/aescbcEncryptionSecret",
 ];
 
-/// What `talosctl gen secrets` writes.
+/// The fields that `talosctl gen secrets` writes.
 const TALOS_SECRETS: &[&str] = &[
     "/certs/k8s/key",
     "/certs/k8saggregator/key",
@@ -89,7 +87,7 @@ fn dotted(pointer: &str) -> String {
     pointer.trim_start_matches('/').replace('/', ".")
 }
 
-/// The keys of a kubeconfig's users; `kubectl config view` leaves them out and writes words instead.
+/// Returns the user credentials of a kubeconfig, except those that `kubectl config view` redacted.
 fn of_users(root: Node<'_>) -> Vec<(String, Node<'_>)> {
     let users = root.items_at("users");
     let keys = users.filter_map(|user| user.get("user")).flat_map(|user| {
@@ -117,7 +115,7 @@ fn of_kubeadm(root: Node<'_>) -> Vec<(String, Node<'_>)> {
     at(root, &fixed).into_iter().chain(tokens).collect()
 }
 
-/// Settings of a k3s or RKE2 server that stand beside its token.
+/// Settings that identify a k3s or RKE2 server configuration.
 const K3S: &[&str] = &[
     "cluster-cidr",
     "cluster-init",
@@ -138,7 +136,7 @@ fn is_k3s(root: Node<'_>) -> bool {
     root.get("token").is_some() && K3S.iter().filter(|key| root.get(key).is_some()).count() >= 2
 }
 
-/// Whether the value is there, and nothing will replace it: an address, `vault://…`, is where somebody fetches it.
+/// Whether the value is a literal, not a placeholder or a reference such as `vault://…`.
 fn is_open(node: Node<'_>) -> bool {
     let text = node.text();
     node.kind() == Kind::Scalar

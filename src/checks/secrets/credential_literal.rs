@@ -1,4 +1,4 @@
-//! Strings that have the exact shape of a known provider's credential.
+//! Strings in the format of a known credential.
 
 use rustc_hash::FxHashSet;
 
@@ -11,13 +11,13 @@ use crate::yaml::{Kind, Node, base64};
 pub(crate) fn check(context: &ObjectContext) {
     let object = context.object;
     let is_secret = object.is("", "Secret");
-    // A chart makes keys and certificates when it is rendered; nobody wrote them.
+    // Charts generate keys and certificates when they are rendered.
     if is_secret && (object.template.is_some() || object.is_live())
         || object.kind == "CustomResourceDefinition"
     {
         return;
     }
-    // The values of a Secret are encoded. Elsewhere a credential begins as it reads: nobody writes its first letters as escapes.
+    // Secret values are encoded. Elsewhere, a credential's prefix appears literally in the source.
     if !is_secret && !shape::may_hold(context.node.raw()) {
         return;
     }
@@ -36,20 +36,20 @@ pub(crate) fn check(context: &ObjectContext) {
     }
 }
 
-/// A node, and what names it.
+/// A node and its name.
 type Named<'t> = (Node<'t>, Option<Node<'t>>);
 
-/// No credential has fewer characters.
+/// The minimum length of a credential.
 const SHORTEST: usize = 14;
 
 struct Walk<'a, 's, 't> {
     context: &'a ObjectContext<'s, 't>,
-    /// What aliases stand for, each but once.
+    /// The aliased nodes that were already visited.
     seen: FxHashSet<u32>,
 }
 
 impl<'t> Walk<'_, '_, 't> {
-    /// `name` says what the node is: its key, or the name of the variable whose value it is.
+    /// `name` is the node's key, or the name of its variable.
     fn visit(&mut self, node: Node<'t>, name: Option<Node<'t>>, pending: &mut Vec<Named<'t>>) {
         if node.alias().is_some() && !self.seen.insert(node.id()) {
             return;
@@ -62,7 +62,7 @@ impl<'t> Walk<'_, '_, 't> {
                 pending.extend(node.entries().map(named));
             }
             Kind::Sequence => pending.extend(node.items().map(|item| (item, None))),
-            // The public half of the pair, where an API asks for it beside a reference to the other.
+            // A public key ID next to a reference to its secret.
             Kind::Scalar if node.key_text().is_some_and(|key| key == "accessKeyID") => {}
             Kind::Scalar if node.span().len() >= SHORTEST => {
                 let text = node.text();
@@ -78,7 +78,7 @@ impl<'t> Walk<'_, '_, 't> {
         }
     }
 
-    /// A value of a Secret, which is Base64.
+    /// Searches a base64-encoded Secret value.
     fn decoded(&mut self, node: Node<'t>) {
         let bytes = base64(&node.text()).unwrap_or_default();
         let text = String::from_utf8(bytes).unwrap_or_default();
@@ -98,12 +98,18 @@ impl<'t> Walk<'_, '_, 't> {
     }
 
     fn add(&mut self, mark: Anchor<'_, 't>, found: &Found) {
-        let message = format!("{} is written here in plain text", found.what);
+        let message = format!(
+            "{} contains {} in plain text",
+            self.context.object, found.what
+        );
         self.context.report(mark, message).case(found.case);
     }
 
     fn add_example(&mut self, mark: Anchor<'_, 't>, found: &Found) {
-        let message = format!("what has the shape of {} is an example", found.what);
+        let message = format!(
+            "{} contains an example of {}",
+            self.context.object, found.what
+        );
         self.context
             .report(mark, message)
             .case("example")
@@ -111,7 +117,7 @@ impl<'t> Walk<'_, '_, 't> {
     }
 }
 
-/// The bytes of the credential, if they are written as they are read; else the scalar.
+/// Returns the credential's span if it appears literally in the source, or else the whole scalar.
 fn mark<'t>(node: Node<'t>, text: &str, found: &Found) -> Anchor<'static, 't> {
     let token = text.get(found.range.clone()).unwrap_or_default();
     match node.raw().find(token) {

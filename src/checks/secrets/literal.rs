@@ -1,15 +1,15 @@
-//! Whether a text is the secret itself, or only says where it is, or whether there is one.
+//! Distinguishes literal secrets from references, options and placeholders.
 
 use super::{names, shape};
 use crate::value::placeholder;
 
-/// Words that choose one of a few.
+/// Common option values.
 const CHOICES: &[&str] = &[
     "always", "auto", "basic", "compat", "default", "disabled", "enabled", "false", "files",
     "never", "no", "none", "null", "off", "on", "optional", "required", "true", "yes",
 ];
 
-/// What people write where a program wants a secret that nobody will ask it for.
+/// Dummy values for secrets that are required but unused.
 const UNUSED: &[&str] = &["empty", "ignored", "not-needed", "not-used", "unused"];
 
 /// Types of a field, in schemas that are kept in a ConfigMap.
@@ -18,7 +18,7 @@ const TYPES: &[&str] = &[
     "password", "secret", "str", "string", "text", "token", "varchar",
 ];
 
-/// What stands at the beginning of a reference to a secret's place.
+/// Prefixes of references to a secret.
 const REFERENCES: &[&str] = &[
     "/",
     "./",
@@ -45,7 +45,7 @@ const REFERENCES: &[&str] = &[
     "vault:",
 ];
 
-/// What people write where a value is still to come.
+/// The placeholder words.
 const TO_COME: &[&str] = &[
     "dummy",
     "fixme",
@@ -60,7 +60,7 @@ const TO_COME: &[&str] = &[
     "...",
 ];
 
-/// Whether the text may be a secret. What has the exact shape of one is another rule's.
+/// Whether the text might be a secret. `credential-literal` reports known formats.
 pub(super) fn is_secret(text: &str) -> bool {
     let text = text.trim();
     let lower = text.to_ascii_lowercase();
@@ -74,7 +74,7 @@ pub(super) fn is_secret(text: &str) -> bool {
         && shape::find(text).is_none()
 }
 
-/// Whether the text is a value of its own: no reference, no choice, nothing that is still to be filled in.
+/// Whether the text is a literal value, not a reference, option or placeholder.
 pub(super) fn is_given(text: &str) -> bool {
     let text = text.trim();
     let lower = text.to_ascii_lowercase();
@@ -88,19 +88,18 @@ pub(super) fn is_given(text: &str) -> bool {
         && !text.contains("://")
 }
 
-/// Whether somebody is to put a secret in its place by hand, as the dots and crosses say.
+/// Whether the text is a dummy such as `...` or `xxxxx` that is meant to be replaced.
 pub(super) fn is_to_come(text: &str) -> bool {
     let lower = text.trim().to_ascii_lowercase();
     !placeholder::is_unknown(text) && TO_COME.iter().any(|word| lower.contains(word))
 }
 
-/// The same of a private key in PEM.
+/// Whether the text is a PEM private key with a dummy body.
 pub(super) fn is_key_to_come(text: &str) -> bool {
     text.contains("PRIVATE KEY-----") && is_to_come(text)
 }
 
-/// Whether what stands under a name may only say where the secret is: the name of a Secret, as `webhook-server-cert`, or of a key in one,
-/// as `passwordSecretKey: db-password`.
+/// Whether the value might name a Secret (`webhook-server-cert`) or a key (`passwordSecretKey: db-password`).
 pub(super) fn may_say_where(name: &str, text: &str) -> bool {
     let is_all = |is_part: fn(u8) -> bool| {
         text.bytes()
@@ -110,7 +109,7 @@ pub(super) fn may_say_where(name: &str, text: &str) -> bool {
         || names::may_name_a_key(name) && is_all(|byte| byte.is_ascii_alphabetic())
 }
 
-/// `GOOGLE_API_KEY_VAL`, `nvapi-NVKEY`: a name, for a script or a person to put the value in its place.
+/// Whether the text is an uppercase placeholder such as `GOOGLE_API_KEY_VAL` or `nvapi-NVKEY`.
 fn is_shouted(text: &str) -> bool {
     let is_large = |text: &str| {
         text.bytes()

@@ -1,4 +1,4 @@
-//! Secrets that are written where everybody reads.
+//! Rules about exposed secrets.
 
 mod assignment;
 pub(super) mod cluster_secret_plaintext;

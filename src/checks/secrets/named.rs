@@ -1,14 +1,14 @@
-//! Credentials that look like any other text of their length, and are known by whose they are said to be: `HEROKU_API_KEY=…`.
+//! Finds credentials without a prefix by the name before them: `HEROKU_API_KEY=…`.
 
 use super::shape::{Found, is_random, is_url_safe, is_uuid};
 
-/// Whose credentials have no shape of their own.
+/// A provider whose credentials have no prefix.
 struct Service {
-    /// Its name, in small letters.
+    /// Its name in lowercase.
     name: &'static str,
     what: &'static str,
     body: fn(u8) -> bool,
-    /// How long its credentials are.
+    /// The lengths of its credentials.
     lengths: &'static [usize],
 }
 
@@ -38,18 +38,17 @@ const fn service(
     }
 }
 
-/// A part of each name, as people write it: small, large, or with a capital.
+/// A fragment of each name, in lowercase, uppercase and capitalized form.
 pub(super) const HINTS: &[&str] = &[
     "bucket", "BUCKET", "Bucket", "datadog", "DATADOG", "Datadog", "heroku", "HEROKU", "Heroku",
     "darkly", "DARKLY", "Darkly", "relic", "RELIC", "Relic", "okta", "OKTA", "Okta", "sumo",
     "SUMO", "Sumo",
 ];
 
-/// How far behind the name of the service the value may begin.
+/// Maximum distance between the provider's name and the value.
 const MOST_BETWEEN: usize = 20;
 
-/// The credential in a text that says whose it is: the name of a service, not far behind it a sign that gives a value, and a value of the
-/// right length.
+/// Finds a provider's name followed by an assignment of a value with the right length.
 pub(super) fn find(text: &str) -> Option<Found> {
     let lower = text.to_ascii_lowercase();
     SERVICES.iter().find_map(|service| {
@@ -58,7 +57,7 @@ pub(super) fn find(text: &str) -> Option<Found> {
     })
 }
 
-/// The credential that a text is, where its name says whose it is.
+/// Matches a whole value whose name identifies the provider.
 pub(super) fn of(name: &str, text: &str) -> Option<Found> {
     let found = find(&format!("{name}={text}"))?;
     let before = name.len() + 1;
@@ -69,7 +68,7 @@ pub(super) fn of(name: &str, text: &str) -> Option<Found> {
 }
 
 impl Service {
-    /// The credential whose assignment goes on at this byte.
+    /// Finds the credential in an assignment that continues at this offset.
     fn behind(&self, text: &str, at: usize) -> Option<Found> {
         let rest = text.get(at..)?;
         let count = |text: &str, is: fn(u8) -> bool| text.bytes().take_while(|b| is(*b)).count();
@@ -92,7 +91,7 @@ fn is_of_name(byte: u8) -> bool {
     byte.is_ascii_alphanumeric() || matches!(byte, b'_' | b'-' | b'.')
 }
 
-/// What stands between a name and its value: blanks, quotes, and the sign itself.
+/// Whether a byte can separate a name from its value: a space, quote or assignment sign.
 fn is_sign(byte: u8) -> bool {
     matches!(
         byte,

@@ -1,6 +1,6 @@
-//! Names that say what they hold: the last words of a variable or a key decide.
+//! Recognizes the names of secrets by their last words.
 
-/// Last words that say it alone.
+/// Last words that identify a secret on their own.
 const LAST: &[&str] = &[
     "apikey",
     "bearer",
@@ -17,7 +17,7 @@ const LAST: &[&str] = &[
     "token",
 ];
 
-/// What a `key` belongs to when it is a secret.
+/// Words that make a following `key` a secret.
 const KEYS: &[&str] = &[
     "access",
     "account",
@@ -30,19 +30,19 @@ const KEYS: &[&str] = &[
     "signing",
 ];
 
-/// Words before a last one that make it a setting, or a word of another trade.
+/// Preceding words that turn the name into a setting or an unrelated term.
 const SETTINGS: &[&str] = &[
     "allow", "auto", "disable", "enable", "enabled", "end", "eos", "existing", "generate", "has",
     "ignore", "is", "max", "min", "next", "no", "num", "pad", "page", "public", "require",
     "required", "reset", "rotate", "show", "skip", "special", "stop", "use", "with",
 ];
 
-/// Whether a name says that a secret is behind it: `DB_PASSWORD`, `clientSecret`, `dbpassword`.
+/// Whether a name indicates a secret: `DB_PASSWORD`, `clientSecret`, `dbpassword`.
 pub(in crate::checks) fn is_secret(name: &str) -> bool {
     mentions_secret(name) && (is_secret_by_words(name) || ends_in_password(name))
 }
 
-/// A name that is written as one word. Among values it may be a password as well.
+/// Matches a name without word separators. As a value, it can also be a password.
 fn ends_in_password(name: &str) -> bool {
     let words = words(name);
     let last = words.last().map_or("", String::as_str);
@@ -50,7 +50,7 @@ fn ends_in_password(name: &str) -> bool {
     !before.is_empty() && !words.iter().any(|word| SETTINGS.contains(&&**word))
 }
 
-/// The same of a name whose words are apart: `aws-secret-access-key`.
+/// Matches a name with separate words, such as `aws-secret-access-key`.
 pub(super) fn is_secret_by_words(name: &str) -> bool {
     if !mentions_secret(name) {
         return false;
@@ -66,13 +66,13 @@ pub(super) fn is_secret_by_words(name: &str) -> bool {
     };
     let end = words.iter().rposition(|word| !says_nothing(word));
     match &words[..end.map_or(0, |last| last + 1)] {
-        // The name of a cluster that forms, in etcd.
+        // etcd's cluster token is only an identifier.
         [.., "cluster", "token"] => false,
-        // Of the two keys of an object store, the one that is a user's name.
+        // An object store's access key is a user name.
         [.., "aws" | "minio" | "s3", "access", "key"] => false,
         // The field of a record that Fluent Bit joins.
         [.., "multiline", "key", "content"] => false,
-        // Whatever service of Azure it opens; and the key itself, beside the path to it.
+        // Any Azure service key, and a key's content as opposed to its path.
         ["azure", .., "key"] | [.., "key", "content"] => true,
         [.., kind, "key"] => KEYS.contains(kind),
         [.., last] => LAST.contains(&last.trim_end_matches(|c: char| c.is_ascii_digit())),
@@ -80,7 +80,7 @@ pub(super) fn is_secret_by_words(name: &str) -> bool {
     }
 }
 
-/// Last words of names that say where a secret is, or how secrets are.
+/// Last words that describe a secret's location or properties.
 const ABOUT: &[&str] = &[
     "age",
     "annotation",
@@ -124,7 +124,7 @@ const ABOUT: &[&str] = &[
     "version",
 ];
 
-/// Whether a name speaks of a secret, and its end does not say what of it: `SECRET_SHOP`.
+/// Whether a name mentions a secret ambiguously, like `SECRET_SHOP`.
 pub(super) fn may_hold_secret(name: &str) -> bool {
     if !mentions_secret(name) {
         return false;
@@ -144,7 +144,7 @@ pub(super) fn may_hold_secret(name: &str) -> bool {
         && !ABOUT.contains(&last)
 }
 
-/// Most names hold none of the words, and taking them apart costs a hundred times more.
+/// A fast filter. Most names do not match, and splitting them costs 100 times more.
 pub(super) fn mentions_secret(name: &str) -> bool {
     let bytes = name.as_bytes();
     bytes.windows(2).enumerate().any(|(at, pair)| {
@@ -163,7 +163,7 @@ pub(super) fn mentions_secret(name: &str) -> bool {
     })
 }
 
-/// Whether the name may as well be about the name of a Secret: `TLS_SECRET`, `pullSecret`.
+/// Whether the value might be a Secret's name: `TLS_SECRET`, `pullSecret`.
 pub(super) fn may_name_an_object(name: &str) -> bool {
     if !mentions_secret(name) {
         return false;
@@ -182,12 +182,12 @@ pub(super) fn may_name_an_object(name: &str) -> bool {
     }
 }
 
-/// Whether the name may as well be about a key in a Secret, as Kubernetes writes it beside `secretName`: `usernameSecretKey`.
+/// Whether the value might be a key in a Secret: `usernameSecretKey`.
 pub(super) fn may_name_a_key(name: &str) -> bool {
     name.ends_with("SecretKey") || name == "secretKey"
 }
 
-/// The words of a name, lower case: at separators, and where a capital follows a small letter or begins a new word.
+/// Splits a name into lowercase words, at separators and case changes.
 pub(super) fn words(name: &str) -> Vec<String> {
     let chars: Vec<char> = name.chars().collect();
     let mut words = vec![String::new()];

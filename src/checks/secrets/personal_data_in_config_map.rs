@@ -1,4 +1,4 @@
-//! ConfigMaps that hold data about people.
+//! ConfigMaps with personal data.
 
 use super::{assignment, names};
 use crate::rule::{Anchor, ObjectContext};
@@ -25,11 +25,11 @@ pub(crate) fn check(context: &ObjectContext) {
 
 fn violation<'t>(context: &ObjectContext<'_, 't>, mark: Anchor<'_, 't>, key: &str, what: &str) {
     let name = context.name();
-    let message = format!("`{key}` of ConfigMap `{name}` holds {what}");
+    let message = format!("`{key}` of ConfigMap `{name}` contains {what}");
     context.report(mark, message).likely();
 }
 
-/// What a value says about a person, by its look or by its name.
+/// Classifies personal data by its format or name.
 fn what(name: &str, value: &str) -> Option<&'static str> {
     let words = names::words(name);
     let last = words.last().map(String::as_str);
@@ -37,11 +37,11 @@ fn what(name: &str, value: &str) -> Option<&'static str> {
     if value.is_empty() || placeholder::is_unknown(value) || value.starts_with('$') {
         return None;
     }
-    // People write numbers in groups.
+    // Numbers are often grouped with spaces.
     let number = value.replace(' ', "");
     match last {
-        _ if is_mail_address(value) => Some("an e-mail address"),
-        _ if is_iban(&number) => Some("a bank account"),
+        _ if is_mail_address(value) => Some("an email address"),
+        _ if is_iban(&number) => Some("a bank account number"),
         Some("phone" | "telephone" | "mobile") if is_phone_number(&number) => {
             Some("a phone number")
         }
@@ -49,7 +49,7 @@ fn what(name: &str, value: &str) -> Option<&'static str> {
     }
 }
 
-/// Words in the names of mailboxes that belong to a role, those of RFC 2142 among them, or to a program.
+/// Words in role and service mailboxes, including those of RFC 2142.
 const ROLES: &[&str] = &[
     "abuse",
     "admin",
@@ -83,7 +83,7 @@ const ROLES: &[&str] = &[
     "webmaster",
 ];
 
-/// `jane.doe@company.com`; addresses of examples, of roles and of programs are nobody's.
+/// Matches `jane.doe@company.com`, but not example, role or service addresses.
 fn is_mail_address(text: &str) -> bool {
     let text = text.to_ascii_lowercase();
     let Some((user, host)) = text.split_once('@') else {
@@ -109,7 +109,7 @@ fn is_mail_address(text: &str) -> bool {
         && !is_role
 }
 
-/// ISO 13616: the first four characters go to the end, letters become numbers, and the rest of dividing by 97 is 1.
+/// ISO 13616: move the first four characters to the end and convert letters to numbers. The result modulo 97 must be 1.
 fn is_iban(text: &str) -> bool {
     let bytes = text.as_bytes();
     if !(15..=34).contains(&bytes.len())

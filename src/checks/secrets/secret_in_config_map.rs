@@ -1,4 +1,4 @@
-//! ConfigMaps that hold what belongs into a Secret.
+//! ConfigMaps that contain secrets.
 
 use super::{assignment, literal, names};
 use crate::rule::{Anchor, ObjectContext};
@@ -9,7 +9,7 @@ pub(crate) fn check(context: &ObjectContext) {
             continue;
         };
         let raw = entry.raw();
-        // Without an escape, what is read there stands there.
+        // Without escapes, the source text can be searched directly.
         if !raw.contains('\\') && ![&*key, raw].into_iter().any(names::mentions_secret) {
             continue;
         }
@@ -33,7 +33,7 @@ pub(crate) fn check(context: &ObjectContext) {
     }
 }
 
-/// What a key may be that holds no secret at first sight: the case, and the words for it.
+/// Returns the case and message for a low-confidence match.
 fn possibly(
     context: &ObjectContext,
     key: &str,
@@ -41,9 +41,9 @@ fn possibly(
 ) -> Option<(&'static str, &'static str)> {
     let is_named = names::is_secret(key) && !is_allowed(context, key);
     if is_named && literal::is_to_come(text) || literal::is_key_to_come(text) {
-        Some(("to-come", "is where a secret is to be put in"))
+        Some(("to-come", "is a placeholder for a secret"))
     } else if is_named && literal::is_given(text) && !text.contains('\n') {
-        Some(("any-value", "has the name of a secret, and a value"))
+        Some(("any-value", "is named like a secret"))
     } else {
         None
     }
@@ -51,7 +51,7 @@ fn possibly(
 
 fn violation<'t>(context: &ObjectContext<'_, 't>, mark: Anchor<'_, 't>, key: &str) {
     let name = context.name();
-    let message = format!("`{key}` of ConfigMap `{name}` holds its secret in plain text");
+    let message = format!("`{key}` of ConfigMap `{name}` contains a plain-text secret");
     context.report(mark, message).likely();
 }
 
@@ -67,7 +67,7 @@ fn is_allowed(context: &ObjectContext, name: &str) -> bool {
     allowed.any(|allowed| allowed == name)
 }
 
-/// Whether a program would compute the value: a call, an index, a field of something.
+/// Whether the value is code: a call, an index or a field access.
 fn is_code(text: &str) -> bool {
     let is_identifier = |part: &str| {
         part.starts_with(|c: char| c.is_ascii_alphabetic() || c == '_')

@@ -1,4 +1,4 @@
-//! Environment variables that hold what their names keep secret.
+//! Environment variables with plain-text secrets.
 
 use super::{literal, names};
 use crate::finding::Confidence;
@@ -28,20 +28,20 @@ pub(crate) fn check(context: &ContainerContext) {
     }
 }
 
-/// The case, how sure it is, and what the variable does.
+/// Returns the case, confidence and message for a variable.
 fn verdict(name: &str, text: &str) -> Option<(Option<&'static str>, Confidence, &'static str)> {
     let is_named = names::is_secret(name);
     let may_hold = names::may_hold_secret(name) || names::may_name_an_object(name);
     let (case, what) = if is_secret(name, text) {
-        let what = "holds its secret in plain text";
+        let what = "contains a plain-text secret";
         return Some((None, Confidence::Likely, what));
     } else if is_named && literal::is_to_come(text) || literal::is_key_to_come(text) {
-        ("to-come", "is where a secret is to be put in")
+        ("to-come", "is a placeholder for a secret")
     } else if may_hold && literal::is_secret(text) {
-        let what = "speaks of a secret, and may hold it in plain text";
+        let what = "might contain a plain-text secret";
         ("mentioned", what)
     } else if (is_named || may_hold) && literal::is_given(text) {
-        ("any-value", "has the name of a secret, and a value")
+        ("any-value", "is named like a secret")
     } else {
         return None;
     };

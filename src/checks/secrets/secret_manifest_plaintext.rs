@@ -1,4 +1,4 @@
-//! Secrets that lie open beside others that are encrypted.
+//! Plain Secrets in sets that protect other Secrets.
 
 use super::{literal, names, shape};
 use crate::manifest::Object;
@@ -17,19 +17,19 @@ pub(crate) fn check(context: &SetContext) -> Option<()> {
             && let Some((key, value)) = open_value(secret)
         {
             let message = format!(
-                "Secret `{}` holds `{key}` for all to read, while others here are kept safe",
+                "Secret `{}` stores `{key}` unencrypted, unlike other Secrets",
                 secret.name
             );
             context
                 .report(value, message)
                 .likely()
-                .label((index, kind), format!("`{}` is", witness.name));
+                .label((index, kind), format!("`{}` is protected", witness.name));
         }
     }
     Some(())
 }
 
-/// Kinds that stand for a Secret without holding it.
+/// Kinds that produce a Secret without containing its plain text.
 const KEEPERS: &[&str] = &[
     "BitwardenSecret",
     "ClusterExternalSecret",
@@ -41,17 +41,17 @@ const KEEPERS: &[&str] = &[
     "VaultStaticSecret",
 ];
 
-/// Whether the object shows that secrets are kept safe here.
+/// Whether the object shows that this repository protects its secrets.
 fn is_witness(object: &Object<'_>) -> bool {
     KEEPERS.contains(&&*object.kind) || object.is("", "Secret") && is_encrypted(object)
 }
 
-/// SOPS writes how it encrypted beside what it encrypted.
+/// SOPS adds its metadata to the encrypted document.
 fn is_encrypted(object: &Object<'_>) -> bool {
     object.root.get("sops").is_some()
 }
 
-/// Whether somebody wrote the object: not a chart, not a cluster.
+/// Whether the object is handwritten, not rendered or exported.
 fn is_source(object: &Object<'_>) -> bool {
     object.template.is_none() && !object.is_live() && !is_encrypted(object)
 }

@@ -1,4 +1,4 @@
-//! The exact shapes of credentials: a beginning that the provider chose, and so many characters of a kind behind it.
+//! Finds credentials by their prefix, alphabet and length.
 
 use std::ops::Range;
 use std::sync::LazyLock;
@@ -9,22 +9,22 @@ use super::named;
 
 /// A credential in a text.
 pub(super) struct Found {
-    /// Whose, as the case of the rule is called.
+    /// The rule's case for the provider.
     pub(super) case: &'static str,
-    /// What it is, in words.
+    /// Its description in messages.
     pub(super) what: &'static str,
     /// Its bytes.
     pub(super) range: Range<usize>,
 }
 
-/// What a credential looks like.
+/// The format of a credential.
 struct Shape {
     case: &'static str,
     what: &'static str,
     start: &'static str,
-    /// Characters behind the start.
+    /// The characters that can follow the prefix.
     body: fn(u8) -> bool,
-    /// How many at least, and how many at most.
+    /// Their minimum and maximum count.
     count: (usize, usize),
 }
 
@@ -35,7 +35,7 @@ const SHAPES: &[Shape] = &[
     shape("aws", "an AWS access key", "ASIA", is_upper, (16, 16)),
     shape(
         "azure",
-        "the key of an Azure storage account",
+        "an Azure storage account key",
         "AccountKey=",
         is_base64,
         (86, 88),
@@ -94,7 +94,7 @@ const SHAPES: &[Shape] = &[
     shape("gitlab", "a GitLab token", "glpat-", is_url_safe, (20, 300)),
     shape(
         "gitlab",
-        "the token of a GitLab runner",
+        "a GitLab runner token",
         "glrt-",
         is_url_safe,
         (20, 300),
@@ -149,7 +149,7 @@ const SHAPES: &[Shape] = &[
     ),
     shape(
         "twilio",
-        "the name of a Twilio API key, whose secret is seldom far,",
+        "a Twilio API key ID",
         TWILIO,
         is_any_hex,
         (32, 32),
@@ -174,12 +174,12 @@ const fn shape(
     }
 }
 
-/// Many words begin so, and hardly any goes on like a key.
+/// A very common prefix that is rarely followed by a key.
 const TWILIO: &str = "SK";
 const TOKEN: &str = "eyJ";
 const PEM: &str = "-----BEGIN ";
 
-/// Whether the beginning of any credential stands in a text: it is read at once, however many shapes there are.
+/// Whether the text contains any credential prefix. One pass covers all formats.
 pub(super) fn may_hold(text: &str) -> bool {
     let is_key = |at: usize| text[at + TWILIO.len()..].bytes().take(32).all(is_any_hex);
     let mut keys = memchr::memmem::find_iter(text.as_bytes(), TWILIO);
@@ -189,7 +189,7 @@ pub(super) fn may_hold(text: &str) -> bool {
         || keys.any(is_key)
 }
 
-/// None where the processor has no instructions for it.
+/// `None` if the CPU lacks the required SIMD instructions.
 static BEGINNINGS: LazyLock<Option<packed::Searcher>> = LazyLock::new(|| {
     let starts = SHAPES.iter().map(|shape| shape.start);
     let starts = starts.filter(|start| *start != TWILIO);
@@ -207,7 +207,7 @@ pub(super) fn find(text: &str) -> Option<Found> {
         .or_else(|| private_key(text))
 }
 
-/// The first text that has the shape of a credential and is none: that of a documentation, or one made of crosses.
+/// Finds the first example or dummy value in a credential format.
 pub(super) fn example(text: &str) -> Option<Found> {
     if text.len() < 20 || !may_hold(text) {
         return None;
@@ -224,7 +224,7 @@ fn of_provider(text: &str, is_meant: fn(&str) -> bool) -> Option<Found> {
     })
 }
 
-/// The shapes by the first byte of their start: a text is walked once, however many shapes there are.
+/// The formats by their first byte, so that one pass covers them all.
 static BY_FIRST: LazyLock<Vec<Vec<&Shape>>> = LazyLock::new(|| {
     let mut shapes = vec![Vec::new(); 256];
     for shape in SHAPES {
@@ -251,7 +251,7 @@ impl Shape {
     }
 }
 
-/// Whether somebody's machine made it: an example repeats itself, or says that it is one.
+/// Whether the text looks generated. Examples are repetitive or say that they are examples.
 pub(super) fn is_random(body: &str) -> bool {
     let mut seen = [false; 256];
     body.bytes().for_each(|byte| seen[byte as usize] = true);
@@ -260,7 +260,7 @@ pub(super) fn is_random(body: &str) -> bool {
     distinct >= 8 && !EXAMPLES.iter().any(|word| body.contains(word))
 }
 
-/// What nobody's machine makes.
+/// Fragments that identify an example.
 const EXAMPLES: &[&str] = &["example", "placeholder", "xxxxxxxx"];
 
 /// Three parts of URL-safe Base64, the first two of which begin with `{"`.
@@ -280,7 +280,7 @@ fn jwt(text: &str) -> Option<Found> {
     })
 }
 
-/// A private key in PEM that is not encrypted, with something in it.
+/// Finds an unencrypted, non-empty PEM private key.
 fn private_key(text: &str) -> Option<Found> {
     memchr::memmem::find_iter(text.as_bytes(), PEM).find_map(|at| {
         let rest = text.get(at + PEM.len()..)?;

@@ -1,4 +1,4 @@
-//! ServiceAccounts: which pods run under them, and whether anything gives them rights.
+//! Indexes ServiceAccounts with their pods and bindings.
 
 use std::borrow::Cow;
 
@@ -9,9 +9,9 @@ use crate::yaml::Node;
 
 /// The account a pod runs under.
 pub(super) struct Account<'t> {
-    /// Its name; `default` where the pod names none.
+    /// Its name; `default` if the pod sets none.
     pub(super) name: Cow<'t, str>,
-    /// Where the pod names it.
+    /// The pod's reference to it.
     pub(super) node: Option<Node<'t>>,
 }
 
@@ -27,7 +27,7 @@ pub(super) fn of(pod: PodSpec<'_>) -> Account<'_> {
 /// The pods that run under accounts of one name, each with its namespace.
 type Pods<'t> = Vec<(Option<Cow<'t, str>>, PodSpec<'t>)>;
 
-/// What a set says of its accounts, by name. A namespace that is not written may be any.
+/// The ServiceAccounts of a set, by name. An unset namespace matches any.
 #[derive(Default)]
 pub(in crate::checks) struct Accounts<'s, 't> {
     bound: FxHashMap<Cow<'t, str>, Vec<Option<Cow<'t, str>>>>,
@@ -80,7 +80,7 @@ impl<'s, 't> Accounts<'s, 't> {
             .any(|other| may_be_same(other.as_deref(), namespace))
     }
 
-    /// Whether pods of the set run under the account, and each of them says that it wants no token.
+    /// Whether the account has pods in the set and they all disable the token mount.
     pub(super) fn is_refused_by_all(&self, name: &str, namespace: Option<&str>) -> bool {
         let pods = self.pods.get(name).into_iter().flatten();
         let mut same = pods
@@ -89,12 +89,12 @@ impl<'s, 't> Accounts<'s, 't> {
         same.peek().is_some() && same.all(|(_, pod)| says_no(pod.spec))
     }
 
-    /// Whether a pod carries the token of its account: the pod's word counts before the account's.
+    /// Whether a pod mounts its token. The pod's setting overrides the account's.
     pub(in crate::checks) fn gives_token(&self, pod: PodSpec<'_>, namespace: Option<&str>) -> bool {
         wants_token(pod.spec).unwrap_or_else(|| !self.keeps_its_token(&of(pod).name, namespace))
     }
 
-    /// Whether the account itself says that its token is not for every pod.
+    /// Whether the account disables the token mount.
     fn keeps_its_token(&self, name: &str, namespace: Option<&str>) -> bool {
         let declared = self.declared.get(name).into_iter().flatten();
         let mut same =
@@ -103,12 +103,12 @@ impl<'s, 't> Accounts<'s, 't> {
     }
 }
 
-/// Whether a pod or an account says that no token is mounted.
+/// Whether a pod or account sets `automountServiceAccountToken: false`.
 pub(super) fn says_no(node: Node<'_>) -> bool {
     wants_token(node) == Some(false)
 }
 
-/// Whether it says in so many words that one is.
+/// Whether it explicitly sets the field to true.
 pub(super) fn says_yes(node: Node<'_>) -> bool {
     wants_token(node) == Some(true)
 }

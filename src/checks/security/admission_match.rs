@@ -1,4 +1,4 @@
-//! Which objects an admission policy looks at: `matchConstraints` of a policy, `matchResources` of its binding.
+//! Matches objects against a policy's `matchConstraints` and a binding's `matchResources`.
 
 use std::borrow::Cow;
 
@@ -9,7 +9,7 @@ use crate::schema::resources;
 use crate::value::placeholder;
 use crate::yaml::Node;
 
-/// What a set says of kinds and namespaces, gathered once.
+/// An index of the set's CRDs and Namespaces.
 pub(super) struct Gathered<'s, 't> {
     set: &'s ObjectSet<'t>,
     /// By group and kind: the `spec` of its definition.
@@ -61,20 +61,20 @@ impl<'s, 't> Gathered<'s, 't> {
     }
 }
 
-/// An object, and the resource that it is one of.
+/// An object and its API resource.
 pub(super) struct Created<'s, 't> {
     pub(super) object: &'s Object<'t>,
-    /// `deployments`; nothing of a kind whose definition is not there.
+    /// For example `deployments`; `None` if the kind is undefined.
     pub(super) resource: Option<String>,
     pub(super) is_namespaced: bool,
-    /// Nothing where the manifest names none.
+    /// `None` if the manifest sets no namespace.
     pub(super) namespace: Option<String>,
     /// The Namespace of that name, if the set has it.
     pub(super) space: Option<&'s Object<'t>>,
 }
 
 impl<'t> Created<'_, 't> {
-    /// Whether the constraints choose the object for sure.
+    /// Whether the constraints certainly match the object.
     pub(super) fn is_chosen_by(&self, constraints: Node<'t>) -> bool {
         let any = |list: &str| {
             let mut rules = constraints.items_at(list);
@@ -89,7 +89,7 @@ impl<'t> Created<'_, 't> {
             && self.is_in_namespace(constraints.get("namespaceSelector"))
     }
 
-    /// Whether a rule names what the object is one of, and its creation.
+    /// Whether a rule matches the creation of this resource.
     fn is_in(&self, rule: Node<'t>) -> bool {
         let (group, version) = match self.object.api_version.split_once('/') {
             Some((group, version)) => (group, version),
@@ -120,7 +120,7 @@ impl<'t> Created<'_, 't> {
         chooses(selector, self.object.root.get("metadata"))
     }
 
-    /// Objects outside of namespaces are chosen by every selector; a Namespace by its own labels.
+    /// Cluster-scoped objects match every selector. A Namespace matches by its own labels.
     fn is_in_namespace(&self, selector: Option<Node<'t>>) -> bool {
         if selector.is_none_or(|selector| selector.is_empty()) {
             return true;
@@ -136,7 +136,7 @@ impl<'t> Created<'_, 't> {
     }
 }
 
-/// Whether a selector chooses for sure what has these metadata; an absent one chooses everything.
+/// Whether a selector certainly matches this metadata. A missing selector matches everything.
 pub(super) fn chooses(selector: Option<Node<'_>>, metadata: Option<Node<'_>>) -> bool {
     let Some(selector) = selector else {
         return true;

@@ -9,14 +9,14 @@ use crate::rule::{Diagnostic, SetContext};
 use crate::schema::variables;
 use crate::yaml::Node;
 
-/// Policies, and bindings of a policy, that are looked at: with more the work would grow with their number squared.
+/// Maximum number of policies, and of bindings per policy, because the work is quadratic.
 const MOST_POLICIES: usize = 64;
 const MOST_BINDINGS: usize = 16;
-/// Parameters of one object that count, and objects that are looked at to find them.
+/// Maximum number of parameter objects to use and to search.
 const MOST_PARAMS: usize = 16;
 const MOST_CHOSEN: usize = 256;
 
-/// Steps that the expressions of a policy may take for one object.
+/// Maximum evaluation steps per policy and object.
 const STEPS: u64 = 20_000;
 
 pub(crate) fn check(context: &SetContext) {
@@ -37,7 +37,7 @@ pub(crate) fn check(context: &SetContext) {
             .take(MOST_BINDINGS)
             .map(|(_, binding)| policy.bound(context, binding))
             .collect();
-        // No policy looks at policies.
+        // Admission policies do not apply to policies.
         let objects = context.objects.iter().enumerate().filter(|(_, object)| {
             !bindings.is_empty() && object.group() != "admissionregistration.k8s.io"
         });
@@ -67,7 +67,7 @@ fn denies(binding: Node<'_>) -> bool {
     actions.is_some_and(|actions| actions.items().any(|action| action.text() == "Deny"))
 }
 
-/// A policy whose expressions were read.
+/// A policy with parsed expressions.
 struct Policy<'t> {
     index: usize,
     spec: Node<'t>,
@@ -75,14 +75,14 @@ struct Policy<'t> {
     conditions: Vec<Expression>,
     variables: Vec<(String, Expression)>,
     validations: Vec<Validation<'t>>,
-    /// What cannot be evaluated is let through.
+    /// Whether evaluation errors admit the object.
     ignores_failures: bool,
 }
 
-/// A policy's binding, and the objects that may be its parameters.
+/// A binding and its candidate parameter objects.
 struct Bound<'s, 't> {
     resources: Option<Node<'t>>,
-    /// Of the namespace that the binding names, or of that of the object at hand.
+    /// Taken from the binding's namespace, or else from the checked object's.
     params: Option<Vec<&'s Object<'t>>>,
     namespace: Option<String>,
 }
@@ -95,7 +95,7 @@ struct Validation<'t> {
 }
 
 impl<'t> Policy<'t> {
-    /// Nothing of a policy with an expression that cannot be read.
+    /// Returns `None` if an expression cannot be parsed.
     fn read(index: usize, policy: &Object<'t>) -> Option<Self> {
         let spec = policy.root.get("spec")?;
         let parsed =
@@ -129,7 +129,7 @@ impl<'t> Policy<'t> {
         })
     }
 
-    /// The binding with what it leads to.
+    /// Resolves a binding's parameters.
     fn bound<'s>(&self, set: &'s ObjectSet<'t>, binding: &Object<'t>) -> Bound<'s, 't> {
         let kind = self.spec.get("paramKind");
         let namespace = text(binding.root, "/spec/paramRef/namespace");
@@ -175,17 +175,14 @@ impl<'t> Policy<'t> {
         let object = created.object;
         let mark = object.root.at("/metadata/name").unwrap_or(object.root);
         let policy = &context.objects[self.index].name;
-        let message = format!(
-            "the policy `{policy}` denies this {}: {message}",
-            object.kind
-        );
+        let message = format!("policy `{policy}` denies {object}: {message}");
         let violation = context
             .report((at, mark), message)
-            .label((self.index, validation), "this does not hold");
+            .label((self.index, validation), "this validation fails");
         Some(violation)
     }
 
-    /// What the object fails, and the words for it.
+    /// Returns the failing validation and its message.
     fn failed(
         &self,
         created: &Created<'_, 't>,
@@ -228,7 +225,7 @@ impl Validation<'_> {
     }
 }
 
-/// The objects that a binding may give to the policy as `params`, whatever their namespace.
+/// Returns a binding's candidates for `params`, in all namespaces.
 fn params<'s, 't>(
     set: &'s ObjectSet<'t>,
     kind: Node<'t>,
@@ -249,7 +246,7 @@ fn params<'s, 't>(
     chosen.take(MOST_CHOSEN).collect()
 }
 
-/// What is known of the request that creates the object.
+/// Returns the known parts of the request that creates the object.
 fn request(created: &Created<'_, '_>) -> serde_json::Value {
     let object = created.object;
     let (group, version) = object
@@ -270,7 +267,7 @@ fn request(created: &Created<'_, '_>) -> serde_json::Value {
     })
 }
 
-/// The variables of admission. What only a cluster knows is not known.
+/// Binds the admission variables. Values that need a cluster are unknown.
 fn bind<'v, 't: 'v>(
     bindings: &mut Bindings<'v>,
     created: &Created<'_, 't>,

@@ -1,4 +1,4 @@
-//! Containers for which nobody asks for an AppArmor profile.
+//! Containers without an AppArmor profile.
 
 use super::{apparmor_unconfined, security_context};
 use crate::rule::{Anchor, ContainerContext};
@@ -10,7 +10,7 @@ pub(crate) fn check(context: &ContainerContext) {
     let profile = field.or_else(|| apparmor_unconfined::annotation(context.pod, container));
     let is_none = |profile: &Node<'_>| profile.text().eq_ignore_ascii_case("unconfined");
     if profile.as_ref().is_none_or(is_none) {
-        let message = format!("{container} asks for no AppArmor profile");
+        let message = format!("{container} has no AppArmor profile");
         let missing = Anchor::missing(container.node, "securityContext");
         let mark = profile.map_or(missing, Anchor::Value);
         context.report(mark, message);

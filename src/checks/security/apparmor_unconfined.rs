@@ -1,4 +1,4 @@
-//! AppArmor profiles that are switched off, by field or by annotation.
+//! AppArmor profiles that a field or annotation disables.
 
 use super::security_context::{self, Setting};
 use crate::manifest::{Container, PodSpec, Workload};
@@ -6,8 +6,7 @@ use crate::rule::WorkloadContext;
 use crate::value::placeholder;
 use crate::yaml::Node;
 
-/// The annotation of a pod that stands for the field, before the name of a container; the API server copies it into the
-/// field where that is missing (KEP-24).
+/// The prefix of the per-container annotation. The API server copies it to the field if that is unset (KEP-24).
 const ANNOTATION: &str = "container.apparmor.security.beta.kubernetes.io/";
 
 pub(crate) fn check(context: &WorkloadContext) {
@@ -32,7 +31,7 @@ pub(crate) fn check(context: &WorkloadContext) {
             .is_some_and(|key| key.starts_with(ANNOTATION))
             && !is_profile(&text)
         {
-            format!("{whom} is held by no profile: `{text}` is none")
+            format!("{whom} has the invalid AppArmor profile `{text}`")
         } else {
             continue;
         };
@@ -40,14 +39,14 @@ pub(crate) fn check(context: &WorkloadContext) {
     }
 }
 
-/// Whether the annotation may say so; the API server refuses other words.
+/// Whether the API server accepts this annotation value.
 fn is_profile(text: &str) -> bool {
     matches!(text, "" | "runtime/default")
         || text.starts_with("localhost/")
         || placeholder::is_unknown(text)
 }
 
-/// The annotations about containers that have no field of their own.
+/// Returns the annotations of containers that do not set the field.
 fn annotations<'t>(workload: Workload<'_, 't>) -> Vec<Setting<'t>> {
     let containers = security_context::unprivileged(workload.pod);
     let settings = containers.filter_map(|container| {
@@ -62,7 +61,7 @@ fn annotations<'t>(workload: Workload<'_, 't>) -> Vec<Setting<'t>> {
     settings.collect()
 }
 
-/// The annotation about a container.
+/// Returns a container's annotation.
 pub(super) fn annotation<'t>(pod: PodSpec<'t>, container: Container<'t>) -> Option<Node<'t>> {
     let annotations = pod.metadata?.get("annotations")?;
     annotations.get(&format!("{ANNOTATION}{}", container.name()))

@@ -21,7 +21,7 @@ pub(crate) fn check(context: &WorkloadContext) -> Option<()> {
         .find_map(|container| Some((container, writable_mount(container, &volumes)?)));
     let (container, name) = mounting?;
     let message = format!(
-        "{container} is not root and writes to volume `{}`, which belongs to root without an `fsGroup`",
+        "non-root {container} writes to volume `{}` without an `fsGroup`",
         name.text()
     );
     let mark = Anchor::missing(
@@ -52,7 +52,7 @@ fn claimed<'t>(workload: Workload<'_, 't>) -> FxHashSet<String> {
     names.map(|name| name.text().into_owned()).collect()
 }
 
-/// The name of a volume that the container may write to.
+/// Returns the name of a volume that the container can write to.
 fn writable_mount<'t>(container: Container<'t>, volumes: &FxHashSet<String>) -> Option<Node<'t>> {
     let mounts = container.node.items_at("volumeMounts");
     let mut writable = mounts.filter(|mount| mount.bool_at("readOnly") != Some(true));
@@ -70,7 +70,7 @@ fn is_not_root<'t>(pod: PodSpec<'t>, container: Container<'t>) -> bool {
     user.is_some_and(|user| user > 0) || user.is_none() && forbids == Some(true)
 }
 
-/// An init container that is root, and can change the owner.
+/// Whether a root init container can change the owner.
 fn hands_over<'t>(pod: PodSpec<'t>, container: Container<'t>) -> bool {
     let user = security_context::effective(pod, container, "/runAsUser").and_then(Node::as_i64);
     container.role == Role::Init

@@ -1,4 +1,4 @@
-//! Containers around which none of the kernel's walls stands.
+//! Containers without seccomp, AppArmor, SELinux or dropped capabilities.
 
 use super::{apparmor_unconfined, security_context};
 use crate::manifest::{Container, PodSpec};
@@ -10,9 +10,8 @@ pub(crate) fn check(context: &ContainerContext) {
     if is_walled(context.pod, container) {
         return;
     }
-    let message = format!(
-        "{container} asks for none of the kernel's walls: seccomp, AppArmor, SELinux, dropped capabilities"
-    );
+    let message =
+        format!("{container} uses no seccomp, AppArmor or SELinux and drops no capabilities");
     let mark = match container.node.get("securityContext") {
         Some(own) => Anchor::Value(own),
         None => Anchor::missing(container.node, "securityContext"),
@@ -23,7 +22,7 @@ pub(crate) fn check(context: &ContainerContext) {
 fn is_walled<'t>(pod: PodSpec<'t>, container: Container<'t>) -> bool {
     let effective = |pointer| security_context::effective(pod, container, pointer);
     let is_profile = |profile: Node<'_>| profile.text() != "Unconfined";
-    // A pod has none that its containers could inherit.
+    // Capabilities cannot be inherited from the pod.
     let own = container.node.at("/securityContext/capabilities");
     let capabilities = |list| own?.get(list);
     let drops = capabilities("drop").is_some_and(|drop| !drop.is_empty());

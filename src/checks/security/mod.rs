@@ -1,4 +1,4 @@
-//! What a pod may do to its node, and what holds it.
+//! Rules about pod privileges and isolation.
 
 pub(in crate::checks) mod account;
 mod admission_match;

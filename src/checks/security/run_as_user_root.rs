@@ -1,4 +1,4 @@
-//! Containers that ask for user id 0 in so many words.
+//! Containers that explicitly run as user 0.
 
 use super::security_context::{self, Setting};
 use crate::manifest::{Container, PodSpec, Role};
@@ -43,14 +43,14 @@ fn judge<'t>(
     let whom = runs(context, &setting);
     let how = match case {
         Some("daemon-set") => " on every node",
-        Some("user-namespace") => ", if only inside its user namespace",
+        Some("user-namespace") => " inside its user namespace",
         _ => "",
     };
     setting.violation(context, case, format!("{whom} as root{how}"));
     Some(())
 }
 
-/// Root that must not be root: the kubelet does not start such a container.
+/// Reports user 0 together with `runAsNonRoot`, which the kubelet refuses to start.
 fn contradiction<'c, 't>(
     context: &'c WorkloadContext<'_, 't>,
     pod: PodSpec<'t>,
@@ -62,11 +62,10 @@ fn contradiction<'c, 't>(
     };
     let forbidding = setting.counts_for.iter().find_map(forbids)?;
     let whom = setting.speaker(context);
-    let message =
-        format!("{whom} is told to be root and must not be: the kubelet does not start it");
+    let message = format!("{whom} cannot start with both `runAsUser: 0` and `runAsNonRoot: true`");
     let violation = setting
         .violation(context, Some("contradiction"), message)
-        .label(forbidding, "it must not be root");
+        .label(forbidding, "root forbidden here");
     Some(violation)
 }
 
@@ -78,7 +77,7 @@ fn runs(context: &WorkloadContext, setting: &Setting<'_>) -> String {
     }
 }
 
-/// Commands that take root, and that an init container runs to make a place ready for those who have none.
+/// Setup commands for which an init container needs root.
 const TAKE_ROOT: &[&str] = &[
     "chown", "chmod", "chgrp", "setfacl", "sysctl", "modprobe", "ulimit",
 ];

@@ -1,10 +1,10 @@
-//! System call filters that are switched off, by field or, before Kubernetes 1.19, by annotation.
+//! Seccomp profiles that a field disables, or an annotation before Kubernetes 1.19.
 
 use super::security_context::{self, Setting};
 use crate::manifest::Workload;
 use crate::rule::WorkloadContext;
 
-/// The first minor version with the field (KEP-135); those before know the annotations alone.
+/// The first minor version with the field (KEP-135). Older versions use only annotations.
 const FIELD_SINCE: u8 = 19;
 
 pub(crate) fn check(context: &WorkloadContext) {
@@ -24,8 +24,7 @@ pub(crate) fn check(context: &WorkloadContext) {
     for setting in settings {
         if matches!(&*setting.node.text(), "Unconfined" | "unconfined") {
             let whom = setting.speaker(context);
-            let message =
-                format!("{whom} may make every system call{place}: its filter is switched off");
+            let message = format!("{whom} runs without seccomp{place}");
             setting.violation(context, case, message);
         }
     }

@@ -1,4 +1,4 @@
-//! Accounts with rights under which several workloads run.
+//! Bound ServiceAccounts that several workloads share.
 
 use std::borrow::Cow;
 
@@ -32,11 +32,11 @@ pub(crate) fn check(context: &SetContext) {
             continue;
         };
         let message = format!(
-            "{} `{}` shares ServiceAccount `{}`, and its rights, with {} `{}`",
+            "{} `{}` shares ServiceAccount `{}` with {} `{}`",
             object.kind, object.name, account.name, other.object.kind, other.object.name
         );
         context
             .report(node, message)
-            .label((other.index, *place), "and here");
+            .label((other.index, *place), "also used here");
     }
 }

@@ -1,4 +1,4 @@
-//! Tokens of the API server in pods that may not need one.
+//! ServiceAccount tokens in pods that might not need them.
 
 use super::account::{self, Accounts};
 use crate::manifest::Workload;
@@ -27,11 +27,11 @@ fn pod<'t>(
         return;
     }
     let (case, rights) = match accounts.is_bound(&account.name, namespace) {
-        true => ("bound", "has rights"),
-        false => ("pod", "nothing here gives any rights"),
+        true => ("bound", "is bound to a role"),
+        false => ("pod", "has no known role"),
     };
     let message = format!(
-        "{} `{}` carries a token of ServiceAccount `{}`, which {rights}",
+        "{} `{}` mounts the token of `{}`, which {rights}",
         workload.object.kind, workload.object.name, account.name
     );
     let mark = match account.node {
@@ -41,7 +41,7 @@ fn pod<'t>(
     context.report(mark, message).case(case).likely();
 }
 
-/// A token that the pod asks for in so many words, and so needs.
+/// Whether the pod explicitly mounts a token, and therefore needs it.
 fn mounts_a_token(workload: Workload<'_, '_>) -> bool {
     let sources = workload
         .pod
@@ -53,14 +53,14 @@ fn mounts_a_token(workload: Workload<'_, '_>) -> bool {
 
 fn declared(context: &ObjectContext, accounts: &Accounts<'_, '_>) -> Option<()> {
     let object = Some(context.object).filter(|object| object.is("", "ServiceAccount"))?;
-    // One that somebody made is there to be used; `default` is what pods get unasked.
+    // A custom account is meant to be used, but pods get `default` implicitly.
     let is_meant = object.name != "default" && !account::says_yes(object.root);
     let is_off = is_meant
         || account::says_no(object.root)
         || accounts.is_refused_by_all(&object.name, object.namespace.as_deref());
     let name = object.root.at("/metadata/name").filter(|_| !is_off)?;
     let message = format!(
-        "ServiceAccount `{}` gives its token to every pod that does not say no",
+        "ServiceAccount `{}` mounts its token in pods by default",
         object.name
     );
     context.report(name, message).case("service-account");

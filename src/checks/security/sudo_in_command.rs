@@ -1,4 +1,4 @@
-//! Commands that turn somebody into root.
+//! Commands that call `sudo`.
 
 use crate::rule::ContainerContext;
 use crate::yaml::Node;
@@ -12,7 +12,7 @@ pub(crate) fn check(context: &ContainerContext) {
     }
 }
 
-/// Everything the container runs: its command with its arguments, its hooks, its probes. Each word by word.
+/// Returns the words of the container's command, hooks and probes.
 fn commands(container: Node<'_>) -> Vec<Vec<Node<'_>>> {
     let main = ["command", "args"].map(|list| container.get(list).map(words).unwrap_or_default());
     let places = [
@@ -34,7 +34,7 @@ fn words(command: Node<'_>) -> Vec<Node<'_>> {
     command.items().collect()
 }
 
-/// The word that calls it: the first one, or a shell's script.
+/// Returns the word that calls `sudo`: the first word or a shell script.
 fn calling<'t>(command: &[Node<'t>]) -> Option<Node<'t>> {
     let is_before = |word: &&Node<'_>| {
         let word = word.text();
@@ -43,7 +43,7 @@ fn calling<'t>(command: &[Node<'t>]) -> Option<Node<'t>> {
     let command = &command[command.iter().take_while(is_before).count()..];
     let first = *command.first()?;
     let program = first.text();
-    // A whole command line in one word starts nothing, and says what was meant.
+    // A whole command line in one word does not run, but shows the intent.
     if program.split_whitespace().next().is_some_and(is_sudo) {
         return Some(first);
     }
@@ -71,7 +71,7 @@ fn is_sudo(word: &str) -> bool {
     matches!(word, "sudo" | "/usr/bin/sudo" | "/bin/sudo")
 }
 
-/// Programs that start what follows them.
+/// Wrappers that run their arguments.
 const STARTERS: &[&str] = &["catatonit", "dumb-init", "env", "nohup", "tini"];
 
 /// Words after which a shell expects a command.
@@ -79,7 +79,7 @@ const BEFORE_COMMANDS: &[&str] = &[
     "then", "do", "else", "if", "while", "until", "!", "exec", "time", "{",
 ];
 
-/// Whether a line of the script has it where a command stands. Lines of a here-document are taken for commands too.
+/// Whether a script has `sudo` in command position. Here-document lines also count as commands.
 fn script_calls(script: &str) -> bool {
     let script = script.replace("\\\n", " ");
     let lines = script

@@ -1,4 +1,4 @@
-//! Containers of Windows pods that are processes of their node.
+//! Windows HostProcess containers.
 
 use super::security_context;
 use crate::rule::WorkloadContext;
@@ -17,10 +17,10 @@ pub(crate) fn check(context: &WorkloadContext) {
         if setting.node.as_bool() == Some(true) {
             let whom = setting.speaker(context);
             let what = match setting.container {
-                Some(_) => "a process",
-                None => "processes",
+                Some(_) => "a host process",
+                None => "host processes",
             };
-            let message = format!("{whom} runs as {what} of {node}, with access to all of it");
+            let message = format!("{whom} runs as {what} with full access to {node}");
             setting.violation(context, case, message);
         }
     }

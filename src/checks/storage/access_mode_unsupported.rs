@@ -1,4 +1,4 @@
-//! Claims that the driver of their class does not serve.
+//! Claims with a mode that their driver does not support.
 
 use super::one_node::is_of;
 use crate::finding::{Confidence, Severity};
@@ -25,7 +25,7 @@ pub(crate) fn check(context: &ObjectContext) {
             spec,
             edge: None,
         };
-        // It takes a volume that somebody made.
+        // The claim binds to a static volume.
         if spec.get("volumeName").is_some() || spec.get("selector").is_some() {
             continue;
         }
@@ -50,7 +50,10 @@ fn judge<'t>(
                 && is_of(class, VolumeTrait::OneNodeFileSystem)
                 && !is_shared(set, driver) =>
         {
-            let message = format!("`{driver}` makes no volume that several nodes write to");
+            let message = format!(
+                "{} needs shared volumes, which `{driver}` lacks",
+                context.object
+            );
             ("many-nodes", many, message)
         }
         _ => {
@@ -58,14 +61,17 @@ fn judge<'t>(
             (
                 "block",
                 mode,
-                format!("`{driver}` makes file systems, no block devices"),
+                format!(
+                    "{} needs block volumes, which `{driver}` lacks",
+                    context.object
+                ),
             )
         }
     };
     let label = class.edge.map(|edge| {
         let root = set.objects[edge.to.object].root;
         let node = root.get("provisioner").unwrap_or(edge.to.node);
-        let words = format!("class `{}` is its", class.name);
+        let words = format!("provisioner of class `{}`", class.name);
         label_in(set, edge.to.object, node, words)
     });
     // A class that is not in the set is known by its name alone.
@@ -83,7 +89,7 @@ fn judge<'t>(
     Some(())
 }
 
-/// Whether local-path is told of a directory that all nodes share.
+/// Whether local-path is configured with a shared directory.
 ///
 /// <https://github.com/rancher/local-path-provisioner#configuration>
 fn is_shared(set: &ObjectSet<'_>, driver: &str) -> bool {

@@ -1,4 +1,4 @@
-//! Claims that go with what made them.
+//! Claims that are deleted with their workload.
 
 use super::database::is_cache;
 use super::precious::KEEPERS;
@@ -45,21 +45,18 @@ fn stateful_set<'t>(context: &ObjectContext<'_, 't>) -> Option<()> {
         .at("/spec/persistentVolumeClaimRetentionPolicy")?;
     for (field, when) in [
         ("whenDeleted", "it is deleted"),
-        ("whenScaled", "it is scaled down, to zero for a repair too"),
+        ("whenScaled", "it is scaled down"),
     ] {
         let Some(value) = policy.get(field).filter(|value| value.text() == "Delete") else {
             continue;
         };
-        let message = format!(
-            "the data of `{}` is deleted when {when}",
-            context.object.name
-        );
+        let message = format!("{} deletes its claims when {when}", context.object);
         context.report(value, message).case("stateful-set");
     }
     Some(())
 }
 
-/// The default of the operator deletes, too.
+/// The operator deletes claims by default.
 ///
 /// <https://www.elastic.co/docs/deploy-manage/deploy/cloud-on-k8s/volume-claim-templates>
 fn elasticsearch<'t>(context: &ObjectContext<'_, 't>) -> Option<()> {
@@ -72,17 +69,14 @@ fn elasticsearch<'t>(context: &ObjectContext<'_, 't>) -> Option<()> {
         Anchor::missing(spec, "volumeClaimDeletePolicy"),
         Anchor::Value,
     );
-    let message = format!(
-        "the volumes of `{}` are deleted with it",
-        context.object.name
-    );
+    let message = format!("deleting {} also deletes its volumes", context.object);
     context.report(mark, message).case("elasticsearch");
     Some(())
 }
 
 fn switch<'t>(context: &ObjectContext<'_, 't>, parent: Node<'t>, field: &str) -> Option<()> {
     let value = parent.get(field)?;
-    let message = format!("the data of `{}` is deleted with it", context.name());
+    let message = format!("deleting {} also deletes its data", context.object);
     if value.as_bool() == Some(true) {
         context.report(value, message).case("operator");
     }

@@ -1,4 +1,4 @@
-//! The databases that a pod runs, and what is mounted where their data is.
+//! Finds a pod's databases and the volumes behind their data.
 
 use std::borrow::Cow;
 
@@ -14,16 +14,16 @@ pub(super) struct Server<'t> {
     pub(super) container: Container<'t>,
     /// The `image` field.
     pub(super) image: Node<'t>,
-    /// Where the data is; all the places where it may be, when the version is not known.
+    /// The data directory, or all candidates if the version is unknown.
     pub(super) directories: Vec<String>,
-    /// Whether the container is told where; else it is the image's default.
+    /// Whether the container overrides the image's default directory.
     pub(super) is_told: bool,
-    /// Whether it reads a file of settings, which may say another place.
+    /// Whether it reads a configuration file, which might set another directory.
     pub(super) has_settings: bool,
     mounts: Vec<Mount<'t>>,
 }
 
-/// A volume at a place of the container.
+/// A volume mount.
 #[derive(Clone)]
 pub(super) struct Mount<'t> {
     /// The `mountPath` field.
@@ -32,22 +32,22 @@ pub(super) struct Mount<'t> {
     pub(super) path: String,
     /// The volume's name.
     pub(super) volume: Cow<'t, str>,
-    /// How long what is written there lives.
+    /// The lifetime of its data.
     pub(super) life: VolumeLifetime<'t>,
 }
 
-/// How long what is written to a volume lives.
+/// The lifetime of a volume's data.
 #[derive(Clone, Copy)]
 pub(super) enum VolumeLifetime<'t> {
-    /// As long as the pod; with the field of the volume that says so.
+    /// As long as the pod, with the volume's source field.
     Pod(Node<'t>),
     /// Longer than the pod.
     Longer,
-    /// It is for nobody's data, or not known.
+    /// Unknown, or not meant for data.
     Other,
 }
 
-/// Registries where the images are the official ones.
+/// Registries that host official images.
 const REGISTRIES: &[&str] = &[
     "docker.elastic.co",
     "docker.io",
@@ -59,7 +59,7 @@ const REGISTRIES: &[&str] = &[
     "registry-1.docker.io",
 ];
 
-/// The databases of the pod that is asked about. None of one that is run once, or is by its name for tests or a cache.
+/// Returns the pod's databases. Skips run-once pods and those named as tests or caches.
 pub(super) fn servers<'t>(context: &ObjectContext<'_, 't>) -> Vec<Server<'t>> {
     let Some(workload) = context.as_workload() else {
         return Vec::new();
@@ -82,7 +82,7 @@ fn is_by_name_for_nothing(workload: Workload<'_, '_>) -> bool {
     name.contains("test") || name.contains("cache")
 }
 
-/// Whether the pods of a workload keep nothing that somebody would miss: by its name, or since its databases are caches.
+/// Whether a workload's name or configuration shows that its data is disposable.
 pub(super) fn is_cache(workload: Workload<'_, '_>) -> bool {
     let is_it = |container: Container<'_>| {
         let text = container.node.text_at("image")?;
@@ -121,7 +121,7 @@ impl<'t> Server<'t> {
         })
     }
 
-    /// The mount that holds a directory: of those at or above it the nearest.
+    /// Returns the closest mount at or above a directory.
     pub(super) fn mount_of(&self, directory: &str) -> Option<&Mount<'t>> {
         let above = self
             .mounts
@@ -138,7 +138,7 @@ impl<'t> Server<'t> {
     }
 }
 
-/// Flags that name a file of settings: those of PostgreSQL, MySQL and MariaDB, MongoDB.
+/// The configuration file flags of PostgreSQL, MySQL, MariaDB and MongoDB.
 const SETTINGS: &[&str] = &[
     "config_file=",
     "--config",
@@ -152,7 +152,7 @@ fn names_settings(words: &[Cow<'_, str>]) -> bool {
 }
 
 impl Mount<'_> {
-    /// Whether files of settings lie there: `/etc/mysql/conf.d`, `/etc/my.cnf`, `/etc/mongod.conf`.
+    /// Whether the path holds configuration: `/etc/mysql/conf.d`, `/etc/my.cnf`, `/etc/mongod.conf`.
     fn is_settings(&self) -> bool {
         let mut places = ["/etc/my", "/etc/mariadb", "/etc/mongo"].iter();
         matches!(self.life, VolumeLifetime::Other)
@@ -189,7 +189,7 @@ fn is_server(database: &Database, container: Container<'_>, words: &[Cow<'_, str
     is_named || container.node.get("command").is_none() && program.starts_with('-')
 }
 
-/// Whether it is a member that keeps no data, or a cache: what is lost then is nothing.
+/// Whether the container is a cache or a member without data.
 fn is_without_data(database: &Database, container: Container<'_>, words: &[Cow<'_, str>]) -> bool {
     let says = |what: &str| words.iter().any(|word| word.contains(what));
     let variable = |name: &str| {
@@ -221,7 +221,7 @@ fn is_without_data(database: &Database, container: Container<'_>, words: &[Cow<'
     }
 }
 
-/// Where the container is told to keep the data; `None` within for not at all, `None` for what is not known.
+/// Returns the configured data directory; `Some(None)` if it is unset, and `None` if it is unknown.
 fn told<'t>(
     database: &Database,
     container: Container<'t>,
@@ -249,7 +249,7 @@ fn told<'t>(
     }
 }
 
-/// Where the image keeps the data by itself.
+/// Returns the image's default data directories.
 fn defaults(database: &Database, tag: Option<&str>) -> Vec<String> {
     let major = tag.and_then(major);
     match (&database.directory, major) {
@@ -258,7 +258,7 @@ fn defaults(database: &Database, tag: Option<&str>) -> Vec<String> {
             let directory = if major <= *last { before } else { after };
             vec![directory.replace("{}", &major.to_string())]
         }
-        // The newer one stands for all newer ones: they share what is above it.
+        // One newer version represents them all, because they share a parent directory.
         (Directory::Since(last, before, after), None) => vec![
             (*before).to_owned(),
             after.replace("{}", &(last + 1).to_string()),
@@ -274,7 +274,7 @@ fn defaults(database: &Database, tag: Option<&str>) -> Vec<String> {
     }
 }
 
-/// `16-alpine` is 16; `2.17.2-pg16` and `pg16` are 16 too.
+/// Returns 16 for `16-alpine`, `2.17.2-pg16` and `pg16`.
 fn major(tag: &str) -> Option<u32> {
     let number = match tag.rfind("pg") {
         Some(at) => &tag[at + 2..],

@@ -1,4 +1,4 @@
-//! Databases whose files are on a file server.
+//! Databases on a network file system.
 
 use super::database;
 use super::one_node::is_of;
@@ -44,11 +44,11 @@ pub(crate) fn check(context: &WorkloadContext) {
     }
 }
 
-/// A volume that a file server keeps.
+/// A volume on a network file system.
 struct Remote<'t> {
-    /// Where it is named, in the pod.
+    /// Its location in the pod.
     mark: Anchor<'static, 't>,
-    /// What says that it is on a server.
+    /// The evidence that it is a network file system.
     label: Option<Label>,
     how: String,
 }
@@ -62,8 +62,8 @@ impl<'t> Remote<'t> {
         mount: Node<'t>,
     ) {
         let name = container.name();
-        let message = format!("{what} of container `{name}` keeps its files {}", self.how);
-        let mut labels = vec![context.label(Anchor::Value(mount), "its files are here")];
+        let message = format!("{what} in container `{name}` stores its data {}", self.how);
+        let mut labels = vec![context.label(Anchor::Value(mount), "data stored here")];
         labels.extend(self.label);
         context
             .report(self.mark, message)
@@ -85,7 +85,7 @@ fn remote<'s, 't>(
             return Some(Remote {
                 mark: Anchor::Key(source),
                 label: None,
-                how: "on a file server".to_owned(),
+                how: "on a network file system".to_owned(),
             });
         }
     }
@@ -97,7 +97,7 @@ fn remote<'s, 't>(
     of_volume(context, claim, mark).or_else(|| of_class(context, claim, mark))
 }
 
-/// A claim of the one volume that the set describes.
+/// Checks a claim that is bound to a PersistentVolume in the set.
 fn of_volume<'t>(
     context: &WorkloadContext<'_, 't>,
     claim: Claim<'t>,
@@ -114,13 +114,8 @@ fn of_volume<'t>(
     };
     Some(Remote {
         mark: Anchor::Value(mark),
-        label: Some(label_in(
-            context,
-            index,
-            of,
-            "its volume is on a file server",
-        )),
-        how: format!("in volume `{name}`, which is on a file server"),
+        label: Some(label_in(context, index, of, "network file system")),
+        how: format!("on the network file system `{name}`"),
     })
 }
 
@@ -140,20 +135,17 @@ fn of_class<'t>(
             context,
             edge.to.object,
             provisioner,
-            "its volumes are on a file server",
+            "provisions network file systems",
         )
     });
     Some(Remote {
         mark: Anchor::Value(mark),
         label,
-        how: format!(
-            "in a volume of class `{}`, which is on a file server",
-            class.name
-        ),
+        how: format!("in the network file class `{}`", class.name),
     })
 }
 
-/// What keeps files below a place that no file server should keep: Prometheus, or SQLite as the environment says.
+/// Returns Prometheus or SQLite if either stores files below the mount.
 fn files_of(container: Container<'_>, mount: &str) -> Option<&'static str> {
     let image = container.node.get("image")?.text();
     let is_below = |file: &str| path::is_at_or_below(&path::clean(file), mount);
@@ -178,7 +170,7 @@ fn prometheus_directory(container: Container<'_>) -> String {
     told.next().unwrap_or_else(|| "/prometheus/data".to_owned())
 }
 
-/// The file of a database that a value names: `sqlite:////data/app.db`, `/data/app.sqlite3`.
+/// Returns the database file in a value such as `sqlite:////data/app.db` or `/data/app.sqlite3`.
 fn sqlite_file(value: &str) -> Option<String> {
     let value = value.split('?').next()?;
     let (scheme, file) = match value.split_once(':') {

@@ -1,11 +1,11 @@
-//! Databases whose data goes with the pod.
+//! Databases on ephemeral storage.
 
 use super::database::{self, Server, VolumeLifetime};
 use crate::rule::{Anchor, WorkloadContext};
 
 pub(crate) fn check(context: &WorkloadContext) {
     for server in database::servers(context) {
-        // With a lasting volume in the wrong place, that place is the fault.
+        // `database-volume-misses-data-dir` reports a persistent volume at the wrong path.
         if server.lasting().next().is_none() {
             violation(context, &server);
         }
@@ -21,18 +21,21 @@ fn violation<'t>(context: &WorkloadContext<'_, 't>, server: &Server<'t>) -> Opti
         .collect();
     let (name, container) = (server.database.name, server.container.name());
     let violation = match mounts.first() {
-        None => context.report(server.image, format!(
-                "{name} of container `{container}` keeps its data in `{directory}`, where no volume is: it is gone with the container"
-            )),
+        None => context.report(
+            server.image,
+            format!("{name} in container `{container}` has no volume for `{directory}`"),
+        ),
         Some(mount) => {
             let VolumeLifetime::Pod(source) = mount.life else {
                 return None;
             };
             let message = format!(
-                "{name} of container `{container}` keeps its data in volume `{}`, which is gone with the pod",
+                "{name} in container `{container}` stores its data in the ephemeral volume `{}`",
                 mount.volume
             );
-            context.report(Anchor::Key(source), message).label(mount.node, "its data is here")
+            context
+                .report(Anchor::Key(source), message)
+                .label(mount.node, "data stored here")
         }
     };
     violation

@@ -1,34 +1,34 @@
-//! Databases, as their official images run them.
+//! Facts about official database images.
 
-/// A program that keeps data, and where it does so.
+/// A database and the location of its data.
 pub(super) struct Database {
-    /// What people call it.
+    /// Its name in messages.
     pub(super) name: &'static str,
-    /// Repositories of its official and vendor's images; those of Docker Hub without `library/`.
+    /// Its official and vendor image repositories, without Docker Hub's `library/`.
     pub(super) repositories: &'static [&'static str],
-    /// Where its data is unless it is told otherwise.
+    /// Its default data directory.
     pub(super) directory: Directory,
-    /// Variables that tell it otherwise.
+    /// Variables that override the directory.
     pub(super) variables: &'static [&'static str],
-    /// Flags that tell it otherwise.
+    /// Flags that override the directory.
     pub(super) flags: &'static [&'static str],
-    /// What its server is called; the image's own entrypoint aside.
+    /// The names of its server binaries, other than the image's entrypoint.
     pub(super) servers: &'static [&'static str],
-    /// A directory of the image that is a volume of its own: what is mounted above it is hidden there.
+    /// Whether the image declares the directory as a volume, which hides mounts above it.
     pub(super) image_volume: bool,
-    /// Whether many run it as a mere cache or a queue that may be lost.
+    /// Whether it is often used as a disposable cache or queue.
     pub(super) may_be_lost: bool,
 }
 
-/// Where data is.
+/// A default data directory.
 pub(super) enum Directory {
-    /// In one place.
+    /// A fixed path.
     At(&'static str),
-    /// In the first place up to this major version, then in the second, with the major version for `{}`.
+    /// The first path up to this major version, then the second, with `{}` replaced by the major version.
     Since(u32, &'static str, &'static str),
     /// By major version; not known for others.
     By(&'static [(u32, &'static str)]),
-    /// Wherever it is told.
+    /// No default: it must be configured.
     Told,
 }
 

@@ -1,4 +1,4 @@
-//! Databases with a lasting volume that their data is not in.
+//! Databases whose persistent volume does not cover their data.
 
 use super::database::{self, Mount, Server};
 use crate::rule::{Diagnostic, WorkloadContext};
@@ -6,14 +6,14 @@ use crate::value::path;
 
 pub(crate) fn check(context: &WorkloadContext) {
     for server in database::servers(context) {
-        // Of a version that is not known, the directory is not.
+        // The directory is known only if the version is.
         if let [directory] = server.directories.as_slice() {
             beside(context, &server, directory).or_else(|| hidden(context, &server, directory));
         }
     }
 }
 
-/// Nothing is mounted where the data is.
+/// Reports a data directory without a mount.
 fn beside<'c, 't>(
     context: &'c WorkloadContext<'_, 't>,
     server: &Server<'t>,
@@ -24,13 +24,13 @@ fn beside<'c, 't>(
     }
     let mount = server.lasting().next()?;
     let message = format!(
-        "volume `{}` is mounted beside the data of {}, which is in `{directory}`",
+        "volume `{}` does not cover the {} data in `{directory}`",
         mount.volume, server.database.name
     );
     Some(violation(context, server, mount, "beside", message))
 }
 
-/// The image's own volume lies over the one that is mounted above it.
+/// Reports an image volume that hides the mount above it.
 fn hidden<'c, 't>(
     context: &'c WorkloadContext<'_, 't>,
     server: &Server<'t>,
@@ -43,13 +43,13 @@ fn hidden<'c, 't>(
         return None;
     }
     let message = format!(
-        "the data of {} is not in volume `{}`: over `{own}` lies a volume of the image itself, which is gone with the container",
-        server.database.name, mount.volume
+        "volume `{}` is hidden by the {} image's volume at `{own}`",
+        mount.volume, server.database.name
     );
     Some(violation(context, server, mount, "hidden", message))
 }
 
-/// The directory that the image declares a volume, where it is known: the default one.
+/// Returns the directory that the image declares as a volume, if known.
 fn own_volume(server: &Server<'_>, directory: &str) -> Option<String> {
     if !server.database.image_volume || server.is_told {
         return None;
@@ -72,5 +72,5 @@ fn violation<'c, 't>(
         .report(mount.node, message)
         .case(case)
         .container(server.container)
-        .label(server.image, "this image says where the data is")
+        .label(server.image, "image determines the data directory")
 }

@@ -1,4 +1,4 @@
-//! Claims that leave their class to a cluster which has two defaults, or none.
+//! Clusters with two default StorageClasses, or none.
 
 use crate::rule::{Anchor, SetContext};
 
@@ -15,7 +15,7 @@ pub(crate) fn check(context: &SetContext) {
         entry.unwrap_or(context.objects[index].root)
     };
     match graph.default_classes() {
-        // Who runs the cluster may have put a default there.
+        // The cluster's provider might supply a default.
         [] if context.cluster.complete
             && context.cluster.managed.is_none()
             && !graph.is_patched() =>
@@ -25,10 +25,9 @@ pub(crate) fn check(context: &SetContext) {
         [first, rest @ ..] => {
             for &index in rest.iter() {
                 let (one, other) = (&context.objects[*first].name, &context.objects[index].name);
-                let words = format!("`{one}` is the default here");
-                let message = format!(
-                    "`{one}` and `{other}` are both the default class: the newer one is used"
-                );
+                let words = format!("`{one}` marked as default here");
+                let message =
+                    format!("StorageClasses `{one}` and `{other}` are both marked as the default");
                 context
                     .report((index, mark(index)), message)
                     .case("two-defaults")
@@ -39,7 +38,7 @@ pub(crate) fn check(context: &SetContext) {
     }
 }
 
-/// Claims of a set that holds everything, classes included.
+/// Reports classless claims in a complete set.
 fn without_default(context: &SetContext) {
     let mut objects = context.objects.iter();
     if !objects.any(|object| object.is("storage.k8s.io", "StorageClass")) {
@@ -50,13 +49,13 @@ fn without_default(context: &SetContext) {
         let Some(spec) = object.root.get("spec").filter(|_| is_claim) else {
             continue;
         };
-        // An empty name asks for a volume that somebody makes.
+        // An empty class name requests a static volume.
         if spec.get("storageClassName").is_some() || spec.get("volumeName").is_some() {
             continue;
         }
         let mark = Anchor::missing(spec, "storageClassName");
         let message = format!(
-            "claim `{}` names no class, and cluster `{}` has no default one",
+            "claim `{}` has no class, and cluster `{}` has no default class",
             object.name, context.cluster.name
         );
         context

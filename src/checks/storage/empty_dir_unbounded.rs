@@ -1,4 +1,4 @@
-//! Empty directories that may fill the memory or the disk of the node.
+//! `emptyDir` volumes without an effective size limit.
 
 use crate::manifest::Container;
 use crate::rule::{Anchor, WorkloadContext};
@@ -48,7 +48,7 @@ fn limit<'t>(container: Container<'t>, resource: &str) -> Option<Node<'t>> {
     container.node.at("/resources/limits")?.get(resource)
 }
 
-/// Whether the pod as a whole, or its namespace for each container, has a memory limit.
+/// Whether a pod-level limit or a namespace default bounds the memory.
 fn is_limited_from_outside(context: &WorkloadContext) -> bool {
     let namespace = context.object.namespace.as_deref();
     context.node.at("/resources/limits/memory").is_some()
@@ -67,11 +67,8 @@ fn memory<'t>(
     if is_limited_from_outside(context) {
         return None;
     }
-    let words = format!(
-        "container `{}` mounts it and has no memory limit",
-        unlimited.name()
-    );
-    let message = format!("volume `{volume}` may take all the memory of the node");
+    let words = format!("container `{}` has no memory limit", unlimited.name());
+    let message = format!("volume `{volume}` can use all memory of the node");
     context
         .report(medium?, message)
         .case("memory")
@@ -96,11 +93,11 @@ fn above_limit<'t>(
     if may <= most {
         return None;
     }
-    let words = format!(
-        "container `{}` is killed at its limit before",
-        container.name()
+    let words = format!("memory limit of container `{}`", container.name());
+    let message = format!(
+        "size limit `{}` of volume `{volume}` exceeds the container's memory limit",
+        size.text()
     );
-    let message = format!("volume `{volume}` never gets as large as `{}`", size.text());
     context
         .report(size, message)
         .case("above-limit")
@@ -118,6 +115,6 @@ fn disk<'t>(
     if source.get("sizeLimit").is_some() || mounting.is_empty() || mounting.iter().all(is_limited) {
         return;
     }
-    let message = format!("volume `{volume}` may fill the disk of the node");
+    let message = format!("volume `{volume}` can fill the node's disk");
     context.report(Anchor::Key(source), message).case("disk");
 }

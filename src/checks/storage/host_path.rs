@@ -1,4 +1,4 @@
-//! The `hostPath` volumes of a pod, who mounts them, and what the pod is for.
+//! Reads a pod's `hostPath` volumes, their mounts and the pod's purpose.
 
 use std::borrow::Cow;
 
@@ -13,7 +13,7 @@ use crate::yaml::Node;
 pub(in crate::checks) struct HostPath<'t> {
     /// The `path` field.
     pub(super) node: Node<'t>,
-    /// The path as the kernel resolves it; `/var/run` is `/run`, which it links to everywhere.
+    /// The resolved path. `/var/run` becomes `/run`, which it always links to.
     pub(in crate::checks) path: String,
     /// The volume's name.
     pub(in crate::checks) volume: Cow<'t, str>,
@@ -27,33 +27,33 @@ pub(in crate::checks) struct Mount<'t> {
     pub(super) node: Node<'t>,
     /// The container's name.
     pub(super) container: Cow<'t, str>,
-    /// Whether the container may write; so it is unless it says otherwise.
+    /// Whether the mount is writable, which is the default.
     pub(super) is_writable: bool,
 }
 
-/// What a pod is for, as far as its kind tells.
+/// The purpose of a pod.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Owner {
     /// One on every node.
     DaemonSet,
-    /// Runs to its end.
+    /// Runs to completion.
     Job,
     /// Exists to mount volumes on its node.
     StorageDriver,
     /// One pod that runs on one named node.
     Pinned,
-    /// Anything else: its pods run wherever there is room.
+    /// Any other workload, which can run on any node.
     Other,
 }
 
-/// Every `hostPath` volume of the pod that is asked about.
+/// Returns the pod's `hostPath` volumes.
 pub(in crate::checks) fn of<'t>(context: &WorkloadContext<'_, 't>) -> Vec<HostPath<'t>> {
     let volumes = context.pod.volumes().filter_map(|volume| {
         let node = volume.get("hostPath")?.get("path")?;
         let text = node
             .as_str()
             .filter(|text| !placeholder::is_unknown(text))?;
-        // A path of Windows begins with a drive or names a pipe; none of it is known here.
+        // Windows drive and pipe paths are not supported.
         let text = Some(text).filter(|text| text.starts_with('/'))?;
         Some(HostPath {
             node,
@@ -99,19 +99,19 @@ fn resolved(text: &str) -> String {
 }
 
 impl<'t> HostPath<'t> {
-    /// Whether some container may write to it.
+    /// Whether any container can write to it.
     pub(super) fn is_writable(&self) -> bool {
         self.mounts.iter().any(|mount| mount.is_writable)
     }
 
-    /// Whether the path is one of these or lies below one.
+    /// Whether the path is at or below one of these.
     pub(super) fn is_below_any<'a>(&self, directories: impl IntoIterator<Item = &'a str>) -> bool {
         directories
             .into_iter()
             .any(|directory| path::is_at_or_below(&self.path, directory))
     }
 
-    /// A violation at the path, with a label at the first mount: a writable one, if there is one.
+    /// Reports the path and labels its first mount, preferring a writable one.
     pub(in crate::checks) fn violation<'c>(
         &self,
         context: &'c WorkloadContext<'_, 't>,
@@ -132,15 +132,15 @@ impl<'t> HostPath<'t> {
     fn label(&self, context: &WorkloadContext<'_, 't>, mount: &Mount<'t>) -> Label {
         let place = mount.node.get("mountPath").unwrap_or(mount.node);
         let how = if mount.is_writable {
-            "writes to it here"
+            "can write here"
         } else {
-            "reads it here"
+            "can read here"
         };
         context.label(place, format!("container `{}` {how}", mount.container))
     }
 }
 
-/// What the pod that is asked about is for.
+/// Returns the pod's purpose.
 pub(super) fn owner(context: &WorkloadContext) -> Owner {
     let workload = context.workload;
     match &*workload.object.kind {

@@ -1,9 +1,9 @@
-//! Directories of the node that give away more than the pod's own business.
+//! Mounts of sensitive host paths.
 
 use super::host_path::{self, HostPath, Owner};
 use crate::rule::WorkloadContext;
 
-/// Directories whose owner owns the node, or reads what other pods keep secret.
+/// Directories that give control of the node or reveal other pods' secrets.
 const SENSITIVE: &[&str] = &[
     "/boot",
     "/dev",
@@ -27,7 +27,7 @@ const SENSITIVE: &[&str] = &[
     "/var/lib/kubelet",
 ];
 
-/// Places below those that tell nothing and take no orders.
+/// Harmless paths below those directories.
 const HARMLESS: &[&str] = &[
     "/dev/log",
     "/dev/shm",
@@ -61,7 +61,7 @@ const HARMLESS_TO_READ: &[&str] = &[
     "/usr/src",
 ];
 
-/// Device nodes, by the beginning of their names, that lead to the node's memory and disks.
+/// Prefixes of the devices for the node's memory and disks.
 const DISKS_AND_MEMORY: &[&str] = &[
     "block", "disk", "dm-", "kmem", "loop", "mapper", "md", "mem", "nbd", "nvme", "port", "sd",
     "vd", "xvd",
@@ -79,8 +79,8 @@ pub(crate) fn check(context: &WorkloadContext) {
         }
         let (name, path) = (&volume.volume, volume.node.text());
         let message = match what(&volume.path) {
-            Some(what) => format!("volume `{name}` opens `{path}` of the node, {what}"),
-            None => format!("volume `{name}` opens `{path}`, a part of the node's own system"),
+            Some(what) => format!("volume `{name}` exposes {what} at `{path}`"),
+            None => format!("volume `{name}` exposes the node's system path `{path}`"),
         };
         volume.violation(context, case_of(&volume, owner), message);
     }
@@ -95,7 +95,7 @@ fn is_sensitive(volume: &HostPath<'_>) -> bool {
     is_listed && !is_harmless
 }
 
-/// Something a user of the node keeps in his home, for all to see: data, and as such another rule's business.
+/// Whether the path is ordinary data in a home directory. `host-path-volume` reports that.
 fn is_in_home(path: &str) -> bool {
     let inside = path
         .strip_prefix("/home/")
@@ -121,7 +121,7 @@ fn is_device(path: &str) -> bool {
     name.is_some_and(|name| !DISKS_AND_MEMORY.iter().any(|disk| name.starts_with(disk)))
 }
 
-/// Where cloud providers and their tools leave the node's own credentials.
+/// Whether the path contains the node's cloud credentials.
 fn holds_credentials(path: &str) -> bool {
     let segments: Vec<&str> = path.split('/').skip(1).collect();
     let in_home = match segments.as_slice() {
@@ -139,22 +139,20 @@ fn holds_credentials(path: &str) -> bool {
         )
 }
 
-/// What is to be had there, for the places where it is known.
+/// Describes the contents of a well-known path.
 fn what(path: &str) -> Option<&'static str> {
     let below = |directory| crate::value::path::is_at_or_below(path, directory);
     Some(match path {
-        "/" => "which is all of it",
-        _ if holds_credentials(path) => "where its cloud credentials lie",
-        _ if below("/var/lib/kubelet") => "where the secrets and volumes of all its pods lie",
-        _ if below("/var/lib/etcd") => "where everything the cluster knows lies, secrets included",
-        _ if below("/var/lib/containerd") || below("/var/lib/docker") => {
-            "where the files of all its containers lie"
-        }
-        _ if below("/etc/kubernetes") => "where its keys to the cluster lie",
-        _ if below("/root") || below("/home") => "where its users keep keys and shell profiles",
-        _ if below("/dev") => "which leads to its devices",
-        _ if below("/proc") || below("/sys") => "which shows and steers its kernel",
-        _ if below("/run") => "where its services listen",
+        "/" => "the node's entire file system",
+        _ if holds_credentials(path) => "the node's cloud credentials",
+        _ if below("/var/lib/kubelet") => "other pods' Secrets and volumes",
+        _ if below("/var/lib/etcd") => "all cluster data and Secrets",
+        _ if below("/var/lib/containerd") || below("/var/lib/docker") => "other containers' files",
+        _ if below("/etc/kubernetes") => "the node's cluster credentials",
+        _ if below("/root") || below("/home") => "the node's home directories",
+        _ if below("/dev") => "the node's devices",
+        _ if below("/proc") || below("/sys") => "the node's kernel interfaces",
+        _ if below("/run") => "the node's service sockets",
         _ => return None,
     })
 }

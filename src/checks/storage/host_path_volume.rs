@@ -3,7 +3,7 @@
 use super::host_path::{self, HostPath, Owner};
 use crate::rule::WorkloadContext;
 
-/// Directories that belong to the node itself and hold nobody's data.
+/// System directories that hold no application data.
 const PLUMBING: &[&str] = &[
     "/boot",
     "/dev",
@@ -66,33 +66,29 @@ fn case_of(volume: &HostPath<'_>, owner: Owner) -> Option<&'static str> {
 fn message(volume: &HostPath<'_>, case: Option<&str>) -> String {
     let (name, path) = (&volume.volume, volume.node.text());
     let is_temporary = volume.is_below_any(["/tmp", "/var/tmp"]);
-    let reboot = if is_temporary {
-        ", and most systems empty it when they boot"
-    } else {
-        ""
-    };
+    let reboot = if is_temporary { "temporary " } else { "" };
     match case {
         None => format!(
-            "what is written to volume `{name}` stays in `{path}` of one node when the pod moves{reboot}"
+            "volume `{name}` leaves its data in {reboot}host path `{path}` when the pod moves"
         ),
         Some("read-only") => {
-            format!("volume `{name}` reads `{path}`, which a pod on another node does not find")
+            format!("volume `{name}` reads host path `{path}`, which other nodes might lack")
         }
-        Some("job") => format!(
-            "what the job writes to volume `{name}` stays in `{path}` of the node it happened to run on{reboot}"
-        ),
+        Some("job") => {
+            format!("volume `{name}` leaves the Job's output in {reboot}host path `{path}`")
+        }
         Some("storage-driver") => {
-            format!("volume `{name}` keeps the driver's data in `{path}` of one node{reboot}")
+            format!("volume `{name}` stores driver data in {reboot}host path `{path}`")
         }
         Some("daemon-set") => {
-            format!("volume `{name}` keeps its data in `{path}` of each node{reboot}")
+            format!("volume `{name}` stores data in {reboot}host path `{path}` on each node")
         }
         Some("pinned") => {
-            format!("volume `{name}` is `{path}` of a node that the pod is tied to{reboot}")
+            format!("volume `{name}` uses {reboot}host path `{path}` on a fixed node")
         }
         Some("writable") => {
-            format!("volume `{name}` lets a container write to `{path}` of the node")
+            format!("volume `{name}` allows writing to host path `{path}`")
         }
-        Some(_) => format!("volume `{name}` is `{path}` of the node"),
+        Some(_) => format!("volume `{name}` uses host path `{path}`"),
     }
 }

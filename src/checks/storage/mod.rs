@@ -1,4 +1,4 @@
-//! Volumes.
+//! Rules about volumes, claims and StorageClasses.
 
 pub(super) mod access_mode_unsupported;
 pub(super) mod claim_retention_delete;

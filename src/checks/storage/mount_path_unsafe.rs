@@ -1,4 +1,4 @@
-//! Mount paths that are not what they look like.
+//! Relative and duplicate mount paths.
 
 use rustc_hash::FxHashMap;
 
@@ -22,7 +22,7 @@ pub(crate) fn check(context: &ContainerContext) {
             relative(context, node, &cleaned);
         }
         match first.get(&cleaned) {
-            // Written alike, it is refused: another rule's business.
+            // `volume-mount-invalid` reports identical paths.
             Some(earlier) if earlier.text() == text => {}
             Some(earlier) => {
                 same(context, *earlier, node, &cleaned);
@@ -34,9 +34,9 @@ pub(crate) fn check(context: &ContainerContext) {
 
 fn relative<'t>(context: &ContainerContext<'_, 't>, node: Node<'t>, cleaned: &str) {
     let message = format!(
-        "`{}` is mounted at `{cleaned}`, wherever container `{}` works",
-        node.text(),
-        context.name()
+        "container `{}` has the relative mount path `{}`, which means `{cleaned}`",
+        context.name(),
+        node.text()
     );
     context.report(node, message).case("relative");
 }
@@ -49,5 +49,5 @@ fn same<'t>(context: &ContainerContext<'_, 't>, earlier: Node<'t>, node: Node<'t
     context
         .report(node, message)
         .case("same-path")
-        .label(earlier, "hidden by it");
+        .label(earlier, "this mount is hidden");
 }

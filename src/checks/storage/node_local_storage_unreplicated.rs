@@ -1,4 +1,4 @@
-//! The only copy of somebody's data, on one node.
+//! Important data that is stored on only one node.
 
 use std::collections::BTreeMap;
 
@@ -25,7 +25,7 @@ pub(crate) fn check(context: &SetContext) {
             continue;
         };
         let message = format!(
-            "the only copy of the data of {} is on one node: so are volumes of class `{name}`",
+            "class `{name}` stores the data of {} on only one node",
             who(context, &uses)
         );
         let is_single = context.cluster.nodes == Some(1);
@@ -41,7 +41,7 @@ pub(crate) fn check(context: &SetContext) {
     }
 }
 
-/// Whether a workload is of a kind whose pods are counted: pods of a DaemonSet keep what their node should.
+/// Whether the workload's kind has a replica count. DaemonSet data is meant to be per node.
 fn runs_on_one_pod(set: &ObjectSet<'_>, used: &ClaimUse<'_>) -> bool {
     match set.workload(used.user) {
         Some(workload) => workload.is_long_running() && !workload.object.is("apps", "DaemonSet"),
@@ -49,7 +49,7 @@ fn runs_on_one_pod(set: &ObjectSet<'_>, used: &ClaimUse<'_>) -> bool {
     }
 }
 
-/// Whether a class of replicated storage is told to keep one copy.
+/// Whether a replicated storage class is configured with one replica.
 ///
 /// <https://longhorn.io/docs/latest/references/storage-class-parameters/>,
 /// <https://linbit.com/drbd-user-guide/linstor-guide-1_0-en/#s-kubernetes-sc-parameters>

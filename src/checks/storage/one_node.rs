@@ -1,23 +1,22 @@
-//! Claims that one node mounts at a time, and how many pods want them.
+//! Shared checks for single-node claims.
 
 use crate::manifest::graph::{Claim, ClaimUse, Graph, StorageClass};
 use crate::manifest::{ObjectSet, VolumeTrait, Workload, WorkloadRole, makes, source_of};
 use crate::yaml::Node;
 
-/// The access modes of a claim that no second node, or no second pod, can mount.
+/// Returns the access modes if they allow only one node or pod.
 pub(super) fn one_node_modes<'t>(claim: Claim<'t>) -> Option<Node<'t>> {
     let modes = claim.spec.get("accessModes")?;
     let is_one = |mode: Node<'_>| matches!(&*mode.text(), "ReadWriteOnce" | "ReadWriteOncePod");
     (!modes.is_empty() && modes.items().all(is_one)).then_some(modes)
 }
 
-/// Whether no second pod can mount it, on the same node neither.
+/// Whether the modes allow only one pod, even on the same node.
 pub(super) fn is_one_pod(modes: Node<'_>) -> bool {
     modes.items().all(|mode| mode.text() == "ReadWriteOncePod")
 }
 
-/// Whether all pods that mount the claim run on the same node, so that each of them gets it: there is no other, they are
-/// told to, or the volume is that node's.
+/// Whether all the claim's pods share a node, because of the cluster size, their placement or a local volume.
 pub(super) fn is_on_one_node(
     set: &ObjectSet<'_>,
     workload: Workload<'_, '_>,
@@ -37,7 +36,7 @@ pub(super) fn is_on_one_node(
         || terms.any(|term| term.has_text("topologyKey", "kubernetes.io/hostname"))
 }
 
-/// Whether a volume of the set that the claim may get is a folder of a node: nothing holds it back from a second pod.
+/// Whether the claim might bind to a host directory, which does not need to be attached.
 fn is_of_a_node(set: &ObjectSet<'_>, claim: Claim<'_>) -> bool {
     const MOST_COMPARED: usize = 100;
     let text = |spec: Node<'_>, field| spec.get(field).map(|node| node.text().into_owned());
@@ -62,7 +61,7 @@ fn is_of_a_node(set: &ObjectSet<'_>, claim: Claim<'_>) -> bool {
     volumes.any(|(_, volume)| source_of(volume, VolumeTrait::NodeLocal).is_some())
 }
 
-/// Whether the volumes of a class are such.
+/// Whether a class's volumes have the trait.
 pub(super) fn is_of(class: &StorageClass<'_>, volumes: VolumeTrait) -> bool {
     let provisioner = class.provisioner.as_deref();
     provisioner.is_some_and(|provisioner| makes(provisioner, volumes))

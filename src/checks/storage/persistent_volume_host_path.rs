@@ -1,4 +1,4 @@
-//! Volumes that lie on one node without saying which.
+//! Node-local PersistentVolumes that are not tied to their node.
 
 use crate::rule::{Anchor, ObjectContext};
 use crate::value::{path, placeholder};
@@ -32,8 +32,8 @@ fn host_path<'t>(
     }
     let name = context.name();
     match affinity {
-        None => context.report(node, format!("volume `{name}` is `{path}` of whichever node the pod runs on, empty on all but one")),
-        Some(affinity) => context.report(node, format!("volume `{name}` is a `hostPath` tied to a node; `local` says the same and is checked")).case("affinity").label(Anchor::Key(affinity), "the node it is tied to"),
+        None => context.report(node, format!("PersistentVolume `{name}` uses host path `{path}` without node affinity")),
+        Some(affinity) => context.report(node, format!("PersistentVolume `{name}` uses `hostPath` with node affinity instead of `local`")).case("affinity").label(Anchor::Key(affinity), "node affinity set here"),
     };
     Some(())
 }
@@ -47,8 +47,8 @@ fn local<'t>(
     let (name, path) = (context.name(), node.text());
     let terms = affinity.and_then(|affinity| affinity.at("/required/nodeSelectorTerms"));
     match terms {
-        None => Some(context.report(node, format!("local volume `{name}` does not say on which node `{path}` lies, and the API server refuses it")).case("local")),
-        Some(terms) if !names_a_node(terms) => Some(context.report(node, format!("local volume `{name}` is tied to a label that several nodes may carry, and `{path}` to one disk")).case("node-label").label(Anchor::Key(terms), "no term names a node")),
+        None => Some(context.report(node, format!("local PersistentVolume `{name}` lacks the required `nodeAffinity` for `{path}`")).case("local")),
+        Some(terms) if !names_a_node(terms) => Some(context.report(node, format!("local PersistentVolume `{name}` at `{path}` can match several nodes")).case("node-label").label(Anchor::Key(terms), "no term selects one node")),
         Some(_) => None,
     };
     Some(())
@@ -60,7 +60,7 @@ fn known_path(volume: Node<'_>) -> Option<Node<'_>> {
         .filter(|path| !placeholder::is_unknown(&path.text()))
 }
 
-/// Whether the terms go by a node's name or host name, or hold something unknown.
+/// Whether the terms select a node name or hostname, or contain a placeholder.
 fn names_a_node(terms: Node<'_>) -> bool {
     let lists = ["matchExpressions", "matchFields"];
     let mut keys = terms.items().flat_map(|term| {

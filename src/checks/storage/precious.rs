@@ -1,4 +1,4 @@
-//! What is kept in the claims of a class, by those whose data somebody would miss.
+//! Finds the claims with important data, by StorageClass.
 
 use std::collections::BTreeMap;
 
@@ -11,7 +11,7 @@ use crate::yaml::Node;
 /// A use of a claim, and the class it has.
 pub(super) type ClassUse<'s, 't> = (&'s ClaimUse<'t>, &'s StorageClass<'t>);
 
-/// Who keeps what cannot be made again.
+/// Workload roles whose data cannot be recreated.
 pub(super) const KEEPERS: &[WorkloadRole] = &[
     WorkloadRole::Database,
     WorkloadRole::ObjectStore,
@@ -19,7 +19,7 @@ pub(super) const KEEPERS: &[WorkloadRole] = &[
     WorkloadRole::Vcs,
 ];
 
-/// The uses of claims by those who play one of the roles, what is by its name for tests or a cache left out.
+/// Returns the claim uses of workloads with these roles, except those named as tests or caches.
 pub(super) fn uses_by<'s, 't>(
     set: &'s ObjectSet<'t>,
     roles: &[WorkloadRole],
@@ -37,7 +37,7 @@ fn is_by_name_for_nothing(set: &ObjectSet<'_>, used: &ClaimUse<'_>) -> bool {
     words.iter().any(|word| name.contains(word))
 }
 
-/// How many members, or pods, there are; `None` when it is not known.
+/// Returns the number of members or pods, if known.
 pub(super) fn members(set: &ObjectSet<'_>, used: &ClaimUse<'_>) -> Option<i64> {
     let replicas = match used.claim {
         Some(_) => set.objects[used.user].root.at("/spec/replicas"),
@@ -63,19 +63,19 @@ where
     found
 }
 
-/// How many places a finding shows.
+/// Maximum number of labels per finding.
 const MOST_LABELS: usize = 5;
 
-/// Where the users say that they use the class.
+/// Labels each reference to the class.
 pub(super) fn labels<'t>(set: &ObjectSet<'t>, uses: &[ClassUse<'_, 't>]) -> Vec<Label> {
     let label = |(used, class): &ClassUse<'_, 't>| {
-        let words = format!("`{}` keeps its data there", set.objects[used.user].name);
+        let words = format!("used by `{}`", set.objects[used.user].name);
         label_in(set, class.from.object, class.from.node, words)
     };
     uses.iter().take(MOST_LABELS).map(label).collect()
 }
 
-/// Who they are: "`orders`", "`orders` and 2 more".
+/// Lists the users: "`orders`", or "`orders` and 2 more".
 pub(super) fn who(set: &ObjectSet<'_>, uses: &[ClassUse<'_, '_>]) -> String {
     let mut users: Vec<usize> = uses.iter().map(|(used, _)| used.user).collect();
     users.dedup();

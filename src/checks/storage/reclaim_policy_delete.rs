@@ -1,4 +1,4 @@
-//! Classes that delete what somebody would miss.
+//! StorageClasses that delete important data with its claim.
 
 use super::precious::{KEEPERS, by_class, labels, uses_by, who};
 use crate::manifest::graph::ClaimUse;
@@ -22,7 +22,7 @@ pub(crate) fn check(context: &SetContext) {
             continue;
         };
         let message = format!(
-            "class `{}` deletes a volume with its claim, and the data of {} is there",
+            "StorageClass `{}` deletes the data of {} together with its claim",
             object.name,
             who(context, &uses)
         );
@@ -35,7 +35,7 @@ pub(crate) fn check(context: &SetContext) {
     }
 }
 
-/// Where a class says that it deletes; what it makes itself, that is.
+/// Returns the location of the policy if the class deletes the volumes that it provisions.
 fn deletes<'t>(class: &Object<'t>) -> Option<Anchor<'static, 't>> {
     let provisioner = class.root.get("provisioner")?.text();
     if provisioner == "kubernetes.io/no-provisioner" {
@@ -47,13 +47,13 @@ fn deletes<'t>(class: &Object<'t>) -> Option<Anchor<'static, 't>> {
     }
 }
 
-/// Whether so much is claimed that it is not made again in an hour.
+/// Whether the claim is too large to recreate quickly.
 fn is_large(used: &ClaimUse<'_>) -> bool {
     let size = used.size.and_then(|size| Quantity::parse(&size.text()));
     size.is_some_and(|size| size >= Quantity::from_units(100 << 30))
 }
 
-/// Kinds that copy volumes away again and again.
+/// Kinds that create recurring volume backups.
 const BACKUPS: &[(&str, &str)] = &[
     ("config.kio.kasten.io", "Policy"),
     ("core.kubestash.com", "BackupConfiguration"),
@@ -69,7 +69,7 @@ fn is_backup(object: &Object<'_>) -> bool {
     BACKUPS.iter().any(|(group, kind)| object.is(group, kind))
 }
 
-/// Whether the operator's resource says where the data is copied to.
+/// Whether the custom resource configures its own backup.
 fn has_own_backup(set: &ObjectSet<'_>, used: &ClaimUse<'_>) -> bool {
     let root = set.objects[used.user].root;
     used.claim.is_none()

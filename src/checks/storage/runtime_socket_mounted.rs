@@ -1,10 +1,10 @@
-//! The socket of the container runtime, which obeys whoever reaches it.
+//! Mounts of the container runtime socket.
 
 use super::host_path::{self, Owner};
 use crate::rule::WorkloadContext;
 use crate::value::path;
 
-/// What the sockets are called, wherever they lie.
+/// The file names of runtime sockets.
 const NAMES: &[&str] = &[
     "containerd.sock",
     "cri-dockerd.sock",
@@ -14,7 +14,7 @@ const NAMES: &[&str] = &[
     "podman.sock",
 ];
 
-/// Where they lie: containerd, CRI-O, Docker, Podman; k3s and RKE2; k0s; MicroK8s.
+/// The socket paths of containerd, CRI-O, Docker, Podman, k3s, RKE2, k0s and MicroK8s.
 const SOCKETS: &[&str] = &[
     "/run/containerd/containerd.sock",
     "/run/crio/crio.sock",
@@ -45,18 +45,18 @@ pub(crate) fn check(context: &WorkloadContext) {
         };
         let (name, path) = (&volume.volume, volume.node.text());
         let message = match reach {
-            Reach::Socket => format!(
-                "volume `{name}` is the node's container runtime (`{path}`): who reaches it is root on the node"
-            ),
-            Reach::Directory => format!(
-                "volume `{name}` holds the socket of the node's container runtime (in `{path}`): who reaches it is root on the node"
-            ),
+            Reach::Socket => {
+                format!("volume `{name}` exposes the container runtime socket `{path}`")
+            }
+            Reach::Directory => {
+                format!("volume `{name}` exposes the container runtime socket in `{path}`")
+            }
         };
         volume.violation(context, case, message);
     }
 }
 
-/// A mount at the place of a socket that does not say of which volume: the server refuses it, and what it is for is plain.
+/// Reports a mount at a socket path without a volume name. It is invalid, but its intent is clear.
 fn nameless(context: &WorkloadContext) {
     for container in context.pod.containers() {
         let mounts = container.node.items_at("volumeMounts");
@@ -68,7 +68,7 @@ fn nameless(context: &WorkloadContext) {
             let is_socket = matches!(reach(&path, std::iter::empty()), Some(Reach::Socket));
             if is_socket {
                 let message = format!(
-                    "container `{}` wants the node's container runtime (`{path}`): who reaches it is root on the node",
+                    "container `{}` mounts the container runtime socket `{path}`",
                     container.name()
                 );
                 context.report(place, message).case("nameless");
@@ -77,16 +77,16 @@ fn nameless(context: &WorkloadContext) {
     }
 }
 
-/// How a volume leads to the socket.
+/// The way in which a volume exposes the socket.
 #[derive(Clone, Copy)]
 pub(in crate::checks) enum Reach {
     /// It is the socket.
     Socket,
-    /// It is a directory above.
+    /// It is a parent directory.
     Directory,
 }
 
-/// How a path leads to the socket, if it does.
+/// Returns how a path exposes the socket, if it does.
 pub(in crate::checks) fn reach<'a>(
     path: &str,
     mut others: impl Iterator<Item = &'a str>,
@@ -95,7 +95,7 @@ pub(in crate::checks) fn reach<'a>(
     if NAMES.contains(&name) || others.any(|other| other == path) {
         return Some(Reach::Socket);
     }
-    // The root holds every socket and much more: that is told as what it is.
+    // `host-path-sensitive` reports the root directory.
     let is_above = path != "/"
         && SOCKETS
             .iter()

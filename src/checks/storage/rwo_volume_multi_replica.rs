@@ -1,4 +1,4 @@
-//! Claims for one node that pods on several nodes want.
+//! Single-node claims that several pods share.
 
 use rustc_hash::FxHashMap;
 
@@ -32,19 +32,19 @@ pub(crate) fn check(context: &SetContext) {
     }
 }
 
-/// A claim for one node, and a workload that mounts it by its name.
+/// A single-node claim and a workload that mounts it.
 struct Shared<'s, 't> {
     context: &'s SetContext<'s, 't>,
     workload: Workload<'s, 't>,
     used: &'s ClaimUse<'t>,
-    /// Where the claim stands.
+    /// The claim's index in the set.
     claim: usize,
     /// The `claimName`.
     name: End<'t>,
     modes: Node<'t>,
 }
 
-/// How it comes that there are several pods.
+/// The reason for having several pods.
 enum Several<'t> {
     Replicas(i64, Node<'t>),
     DaemonSet,
@@ -69,7 +69,7 @@ fn several<'s, 't>(
     Some(Several::Replicas(count, replicas))
 }
 
-/// Whether one pod of it runs all the time.
+/// Whether the workload has one long-running pod.
 fn is_one(workload: Workload<'_, '_>) -> bool {
     let replicas = workload.object.root.at("/spec/replicas");
     workload.is_long_running() && replicas.is_none_or(|count| count.as_i64() == Some(1))
@@ -112,20 +112,18 @@ impl<'s, 't> Shared<'s, 't> {
         };
         let is_one_pod = is_one_pod(self.modes);
         let what = match is_one_pod {
-            true => "one pod mounts at a time",
-            false => "one node mounts at a time",
+            true => "only one pod can mount",
+            false => "only one node can mount",
         };
         let mut labels = vec![self.modes_label(what)];
         match several {
-            Several::Replicas(..) => {
-                labels.insert(0, label_in(context, index, self.name.node, "the claim"))
+            Several::Replicas(..) => labels.insert(
+                0,
+                label_in(context, index, self.name.node, "claim used here"),
+            ),
+            Several::Autoscaled(_, End { object, node }) => {
+                labels.push(label_in(context, object, node, "autoscaler maximum"))
             }
-            Several::Autoscaled(_, End { object, node }) => labels.push(label_in(
-                context,
-                object,
-                node,
-                "the autoscaler's upper bound",
-            )),
             Several::DaemonSet => {}
         }
         let is_mild = !is_one_pod && is_on_one_node(context, self.workload, self.used);
@@ -141,15 +139,15 @@ impl<'s, 't> Shared<'s, 't> {
     fn by_two(&self, other: usize, name: End<'t>) {
         let (context, claim) = (self.context, self.name.node.text());
         let message = format!(
-            "`{}` and `{}` both mount claim `{claim}`, which one node mounts at a time",
+            "`{}` and `{}` share claim `{claim}`, which only one node can mount",
             context.objects[other].name, self.workload.object.name
         );
-        let words = format!("`{}` mounts it here", context.objects[other].name);
+        let words = format!("also mounted by `{}`", context.objects[other].name);
         context
             .report((self.workload.index, self.name.node), message)
             .case("two-workloads")
             .label((other, name.node), words)
-            .labels([self.modes_label("one node mounts it at a time")]);
+            .labels([self.modes_label("only one node can mount")]);
     }
 
     fn modes_label(&self, words: &str) -> crate::finding::Label {

@@ -1,4 +1,4 @@
-//! Rollouts that want a volume which the old pod still has.
+//! Rolling updates that conflict with a single-node volume.
 
 use super::one_node::{is_database, is_on_one_node, one_node_modes};
 use crate::manifest::graph::ClaimUse;
@@ -9,7 +9,7 @@ use crate::yaml::Node;
 pub(crate) fn check(context: &SetContext) {
     let mut last = None;
     for used in context.graph().claim_uses() {
-        // One workload is told once.
+        // Report each workload once.
         if last == Some(used.user) {
             continue;
         }
@@ -36,7 +36,7 @@ fn violation<'c, 't>(
     let modes = one_node_modes(claim)?;
     let name = claim.edge?.from.node;
     let workload = context.workload(used.user)?;
-    // Several pods have a worse fault.
+    // `rwo-volume-multi-replica` reports workloads with several pods.
     let mut scalers = context.graph().autoscalers_of(workload);
     if scalers.any(|scaler| scaler.most().is_some()) {
         return None;
@@ -44,11 +44,11 @@ fn violation<'c, 't>(
     let is_on_one_node = is_on_one_node(context, workload, used);
     let is_mild = is_on_one_node && !is_database(context.graph(), used.user);
     let what = match is_on_one_node {
-        true => "and both write to it",
-        false => "which its node does not let go: the rollout hangs",
+        true => "lets two pods write to",
+        false => "can hang while the old pod holds",
     };
     let message = format!(
-        "a rollout of `{}` starts the new pod while the old one has claim `{}`, {what}",
+        "a rolling update of `{}` {what} claim `{}`",
         object.name,
         name.text()
     );
@@ -62,12 +62,12 @@ fn violation<'c, 't>(
             })
             .likely()
             .info_if(is_mild)
-            .label((used.user, name), "the claim")
-            .label((claim.object, modes), "one node mounts it at a time"),
+            .label((used.user, name), "claim used here")
+            .label((claim.object, modes), "only one node can mount"),
     )
 }
 
-/// The field that lets the new pod start before the old one is gone; `None` where it does not, or is not known.
+/// Returns the field that lets the new pod start before the old one stops, if known.
 fn surge(spec: Node<'_>) -> Option<Anchor<'static, '_>> {
     let Some(strategy) = spec.get("strategy") else {
         return Some(Anchor::missing(spec, "strategy"));

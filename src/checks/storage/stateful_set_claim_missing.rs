@@ -1,4 +1,4 @@
-//! StatefulSets that keep nothing.
+//! StatefulSets without persistent storage.
 
 use crate::manifest::{PodSpec, WorkloadRole};
 use crate::rule::{Anchor, WorkloadContext};
@@ -6,7 +6,7 @@ use crate::yaml::Node;
 
 use super::precious::KEEPERS;
 
-/// Sources of volumes whose data outlives the pod, or is not the pod's.
+/// Volume sources whose data is persistent or external.
 const LASTING: &[&str] = &[
     "csi",
     "ephemeral",
@@ -31,16 +31,15 @@ pub(crate) fn check(context: &WorkloadContext) {
     let (case, mark, message) = if graph.plays(context.index, KEEPERS) && !is_cache {
         let what = match graph.plays(context.index, &[WorkloadRole::Database]) {
             true => "a database",
-            false => "what others need",
+            false => "a data store",
         };
-        let message = format!("StatefulSet `{name}` keeps {what}, and has no claims to keep it in");
+        let message = format!("StatefulSet `{name}` runs {what} but has no claims");
         ("keeper", missing(spec), message)
     } else if let Some(mount) = data_mount(pod).filter(|_| !is_cache) {
-        let message =
-            format!("StatefulSet `{name}` has a directory for data that goes with the pod");
+        let message = format!("StatefulSet `{name}` has a data directory on ephemeral storage");
         ("data-directory", Anchor::Value(mount), message)
     } else if pod.volumes().next().is_none() {
-        let message = format!("StatefulSet `{name}` keeps nothing: a Deployment may be meant");
+        let message = format!("StatefulSet `{name}` has no volumes and could be a Deployment");
         ("no-volumes", missing(spec), message)
     } else {
         return;
@@ -52,7 +51,7 @@ fn missing(spec: Node<'_>) -> Anchor<'static, '_> {
     Anchor::missing(spec, "volumeClaimTemplates")
 }
 
-/// Where an empty directory is mounted that programs keep data in.
+/// Returns the mount of an `emptyDir` at a typical data path.
 fn data_mount(pod: PodSpec<'_>) -> Option<Node<'_>> {
     let is_empty = |name: &str| {
         let mut volumes = pod.volumes();

@@ -1,4 +1,4 @@
-//! Classes whose disks are not encrypted, and could be.
+//! StorageClasses that support encryption but do not enable it.
 
 use crate::manifest::encryption_parameter;
 use crate::rule::{Anchor, ObjectContext};
@@ -14,7 +14,7 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
         None => Anchor::missing(parameters.unwrap_or(context.node), parameter),
     };
     let message = format!(
-        "`{provisioner}` does not encrypt the volumes of class `{}`",
+        "StorageClass `{}` does not enable encryption in `{provisioner}`",
         context.name()
     );
     context.report(mark, message);

@@ -5,7 +5,7 @@ use super::precious::{by_class, labels, uses_by, who};
 use crate::manifest::{VolumeTrait, WorkloadRole};
 use crate::rule::{Anchor, SetContext};
 
-/// Who fills a volume until there is no place left.
+/// Workload roles whose data keeps growing.
 const FILLERS: &[WorkloadRole] = &[
     WorkloadRole::Database,
     WorkloadRole::ObjectStore,
@@ -26,7 +26,7 @@ pub(crate) fn check(context: &SetContext) {
             continue;
         }
         let message = format!(
-            "volumes of class `{}` cannot be made larger, and the data of {} grows there",
+            "StorageClass `{}` does not allow expanding the volumes of {}",
             context.objects[index].name,
             who(context, &uses)
         );

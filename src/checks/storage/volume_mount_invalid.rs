@@ -1,4 +1,4 @@
-//! Mounts of volumes that are not there, and volumes and paths that are there twice.
+//! Undefined mounts, and duplicate volumes and mount paths.
 
 use std::borrow::Cow;
 
@@ -49,7 +49,7 @@ pub(crate) fn check(context: &WorkloadContext) {
     let unused = names.iter().filter(|(name, _)| !used.contains(*name));
     let is_used_by_unknown = used.iter().any(|name| placeholder::is_unknown(name));
     for (name, node) in unused.filter(|_| !is_used_by_unknown) {
-        let message = format!("volume `{name}` is mounted by no container");
+        let message = format!("volume `{name}` is not mounted by any container");
         context.report(Anchor::Key(*node), message).case("unused");
     }
 }
@@ -64,11 +64,15 @@ fn mounted(container: Container<'_>) -> impl Iterator<Item = Node<'_>> {
 }
 
 fn twice<'t>(context: &WorkloadContext<'_, 't>, first: Node<'t>, second: Node<'t>) {
-    let message = format!("the pod has two volumes called `{}`", second.text());
+    let message = format!(
+        "{} has two volumes named `{}`",
+        context.object,
+        second.text()
+    );
     context
         .report(second, message)
         .case("duplicate-volume")
-        .label(first, "of this name already");
+        .label(first, "name first used here");
 }
 
 fn undefined<'t>(
@@ -78,12 +82,12 @@ fn undefined<'t>(
     known: &[&str],
 ) {
     let mut message = format!(
-        "container `{}` mounts volume `{}`, which the pod does not have",
+        "container `{}` mounts the undefined volume `{}`",
         container.name(),
         name.text()
     );
     if let Some(near) = near::nearest(&name.text(), known.iter().copied()) {
-        message.push_str(&format!("; it has `{near}`"));
+        message.push_str(&format!("; did you mean `{near}`?"));
     }
     context
         .report(name, message)
@@ -111,6 +115,6 @@ fn same_path<'t>(context: &WorkloadContext<'_, 't>, container: Container<'t>) {
             .report(path, message)
             .case("duplicate-path")
             .container(container)
-            .label(earlier, "here already");
+            .label(earlier, "path first used here");
     }
 }

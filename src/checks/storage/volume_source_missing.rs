@@ -1,4 +1,4 @@
-//! Volumes that the API server makes empty directories of, because nothing says what they are.
+//! Volumes without a source, which become an `emptyDir`.
 
 use crate::rule::{Anchor, WorkloadContext};
 use crate::schema::Problem;
@@ -10,7 +10,7 @@ pub(crate) fn check(context: &WorkloadContext) {
         let Some(name) = volume.get("name") else {
             continue;
         };
-        // Nulls included: a null `emptyDir` is the one that means what becomes of it.
+        // Include nulls: a null `emptyDir` has the intended effect.
         let written: Vec<Node<'_>> = volume
             .entries_written()
             .filter(|entry| entry.key_text().as_deref() != Some("name"))
@@ -30,21 +30,21 @@ pub(crate) fn check(context: &WorkloadContext) {
             None => (Anchor::Key(name), "no source".to_owned()),
             Some(null) => {
                 let key = null.key_text().unwrap_or_default();
-                (Anchor::Key(*null), format!("a `{key}` that is null"))
+                (Anchor::Key(*null), format!("a null `{key}`"))
             }
         };
         let message = format!(
-            "volume `{}` has {lacks}, so it is an empty directory",
+            "volume `{}` has {lacks}, so it becomes an `emptyDir`",
             name.text()
         );
         context.report(mark, message).label_each(
             mount(context, &name.text()),
-            "what is written here is gone with the pod",
+            "data written here is ephemeral",
         );
     }
 }
 
-/// A projected volume one of whose sources names nothing, or only what the API server throws away.
+/// Reports a projected source that is empty or that the API server drops.
 fn hollow<'t>(context: &WorkloadContext<'_, 't>, volume: Node<'t>, name: Node<'t>) -> Option<()> {
     let faults = context.faults(context.index);
     let is_dropped = |node: Node<'_>| {
@@ -56,13 +56,12 @@ fn hollow<'t>(context: &WorkloadContext<'_, 't>, volume: Node<'t>, name: Node<'t
         |source: &Node<'t>| source.kind() == Kind::Mapping && source.entries().all(is_dropped);
     sources.items().find(is_hollow)?;
     let name_text = name.text();
-    let message =
-        format!("the API server keeps nothing of a source of the projected volume `{name_text}`");
+    let message = format!("projected volume `{name_text}` has an empty or unsupported source");
     context.report(name, message).case("projected");
     Some(())
 }
 
-/// Whether a StatefulSet puts the claim of a template in the place of the volume.
+/// Whether a StatefulSet's claim template replaces the volume.
 fn is_claimed(object: Node<'_>, volume: &str) -> bool {
     let mut names = object
         .items_at("/spec/volumeClaimTemplates")
@@ -70,7 +69,7 @@ fn is_claimed(object: Node<'_>, volume: &str) -> bool {
     names.any(|name| name.text() == volume)
 }
 
-/// The first place where the pod mounts the volume.
+/// Returns the volume's first mount.
 fn mount<'t>(context: &WorkloadContext<'_, 't>, volume: &str) -> Option<Node<'t>> {
     let containers = context.pod.containers();
     let lists = containers.filter_map(|container| container.node.get("volumeMounts"));

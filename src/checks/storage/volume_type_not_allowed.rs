@@ -1,4 +1,4 @@
-//! Kinds of volumes that nobody has allowed.
+//! Volume types that are not allowed.
 
 use crate::rule::{Anchor, WorkloadContext};
 
@@ -10,8 +10,8 @@ pub(crate) fn check(context: &WorkloadContext) {
                 continue;
             }
             let name = volume.text_at("name").unwrap_or_default();
-            let message = format!("volume `{name}` is of the kind `{kind}`, which is not allowed");
-            // Where `host-path-volume` points, too, so that this one is not said besides.
+            let message = format!("volume `{name}` has the type `{kind}`, which is not allowed");
+            // Use the same location as `host-path-volume`, so that only one finding is shown.
             let path = source.get("path").filter(|_| kind == "hostPath");
             let mark = path.map_or(Anchor::Key(source), Anchor::Value);
             context.report(mark, message);

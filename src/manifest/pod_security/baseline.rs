@@ -6,7 +6,7 @@ use crate::yaml::Node;
 pub(super) fn host_process(judged: &mut Judged<'_>) {
     for (container, node) in judged.settings("/windowsOptions/hostProcess") {
         if node.as_bool() == Some(true) {
-            let what = format!("{} is a process of its node", speaker(container));
+            let what = format!("{} runs as a host process", speaker(container));
             judged.forbid(container, node, what);
         }
     }
@@ -15,13 +15,13 @@ pub(super) fn host_process(judged: &mut Judged<'_>) {
 pub(super) fn namespaces(judged: &mut Judged<'_>) {
     let fields = [
         ("hostNetwork", "network"),
-        ("hostPID", "processes"),
-        ("hostIPC", "shared memory"),
+        ("hostPID", "PID namespace"),
+        ("hostIPC", "IPC namespace"),
     ];
     for (field, what) in fields {
         let node = judged.pod.spec.get(field);
         if let Some(node) = node.filter(|node| node.as_bool() == Some(true)) {
-            judged.forbid(None, node, format!("the pod shares the {what} of its node"));
+            judged.forbid(None, node, format!("the pod uses the host {what}"));
         }
     }
 }
@@ -65,7 +65,7 @@ pub(super) fn added(judged: &mut Judged<'_>, allowed: &[&str]) {
         for node in added.items().filter(|_| container.is_some()) {
             let name = node.text();
             if !allowed.contains(&&*name) {
-                let what = format!("{} adds the capability `{name}`", speaker(container));
+                let what = format!("{} adds capability `{name}`", speaker(container));
                 judged.forbid(container, node, what);
             }
         }
@@ -79,7 +79,7 @@ pub(super) fn host_path(judged: &mut Judged<'_>) {
     for volume in judged.pod.volumes() {
         if let Some(node) = volume.get("hostPath") {
             let name = volume.get("name").map(Node::text).unwrap_or_default();
-            let what = format!("volume `{name}` is a directory of the node");
+            let what = format!("volume `{name}` is a `hostPath`");
             judged.forbid(None, node, what);
         }
     }
@@ -94,7 +94,7 @@ pub(super) fn host_ports(judged: &mut Judged<'_>) {
             .flat_map(Node::items);
         for node in ports.filter_map(|port| port.get("hostPort")) {
             if node.as_i64() != Some(0) {
-                let what = format!("{container} takes port `{}` of the node", node.text());
+                let what = format!("{container} uses host port `{}`", node.text());
                 judged.forbid(Some(container), node, what);
             }
         }
@@ -119,7 +119,7 @@ pub(super) fn host_probes(judged: &mut Judged<'_>) {
         });
         for node in hosts.filter(|host| !host.text().is_empty()) {
             let host = node.text();
-            let what = format!("the kubelet asks `{host}` instead of {container}");
+            let what = format!("{container} probes host `{host}`");
             judged.forbid(Some(container), node, what);
         }
     }
@@ -200,7 +200,7 @@ pub(super) fn proc_mount(judged: &mut Judged<'_>) {
     for (container, node) in judged.settings("/procMount") {
         let way = node.text();
         if container.is_some() && way != "Default" {
-            let what = format!("{} has its `/proc` mounted `{way}`", speaker(container));
+            let what = format!("{} sets `procMount: {way}`", speaker(container));
             judged.forbid(container, node, what);
         }
     }
@@ -247,7 +247,7 @@ pub(super) fn sysctls(judged: &mut Judged<'_>) {
         let name = node.text();
         let mut allowed = SYSCTLS.iter().filter(|(_, since)| *since <= judged.minor);
         if !allowed.any(|(allowed, _)| *allowed == name) {
-            let what = format!("the pod sets the kernel's `{name}`");
+            let what = format!("the pod sets sysctl `{name}`");
             judged.forbid(None, node, what);
         }
     }

@@ -32,7 +32,7 @@ pub(super) fn volumes(judged: &mut Judged<'_>) {
         judged.forbid(
             None,
             source,
-            format!("volume `{name}` is of the kind `{kind}`"),
+            format!("volume `{name}` has the type `{kind}`"),
         );
     }
 }
@@ -43,7 +43,7 @@ pub(super) fn privilege_escalation(judged: &mut Judged<'_>) {
     }
     const FIELD: &str = "securityContext/allowPrivilegeEscalation";
     for container in judged.pod.containers() {
-        let what = || format!("{container} may gain more rights than it started with");
+        let what = || format!("{container} allows privilege escalation");
         match container
             .node
             .at("/securityContext/allowPrivilegeEscalation")
@@ -67,12 +67,12 @@ pub(super) fn run_as_non_root(judged: &mut Judged<'_>) {
             judged.forbid(
                 *container,
                 *node,
-                format!("{} may run as root", speaker(*container)),
+                format!("{} sets `runAsNonRoot: false`", speaker(*container)),
             );
         }
     }
     for container in silent(judged, &settings) {
-        let what = format!("nothing keeps {container} from running as root");
+        let what = format!("{container} lacks `runAsNonRoot`");
         judged.miss(container, "securityContext/runAsNonRoot", what);
     }
 }
@@ -113,7 +113,7 @@ pub(super) fn seccomp(judged: &mut Judged<'_>) {
     baseline::profiles(judged, "/seccompProfile", "seccomp");
     let settings = judged.settings("/seccompProfile");
     for container in silent(judged, &settings) {
-        let what = format!("nothing sets a seccomp profile for {container}");
+        let what = format!("{container} has no seccomp profile");
         judged.miss(container, "securityContext/seccompProfile", what);
     }
 }
@@ -123,7 +123,7 @@ pub(super) fn capabilities(judged: &mut Judged<'_>) {
         return;
     }
     for container in judged.pod.containers() {
-        let what = format!("{container} keeps capabilities");
+        let what = format!("{container} does not drop all capabilities");
         match container.node.at("/securityContext/capabilities/drop") {
             None => judged.miss(container, "securityContext/capabilities/drop", what),
             Some(dropped) if !dropped.items().any(|name| name.text() == "ALL") => {

@@ -1,7 +1,7 @@
-//! Custom resources that are applied in one step with the release that defines their kind.
+//! Custom resources that are applied together with the release that installs their CRD.
 //!
-//! Flux tries all objects of a Kustomization before it applies the first one, Argo CD those of an Application; what the server does not know
-//! fails, and with it the release: <https://github.com/fluxcd/kustomize-controller/issues/1194>,
+//! Flux and Argo CD validate all objects before they apply any. An unknown kind therefore also blocks the release:
+//! <https://github.com/fluxcd/kustomize-controller/issues/1194>,
 //! <https://argo-cd.readthedocs.io/en/stable/user-guide/sync-options/#skip-dry-run-for-new-custom-resources-types>.
 
 use rustc_hash::{FxHashMap, FxHashSet};
@@ -29,7 +29,7 @@ pub(super) fn check(context: &SetContext) {
     }
     let mut said = FxHashSet::default();
     for (index, object) in context.objects.iter().enumerate() {
-        // Where several define it, or a definition stands by itself, one of them may come first.
+        // With several releases or a standalone CRD, one of them might be applied first.
         let Some([release]) = defined.get(object.group()).map(Vec::as_slice) else {
             continue;
         };
@@ -46,7 +46,7 @@ pub(super) fn check(context: &SetContext) {
     }
 }
 
-/// Whether Argo CD is told to apply what it does not know yet.
+/// Whether Argo CD skips the dry run for unknown kinds.
 fn skips_trial(bringer: &Object<'_>, object: &Object<'_>) -> bool {
     let option = "SkipDryRunOnMissingResource=true";
     let own = object.annotation("argocd.argoproj.io/sync-options");
@@ -57,10 +57,8 @@ fn skips_trial(bringer: &Object<'_>, object: &Object<'_>) -> bool {
 fn violation(context: &SetContext, index: usize, release: usize, bringer: usize) {
     let (object, bringer) = (&context.objects[index], &context.objects[bringer]);
     let message = format!(
-        "{} `{}` applies this in one step with the release that defines `{}`: on a new cluster neither gets there",
-        bringer.kind,
-        bringer.name,
-        object.group()
+        "{} `{}` applies {object} together with its CRD",
+        bringer.kind, bringer.name
     );
     let name = context.name_of(index).node;
     context
@@ -68,5 +66,5 @@ fn violation(context: &SetContext, index: usize, release: usize, bringer: usize)
         .case("one-step")
         .severity(Severity::Info)
         .likely()
-        .label(context.name_of(release), "this defines its kind");
+        .label(context.name_of(release), "CRD installed here");
 }

@@ -1,10 +1,10 @@
-//! Which names stand in the text of other objects.
+//! Finds names in the text of other objects.
 
 use rustc_hash::{FxHashMap, FxHashSet};
 
 use crate::manifest::ObjectSet;
 
-/// Where in a set a name stands as a word: in a reference, an argument, a file.
+/// The objects that mention each name in a reference, argument or embedded file.
 pub(super) struct Mentions<'n> {
     /// The first two objects, by name.
     by_name: FxHashMap<&'n str, [Option<usize>; 2]>,
@@ -20,7 +20,7 @@ impl<'n> Mentions<'n> {
             let words = words(object.root.raw()).filter(|word| beginnings.has(word));
             let words = words.filter_map(|word| str::from_utf8(word).ok());
             for name in words.filter_map(|word| named(word, names)) {
-                // Once it is its own name.
+                // The first occurrence is the object's own name.
                 if name == object.name && std::mem::take(&mut is_own) {
                     continue;
                 }
@@ -35,14 +35,14 @@ impl<'n> Mentions<'n> {
         Self { by_name }
     }
 
-    /// Whether an object but the one at this place says the name.
+    /// Whether an object other than the one at this index mentions the name.
     pub(super) fn are_elsewhere(&self, name: &str, index: usize) -> bool {
         let found = self.by_name.get(name).into_iter().flatten().flatten();
         found.copied().any(|other| other != index)
     }
 }
 
-/// Which of the names a word is: as it stands, at the end of a sentence, or before a dot as in `settings.yaml` and `api.shop.svc`.
+/// Matches a word against the names, also before a dot, as in `settings.yaml` and `api.shop.svc`.
 fn named<'n>(word: &str, names: &FxHashSet<&'n str>) -> Option<&'n str> {
     let name = names.get(word);
     let name = name.or_else(|| {
@@ -54,7 +54,7 @@ fn named<'n>(word: &str, names: &FxHashSet<&'n str>) -> Option<&'n str> {
     name.copied()
 }
 
-/// The first two characters of the names. Most words begin otherwise, and need no closer look.
+/// The two-character prefixes of the names, to reject most words quickly.
 struct Beginnings(Vec<bool>);
 
 impl Beginnings {
@@ -70,19 +70,19 @@ impl Beginnings {
         Self::place(word).is_some_and(|place| self.0[place])
     }
 
-    /// A name of one character may end at a dot.
+    /// A one-character name can end at a dot.
     fn place(word: &[u8]) -> Option<usize> {
         let second = word.get(1).filter(|byte| **byte != b'.').unwrap_or(&0);
         Some(usize::from(u16::from_be_bytes([*word.first()?, *second])))
     }
 }
 
-/// What stands between the characters that no name has.
+/// Splits text at characters that are invalid in names.
 fn words(text: &str) -> impl Iterator<Item = &[u8]> {
     text.as_bytes().split(|byte| !IN_NAMES[usize::from(*byte)])
 }
 
-/// Which bytes may stand in a name.
+/// The bytes that are valid in a name.
 const IN_NAMES: [bool; 256] = {
     let mut known = [false; 256];
     let mut byte = 0;

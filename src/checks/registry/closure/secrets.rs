@@ -1,4 +1,4 @@
-//! Certificates and Secrets that a registry waits for.
+//! Certificates and Secrets that a registry depends on.
 
 use super::{Need, Registries, Registry, title};
 use crate::manifest::graph::{Reference, Referent, references};
@@ -27,13 +27,13 @@ pub(super) fn certificate(
                 .key_text()
                 .is_some_and(|key| key.starts_with("cert-manager.io/"))
         })?;
-        let words = "the registry's certificate is issued here";
+        let words = "registry certificate requested here";
         let label = label_in(set, hop.end.object, Anchor::Key(issuer), words);
-        Some(Need::likely("the issuer of its certificate", Some(label)))
+        Some(Need::likely("the certificate issuer", Some(label)))
     })
 }
 
-/// Objects that an operator makes a Secret of, by group and kind; the Secret has their name.
+/// Kinds from which an operator creates a Secret with the same name.
 const SECRET_MAKERS: &[(&str, &str)] = &[
     ("external-secrets.io", "ExternalSecret"),
     ("bitnami.com", "SealedSecret"),
@@ -41,7 +41,7 @@ const SECRET_MAKERS: &[(&str, &str)] = &[
     ("onepassword.com", "OnePasswordItem"),
 ];
 
-/// A Secret that the registry does not start without and an operator makes.
+/// Finds a required Secret that an operator creates.
 pub(super) fn waits(registries: &Registries<'_, '_>, registry: &Registry<'_>) -> Option<Need> {
     let graph = registries.graph;
     let members = registry
@@ -63,11 +63,8 @@ pub(super) fn waits(registries: &Registries<'_, '_>, registry: &Registry<'_>) ->
             .iter()
             .filter_map(|&kind| graph.named(kind, namespace, &name).next());
         let (_, maker) = makers.next()?;
-        let words = format!(
-            "the registry waits for this Secret, which {} becomes",
-            title(maker)
-        );
+        let words = format!("Secret created from {}", title(maker));
         let label = label_in(graph.set, member.index, reference.name, words);
-        Some(Need::likely("the operator of its Secret", Some(label)))
+        Some(Need::likely("the secret operator", Some(label)))
     })
 }

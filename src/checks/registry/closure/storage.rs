@@ -6,8 +6,7 @@ use super::{Need, Registries, Registry};
 use crate::manifest::{Workload, graph};
 use crate::rule::label_in;
 
-/// The driver of a volume that the registry mounts: its name stands in the driver's arguments, or a word of it in the
-/// driver's image.
+/// Matches the driver of the registry's volume, by the provisioner name in its arguments or image.
 pub(super) fn drives(
     registries: &Registries<'_, '_>,
     registry: &Registry<'_>,
@@ -36,7 +35,7 @@ pub(super) fn drives(
             graph.set,
             claim.object,
             node,
-            "the registry's volume is of this class",
+            "registry volume uses this class",
         );
         Some(Need {
             who: "the storage driver",

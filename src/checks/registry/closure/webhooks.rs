@@ -1,9 +1,9 @@
-//! Admission webhooks that must answer before the registry's pods are taken.
+//! Admission webhooks that a registry depends on.
 
 use super::{Need, Registries, Registry, title};
 use crate::rule::label_in;
 
-/// The webhook that the object serves, that takes pods of the registry, and without whose answer they are refused.
+/// Finds a fail-closed webhook that this object serves and that intercepts the registry's pods.
 pub(super) fn admits(
     registries: &Registries<'_, '_>,
     registry: &Registry<'_>,
@@ -36,9 +36,9 @@ pub(super) fn admits(
     })?;
     let configuration = webhook.configuration;
     let words = format!(
-        "{} refuses the registry's pods until it answers",
+        "{} must admit the registry",
         title(&set.objects[configuration])
     );
     let label = label_in(set, configuration, webhook.name(), words);
-    Some(Need::likely("this admission webhook", Some(label)))
+    Some(Need::likely("the admission webhook", Some(label)))
 }

@@ -1,4 +1,4 @@
-//! Files that a ConfigMap brings onto nodes.
+//! Reads node configuration files from ConfigMaps.
 
 use super::{Mirror, NodeConfig};
 use crate::rule::{Anchor, Site};
@@ -45,8 +45,8 @@ fn registries<'t>(
     }
 }
 
-/// containerd's `hosts.toml`: `server` is asked last, and without one the registry itself is. In buildkit's file the same
-/// words are about builds.
+/// Reads containerd's `hosts.toml`. `server` is the fallback and defaults to the upstream registry. BuildKit uses the
+/// same keys only for builds.
 fn toml<'t>(
     value: Node<'t>,
     at: &dyn Fn(Anchor<'static, 't>) -> Site<'t>,
@@ -86,7 +86,7 @@ fn toml<'t>(
         return;
     }
     if let Some((url, spot)) = server {
-        // The registry itself is asked only when it is named.
+        // With `server` set, nodes use the upstream registry only if it is listed.
         mirror.no_fallback = mirror
             .endpoints
             .iter()

@@ -2,23 +2,23 @@
 
 use crate::yaml::{Node, Syntax, Tree};
 
-/// What a configuration file says.
+/// The settings from a configuration file.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Stored {
-    /// Where images are kept on the file system.
+    /// The image directory.
     pub(super) directory: Option<String>,
-    /// Whether they are kept elsewhere.
+    /// Whether the storage is remote.
     pub(super) is_elsewhere: bool,
     pub(super) is_proxy: bool,
     pub(super) has_auth: bool,
     pub(super) has_tls: bool,
 }
 
-/// Distribution's storage drivers that are no directory of its own.
+/// Distribution's storage drivers that do not use a local directory.
 const ELSEWHERE: &[&str] = &["s3", "s3aws", "gcs", "azure", "swift", "oss"];
 
 impl Stored {
-    /// Reads a file; `None` for one that is neither.
+    /// Parses a file; `None` if it has neither format.
     pub(super) fn read(text: &str) -> Option<Self> {
         let mut tree = Tree::default();
         tree.parse(text, Syntax::Yaml);

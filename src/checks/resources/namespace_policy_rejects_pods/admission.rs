@@ -1,4 +1,4 @@
-//! What Pod Security Admission refuses at the level that a namespace enforces:
+//! Checks pods against the Pod Security level that their namespace enforces:
 //! <https://kubernetes.io/docs/concepts/security/pod-security-admission/>.
 
 use super::Namespace;
@@ -30,17 +30,17 @@ pub(super) fn check(context: &SetContext, namespace: &Namespace) {
         };
         let more = match others.len() {
             0 => String::new(),
-            others => format!(" (and {others} more)"),
+            others => format!(" (+{others})"),
         };
         let message = format!(
-            "pods of `{}` are refused: {}, which the level `{level}` of their namespace forbids{more}",
+            "`{level}` rejects `{}`: {}{more}",
             workload.object.name, first.what
         );
         let mut labels = vec![label_in(
             context,
             index,
             Anchor::Value(enforced),
-            "the level",
+            "level enforced here",
         )];
         labels.extend(others.iter().map(|breach| {
             let mark = Anchor::of(breach.node, breach.missing);
@@ -54,7 +54,7 @@ pub(super) fn check(context: &SetContext, namespace: &Namespace) {
     }
 }
 
-/// The minor version of Kubernetes whose level counts: the label's, where it names one that is not newer than the cluster.
+/// Returns the policy's minor version: the label's version, unless it is newer than the cluster.
 fn minor(set: &ObjectSet<'_>, label: Option<Node<'_>>) -> u8 {
     let newest = set.cluster.minor();
     let named = label.and_then(|label| label.text().parse::<Version>().ok());

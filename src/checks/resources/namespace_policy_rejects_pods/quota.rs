@@ -1,4 +1,4 @@
-//! What a ResourceQuota refuses: `pkg/quota/v1/evaluator/core` of Kubernetes.
+//! Checks ResourceQuotas, following `pkg/quota/v1/evaluator/core` of Kubernetes.
 
 use std::borrow::Cow;
 
@@ -13,7 +13,7 @@ use crate::yaml::Node;
 pub(super) fn check(context: &SetContext, namespace: &Namespace) {
     for &quota in &namespace.quotas {
         let spec = context.objects[quota].root.get("spec");
-        // One of some pods alone is not followed.
+        // Scoped quotas are not evaluated.
         let is_scoped =
             |spec: &Node<'_>| spec.get("scopes").is_some() || spec.get("scopeSelector").is_some();
         let Some(spec) = spec.filter(|spec| !is_scoped(spec)) else {
@@ -43,9 +43,9 @@ fn workloads<'s, 't>(
     objects.filter_map(|&index| set.workload(index))
 }
 
-/// A key of a quota that every container has to have a value for.
+/// A quota key that every container must set.
 struct Demand<'h, 't> {
-    /// As the quota writes it.
+    /// The key's spelling in the quota.
     key: &'h str,
     list: &'static str,
     resource: &'static str,
@@ -69,7 +69,7 @@ impl<'h, 't> Demand<'h, 't> {
         })
     }
 
-    /// What a container, or a pod, says of it; a limit stands for a request.
+    /// Returns the container's or pod's value. A request defaults to the limit.
     fn value<'n>(&self, node: Node<'n>) -> Option<Node<'n>> {
         let resources = node.get("resources")?;
         let of = |list| resources.get(list).and_then(|list| list.get(self.resource));
@@ -79,7 +79,7 @@ impl<'h, 't> Demand<'h, 't> {
         }
     }
 
-    /// Whether containers in the quota's namespace that say nothing of it get a value.
+    /// Whether the namespace supplies a default value.
     fn is_given(&self, set: &ObjectSet<'_>, quota: usize) -> bool {
         let namespace = set.objects[quota].namespace.as_deref();
         let given = match self.list {
@@ -90,7 +90,7 @@ impl<'h, 't> Demand<'h, 't> {
     }
 }
 
-/// A container without a value that the quota asks for.
+/// Reports a container without a value that the quota requires.
 fn unset<'t>(
     context: &SetContext<'_, 't>,
     quota: usize,
@@ -121,7 +121,7 @@ fn unset<'t>(
     );
     let (name, owner) = (container.name(), &context.objects[quota].name);
     let message = format!(
-        "pods of `{}` are refused: container `{name}` says nothing of {}, which quota `{owner}` asks for",
+        "quota `{owner}` rejects `{}`: container `{name}` lacks {}",
         workload.object.name,
         keys.join(", ")
     );
@@ -129,11 +129,11 @@ fn unset<'t>(
         .report((workload.index, mark), message)
         .case("quota-unset")
         .container(&name)
-        .label((quota, Anchor::Key(first.most.node)), "asked for here");
+        .label((quota, Anchor::Key(first.most.node)), "required here");
     Some(())
 }
 
-/// What the pods of the files want together, more than the quota has.
+/// Reports pods whose total exceeds the quota.
 fn sum<'t>(
     context: &SetContext<'_, 't>,
     namespace: &Namespace,
@@ -160,18 +160,18 @@ fn sum<'t>(
     }
     let (_, largest) = largest.filter(|_| total > demand.most.value)?;
     let message = format!(
-        "the pods here want more {} together than the `{}` of quota `{}`: some of them are refused",
+        "total {} exceeds the `{}` of quota `{}`, so pods are rejected",
         demand.key, demand.most.text, context.objects[quota].name
     );
     let name = context.name_of(largest);
     context
         .report((quota, demand.most.node), message)
         .case("quota-sum")
-        .label((largest, name.node), "it wants most");
+        .label((largest, name.node), "largest consumer");
     Some(())
 }
 
-/// How many pods a workload keeps running; `None` where nobody can say, or it depends on the nodes.
+/// Returns a workload's pod count; `None` if it is unknown or depends on the nodes.
 fn pods(workload: Workload<'_, '_>) -> Option<i64> {
     let object = workload.object;
     match (object.group(), &*object.kind) {
@@ -184,7 +184,7 @@ fn pods(workload: Workload<'_, '_>) -> Option<i64> {
     }
 }
 
-/// More objects in the files than the quota lets be.
+/// Reports more objects than the quota allows.
 fn count<'c, 't>(
     context: &'c SetContext<'_, 't>,
     namespace: &Namespace,
@@ -202,7 +202,7 @@ fn count<'c, 't>(
         return None;
     }
     let message = format!(
-        "quota `{}` lets {} of `{key}` be, and there are {count}: some of them are refused",
+        "quota `{}` allows {} of `{key}`, but the files define {count}",
         context.objects[quota].name, most.text
     );
     Some(
@@ -212,7 +212,7 @@ fn count<'c, 't>(
     )
 }
 
-/// What a key of a quota counts.
+/// The objects that a quota key counts.
 enum Counted {
     Objects(&'static Resource),
     LoadBalancers,
@@ -220,7 +220,7 @@ enum Counted {
 }
 
 impl Counted {
-    /// `None` for a key that counts something else, or what is not Kubernetes' own.
+    /// Returns `None` for other keys and for custom resources.
     fn of(key: &str) -> Option<Self> {
         let name = match key {
             "services.loadbalancers" => return Some(Self::LoadBalancers),
@@ -239,7 +239,7 @@ impl Counted {
         resource.map(Self::Objects)
     }
 
-    /// How much of it the object takes.
+    /// Returns the object's usage.
     fn count(&self, object: &Object<'_>) -> usize {
         match self {
             Self::Objects(resource) => usize::from(object.is(resource.group, resource.kind)),
@@ -256,7 +256,7 @@ fn service_type<'t>(object: &Object<'t>) -> Cow<'t, str> {
         .unwrap_or_default()
 }
 
-/// The ports of nodes that a Service takes: one for each of its own, unless a load balancer does without.
+/// Counts a Service's node ports: one per port, unless a load balancer disables them.
 fn node_ports(object: &Object<'_>) -> usize {
     let ports = object.root.items_at("/spec/ports");
     let is_off = |pointer| object.root.is_false(pointer);

@@ -1,4 +1,4 @@
-//! What a LimitRange refuses: `plugin/pkg/admission/limitranger` of Kubernetes.
+//! Checks LimitRanges, following `plugin/pkg/admission/limitranger` of Kubernetes.
 
 use super::Namespace;
 use crate::checks::resources::amount::{Amount, amount, amounts};
@@ -75,14 +75,14 @@ impl<'t> Item<'_, 't> {
         }
     }
 
-    /// An amount above the greatest, or below the least.
+    /// Reports an amount above the maximum or below the minimum.
     fn beyond(&self, index: usize, who: &str, list: &str, resource: &str, own: &Amount<'t>) {
         let bound = |field| amount(self.limit.get(field)?.get(resource)?);
         let above = bound("max").filter(|most| own.value > most.value);
         let below = bound("min").filter(|least| own.value < least.value);
         let (bound, than) = match (above, below) {
-            (Some(bound), _) => (bound, "more than the most"),
-            (None, Some(bound)) => (bound, "less than the least"),
+            (Some(bound), _) => (bound, "above the maximum"),
+            (None, Some(bound)) => (bound, "below the minimum"),
             (None, None) => return,
         };
         let what = match list {
@@ -90,7 +90,7 @@ impl<'t> Item<'_, 't> {
             _ => "requests",
         };
         let message = format!(
-            "{who} {what} `{}` of {resource}, {than} that LimitRange `{}` lets pass: it is refused",
+            "{who} {what} `{}` of {resource}, {than} of LimitRange `{}`",
             own.text, self.context.objects[self.range].name
         );
         self.context
@@ -99,26 +99,31 @@ impl<'t> Item<'_, 't> {
             .labels([self.label(&bound)]);
     }
 
-    /// A limit too many times above the request.
+    /// Reports an excessive limit-to-request ratio.
     fn ratio(&self, index: usize, who: &str, resources: Node<'t>) {
         let mut ratios = amounts(self.limit.get("maxLimitRequestRatio"));
         ratios.find_map(|(resource, ratio)| {
             let of = |list| amount(resources.get(list)?.get(&resource)?);
             let (limit, request) = (of("limits")?, of("requests")?);
             let message = format!(
-                "the limit of {who} is `{}` of {resource}, more than {} times its request: LimitRange `{}` refuses it",
-                limit.text, ratio.text, self.context.objects[self.range].name
+                "{who} exceeds the {resource} limit-to-request ratio {} of LimitRange `{}`",
+                ratio.text, self.context.objects[self.range].name
             );
-            limit.value.is_above(ratio.value, request.value).then(|| self.context.report((index, limit.node), message).case("limit-range").labels([self.label(&ratio)]))
+            limit.value.is_above(ratio.value, request.value).then(|| {
+                self.context
+                    .report((index, limit.node), message)
+                    .case("limit-range")
+                    .labels([self.label(&ratio)])
+            })
         });
     }
 
     fn label(&self, bound: &Amount<'t>) -> crate::finding::Label {
-        label_in(self.context, self.range, bound.node, "the bound")
+        label_in(self.context, self.range, bound.node, "bound set here")
     }
 }
 
-/// The claims that an object is, or makes.
+/// Returns the object's claim or claim templates.
 fn claims<'t>(object: &Object<'t>) -> Vec<Node<'t>> {
     if object.is("", "PersistentVolumeClaim") {
         return vec![object.root];
