@@ -1,5 +1,7 @@
 //! JSON Schema (2020-12) on nodes, without turning them into JSON first. The only module that names `jsonschema`.
 
+mod values;
+
 use std::borrow::Cow;
 
 use jsonschema::JsonType;
@@ -9,6 +11,7 @@ use jsonschema::paths::LocationSegment;
 use serde_json::{Map, Value, json};
 
 use crate::yaml::{Kind, Node, Scalar};
+pub use values::ValuesSchema;
 
 /// A compiled schema.
 ///

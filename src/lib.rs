@@ -9,7 +9,7 @@
 //! | 6 | [`checks`] [`explain`] [`config`] [`suppress`] [`import`] | the code of rules, their pages, what the user wants, and what he told other linters |
 //! | 5 | [`render`] [`rule`] [`report`] | kustomizations, releases and applications to objects with origins; what a rule is; findings to text |
 //! | 4 | [`manifest`] [`kustomize`] | what the YAML means to Kubernetes; building kustomizations |
-//! | 3 | [`schema`] | the Kubernetes API as tables, and the walk over them |
+//! | 3 | [`schema`] [`helm`] | the Kubernetes API as tables, and the walk over them; rendering charts |
 //! | 2 | [`source`] [`json_schema`] [`cel`] | files to text; schemas and expressions over nodes |
 //! | 1 | [`yaml`] [`value`] [`finding`] | text to nodes with spans; the small grammars; what is said |
 //! | 0 | [`span`] | byte ranges |
@@ -22,6 +22,7 @@ pub mod commands;
 pub mod config;
 pub mod explain;
 pub mod finding;
+pub mod helm;
 pub mod import;
 pub mod json_schema;
 pub mod kustomize;

@@ -1,106 +1,129 @@
-//! What a chart asks of the version of its cluster (`kubeVersion`), as `github.com/Masterminds/semver` reads it.
+//! Version ranges such as `>=1.22-0 <1.30`, as `github.com/Masterminds/semver` reads them.
 
-use super::Version;
+use super::{SemVer, Version};
 
-/// Alternatives, of which one has to hold as a whole.
+/// Alternatives separated by `||`. A version must match all bounds of one alternative.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Constraint(Vec<Vec<Bound>>);
 
-/// A version and how others compare with it.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 struct Bound {
-    operator: Operator,
-    version: Version,
-    /// The patch version; nothing where the text leaves it open.
-    patch: Option<u64>,
+    operator: &'static str,
+    version: SemVer,
+    /// How many numbers are given. The others are wildcards.
+    given: usize,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Operator {
-    Is,
-    Above,
-    From,
-    Below,
-    UpTo,
-    /// The same major version, from here on.
-    Caret,
-}
-
-const OPERATORS: [(&str, Operator); 9] = [
-    (">=", Operator::From),
-    ("=>", Operator::From),
-    ("<=", Operator::UpTo),
-    ("=<", Operator::UpTo),
-    (">", Operator::Above),
-    ("<", Operator::Below),
-    ("^", Operator::Caret),
-    ("~", Operator::Is),
-    ("=", Operator::Is),
+const OPERATORS: [&str; 12] = [
+    ">=", "=>", "<=", "=<", "!=", "~>", ">", "<", "^", "~", "=", "",
 ];
 
 impl Constraint {
-    /// Nothing of a text that is none, or that excludes single versions.
+    /// Returns `None` if the text is not a constraint.
     #[must_use]
     pub fn parse(text: &str) -> Option<Self> {
-        let alternatives = text.split("||").map(all);
-        alternatives.collect::<Option<_>>().map(Self)
+        text.split("||")
+            .map(bounds)
+            .collect::<Option<_>>()
+            .filter(|_| text.len() <= 512)
+            .map(Self)
     }
 
-    /// Whether any patch version of this minor version is wanted.
+    /// Whether the version is in the range. A prerelease matches only an alternative that mentions a prerelease.
+    #[must_use]
+    pub fn matches(&self, version: &SemVer) -> bool {
+        self.0.iter().any(|all| {
+            let allows_prerelease = all.iter().any(|bound| !bound.version.prerelease.is_empty());
+            (allows_prerelease || version.prerelease.is_empty())
+                && all.iter().all(|bound| bound.matches(version))
+        })
+    }
+
+    /// Whether any patch release of this minor version is in the range.
     #[must_use]
     pub fn holds(&self, version: Version) -> bool {
-        let mut alternatives = self.0.iter();
-        alternatives.any(|all| all.iter().all(|bound| bound.holds(version)))
+        self.patch_release(version).is_some()
+    }
+
+    /// A patch release of this minor version that is in the range.
+    #[must_use]
+    pub fn patch_release(&self, version: Version) -> Option<SemVer> {
+        let named = self
+            .0
+            .iter()
+            .flatten()
+            .map(|bound| bound.version.numbers[2]);
+        let patches =
+            std::iter::once(0).chain(named.flat_map(|patch| [patch, patch.saturating_add(1)]));
+        let mut releases = patches.map(|patch| SemVer {
+            numbers: [version.major.into(), version.minor.into(), patch],
+            ..SemVer::default()
+        });
+        releases.find(|release| self.matches(release))
     }
 }
 
 impl Bound {
-    fn holds(self, version: Version) -> bool {
-        let own = self.version;
+    fn matches(&self, version: &SemVer) -> bool {
+        let (own, exact) = (self.version.numbers, version.compare(&self.version));
+        let shares = |count: usize| version.numbers[..count] == own[..count];
+        let coarse = if self.given == 3 {
+            exact
+        } else {
+            version.numbers[..self.given].cmp(&own[..self.given])
+        };
         match self.operator {
-            Operator::Is => version == own,
-            Operator::From => version >= own,
-            // There is always one more patch.
-            Operator::Above => version > own || version == own && self.patch.is_some(),
-            Operator::Below => version < own || version == own && self.patch > Some(0),
-            Operator::UpTo => version <= own,
-            Operator::Caret => version >= own && version.major == own.major,
+            ">=" | "=>" => exact.is_ge(),
+            "<" => exact.is_lt(),
+            ">" => coarse.is_gt(),
+            "<=" | "=<" => coarse.is_le(),
+            "!=" => coarse.is_ne(),
+            "~" | "~>" => {
+                exact.is_ge() && (shares(self.given.min(2)) || self.given == 3 && own == [0; 3])
+            }
+            "^" => {
+                exact.is_ge()
+                    && shares(
+                        own.iter()
+                            .position(|number| *number > 0)
+                            .map_or(self.given, |first| first + 1),
+                    )
+            }
+            _ => exact.is_ge() && coarse.is_eq(),
         }
     }
 }
 
-/// Bounds with blanks or commas between them; `1.22 - 1.30` is two.
-fn all(text: &str) -> Option<Vec<Bound>> {
-    let text = match text.split_once(" - ") {
-        Some((first, last)) => format!(">={} <={}", first.trim(), last.trim()),
-        None => text.replace(',', " "),
-    };
-    let mut bounds = Vec::new();
-    let mut words = text.split_whitespace();
-    while let Some(word) = words.next() {
-        let found = OPERATORS.iter().find(|(sign, _)| word.starts_with(sign));
-        let (sign, operator) = found.copied().unwrap_or(("", Operator::Is));
-        // A blank may stand behind the operator.
-        let version = match &word[sign.len()..] {
-            "" => words.next()?,
-            version => version,
+/// Bounds separated by spaces or commas. `1.22 - 1.30` is two bounds.
+fn bounds(text: &str) -> Option<Vec<Bound>> {
+    let mut bounds: Vec<Bound> = Vec::new();
+    let mut words = text.split(',').flat_map(str::split_whitespace);
+    while let Some(mut word) = words.next() {
+        if word == "-" {
+            bounds.last_mut()?.operator = ">=";
+            word = "<=";
+        }
+        let operator = OPERATORS.into_iter().find(|sign| word.starts_with(sign))?;
+        let version = Some(&word[operator.len()..])
+            .filter(|rest| !rest.is_empty())
+            .or_else(|| words.next())?;
+        let (numbers, suffix) = version.split_at(version.find(['-', '+']).unwrap_or(version.len()));
+        let given: Vec<_> = numbers
+            .split('.')
+            .take_while(|number| !matches!(*number, "x" | "X" | "*"))
+            .collect();
+        let numbers = if given.is_empty() {
+            "0".to_owned()
+        } else {
+            given.join(".")
         };
-        bounds.push(bound(operator, version)?);
+        bounds.push(Bound {
+            operator,
+            version: SemVer::parse(&(numbers + suffix))?,
+            given: given.len(),
+        });
     }
     (!bounds.is_empty()).then_some(bounds)
-}
-
-fn bound(operator: Operator, text: &str) -> Option<Bound> {
-    let text = text.strip_prefix('v').unwrap_or(text);
-    let numbers = text.split(['-', '+']).next().unwrap_or_default();
-    let mut numbers = numbers.split('.');
-    let major = numbers.next()?.parse().ok()?;
-    let minor = numbers.next()?.parse().ok()?;
-    Some(Bound {
-        operator,
-        version: Version { major, minor },
-        patch: numbers.next().and_then(|patch| patch.parse().ok()),
-    })
 }
 
 #[cfg(test)]
@@ -126,6 +149,8 @@ mod tests {
             (">=v1.23.0-0", (23, 40, 18)),
             ("^1.10.0-0", (10, 40, 31)),
             ("~1.28", (28, 28, 1)),
+            ("1.x", (0, 40, 41)),
+            ("!=1.24", (0, 40, 40)),
             ("1.28.3", (28, 28, 1)),
             (">=1.22.0-0 <1.30.0-0", (22, 29, 8)),
             (">=1.22, <=1.30", (22, 30, 9)),
@@ -141,7 +166,7 @@ mod tests {
 
     #[test]
     fn what_is_not_read() {
-        for text in ["", "*", "1.x", "!=1.24", "latest", ">="] {
+        for text in ["", "1.2.3.4", "latest", ">="] {
             assert_eq!(Constraint::parse(text), None, "{text}");
         }
     }

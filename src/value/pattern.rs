@@ -3,7 +3,8 @@
 use std::borrow::Cow;
 use std::sync::{LazyLock, Mutex, OnceLock, PoisonError};
 
-use regex::{Regex, RegexBuilder};
+pub use regex::Regex;
+use regex::RegexBuilder;
 use rustc_hash::FxHashMap;
 
 /// A pattern, compiled at its first match: of all patterns a run meets few, and one can cost half a millisecond.
@@ -102,6 +103,57 @@ fn as_go_reads_it(text: &str) -> Cow<'_, str> {
         written.push(sign);
     }
     Cow::Owned(written)
+}
+
+/// Compiles a pattern with the meaning that it has in Go: `\d`, `\w`, `\s` and `\b` are ASCII, and a `{` that starts no count is literal.
+///
+/// # Errors
+/// If the pattern is invalid or too large.
+pub fn compile_go(text: &str) -> Result<Regex, String> {
+    let escaped = as_go_reads_it(text);
+    let (mut rest, mut pattern) = (escaped.chars(), String::new());
+    while let Some(sign) = rest.next() {
+        let is_count = |after: &str| {
+            after.starts_with(|first: char| first.is_ascii_digit())
+                && after
+                    .trim_start_matches(|c: char| c.is_ascii_digit() || c == ',')
+                    .starts_with('}')
+        };
+        match (sign, (sign == '\\').then(|| rest.next()).flatten()) {
+            ('{', _)
+                if !is_count(rest.as_str())
+                    && ![r"\p", r"\P", r"\x"]
+                        .iter()
+                        .any(|escape| pattern.ends_with(escape)) =>
+            {
+                pattern.push_str(r"\{")
+            }
+            (_, Some(class @ ('d' | 'D' | 'w' | 'W' | 's' | 'S'))) => {
+                let members = match class.to_ascii_lowercase() {
+                    'd' => "0-9",
+                    'w' => "0-9A-Za-z_",
+                    _ => r"\t\n\f\r ",
+                };
+                pattern.extend([if class.is_uppercase() { "[^" } else { "[" }, members, "]"]);
+            }
+            (_, Some('b')) => pattern.push_str(r"(?-u:\b)"),
+            (_, Some(literal @ ('<' | '>'))) => pattern.push(literal),
+            (_, Some('Q')) => {
+                let (quoted, after) = rest
+                    .as_str()
+                    .split_once(r"\E")
+                    .unwrap_or((rest.as_str(), ""));
+                pattern.push_str(&regex::escape(quoted));
+                rest = after.chars();
+            }
+            (_, escaped) => pattern.extend([sign].into_iter().chain(escaped)),
+        }
+    }
+    let built = RegexBuilder::new(&pattern)
+        .size_limit(1 << 19)
+        .dfa_size_limit(1 << 18)
+        .build();
+    built.map_err(|_| format!("error parsing regexp: `{text}`"))
 }
 
 impl Pattern {

@@ -1,0 +1,117 @@
+//! Why a chart does not render.
+
+use super::FileSpan;
+use super::template::{Failure, Role, Source, SyntaxError};
+
+pub(super) const OVER_LIMIT: &str = "rendering exceeds the limits for time and memory";
+
+/// An error with its location. It displays as Helm words it.
+#[derive(Clone, Debug, thiserror::Error)]
+#[error("{helm_text}")]
+pub struct Error {
+    /// The step that failed.
+    pub kind: ErrorKind,
+    /// What is wrong, without positions.
+    pub message: String,
+    /// What to edit. `None` if the cause is not in a file.
+    pub place: Option<FileSpan>,
+    /// Other locations with their labels: the value involved, and the chain of includes.
+    pub related: Vec<(FileSpan, String)>,
+    helm_text: Box<str>,
+}
+
+/// The step of rendering that failed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ErrorKind {
+    /// The chart cannot be loaded or installed.
+    Chart,
+    /// A dependency is not in `charts/`.
+    MissingDependency,
+    /// The values or other arguments of the release are invalid.
+    Values,
+    /// The values do not match `values.schema.json`.
+    Schema,
+    /// The chart does not support the version of Kubernetes.
+    KubeVersion,
+    /// A template cannot be parsed.
+    Syntax,
+    /// A template fails while it runs.
+    Execution,
+    /// A template stops on purpose, with `required` or `fail`.
+    Required,
+    /// The output is not a YAML object.
+    Output,
+    /// Rendering takes too much time or memory. Helm itself might succeed.
+    Limit,
+}
+
+impl Error {
+    pub(super) fn new(
+        kind: ErrorKind,
+        message: impl Into<String>,
+        place: Option<FileSpan>,
+    ) -> Self {
+        let message = message.into();
+        Self {
+            kind,
+            helm_text: message.as_str().into(),
+            message,
+            place,
+            related: Vec::new(),
+        }
+    }
+
+    /// Sets Helm's wording, where it differs from the message.
+    pub(super) fn worded(self, helm_text: String) -> Self {
+        Self {
+            helm_text: helm_text.into(),
+            ..self
+        }
+    }
+
+    pub(super) fn of_syntax(error: &SyntaxError, name: &str, file: &super::files::File) -> Self {
+        let line = file.text[..error.span.start as usize].matches('\n').count() + 1;
+        let span = error.opened.unwrap_or(error.span);
+        let message = match error.message.as_str() {
+            "unexpected EOF" => format!(
+                "`{}` has no matching `{{{{ end }}}}`",
+                &file.text[span.range()]
+            ),
+            other => other.to_owned(),
+        };
+        Self::new(ErrorKind::Syntax, message, Some(file.at(span)))
+            .worded(format!("parse error at ({name}:{line}): {}", error.message))
+    }
+
+    pub(super) fn of_failure(
+        failure: &Failure,
+        locate: impl Fn(Source) -> Option<FileSpan>,
+    ) -> Self {
+        let mut steps = failure
+            .trace
+            .iter()
+            .rev()
+            .filter(|step| !step.position.is_empty());
+        let prefix = match failure.kind {
+            ErrorKind::Required => format!(
+                "execution error at ({}): ",
+                steps.next().map_or("", |step| &step.position)
+            ),
+            _ => steps
+                .map(|step| ["template", &step.position, &step.context, ""].join(": "))
+                .collect(),
+        };
+        let mut places = failure.trace.iter().filter_map(|step| locate(step.source));
+        let mut error = Self::new(failure.kind, &failure.message, places.next())
+            .worded(prefix + &failure.message);
+        let value = locate(failure.value).filter(|_| failure.value.role == Role::Value);
+        error
+            .related
+            .extend(value.map(|place| (place, "value set here".to_owned())));
+        error
+            .related
+            .extend(places.map(|place| (place, "included from here".to_owned())));
+        error.related.dedup();
+        error
+    }
+}

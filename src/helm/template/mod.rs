@@ -1,0 +1,27 @@
+//! Go's `text/template` with the functions of Sprig and Helm. Every value and every piece of text keeps its [`Source`].
+//!
+//! Error messages use Go's wording, because that is what users search for.
+
+mod call;
+mod exec;
+mod format;
+mod functions;
+mod heap;
+mod json;
+mod lex;
+mod parse;
+mod syntax;
+mod text;
+mod value;
+mod written;
+mod yaml;
+
+pub(super) use exec::{Engine, Failure, Frame, Unit};
+pub(super) use functions::Dialect;
+pub(super) use heap::Heap;
+pub(super) use json::to_serde;
+pub(super) use parse::{SyntaxError, parse};
+pub(super) use syntax::Template;
+pub(super) use text::{Role, Source, Text, TextBuilder, from_bytes};
+pub(super) use value::{Data, Entry, ListKind, Map, MapKind, StructType, Value};
+pub(super) use written::{Content, Written, yaml_error};
