@@ -1,10 +1,11 @@
 #!/usr/bin/env python3
 """Writes kubernetes.txt: every field of the Kubernetes API, and the minor versions of 1.x that have it.
 
-    schemas/generate.py WHEEL SDIST CRATES > schemas/kubernetes.txt
+    schemas/generate.py DIRECTORY
 
-WHEEL and SDIST are the PyPI files of `kubernetes-validate` 1.37.0 and 1.24.1 (OpenAPI definitions of 1.25 to 1.37 and of 1.11 to 1.24),
-CRATES is a folder with the `k8s-openapi` crates, which know the scope of each kind. INPUTS says which files exactly. enums.txt and gates.txt are read too.
+DIRECTORY contains the files that INPUTS names: two releases of the Python package `kubernetes-validate` (OpenAPI definitions since 1.25, and
+of 1.11 to 1.24), and the `k8s-openapi` crates, which have the scope of each kind. The script also reads enums.txt, gates.txt and
+tables/kubernetes-releases.yaml. See docs/new-kubernetes-release.md.
 """
 import collections
 import hashlib
@@ -25,7 +26,8 @@ INPUTS = {
     'k8s-openapi-0.25.0.crate': 'aa60a41b57ae1a0a071af77dbcf89fc9819cfe66edaf2beeb204c34459dcf0b2',
     'k8s-openapi-0.29.0.crate': 'ab0d13801242174b1f3966907c3f32039f2d6b36c7ce82c61225d66ed5d1eb70',
 }
-OLDEST, NEWEST = 11, 37
+HERE = pathlib.Path(__file__).parent
+OLDEST, *_, NEWEST = map(int, re.findall(r'^"1\.(\d+)"', (HERE / '../tables/kubernetes-releases.yaml').read_text(), re.M))
 # Definitions whose decoder reads more, or less, than their schema says.
 SPECIAL = {
     'io.k8s.apimachinery.pkg.util.intstr.IntOrString': 'int-or-string',
@@ -43,16 +45,20 @@ SCALARS = {
 
 
 def main():
-    wheel, sdist, crates = map(pathlib.Path, sys.argv[1:])
-    paths = [wheel, sdist, *sorted(crates.glob('k8s-openapi-*.crate'))]
+    if len(sys.argv) != 2:
+        sys.exit(__doc__)
+    wheel, sdist, *_ = paths = [pathlib.Path(sys.argv[1], name) for name in INPUTS]
     for path in paths:
-        if hashlib.sha256(path.read_bytes()).hexdigest() != INPUTS.get(path.name):
-            sys.exit(f'{path}: not one of the files that INPUTS names')
+        if not path.is_file():
+            sys.exit(f'{path} is missing: download it first')
+        digest = hashlib.sha256(path.read_bytes()).hexdigest()
+        if digest != INPUTS[path.name]:
+            sys.exit(f'{path} has the SHA-256 {digest}, which is not the one in INPUTS')
     enums = read_enums(pathlib.Path(__file__).with_name('enums.txt'))
     table = Table(enums, read_gates(pathlib.Path(__file__).with_name('gates.txt')), scopes(paths[2:]))
     for minor in range(OLDEST, NEWEST + 1):
         table.add(minor, definitions(wheel, sdist, minor))
-    sys.stdout.write(table.text())
+    (HERE / 'kubernetes.txt').write_text(table.text())
 
 
 def definitions(wheel, sdist, minor):

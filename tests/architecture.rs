@@ -36,6 +36,7 @@ const PACKAGES: &[(&str, &str)] = &[
     ("globset", "source/globs.rs"),
     ("ignore", "source/gitignore.rs"),
     ("indicatif", "commands/terminal.rs"),
+    ("ipnet", "value/ip.rs"),
     ("jsonschema", "json_schema.rs"),
     ("miette", "report/draw.rs"),
     ("regex", "value/pattern.rs"),
@@ -113,6 +114,7 @@ fn every_package_has_its_module() {
         .unwrap();
     let shared_by_all = [
         "data-encoding",
+        "jiff",
         "memchr",
         "rayon",
         "rustc-hash",

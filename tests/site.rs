@@ -41,6 +41,7 @@ const CHAPTERS: &[(&str, &[(&str, &str)])] = &[
             ("Configuration", "configuration"),
             ("Output formats", "formats"),
             ("Kubernetes versions", "versions"),
+            ("Support a new Kubernetes release", "new-kubernetes-release"),
             ("The rule format", "rules"),
             ("How findings are made", "how-findings-are-made"),
         ],

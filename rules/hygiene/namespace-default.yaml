@@ -68,3 +68,9 @@ examples:
       apiVersion: example.com/v1
       kind: Tenant
       metadata: {name: web}
+    - |
+      # A cluster-scoped kind.
+      apiVersion: resource.k8s.io/v1alpha3
+      kind: DeviceTaintRule
+      metadata: {name: broken-gpus}
+      spec: {taint: {key: example.com/broken, effect: NoSchedule}}

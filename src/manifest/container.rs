@@ -11,7 +11,9 @@ use crate::yaml::Node;
 pub struct Container<'t> {
     /// The mapping that describes it.
     pub node: Node<'t>,
-    /// When it runs.
+    /// Its `image`.
+pub image: Option<Node<'t>>,
+/// When it runs.
     pub role: Role,
 }
 

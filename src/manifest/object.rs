@@ -38,40 +38,7 @@ pub struct Object<'t> {
     meant: Option<&'static str>,
 }
 
-/// Kinds of Kubernetes 1.34 and before that stand in no namespace; no kind of these names stands in one.
-const CLUSTER_SCOPED: &[&str] = &[
-    "APIService",
-    "CSIDriver",
-    "CSINode",
-    "CertificateSigningRequest",
-    "ClusterRole",
-    "ClusterRoleBinding",
-    "ClusterTrustBundle",
-    "ComponentStatus",
-    "CustomResourceDefinition",
-    "DeviceClass",
-    "FlowSchema",
-    "IPAddress",
-    "IngressClass",
-    "MutatingAdmissionPolicy",
-    "MutatingAdmissionPolicyBinding",
-    "MutatingWebhookConfiguration",
-    "Namespace",
-    "Node",
-    "PersistentVolume",
-    "PodSecurityPolicy",
-    "PriorityClass",
-    "PriorityLevelConfiguration",
-    "ResourceSlice",
-    "RuntimeClass",
-    "ServiceCIDR",
-    "StorageClass",
-    "ValidatingAdmissionPolicy",
-    "ValidatingAdmissionPolicyBinding",
-    "ValidatingWebhookConfiguration",
-    "VolumeAttachment",
-    "VolumeAttributesClass",
-];
+
 
 /// Kinds that people write with `apiVersion: v1`, and the group they mean: the core group has none of these names.
 const NOT_OF_CORE: &[(&str, &str)] = &[
@@ -95,7 +62,7 @@ const NOT_OF_CORE: &[(&str, &str)] = &[
 /// Whether a kind is one of the cluster-scoped kinds of Kubernetes itself.
 #[must_use]
 pub fn is_cluster_scoped(group: &str, kind: &str) -> bool {
-    (!group.contains('.') || group.ends_with(".k8s.io")) && CLUSTER_SCOPED.contains(&kind)
+    (!group.contains('.') || group.ends_with(".k8s.io")) && crate::schema::is_cluster_scoped(kind)
 }
 
 /// Whether a custom kind is named as cluster-scoped kinds usually are: `ClusterIssuer`.

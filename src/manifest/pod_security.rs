@@ -57,7 +57,7 @@ pub struct PodSecurityViolation<'t> {
     pub what: String,
 }
 
-type Control = for<'t> fn(&mut Judged<'t>);
+type Control = for<'t> fn(&mut Judged<'_, 't>);
 
 /// Every control: its name, the lowest level that has it, the minor version that brought it, and what it forbids.
 const CONTROLS: &[(&str, Level, u8, Control)] = &[
@@ -95,8 +95,8 @@ const CONTROLS: &[(&str, Level, u8, Control)] = &[
 ];
 
 /// A pod as a level looks at it.
-struct Judged<'t> {
-    pod: PodSpec<'t>,
+struct Judged<'s, 't> {
+    pod: &'s PodSpec<'t>,
     level: Level,
     /// Of Kubernetes 1.x.
     minor: u8,
@@ -107,7 +107,7 @@ struct Judged<'t> {
 impl<'t> PodSpec<'t> {
     /// Everything for which a level refuses the pod, as Kubernetes 1.`minor` has the level.
     #[must_use]
-    pub fn breaches(self, level: Level, minor: u8) -> Vec<PodSecurityViolation<'t>> {
+    pub fn breaches(&self, level: Level, minor: u8) -> Vec<PodSecurityViolation<'t>> {
         let mut judged = Judged {
             pod: self,
             level,
@@ -128,7 +128,7 @@ impl<'t> PodSpec<'t> {
 /// A field of a security context, and the container that says it; `None` where the pod does.
 type Setting<'t> = (Option<Container<'t>>, Node<'t>);
 
-impl<'t> Judged<'t> {
+impl<'t> Judged<'_, 't> {
     /// Whether the level is `restricted`, as it is since 1.`minor`.
     fn is_restricted_since(&self, minor: u8) -> bool {
         self.level == Level::Restricted && self.minor >= minor

@@ -94,7 +94,7 @@ impl<'t> ObjectSet<'t> {
         let pods = self
             .pods
             .get_or_init(|| self.objects.iter().map(PodSpec::started_by).collect());
-        let pod = (*pods.get(index)?)?;
+        let pod = pods.get(index)?.as_ref()?;
         let object = self.objects.get(index)?;
         Some(Workload { object, index, pod })
     }

@@ -65,7 +65,7 @@ pub struct WorkloadContext<'s, 't> {
     /// The workload.
     pub workload: Workload<'s, 't>,
     /// The pod that it starts.
-    pub pod: PodSpec<'t>,
+    pub pod: &'s PodSpec<'t>,
     outer: ObjectContext<'s, 't>,
 }
 

@@ -3,10 +3,8 @@
 
 use super::places;
 
-/// The first minor version of 1.x that the tables know.
-pub const OLDEST: u8 = 11;
-/// The last one.
-pub const NEWEST: u8 = 37;
+
+
 
 /// What a field holds, as the API server decodes it.
 #[derive(Clone, Copy, Debug)]
@@ -108,7 +106,7 @@ pub struct ServedKind {
     pub definition: &'static Definition,
 }
 
-include!(concat!(env!("OUT_DIR"), "/schema.rs"));
+include!(concat!(env!("OUT_DIR"), "/versions.rs")); include!(concat!(env!("OUT_DIR"), "/gates.rs")); include!(concat!(env!("OUT_DIR"), "/schema.rs"));
 
 /// The kind, as this minor version knows it.
 #[must_use]
@@ -123,6 +121,16 @@ fn rows<'w>(api_version: &'w str, kind: &'w str) -> impl Iterator<Item = &'stati
     let rows = rows.unwrap_or_default().iter();
     rows.take_while(move |row| is_it(row))
 }
+
+/// Whether a built-in kind of this name is cluster-scoped. No two API groups of Kubernetes disagree about a name.
+#[must_use]
+pub fn is_cluster_scoped(kind: &str) -> bool {
+let row = places::first(KIND_PLACES, kind, |row| KINDS.get(row).is_some_and(|it| it.kind == kind));
+row.is_some_and(|row| KINDS[row].scope == Scope::Cluster)
+}
+
+/// Whether a feature gate of `schemas/gates.txt` is enabled by default in this minor version.
+pub(super) fn is_gate_enabled(gate: &str, minor: u8) -> bool { !GATES.iter().any(|&(name, since)| name == gate && minor < since) }
 
 /// Every kind that any version knows, sorted by API version and name; one that changed its type stands there once for each.
 #[must_use]

@@ -15,7 +15,7 @@ pub(super) fn is_micro_time(text: &str) -> bool {
 fn parts(text: &str) -> Option<(Option<&str>, &str)> {
     let (date, clock) = text.split_once('T')?;
     let (hour, rest) = clock.split_once(':')?;
-    let is_date = date.len() == 10 && is_date(date);
+    let is_date = is_date(date);
     let is_hour = matches!(hour.len(), 1 | 2) && number(hour, 23).is_some();
     let is_minute = number(rest.get(..2)?, 59).is_some() && rest.get(2..3)? == ":";
     let is_second = number(rest.get(3..5)?, 59).is_some();
@@ -31,28 +31,9 @@ fn parts(text: &str) -> Option<(Option<&str>, &str)> {
 }
 
 /// `2025-01-02`.
-pub(super) fn is_date(date: &str) -> bool {
-    let mut parts = date.split('-');
-    let mut next = |len: usize, most: u32| {
-        let part = parts.next().filter(|part| part.len() == len)?;
-        number(part, most)
-    };
-    let (Some(year), Some(month @ 1..), Some(day @ 1..)) =
-        (next(4, 9999), next(2, 12), next(2, 31))
-    else {
-        return false;
-    };
-    day <= days(year, month)
-}
+pub(super) fn is_date(date: &str) -> bool { crate::value::Date::parse(date).is_some() }
 
-fn days(year: u32, month: u32) -> u32 {
-    let is_leap = year.is_multiple_of(4) && (!year.is_multiple_of(100) || year.is_multiple_of(400));
-    match month {
-        2 => 28 + u32::from(is_leap),
-        4 | 6 | 9 | 11 => 30,
-        _ => 31,
-    }
-}
+
 
 /// `Z` or `+02:00`; Go's largest offset is `24:60`.
 fn is_zone(zone: &str) -> bool {

@@ -2,6 +2,8 @@
 
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr};
 
+use ipnet::IpNet;
+
 /// The address; `None` of what the API server does not call one.
 #[must_use]
 pub fn parse(text: &str) -> Option<IpAddr> {
@@ -55,28 +57,33 @@ pub fn parse_network(text: &str) -> Option<(IpAddr, u8)> {
 
 /// The first address of the network.
 #[must_use]
-pub fn first_of((address, length): (IpAddr, u8)) -> IpAddr {
-    match address {
-        IpAddr::V4(address) => {
-            let mask = u32::MAX
-                .checked_shl(32 - u32::from(length.min(32)))
-                .unwrap_or(0);
-            Ipv4Addr::from(u32::from(address) & mask).into()
-        }
-        IpAddr::V6(address) => {
-            let mask = u128::MAX
-                .checked_shl(128 - u32::from(length.min(128)))
-                .unwrap_or(0);
-            Ipv6Addr::from(u128::from(address) & mask).into()
-        }
-    }
-}
+pub fn first_of((address, length): (IpAddr, u8)) -> IpAddr { IpNet::new(address, length).map_or(address, |network| network.network()) }
 
 /// Whether the network holds the address.
 #[must_use]
-pub fn holds((network, length): (IpAddr, u8), address: IpAddr) -> bool {
-    network.is_ipv4() == address.is_ipv4()
-        && first_of((network, length)) == first_of((address, length))
+pub fn holds((network, length): (IpAddr, u8), address: IpAddr) -> bool { IpNet::new(network, length).is_ok_and(|network| network.contains(&address)) }
+
+
+/// A range of addresses (CIDR, RFC 4632).
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Cidr(IpNet);
+
+impl Cidr {
+/// Parses `10.0.0.0/8`, or a single address.
+#[must_use]
+pub fn parse(text: &str) -> Option<Self> { let single = || text.parse::<IpAddr>().ok().map(IpNet::from); Some(Self(text.parse().ok().or_else(single)?.trunc())) }
+
+/// Whether it contains every address of `other`.
+#[must_use]
+pub fn contains(&self, other: &Self) -> bool { self.0.contains(&other.0) }
+
+/// Whether the ranges share an address.
+#[must_use]
+pub fn overlaps(&self, other: &Self) -> bool { self.contains(other) || other.contains(self) }
+
+/// Whether both are IPv4, or both IPv6.
+#[must_use]
+pub fn is_same_family(&self, other: &Self) -> bool { self.0.addr().is_ipv4() == other.0.addr().is_ipv4() }
 }
 
 #[cfg(test)]

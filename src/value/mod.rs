@@ -1,6 +1,5 @@
 //! The small grammars that strings of a manifest are written in.
 
-pub mod cidr;
 pub mod constraint;
 pub mod cron;
 pub mod date;
@@ -19,7 +18,7 @@ pub mod share;
 pub mod time_zone;
 pub mod version;
 
-pub use cidr::Cidr;
+pub use ip::Cidr;
 pub use constraint::Constraint;
 pub use date::Date;
 pub use image::ImageReference;

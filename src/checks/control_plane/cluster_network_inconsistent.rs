@@ -39,8 +39,8 @@ pub(crate) fn check(context: &SetContext) {
     let within = |ours, theirs, case, message| {
         let theirs = of(theirs);
         for one in of(ours).iter().filter(|one| !is_local(&one.cidr)) {
-            let mut like = theirs.iter().filter(|other| one.cidr.is_like(&other.cidr));
-            if like.clone().all(|other| !other.cidr.holds(&one.cidr))
+            let mut like = theirs.iter().filter(|other| one.cidr.is_same_family(&other.cidr));
+            if like.clone().all(|other| !other.cidr.contains(&one.cidr))
                 && let Some(other) = like.next()
             {
                 report(one, other, case, message);
@@ -67,11 +67,11 @@ pub(crate) fn check(context: &SetContext) {
 /// Whether one use has different ranges of the same address family.
 fn is_ambiguous(ranges: &[&Range<'_>]) -> bool {
     let mut pairs = ranges.iter().zip(ranges.iter().skip(1));
-    pairs.any(|(one, other)| one.cidr.is_like(&other.cidr) && one.cidr != other.cidr)
+    pairs.any(|(one, other)| one.cidr.is_same_family(&other.cidr) && one.cidr != other.cidr)
         || ranges.len() > MOST
 }
 
 /// Addresses on the node itself: NodeLocal DNSCache, the DNS of a Talos host.
 fn is_local(cidr: &Cidr) -> bool {
-    Cidr::parse("169.254.0.0/16").is_some_and(|local| local.holds(cidr))
+    Cidr::parse("169.254.0.0/16").is_some_and(|local| local.contains(cidr))
 }

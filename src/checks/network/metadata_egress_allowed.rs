@@ -52,5 +52,5 @@ fn is_http(port: Node<'_>) -> bool {
 /// Whether a range contains an address.
 fn holds(cidr: &str, address: &str) -> bool {
     let both = Cidr::parse(cidr).zip(Cidr::parse(address));
-    both.is_some_and(|(cidr, address)| cidr.holds(&address))
+    both.is_some_and(|(cidr, address)| cidr.contains(&address))
 }

@@ -40,7 +40,7 @@ pub(super) fn is_spread_by_default(set: &ObjectSet<'_>) -> bool {
 }
 
 /// The terms of a pod's anti-affinity, required ones first.
-pub(super) fn repulsions<'t>(pod: PodSpec<'t>) -> impl Iterator<Item = Node<'t>> {
+pub(super) fn repulsions<'t>(pod: &PodSpec<'t>) -> impl Iterator<Item = Node<'t>> {
     let affinity = pod.spec.at("/affinity/podAntiAffinity");
     affinity.into_iter().flat_map(|affinity| {
         let required = affinity.items_at("requiredDuringSchedulingIgnoredDuringExecution");
@@ -60,7 +60,7 @@ fn reaches(term: Node<'_>, namespace: Option<&str>) -> bool {
 }
 
 /// Whether a selector matches the pod, or might because of unknown values.
-pub(super) fn chooses(pod: PodSpec<'_>, selector: Option<Node<'_>>) -> bool {
+pub(super) fn chooses(pod: &PodSpec<'_>, selector: Option<Node<'_>>) -> bool {
     let Some(node) = selector else {
         return false;
     };
@@ -69,7 +69,7 @@ pub(super) fn chooses(pod: PodSpec<'_>, selector: Option<Node<'_>>) -> bool {
 }
 
 /// A label as written in the pod's template.
-fn label<'t>(pod: PodSpec<'t>, key: &str) -> Option<Cow<'t, str>> {
+fn label<'t>(pod: &PodSpec<'t>, key: &str) -> Option<Cow<'t, str>> {
     let labels = pod.metadata?.get("labels")?;
     labels.get(key).map(Node::text)
 }

@@ -44,7 +44,7 @@ fn unlimited(container: Node<'_>) -> Option<Anchor<'static, '_>> {
 }
 
 /// Whether the container mounts an `emptyDir` that is on the disk of the node.
-fn mounts_disk(container: Node<'_>, pod: PodSpec<'_>) -> bool {
+fn mounts_disk(container: Node<'_>, pod: &PodSpec<'_>) -> bool {
     let on_disk = |volume: &Node<'_>| {
         let source = volume.get_written("emptyDir");
         source.is_some_and(|source| {

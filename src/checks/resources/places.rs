@@ -126,7 +126,7 @@ pub(super) fn places<'t>(context: &ObjectContext<'_, 't>) -> Vec<Place<'t>> {
     places
 }
 
-fn of_pod<'t>(pod: PodSpec<'t>, places: &mut Vec<Place<'t>>) {
+fn of_pod<'t>(pod: &PodSpec<'t>, places: &mut Vec<Place<'t>>) {
     for container in pod.containers() {
         let first = places.len();
         let resources = container.node.get("resources");

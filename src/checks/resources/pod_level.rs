@@ -8,7 +8,7 @@ use crate::value::Quantity;
 use crate::yaml::Node;
 
 /// Compares the containers' resources with the pod-level resources.
-pub(super) fn check<'t>(context: &ObjectContext<'_, 't>, pod: PodSpec<'t>) {
+pub(super) fn check<'t>(context: &ObjectContext<'_, 't>, pod: &PodSpec<'t>) {
     let Some(resources) = pod.spec.get("resources") else {
         return;
     };

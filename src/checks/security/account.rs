@@ -16,7 +16,7 @@ pub(super) struct Account<'t> {
 }
 
 /// The account that the pod runs under.
-pub(super) fn of(pod: PodSpec<'_>) -> Account<'_> {
+pub(super) fn of<'t>(pod: &PodSpec<'t>) -> Account<'t> {
     let node = pod.account();
     Account {
         name: node.map_or(Cow::Borrowed("default"), Node::text),
@@ -25,14 +25,14 @@ pub(super) fn of(pod: PodSpec<'_>) -> Account<'_> {
 }
 
 /// The pods that run under accounts of one name, each with its namespace.
-type Pods<'t> = Vec<(Option<Cow<'t, str>>, PodSpec<'t>)>;
+type Pods<'s, 't> = Vec<(Option<Cow<'t, str>>, &'s PodSpec<'t>)>;
 
 /// The ServiceAccounts of a set, by name. An unset namespace matches any.
 #[derive(Default)]
 pub(in crate::checks) struct Accounts<'s, 't> {
     bound: FxHashMap<Cow<'t, str>, Vec<Option<Cow<'t, str>>>>,
     declared: FxHashMap<Cow<'t, str>, Vec<&'s Object<'t>>>,
-    pods: FxHashMap<Cow<'t, str>, Pods<'t>>,
+    pods: FxHashMap<Cow<'t, str>, Pods<'s, 't>>,
 }
 
 impl<'s, 't> Accounts<'s, 't> {
@@ -90,7 +90,7 @@ impl<'s, 't> Accounts<'s, 't> {
     }
 
     /// Whether a pod mounts its token. The pod's setting overrides the account's.
-    pub(in crate::checks) fn gives_token(&self, pod: PodSpec<'_>, namespace: Option<&str>) -> bool {
+    pub(in crate::checks) fn gives_token(&self, pod: &PodSpec<'_>, namespace: Option<&str>) -> bool {
         wants_token(pod.spec).unwrap_or_else(|| !self.keeps_its_token(&of(pod).name, namespace))
     }
 

@@ -62,7 +62,7 @@ fn annotations<'t>(workload: Workload<'_, 't>) -> Vec<Setting<'t>> {
 }
 
 /// Returns a container's annotation.
-pub(super) fn annotation<'t>(pod: PodSpec<'t>, container: Container<'t>) -> Option<Node<'t>> {
+pub(super) fn annotation<'t>(pod: &PodSpec<'t>, container: Container<'t>) -> Option<Node<'t>> {
     let annotations = pod.metadata?.get("annotations")?;
     annotations.get(&format!("{ANNOTATION}{}", container.name()))
 }

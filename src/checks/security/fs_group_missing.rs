@@ -63,7 +63,7 @@ fn writable_mount<'t>(container: Container<'t>, volumes: &FxHashSet<String>) -> 
     })
 }
 
-fn is_not_root<'t>(pod: PodSpec<'t>, container: Container<'t>) -> bool {
+fn is_not_root<'t>(pod: &PodSpec<'t>, container: Container<'t>) -> bool {
     let user = security_context::effective(pod, container, "/runAsUser").and_then(Node::as_i64);
     let forbids =
         security_context::effective(pod, container, "/runAsNonRoot").and_then(Node::as_bool);
@@ -71,7 +71,7 @@ fn is_not_root<'t>(pod: PodSpec<'t>, container: Container<'t>) -> bool {
 }
 
 /// Whether a root init container can change the owner.
-fn hands_over<'t>(pod: PodSpec<'t>, container: Container<'t>) -> bool {
+fn hands_over<'t>(pod: &PodSpec<'t>, container: Container<'t>) -> bool {
     let user = security_context::effective(pod, container, "/runAsUser").and_then(Node::as_i64);
     container.role == Role::Init
         && (user == Some(0) || user.is_none() && !is_not_root(pod, container))

@@ -19,7 +19,7 @@ pub(crate) fn check(context: &ContainerContext) {
     context.report(mark, message);
 }
 
-fn is_walled<'t>(pod: PodSpec<'t>, container: Container<'t>) -> bool {
+fn is_walled<'t>(pod: &PodSpec<'t>, container: Container<'t>) -> bool {
     let effective = |pointer| security_context::effective(pod, container, pointer);
     let is_profile = |profile: Node<'_>| profile.text() != "Unconfined";
     // Capabilities cannot be inherited from the pod.

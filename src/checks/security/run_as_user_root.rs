@@ -24,7 +24,7 @@ pub(crate) fn check(context: &WorkloadContext) {
 
 fn judge<'t>(
     context: &WorkloadContext<'_, 't>,
-    pod: PodSpec<'t>,
+    pod: &PodSpec<'t>,
     mut setting: Setting<'t>,
 ) -> Option<()> {
     if contradiction(context, pod, &setting).is_some() {
@@ -53,7 +53,7 @@ fn judge<'t>(
 /// Reports user 0 together with `runAsNonRoot`, which the kubelet refuses to start.
 fn contradiction<'c, 't>(
     context: &'c WorkloadContext<'_, 't>,
-    pod: PodSpec<'t>,
+    pod: &PodSpec<'t>,
     setting: &Setting<'t>,
 ) -> Option<Diagnostic<'c>> {
     let forbids = |container: &Container<'t>| {

@@ -17,7 +17,7 @@ pub(super) struct Setting<'t> {
 /// Every place of a pod at which a field of a security context is written and counts; `pointer` leads to the field.
 ///
 /// Privileged containers are left out: no wall stands around them that a field could take down.
-pub(super) fn settings<'t>(pod: PodSpec<'t>, pointer: &str) -> Vec<Setting<'t>> {
+pub(super) fn settings<'t>(pod: &PodSpec<'t>, pointer: &str) -> Vec<Setting<'t>> {
     let mut found = Vec::new();
     let mut inheriting = Vec::new();
     for container in unprivileged(pod) {
@@ -42,7 +42,7 @@ pub(super) fn settings<'t>(pod: PodSpec<'t>, pointer: &str) -> Vec<Setting<'t>> 
 }
 
 /// The containers that have walls around them.
-pub(super) fn unprivileged(pod: PodSpec<'_>) -> impl Iterator<Item = Container<'_>> {
+pub(super) fn unprivileged<'t>(pod: &PodSpec<'t>) -> impl Iterator<Item = Container<'t>> {
     pod.containers().filter(|container| has_walls(*container))
 }
 
@@ -53,7 +53,7 @@ pub(super) fn has_walls(container: Container<'_>) -> bool {
 
 /// The field that counts for a container: its own, else the pod's.
 pub(super) fn effective<'t>(
-    pod: PodSpec<'t>,
+    pod: &PodSpec<'t>,
     container: Container<'t>,
     pointer: &str,
 ) -> Option<Node<'t>> {

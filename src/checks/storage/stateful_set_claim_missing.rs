@@ -52,7 +52,7 @@ fn missing(spec: Node<'_>) -> Anchor<'static, '_> {
 }
 
 /// Returns the mount of an `emptyDir` at a typical data path.
-fn data_mount(pod: PodSpec<'_>) -> Option<Node<'_>> {
+fn data_mount<'t>(pod: &PodSpec<'t>) -> Option<Node<'t>> {
     let is_empty = |name: &str| {
         let mut volumes = pod.volumes();
         volumes.any(|volume| {

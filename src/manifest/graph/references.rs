@@ -51,7 +51,7 @@ impl Referent {
 
 /// Everything a pod names, in the order of its volumes, its containers, its secrets for pulling, its account.
 #[must_use]
-pub fn references(pod: PodSpec<'_>) -> Vec<Reference<'_>> {
+pub fn references<'t>(pod: &PodSpec<'t>) -> Vec<Reference<'t>> {
     let mut found = Vec::new();
     for volume in pod.volumes() {
         of_volume(volume, &mut found);

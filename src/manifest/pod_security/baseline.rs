@@ -3,7 +3,7 @@
 use super::{Judged, Level, restricted, speaker};
 use crate::yaml::Node;
 
-pub(super) fn host_process(judged: &mut Judged<'_>) {
+pub(super) fn host_process(judged: &mut Judged) {
     for (container, node) in judged.settings("/windowsOptions/hostProcess") {
         if node.as_bool() == Some(true) {
             let what = format!("{} runs as a host process", speaker(container));
@@ -12,7 +12,7 @@ pub(super) fn host_process(judged: &mut Judged<'_>) {
     }
 }
 
-pub(super) fn namespaces(judged: &mut Judged<'_>) {
+pub(super) fn namespaces(judged: &mut Judged) {
     let fields = [
         ("hostNetwork", "network"),
         ("hostPID", "PID namespace"),
@@ -26,7 +26,7 @@ pub(super) fn namespaces(judged: &mut Judged<'_>) {
     }
 }
 
-pub(super) fn privileged(judged: &mut Judged<'_>) {
+pub(super) fn privileged(judged: &mut Judged) {
     for (container, node) in judged.settings("/privileged") {
         if container.is_some() && node.as_bool() == Some(true) {
             let what = format!("{} is privileged", speaker(container));
@@ -52,7 +52,7 @@ const CAPABILITIES: &[&str] = &[
     "SYS_CHROOT",
 ];
 
-pub(super) fn capabilities(judged: &mut Judged<'_>) {
+pub(super) fn capabilities(judged: &mut Judged) {
     if judged.is_restricted_since(22) {
         return restricted::capabilities(judged);
     }
@@ -60,7 +60,7 @@ pub(super) fn capabilities(judged: &mut Judged<'_>) {
 }
 
 /// Capabilities that are added and not allowed.
-pub(super) fn added(judged: &mut Judged<'_>, allowed: &[&str]) {
+pub(super) fn added(judged: &mut Judged, allowed: &[&str]) {
     for (container, added) in judged.settings("/capabilities/add") {
         for node in added.items().filter(|_| container.is_some()) {
             let name = node.text();
@@ -72,7 +72,7 @@ pub(super) fn added(judged: &mut Judged<'_>, allowed: &[&str]) {
     }
 }
 
-pub(super) fn host_path(judged: &mut Judged<'_>) {
+pub(super) fn host_path(judged: &mut Judged) {
     if judged.level == Level::Restricted {
         return; // `volume-types` says it.
     }
@@ -85,7 +85,7 @@ pub(super) fn host_path(judged: &mut Judged<'_>) {
     }
 }
 
-pub(super) fn host_ports(judged: &mut Judged<'_>) {
+pub(super) fn host_ports(judged: &mut Judged) {
     for container in judged.pod.containers() {
         let ports = container
             .node
@@ -110,7 +110,7 @@ const HANDLERS: &[&str] = &[
     "/lifecycle/preStop",
 ];
 
-pub(super) fn host_probes(judged: &mut Judged<'_>) {
+pub(super) fn host_probes(judged: &mut Judged) {
     for container in judged.pod.containers() {
         let handlers = HANDLERS.iter().filter_map(|at| container.node.at(at));
         let hosts = handlers.flat_map(|handler| {
@@ -128,7 +128,7 @@ pub(super) fn host_probes(judged: &mut Judged<'_>) {
 /// The annotation about a container, before its name.
 const APPARMOR: &str = "container.apparmor.security.beta.kubernetes.io/";
 
-pub(super) fn apparmor(judged: &mut Judged<'_>) {
+pub(super) fn apparmor(judged: &mut Judged) {
     profiles(judged, "/appArmorProfile", "AppArmor");
     let annotations = annotations(judged);
     let about = annotations.into_iter().flat_map(Node::entries);
@@ -142,7 +142,7 @@ pub(super) fn apparmor(judged: &mut Judged<'_>) {
     }
 }
 
-fn annotations<'t>(judged: &Judged<'t>) -> Option<Node<'t>> {
+fn annotations<'t>(judged: &Judged<'_, 't>) -> Option<Node<'t>> {
     judged.pod.metadata?.get("annotations")
 }
 
@@ -151,7 +151,7 @@ fn is_profile_of_annotation(profile: &str) -> bool {
 }
 
 /// Profiles of a security context that hold nothing back.
-pub(super) fn profiles(judged: &mut Judged<'_>, pointer: &str, name: &str) {
+pub(super) fn profiles(judged: &mut Judged, pointer: &str, name: &str) {
     for (container, profile) in judged.settings(pointer) {
         let node = profile.get("type").unwrap_or(profile);
         if !is_profile(profile) {
@@ -172,7 +172,7 @@ pub(super) fn is_profile(profile: Node<'_>) -> bool {
     matches!(kind.as_deref(), Some("RuntimeDefault" | "Localhost"))
 }
 
-pub(super) fn selinux(judged: &mut Judged<'_>) {
+pub(super) fn selinux(judged: &mut Judged) {
     for (container, options) in judged.settings("/seLinuxOptions") {
         for field in ["type", "user", "role"] {
             let Some(node) = options.get(field) else {
@@ -193,7 +193,7 @@ pub(super) fn selinux(judged: &mut Judged<'_>) {
     }
 }
 
-pub(super) fn proc_mount(judged: &mut Judged<'_>) {
+pub(super) fn proc_mount(judged: &mut Judged) {
     if judged.level == Level::Baseline && judged.has_own_users() {
         return;
     }
@@ -206,7 +206,7 @@ pub(super) fn proc_mount(judged: &mut Judged<'_>) {
     }
 }
 
-pub(super) fn seccomp(judged: &mut Judged<'_>) {
+pub(super) fn seccomp(judged: &mut Judged) {
     if judged.is_restricted_since(19) {
         return restricted::seccomp(judged);
     }
@@ -240,7 +240,7 @@ const SYSCTLS: &[(&str, u8)] = &[
     ("net.ipv4.tcp_slow_start_after_idle", 37),
 ];
 
-pub(super) fn sysctls(judged: &mut Judged<'_>) {
+pub(super) fn sysctls(judged: &mut Judged) {
     let sysctls = judged.pod.spec.at("/securityContext/sysctls");
     let names = sysctls.into_iter().flat_map(Node::items);
     for node in names.filter_map(|sysctl| sysctl.get("name")) {

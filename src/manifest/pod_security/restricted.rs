@@ -17,7 +17,7 @@ const VOLUMES: &[&str] = &[
     "secret",
 ];
 
-pub(super) fn volumes(judged: &mut Judged<'_>) {
+pub(super) fn volumes(judged: &mut Judged) {
     for volume in judged.pod.volumes() {
         if VOLUMES.iter().any(|kind| volume.get(kind).is_some()) {
             continue;
@@ -37,7 +37,7 @@ pub(super) fn volumes(judged: &mut Judged<'_>) {
     }
 }
 
-pub(super) fn privilege_escalation(judged: &mut Judged<'_>) {
+pub(super) fn privilege_escalation(judged: &mut Judged) {
     if judged.is_for_windows() {
         return;
     }
@@ -57,7 +57,7 @@ pub(super) fn privilege_escalation(judged: &mut Judged<'_>) {
     }
 }
 
-pub(super) fn run_as_non_root(judged: &mut Judged<'_>) {
+pub(super) fn run_as_non_root(judged: &mut Judged) {
     if judged.has_own_users() {
         return;
     }
@@ -78,7 +78,7 @@ pub(super) fn run_as_non_root(judged: &mut Judged<'_>) {
 }
 
 /// Containers for which neither they nor the pod say anything.
-fn silent<'t>(judged: &Judged<'t>, settings: &[Setting<'t>]) -> Vec<Container<'t>> {
+fn silent<'t>(judged: &Judged<'_, 't>, settings: &[Setting<'t>]) -> Vec<Container<'t>> {
     if settings.iter().any(|(container, _)| container.is_none()) {
         return Vec::new();
     }
@@ -91,7 +91,7 @@ fn silent<'t>(judged: &Judged<'t>, settings: &[Setting<'t>]) -> Vec<Container<'t
     containers.filter(|it| !speaks(it.node.id())).collect()
 }
 
-pub(super) fn run_as_user(judged: &mut Judged<'_>) {
+pub(super) fn run_as_user(judged: &mut Judged) {
     if judged.has_own_users() {
         return;
     }
@@ -106,7 +106,7 @@ pub(super) fn run_as_user(judged: &mut Judged<'_>) {
     }
 }
 
-pub(super) fn seccomp(judged: &mut Judged<'_>) {
+pub(super) fn seccomp(judged: &mut Judged) {
     if judged.is_for_windows() {
         return;
     }
@@ -118,7 +118,7 @@ pub(super) fn seccomp(judged: &mut Judged<'_>) {
     }
 }
 
-pub(super) fn capabilities(judged: &mut Judged<'_>) {
+pub(super) fn capabilities(judged: &mut Judged) {
     if judged.is_for_windows() {
         return;
     }

@@ -2,6 +2,7 @@
 
 use rustc_hash::FxHashMap;
 
+use crate::schema::table::is_gate_enabled;
 use super::judge::{Hook, Judge};
 use super::read::{flag, has, int, is_filled, list, map, text};
 use super::volume::driver_name;
@@ -245,8 +246,7 @@ fn pool<'t>(judge: &mut Judge<'t>, pool: Node<'t>) {
     }
 }
 
-/// The first minor version that keeps conditions of binding, as `schemas/gates.txt` has it.
-const BINDING_SINCE: u8 = 36;
+
 
 fn device<'t>(judge: &mut Judge<'t>, device: Node<'t>) {
     let inner = device.get("basic").unwrap_or(device);
@@ -284,7 +284,7 @@ fn device<'t>(judge: &mut Judge<'t>, device: Node<'t>) {
         ("bindingConditions", "bindingFailureConditions"),
         ("bindingFailureConditions", "bindingConditions"),
     ] {
-        if judge.minor >= BINDING_SINCE && is_filled(inner, one) && !is_filled(inner, other) {
+        let is_kept = is_gate_enabled("DRADeviceBindingConditions", judge.minor); if is_kept && is_filled(inner, one) && !is_filled(inner, other) {
             judge.required(inner, other, format!("it is required to use {one}"));
         }
     }

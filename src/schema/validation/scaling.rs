@@ -1,5 +1,6 @@
 //! Autoscalers and disruption budgets: `pkg/apis/autoscaling/validation`, `pkg/apis/policy/validation`.
 
+use crate::schema::table::is_gate_enabled;
 use super::judge::Judge;
 use super::read::{has, int, is_filled, list, text};
 use super::resources;
@@ -17,14 +18,12 @@ pub(super) fn disruption_budget<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
     }
 }
 
-/// The first minor version in which the feature gate `HPAScaleToZero` is on
-/// (<https://kubernetes.io/docs/reference/command-line-tools-reference/feature-gates/#HPAScaleToZero>).
-const SCALES_TO_ZERO: u8 = 37;
+
 
 /// `validateHorizontalPodAutoscalerSpec`.
 pub(super) fn autoscaler<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
     let (least, most) = (int(spec, "minReplicas"), int(spec, "maxReplicas"));
-    let floor = i64::from(judge.minor < SCALES_TO_ZERO);
+    let floor = i64::from(!is_gate_enabled("HPAScaleToZero", judge.minor));
     if let Some(node) = spec.get("minReplicas")
         && least.is_some_and(|least| least < floor)
     {

@@ -2,6 +2,7 @@
 
 use rustc_hash::{FxHashMap, FxHashSet};
 
+use crate::schema::table::is_gate_enabled;
 use super::downward::{OF_FILE, field_of_pod, resource_field};
 use super::judge::Judge;
 use super::read::{flag, has, is_filled, list, map, text};
@@ -72,12 +73,11 @@ const SOURCES: &[&str] = &[
     "image",
 ];
 
-/// The first minor version that does not throw away volumes of images, as `schemas/gates.txt` has it.
-const IMAGES_SINCE: u8 = 35;
+
 
 /// A volume has one source; without any it is an `emptyDir`.
 pub(super) fn volume<'t>(judge: &mut Judge<'t>, volume: Node<'t>) {
-    let keeps_images = judge.minor >= IMAGES_SINCE;
+    let keeps_images = is_gate_enabled("ImageVolume", judge.minor);
     let is_kept = |source: &&&str| keeps_images || **source != "image";
     let sources = SOURCES.iter().filter(is_kept);
     let sources = sources.filter_map(|source| volume.get(source));
