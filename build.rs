@@ -83,7 +83,15 @@ const TABLES: &[(&str, Table)] = &[
     ),
     ("retired.rs", ("tables/retired.yaml", retired::rust)),
     ("roles.rs", ("tables/roles.yaml", roles::rust)),
-    ("gates.rs", ("schemas/gates.txt", compact::gates)), ("versions.rs", ("tables/kubernetes-releases.yaml", kubernetes_releases::versions)), ("schema.rs", ("schemas/kubernetes.txt", compact::rust)),
+    ("gates.rs", ("schemas/gates.txt", compact::gates)),
+    (
+        "versions.rs",
+        (
+            "tables/kubernetes-releases.yaml",
+            kubernetes_releases::versions,
+        ),
+    ),
+    ("schema.rs", ("schemas/kubernetes.txt", compact::rust)),
 ];
 
 fn main() -> Result<(), Box<dyn Error>> {

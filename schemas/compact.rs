@@ -170,11 +170,23 @@ fn type_of(text: &str, names: &[&str]) -> Option<String> {
 
 /// `GATES`: each feature gate of `gates.txt`, with the first minor version that enables it.
 pub(crate) fn gates(text: &str) -> Result<String, String> {
-let mut gates = std::collections::BTreeMap::new();
-for line in text.lines().filter(|line| !line.starts_with('#')) {
-let [_, _, name, since, ..] = line.split(' ').collect::<Vec<_>>()[..] else { return Err(format!("gates.txt: `{line}` needs at least four columns")); };
-if gates.insert(name, since).is_some_and(|other| other != since) { return Err(format!("gates.txt: `{name}` has two different versions")); }
-}
-let rows = gates.iter().map(|(name, since)| (name, since.parse().unwrap_or(u8::MAX)));
-Ok(format!("const GATES: &[(&str, u8)] = &{:?};\n", rows.collect::<Vec<_>>()))
+    let mut gates = std::collections::BTreeMap::new();
+    for line in text.lines().filter(|line| !line.starts_with('#')) {
+        let [_, _, name, since, ..] = line.split(' ').collect::<Vec<_>>()[..] else {
+            return Err(format!("gates.txt: `{line}` needs at least four columns"));
+        };
+        if gates
+            .insert(name, since)
+            .is_some_and(|other| other != since)
+        {
+            return Err(format!("gates.txt: `{name}` has two different versions"));
+        }
+    }
+    let rows = gates
+        .iter()
+        .map(|(name, since)| (name, since.parse().unwrap_or(u8::MAX)));
+    Ok(format!(
+        "const GATES: &[(&str, u8)] = &{:?};\n",
+        rows.collect::<Vec<_>>()
+    ))
 }

@@ -28,10 +28,12 @@ pub(crate) fn rust(text: &str) -> Result<String, String> {
 
 /// `OLDEST` and `NEWEST`: the first and the last release of the table.
 pub(crate) fn versions(text: &str) -> Result<String, String> {
-let minor = |line: &str| line.strip_prefix("\"1.")?.split('"').next()?.parse().ok();
-let minors: Vec<u8> = text.lines().filter_map(minor).collect();
-let [oldest, .., newest] = minors[..] else { return Err("kubernetes-releases.yaml lists no releases".to_owned()); };
-Ok(format!(
+    let minor = |line: &str| line.strip_prefix("\"1.")?.split('"').next()?.parse().ok();
+    let minors: Vec<u8> = text.lines().filter_map(minor).collect();
+    let [oldest, .., newest] = minors[..] else {
+        return Err("kubernetes-releases.yaml lists no releases".to_owned());
+    };
+    Ok(format!(
         "/// The first supported minor version of Kubernetes 1.x.\npub const OLDEST: u8 = {oldest};\n\
          /// The latest one.\npub const NEWEST: u8 = {newest};\n"
     ))

@@ -12,8 +12,8 @@ pub struct Container<'t> {
     /// The mapping that describes it.
     pub node: Node<'t>,
     /// Its `image`.
-pub image: Option<Node<'t>>,
-/// When it runs.
+    pub image: Option<Node<'t>>,
+    /// When it runs.
     pub role: Role,
 }
 

@@ -38,8 +38,6 @@ pub struct Object<'t> {
     meant: Option<&'static str>,
 }
 
-
-
 /// Kinds that people write with `apiVersion: v1`, and the group they mean: the core group has none of these names.
 const NOT_OF_CORE: &[(&str, &str)] = &[
     ("ClusterRole", "rbac.authorization.k8s.io"),

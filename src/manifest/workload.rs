@@ -20,19 +20,24 @@ pub struct Workload<'s, 't> {
 /// The pod that a workload starts. It is derived once per object and shared by all rules.
 #[derive(Debug)]
 pub struct PodSpec<'t> {
-/// The pod's own metadata: labels and annotations.
-pub metadata: Option<Node<'t>>,
-/// The pod's `spec`.
-pub spec: Node<'t>,
-containers: Box<[Container<'t>]>, volumes: Box<[Node<'t>]>, is_long_running: bool, }
+    /// The pod's own metadata: labels and annotations.
+    pub metadata: Option<Node<'t>>,
+    /// The pod's `spec`.
+    pub spec: Node<'t>,
+    containers: Box<[Container<'t>]>,
+    volumes: Box<[Node<'t>]>,
+    is_long_running: bool,
+}
 
 impl Workload<'_, '_> {
     /// Whether it is meant to run until somebody stops it: no Job, no CronJob, no pod that is not restarted, no hook of
     /// Helm or Argo CD, no template that nobody runs.
     #[must_use]
-    pub fn is_long_running(&self) -> bool { self.pod.is_long_running }
+    pub fn is_long_running(&self) -> bool {
+        self.pod.is_long_running
+    }
 
-/// Whether it is for one task: a Job, or a bare pod that nobody starts again.
+    /// Whether it is for one task: a Job, or a bare pod that nobody starts again.
     #[must_use]
     pub fn runs_once(&self) -> bool {
         let is_task = self.object.is("", "Pod") || self.object.is("batch", "Job");
@@ -41,7 +46,9 @@ impl Workload<'_, '_> {
 
     /// Whether Helm or Argo CD runs it at a certain moment of a release.
     #[must_use]
-    pub fn is_hook(&self) -> bool { is_hook(self.object) }
+    pub fn is_hook(&self) -> bool {
+        is_hook(self.object)
+    }
 
     /// Whether `helm test` runs it.
     #[must_use]
@@ -51,17 +58,27 @@ impl Workload<'_, '_> {
     }
 }
 
-fn is_hook(object: &Object) -> bool { let hooks = ["helm.sh/hook", "argocd.argoproj.io/hook"]; hooks.iter().any(|key| object.annotation(key).is_some()) }
+fn is_hook(object: &Object) -> bool {
+    let hooks = ["helm.sh/hook", "argocd.argoproj.io/hook"];
+    hooks.iter().any(|key| object.annotation(key).is_some())
+}
 
-fn is_long_running(object: &Object, spec: Node) -> bool { let restart = spec.text_at("restartPolicy"); let finite = matches!(&*object.kind,"Job"
-                | "CronJob"
-                | "PodTemplate"
-                | "ScaledJob"
-                | "JobSet"
-                | "Workflow"
-                | "WorkflowTemplate"
-                | "ClusterWorkflowTemplate"
-                | "CronWorkflow"); !finite && !is_hook(object) && !matches!(restart.as_deref(), Some("Never" | "OnFailure")) }
+fn is_long_running(object: &Object, spec: Node) -> bool {
+    let restart = spec.text_at("restartPolicy");
+    let finite = matches!(
+        &*object.kind,
+        "Job"
+            | "CronJob"
+            | "PodTemplate"
+            | "ScaledJob"
+            | "JobSet"
+            | "Workflow"
+            | "WorkflowTemplate"
+            | "ClusterWorkflowTemplate"
+            | "CronWorkflow"
+    );
+    !finite && !is_hook(object) && !matches!(restart.as_deref(), Some("Never" | "OnFailure"))
+}
 
 /// The programs that stand beside every CSI driver and speak to Kubernetes for it.
 const CSI_HELPERS: &[&str] = &[
@@ -97,7 +114,8 @@ impl<'t> PodSpec<'t> {
     ///
     /// A pod that a controller made is its controller's business and none of its own.
     pub(super) fn started_by(object: &Object<'t>) -> Option<Self> {
-        let mut pod = Self::of(object)?; pod.is_long_running = is_long_running(object, pod.spec);
+        let mut pod = Self::of(object)?;
+        pod.is_long_running = is_long_running(object, pod.spec);
         (!object.is_controlled() || !object.is_live()).then_some(pod)
     }
 
@@ -130,7 +148,8 @@ impl<'t> PodSpec<'t> {
     /// What the pods of an Argo workflow have in common: its `spec` has the fields of a pod's, such as `serviceAccountName` and `volumes`. One
     /// without an entrypoint is not run by itself, and one that takes that of a template has it there.
     fn of_workflow(spec: Node<'t>) -> Option<Self> {
-        spec.get("entrypoint").map(|_| Self::new(spec.get("podMetadata"), spec))
+        spec.get("entrypoint")
+            .map(|_| Self::new(spec.get("podMetadata"), spec))
     }
 
     /// The pod of an object that must have one and does not write it. The API server refuses it, and what there is can be judged all the
@@ -145,26 +164,38 @@ impl<'t> PodSpec<'t> {
         );
         let template = template.filter(|template| template.kind() == Kind::Mapping);
         let is_written = template.is_some_and(|template| template.get("spec").is_some());
-        let metadata = template.and_then(|template| template.get("metadata")); (starts_pods && !is_written).then(|| Self::new(metadata, template.unwrap_or(object.root)))
+        let metadata = template.and_then(|template| template.get("metadata"));
+        (starts_pods && !is_written).then(|| Self::new(metadata, template.unwrap_or(object.root)))
     }
 
     fn at(template: Node<'t>) -> Option<Self> {
         let spec = template
             .get("spec")
             .filter(|spec| spec.kind() == Kind::Mapping)?;
-        Some(Self::new(template.get("metadata"), spec)) }
+        Some(Self::new(template.get("metadata"), spec))
+    }
 
-fn new(metadata: Option<Node<'t>>, spec: Node<'t>) -> Self {
-let mut once = Once::default();
-let mut containers = Vec::new();
-for list in ["containers", "initContainers", "ephemeralContainers"] {
-let nodes = spec.items_at(list).filter(|node| once.is_new(*node));
-containers.extend(nodes.map(|node| Container { node, image: node.get("image"), role: role_of(node, list) }));
-}
-let mut once = Once::default();
-let volumes = spec.items_at("volumes").filter(|node| once.is_new(*node));
-Self { metadata, spec, containers: containers.into(), volumes: volumes.collect(), is_long_running: false }
-}
+    fn new(metadata: Option<Node<'t>>, spec: Node<'t>) -> Self {
+        let mut once = Once::default();
+        let mut containers = Vec::new();
+        for list in ["containers", "initContainers", "ephemeralContainers"] {
+            let nodes = spec.items_at(list).filter(|node| once.is_new(*node));
+            containers.extend(nodes.map(|node| Container {
+                node,
+                image: node.get("image"),
+                role: role_of(node, list),
+            }));
+        }
+        let mut once = Once::default();
+        let volumes = spec.items_at("volumes").filter(|node| once.is_new(*node));
+        Self {
+            metadata,
+            spec,
+            containers: containers.into(),
+            volumes: volumes.collect(),
+            is_long_running: false,
+        }
+    }
 
     /// Whether the object says what the pod consists of, as the API server wants it.
     #[must_use]
@@ -173,28 +204,43 @@ Self { metadata, spec, containers: containers.into(), volumes: volumes.collect()
     }
 
     /// Every container, regular ones first, in the order written.
-    pub fn containers(&self) -> impl Iterator<Item = Container<'t>> + Clone { self.containers.iter().copied() }
+    pub fn containers(&self) -> impl Iterator<Item = Container<'t>> + Clone {
+        self.containers.iter().copied()
+    }
 
-/// The containers that run as long as the pod does: regular ones and sidecars.
-pub fn running_containers(&self) -> impl Iterator<Item = Container<'t>> + Clone { self.containers().filter(|it| matches!(it.role, Role::Regular | Role::Sidecar)) }
+    /// The containers that run as long as the pod does: regular ones and sidecars.
+    pub fn running_containers(&self) -> impl Iterator<Item = Container<'t>> + Clone {
+        self.containers()
+            .filter(|it| matches!(it.role, Role::Regular | Role::Sidecar))
+    }
 
-/// The containers listed under `containers`.
-pub fn regular_containers(&self) -> impl Iterator<Item = Container<'t>> + Clone { self.containers().filter(|it| it.role == Role::Regular) }
+    /// The containers listed under `containers`.
+    pub fn regular_containers(&self) -> impl Iterator<Item = Container<'t>> + Clone {
+        self.containers().filter(|it| it.role == Role::Regular)
+    }
 
-/// The `image` of each container.
-pub fn images(&self) -> impl Iterator<Item = Node<'t>> + Clone { self.containers().filter_map(|container| container.image) }
+    /// The `image` of each container.
+    pub fn images(&self) -> impl Iterator<Item = Node<'t>> + Clone {
+        self.containers().filter_map(|container| container.image)
+    }
 
-/// The pod's `labels`.
-#[must_use]
-pub fn labels(&self) -> Option<Node<'t>> { self.metadata?.get("labels") }
+    /// The pod's `labels`.
+    #[must_use]
+    pub fn labels(&self) -> Option<Node<'t>> {
+        self.metadata?.get("labels")
+    }
 
-/// The value of one of the pod's labels.
-#[must_use]
-pub fn label(&self, key: &str) -> Option<std::borrow::Cow<'t, str>> { self.labels()?.get(key).map(Node::text) }
+    /// The value of one of the pod's labels.
+    #[must_use]
+    pub fn label(&self, key: &str) -> Option<std::borrow::Cow<'t, str>> {
+        self.labels()?.get(key).map(Node::text)
+    }
 
-/// The pod's `annotations`.
-#[must_use]
-pub fn annotations(&self) -> Option<Node<'t>> { self.metadata?.get("annotations") }
+    /// The pod's `annotations`.
+    #[must_use]
+    pub fn annotations(&self) -> Option<Node<'t>> {
+        self.metadata?.get("annotations")
+    }
 
     /// The annotations that gave seccomp profiles to the pod (`None`) and its containers before Kubernetes 1.19 had fields for them
     /// (KEP-135). Nothing reads them since 1.27.
@@ -214,11 +260,15 @@ pub fn annotations(&self) -> Option<Node<'t>> { self.metadata?.get("annotations"
     }
 
     /// Every volume that is a mapping.
-    pub fn volumes(&self) -> impl Iterator<Item = Node<'t>> + Clone { self.volumes.iter().copied() }
+    pub fn volumes(&self) -> impl Iterator<Item = Node<'t>> + Clone {
+        self.volumes.iter().copied()
+    }
 
-/// The volume with this name.
-#[must_use]
-pub fn volume(&self, name: &str) -> Option<Node<'t>> { self.volumes().find(|volume| volume.has_text("name", name)) }
+    /// The volume with this name.
+    #[must_use]
+    pub fn volume(&self, name: &str) -> Option<Node<'t>> {
+        self.volumes().find(|volume| volume.has_text("name", name))
+    }
 }
 
 /// What aliases stand for, each but once: a list of ten thousand aliases is one thing, written in one place.

@@ -21,7 +21,8 @@ pub use lifecycle::{Lifecycle, OLDEST_SUPPORTED, Replacement, introduced, lifecy
 pub use locations::{Located, Location, Locations};
 pub use resources::{Resource, resources};
 pub use table::{
-    Definition, Field, Gate, NEWEST, OLDEST, Scope, ServedKind, Type, is_cluster_scoped, kinds, life_of, served,
+    Definition, Field, Gate, NEWEST, OLDEST, Scope, ServedKind, Type, is_cluster_scoped, kinds,
+    life_of, served,
 };
 pub use variables::{Variables, variables};
 pub use verdict::{Verdict, verdict};

@@ -3,9 +3,6 @@
 
 use super::places;
 
-
-
-
 /// What a field holds, as the API server decodes it.
 #[derive(Clone, Copy, Debug)]
 pub enum Type {
@@ -106,7 +103,9 @@ pub struct ServedKind {
     pub definition: &'static Definition,
 }
 
-include!(concat!(env!("OUT_DIR"), "/versions.rs")); include!(concat!(env!("OUT_DIR"), "/gates.rs")); include!(concat!(env!("OUT_DIR"), "/schema.rs"));
+include!(concat!(env!("OUT_DIR"), "/versions.rs"));
+include!(concat!(env!("OUT_DIR"), "/gates.rs"));
+include!(concat!(env!("OUT_DIR"), "/schema.rs"));
 
 /// The kind, as this minor version knows it.
 #[must_use]
@@ -125,12 +124,18 @@ fn rows<'w>(api_version: &'w str, kind: &'w str) -> impl Iterator<Item = &'stati
 /// Whether a built-in kind of this name is cluster-scoped. No two API groups of Kubernetes disagree about a name.
 #[must_use]
 pub fn is_cluster_scoped(kind: &str) -> bool {
-let row = places::first(KIND_PLACES, kind, |row| KINDS.get(row).is_some_and(|it| it.kind == kind));
-row.is_some_and(|row| KINDS[row].scope == Scope::Cluster)
+    let row = places::first(KIND_PLACES, kind, |row| {
+        KINDS.get(row).is_some_and(|it| it.kind == kind)
+    });
+    row.is_some_and(|row| KINDS[row].scope == Scope::Cluster)
 }
 
 /// Whether a feature gate of `schemas/gates.txt` is enabled by default in this minor version.
-pub(super) fn is_gate_enabled(gate: &str, minor: u8) -> bool { !GATES.iter().any(|&(name, since)| name == gate && minor < since) }
+pub(super) fn is_gate_enabled(gate: &str, minor: u8) -> bool {
+    !GATES
+        .iter()
+        .any(|&(name, since)| name == gate && minor < since)
+}
 
 /// Every kind that any version knows, sorted by API version and name; one that changed its type stands there once for each.
 #[must_use]

@@ -31,9 +31,9 @@ fn parts(text: &str) -> Option<(Option<&str>, &str)> {
 }
 
 /// `2025-01-02`.
-pub(super) fn is_date(date: &str) -> bool { crate::value::Date::parse(date).is_some() }
-
-
+pub(super) fn is_date(date: &str) -> bool {
+    crate::value::Date::parse(date).is_some()
+}
 
 /// `Z` or `+02:00`; Go's largest offset is `24:60`.
 fn is_zone(zone: &str) -> bool {

@@ -8,16 +8,18 @@ use jiff::{SignedDuration, civil};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Date(i64);
 
-const EPOCH: civil::Date = civil::date(1970, 1, 1); const SECONDS_A_DAY: u64 = 86_400;
+const EPOCH: civil::Date = civil::date(1970, 1, 1);
+const SECONDS_A_DAY: u64 = 86_400;
 
 impl Date {
     /// Reads `YYYY-MM-DD`; nothing for what is no day of the calendar.
     #[must_use]
     pub fn parse(text: &str) -> Option<Self> {
-// ISO 8601 has more forms, and `jiff` accepts them.
-let is_plain = matches!(text.as_bytes(), [_, _, _, _, b'-', _, _, b'-', _, _]);
-let date: civil::Date = text.parse().ok().filter(|_| is_plain)?;
-Some(Self(date.duration_since(EPOCH).as_hours() / 24)) }
+        // ISO 8601 has more forms, and `jiff` accepts them.
+        let is_plain = matches!(text.as_bytes(), [_, _, _, _, b'-', _, _, b'-', _, _]);
+        let date: civil::Date = text.parse().ok().filter(|_| is_plain)?;
+        Some(Self(date.duration_since(EPOCH).as_hours() / 24))
+    }
 
     /// Days since 1970-01-01.
     #[must_use]
@@ -26,8 +28,11 @@ Some(Self(date.duration_since(EPOCH).as_hours() / 24)) }
     }
 
     /// The year, month and day of a day counted from 1970-01-01. Saturates at the year 9999.
-#[must_use]
-pub fn of_day(day: i64) -> (i64, i64, i64) { let date = EPOCH.saturating_add(SignedDuration::from_secs(day.saturating_mul(86_400))); (date.year().into(), date.month().into(), date.day().into()) }
+    #[must_use]
+    pub fn of_day(day: i64) -> (i64, i64, i64) {
+        let date = EPOCH.saturating_add(SignedDuration::from_secs(day.saturating_mul(86_400)));
+        (date.year().into(), date.month().into(), date.day().into())
+    }
 
     /// The day it is, in UTC.
     #[must_use]
@@ -37,8 +42,6 @@ pub fn of_day(day: i64) -> (i64, i64, i64) { let date = EPOCH.saturating_add(Sig
         Self(i64::try_from(days).unwrap_or(i64::MAX))
     }
 }
-
-
 
 #[cfg(test)]
 mod tests {

@@ -57,33 +57,45 @@ pub fn parse_network(text: &str) -> Option<(IpAddr, u8)> {
 
 /// The first address of the network.
 #[must_use]
-pub fn first_of((address, length): (IpAddr, u8)) -> IpAddr { IpNet::new(address, length).map_or(address, |network| network.network()) }
+pub fn first_of((address, length): (IpAddr, u8)) -> IpAddr {
+    IpNet::new(address, length).map_or(address, |network| network.network())
+}
 
 /// Whether the network holds the address.
 #[must_use]
-pub fn holds((network, length): (IpAddr, u8), address: IpAddr) -> bool { IpNet::new(network, length).is_ok_and(|network| network.contains(&address)) }
-
+pub fn holds((network, length): (IpAddr, u8), address: IpAddr) -> bool {
+    IpNet::new(network, length).is_ok_and(|network| network.contains(&address))
+}
 
 /// A range of addresses (CIDR, RFC 4632).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Cidr(IpNet);
 
 impl Cidr {
-/// Parses `10.0.0.0/8`, or a single address.
-#[must_use]
-pub fn parse(text: &str) -> Option<Self> { let single = || text.parse::<IpAddr>().ok().map(IpNet::from); Some(Self(text.parse().ok().or_else(single)?.trunc())) }
+    /// Parses `10.0.0.0/8`, or a single address.
+    #[must_use]
+    pub fn parse(text: &str) -> Option<Self> {
+        let single = || text.parse::<IpAddr>().ok().map(IpNet::from);
+        Some(Self(text.parse().ok().or_else(single)?.trunc()))
+    }
 
-/// Whether it contains every address of `other`.
-#[must_use]
-pub fn contains(&self, other: &Self) -> bool { self.0.contains(&other.0) }
+    /// Whether it contains every address of `other`.
+    #[must_use]
+    pub fn contains(&self, other: &Self) -> bool {
+        self.0.contains(&other.0)
+    }
 
-/// Whether the ranges share an address.
-#[must_use]
-pub fn overlaps(&self, other: &Self) -> bool { self.contains(other) || other.contains(self) }
+    /// Whether the ranges share an address.
+    #[must_use]
+    pub fn overlaps(&self, other: &Self) -> bool {
+        self.contains(other) || other.contains(self)
+    }
 
-/// Whether both are IPv4, or both IPv6.
-#[must_use]
-pub fn is_same_family(&self, other: &Self) -> bool { self.0.addr().is_ipv4() == other.0.addr().is_ipv4() }
+    /// Whether both are IPv4, or both IPv6.
+    #[must_use]
+    pub fn is_same_family(&self, other: &Self) -> bool {
+        self.0.addr().is_ipv4() == other.0.addr().is_ipv4()
+    }
 }
 
 #[cfg(test)]

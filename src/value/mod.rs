@@ -18,10 +18,10 @@ pub mod share;
 pub mod time_zone;
 pub mod version;
 
-pub use ip::Cidr;
 pub use constraint::Constraint;
 pub use date::Date;
 pub use image::ImageReference;
+pub use ip::Cidr;
 pub use name::Grammar;
 pub use quantity::Quantity;
 pub use semver::SemVer;

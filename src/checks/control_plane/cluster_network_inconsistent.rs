@@ -39,7 +39,9 @@ pub(crate) fn check(context: &SetContext) {
     let within = |ours, theirs, case, message| {
         let theirs = of(theirs);
         for one in of(ours).iter().filter(|one| !is_local(&one.cidr)) {
-            let mut like = theirs.iter().filter(|other| one.cidr.is_same_family(&other.cidr));
+            let mut like = theirs
+                .iter()
+                .filter(|other| one.cidr.is_same_family(&other.cidr));
             if like.clone().all(|other| !other.cidr.contains(&one.cidr))
                 && let Some(other) = like.next()
             {

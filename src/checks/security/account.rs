@@ -90,7 +90,11 @@ impl<'s, 't> Accounts<'s, 't> {
     }
 
     /// Whether a pod mounts its token. The pod's setting overrides the account's.
-    pub(in crate::checks) fn gives_token(&self, pod: &PodSpec<'_>, namespace: Option<&str>) -> bool {
+    pub(in crate::checks) fn gives_token(
+        &self,
+        pod: &PodSpec<'_>,
+        namespace: Option<&str>,
+    ) -> bool {
         wants_token(pod.spec).unwrap_or_else(|| !self.keeps_its_token(&of(pod).name, namespace))
     }
 

@@ -2,10 +2,10 @@
 
 use rustc_hash::FxHashMap;
 
-use crate::schema::table::is_gate_enabled;
 use super::judge::{Hook, Judge};
 use super::read::{flag, has, int, is_filled, list, map, text};
 use super::volume::driver_name;
+use crate::schema::table::is_gate_enabled;
 use crate::value::Grammar;
 use crate::yaml::{Kind, Node};
 
@@ -246,8 +246,6 @@ fn pool<'t>(judge: &mut Judge<'t>, pool: Node<'t>) {
     }
 }
 
-
-
 fn device<'t>(judge: &mut Judge<'t>, device: Node<'t>) {
     let inner = device.get("basic").unwrap_or(device);
     if map(inner, "attributes").count() + map(inner, "capacity").count() > 32 {
@@ -284,7 +282,8 @@ fn device<'t>(judge: &mut Judge<'t>, device: Node<'t>) {
         ("bindingConditions", "bindingFailureConditions"),
         ("bindingFailureConditions", "bindingConditions"),
     ] {
-        let is_kept = is_gate_enabled("DRADeviceBindingConditions", judge.minor); if is_kept && is_filled(inner, one) && !is_filled(inner, other) {
+        let is_kept = is_gate_enabled("DRADeviceBindingConditions", judge.minor);
+        if is_kept && is_filled(inner, one) && !is_filled(inner, other) {
             judge.required(inner, other, format!("it is required to use {one}"));
         }
     }

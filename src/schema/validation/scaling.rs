@@ -1,9 +1,9 @@
 //! Autoscalers and disruption budgets: `pkg/apis/autoscaling/validation`, `pkg/apis/policy/validation`.
 
-use crate::schema::table::is_gate_enabled;
 use super::judge::Judge;
 use super::read::{has, int, is_filled, list, text};
 use super::resources;
+use crate::schema::table::is_gate_enabled;
 use crate::value::placeholder;
 use crate::yaml::Node;
 
@@ -17,8 +17,6 @@ pub(super) fn disruption_budget<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
         );
     }
 }
-
-
 
 /// `validateHorizontalPodAutoscalerSpec`.
 pub(super) fn autoscaler<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {

@@ -2,10 +2,10 @@
 
 use rustc_hash::{FxHashMap, FxHashSet};
 
-use crate::schema::table::is_gate_enabled;
 use super::downward::{OF_FILE, field_of_pod, resource_field};
 use super::judge::Judge;
 use super::read::{flag, has, is_filled, list, map, text};
+use crate::schema::table::is_gate_enabled;
 use crate::value::Grammar;
 use crate::yaml::Node;
 
@@ -72,8 +72,6 @@ const SOURCES: &[&str] = &[
     "ephemeral",
     "image",
 ];
-
-
 
 /// A volume has one source; without any it is an `emptyDir`.
 pub(super) fn volume<'t>(judge: &mut Judge<'t>, volume: Node<'t>) {
