@@ -123,7 +123,9 @@ fn embed_rules(rules: &Path, out: &Path) -> Result<(), Box<dyn Error>> {
             checks.push_str(&check_entry(&group, &id, rule.target));
         }
         hot.push(serde_json::json!({"id": id, "group": group, "file": without_page(rule)}));
-        pages.push_str(&format!("    ({id:?}, include_str!({path:?})),\n"));
+        pages.push_str(&format!(
+            "    ({id:?}, {group:?}, include_str!({path:?})),\n"
+        ));
     }
     fs::write(out.join("rules.json"), serde_json::to_string(&hot)?)?;
     fs::write(out.join("checks.rs"), format!("&[\n{checks}]\n"))?;

@@ -70,9 +70,11 @@ pub fn url(id: &str, file: &RuleFile) -> Option<String> {
 /// The rules that a word names, each with its page and its examples.
 fn whole(word: &str, own: &[OwnRule]) -> Result<Vec<Embedded>, String> {
     let mut rules = embedded::all()?;
+    let is_on_disk = |id: &str| own.iter().any(|rule| rule.id == id);
+    rules.retain(|rule| !is_on_disk(&rule.id));
     rules.extend(own.iter().map(OwnRule::entry));
     let named = named(&rules, word).into_iter().map(|rule| {
-        let is_built_in = embedded::has(&rule.id);
+        let is_built_in = !is_on_disk(&rule.id);
         let file = is_built_in.then(|| embedded::whole(&rule.id)).transpose()?;
         Ok(Embedded {
             file: file.unwrap_or_else(|| rule.file.clone()),

@@ -22,7 +22,7 @@ fn main() -> ExitCode {
         Ok(Request::Render(options)) => commands::render(&options),
         Ok(Request::Init) => commands::init(),
         Ok(Request::Print(text)) => commands::print(&text),
-        Err(failure) => failure.print(),
+        Err(failure) => Ok(failure.print()),
     };
-    ExitCode::from(code)
+    ExitCode::from(code.unwrap_or_else(commands::Error::print))
 }

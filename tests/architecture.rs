@@ -232,3 +232,13 @@ fn first_names(rest: &str) -> Vec<String> {
     names.retain(|name| !name.is_empty());
     names
 }
+
+/// A language server creates and drops the engine many times in one process.
+#[test]
+fn nothing_leaks_or_exits() {
+    for (_, file, text) in modules() {
+        for call in [".leak()", "::leak(", "mem::forget", "process::exit"] {
+            assert!(!text.contains(call), "{} has {call}", file.display());
+        }
+    }
+}

@@ -3,23 +3,16 @@
 use std::io::{self, BufWriter, Write};
 
 use super::run::{Run, nothing_linted};
-use super::terminal::{self, Progress, refuse};
-use super::{CLEAN, FOUND, cannot_write, fail, since};
+use super::terminal::{self, Progress};
+use super::{CLEAN, Error, FOUND, cannot_write, fail, since};
 use crate::config::{Baseline, Configuration, Options, Output, Show};
 use crate::finding::{Outcome, Problem, Report, Severity};
 use crate::report::{self, Format, View};
 use crate::source::{self, Discovery, resolved};
 
 /// Lints what the options name and writes the reports they ask for.
-#[must_use]
-pub fn check(options: &Options) -> u8 {
-    match run(options) {
-        Ok(code) => code,
-        Err(code) => code,
-    }
-}
-
-fn run(options: &Options) -> Result<u8, u8> {
+pub fn check(options: &Options) -> Result<u8, Error> {
+    crate::lint::use_threads(options.jobs).map_err(fail)?;
     let run = Run::of(options)?;
     let baseline = baseline(options, &run.configuration)?;
     let (configuration, discovery) = (&run.configuration, &run.discovery);
@@ -64,14 +57,14 @@ fn run(options: &Options) -> Result<u8, u8> {
 }
 
 /// The file of known findings, if there is to be one. Only one that is about to be written may not be there yet.
-fn baseline(options: &Options, configuration: &Configuration) -> Result<Option<Baseline>, u8> {
+fn baseline(options: &Options, configuration: &Configuration) -> Result<Option<Baseline>, Error> {
     let Some(file) = configuration.baseline(options) else {
         return Ok(None);
     };
     if options.write_baseline && !file.exists() {
         return Ok(Some(Baseline::new(&file)));
     }
-    Baseline::load(&file).map(Some).map_err(refuse)
+    Baseline::load(&file).map(Some).map_err(Error::from)
 }
 
 /// Writes the file of known findings anew. A run that linted nothing has nothing to say, and changes nothing.
@@ -82,9 +75,9 @@ fn renew(
     report: &Report,
     view: &View,
     configuration: &Configuration,
-) -> Result<u8, u8> {
+) -> Result<u8, Error> {
     let Some(baseline) = baseline.filter(|_| report.coverage.objects() > 0) else {
-        return Err(nothing_linted(options, discovery, report));
+        return Ok(nothing_linted(options, discovery, report));
     };
     let baseline = baseline.renewed(report, view);
     let file = baseline.path();

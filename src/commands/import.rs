@@ -2,7 +2,7 @@
 
 use std::path::{Path, PathBuf};
 
-use super::{CLEAN, fail, print_text, terminal};
+use super::{CLEAN, Error, fail, print_text, terminal};
 use crate::config::ImportOptions;
 use crate::import::Imported;
 use crate::rule::embedded;
@@ -24,41 +24,33 @@ pub(super) const OTHERS: [&str; 11] = [
 ];
 
 /// Writes to standard output, or to `seaworthy.yaml`, what these files and flags say; what has no counterpart is said beside it.
-#[must_use]
-pub fn import(importing: &ImportOptions) -> u8 {
-    match run(importing) {
-        Ok(code) => code,
-        Err(why) => fail(why),
-    }
-}
-
-fn run(importing: &ImportOptions) -> Result<u8, String> {
+pub fn import(importing: &ImportOptions) -> Result<u8, Error> {
     let mut files = importing.files.clone();
     if files.is_empty() && importing.kubeconform.is_none() {
         files = there(Path::new(""));
     }
     if files.is_empty() && importing.kubeconform.is_none() {
         let names = OTHERS.map(|name| format!("`{name}`")).join(", ");
-        return Err(format!(
+        return Err(fail(format!(
             "nothing to import: pass a file, or run this in a directory with one of {names}"
-        ));
+        )));
     }
-    let rules = embedded::all()?;
+    let rules = embedded::all().map_err(fail)?;
     let mut imported = Imported::default();
     for file in &files {
         let text = source::confine_link(file).and_then(|()| source::read_file(file));
         let name = source::shown(file);
-        let text = text.map_err(|error| format!("`{name}` {error}"))?;
-        imported.add(&name, &text, &rules)?;
+        let text = text.map_err(|error| fail(format!("`{name}` {error}")))?;
+        imported.add(&name, &text, &rules).map_err(fail)?;
     }
     if let Some(flags) = &importing.kubeconform {
         imported.add_kubeconform(flags);
     }
     let code = if importing.write {
-        write(&imported.to_string())?;
+        write(&imported.to_string()).map_err(fail)?;
         CLEAN
     } else {
-        print_text(&imported.to_string())
+        print_text(&imported.to_string())?
     };
     for left in &imported.left {
         terminal::say(format_args!("not converted: {left}"));

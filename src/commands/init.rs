@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
 use std::path::{Path, PathBuf};
 
-use super::{CLEAN, fail, import, terminal};
+use super::{CLEAN, Error, fail, import, terminal};
 use crate::config::Policy;
 use crate::finding::{Coverage, Entry, Outcome};
 use crate::lint::Linter;
@@ -23,21 +23,13 @@ const VENDORED: [&str; 5] = [
 const LISTED: usize = 5;
 
 /// Writes a `seaworthy.yaml` that says little and shows what can be said; one that is there stays as it is.
-#[must_use]
-pub fn init() -> u8 {
+pub fn init() -> Result<u8, Error> {
     let here = [PathBuf::from(".")];
-    let discovery = match source::discover(&here, &Excludes::default(), None) {
-        Ok(discovery) => discovery,
-        Err(error) => return fail(error),
-    };
+    let discovery = source::discover(&here, &Excludes::default(), None).map_err(fail)?;
     let found = Found::of(&discovery);
-    match import::write(&found.text()) {
-        Ok(()) => {
-            found.tell();
-            CLEAN
-        }
-        Err(why) => fail(why),
-    }
+    import::write(&found.text()).map_err(fail)?;
+    found.tell();
+    Ok(CLEAN)
 }
 
 /// What there is in the folder.

@@ -1,6 +1,7 @@
 //! One file a command: plain options in, an exit code out.
 
 mod check;
+mod error;
 mod explain;
 mod import;
 mod init;
@@ -15,13 +16,14 @@ mod survey;
 mod terminal;
 mod test;
 
-use std::fmt::Display;
 use std::io::{self, Write};
 use std::path::Path;
 
 use crate::report::{Format, LogSafe, visible};
 
 pub use check::check;
+pub use error::Error;
+use error::fail;
 pub use explain::explain;
 pub use import::import;
 pub use init::init;
@@ -39,16 +41,17 @@ const FOUND: u8 = 1;
 const FAILED: u8 = 2;
 
 /// Writes to standard output. A reader that went away (`| head`) is no error.
-#[must_use]
-pub fn print(bytes: &[u8]) -> u8 {
+pub fn print(bytes: &[u8]) -> Result<u8, Error> {
     match write(&mut io::stdout().lock(), bytes) {
-        Ok(()) => CLEAN,
-        Err(error) => fail(format_args!("cannot write to standard output: {error}")),
+        Ok(()) => Ok(CLEAN),
+        Err(error) => Err(fail(format_args!(
+            "cannot write to standard output: {error}"
+        ))),
     }
 }
 
 /// Prints text that can contain parts of an untrusted file.
-fn print_text(text: &str) -> u8 {
+fn print_text(text: &str) -> Result<u8, Error> {
     let mut safe = Vec::new();
     // Writing to memory cannot fail.
     let _ = LogSafe::new(&mut safe, Format::Full).write_all(visible::lines(text).as_bytes());
@@ -64,10 +67,4 @@ fn write(out: &mut impl Write, bytes: &[u8]) -> io::Result<()> {
 
 fn cannot_write(file: &Path, error: &io::Error) -> String {
     format!("cannot write `{}`: {error}", file.display())
-}
-
-/// Says on standard error why the work could not be done.
-fn fail(why: impl Display) -> u8 {
-    terminal::say(format_args!("error: {why}"));
-    FAILED
 }

@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 
 use super::rulebook::{clashes, configuration};
 use super::terminal::say;
-use super::{CLEAN, fail};
+use super::{CLEAN, Error, fail};
 use crate::config::RuleSource;
 use crate::report::schema_comment;
 use crate::rule::OwnRule;
@@ -16,15 +16,7 @@ use crate::source::shown;
 const SKELETON: &str = include_str!("new_rule.yaml");
 
 /// Writes the file of a rule with this id into the first folder that the command line names, or else the configuration.
-#[must_use]
-pub fn new_rule(id: &str, source: &RuleSource) -> u8 {
-    match run(id, source) {
-        Ok(code) => code,
-        Err(code) => code,
-    }
-}
-
-fn run(id: &str, source: &RuleSource) -> Result<u8, u8> {
+pub fn new_rule(id: &str, source: &RuleSource) -> Result<u8, Error> {
     let configuration = configuration(source)?;
     let named = source.folders.first().cloned();
     let configured = || configuration.rule_folders().into_iter().next();

@@ -3,7 +3,7 @@
 use std::path::Path;
 use std::sync::Arc;
 
-use super::{CLEAN, FOUND, fail, print, terminal};
+use super::{CLEAN, Error, FOUND, fail, print, terminal};
 use crate::config::RenderOptions;
 use crate::kustomize::FILE_NAMES;
 use crate::render::{RenderCache, Renderer, Rendering, Repositories, Resource, Resources};
@@ -13,8 +13,7 @@ use crate::source::{
 use crate::span::Location;
 
 /// Renders a kustomization, or the Flux and Argo CD objects of a file.
-#[must_use]
-pub fn render(options: &RenderOptions) -> u8 {
+pub fn render(options: &RenderOptions) -> Result<u8, Error> {
     let path = resolved(&options.path);
     let project = match &options.root {
         Some(root) => Project::at(root),
@@ -24,10 +23,7 @@ pub fn render(options: &RenderOptions) -> u8 {
         }
         None => Project::around(&options.path),
     };
-    let renderings = match renderings(options, &project, &path) {
-        Ok(renderings) => renderings,
-        Err(message) => return fail(message),
-    };
+    let renderings = renderings(options, &project, &path).map_err(fail)?;
     let mut code = CLEAN;
     for rendering in &renderings {
         for gap in &rendering.output.gaps {
@@ -49,7 +45,7 @@ pub fn render(options: &RenderOptions) -> u8 {
                 position(&project, rendering, error.location),
                 error.message
             ));
-            return FOUND;
+            return Ok(FOUND);
         }
     }
     let texts: Vec<_> = renderings
@@ -57,7 +53,8 @@ pub fn render(options: &RenderOptions) -> u8 {
         .map(|rendering| &*rendering.output.text)
         .filter(|text| !text.is_empty())
         .collect();
-    code.max(print(texts.join("---\n").as_bytes()))
+    print(texts.join("---\n").as_bytes())?;
+    Ok(code)
 }
 
 fn renderings(

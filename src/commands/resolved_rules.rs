@@ -1,8 +1,8 @@
 //! The rules of a run, and what each configuration wants of them.
 
-use super::fail;
 use super::rulebook::{self, OwnRules};
-use super::terminal::{refuse, with_hint};
+use super::{Error, fail};
+
 use crate::checks;
 use crate::config::{Configuration, Options, Policy};
 use crate::lint::Variant;
@@ -12,19 +12,19 @@ use crate::rule::embedded::Embedded;
 /// Every rule, with the parameters of the run's configuration; what each configuration wants of them, the run's first; and the
 /// rules that have other parameters in places.
 pub(super) struct ResolvedRules {
-    pub(super) rules: &'static [Rule],
+    pub(super) rules: Vec<Rule>,
     pub(super) policies: Vec<Policy>,
     pub(super) variants: Vec<Variant>,
 }
 
 impl ResolvedRules {
-    /// Of the run's configuration and those of sub-trees. The error is an exit code; what it is about has been said.
+    /// Of the run's configuration and those of sub-trees.
     pub(super) fn new(
         configuration: &Configuration,
         nested: &[Configuration],
         own: &OwnRules,
         options: &Options,
-    ) -> Result<Self, u8> {
+    ) -> Result<Self, Error> {
         let mut files = rulebook::files(&own.rules)?;
         for Embedded { file, .. } in &mut files {
             if let Some(preview) = file
@@ -43,21 +43,22 @@ impl ResolvedRules {
         } else {
             files.clone()
         };
-        configuration.apply(&mut files).map_err(refuse)?;
+        configuration.apply(&mut files)?;
         let mut variants = overridden(configuration, &files, 0)?;
         for (index, own) in nested.iter().enumerate() {
             let mut own_files = as_written.clone();
-            own.apply(&mut own_files).map_err(refuse)?;
+            own.apply(&mut own_files)?;
             variants.extend(overridden(own, &own_files, index + 1)?);
             variants.extend(differing(own, own_files, &files, index + 1)?);
         }
-        // Never dropped: the process ends with them, and a fifth of a small run went into taking them apart.
-        let rules = made(files, configuration)?.leak();
+        let rules = made(files, configuration)?;
         let all = std::iter::once(configuration).chain(nested);
-        let policies = all.map(|own| Policy::new(rules, own, options));
-        let mut policies = policies.collect::<Result<Vec<_>, _>>().map_err(with_hint)?;
+        let policies = all.map(|own| Policy::new(&rules, own, options));
+        let mut policies = policies
+            .collect::<Result<Vec<_>, _>>()
+            .map_err(|error| Error::UnknownRule(error.to_string()))?;
         for (index, policy) in policies.iter_mut().enumerate() {
-            policy.leave_out(rules, |id| own.is_foreign(index, id));
+            policy.leave_out(&rules, |id| own.is_foreign(index, id));
         }
         Ok(Self {
             rules,
@@ -72,7 +73,7 @@ fn overridden(
     configuration: &Configuration,
     files: &[Embedded],
     policy: usize,
-) -> Result<Vec<Variant>, u8> {
+) -> Result<Vec<Variant>, Error> {
     let variant = |(of, overridden): (usize, Vec<(usize, Embedded)>)| {
         let (places, own): (Vec<_>, Vec<_>) = overridden.into_iter().unzip();
         Ok(Variant {
@@ -92,7 +93,7 @@ fn differing(
     own: Vec<Embedded>,
     files: &[Embedded],
     policy: usize,
-) -> Result<Option<Variant>, u8> {
+) -> Result<Option<Variant>, Error> {
     let pairs = own.into_iter().zip(files).enumerate();
     let differing = pairs.filter(|(_, (own, file))| own.file.params != file.file.params);
     let (places, own): (Vec<_>, Vec<_>) = differing.map(|(place, (own, _))| (place, own)).unzip();
@@ -108,7 +109,10 @@ fn differing(
 }
 
 /// The rules of these files.
-pub(super) fn made(files: Vec<Embedded>, configuration: &Configuration) -> Result<Vec<Rule>, u8> {
+pub(super) fn made(
+    files: Vec<Embedded>,
+    configuration: &Configuration,
+) -> Result<Vec<Rule>, Error> {
     let make = |rule: Embedded| {
         if !configuration.gives_params(&rule.id, &rule.file.formerly) {
             return checks::as_written(rule).map_err(fail);
@@ -117,7 +121,7 @@ pub(super) fn made(files: Vec<Embedded>, configuration: &Configuration) -> Resul
         checks::rule(rule).map_err(|why| {
             configuration
                 .refused(&id, &formerly, &why)
-                .map_or_else(|| fail(&why), refuse)
+                .map_or_else(|| fail(&why), Error::from)
         })
     };
     files.into_iter().map(make).collect()

@@ -3,8 +3,8 @@
 use std::collections::{HashMap, HashSet};
 use std::path::{Path, PathBuf};
 
-use super::fail;
-use super::terminal::refuse;
+use super::{Error, fail};
+
 use crate::config::{ConfigError, Configuration, Options, RuleSource};
 use crate::finding::Problem;
 use crate::rule::OwnRule;
@@ -12,18 +12,19 @@ use crate::rule::embedded::{self, Embedded};
 use crate::source::{FolderError, confine_link, read_file, resolved, shown, yaml_files};
 
 /// The file that the command line names, or the nearest one upwards; an empty one where there is none.
-pub(super) fn configuration(source: &RuleSource) -> Result<Configuration, u8> {
+pub(super) fn configuration(source: &RuleSource) -> Result<Configuration, Error> {
     let options = Options {
         rules: source.clone(),
         ..Options::default()
     };
-    Configuration::for_options(&options).map_err(refuse)
+    Configuration::for_options(&options).map_err(Error::from)
 }
 
 /// The file of every rule, sorted by id.
-pub(super) fn files(own: &[OwnRule]) -> Result<Vec<Embedded>, u8> {
+pub(super) fn files(own: &[OwnRule]) -> Result<Vec<Embedded>, Error> {
     let mut files = embedded::all().map_err(fail)?;
     if !own.is_empty() {
+        files.retain(|built_in| own.iter().all(|rule| rule.id != built_in.id));
         files.extend(own.iter().map(OwnRule::entry));
         files.sort_by(|left, right| left.id.cmp(&right.id));
     }
@@ -45,7 +46,7 @@ impl OwnRules {
         configuration: &Configuration,
         nested: &[Configuration],
         named: &[PathBuf],
-    ) -> Result<Self, u8> {
+    ) -> Result<Self, Error> {
         let mut reading = Reading::default();
         let mut known = Vec::new();
         for configuration in std::iter::once(configuration).chain(nested) {
@@ -53,14 +54,14 @@ impl OwnRules {
             for (index, folder) in configuration.rule_folders().iter().enumerate() {
                 let refused = |why| {
                     let at_place = configuration.refused_folder(index, &why);
-                    at_place.map_or_else(|| fail(&why), refuse)
+                    at_place.map_or_else(|| fail(&why), Error::from)
                 };
-                ids.extend(reading.ids_in(folder).map_err(|why| why.told(refused))?);
+                ids.extend(reading.ids_in(folder, false, refused)?);
             }
             known.push(ids);
         }
         for folder in named {
-            let ids = reading.ids_in(folder).map_err(|why| why.told(fail))?;
+            let ids = reading.ids_in(folder, true, fail)?;
             for known in &mut known {
                 known.extend(ids.iter().cloned());
             }
@@ -73,7 +74,7 @@ impl OwnRules {
     }
 
     /// The same, unless something is wrong with a rule or with its name.
-    fn checked(self, mut problems: Vec<Problem>) -> Result<Self, u8> {
+    fn checked(self, mut problems: Vec<Problem>) -> Result<Self, Error> {
         if self.rules.is_empty() && problems.is_empty() {
             return Ok(self);
         }
@@ -81,7 +82,7 @@ impl OwnRules {
         if problems.is_empty() {
             Ok(self)
         } else {
-            Err(refuse(ConfigError::Wrong(problems)))
+            Err(ConfigError::Wrong(problems).into())
         }
     }
 
@@ -102,32 +103,21 @@ struct Reading {
     folders: HashMap<PathBuf, HashSet<String>>,
 }
 
-/// Why a folder has no rules.
-enum Unread {
-    Folder(FolderError),
-    /// Said already; the exit code.
-    Said(u8),
-}
-
-impl Unread {
-    fn told(self, tell: impl FnOnce(FolderError) -> u8) -> u8 {
-        match self {
-            Self::Folder(why) => tell(why),
-            Self::Said(code) => code,
-        }
-    }
-}
-
 impl Reading {
     /// The ids of the rules in a folder, which is read once.
-    fn ids_in(&mut self, folder: &Path) -> Result<HashSet<String>, Unread> {
+    fn ids_in(
+        &mut self,
+        folder: &Path,
+        can_replace: bool,
+        unreadable: impl FnOnce(FolderError) -> Error,
+    ) -> Result<HashSet<String>, Error> {
         let place = resolved(folder);
         if let Some(ids) = self.folders.get(&place) {
             return Ok(ids.clone());
         }
         let mut ids = HashSet::new();
-        for file in yaml_files(folder).map_err(Unread::Folder)? {
-            match own_rule(folder, &file).map_err(Unread::Said)? {
+        for file in yaml_files(folder).map_err(unreadable)? {
+            match own_rule(folder, &file, can_replace)? {
                 Ok(rule) => {
                     ids.insert(rule.id.clone());
                     self.rules.push(rule);
@@ -144,17 +134,31 @@ impl Reading {
 pub(super) fn own_rules(
     configuration: &Configuration,
     named: &[PathBuf],
-) -> Result<Vec<OwnRule>, u8> {
+) -> Result<Vec<OwnRule>, Error> {
     Ok(OwnRules::read(configuration, &[], named)?.rules)
 }
 
 /// One file below a folder of rules; a rule, or what is wrong with it.
-pub(super) fn own_rule(folder: &Path, file: &Path) -> Result<Result<OwnRule, Box<Problem>>, u8> {
+///
+/// Only the command line `can_replace` a built-in rule. In a configured directory, the same name is an accident.
+pub(super) fn own_rule(
+    folder: &Path,
+    file: &Path,
+    can_replace: bool,
+) -> Result<Result<OwnRule, Box<Problem>>, Error> {
     let path = shown(file);
     let text = confine_link(file)
         .and_then(|()| read_file(file))
         .map_err(|error| fail(format_args!("`{path}` {error}")))?;
     let below = shown(file.strip_prefix(folder).unwrap_or(file));
+    if can_replace && let Some(built_in) = embedded::at_path(&resolved(file)) {
+        return Ok(OwnRule::replacing(
+            &path,
+            built_in,
+            text,
+            crate::checks::check_of(built_in.1),
+        ));
+    }
     Ok(OwnRule::read(&path, &below, text))
 }
 
@@ -164,6 +168,7 @@ pub(super) fn clashes(rules: &[OwnRule]) -> Result<Vec<Problem>, String> {
     let clash = |(index, rule): (usize, &OwnRule)| {
         let known = built_in
             .iter()
+            .filter(|_| !rule.replaces_built_in)
             .map(|rule| (&*rule.id, &*rule.group, &rule.file));
         let others = rules[..index].iter();
         let others = others.map(|rule| (&*rule.id, "", &rule.file));

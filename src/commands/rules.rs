@@ -3,7 +3,7 @@
 use std::fmt::Write as _;
 
 use super::rulebook::{self, configuration, own_rules};
-use super::{print_text, resolved_rules};
+use super::{Error, print_text, resolved_rules};
 use crate::config::{Configuration, Listing, Profile, RuleSource, profiles};
 use crate::explain;
 use crate::finding::Severity;
@@ -11,15 +11,9 @@ use crate::report::visible;
 use crate::rule::{Default, Rule};
 
 /// Writes every rule to standard output.
-#[must_use]
-pub fn rules(listing: Listing, source: &RuleSource) -> u8 {
-    let own = configuration(source).and_then(|read| own_rules(&read, &source.folders));
-    let files = own.and_then(|own| rulebook::files(&own));
-    let all = files.and_then(|files| resolved_rules::made(files, &Configuration::default()));
-    let rules = match all {
-        Ok(rules) => rules,
-        Err(code) => return code,
-    };
+pub fn rules(listing: Listing, source: &RuleSource) -> Result<u8, Error> {
+    let own = own_rules(&configuration(source)?, &source.folders)?;
+    let rules = resolved_rules::made(rulebook::files(&own)?, &Configuration::default())?;
     let text = match listing {
         Listing::Text => text(&rules),
         Listing::Json => json(&rules),

@@ -6,11 +6,11 @@ use std::sync::Arc;
 
 use super::resolved_rules::ResolvedRules;
 use super::rulebook::OwnRules;
-use super::terminal::{self, refuse};
 use super::{CLEAN, FOUND, fail, since};
+use super::{Error, terminal};
 use crate::config::{Configuration, Options};
 use crate::finding::{Outcome, Report};
-use crate::lint::{self, Linter};
+use crate::lint::Linter;
 use crate::rule;
 use crate::schema::{NEWEST, OLDEST};
 use crate::source::{Discovery, Excludes, GitSnapshot};
@@ -30,10 +30,10 @@ pub(super) struct Run {
 }
 
 impl Run {
-    /// Reads the configurations, makes the rules, and finds the files. The exit code where that cannot be done.
-    pub(super) fn of(options: &Options) -> Result<Self, u8> {
+    /// Reads the configurations, makes the rules, and finds the files.
+    pub(super) fn of(options: &Options) -> Result<Self, Error> {
         let told = |configuration: Configuration| told(configuration, options);
-        let configuration = told(Configuration::for_options(options).map_err(refuse)?);
+        let configuration = told(Configuration::for_options(options)?);
         let past = since::past(options)?;
         let projects = configuration.projects(options);
         let Found {
@@ -47,7 +47,6 @@ impl Run {
         }
         let own = OwnRules::read(&configuration, &nested, &options.rules.folders)?;
         let ruling = ResolvedRules::new(&configuration, &nested, &own, options)?;
-        lint::use_threads(options.jobs).map_err(fail)?;
         Ok(Self {
             configuration,
             discovery,
@@ -116,10 +115,10 @@ fn found(
     configuration: &Configuration,
     projects: &[PathBuf],
     past: Option<&GitSnapshot>,
-) -> Result<Found, u8> {
+) -> Result<Found, Error> {
     let mut excludes = configuration.excludes(options).map_err(fail)?;
     let mut discovery = since::discover(options, projects, &excludes, past)?;
-    let nested = configuration.nested(options, &discovery).map_err(refuse)?;
+    let nested = configuration.nested(options, &discovery)?;
     if nested.iter().any(Configuration::excludes_something) {
         for own in &nested {
             excludes = own.add_excludes(excludes);

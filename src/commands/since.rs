@@ -7,7 +7,7 @@ use std::sync::Arc;
 
 use super::check::write;
 use super::run::Run;
-use super::{CLEAN, fail, terminal};
+use super::{CLEAN, Error, fail, terminal};
 use crate::config::{self, Options};
 use crate::finding::{Confidence, Finding, Report, RuleInfo, Severity};
 use crate::lint::Linter;
@@ -23,7 +23,7 @@ pub(super) fn is_hook() -> bool {
 }
 
 /// The project as it was, if it is to be compared.
-pub(super) fn past(options: &Options) -> Result<Option<Arc<GitSnapshot>>, u8> {
+pub(super) fn past(options: &Options) -> Result<Option<Arc<GitSnapshot>>, Error> {
     let past = options
         .since
         .as_ref()
@@ -37,7 +37,7 @@ pub(super) fn discover(
     projects: &[PathBuf],
     excludes: &Excludes,
     past: Option<&GitSnapshot>,
-) -> Result<Discovery, u8> {
+) -> Result<Discovery, Error> {
     let (paths, stdin) = (&options.paths, options.stdin_filename.as_deref());
     let discovery = match past.filter(|_| is_hook()) {
         Some(past) => source::discover_tracked(projects, paths, excludes, past, &options.buffers),
@@ -53,7 +53,7 @@ pub(super) fn discover(
 }
 
 /// Ends a run in which there is nothing to compare: the reports that are asked for are there, and empty.
-pub(super) fn unchanged(options: &Options, linter: &Linter<'_>, view: &View) -> Result<u8, u8> {
+pub(super) fn unchanged(options: &Options, linter: &Linter<'_>, view: &View) -> Result<u8, Error> {
     let quiet = View {
         quiet: true,
         ..view.clone()
@@ -77,7 +77,7 @@ pub(super) fn keep_new(
     linter: &Linter<'_>,
     run: &Run,
     past: &Arc<GitSnapshot>,
-) -> Result<(), u8> {
+) -> Result<(), Error> {
     let Run {
         projects, excludes, ..
     } = run;

@@ -5,7 +5,7 @@ use std::path::Path;
 
 use super::run::{Run, nothing_linted};
 use super::terminal::{self, Progress};
-use super::{CLEAN, FOUND, cannot_write, fail, print};
+use super::{CLEAN, Error, FOUND, cannot_write, fail, print};
 use crate::config::Options;
 use crate::finding::Report;
 use crate::report::{self, LogSafe};
@@ -13,15 +13,8 @@ use crate::source::create_file;
 use crate::survey::{self, Format, Screen, Survey, Verdict};
 
 /// Surveys what the options name, and writes the page to standard output or to a file.
-#[must_use]
-pub fn survey(options: &Options, format: Format, file: Option<&Path>) -> u8 {
-    match run(options, format, file) {
-        Ok(code) => code,
-        Err(code) => code,
-    }
-}
-
-fn run(options: &Options, format: Format, file: Option<&Path>) -> Result<u8, u8> {
+pub fn survey(options: &Options, format: Format, file: Option<&Path>) -> Result<u8, Error> {
+    crate::lint::use_threads(options.jobs).map_err(fail)?;
     let run = Run::of(options)?;
     let progress = Progress::new(options.progress, run.discovery.sources.len());
     let (report, sightings) = run.linter(options).observe(
@@ -40,7 +33,7 @@ fn write(
     options: &Options,
     format: Format,
     file: Option<&Path>,
-) -> Result<(), u8> {
+) -> Result<(), Error> {
     let screen = match file {
         None => Screen {
             color: terminal::paints(options.color),
@@ -62,10 +55,7 @@ fn write(
     );
     written.map_err(|error: io::Error| fail(error))?;
     let Some(file) = file else {
-        return match print(&page) {
-            CLEAN => Ok(()),
-            code => Err(code),
-        };
+        return print(&page).map(drop);
     };
     create_file(file)
         .and_then(|mut out| out.write_all(&page))
@@ -77,7 +67,12 @@ fn write(
 }
 
 /// The exit code: as of a check that fails on errors.
-fn verdict(survey: &Survey<'_>, report: &Report, options: &Options, run: &Run) -> Result<u8, u8> {
+fn verdict(
+    survey: &Survey<'_>,
+    report: &Report,
+    options: &Options,
+    run: &Run,
+) -> Result<u8, Error> {
     if survey.judgement.verdict == Verdict::NotFit {
         return Ok(FOUND);
     }

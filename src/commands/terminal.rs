@@ -6,7 +6,6 @@ use std::time::Duration;
 
 use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
 
-use super::{FAILED, fail};
 use crate::config::{Color, ConfigError};
 use crate::report::{Format, LogSafe, View, visible};
 
@@ -80,22 +79,14 @@ impl Progress {
     }
 }
 
-/// Shows what is wrong with the configuration, each problem with its lines; returns the exit code.
-pub(super) fn refuse(error: ConfigError) -> u8 {
+/// Shows what is wrong with the configuration, each problem with its lines.
+pub(super) fn show_problems(error: ConfigError) {
     let view = View {
         width: width(),
         ..View::default()
     };
     // Where standard error is gone there is nobody to tell.
     let _ = error.write(&view, &mut stderr());
-    FAILED
-}
-
-/// Says that a word names nothing, and where the words are; returns the exit code.
-pub(super) fn with_hint(error: impl Display) -> u8 {
-    let code = fail(error);
-    say("`seaworthy rules` lists every rule, group and profile");
-    code
 }
 
 fn stderr() -> impl Write {

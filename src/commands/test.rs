@@ -4,23 +4,15 @@ use std::fmt::Write as _;
 use std::path::{Path, PathBuf};
 
 use super::rulebook::{clashes, configuration, own_rule, own_rules};
-use super::terminal::refuse;
-use super::{CLEAN, FOUND, fail, print_text};
+
+use super::{CLEAN, Error, FOUND, fail, print_text};
 use crate::config::{ConfigError, RuleSource};
 use crate::lint::run_example;
 use crate::rule::{OwnRule, Rule};
 use crate::source::yaml_files;
 
 /// Tries every example of the rules at these paths; without one, of those that the configuration and the command line name.
-#[must_use]
-pub fn test(paths: &[PathBuf], source: &RuleSource) -> u8 {
-    match run(paths, source) {
-        Ok(code) => code,
-        Err(code) => code,
-    }
-}
-
-fn run(paths: &[PathBuf], source: &RuleSource) -> Result<u8, u8> {
+pub fn test(paths: &[PathBuf], source: &RuleSource) -> Result<u8, Error> {
     let rules = if paths.is_empty() {
         own_rules(&configuration(source)?, &source.folders)?
     } else {
@@ -33,7 +25,7 @@ fn run(paths: &[PathBuf], source: &RuleSource) -> Result<u8, u8> {
     }
     let (mut out, mut tally) = (String::new(), Tally::default());
     for own in &rules {
-        let rule = Rule::new(&own.id, &own.group, own.file.clone(), None);
+        let rule = crate::checks::rule(own.entry());
         try_rule(own, &rule.map_err(fail)?, &mut out, &mut tally);
     }
     let Tally { tried, wrong } = tally;
@@ -44,13 +36,12 @@ fn run(paths: &[PathBuf], source: &RuleSource) -> Result<u8, u8> {
     };
     let rules = counted(rules.len(), "rule");
     let _ = writeln!(out, "{rules}, {}: {verdict}", counted(tried, "example"));
-    let printed = print_text(&out);
-    let code = if wrong == 0 { CLEAN } else { FOUND };
-    Ok(printed.max(code))
+    print_text(&out)?;
+    Ok(if wrong == 0 { CLEAN } else { FOUND })
 }
 
 /// The rules in these files and folders.
-fn rules_at(paths: &[PathBuf]) -> Result<Vec<OwnRule>, u8> {
+fn rules_at(paths: &[PathBuf]) -> Result<Vec<OwnRule>, Error> {
     let (mut rules, mut problems) = (Vec::new(), Vec::new());
     for path in paths {
         let (folder, files) = if path.is_file() {
@@ -60,7 +51,7 @@ fn rules_at(paths: &[PathBuf]) -> Result<Vec<OwnRule>, u8> {
             (path.as_path(), yaml_files(path).map_err(fail)?)
         };
         for file in files {
-            match own_rule(folder, &file)? {
+            match own_rule(folder, &file, true)? {
                 Ok(rule) => rules.push(rule),
                 Err(problem) => problems.push(*problem),
             }
@@ -70,7 +61,7 @@ fn rules_at(paths: &[PathBuf]) -> Result<Vec<OwnRule>, u8> {
     if problems.is_empty() {
         Ok(rules)
     } else {
-        Err(refuse(ConfigError::Wrong(problems)))
+        Err(ConfigError::Wrong(problems).into())
     }
 }
 
@@ -83,7 +74,7 @@ struct Tally {
 
 fn try_rule(own: &OwnRule, rule: &Rule, out: &mut String, tally: &mut Tally) {
     let path = &own.path;
-    if rule.is_beyond_plan() {
+    if rule.is_beyond_plan() && !own.replaces_built_in {
         let why = "this rule uses JSON Schema keywords that make it slower than other rules";
         let _ = writeln!(out, "{path}: note: {why}");
     }

@@ -15,8 +15,8 @@ pub struct Embedded {
     pub file: RuleFile,
 }
 
-/// The file of every rule, whole, by id.
-const PAGES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/pages.rs"));
+/// The id, the group and the text of every rule, sorted by id.
+const PAGES: &[(&str, &str, &str)] = include!(concat!(env!("OUT_DIR"), "/pages.rs"));
 
 /// Every rule, sorted by id.
 ///
@@ -33,9 +33,16 @@ pub fn has(id: &str) -> bool {
     place(id).is_ok()
 }
 
+/// The group and the id of the built-in rule, if the path ends in its `<group>/<id>.yaml`.
+#[must_use]
+pub fn at_path(path: &std::path::Path) -> Option<(&'static str, &'static str)> {
+    let (id, group, _) = PAGES[place(path.file_stem()?.to_str()?).ok()?];
+    path.parent()?.ends_with(group).then_some((group, id))
+}
+
 /// The place of a rule among the pages.
 fn place(id: &str) -> Result<usize, usize> {
-    PAGES.binary_search_by(|(other, _)| (*other).cmp(id))
+    PAGES.binary_search_by(|(other, ..)| (*other).cmp(id))
 }
 
 /// The file of a rule, whole: with its page and its examples.
@@ -43,7 +50,7 @@ fn place(id: &str) -> Result<usize, usize> {
 /// # Errors
 /// When there is no such rule.
 pub fn whole(id: &str) -> Result<RuleFile, String> {
-    let (_, text) = place(id)
+    let (.., text) = place(id)
         .map(|index| PAGES[index])
         .map_err(|_| format!("no rule is called `{id}`"))?;
     read::read(text).map_err(|fault| format!("the page of `{id}` is damaged: {fault}"))

@@ -2,11 +2,9 @@
 
 use std::sync::Arc;
 
-use serde_json::Value;
-
 use super::embedded::Embedded;
 use super::read::{self, At, Fault};
-use super::{Rule, RuleFile};
+use super::{Check, Rule, RuleFile};
 use crate::finding::{Problem, ResolvedLocation};
 use crate::source::Lines;
 use crate::span::Span;
@@ -32,6 +30,8 @@ pub struct OwnRule {
     pub file: RuleFile,
     /// The path, as people read it.
     pub path: Arc<str>,
+    /// Whether it is used instead of the built-in rule with the same id.
+    pub replaces_built_in: bool,
     text: String,
 }
 
@@ -41,7 +41,30 @@ impl OwnRule {
     /// # Errors
     /// The first thing that is wrong with it.
     pub fn read(path: &str, below: &str, text: String) -> Result<Self, Box<Problem>> {
-        let (group, id) = name(below);
+        Self::parse(path, name(below), text, None)
+    }
+
+    /// Reads a file that replaces a built-in rule. `check` is that rule's function, if it has one.
+    ///
+    /// # Errors
+    /// The first problem in the file.
+    pub fn replacing(
+        path: &str,
+        (group, id): (&str, &str),
+        text: String,
+        check: Option<Check>,
+    ) -> Result<Self, Box<Problem>> {
+        let mut rule = Self::parse(path, (group.into(), id.into()), text, check)?;
+        rule.replaces_built_in = true;
+        Ok(rule)
+    }
+
+    fn parse(
+        path: &str,
+        (group, id): (String, String),
+        text: String,
+        check: Option<Check>,
+    ) -> Result<Self, Box<Problem>> {
         let problem = |fault: &Fault| Box::new(problem(path, &text, fault));
         check_name(&id, "a rule").map_err(|fault| problem(&fault))?;
         check_name(&group, "a group").map_err(|fault| problem(&fault))?;
@@ -49,21 +72,20 @@ impl OwnRule {
             return Err(Box::new(broken));
         }
         let file = read::read(&text).map_err(|fault| problem(&fault))?;
-        let asks = |assert: &Option<Value>, cel: &Option<String>| assert.is_some() || cel.is_some();
-        let mut cases = file.cases.0.iter();
-        if !asks(&file.assert, &file.cel) && !cases.any(|(_, case)| asks(&case.assert, &case.cel)) {
+        if check.is_none() && !file.is_declared() {
             let fault = Fault::at(
                 "",
                 "a rule needs an `assert` or a `cel`: what a good one satisfies",
             );
             return Err(problem(&fault));
         }
-        Rule::new(&id, &group, file.clone(), None).map_err(|fault| problem(&fault))?;
+        Rule::new(&id, &group, file.clone(), check).map_err(|fault| problem(&fault))?;
         Ok(Self {
             id,
             group,
             file,
             path: path.into(),
+            replaces_built_in: false,
             text,
         })
     }

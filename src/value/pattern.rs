@@ -20,6 +20,8 @@ static BUILT: LazyLock<Mutex<Built>> = LazyLock::new(Mutex::default);
 /// The largest compiled pattern. A few characters of hostile input can ask for much more.
 const MAX_BYTES: usize = 2 << 20;
 
+const MAX_CACHED: usize = 1024;
+
 type Built = FxHashMap<Box<str>, Option<Regex>>;
 
 fn built(text: &str) -> Option<Regex> {
@@ -30,7 +32,12 @@ fn built(text: &str) -> Option<Regex> {
             .size_limit(MAX_BYTES)
             .build()
             .ok();
-        lock().insert(text.into(), regex.clone());
+        let mut cache = lock();
+        // Patterns come from the input, and a language server runs for days.
+        if cache.len() >= MAX_CACHED {
+            cache.clear();
+        }
+        cache.insert(text.into(), regex.clone());
         regex
     })
 }

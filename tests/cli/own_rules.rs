@@ -568,3 +568,24 @@ fn the_documentation_shows_rules_that_hold() {
         .exits(0)
         .says("5 rules, 14 examples: all passed");
 }
+
+#[test]
+fn the_command_line_can_replace_a_built_in_rule() {
+    let coded = include_str!("../../rules/images/image-missing.yaml");
+    let pod = "{apiVersion: v1, kind: Pod, metadata: {name: a}, spec: {containers: [{name: a}]}}";
+    let edited = coded.replacen("severity: error", "severity: warning", 1);
+    let project = folder(&[
+        ("rules/images/image-missing.yaml", &edited),
+        ("rules/security/host-pid.yaml", RULE),
+        ("a.yaml", pod),
+    ]);
+    check(&project, ["a.yaml"]).says("error image-missing");
+    check(&project, ["a.yaml", "--rules", "rules"])
+        .says("warning image-missing")
+        .says("warning host-pid Pod `a` names no team");
+    test(&project, &["rules"]).exits(0).says("2 rules");
+    test(&project, &["rules/images/image-missing.yaml"]).exits(0);
+    let configuration = project.path().join("seaworthy.yaml");
+    fs::write(configuration, "custom-rules: [rules]\n").unwrap();
+    check(&project, ["a.yaml"]).exits(2).complains("already");
+}
