@@ -11,6 +11,7 @@ mod file_policy;
 mod file_set;
 mod finding_builder;
 mod kinds;
+mod leftovers;
 mod mask;
 mod merge;
 mod object_index;
@@ -100,6 +101,7 @@ struct SetResult {
     /// Findings that are wrong where another set holds the object that they miss.
     missing: Vec<(Finding, ObjectName)>,
     existing: ObjectIndex,
+    leftovers: leftovers::Leftovers,
     entries: Vec<Entry>,
     line_hashes: BTreeMap<Arc<str>, BTreeMap<u32, String>>,
     /// Words of marks that silenced something.

@@ -87,6 +87,12 @@ const OWN: &[(&str, &str)] = &[
         "flux-variable-undefined",
         "others do not substitute the variables of Flux",
     ),
+    ("kubeadm-arguments-invalid", "it comes from a field report"),
+    ("probe-command-removed", "it comes from a field report"),
+    (
+        "database-data-dir-not-empty",
+        "it comes from a field report",
+    ),
     (
         "image-reference-invalid",
         "the catalogue has it with `image-missing`, though there is an image, and another thing to do",

@@ -14,12 +14,15 @@ docs: |
   - A store that keeps its data on NFS or a storage array has severity `info`. The data survives, but you must start the
     store before you can restore.
   - A Service that points outside the cluster (`ExternalName`, or no selector) is not reported.
+
+  `etcd` reports k3s or RKE snapshots that go to an object store defined anywhere in the project.
 links:
   - https://velero.io/docs/main/contributions/minio/
   - https://velero.io/docs/main/locations/
   - https://cloudnative-pg.io/documentation/current/appendixes/object_stores/
 help: write or replicate backups to another account or site
 cases:
+  etcd: {severity: warning}
   store: {}
   ephemeral: {}
   name: {severity: warning}

@@ -11,12 +11,15 @@ docs: |
   The rule checks charts in Flux, Argo CD and the k3s Helm controller, `OCIRepository` sources, kustomization URLs and
   the Kubernetes version in kops. A range within one major version (`~1.4`, `1.x`) has severity `info`. Git sources of
   Flux and Argo CD are not checked, because your own repository normally follows a branch.
+
+  `node-image` reports a Karpenter alias with `@latest`.
 links:
   - https://fluxcd.io/flux/components/helm/helmreleases/#chart-template
   - https://argo-cd.readthedocs.io/en/stable/user-guide/tracking_strategies/
   - https://github.com/kubernetes-sigs/kustomize/blob/master/examples/remoteBuild.md
 help: pin an exact version, tag or digest
 cases:
+  node-image: { help: "pin a release, such as `al2023@v20250915`" }
   chart: {}
   remote:
     help: pin a tag or commit, such as `?ref=v1.4.2` or `/v1.4.2/`
@@ -32,11 +35,11 @@ examples:
       kind: Kustomization
       resources:
         - https://raw.githubusercontent.com/rancher/local-path-provisioner/master/deploy/local-path-storage.yaml
-      #   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ remote resource follows branch `master`
+      #   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ remote resource `local-path-storage.yaml` is the latest commit of branch `master`
         - github.com/kubernetes-sigs/metrics-server/manifests/base
-      #   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ remote resource follows the default branch because it has no `ref`
+      #   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ remote resource `base` is the latest commit of the default branch
         - https://github.com/example/operator/releases/latest/download/install.yaml
-      #   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ remote resource follows the `latest` release
+      #   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ remote resource `install.yaml` is the `latest` release
     - |
       apiVersion: helm.toolkit.fluxcd.io/v2
       kind: HelmRelease

@@ -10,6 +10,9 @@ docs: |
   The rule identifies cluster DNS by the label `k8s-app: kube-dns` or by its name in `kube-system`. It skips CoreDNS
   servers for other zones. For an unrendered CoreDNS chart, it reads `replicaCount` and `priorityClassName` from the
   values.
+
+  If CoreDNS forwards only to a resolver in the same cluster (`upstream`), external names fail until that resolver runs.
+  It might need DNS to start.
 links:
   - https://kubernetes.io/docs/tasks/administer-cluster/dns-custom-nameservers/
   - https://kubernetes.io/docs/tasks/administer-cluster/dns-horizontal-autoscaling/
@@ -23,6 +26,7 @@ help: |
         topologySpreadConstraints:
           - { maxSkew: 1, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: DoNotSchedule, labelSelector: { matchLabels: { k8s-app: kube-dns } } }
 cases:
+  upstream: { help: add a resolver outside the cluster }
   single: {}
   unspread: {}
   priority: {}

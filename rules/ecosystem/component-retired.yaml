@@ -10,12 +10,15 @@ docs: |
   - The Kubernetes Dashboard is archived. Move to Headlamp.
   - ingress-nginx gets no fixes after March 2026 and is usually exposed to the internet. Move to a maintained Ingress
     controller or Gateway.
+
+  `end-of-life` reports official images of databases and runtimes in a release that no longer gets security fixes.
 links:
   - https://helm.sh/blog/helm-v2-deprecation-timeline/
   - https://github.com/kubernetes-retired/dashboard
   - https://kubernetes.io/blog/2025/11/11/ingress-nginx-retirement/
 help: migrate to a maintained alternative
 cases:
+  end-of-life: { help: upgrade to a supported release }
   tiller: {}
   tiller-service: { help: delete the Service together with Tiller }
   tiller-listener: { help: "set `--listen=localhost:44134` until you can remove Tiller" }

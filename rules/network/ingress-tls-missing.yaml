@@ -13,6 +13,8 @@ docs: |
   - Classes of cloud load balancers and tunnels: `alb`, `gce`, `cloudflare-tunnel`, `tailscale`.
   - Rules without a host, and internal hosts (parameter `ignored-hosts`).
   - Ingresses that only answer ACME challenges.
+
+  A host is not reported if another route, a tunnel or the load balancer of the controller serves it with TLS.
 links:
   - https://kubernetes.io/docs/concepts/services-networking/ingress/#tls
 peers:

@@ -14,6 +14,8 @@ docs: |
   - `write`, `write-namespace`: the role can modify Secrets.
   - `impersonate`: the role grants `impersonate` on Secrets, which has no effect.
   - `bound`: also reports each binding of such a role.
+
+  A rule that includes Secrets through `*` (`all-resources`) is reported by default, because that is rarely intended.
 links:
   - https://kubernetes.io/docs/concepts/security/rbac-good-practices/#listing-secrets
   - https://kubernetes.io/docs/concepts/security/secrets-good-practices/
@@ -47,6 +49,12 @@ assert:
       verbs: { contains: { anyOf: [{ const: '*' }, { enum: { param: verbs } }] } }
   then: { properties: { resources: { items: { not: { enum: [secrets, '*'] } } } } }
 cases:
+  all-resources:
+    default: on
+    when:
+      self: { required: [resources], properties: { resources: { contains: { const: '*' } } } }
+    message: '{kind} `{object}` can read all resources, which includes every Secret'
+    help: list the resources that are needed
   namespace:
     severity: info
     kinds: [rbac.authorization.k8s.io/Role]
@@ -108,7 +116,7 @@ examples:
       rules:
         - apiGroups: [""]
           resources: ['*']
-          #           ^^^ info: Role `app` can read every Secret in its namespace
+          #           ^^^ Role `app` can read all resources, which includes every Secret
           verbs: [get]
         - apiGroups: [""]
           resources: [secrets]

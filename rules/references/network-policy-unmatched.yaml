@@ -27,7 +27,7 @@ cases:
   near-miss: {}
   pods: {}
   component-off: {severity: info}
-  possible: {severity: info}
+  possible: {severity: warning}
 examples:
   bad:
     - |

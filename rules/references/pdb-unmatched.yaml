@@ -23,7 +23,7 @@ cases:
   pods: {}
   selector-missing: {}
   component-off: {severity: info}
-  possible: {severity: info}
+  possible: {severity: warning}
 examples:
   bad:
     - |

@@ -32,7 +32,7 @@ cases:
   near-miss: {}
   pods: {severity: warning}
   component-off: {severity: info}
-  possible: {severity: info}
+  possible: {severity: warning}
   no-selector:
     severity: info
     default: opt-in

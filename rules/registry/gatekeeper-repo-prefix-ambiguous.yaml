@@ -15,7 +15,7 @@ peers:
   trivy: [KSV-0124]
 target: object
 kinds: [constraints.gatekeeper.sh/K8sAllowedRepos]
-message: "`{value}` also allows names that merely begin so"
+message: "`{value}` also allows other names with this prefix"
 help: end the entry with `/`, and include the organization for Docker Hub
 assert:
   properties:
@@ -28,9 +28,17 @@ assert:
                 type: string
                 allOf:
                   # A registry or path must end with a slash.
-                  - pattern: "[/:]"
+                  - pattern: "[/:]|^(index\\.)?docker\\.io$"
                   # Anyone can publish on Docker Hub, so the organization is required.
-                  - not: {pattern: "^((index\\.)?docker\\.io(/[^/]*)?|(ghcr|quay)\\.io/[^/]+)$"}
+                  - not: {pattern: "^((index\\.)?docker\\.io/[^/]+|(ghcr|quay)\\.io/[^/]+)$"}
+cases:
+  docker-hub:
+    message: "`{value}` allows every image that anyone publishes on Docker Hub"
+    assert:
+      properties:
+        spec:
+          properties:
+            parameters: {properties: {repos: {items: {not: {type: string, pattern: '^(index\.)?docker\.io/?$'}}}}}
 examples:
   bad:
     - |
@@ -42,11 +50,11 @@ examples:
         parameters:
           repos:
             - registry.example
-            # ^^^^^^^^^^^^^^^^ `registry.example` also allows names that merely begin so
+            # ^^^^^^^^^^^^^^^^ `registry.example` also allows other names with this prefix
             - docker.io/
-            # ^^^^^^^^^^ `docker.io/` also allows names that merely begin so
+            # ^^^^^^^^^^ `docker.io/` allows every image that anyone publishes on Docker Hub
             - docker.io/team
-            # ^^^^^^^^^^^^^^ `docker.io/team` also allows names that merely begin so
+            # ^^^^^^^^^^^^^^ `docker.io/team` also allows other names with this prefix
             - registry.example/team/
     - |
       # Names without a registry, and registries where anyone can publish.
@@ -60,9 +68,9 @@ examples:
             enforcementAction: dryrun
             parameters:
               repos: [nginx, ghcr.io/team, ghcr.io/team/, quay.io/team, quay.io/team/app]
-              #       ^^^^^ `nginx` also allows names that merely begin so
-              #              ^^^^^^^^^^^^ `ghcr.io/team` also allows names that merely begin so
-              #                                           ^^^^^^^^^^^^ `quay.io/team` also allows names that merely begin so
+              #       ^^^^^ `nginx` also allows other names with this prefix
+              #              ^^^^^^^^^^^^ `ghcr.io/team` also allows other names with this prefix
+              #                                           ^^^^^^^^^^^^ `quay.io/team` also allows other names with this prefix
   good:
     - |
       apiVersion: constraints.gatekeeper.sh/v1beta1

@@ -8,6 +8,9 @@ docs: |
 
   Declare the port under that name, or use its existing name. Numeric ports work without a declaration and are reported
   only by the opt-in case `numeric`.
+
+  A number is a warning (`mismatched`) if it looks like a typo of the only declared port, or if the arguments confirm
+  that port.
 links:
   - https://kubernetes.io/docs/tasks/configure-pod-container/configure-liveness-readiness-startup-probes/#use-a-named-port
 peers:
@@ -20,6 +23,7 @@ help: |
     - name: http
       containerPort: 8080
 cases:
+  mismatched: { severity: warning, help: probe the port on which the container listens }
   named: {}
   numeric:
     severity: info

@@ -18,34 +18,34 @@ examples:
   bad:
     - |
       kind: StatefulSet
-      #     ^^^^^^^^^^^ `StatefulSet` manifest has no `apiVersion`
+      #     ^^^^^^^^^^^ object with `StatefulSet` has no `apiVersion`
       metadata: { name: db }
       spec: { serviceName: db }
       ---
       apiVersion: v1
-      #           ^^ `v1` manifest has no `kind`
+      #           ^^ object with `v1` has no `kind`
       Kind: ConfigMap
       metadata: { name: settings }
       data: { color: blue }
       ---
       apiVersion: v1
-      #           ^^ `v1` manifest has no `kind`
+      #           ^^ object with `v1` has no `kind`
       kind:
       metadata: { name: settings }
     - |
       # Misspelled keys, and a generated name.
       api_version: apps/v1
       kind: Deployment
-      #     ^^^^^^^^^^ `Deployment` manifest has no `apiVersion`
+      #     ^^^^^^^^^^ object with `Deployment` has no `apiVersion`
       metadata: { name: web }
       ---
       kind: Job
-      #     ^^^ `Job` manifest has no `apiVersion`
+      #     ^^^ object with `Job` has no `apiVersion`
       metadata: { generateName: migrate- }
       spec: { template: { spec: { restartPolicy: Never } } }
       ---
       apiVersion: networking.k8s.io/v1
-      #           ^^^^^^^^^^^^^^^^^^^^ `networking.k8s.io/v1` manifest has no `kind`
+      #           ^^^^^^^^^^^^^^^^^^^^ object with `networking.k8s.io/v1` has no `kind`
       kind: ""
       metadata: { name: web }
   good:

@@ -31,21 +31,21 @@ examples:
     - |
       apiVersion: apps/v1
       kind: Deploymnet
-      #     ^^^^^^^^^^ Kubernetes has no kind `Deploymnet` in `apps/v1`
+      #     ^^^^^^^^^^ Kubernetes has no `Deploymnet` in `apps/v1`; did you mean `Deployment`?
       metadata: { name: web }
       ---
       apiVersion: apps/v2
-      #           ^^^^^^^ Kubernetes has no kind `StatefulSet` in `apps/v2`
+      #           ^^^^^^^ Kubernetes has no `StatefulSet` in `apps/v2`; use `apps/v1`
       kind: StatefulSet
       metadata: { name: web }
       ---
       apiVersion: v1
+      #           ^^ Kubernetes has no `CronJob` in `v1`; use `batch/v1`
       kind: CronJob
-      #     ^^^^^^^ Kubernetes has no kind `CronJob` in `v1`
       metadata: { name: report }
       ---
       apiVersion: v1alpha1
-      #           ^^^^^^^^ Kubernetes has no kind `Pod` in `v1alpha1`
+      #           ^^^^^^^^ Kubernetes has no `Pod` in `v1alpha1`; use `v1`
       kind: Pod
       metadata: { name: web }
     - |

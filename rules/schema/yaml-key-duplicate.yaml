@@ -10,6 +10,8 @@ docs: |
   `same-value`).
 
   Overriding a key from a merge (`<<: *defaults`) is valid and is not reported.
+
+  If `kind` and `metadata` both repeat, the `---` between two objects is missing (`separator`).
 links:
   - https://yaml.org/spec/1.2.2/#3213-node-comparison
 peers:
@@ -19,6 +21,7 @@ target: document
 concern: syntax
 help: merge the two values under one key
 cases:
+  separator: { help: "add a line with `---` above it" }
   other-value: {}
   same-value: { severity: warning }
 

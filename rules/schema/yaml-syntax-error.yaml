@@ -28,10 +28,10 @@ cases:
   unreadable: {}
   template:
     severity: info
-    help: render the template first, then check the output
+    help: quote the value, or render the template and check the output
   template-applied:
     severity: warning
-    help: move templates to a separate directory, and check their rendered output
+    help: quote the value, or move the template out of this directory
 
 examples:
   bad:

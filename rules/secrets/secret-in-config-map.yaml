@@ -71,7 +71,7 @@ examples:
       metadata: { name: operator }
       data:
         adminPassword: password
-        #              ^^^^^^^^ info: `adminPassword` of ConfigMap `operator` is named like a secret
+        #              ^^^^^^^^ `adminPassword` of ConfigMap `operator` contains a plain-text secret
         infrastructure_roles_secret: postgresql-infrastructure-roles
         #                            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ info: `infrastructure_roles_secret` of ConfigMap `operator` is named like a secret
   good:

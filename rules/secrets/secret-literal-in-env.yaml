@@ -15,6 +15,8 @@ docs: |
   - `to-come`: a dummy value (`your-password`) is meant to be replaced.
   - `mentioned`: the name is ambiguous (`SECRET_SHOP`, `TLS_SECRET`).
   - `any-value`: the name suggests a secret, but the value does not look like one.
+
+  Passwords in URLs and in command-line flags (`argument`) are also reported.
 links:
   - https://kubernetes.io/docs/concepts/configuration/secret/
   - https://kubernetes.io/docs/tasks/inject-data-application/distribute-credentials-secure/
@@ -36,6 +38,7 @@ params:
   allowed-names: []
   allowed-values: []
 cases:
+  argument: { help: "read it from a Secret into a variable, and pass `$(VARIABLE)`" }
   to-come: { severity: info, default: opt-in }
   mentioned: { severity: info, default: opt-in }
   any-value: { severity: info, default: opt-in }
@@ -80,7 +83,7 @@ examples:
               - { name: SECRET_SHOP, value: hunter }
               #                             ^^^^^^ info: variable `SECRET_SHOP` of container `shop` might contain a plain-text secret
               - { name: ADMIN_PASSWORD, value: "1234" }
-              #                                ^^^^^^ info: variable `ADMIN_PASSWORD` of container `shop` is named like a secret
+              #                                ^^^^^^ variable `ADMIN_PASSWORD` of container `shop` contains a plain-text secret
   good:
     - |
       apiVersion: v1

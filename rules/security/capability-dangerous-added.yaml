@@ -47,6 +47,13 @@ assert:
                   type: string
                   pattern: '^(?i:(CAP_)?(ALL|SYS_ADMIN|SYS_MODULE|SYS_RAWIO|SYS_BOOT|DAC_READ_SEARCH|BPF|PERFMON|MAC_ADMIN|MAC_OVERRIDE))$'
 cases:
+  privileged:
+    severity: info
+    when:
+      self: &privileged
+        required: [securityContext]
+        properties: { securityContext: { required: [privileged], properties: { privileged: { const: true } } } }
+    message: container `{name}` adds `{value}`, which a privileged container already has
   daemon-set:
     severity: info
     kinds: [apps/DaemonSet, extensions/DaemonSet, apps.kruise.io/DaemonSet]
@@ -66,6 +73,7 @@ cases:
     unless: [network-tool]
     kinds: ['!apps/DaemonSet', '!extensions/DaemonSet', '!apps.kruise.io/DaemonSet']
     when:
+      self: { not: *privileged }
       pod: { properties: { hostUsers: { not: { const: false } } } }
     message: container `{name}` adds `{value}`, which ordinary applications do not need
     assert: &limited

@@ -31,7 +31,7 @@ assert:
       properties:
         httpGet: &host
           properties:
-            host: { anyOf: [{ const: '' }, { pattern: '^(127\..*|localhost|\[?::1\]?)$' }] }
+            host: { anyOf: [{ const: '' }, { pattern: '^(127\..*|169\.254\..*|localhost|\[?::1\]?)$' }] }
         tcpSocket: *host
     readinessProbe: *handler
     startupProbe: *handler
@@ -40,14 +40,14 @@ cases:
   loopback:
     when:
       pod: { properties: { hostNetwork: { not: { const: true } } } }
-    message: "`{value}` refers to the node, not to container `{name}`"
+    message: '`{value}` is a local address of the node, so container `{name}` is never asked'
     assert:
       properties:
         livenessProbe: &loopback
           properties:
             httpGet: &not-loopback
               properties:
-                host: { not: { type: string, pattern: '^(127\..*|localhost|\[?::1\]?)$' } }
+                host: { not: { type: string, pattern: '^(127\..*|169\.254\..*|localhost|\[?::1\]?)$' } }
             tcpSocket: *not-loopback
         readinessProbe: *loopback
         startupProbe: *loopback
@@ -71,7 +71,7 @@ examples:
                 port: 8080
             readinessProbe:
               tcpSocket: { host: 127.0.0.1, port: 8080 }
-              #                  ^^^^^^^^^ `127.0.0.1` refers to the node, not to container `app`
+              #                  ^^^^^^^^^ `127.0.0.1` is a local address of the node, so container `app` is never asked
             lifecycle:
               preStop:
                 httpGet: { host: 10.0.0.5, path: /leave, port: 80 }

@@ -10,6 +10,7 @@ use crate::manifest::{ClusterRole, ObjectSet};
 use crate::rule::engine::Engine;
 use crate::rule::{Rule, RuleViolation};
 use crate::source::FilePurpose;
+use crate::source::SourceKind;
 use crate::span::{Location, SourceId};
 
 /// Rules with other parameters than those of all: where a policy's override holds, or everywhere in a policy.
@@ -104,7 +105,10 @@ impl Linter<'_> {
                 index,
                 policy,
                 overrides,
-                usage: input.usage,
+                usage: FilePurpose {
+                    is_vendored: is_bundle(input),
+                    ..input.usage
+                },
             }
         };
         SetPolicies {
@@ -176,4 +180,11 @@ impl Linter<'_> {
         let holds = |(_, of): &&(usize, Option<usize>)| *of == last;
         of_rule.iter().find(holds).map(|(index, _)| *index)
     }
+}
+
+/// Whether a file that is deployed through a kustomization or GitOps is an installation bundle: a large file that includes CRDs.
+fn is_bundle(input: &Input) -> bool {
+    let is_bundle =
+        |text: &String| text.len() > 30_000 && text.contains("\nkind: CustomResourceDefinition");
+    input.kind == SourceKind::Origin && input.text.as_ref().is_ok_and(is_bundle)
 }

@@ -171,7 +171,11 @@ impl<'a, 'r> FindingBuilder<'a, 'r> {
 
     /// The finding of an input that could not be read as text.
     pub(super) fn unread(&self, input: &Input) -> Option<Finding> {
-        let error = input.text.as_ref().err()?;
+        let error = input
+            .text
+            .as_ref()
+            .err()
+            .filter(|error| error.fault != crate::source::Fault::Encrypted)?;
         let finding = unread(self.linter.rules, &input.path, error);
         Some(Finding {
             severity: input.usage.severity(finding.severity, ProblemKind::Syntax),

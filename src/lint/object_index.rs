@@ -4,6 +4,7 @@ use rustc_hash::{FxHashMap, FxHashSet};
 
 use crate::finding::{Confidence, Finding, ObjectName, Severity};
 use crate::manifest::ObjectSet;
+use crate::manifest::graph::OBJECT_STORE_HOST;
 use crate::source::Scripts;
 use crate::value::near;
 
@@ -70,7 +71,7 @@ impl ObjectIndex {
             return Vec::new();
         }
         let lookup = Lookup::of(&self.objects);
-        missing.retain(|(_, object)| !lookup.contains(object));
+        missing.retain(|(_, object)| lookup.contains(object) == (object.kind == OBJECT_STORE_HOST));
         for (finding, object) in &mut missing {
             self.weigh(finding, object, &lookup);
         }

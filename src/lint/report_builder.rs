@@ -3,6 +3,7 @@
 use rustc_hash::FxHashSet;
 
 use super::directives::{self, Used};
+use super::leftovers::Leftovers;
 use super::object_index::ObjectIndex;
 use super::{Linter, SetResult, accepted, finding_builder, merge};
 use crate::finding::{Coverage, Entry, Finding, ObjectName, Report};
@@ -14,6 +15,7 @@ pub(super) struct ReportBuilder {
     /// Findings that are wrong where another set holds the object that they miss.
     missing: Vec<(Finding, ObjectName)>,
     existing: ObjectIndex,
+    leftovers: Leftovers,
     entries: Vec<Entry>,
     used: FxHashSet<Used>,
     users: merge::Users,
@@ -30,6 +32,7 @@ impl ReportBuilder {
         }
         self.missing.extend(outcome.missing);
         self.existing.add(outcome.existing);
+        self.leftovers.add(outcome.leftovers);
         self.entries.extend(outcome.entries);
         self.used.extend(outcome.used);
         for (file, name) in outcome.users {
@@ -53,6 +56,7 @@ impl ReportBuilder {
         report.rules = linter.rules_that_ran();
         let findings = &mut report.findings;
         findings.extend(self.existing.still_missing(self.missing));
+        self.leftovers.demote(findings, &mut entries);
         findings.extend(accepted::findings(linter));
         merge::merge_rendered(findings, &self.users);
         findings.sort_by(|left, right| {

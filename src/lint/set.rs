@@ -9,6 +9,7 @@ use rustc_hash::FxHashMap;
 
 use super::file_set::{DuplicateObject, FileSet, GroupedBy};
 use super::finding_builder::FindingBuilder;
+use super::leftovers::Leftovers;
 use super::object_index::ObjectIndex;
 use super::rendered::Rendered;
 use super::source_map::SourceMap;
@@ -141,6 +142,7 @@ pub(super) fn lint(
         outcome.line_hashes = builder.line_hashes(outcome.findings.iter().chain(missing));
     }
     outcome.used = builder.used();
+    outcome.leftovers = Leftovers::of(file_set, inputs, &set);
     outcome.existing = ObjectIndex::of(&set);
     outcome.entries = coverage::of_set(inputs, trees, &set, &not_judged, &name, &map);
     outcome.entries.extend(diagnostics::gaps(&map, inputs));
@@ -238,6 +240,7 @@ fn split<'t>(set: &ObjectSet<'t>) -> Vec<ObjectSet<'t>> {
 
 fn object_set<'t>(file_set: &FileSet, inputs: &'t [Input], trees: &'t [Tree]) -> ObjectSet<'t> {
     let mut set = ObjectSet::of(file_set.cluster.clone());
+    set.has_gap = inputs.iter().any(|input| input.text.is_err());
     set.is_unbuilt = file_set.grouped_by == GroupedBy::Unbuilt;
     for (index, (input, tree)) in inputs.iter().zip(trees).enumerate() {
         let Ok(text) = &input.text else { continue };

@@ -27,9 +27,9 @@ pub use choice::NearMiss;
 pub use circles::{Link, circles};
 pub use claims::{Claim, ClaimUse, StorageClass, is_default_class, is_usual_class};
 pub use drivers::drives;
-pub use presence::{MissingReason, Wanted, pods_with};
+pub use presence::{MissingReason, OBJECT_STORE_HOST, Wanted, pods_with};
 pub use references::{Reference, Referent, references};
-pub use routes::{Backend, Encryption, Host, Route};
+pub use routes::{Backend, Encryption, Host, Route, only_redirects};
 pub use webhooks::{Webhook, webhooks};
 
 use super::{Object, ObjectSet, Workload, WorkloadRole, roles};

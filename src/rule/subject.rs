@@ -160,6 +160,10 @@ impl<'s, 't> Subject<'s, 't> {
             return component.program.name().into();
         }
         match (&self.container, self.object) {
+            // A Knative container needs no name.
+            (Some(container), Some((_, object))) if container.name().is_empty() => {
+                object.name.clone()
+            }
             (Some(container), _) => container.name(),
             (None, Some((_, object))) => object.name.clone(),
             (None, None) => Cow::Borrowed(""),

@@ -1,6 +1,6 @@
 //! Which APIs are gone or will go, and what takes their place. Made of `tables/api-versions.yaml` when it is compiled.
 
-use super::table;
+use super::{Scope, ServedKind, table};
 use crate::value::Version;
 
 /// The first minor version of 1.x that still gets fixes while the newest known one is the newest: three do
@@ -97,4 +97,27 @@ impl Lifecycle {
 pub fn introduced(api_version: &str, kind: &str) -> Option<Version> {
     let (first, _) = table::life_of(api_version, kind)?;
     (first > table::OLDEST).then_some(Version::of_minor(first))
+}
+
+/// The built-in kind with this name, in any case, in the API version to use today. `None` if it is no longer served.
+#[must_use]
+pub fn current_kind(name: &str) -> Option<&'static ServedKind> {
+    let is_current = |kind: &&ServedKind| {
+        kind.scope != Scope::None
+            && kind.kind.eq_ignore_ascii_case(name)
+            && table::life_of(kind.api_version, kind.kind)
+                .is_some_and(|(_, last)| last >= table::NEWEST)
+    };
+    let stability = |kind: &&ServedKind| {
+        let version = kind.api_version;
+        (
+            !version.contains("alpha"),
+            !version.contains("beta"),
+            version,
+        )
+    };
+    super::kinds()
+        .iter()
+        .filter(is_current)
+        .max_by_key(stability)
 }

@@ -17,7 +17,9 @@ mod verdict;
 mod walk;
 
 pub use custom::CustomKinds;
-pub use lifecycle::{Lifecycle, OLDEST_SUPPORTED, Replacement, introduced, lifecycle, lifecycles};
+pub use lifecycle::{
+    Lifecycle, OLDEST_SUPPORTED, Replacement, current_kind, introduced, lifecycle, lifecycles,
+};
 pub use locations::{Located, Location, Locations};
 pub use resources::{Resource, resources};
 pub use table::{

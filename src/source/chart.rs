@@ -158,7 +158,16 @@ impl Charts {
     /// Whether a file outside `templates/` has actions of the template language in it.
     fn is_template(&self, found: &Found) -> bool {
         let bytes = self.files.read_small(&found.path);
-        bytes.is_some_and(|bytes| bytes.windows(2).any(|pair| pair == b"{{"))
+        let text = String::from_utf8_lossy(bytes.as_deref().unwrap_or_default());
+        // Braces inside a string can belong to any other program.
+        let is_helm = |line: &str| {
+            [".Values", ".Release", ".Chart", "include ", "template "]
+                .iter()
+                .any(|word| line.contains(word))
+        };
+        text.lines().any(|line| {
+            line.contains("{{") && (is_helm(line) || crate::value::placeholder::is_action(line))
+        })
     }
 
     fn is_chart(&mut self, folder: &Path) -> bool {

@@ -2,7 +2,7 @@
 
 use super::{
     lines::Lines,
-    read::{ReadError, Spot},
+    read::{Fault, ReadError, Spot},
 };
 use crate::span::Span;
 
@@ -10,6 +10,12 @@ use crate::span::Span;
 const BINARY_PROBE: usize = 8000;
 
 pub(crate) fn decode(bytes: Vec<u8>) -> Result<String, ReadError> {
+    if bytes.starts_with(b"\0GITCRYPT") {
+        return Err(ReadError {
+            fault: Fault::Encrypted,
+            ..ReadError::input("is encrypted with git-crypt")
+        });
+    }
     match bytes.as_slice() {
         [0xFF, 0xFE, 0, 0, ..] | [0, 0, 0xFE, 0xFF, ..] => {
             Err(ReadError::input("is encoded as UTF-32").help("save it as UTF-8"))

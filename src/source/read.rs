@@ -41,6 +41,8 @@ pub enum Fault {
     Input,
     /// The operating system does not hand it over.
     Machine,
+    /// The file is encrypted on purpose, which is not a finding.
+    Encrypted,
 }
 
 /// A place in something that is not quite text.

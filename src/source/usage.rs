@@ -15,6 +15,8 @@ pub struct FilePurpose {
     pub is_filled_in: bool,
     /// A newer version of it stands in the same tree.
     pub is_superseded: bool,
+    /// The installation bundle of another project, which is replaced as a whole with each release.
+    pub is_vendored: bool,
 }
 
 /// Words in the names of folders that nobody applies, or a program that completes them first.
@@ -140,9 +142,12 @@ impl FilePurpose {
             // `web.golden.yaml`, `web.tpl.yaml`; the first word is the file's own.
             is_kept: file.split('.').skip(1).any(|word| word == "golden")
                 || file.starts_with("e2e.")
-                || file.starts_with("e2e-"),
+                || file.starts_with("e2e-")
+                || is_assertion(file)
+                || is_secret_form(file),
             is_tried: is_called_trial(file),
             is_superseded: false,
+            is_vendored: false,
             is_filled_in: file.starts_with('.')
                 || file.split('.').skip(1).any(|word| is_in(word, &TEMPLATES))
                 // What is called `web-template.yaml` may well be applied by mistake.
@@ -164,6 +169,7 @@ impl FilePurpose {
             || is_in(folder, &["node_modules", "third_party", "third-party"]);
         let is_test_data = is_in(folder, &["test"])
             && (above == Some("src") || is_in(below, &TEST_DATA))
+            || folder.starts_with(['.', '_']) && has(&["snapshot", "snapshots"])
             || has(&["test"]) && (is_hidden || has(&TEST_DATA));
         self.is_kept |=
             is_of_others || is_test_data || has(&KEPT) || folder.starts_with("testdata");
@@ -192,6 +198,7 @@ impl FilePurpose {
             ProblemKind::Disclosure => false,
         };
         let is_mild = self.is_kept
+            || self.is_vendored && concern == ProblemKind::Fitness && severity < Severity::Error
             || self.is_superseded && concern != ProblemKind::Disclosure
             || self.is_filled_in && concern == ProblemKind::Syntax
             || self.is_tried && is_mild_trial;
@@ -225,6 +232,22 @@ fn is_called_trial(file: &str) -> bool {
 
 fn is_in(word: &str, words: &[&str]) -> bool {
     words.iter().any(|known| word.eq_ignore_ascii_case(known))
+}
+
+/// KUTTL and Chainsaw compare the cluster with the partial objects in `00-assert.yaml` and `01-errors.yaml`.
+fn is_assertion(file: &str) -> bool {
+    let is_step = file.starts_with(|c: char| c.is_ascii_digit());
+    let mut words = file.split(['-', '_', '.']);
+    words.any(|word| {
+        is_in(word, &["assert", "assertion", "assertions"]) || is_step && word == "errors"
+    })
+}
+
+/// `secret.example.yaml` and `db-secrets-template.yaml` are forms to copy and fill in.
+fn is_secret_form(file: &str) -> bool {
+    let mut words = file.split(['-', '_', '.']);
+    file.contains("secret")
+        && words.any(|word| is_in(word, &["dist", "example", "sample"]) || is_in(word, &TEMPLATES))
 }
 
 #[cfg(test)]

@@ -1,11 +1,16 @@
 //! Backups that are stored in the cluster that they protect.
 
 use super::endpoints::{Endpoint, Inside, Reached, endpoints};
-use crate::finding::Severity;
-use crate::manifest::Workload;
+use super::etcd::{Definition, definitions};
+use crate::finding::{ObjectName, Severity};
+use crate::manifest::graph::OBJECT_STORE_HOST;
+use crate::manifest::{Workload, host_of};
 use crate::rule::{SetContext, label_at_name};
 
 pub(crate) fn check(context: &SetContext) {
+    for definition in definitions(context) {
+        check_etcd(context, &definition);
+    }
     let endpoints = endpoints(context);
     if endpoints.is_empty() {
         return;
@@ -85,4 +90,26 @@ fn is_ephemeral(workload: Workload<'_, '_>) -> bool {
         .is_some();
     // An operator might add claims to the pods of its custom resource.
     !is_kept && !has_templates && workload.object.is_builtin()
+}
+
+/// The configuration of the nodes is rarely next to the manifests, so the store is looked up in the whole project.
+fn check_etcd<'t>(context: &SetContext<'_, 't>, definition: &Definition<'t>) -> Option<()> {
+    let node = definition.first(&[
+        "/etcd-s3-endpoint",
+        "/services/etcd/backup_config/s3backupconfig/endpoint",
+    ])?;
+    let host = host_of(&node.text())?;
+    let message = format!("etcd snapshots go to `{host}`, which runs in the cluster");
+    let store = ObjectName {
+        api_version: String::new(),
+        kind: OBJECT_STORE_HOST.to_owned(),
+        namespace: String::new(),
+        name: host,
+    };
+    let is_service = store.name.ends_with(".svc");
+    definition
+        .violation(context, node.into(), message)
+        .case("etcd")
+        .absent((!is_service).then_some(store));
+    Some(())
 }

@@ -133,7 +133,7 @@ fn judge<'c>(
         let field = database.section[0].split('/').nth(2).unwrap_or("backup");
         let mark = Anchor::missing(spec, field);
         // The Zalando operator can configure WAL archiving globally.
-        let is_global = object.group() == "acid.zalan.do" && !context.cluster.complete;
+        let is_global = object.group() == "acid.zalan.do" && !context.graph().is_complete();
         return Some(
             context
                 .report((index, mark), format!("database `{name}` has no backup"))
@@ -160,7 +160,7 @@ fn judge<'c>(
         return None;
     }
     let witness = makers.witness(database);
-    let is_known = witness.is_some() || context.cluster.complete;
+    let is_known = witness.is_some() || context.graph().is_complete();
     let label = witness.map(|other| label_at_name(context, other, "backs up another database"));
     let kind = database.made_by[0].0.1;
     let message = format!("database `{name}` has no {kind}");

@@ -106,7 +106,7 @@ fn absent<'t>(context: &SetContext<'_, 't>, one: &Definition<'t>) {
     let witness = Coverage::of(context.graph())
         .witness()
         .filter(|_| one.form != Form::ClusterApi);
-    if witness.is_none() && !context.cluster.complete {
+    if witness.is_none() && !context.graph().is_complete() {
         return;
     }
     let label = witness.map(|witness| label_at_name(context, witness, "backs up other data"));

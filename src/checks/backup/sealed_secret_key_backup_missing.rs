@@ -22,7 +22,7 @@ pub(crate) fn check(context: &SetContext) -> Option<()> {
         "the key that decrypts {} is not backed up",
         context.objects[first]
     );
-    let is_whole = context.cluster.complete;
+    let is_whole = context.graph().is_complete();
     context
         .report((first, name.node), message)
         .likely()

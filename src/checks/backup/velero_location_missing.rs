@@ -82,7 +82,7 @@ impl Default {
             Some(parent) => Anchor::missing(parent, "storageLocation"),
             None => Anchor::Value(context.name_of(schedule.object).node),
         };
-        let is_sure = context.cluster.complete;
+        let is_sure = context.graph().is_complete();
         let message = format!(
             "{} has no storage location, and there is no default",
             context.objects[schedule.object]

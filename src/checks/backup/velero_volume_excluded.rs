@@ -1,7 +1,7 @@
 //! Velero schedules that omit volume data.
 
 use super::coverage::Coverage;
-use super::velero::{Schedule, Servers, texts};
+use super::velero::{Schedule, Servers};
 use crate::manifest::graph::shares;
 use crate::manifest::{Object, ObjectSet, Workload};
 use crate::rule::SetContext;
@@ -21,18 +21,26 @@ pub(crate) fn check(context: &SetContext) {
                 .iter()
                 .find(|volume| is_lost(context, &coverage, schedule, volume))
         };
-        if let Some((case, node, why)) = left_out(schedule, &servers)
-            && let Some(volume) = lost()
-        {
-            let workload = volume.workload.object;
-            let label = format!("{} `{}` stores data here", workload.kind, workload.name);
-            context
-                .report(
-                    (schedule.object, node),
-                    format!("{} {why}", context.objects[schedule.object]),
-                )
-                .case(case)
-                .label((volume.workload.index, volume.node), label);
+        if let Some((case, node, why)) = left_out(schedule, &servers) {
+            let report = || {
+                context
+                    .report(
+                        (schedule.object, node),
+                        format!("{} {why}", context.objects[schedule.object]),
+                    )
+                    .case(case)
+            };
+            if let Some(volume) = lost() {
+                let workload = volume.workload.object;
+                let label = format!("{} `{}` stores data here", workload.kind, workload.name);
+                report().label((volume.workload.index, volume.node), label);
+            } else if case != "snapshot-off"
+                && coverage.velero.len() == 1
+                && context.workloads().next().is_none()
+            {
+                // The workloads are defined elsewhere, and no other schedule can cover their claims.
+                report().likely();
+            }
         }
         without_agent(context, schedule, &servers);
     }
@@ -157,18 +165,30 @@ fn left_out<'t>(
                 | "pv"
         )
     };
-    let excluded = schedule
-        .template
-        .items_at("excludedResources")
+    let lists = [
+        "excludedResources",
+        "excludedNamespaceScopedResources",
+        "excludedClusterScopedResources",
+    ];
+    let excluded = lists
+        .into_iter()
+        .flat_map(|list| schedule.template.items_at(list))
         .find(is_claim);
     if let Some(node) = excluded {
         let message = format!("excludes `{}`, so it backs up no volume data", node.text());
         return Some(("resource-excluded", node, message));
     }
     // A schedule that lists pods should include their data. One that lists only Secrets need not.
-    let included = schedule.template.get("includedResources")?;
-    let listed = texts(schedule.template, "includedResources");
-    let has = |name: &str| listed.iter().any(|other| other.eq_ignore_ascii_case(name));
+    let lists = ["includedResources", "includedNamespaceScopedResources"];
+    let included = lists.iter().find_map(|list| schedule.template.get(list))?;
+    let has = |name: &str| {
+        included.items().any(|other| {
+            other
+                .text()
+                .trim_end_matches(".apps")
+                .eq_ignore_ascii_case(name)
+        })
+    };
     let starts_pods = has("pods") || has("deployments") || has("statefulsets");
     let has_claims = has("*") || included.items().any(|node| is_claim(&node));
     (starts_pods && !has_claims).then(|| {

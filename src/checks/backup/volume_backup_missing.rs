@@ -8,7 +8,7 @@ pub(crate) fn check(context: &SetContext) {
     let graph = context.graph();
     let coverage = Coverage::of(graph);
     let witness = coverage.witness();
-    if witness.is_none() && !context.cluster.complete {
+    if witness.is_none() && !context.graph().is_complete() {
         return;
     }
     for claim in claims(graph) {

@@ -4,7 +4,7 @@ use rustc_hash::FxHashSet;
 
 use super::ci;
 use crate::checks::registry::way::title;
-use crate::manifest::{ClusterRole, Object, Workload, WorkloadRole};
+use crate::manifest::{ClusterRole, Object, Workload, WorkloadRole, host_of};
 use crate::rule::{SetContext, label_at_name};
 use crate::yaml::Node;
 
@@ -24,7 +24,7 @@ pub(crate) fn check(context: &SetContext) {
     let roles = context.graph().roles().iter();
     let mut tools: Vec<_> = roles.filter(|(_, role)| TOOLS.contains(role)).collect();
     tools.dedup_by_key(|(index, _)| *index);
-    if is_elsewhere || tools.is_empty() {
+    if is_elsewhere || tools.is_empty() || pulls_from_hosted_git(context) {
         return;
     }
     let namespace = |index: usize| context.objects[index].namespace.as_deref();
@@ -92,4 +92,29 @@ fn judge(context: &SetContext, index: usize, role: WorkloadRole, beside: &[&Work
 fn is_pinned(pod: Node<'_>) -> bool {
     let has_own = pod.get("nodeSelector").is_some() || pod.at("/affinity/nodeAffinity").is_some();
     has_own && pod.get("tolerations").is_some()
+}
+
+/// Whether Flux or Argo CD pulls only from hosted services, so that the cluster can be rebuilt without its own tools.
+fn pulls_from_hosted_git(context: &SetContext) -> bool {
+    let hosted = [
+        "amazonaws.com",
+        "bitbucket.org",
+        "codeberg.org",
+        "dev.azure.com",
+        "github.com",
+        "gitlab.com",
+    ];
+    let urls = context
+        .objects
+        .iter()
+        .filter_map(|object| match &*object.kind {
+            "GitRepository" => object.root.at("/spec/url"),
+            "Application" if object.root.at("/spec/source/chart").is_none() => {
+                object.root.at("/spec/source/repoURL")
+            }
+            "ApplicationSet" => object.root.at("/spec/template/spec/source/repoURL"),
+            _ => None,
+        });
+    let mut hosts = urls.filter_map(|url| host_of(&url.text())).peekable();
+    hosts.peek().is_some() && hosts.all(|host| hosted.iter().any(|name| host.ends_with(name)))
 }

@@ -17,6 +17,7 @@ pub(crate) fn check(context: &SetContext) {
             ("argoproj.io", "ApplicationSet") => of_argo(root.at("/spec/template/spec")),
             ("helm.cattle.io", "HelmChart") => one(of_helm_chart(object)),
             ("kops.k8s.io", "Cluster") => one(of_kops(object)),
+            ("karpenter.k8s.aws", "EC2NodeClass") => one(of_node_class(object)),
             _ => continue,
         };
         for found in found {
@@ -201,7 +202,13 @@ fn of_kustomization(context: &SetContext, source: SourceId, root: Node) {
             mark: item.into(),
         };
         context
-            .report(site, format!("remote resource follows {words}"))
+            .report(
+                site,
+                format!(
+                    "remote resource `{}` is {words}",
+                    last_segment(&item.text())
+                ),
+            )
             .case("remote");
     }
 }
@@ -224,7 +231,7 @@ fn moving(url: &str) -> Option<String> {
         let path = path.replacen("/refs/heads/", "/", 1);
         let branch = path.split('/').nth(2)?.to_owned();
         let is_moving = MOVING.contains(&&*branch);
-        return is_moving.then(|| format!("branch `{branch}`"));
+        return is_moving.then(|| format!("the latest commit of branch `{branch}`"));
     }
     let is_repository = [
         "https://github.com/",
@@ -243,10 +250,35 @@ fn moving(url: &str) -> Option<String> {
     let mut parameters = query.split('&').filter_map(|one| one.split_once('='));
     let reference = parameters.find(|(key, _)| matches!(*key, "ref" | "version"));
     match reference {
-        None => Some("the default branch because it has no `ref`".to_owned()),
-        Some((_, branch)) if MOVING.contains(&branch) => Some(format!("branch `{branch}`")),
+        None => Some("the latest commit of the default branch".to_owned()),
+        Some((_, branch)) if MOVING.contains(&branch) => {
+            Some(format!("the latest commit of branch `{branch}`"))
+        }
         Some(_) => None,
     }
+}
+
+/// <https://karpenter.sh/docs/tasks/managing-amis/>.
+fn of_node_class<'t>(object: &Object<'t>) -> Option<Found<'t>> {
+    let terms = object.root.at("/spec/amiSelectorTerms")?.items();
+    let alias = terms
+        .filter_map(|term| term.get("alias"))
+        .find(|alias| alias.text().ends_with("@latest"))?;
+    Some(Found {
+        case: "node-image",
+        mark: Anchor::Value(alias),
+        message: format!(
+            "`{}` replaces the nodes whenever a new image is released",
+            alias.text()
+        ),
+        // Windows images cannot be pinned.
+        is_mild: alias.text().starts_with("windows"),
+    })
+}
+
+fn last_segment(url: &str) -> &str {
+    let path = url.split('?').next().unwrap_or(url).trim_end_matches('/');
+    path.rsplit('/').next().unwrap_or(path)
 }
 
 #[cfg(test)]

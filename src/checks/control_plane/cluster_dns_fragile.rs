@@ -4,11 +4,16 @@ use std::borrow::Cow;
 
 use rustc_hash::FxHashSet;
 
-use crate::manifest::{ObjectSet, Release, Workload, WorkloadRole};
-use crate::rule::{Anchor, SetContext};
+use super::corefile::blocks;
+use super::corefile_plugin_missing::is_of_cluster_dns;
+use crate::manifest::{ObjectSet, Release, Workload, WorkloadRole, host_of};
+use crate::rule::{Anchor, ObjectContext, SetContext};
 use crate::yaml::Node;
 
 pub(crate) fn check(context: &SetContext) {
+    context.each_object().for_each(|object| {
+        check_upstream(&object);
+    });
     let graph = context.graph();
     let mut servers: Vec<_> = graph.playing(WorkloadRole::ClusterDns).collect();
     servers.dedup();
@@ -146,4 +151,57 @@ impl<'t> Scaled<'t> {
 fn is_spread(pod: Node<'_>) -> bool {
     let has = |pointer: &str| pod.at(pointer).is_some_and(|node| !node.is_empty());
     has("/topologySpreadConstraints") || has("/affinity/podAntiAffinity")
+}
+
+/// Reports a Corefile that forwards all names only to Services of the same cluster.
+fn check_upstream(context: &ObjectContext) -> Option<()> {
+    let corefile =
+        is_of_cluster_dns(context.object).then(|| context.node.at("/data/Corefile"))??;
+    let text = corefile.text();
+    let block = blocks(&text).into_iter().find(|block| block.is_root())?;
+    let forward = block
+        .plugins
+        .iter()
+        .find(|plugin| plugin.name == "forward" && plugin.arguments.first() == Some(&"."))?;
+    // CoreDNS accepts at most 15 upstreams.
+    let services = forward.arguments[1..]
+        .iter()
+        .take(15)
+        .map(|target| service_at(context, target));
+    let service = *services.collect::<Option<Vec<_>>>()?.first()?;
+    let message = format!(
+        "cluster DNS forwards only to Service `{}` in the same cluster",
+        context.objects[service].name
+    );
+    context
+        .report(Anchor::within(corefile, &text, forward.span), message)
+        .case("upstream")
+        .label(context.name_of(service), "has this address");
+    Some(())
+}
+
+/// The Service with pods that has the address of an upstream, other than the cluster's DNS itself.
+fn service_at(set: &ObjectSet, upstream: &str) -> Option<usize> {
+    let address = host_of(upstream)?;
+    let mut services = set.graph().of_kind(("", "Service"), None).take(1024);
+    let (index, service) = services.find(|(_, service)| {
+        let fields = [
+            "/spec/clusterIP",
+            "/spec/loadBalancerIP",
+            "/spec/externalIPs/0",
+        ]
+        .iter()
+        .filter_map(|pointer| service.root.at(pointer));
+        let annotations = service
+            .root
+            .at("/metadata/annotations")
+            .into_iter()
+            .flat_map(Node::entries);
+        fields
+            .chain(annotations)
+            .any(|value| value.text() == address)
+    })?;
+    (service.root.at("/spec/selector").is_some()
+        && !matches!(&*service.name, "coredns" | "kube-dns"))
+    .then_some(index)
 }

@@ -18,14 +18,14 @@ const MOST: usize = 64;
 
 pub(crate) fn check(context: &SetContext) {
     let maps = context.objects.iter().enumerate();
-    for (index, map) in maps.filter(|(_, map)| is_of_the_cluster(map)) {
+    for (index, map) in maps.filter(|(_, map)| is_of_cluster_dns(map)) {
         if let Some(value) = map.root.at("/data/Corefile") {
             judge(context, index, value);
         }
     }
 }
 
-fn is_of_the_cluster(map: &Object<'_>) -> bool {
+pub(super) fn is_of_cluster_dns(map: &Object<'_>) -> bool {
     map.is("", "ConfigMap")
         && matches!(map.namespace.as_deref(), None | Some("kube-system"))
         && matches!(&*map.name, "coredns" | "rke2-coredns-rke2-coredns")
@@ -115,7 +115,7 @@ impl Block<'_> {
         self.plugins.iter().any(|plugin| plugin.name == name)
     }
 
-    fn is_root(&self) -> bool {
+    pub(super) fn is_root(&self) -> bool {
         let bare = |zone: &&str| {
             zone.split("://")
                 .last()

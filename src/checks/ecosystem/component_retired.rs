@@ -1,6 +1,6 @@
 //! Unmaintained components.
 
-use crate::manifest::{Container, Object, Workload};
+use crate::manifest::{Container, Object, Role, Workload};
 use crate::rule::SetContext;
 use crate::value::ImageReference;
 use crate::yaml::Node;
@@ -55,6 +55,7 @@ pub(crate) fn check(context: &SetContext) {
 fn of_workload<'t>(context: &SetContext<'_, 't>, workload: Workload<'_, 't>) {
     let mut found = false;
     for container in workload.pod.containers() {
+        end_of_life(context, workload, container);
         let Some((case, image, message)) = retired(container) else {
             continue;
         };
@@ -170,4 +171,50 @@ fn of_object<'t>(object: &Object<'t>) -> Option<(&'static str, Node<'t>, &'stati
         _ => return None,
     };
     Some(("dashboard-account", node, message))
+}
+
+/// Official images, each with the oldest release that still had security fixes at the end of 2025: <https://endoflife.date>.
+const OLDEST_SUPPORTED: &[(&str, [u32; 2])] = &[
+    ("elasticsearch", [7, 17]),
+    ("mariadb", [10, 6]),
+    ("mongo", [7, 0]),
+    ("mysql", [8, 0]),
+    ("node", [20, 0]),
+    ("php", [8, 1]),
+    ("postgres", [14, 0]),
+    ("python", [3, 10]),
+    ("rabbitmq", [3, 13]),
+    ("redis", [6, 2]),
+];
+
+/// Reports a server whose release no longer gets security fixes.
+fn end_of_life(context: &SetContext, workload: Workload, container: Container) -> Option<()> {
+    let node = container.node.get("image")?;
+    let text = node.text();
+    let image = ImageReference::parse(&text)?;
+    let prefixes = ["docker/library/", "library/", "elasticsearch/"];
+    let name = prefixes
+        .iter()
+        .find_map(|prefix| image.path.strip_prefix(prefix));
+    let name = name.or(image
+        .host
+        .is_none_or(|host| host == "docker.io")
+        .then_some(image.path))?;
+    let (_, oldest) = OLDEST_SUPPORTED.iter().find(|(known, _)| *known == name)?;
+    let version = image.tag?.split('-').next()?;
+    let mut numbers = version.split('.').map(|number| number.parse().ok());
+    // A tag without a minor version is the last release of its major version.
+    let release = [
+        numbers.next()??,
+        numbers.next().flatten().unwrap_or(u32::MAX),
+    ];
+    if release < *oldest && container.role == Role::Regular && workload.is_long_running() {
+        let message =
+            format!("`{name}` {version} is no longer supported and gets no security fixes");
+        context
+            .report((workload.index, node), message)
+            .case("end-of-life")
+            .container(container);
+    }
+    Some(())
 }

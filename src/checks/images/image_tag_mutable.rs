@@ -23,6 +23,17 @@ pub(crate) fn check(context: &WorkloadContext) {
             violation.container(container);
         }
     }
+    // The steps of an Argo workflow.
+    for template in context.pod.spec.items_at("templates") {
+        for step in ["container", "script"]
+            .iter()
+            .filter_map(|key| template.get(key))
+        {
+            if let Some(image) = step.get("image") {
+                judge(context, image, step.get("imagePullPolicy"));
+            }
+        }
+    }
     for volume in context.pod.volumes() {
         let Some(image) = volume.get("image") else {
             continue;
@@ -88,11 +99,15 @@ fn is_of_openshift(image: &ImageReference<'_>) -> bool {
     image.host.is_some_and(is_internal) && image.path.starts_with("openshift/")
 }
 
+/// `prod-latest` and `latest-alpine` also move. `prod-1042` names a build.
 fn is_floating(tag: &str, context: &WorkloadContext) -> bool {
-    context
-        .params
-        .strings("floating-tags")
-        .any(|floating| floating.eq_ignore_ascii_case(tag))
+    let is_listed = |word: &str| {
+        context
+            .params
+            .strings("floating-tags")
+            .any(|floating| floating.eq_ignore_ascii_case(word))
+    };
+    is_listed(tag) || !tag.contains(|c: char| c.is_ascii_digit()) && tag.split('-').any(is_listed)
 }
 
 /// Whether the tag is a major version such as `3`. Longer numbers are builds, and so is `v3` outside official images.

@@ -155,7 +155,11 @@ fn read<'d, 't>(
     root: Node<'d>,
     at: At<'_, 'd, 't>,
 ) -> Option<Alerting<'t>> {
-    let route = root.get("route")?;
+    // A list is unknown if a Secret sets one of its items.
+    let is_unknown = |pointer: &&str| root.at(pointer).is_some_and(|list| list.is_str());
+    let route = root
+        .get("route")
+        .filter(|_| !["/receivers", "/route/routes"].iter().any(is_unknown))?;
     let smarthost = root.at("/global/smtp_smarthost");
     let receivers = root.items_at("receivers");
     Some(Alerting {

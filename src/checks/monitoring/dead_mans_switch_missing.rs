@@ -7,8 +7,8 @@ use crate::rule::{Anchor, Diagnostic, SetContext};
 use crate::value::duration;
 use crate::yaml::Node;
 
-/// The current and older names of the always-firing alert in kube-prometheus.
-const ALWAYS: &[&str] = &["Watchdog", "DeadMansSwitch"];
+/// Lowercase parts of the names of alerts that always fire.
+const ALWAYS: &[&str] = &["alwaysfir", "deadman", "heartbeat", "snitch", "watchdog"];
 
 /// Words that identify a heartbeat job.
 const HEARTBEATS: &[&str] = &[
@@ -79,9 +79,8 @@ enum Verdict<'t> {
 
 fn judge<'t>(set: &ObjectSet<'t>, one: &Alerting<'t>, inside: &Inside<'_, 't>) -> Verdict<'t> {
     let is_always = |value: &str| {
-        value
-            .split('|')
-            .any(|name| ALWAYS.contains(&name.trim_matches(['(', ')', '^', '$'])))
+        let name = value.to_ascii_lowercase().replace(['-', '_'], "");
+        ALWAYS.iter().any(|part| name.contains(part))
     };
     let Some(selected) = one.route.selecting("alertname", &is_always) else {
         return Verdict::Unrouted;

@@ -2,6 +2,7 @@
 
 use super::monitors::{Monitor, Scraped, Targets, monitors};
 use crate::finding::{Confidence, ObjectName};
+use crate::manifest::graph::MissingReason;
 use crate::manifest::{Object, ObjectSet};
 use crate::rule::{Anchor, SetContext, label_at_name};
 use crate::value::near;
@@ -78,20 +79,14 @@ fn judge<'t>(context: &SetContext<'_, 't>, monitor: &Monitor<'_, 't>, targets: &
             ));
         return;
     }
-    // Operators create Services for their custom resources.
-    let has_makers = context.objects.iter().any(|object| {
-        object.group().contains('.')
-            && !object.is_builtin()
-            && object.group() != super::monitors::GROUP
-    });
-    let witness = first.filter(|_| !has_makers);
-    if witness.is_none() && !context.cluster.complete {
+    let namespace = context.objects[monitor.index].namespace.as_deref();
+    if context.graph().proof_of_absence(namespace, first) == MissingReason::Unknown {
         violation(Confidence::Possible).case("possible");
         return;
     }
     let text = format!("this {what} does not match");
-    let label = witness.map(|witness| label_at_name(context, witness, text));
-    violation(if context.cluster.complete {
+    let label = first.map(|witness| label_at_name(context, witness, text));
+    violation(if context.graph().is_complete() {
         Confidence::Certain
     } else {
         Confidence::Likely

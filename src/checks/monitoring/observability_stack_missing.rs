@@ -5,7 +5,7 @@ use crate::rule::SetContext;
 use crate::yaml::Node;
 
 pub(crate) fn check(context: &SetContext) {
-    if !context.cluster.complete || context.graph().is_patched() {
+    if !context.graph().is_complete() || context.graph().is_patched() {
         return;
     }
     let has = |roles: &[WorkloadRole]| {

@@ -3,6 +3,7 @@
 use super::certificates::covers;
 use super::class::class;
 use crate::manifest::Object;
+use crate::manifest::graph::only_redirects;
 use crate::rule::{Anchor, ObjectContext};
 use crate::value::placeholder;
 use crate::yaml::Node;
@@ -37,7 +38,7 @@ const CLASSES_ELSEWHERE: &[&str] = &[
 ];
 
 pub(crate) fn check(context: &ObjectContext) {
-    if ends_elsewhere(context.object) {
+    if ends_elsewhere(context.object) || only_redirects(context.object) {
         return;
     }
     let tls = context.node.at("/spec/tls");
@@ -69,7 +70,8 @@ pub(crate) fn check(context: &ObjectContext) {
             .params
             .strings("ignored-hosts")
             .any(|pattern| matches_ending(pattern, &name));
-        let is_covered = covered.iter().any(|pattern| covers(pattern, &name));
+        let is_covered = covered.iter().any(|pattern| covers(pattern, &name))
+            || context.graph().serves_tls(&name);
         if name.is_empty() || placeholder::is_unknown(&name) || is_ignored || is_covered {
             continue;
         }

@@ -173,7 +173,7 @@ fn to_service<'t>(
         context
             .report(node, message)
             .case("grant")
-            .confidence(if context.cluster.complete {
+            .confidence(if context.graph().is_complete() {
                 Confidence::Certain
             } else {
                 Confidence::Likely

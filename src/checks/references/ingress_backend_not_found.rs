@@ -4,12 +4,16 @@ use super::missing::missing;
 use super::{MOST_COMPARED, MOST_OF_A_NAME};
 use crate::manifest::Object;
 use crate::manifest::graph::Wanted;
+use crate::manifest::graph::only_redirects;
 use crate::rule::ObjectContext;
 use crate::value::placeholder;
 use crate::yaml::Node;
 
 pub(crate) fn check(context: &ObjectContext) -> Option<()> {
-    let spec = context.node.get("spec")?;
+    let spec = context
+        .node
+        .get("spec")
+        .filter(|_| !only_redirects(context.object))?;
     let rules = spec.items_at("rules");
     let paths = rules.filter_map(|rule| rule.at("/http/paths"));
     let backends = paths

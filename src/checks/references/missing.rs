@@ -27,9 +27,13 @@ pub(in crate::checks) fn missing<'c, 't>(
     let violation = match absence {
         MissingReason::Misspelled(near) => {
             let other = &context.objects[near].name;
+            let proof = context
+                .graph()
+                .proof_of_absence(wanted.namespace, Some(near));
             let message = format!("{kind} `{name}` does not exist; did you mean `{other}`?");
             violation(message)
                 .case("near-miss")
+                .severity((proof == MissingReason::Unknown).then_some(Severity::Warning))
                 .labels(label(near, format!("{kind} `{other}` defined here")))
                 .help(format!("change the name to `{other}`"))
         }
@@ -50,7 +54,7 @@ pub(in crate::checks) fn missing<'c, 't>(
         ))
         .case("object")
         .possible()
-        .severity(Severity::Info),
+        .severity(Severity::Warning),
     };
     Some(violation.absent(name_of(wanted)))
 }

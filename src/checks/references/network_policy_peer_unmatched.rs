@@ -87,7 +87,7 @@ fn namespace<'c, 't>(context: &'c ObjectContext<'_, 't>, node: Node<'t>) -> Opti
                 ),
             )
             .case("namespace")
-            .confidence(if context.cluster.complete {
+            .confidence(if context.graph().is_complete() {
                 Confidence::Certain
             } else {
                 Confidence::Likely

@@ -3,8 +3,8 @@
 use super::missing::name_of;
 use crate::finding::Severity;
 use crate::manifest::Selector;
-use crate::manifest::graph::{NearMiss, Wanted, pods_with};
-use crate::rule::{Anchor, Diagnostic, ObjectContext};
+use crate::manifest::graph::{MissingReason, NearMiss, Wanted, pods_with};
+use crate::rule::{Diagnostic, ObjectContext};
 use crate::value::placeholder;
 use crate::yaml::Node;
 
@@ -59,25 +59,9 @@ pub(super) fn unmatched<'c, 't>(
     if let Some(near) = graph.nearly_chosen(selector, namespace) {
         return Some(misspelled(context, node, map, near));
     }
-    let mark = Anchor::Value(node);
-    let is_hidden = graph.makes_pods() || graph.has_hole() || graph.is_patched_at(context.index);
-    let Some(inhabitant) = graph.inhabitant(namespace).filter(|_| !is_hidden) else {
-        return Some(
-            context
-                .report(
-                    mark,
-                    format!("{} selects no pods in the checked files", context.object),
-                )
-                .case("possible")
-                .possible()
-                .severity(Severity::Info),
-        );
-    };
-    // Charts often still render the objects of a disabled component.
-    let is_rendered = object.template.is_some();
-    // Deployments and their Services can be in separate directories.
-    let elsewhere = graph.unknown_label(selector, namespace);
-    let elsewhere = elsewhere.map(|(key, value)| {
+    // Another set can have the pods, or pods with nearly this label.
+    let label = graph.unknown_label(selector, namespace);
+    let pods = label.map(|(key, value)| {
         name_of(Wanted {
             group: "",
             kind: "Pod",
@@ -85,25 +69,31 @@ pub(super) fn unmatched<'c, 't>(
             name: &pods_with(key, value),
         })
     });
-    Some(
-        context
-            .report(
-                mark,
-                format!("{} selects no pods in the checked files", context.object),
-            )
-            .case(if is_rendered { "component-off" } else { "pods" })
-            .absent(elsewhere)
-            .likely()
-            .severity(if is_rendered {
-                Severity::Info
-            } else {
-                Severity::Warning
-            })
-            .label(
-                context.name_of(inhabitant.index),
-                "other pods in this namespace",
-            ),
-    )
+    let message = format!(
+        "{} `{}` selects no pods in the checked files",
+        object.kind, object.name
+    );
+    let diagnostic = context
+        .report(node, message)
+        .severity(Severity::Warning)
+        .absent(pods);
+    let witness = graph.inhabitant(namespace).map(|workload| workload.index);
+    let is_proven = graph.proof_of_absence(namespace, witness) != MissingReason::Unknown
+        && !graph.makes_pods()
+        && !graph.is_patched_at(context.index);
+    let Some(witness) = witness.filter(|_| is_proven) else {
+        return Some(
+            diagnostic
+                .case("possible")
+                .possible()
+                .info_if(label.is_none()),
+        );
+    };
+    // A chart often keeps the Service of a component that is disabled.
+    let is_rendered = object.template.is_some();
+    let case = if is_rendered { "component-off" } else { "pods" };
+    let diagnostic = diagnostic.case(case).likely().info_if(is_rendered);
+    Some(diagnostic.label(context.name_of(witness), "other pods in this namespace"))
 }
 
 fn misspelled<'c, 't>(

@@ -54,7 +54,9 @@ fn other_host<'c, 't>(
     http: Node<'t>,
 ) -> Option<Diagnostic<'c>> {
     let host = http.get("host")?;
-    is_elsewhere(&host.text()).then(|| remote(context, "host", host, &host.text()))
+    // A pod on the host network can bind a link-local address of its node.
+    let is_own = context.pod.spec.is_true("hostNetwork") && host.text().starts_with("169.254.");
+    (!is_own && is_elsewhere(&host.text())).then(|| remote(context, "host", host, &host.text()))
 }
 
 fn deep_path<'c, 't>(

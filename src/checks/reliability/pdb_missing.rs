@@ -22,7 +22,7 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     }
     let confidence = if is_open {
         Confidence::Possible
-    } else if context.cluster.complete {
+    } else if context.graph().is_complete() {
         Confidence::Certain
     } else if graph.has_budgets(workload.object.namespace.as_deref()) {
         Confidence::Likely

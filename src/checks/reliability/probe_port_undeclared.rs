@@ -1,6 +1,6 @@
 //! Probes and hooks that use an undeclared port.
 
-use crate::manifest::Object;
+use crate::manifest::{Object, Role};
 use crate::rule::ContainerContext;
 use crate::value::placeholder;
 use crate::yaml::{Node, Scalar};
@@ -52,6 +52,18 @@ fn numeric<'t>(context: &ContainerContext<'_, 't>, port: Node<'t>, what: &str) -
         return None;
     }
     let container = context.name();
+    if let Some(listening) = listens_elsewhere(context, number) {
+        let message = format!(
+            "{what} of container `{container}` uses port {number}, but it listens on {}",
+            listening.text()
+        );
+        context
+            .report(port, message)
+            .case("mismatched")
+            .likely()
+            .label(listening, "declared here");
+        return Some(());
+    }
     let message = format!("{what} of container `{container}` uses the undeclared port {number}");
     context.report(port, message).case("numeric");
     Some(())
@@ -111,4 +123,35 @@ fn elsewhere<'t>(context: &ContainerContext<'_, 't>, name: &str) -> Option<(Stri
         let node = names(other.node).find(|declared| declared.text() == name)?;
         Some((other.name().into_owned(), node))
     })
+}
+
+/// The only declared port, if the probed number is a typo of it or the arguments confirm it. Many programs have an undeclared port
+/// for health checks, usually next to the declared one.
+fn listens_elsewhere<'t>(context: &ContainerContext<'_, 't>, probed: i64) -> Option<Node<'t>> {
+    let ports = context.node.get("ports").filter(|ports| ports.len() == 1)?;
+    let port = ports.items().next()?;
+    let declared = port.get("containerPort")?;
+    let is_set = |number: i64| {
+        let settings = ["args", "command", "env"]
+            .iter()
+            .filter_map(|key| context.node.get(key));
+        let mut numbers = settings.flat_map(|node| node.raw().split(|c: char| !c.is_ascii_digit()));
+        numbers.any(|digits| digits.parse() == Ok(number))
+    };
+    let digits = |number: i64| {
+        let mut digits = number.to_string().into_bytes();
+        digits.sort_unstable();
+        digits
+    };
+    let number = declared.as_i64()?;
+    let is_main = port
+        .text_at("name")
+        .is_none_or(|name| matches!(&*name, "http" | "web"));
+    let is_wrong = digits(number) == digits(probed)
+        || is_main && is_set(number) && number.abs_diff(probed) > 2;
+    let is_alone = context
+        .pod
+        .containers()
+        .all(|other| other.role == Role::Init || other.node.id() == context.node.id());
+    (is_wrong && is_alone && number != probed && !is_set(probed)).then_some(declared)
 }

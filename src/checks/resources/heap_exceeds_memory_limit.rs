@@ -41,8 +41,16 @@ fn inverted<'t>(context: &ContainerContext<'_, 't>, settings: &[Setting<'t>]) {
 fn judge<'t>(context: &ContainerContext<'_, 't>, setting: &Setting<'t>, limit: &Amount<'t>) {
     let tight = limit.value.percent(most_of_limit(context.container));
     let is_tight = match setting.what {
-        What::Heap => setting.size > tight,
-        What::Percentage => setting.size > Quantity::from_units(85),
+        What::Heap => {
+            setting.size > tight && !has_room(context.container, setting.size, limit.value)
+        }
+        What::Percentage => {
+            let heap = limit
+                .value
+                .percent(setting.size.as_units().unwrap_or(100).min(100));
+            setting.size > Quantity::from_units(85)
+                && !has_room(context.container, heap, limit.value)
+        }
         What::FirstHeap => return,
         What::SoftLimit | What::Buffer => false,
     };
@@ -90,4 +98,13 @@ fn most_of_limit(container: Container<'_>) -> i64 {
     } else {
         85
     }
+}
+
+/// Whether 2 GiB remain, which is enough for threads and code next to a heap of any size. A page cache needs more.
+fn has_room(container: Container, heap: Quantity, limit: Quantity) -> bool {
+    let gibibytes = |size: Quantity| {
+        size.divided_by(Quantity::from_units(1 << 30))
+            .unwrap_or_default()
+    };
+    most_of_limit(container) > 75 && gibibytes(limit) - gibibytes(heap) >= 2.0
 }

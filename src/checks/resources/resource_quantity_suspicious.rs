@@ -54,6 +54,13 @@ fn cpu(
     if value < Quantity::from_millis(1) {
         return Some(("cpu-tiny", "below the minimum of `1m`".into()));
     }
+    // The kernel's smallest quota is 1 ms in 100 ms.
+    if bound == Bound::Limit && value < Quantity::from_millis(10) {
+        return Some((
+            "cpu-tiny",
+            "less than 1 % of a core; whole cores have no `m`".into(),
+        ));
+    }
     let is_many = value > Quantity::from_units(256) && bound != Bound::Frame;
     is_many.then(|| {
         (

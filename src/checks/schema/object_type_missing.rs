@@ -1,34 +1,119 @@
-//! Documents with only one of `apiVersion` and `kind`.
+//! Documents that are meant as objects, but lack `apiVersion` or `kind`.
 
-use crate::rule::DocumentContext;
-use crate::schema::{self, Scope, ServedKind};
+use crate::rule::{Anchor, DocumentContext};
+use crate::schema;
 use crate::value::near;
 use crate::yaml::{Kind, Node};
 
-pub(crate) fn check(context: &DocumentContext) -> Option<()> {
+/// Top-level fields of manifests.
+const FIELDS: &[&str] = &[
+    "apiversion",
+    "data",
+    "kind",
+    "metadata",
+    "roleref",
+    "rules",
+    "spec",
+    "stringdata",
+    "subjects",
+    "type",
+];
+
+/// Fields that show that a named document is a manifest.
+const CONTENTS: &[&str] = &[
+    "/data",
+    "/roleRef",
+    "/spec/accessModes",
+    "/spec/containers",
+    "/spec/ports",
+    "/spec/selector",
+    "/stringData",
+];
+
+pub(crate) fn check(context: &DocumentContext) {
     let root = context.node;
-    let is_patch = context.patches.contains(&context.source);
-    if is_patch || !is_named(root) || root.entries().any(is_directive) {
-        return None;
+    if said(root, "apiVersion").is_some()
+        && let Some(kind) = said(root, "kind")
+    {
+        if kind.text() == "List"
+            && let Some(items) = root.get("items")
+        {
+            check_items(context, items);
+        }
+    } else if !context.patches.contains(&context.source)
+        && !root.entries().any(is_directive)
+        && is_manifest(context)
+    {
+        report(context, root);
     }
-    let (missing, known, newest) = match (said(root, "apiVersion"), said(root, "kind")) {
-        (Some(api), None) => ("kind", api, newest(|kind| kind.api_version == api.text())),
-        (None, Some(kind)) => (
-            "apiVersion",
-            kind,
-            newest(|served| served.kind == kind.text()),
-        ),
-        _ => return None,
+}
+
+fn check_items(context: &DocumentContext, items: Node) {
+    if items.kind() == Kind::Mapping {
+        context
+            .report(
+                Anchor::Key(items),
+                "`items` of a List must be a list of objects",
+            )
+            .help("start each object with `- `");
+    }
+    for item in items.items() {
+        report(context, item);
+    }
+}
+
+fn report(context: &DocumentContext, root: Node) -> Option<()> {
+    let (known, missing) = match (said(root, "apiVersion"), said(root, "kind")) {
+        (Some(_), Some(_)) => return None,
+        (Some(api), None) => (api, "kind"),
+        (None, Some(kind)) => (kind, "apiVersion"),
+        (None, None) => {
+            let first = Anchor::Key(root.entries().next()?);
+            context
+                .report(first, "document has neither `apiVersion` nor `kind`")
+                .help("add both fields, or remove a stray `---` above");
+            return Some(());
+        }
     };
-    let newest = newest?;
-    let help = match (slip(root, missing), missing) {
+    let help = match (slip(root, missing), schema::current_kind(&known.text())) {
         (Some(slip), _) => format!("rename `{slip}` to `{missing}`"),
-        (None, "apiVersion") => format!("set `apiVersion: {}`", newest.api_version),
-        _ => "set the kind, for example `kind: ConfigMap`".to_owned(),
+        (None, Some(kind)) => format!("add `apiVersion: {}`", kind.api_version),
+        (None, None) => format!("add `{missing}`"),
     };
-    let message = format!("`{}` manifest has no `{missing}`", known.text());
-    context.report(known, message).help(help);
+    context
+        .report(
+            known,
+            format!("object with `{}` has no `{missing}`", known.text()),
+        )
+        .help(help);
     Some(())
+}
+
+/// Whether the document is meant for a cluster, by its own fields or by the other documents of its file.
+fn is_manifest(context: &DocumentContext) -> bool {
+    let root = context.node;
+    let mut keys = root.entries().filter_map(Node::key_text);
+    let has_only_fields = keys.all(|key| FIELDS.contains(&&*key.to_ascii_lowercase()));
+    let first = context
+        .objects
+        .partition_point(|object| object.source < context.source);
+    let neighbor = context
+        .objects
+        .get(first)
+        .filter(|object| object.source == context.source);
+    if neighbor.is_some_and(|object| context.is_described(object))
+        && (has_only_fields || is_named(root))
+    {
+        return true;
+    }
+    is_named(root)
+        && match (said(root, "apiVersion"), said(root, "kind")) {
+            (Some(api), _) => schema::kinds()
+                .iter()
+                .any(|kind| kind.api_version == api.text()),
+            (_, Some(kind)) => schema::current_kind(&kind.text()).is_some(),
+            _ => has_only_fields && CONTENTS.iter().any(|pointer| root.at(pointer).is_some()),
+        }
 }
 
 /// Whether the document has an object name.
@@ -48,15 +133,6 @@ fn is_directive(value: Node<'_>) -> bool {
 fn said<'t>(node: Node<'t>, field: &str) -> Option<Node<'t>> {
     node.get(field)
         .filter(|value| value.as_str().is_some_and(|text| !text.is_empty()))
-}
-
-/// Returns the newest matching kind that can appear in manifests.
-fn newest(is_meant: impl Fn(&ServedKind) -> bool) -> Option<&'static ServedKind> {
-    let is_written = |kind: &&ServedKind| kind.scope != Scope::None && is_meant(kind);
-    let is_served = |kind: &&ServedKind| schema::lifecycle(kind.api_version, kind.kind).is_none();
-    let mut kinds = schema::kinds().iter().rev().filter(is_written);
-    let any = kinds.clone().next();
-    kinds.find(is_served).or(any)
 }
 
 /// Finds a misspelling of the missing key, such as `Kind` or `api_version`.

@@ -17,16 +17,13 @@ const NOT_OF_A_CLUSTER: &[&str] = &[
     "Policy",
     "Project",
     "ProjectRequest",
-    "Role",
-    "RoleBinding",
     "Route",
     "SecurityContextConstraints",
     "Template",
 ];
 
-/// The API version of Talos machine documents, which the core group never had:
-/// <https://docs.siderolabs.com/talos/v1.11/reference/configuration/overview>.
-const TALOS: &str = "v1alpha1";
+/// Upper limit of the objects that are searched for a known kind.
+const MAX_NEIGHBORS: usize = 64;
 
 pub(crate) fn check(context: &ObjectContext) {
     let object = context.object;
@@ -70,31 +67,34 @@ fn is_ignored(context: &ObjectContext) -> bool {
     context.params.strings("ignore").any(is_of)
 }
 
-/// Reports a kind that a built-in group lacks in this version.
-fn mistake<'c, 't>(context: &'c ObjectContext<'_, 't>) -> Option<Diagnostic<'c>> {
+/// Reports a type that no cluster can serve: Kubernetes does not have it, and no CRD can define it.
+fn mistake<'c>(context: &'c ObjectContext) -> Option<Diagnostic<'c>> {
     let object = context.object;
-    let group = object.group();
-    // `kind: ksonnet.io/app` belongs to another tool.
-    let is_own = group.is_empty()
-        && (NOT_OF_A_CLUSTER.contains(&&*object.kind) || object.kind.contains('/'));
-    let mut own = kinds().filter(|kind| group_of(kind) == group).peekable();
-    if is_own || own.peek().is_none() {
+    let (api, name) = (&*object.api_version, &*object.kind);
+    let current = schema::current_kind(name);
+    if !is_meant_for_kubernetes(context, current) {
         return None;
     }
-    let own: Vec<_> = own.collect();
-    let (api, name) = (&object.api_version, &object.kind);
-    let elsewhere = own.iter().rev().find(|kind| kind.kind == *name);
-    if *api == TALOS && elsewhere.is_none() {
-        return None;
-    }
-    let (field, help) = match elsewhere {
-        Some(kind) => (
-            "apiVersion",
-            Some(format!("set `apiVersion: {}`", kind.api_version)),
-        ),
-        None => ("kind", meant(object, &own)),
+    let own = kinds()
+        .filter(|kind| group_of(kind) == object.group())
+        .map(|kind| kind.kind);
+    let similar = || {
+        near::nearest(name, own).or_else(|| near::within(name, kinds().map(|kind| kind.kind), 1))
     };
-    let message = format!("Kubernetes has no kind `{name}` in `{api}`");
+    let meant = current.or_else(|| schema::current_kind(similar()?));
+    let (field, suggestion) = match meant {
+        Some(kind) if kind.kind == name => ("apiVersion", format!("; use `{}`", kind.api_version)),
+        Some(kind) => ("kind", format!("; did you mean `{}`?", kind.kind)),
+        None => ("kind", String::new()),
+    };
+    let help = match meant {
+        Some(kind) => format!(
+            "set `apiVersion: {}` and `kind: {}`",
+            kind.api_version, kind.kind
+        ),
+        None => "use the group of the CRD, which contains a dot".to_owned(),
+    };
+    let message = format!("Kubernetes has no `{name}` in `{api}`{suggestion}");
     Some(
         context
             .report(mark(object, field), message)
@@ -123,16 +123,41 @@ fn undefined<'c, 't>(context: &'c ObjectContext<'_, 't>) -> Option<Diagnostic<'c
     )
 }
 
-/// Suggests a correction for an unknown kind.
-fn meant(object: &Object<'_>, own: &[&ServedKind]) -> Option<String> {
-    let name = &*object.kind;
-    let newest = kinds()
-        .rfind(|kind| kind.kind == name && schema::lifecycle(kind.api_version, name).is_none());
-    if let Some(kind) = newest {
-        return Some(format!("set `apiVersion: {}`", kind.api_version));
+/// Whether the object claims to be of Kubernetes' own API. Other programs also use `apiVersion` and `kind`.
+///
+/// `current` is the built-in kind with the same name.
+fn is_meant_for_kubernetes(context: &ObjectContext, current: Option<&ServedKind>) -> bool {
+    let object = context.object;
+    let group = object.group();
+    if group.is_empty() {
+        let is_foreign = NOT_OF_A_CLUSTER.contains(&&*object.kind) || object.kind.contains('/');
+        return !is_foreign
+            && (current.is_some() || object.api_version == "v1" && !object.name.is_empty());
     }
-    let near = near::nearest(name, own.iter().map(|kind| kind.kind))?;
-    Some(format!("did you mean `{near}`?"))
+    if kinds().any(|kind| group_of(kind) == group) {
+        return true;
+    }
+    if group.contains('.') {
+        return current.is_some_and(|kind| is_misspelled(group, group_of(kind)));
+    }
+    let is_among_manifests = || {
+        context
+            .objects
+            .iter()
+            .take(MAX_NEIGHBORS)
+            .any(|other| context.is_described(other))
+    };
+    let looks_applied = !object.name.is_empty()
+        && (object.namespace.is_some()
+            || object.api_version.ends_with("/v1") && is_among_manifests());
+    group != "skaffold" && (current.is_some() || looks_applied)
+}
+
+/// `networking.k8.io`, `rbac.authorization` and `apps.k8s.io` are misspelled. `x-k8s.io` belongs to other projects.
+fn is_misspelled(group: &str, correct: &str) -> bool {
+    let stem = group.strip_suffix(".k8s.io").unwrap_or(group);
+    !group.ends_with("x-k8s.io")
+        && (correct.starts_with(stem) || near::within(group, [correct], 2).is_some())
 }
 
 /// Returns the kinds that can appear in manifests.

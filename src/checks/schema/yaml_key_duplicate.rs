@@ -15,6 +15,13 @@ struct Repeated<'t> {
 
 pub(crate) fn check(context: &DocumentContext) {
     let repeated = repeated(context);
+    if let Some(start) = second_object(context.node, &repeated) {
+        let message = "a second object starts here without `---`, so the first one is lost";
+        context
+            .report(context.location(Anchor::Key(start)), message)
+            .case("separator");
+        return;
+    }
     let (same, other): (Vec<_>, Vec<_>) = repeated.into_iter().partition(Repeated::is_same);
     for key in other.iter() {
         replaced(context, key);
@@ -136,4 +143,19 @@ fn values_of<'t>(root: Node<'t>, keys: &FxHashSet<u32>) -> FxHashMap<u32, Node<'
         }
     }
     values
+}
+
+/// The first field of a second object in the document, which repeats `kind` and `metadata`.
+fn second_object<'t>(root: Node<'t>, repeated: &[Repeated<'t>]) -> Option<Node<'t>> {
+    let again = |field| {
+        let last = root.get(field)?.id();
+        let key = repeated
+            .iter()
+            .find(|key| key.values.last().is_some_and(|value| value.id() == last))?;
+        key.values.get(1).copied()
+    };
+    let fields = [again("kind")?, again("metadata")?]
+        .into_iter()
+        .chain(again("apiVersion"));
+    fields.min_by_key(|value| value.span().start)
 }

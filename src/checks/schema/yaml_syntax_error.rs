@@ -4,6 +4,7 @@ use crate::finding::Label;
 use crate::manifest::{is_for_substitution, is_template};
 use crate::rule::SetContext;
 use crate::span::Location;
+use crate::yaml::Document;
 
 pub(crate) fn check(context: &SetContext) {
     let mut template = None;
@@ -21,7 +22,8 @@ pub(crate) fn check(context: &SetContext) {
             span,
         };
         // A file that is applied directly is never rendered.
-        if is_template(document) && !context.is_unbuilt {
+        if is_template(document) && !is_applied_unrendered(context, document) && !context.is_unbuilt
+        {
             // One template, one finding.
             if template.replace(*source) == Some(*source) {
                 continue;
@@ -81,4 +83,18 @@ fn is_for_another_program(text: &str, message: &str) -> bool {
 fn has_trailing_comma(text: &str) -> bool {
     let mut after = text.split(',').skip(1);
     after.any(|rest| rest.trim_start().starts_with(['}', ']']))
+}
+
+/// Whether the `{{ }}` in a document is a mistake: an ApplicationSet must be YAML before Argo CD fills it in, and a reference to
+/// values among plain manifests was copied from a chart.
+fn is_applied_unrendered(context: &SetContext, document: &Document) -> bool {
+    let text = document
+        .source_text()
+        .get(document.span().range())
+        .unwrap_or_default();
+    let has = |words: &[&str]| words.iter().any(|word| text.contains(word));
+    let is_copied = !context.objects.is_empty()
+        && has(&[".Values.", ".Release.", ".Chart."])
+        && has(&["apiVersion:"]);
+    (is_copied || has(&["kind: ApplicationSet"])) && !has(&["{{-", "{{ end", "{%"])
 }

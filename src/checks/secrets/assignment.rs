@@ -23,7 +23,10 @@ pub(super) fn of(line: &str) -> Option<Assignment<'_>> {
         .trim()
         .trim_start_matches("- ")
         .trim_start_matches("export ");
-    let value = value.trim().trim_end_matches([',', ';']).trim_end();
+    let value = without_comment(value)
+        .trim()
+        .trim_end_matches([',', ';'])
+        .trim_end();
     let is_variable = |text: &str| {
         text.bytes()
             .all(|it| it.is_ascii_alphabetic() || it == b'_')
@@ -45,7 +48,11 @@ impl Assignment<'_> {
     /// Returns the value's span if it appears literally in the source, or else the whole scalar.
     pub(super) fn mark<'t>(&self, scalar: Node<'t>) -> Anchor<'static, 't> {
         let raw = scalar.raw();
-        let at = raw.find(self.line).zip(self.line.rfind(self.value));
+        // The same text can also be in a comment.
+        let starts_line = |at: &usize| raw[..*at].trim_end_matches([' ', '\t']).ends_with('\n');
+        let mut lines = raw.match_indices(self.line).map(|(at, _)| at);
+        let line = lines.find(starts_line).or_else(|| raw.find(self.line));
+        let at = line.zip(without_comment(self.line).rfind(self.value));
         match at.filter(|_| !self.value.is_empty()) {
             Some((line, value)) => {
                 let start = scalar.span().start as usize + line + value;
@@ -57,4 +64,11 @@ impl Assignment<'_> {
             None => Anchor::Value(scalar),
         }
     }
+}
+
+fn without_comment(text: &str) -> &str {
+    let starts = [" #", "\t#", " //", " ;"]
+        .iter()
+        .filter_map(|mark| text.find(mark));
+    &text[..starts.min().unwrap_or(text.len())]
 }

@@ -6,11 +6,19 @@ use crate::value::placeholder;
 /// Common option values.
 const CHOICES: &[&str] = &[
     "always", "auto", "basic", "compat", "default", "disabled", "enabled", "false", "files",
-    "never", "no", "none", "null", "off", "on", "optional", "required", "true", "yes",
+    "never", "no", "none", "null", "off", "on", "optional", "required", "true", "yes", "bcrypt",
+    "bearer", "cookie", "header", "jwt", "ldap", "oauth", "oauth2", "oidc", "opaque", "plain",
 ];
 
 /// Dummy values for secrets that are required but unused.
-const UNUSED: &[&str] = &["empty", "ignored", "not-needed", "not-used", "unused"];
+const UNUSED: &[&str] = &[
+    "empty",
+    "ignored",
+    "not-needed",
+    "not-used",
+    "sk-no-key",
+    "unused",
+];
 
 /// Types of a field, in schemas that are kept in a ConfigMap.
 const TYPES: &[&str] = &[
@@ -60,6 +68,27 @@ const TO_COME: &[&str] = &[
     "...",
 ];
 
+/// Endings of files that contain a secret.
+const FILE_ENDINGS: &[&str] = &[".crt", ".json", ".key", ".p12", ".pem", ".txt"];
+
+/// Whether the text is a password that attackers try first. In a configuration file, these can be types or numbers.
+pub(super) fn is_first_guess(name: &str, text: &str) -> bool {
+    let guesses = ["1234", "12345", "123456", "12345678", "password", "secret"];
+    guesses.contains(&text) && name.to_ascii_lowercase().contains("pass")
+}
+
+/// The password of a URL such as `postgres://user:password@host`.
+pub(super) fn password_in_url(text: &str) -> Option<&str> {
+    let (_, rest) = text.split_once("://")?;
+    let (credentials, _) = rest.split(['/', ' ', '\n', '"']).next()?.rsplit_once('@')?;
+    let (user, password) = credentials.split_once(':')?;
+    let is_variable =
+        credentials.contains(['{', '<']) || password.contains('$') || password == "PASSWORD";
+    let is_sample = matches!(user, "user" | "username") && password.starts_with("pass");
+    (!is_variable && !is_sample && (is_secret(password) || is_first_guess("password", password)))
+        .then_some(password)
+}
+
 /// Whether the text might be a secret. `credential-literal` reports known formats.
 pub(super) fn is_secret(text: &str) -> bool {
     let text = text.trim();
@@ -70,6 +99,7 @@ pub(super) fn is_secret(text: &str) -> bool {
         && !TO_COME.iter().any(|word| lower.contains(word))
         && !is_number_or_duration(&lower)
         && !is_list_of_settings(text)
+        && !FILE_ENDINGS.iter().any(|ending| lower.ends_with(ending))
         && !text.contains(char::is_whitespace)
         && shape::find(text).is_none()
 }

@@ -10,21 +10,32 @@ pub(crate) fn check(context: &ObjectContext) {
         };
         let raw = entry.raw();
         // Without escapes, the source text can be searched directly.
-        if !raw.contains('\\') && ![&*key, raw].into_iter().any(names::mentions_secret) {
+        if !raw.contains(['\\', '@']) && ![&*key, raw].into_iter().any(names::mentions_secret) {
             continue;
         }
         let Some(text) = entry.as_str() else {
             continue;
         };
-        if is_secret(context, &key, &text) {
+        let is_guessable = literal::is_first_guess(&key, &text)
+            && names::is_secret(&key)
+            && !is_allowed(context, &key);
+        if is_guessable || is_secret(context, &key, &text) {
             violation(context, Anchor::Value(entry), &key);
         } else if let Some((case, what)) = possibly(context, &key, &text) {
             let name = context.name();
             let message = format!("`{key}` of ConfigMap `{name}` {what}");
             context.report(entry, message).case(case).possible();
         } else if text.contains(['\n', '=', ':']) {
-            let lines = text.lines().filter(|line| names::mentions_secret(line));
-            let lines = lines.filter_map(assignment::of);
+            let lines = text
+                .lines()
+                .filter(|line| names::mentions_secret(line) || line.contains('@'));
+            // In source code, a word without quotes is a keyword or a variable.
+            let is_source = [".js", ".lua", ".py", ".rb", ".sql", ".ts"]
+                .iter()
+                .any(|ending| key.ends_with(ending));
+            let lines = lines
+                .filter(|line| !is_source || line.contains(['"', '\'']))
+                .filter_map(assignment::of);
             let secrets = lines.filter(|line| is_secret(context, line.name, line.value));
             for line in secrets {
                 violation(context, line.mark(entry), line.name);
@@ -56,10 +67,13 @@ fn violation<'t>(context: &ObjectContext<'_, 't>, mark: Anchor<'_, 't>, key: &st
 }
 
 fn is_secret(context: &ObjectContext, name: &str, text: &str) -> bool {
-    names::is_secret(name)
+    let is_named = names::is_secret(name)
         && literal::is_secret(text)
-        && !(is_code(text) || names::is_secret_by_words(text) || literal::may_say_where(name, text))
-        && !is_allowed(context, name)
+        && !(is_code(text)
+            || names::is_secret_by_words(text)
+            || literal::may_say_where(name, text));
+    let is_url = !text.contains(char::is_whitespace) && literal::password_in_url(text).is_some();
+    (is_named || is_url) && !is_allowed(context, name)
 }
 
 fn is_allowed(context: &ObjectContext, name: &str) -> bool {
@@ -77,5 +91,6 @@ fn is_code(text: &str) -> bool {
     };
     text.contains([
         '(', ')', '[', ']', '{', '}', '<', '>', '|', '"', '\'', '`', '\\',
-    ]) || text.contains('.') && text.split('.').all(is_identifier)
+    ]) || text.eq_ignore_ascii_case("case")
+        || text.contains('.') && text.split('.').all(is_identifier)
 }

@@ -5,6 +5,7 @@ use crate::finding::Confidence;
 use crate::rule::ContainerContext;
 
 pub(crate) fn check(context: &ContainerContext) {
+    check_arguments(context);
     let variables = context.node.items_at("env");
     for variable in variables {
         let (Some(name), Some(value)) = (variable.get("name"), variable.get("value")) else {
@@ -54,5 +55,43 @@ fn allows(context: &ContainerContext, name: &str, text: &str) -> bool {
 }
 
 fn is_secret(name: &str, text: &str) -> bool {
-    names::is_secret(name) && literal::is_secret(text) && !literal::may_say_where(name, text)
+    let is_literal = || literal::is_secret(text) || literal::is_first_guess(name, text);
+    names::is_secret(name) && is_literal() && !literal::may_say_where(name, text)
+        || literal::password_in_url(text).is_some()
+}
+
+/// Reports `--password=value` and `--password value`.
+fn check_arguments(context: &ContainerContext) {
+    let mut words = context
+        .node
+        .items_at("command")
+        .chain(context.node.items_at("args"))
+        .peekable();
+    while let Some(word) = words.next() {
+        let text = word.text();
+        if !text.starts_with('-') {
+            continue;
+        }
+        let (flag, node, value) = match (text.split_once('='), words.peek()) {
+            (Some((flag, value)), _) => (flag, word, value.into()),
+            (None, Some(next)) => (&*text, *next, next.text()),
+            (None, None) => continue,
+        };
+        let name = if flag == "--requirepass" {
+            "password"
+        } else {
+            flag
+        };
+        if is_secret(name, &value)
+            && !value.starts_with('-')
+            && !names::may_name_an_object(name)
+            && !allows(context, flag, &value)
+        {
+            let message = format!(
+                "`{flag}` of container `{}` contains a secret in plain text",
+                context.name()
+            );
+            context.report(node, message).case("argument").likely();
+        }
+    }
 }

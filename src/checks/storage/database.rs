@@ -52,6 +52,7 @@ const REGISTRIES: &[&str] = &[
     "docker.elastic.co",
     "docker.io",
     "gcr.io",
+    "ghcr.io",
     "index.docker.io",
     "mirror.gcr.io",
     "public.ecr.aws",
@@ -275,7 +276,7 @@ fn defaults(database: &Database, tag: Option<&str>) -> Vec<String> {
 }
 
 /// Returns 16 for `16-alpine`, `2.17.2-pg16` and `pg16`.
-fn major(tag: &str) -> Option<u32> {
+pub(super) fn major(tag: &str) -> Option<u32> {
     let number = match tag.rfind("pg") {
         Some(at) => &tag[at + 2..],
         None => tag.strip_prefix('v').unwrap_or(tag),

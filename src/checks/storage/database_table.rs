@@ -47,7 +47,11 @@ pub(super) const DATABASES: &[Database] = &[
     Database {
         name: "PostgreSQL",
         repositories: &[
+            "ankane/pgvector",
+            "ferretdb/postgres-documentdb",
+            "immich-app/postgres",
             "pgvector/pgvector",
+            "tensorchord/pgvecto-rs",
             "postgis/postgis",
             "postgres",
             "timescale/timescaledb",

@@ -16,7 +16,7 @@ pub(crate) fn check(context: &SetContext) {
     };
     match graph.default_classes() {
         // The cluster's provider might supply a default.
-        [] if context.cluster.complete
+        [] if context.graph().is_complete()
             && context.cluster.managed.is_none()
             && !graph.is_patched() =>
         {

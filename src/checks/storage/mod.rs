@@ -3,6 +3,7 @@
 pub(super) mod access_mode_unsupported;
 pub(super) mod claim_retention_delete;
 mod database;
+pub(super) mod database_data_dir_not_empty;
 pub(super) mod database_on_network_filesystem;
 pub(super) mod database_storage_ephemeral;
 mod database_table;

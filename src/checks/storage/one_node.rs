@@ -29,15 +29,17 @@ pub(super) fn is_on_one_node(
     let term = "/affinity/podAffinity/requiredDuringSchedulingIgnoredDuringExecution";
     let mut terms = pod.at(term).into_iter().flat_map(Node::items);
     is_local
-        || used.claim.is_some_and(|claim| is_of_a_node(set, claim))
+        || used
+            .claim
+            .is_some_and(|claim| has_volume(set, claim, VolumeTrait::NodeLocal))
         || set.cluster.nodes == Some(1)
         || pod.get("nodeName").is_some()
         || selector.is_some_and(|selector| selector.get("kubernetes.io/hostname").is_some())
         || terms.any(|term| term.has_text("topologyKey", "kubernetes.io/hostname"))
 }
 
-/// Whether the claim might bind to a host directory, which does not need to be attached.
-fn is_of_a_node(set: &ObjectSet<'_>, claim: Claim<'_>) -> bool {
+/// Whether the claim can bind a PersistentVolume of the set that has this trait.
+fn has_volume(set: &ObjectSet<'_>, claim: Claim<'_>, wanted: VolumeTrait) -> bool {
     const MOST_COMPARED: usize = 100;
     let text = |spec: Node<'_>, field| spec.get(field).map(|node| node.text().into_owned());
     let (name, class) = (
@@ -58,7 +60,7 @@ fn is_of_a_node(set: &ObjectSet<'_>, claim: Claim<'_>) -> bool {
                         == class
             }
         });
-    volumes.any(|(_, volume)| source_of(volume, VolumeTrait::NodeLocal).is_some())
+    volumes.any(|(_, volume)| source_of(volume, wanted).is_some())
 }
 
 /// Whether a class's volumes have the trait.
@@ -70,4 +72,21 @@ pub(super) fn is_of(class: &StorageClass<'_>, volumes: VolumeTrait) -> bool {
 /// Whether the workload keeps a database's data.
 pub(super) fn is_database(graph: Graph<'_, '_>, object: usize) -> bool {
     graph.plays(object, &[WorkloadRole::Database])
+}
+
+/// Whether the claim is on NFS or SMB. Nothing is attached, so any number of nodes can mount it despite `ReadWriteOnce`.
+pub(super) fn is_on_file_server(set: &ObjectSet, used: &ClaimUse) -> bool {
+    let wanted = VolumeTrait::NetworkFileSystem;
+    let is_nfs = |class: &StorageClass| {
+        is_of(class, wanted)
+            || class
+                .provisioner
+                .as_ref()
+                .unwrap_or(&class.name)
+                .contains("nfs")
+    };
+    used.claim.is_some_and(|claim| {
+        !one_node_modes(claim).is_some_and(is_one_pod)
+            && (used.class.as_ref().is_some_and(is_nfs) || has_volume(set, claim, wanted))
+    })
 }

@@ -2,7 +2,7 @@
 
 use rustc_hash::FxHashMap;
 
-use super::one_node::{is_on_one_node, is_one_pod, one_node_modes};
+use super::one_node::{is_on_file_server, is_on_one_node, is_one_pod, one_node_modes};
 use crate::finding::Severity;
 use crate::manifest::Workload;
 use crate::manifest::graph::{ClaimUse, End};
@@ -77,7 +77,7 @@ fn is_one(workload: Workload<'_, '_>) -> bool {
 
 impl<'s, 't> Shared<'s, 't> {
     fn of(context: &'s SetContext<'s, 't>, used: &'s ClaimUse<'t>) -> Option<Self> {
-        let claim = used.claim?;
+        let claim = used.claim.filter(|_| !is_on_file_server(context, used))?;
         let edge = claim.edge?;
         let workload = context.workload(used.user)?;
         Some(Self {

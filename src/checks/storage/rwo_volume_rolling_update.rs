@@ -1,6 +1,6 @@
 //! Rolling updates that conflict with a single-node volume.
 
-use super::one_node::{is_database, is_on_one_node, one_node_modes};
+use super::one_node::{is_database, is_on_file_server, is_on_one_node, one_node_modes};
 use crate::manifest::graph::ClaimUse;
 use crate::rule::{Anchor, Diagnostic, SetContext};
 use crate::value::placeholder;
@@ -41,7 +41,8 @@ fn violation<'c, 't>(
     if scalers.any(|scaler| scaler.most().is_some()) {
         return None;
     }
-    let is_on_one_node = is_on_one_node(context, workload, used);
+    let is_on_one_node =
+        is_on_one_node(context, workload, used) || is_on_file_server(context, used);
     let is_mild = is_on_one_node && !is_database(context.graph(), used.user);
     let what = match is_on_one_node {
         true => "lets two pods write to",
@@ -74,6 +75,11 @@ fn surge(spec: Node<'_>) -> Option<Anchor<'static, '_>> {
     };
     let kind = strategy.get("type");
     if kind.is_some_and(|kind| kind.text() != "RollingUpdate") {
+        return None;
+    }
+    // The old pod stops at once if it can be unavailable. A percentage is rounded down.
+    let unavailable = strategy.at("/rollingUpdate/maxUnavailable");
+    if unavailable.is_some_and(|count| count.as_i64() >= Some(1) || count.text() == "100%") {
         return None;
     }
     match strategy.at("/rollingUpdate/maxSurge") {

@@ -4,8 +4,11 @@ use std::borrow::Cow;
 
 use super::index::Hashed;
 use super::{Graph, pods, products, shares};
-use crate::manifest::{Object, ObjectSet};
+use crate::manifest::{Object, ObjectSet, WorkloadRole};
 use crate::value::near;
+
+/// The kind under which [`Graph::existing`] lists the hosts of object stores. A finding about such a host needs it to exist.
+pub const OBJECT_STORE_HOST: &str = "object store host";
 
 /// What names an object of a namespace.
 #[derive(Clone, Copy, Debug)]
@@ -74,7 +77,7 @@ impl<'s, 't> Graph<'s, 't> {
         Some(match near {
             Some((index, _)) => MissingReason::Misspelled(index),
             None if self.is_patched() => MissingReason::Unknown,
-            None => self.proof_of_absence(namespace, self.witness((group, kind), namespace)),
+            None => self.proof_of_absence(namespace, self.witness(wanted)),
         })
     }
 
@@ -139,6 +142,17 @@ impl<'s, 't> Graph<'s, 't> {
                 });
             }
         }
+        let stores = self
+            .playing(WorkloadRole::ObjectStore)
+            .filter_map(|index| self.workload(index));
+        for address in stores.flat_map(|store| self.addresses(store)) {
+            tell(Wanted {
+                group: "",
+                kind: OBJECT_STORE_HOST,
+                namespace: None,
+                name: &address.host,
+            });
+        }
         for object in &self.set.objects {
             let namespace = object.namespace.as_deref();
             tell(Wanted {
@@ -202,13 +216,19 @@ impl<'s, 't> Graph<'s, 't> {
 
     /// An object of the group, kind and namespace, which shows that such objects are defined in the set.
     ///
-    /// A release shares its namespace with other releases, and cluster-scoped objects come from installers and providers.
-    fn witness(self, kind: (&str, &str), namespace: Option<&str>) -> Option<usize> {
-        let mut like = self.of_kind(kind, namespace).take(MOST_COMPARED);
+    /// A release shares its namespace with other releases, and cluster-scoped objects come from installers and providers. There,
+    /// only a very similar name is evidence.
+    fn witness(self, wanted: Wanted<'_>) -> Option<usize> {
+        let mut like = self
+            .of_kind((wanted.group, wanted.kind), wanted.namespace)
+            .take(MOST_COMPARED);
+        let is_similar = |name: &str| {
+            (6..64).contains(&name.len()) && near::within(wanted.name, [name], 1).is_some()
+        };
         let found = like.find(|(_, other)| {
-            other.namespace.as_deref() == namespace
-                && other.template.is_none()
-                && !other.is_cluster_scoped()
+            let is_shared = other.template.is_some() || other.is_cluster_scoped();
+            other.namespace.as_deref() == wanted.namespace
+                && (!is_shared || is_similar(&other.name))
         });
         found.map(|(index, _)| index)
     }

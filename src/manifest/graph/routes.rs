@@ -5,9 +5,11 @@ mod kinds;
 
 use std::borrow::Cow;
 
+use rustc_hash::FxHashSet;
+
 use super::index::Hashed;
 use super::{Edge, End, Graph, items, text};
-use crate::manifest::Object;
+use crate::manifest::{Object, Release};
 use crate::yaml::Node;
 
 /// Hostnames of one object, and where requests to them go.
@@ -61,9 +63,20 @@ pub struct Backend<'t> {
 pub(super) struct Routes<'t> {
     all: Vec<Route<'t>>,
     by_service: Hashed,
+    /// The hosts that some route serves with TLS.
+    tls_hosts: FxHashSet<Cow<'t, str>>,
+    /// Whether a load balancer or tunnel terminates TLS for all routes.
+    has_tls_in_front: bool,
 }
 
 impl<'s, 't> Graph<'s, 't> {
+    /// Whether any route of the set, or a load balancer or tunnel in front of them, serves this lowercase host with TLS.
+    #[must_use]
+    pub fn serves_tls(self, host: &str) -> bool {
+        let routes = self.index.routes.get_or_init(|| Routes::of(self));
+        routes.has_tls_in_front || routes.tls_hosts.contains(host)
+    }
+
     /// The routes that send requests to a Service, each with the edge to it: from the backend's name to the Service's.
     pub fn routes_to(self, service: usize) -> impl Iterator<Item = (&'s Route<'t>, Edge<'t>)> {
         let routes = self.index.routes.get_or_init(|| Routes::of(self));
@@ -103,7 +116,13 @@ impl<'t> Routes<'t> {
             let backends = route.backends.iter();
             backends.map(move |backend| (index, backend.namespace.as_deref(), &*backend.service))
         });
+        let hosts = all
+            .iter()
+            .flat_map(|route| &route.hosts)
+            .filter(|host| host.encryption == Encryption::Tls);
         Self {
+            tls_hosts: hosts.map(|host| host.name.clone()).collect(),
+            has_tls_in_front: graph.set.objects.iter().any(terminates_tls),
             by_service: Hashed::new(by_service),
             all,
         }
@@ -140,5 +159,51 @@ impl<'t> Host<'t> {
             end: End { object, node },
             encryption,
         }
+    }
+}
+
+/// Whether an Ingress answers every request with a redirect, so that its backends are never used.
+#[must_use]
+pub fn only_redirects(ingress: &Object<'_>) -> bool {
+    let keys = [
+        "haproxy-ingress.github.io/redirect-to",
+        "haproxy.org/request-redirect",
+        "nginx.ingress.kubernetes.io/permanent-redirect",
+        "nginx.ingress.kubernetes.io/temporal-redirect",
+    ];
+    keys.iter().any(|key| ingress.annotation(key).is_some())
+}
+
+/// Settings that give an ingress controller, or its load balancer, a certificate for all hosts.
+const DEFAULT_CERTIFICATES: &[&str] = &[
+    "aws-load-balancer-ssl-cert",
+    "default-ssl-certificate",
+    "defaultCertificate",
+    "do-loadbalancer-certificate",
+    "hetzner.cloud/http-certificates",
+    "oci-load-balancer-tls-secret",
+];
+
+/// Whether the object is a tunnel, or an ingress controller with a certificate for all hosts.
+fn terminates_tls(object: &Object<'_>) -> bool {
+    let is_named = |words: &[&str]| words.iter().any(|word| object.name.contains(word));
+    let has_certificate = |node: Node<'_>| {
+        let mut lines = node
+            .raw()
+            .lines()
+            .filter(|line| !line.trim_start().starts_with('#'));
+        lines.any(|line| DEFAULT_CERTIFICATES.iter().any(|key| line.contains(key)))
+    };
+    match (&*object.kind, Release::of(object)) {
+        (_, Some(release)) => {
+            release.chart.starts_with("cloudflare") || release.values.is_some_and(has_certificate)
+        }
+        ("TLSStore", _) => has_certificate(object.root),
+        ("DaemonSet" | "Deployment" | "Service", _) => {
+            is_named(&["cloudflared"])
+                || is_named(&["envoy", "haproxy", "ingress", "kong", "nginx", "traefik"])
+                    && has_certificate(object.root)
+        }
+        _ => false,
     }
 }

@@ -22,7 +22,7 @@ pub(super) fn routes<'t>(graph: Graph<'_, 't>, index: usize, out: &mut Vec<Route
             out.push(of.route(gateway::hosts(graph, index), of.backend_refs()));
         }
         ("traefik.io" | "traefik.containo.us", "IngressRoute" | "IngressRouteTCP") => {
-            of.traefik(out)
+            of.traefik(graph, out)
         }
         ("networking.istio.io", "VirtualService") => of.istio(out),
         ("projectcontour.io", "HTTPProxy") => of.contour(out),
@@ -75,7 +75,7 @@ impl<'t> Router<'_, 't> {
     }
 
     /// Traefik: hostnames stand in back quotes in ``Host(`a`) || Host(`b`)``, and in `HostSNI` for TCP.
-    fn traefik(&self, out: &mut Vec<Route<'t>>) {
+    fn traefik(&self, graph: Graph<'_, 't>, out: &mut Vec<Route<'t>>) {
         let entries: Vec<_> = items(self.spec, "entryPoints").map(Node::text).collect();
         let encryption = match &*entries {
             _ if self.spec.get_written("tls").is_some() => Encryption::Tls,
@@ -89,6 +89,12 @@ impl<'t> Router<'_, 't> {
             };
             let services = items(route, "services").filter(is_service);
             let backends = services.filter_map(|service| self.backend(service, "name"));
+            let redirects = encryption == Encryption::Plain && self.redirects(graph, route);
+            let encryption = if redirects {
+                Encryption::Unknown
+            } else {
+                encryption
+            };
             let hosts = quoted_hosts(&rule.text()).into_iter().map(|name| Host {
                 name: Cow::Owned(name),
                 ..Host::new(self.index, rule, encryption)
@@ -98,6 +104,21 @@ impl<'t> Router<'_, 't> {
                 ..self.route(hosts.collect(), backends.collect())
             });
         }
+    }
+
+    /// Whether a Traefik route has a middleware that redirects. The name decides if the set does not define it.
+    fn redirects(&self, graph: Graph<'_, 't>, route: Node<'t>) -> bool {
+        let mut names = route
+            .items_at("middlewares")
+            .filter_map(|entry| entry.text_at("name"));
+        names.any(
+            |name| match graph.cluster_wide((self.object.group(), "Middleware"), &name) {
+                Some((_, middleware)) => ["/spec/redirectScheme", "/spec/redirectRegex"]
+                    .iter()
+                    .any(|pointer| middleware.root.at(pointer).is_some()),
+                None => name.contains("https") || name.contains("redirect"),
+            },
+        )
     }
 
     /// Istio: what is encrypted is said by the gateways. Without one it is about calls inside the mesh.
