@@ -113,7 +113,7 @@ fn a_registry_behind_an_ingress() {
     );
     assert_eq!(
         finding.message,
-        "image registry `registry.example.com` runs in the same cluster; 2 more images do"
+        "image registry `registry.example.com` runs in the same cluster (3 images)"
     );
 
     let (finding, steps) = way(&report, "registry-bootstrap-deadlock");
@@ -124,7 +124,7 @@ fn a_registry_behind_an_ingress() {
     );
     assert_eq!(
         finding.message,
-        "the ingress controller is pulled from `registry.example.com`, which needs it to start"
+        "the ingress controller must run before `registry.example.com` can serve it"
     );
 }
 
@@ -149,7 +149,7 @@ fn a_chart_with_its_database() {
     assert_eq!(steps[1..], to_core);
     assert_eq!(
         finding.message,
-        "a part of the registry must run before `core.harbor.example.com` can serve its image"
+        "the registry's backend must run before `core.harbor.example.com` can serve it"
     );
     assert_eq!(
         finding.template.as_deref(),

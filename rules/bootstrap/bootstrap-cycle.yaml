@@ -65,7 +65,7 @@ examples:
                 envFrom:
                   - secretRef:
                       name: vault-unseal
-                      #     ^^^^^^^^^^^^ StatefulSet `vault/vault` depends on itself via ExternalSecret `vault/vault-unseal` and ClusterSecretStore `vault`
+                      #     ^^^^^^^^^^^^ StatefulSet `vault/vault` is in a dependency cycle of 3 objects
       ---
       apiVersion: v1
       kind: Service
@@ -87,7 +87,7 @@ examples:
             containers:
               - name: driver
                 image: registry.example.com/driver:1.4.2
-                #      ^^^^^^^^^^^^^^^^^^^^ Deployment `storage/csi-controller` depends on itself via Deployment `infra/registry`
+                #      ^^^^^^^^^^^^^^^^^^^^ Deployment `storage/csi-controller` is in a dependency cycle of 2 objects
                 args: [--driver-name=block.csi.example.com]
               - name: provisioner
                 image: registry.k8s.io/sig-storage/csi-provisioner:v5.3.0
@@ -147,7 +147,7 @@ examples:
       spec:
         type: oci
         url: oci://registry.example.com/charts
-        #    ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ HelmRepository `flux-system/harbor` depends on itself via HelmRelease `harbor/harbor`
+        #    ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ HelmRepository `flux-system/harbor` is in a dependency cycle of 2 objects
       ---
       apiVersion: helm.toolkit.fluxcd.io/v2
       kind: HelmRelease
@@ -179,7 +179,7 @@ examples:
               secretRef:
                 connectTokenSecretRef:
                   name: connect-token
-                  #     ^^^^^^^^^^^^^ warning: SecretStore `tools/connect` depends on itself via ExternalSecret `tools/connect-token`
+                  #     ^^^^^^^^^^^^^ warning: SecretStore `tools/connect` is in a dependency cycle of 2 objects
                   key: token
       ---
       apiVersion: external-secrets.io/v1
@@ -207,7 +207,7 @@ examples:
                     valueFrom:
                       secretKeyRef:
                         name: audit-app
-                        #     ^^^^^^^^^ Deployment `databases/cnpg` depends on itself via Cluster `databases/audit`
+                        #     ^^^^^^^^^ Deployment `databases/cnpg` is in a dependency cycle of 2 objects
                         key: password
       ---
       apiVersion: postgresql.cnpg.io/v1
@@ -233,7 +233,7 @@ examples:
                 env:
                   - name: HTTPS_PROXY
                     value: http://proxy.egress:3128
-                    #      ^^^^^^^^^^^^^^^^^^^^^^^^ warning: Deployment `external-secrets/external-secrets` depends on itself via Deployment `egress/proxy` and ExternalSecret `egress/proxy-users`
+                    #      ^^^^^^^^^^^^^^^^^^^^^^^^ warning: Deployment `external-secrets/external-secrets` is in a dependency cycle of 3 objects
       ---
       apiVersion: apps/v1
       kind: Deployment
@@ -299,7 +299,7 @@ examples:
               - name: cert
                 secret:
                   secretName: policy-cert
-                  #           ^^^^^^^^^^^ warning: Deployment `policy/policy` depends on itself via Certificate `policy/policy` and Deployment `cert-manager/cert-manager`
+                  #           ^^^^^^^^^^^ warning: Deployment `policy/policy` is in a dependency cycle of 3 objects
       ---
       apiVersion: cert-manager.io/v1
       kind: Certificate

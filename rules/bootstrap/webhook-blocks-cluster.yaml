@@ -54,7 +54,7 @@ examples:
           sideEffects: None
           clientConfig: {service: {name: defaults, namespace: defaults}}
           namespaceSelector: {matchExpressions: [{key: kubernetes.io/metadata.name, operator: NotIn, values: [defaults]}]}
-      #   ^^^^^^^^^^^^^^^^^ warning: new pods in `kube-system` depend on the single webhook replica of Deployment `defaults/defaults`
+      #   ^^^^^^^^^^^^^^^^^ warning: new `kube-system` pods depend on the only webhook pod of Deployment `defaults/defaults`
           rules: [{apiGroups: ["*"], apiVersions: ["*"], operations: ["*"], resources: ["*"]}]
       ---
       apiVersion: v1

@@ -3,7 +3,7 @@ severity: warning
 default: on
 since: 0.1.0
 docs: |
-  With `useAllNodes` and `useAllDevices`, the operator formats every empty disk on every node, even one that you added
+  With `useAllNodes` and `useAllDevices`, the operator formats every empty disk on every node, even disks that you added
   for another purpose. Changing a node label or taint also moves data.
 
   List the nodes and their disks by `/dev/disk/by-id`, or use a strict `devicePathFilter`. Clusters on claims do not use

@@ -13,7 +13,7 @@ links:
 
 target: component
 when: { self: { properties: { program: { const: kube-apiserver } } } }
-message: "`{name}` reads static credentials: `{key}` is `{value}`"
+message: "`{name}` reads static credentials from `{value}`"
 help: remove the flag and use OpenID Connect (`--oidc-issuer-url`, `--authentication-config`)
 cases:
   basic:
@@ -40,7 +40,7 @@ examples:
             command:
               - kube-apiserver
               - --token-auth-file=/etc/kubernetes/tokens.csv
-      #         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ `kube-apiserver` reads static credentials: `--token-auth-file` is `/etc/kubernetes/tokens.csv`
+      #         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ `kube-apiserver` reads static credentials from `/etc/kubernetes/tokens.csv`
     - |
       apiVersion: kubeadm.k8s.io/v1beta4
       kind: ClusterConfiguration
@@ -49,7 +49,7 @@ examples:
         extraArgs:
           - name: basic-auth-file
             value: /etc/kubernetes/users.csv
-      #            ^^^^^^^^^^^^^^^^^^^^^^^^^ `kube-apiserver` reads static credentials: `basic-auth-file` is `/etc/kubernetes/users.csv`
+      #            ^^^^^^^^^^^^^^^^^^^^^^^^^ `kube-apiserver` reads static credentials from `/etc/kubernetes/users.csv`
   good:
     - |
       apiVersion: v1

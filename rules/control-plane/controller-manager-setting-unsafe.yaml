@@ -50,7 +50,7 @@ examples:
       controllerManager:
         extraArgs:
           use-service-account-credentials: "false"
-      #                                    ^^^^^^^ `kube-controller-manager` has one identity: `use-service-account-credentials` is `false`
+      #                                    ^^^^^^^ `kube-controller-manager` shares one account: `use-service-account-credentials` is `false`
     - |
       apiVersion: v1
       kind: Pod

@@ -28,7 +28,7 @@ cases:
     message: "{kind} uses `aesgcm`, which needs frequent key rotation"
     assert: { properties: { resources: { items: { properties: { providers: { items: { properties: { aesgcm: false } } } } } } } }
   kms-v1:
-    message: "{kind} uses KMS v1, which is disabled since Kubernetes 1.29"
+    message: "{kind} uses `kms` v1, which is disabled since Kubernetes 1.29"
     assert:
       properties:
         resources:
@@ -70,7 +70,7 @@ examples:
         - resources: [configmaps]
           providers:
             - kms:
-      #       ^^^ EncryptionConfiguration uses KMS v1, which is disabled since Kubernetes 1.29
+      #       ^^^ EncryptionConfiguration uses `kms` v1, which is disabled since Kubernetes 1.29
                 name: vault
                 endpoint: unix:///run/kms.sock
             - identity: {}

@@ -38,7 +38,7 @@ examples:
             command:
               - kube-controller-manager
               - --feature-gates=RotateKubeletServerCertificate=false
-      #         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ `kube-controller-manager` skips cert rotation: `--feature-gates` is `RotateKubeletServerCertificate=false`
+      #         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ `kube-controller-manager` disables serving certificate rotation in `--feature-gates`
   good:
     - |
       apiVersion: kubelet.config.k8s.io/v1beta1

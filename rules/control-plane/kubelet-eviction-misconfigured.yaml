@@ -26,7 +26,7 @@ examples:
       apiVersion: kubelet.config.k8s.io/v1beta1
       kind: KubeletConfiguration
       evictionHard:
-      #^^^^^^^^^^^ `evictionHard` drops the defaults for `nodefs.available`, `nodefs.inodesFree`, `imagefs.available`
+      #^^^^^^^^^^^ `evictionHard` omits `nodefs.available`, `nodefs.inodesFree`, `imagefs.available`
         memory.available: 500Mi
     - |
       apiVersion: kubelet.config.k8s.io/v1beta1
@@ -45,7 +45,7 @@ examples:
     - |
       kubelet-arg:
         - eviction-hard=memory.available<100Mi
-      #   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ `eviction-hard` drops the defaults for `nodefs.available`, `nodefs.inodesFree`, `imagefs.available`
+      #   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ `eviction-hard` omits `nodefs.available`, `nodefs.inodesFree`, `imagefs.available`
   good:
     - |
       apiVersion: kubelet.config.k8s.io/v1beta1

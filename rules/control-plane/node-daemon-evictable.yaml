@@ -34,8 +34,8 @@ examples:
         template:
           metadata: { labels: { app: flannel } }
           spec:
-      #   ^^^^ DaemonSet `kube-flannel-ds` provides network but does not tolerate all taints
-      #   ^^^^ DaemonSet `kube-flannel-ds` provides network but has no priority class
+      #   ^^^^ DaemonSet `kube-flannel-ds` provides networking but does not tolerate all taints
+      #   ^^^^ DaemonSet `kube-flannel-ds` provides networking but has no priority class
             containers: [{ name: kube-flannel, image: "ghcr.io/flannel-io/flannel:v0.27.2" }]
     - |
       apiVersion: apps/v1
@@ -46,7 +46,7 @@ examples:
         updateStrategy:
           rollingUpdate:
             maxUnavailable: 100%
-      #                     ^^^^ DaemonSet `kube-proxy` interrupts Services on 100% of nodes during updates
+      #                     ^^^^ DaemonSet `kube-proxy` interrupts Service routing on 100% of nodes during updates
         template:
           metadata: { labels: { k8s-app: kube-proxy } }
           spec:
@@ -76,7 +76,7 @@ examples:
         template:
           metadata: { labels: { app: flannel } }
           spec:
-        # ^^^^ DaemonSet `kube-flannel-ds` provides network but does not tolerate all taints
+        # ^^^^ DaemonSet `kube-flannel-ds` provides networking but does not tolerate all taints
             priorityClassName: system-node-critical
             tolerations: [{ key: node-role.kubernetes.io/control-plane, effect: NoSchedule }]
             containers: [{ name: kube-flannel, image: "ghcr.io/flannel-io/flannel:v0.27.2" }]

@@ -43,11 +43,11 @@ examples:
           - name: kafka
             image: registry.example/kafka:4.0.0
             readinessProbe:
-          # ^^^^^^^^^^^^^^ `readinessProbe` of container `kafka` runs `kafka-broker-api-versions.sh` every 5 seconds (timeout 1s)
+          # ^^^^^^^^^^^^^^ container `kafka` probes with `kafka-broker-api-versions.sh` every 5s, timeout 1s
               exec: { command: [sh, -c, "exec kafka-broker-api-versions.sh --bootstrap-server localhost:9092"] }
               periodSeconds: 5
             livenessProbe:
-          # ^^^^^^^^^^^^^ `livenessProbe` of container `kafka` runs `python3` every 10 seconds (timeout 1s)
+          # ^^^^^^^^^^^^^ container `kafka` probes with `python3` every 10s, timeout 1s
               exec: { command: [/usr/bin/python3, /opt/alive.py] }
     - |
       apiVersion: apps/v1
@@ -70,7 +70,7 @@ examples:
                 startupProbe:
                   exec: { command: [cat, /tmp/started] }
                   periodSeconds: 1
-                  #              ^ `startupProbe` of container `api` runs a command every 1 second
+                  #              ^ `startupProbe` of container `api` runs a command every second
   good:
     - |
       # Small tools, a heavy command with enough time, and requests that need a password or inspect the response.

@@ -7,7 +7,7 @@ docs: |
 
   - `invalid-hook`: Helm silently skips an object with an unknown event, so the hook never runs. Helm 2's `crd-install`
     is accepted, because charts keep it on purpose.
-  - `ttl-zero`: Argo CD waits until it sees the hook finish. If the Job is deleted immediately, the sync hangs.
+  - `ttl-zero` (warning): Argo CD waits until it sees the hook finish. If the Job is deleted immediately, the sync hangs.
   - `delete-policy-missing` (opt-in): the Job or Pod remains until the next run replaces it.
 links:
   - https://helm.sh/docs/topics/charts_hooks/

@@ -18,12 +18,12 @@ examples:
       text: |
         apiVersion: v1
         kind: Secret
-        #     ^^^^^^ Secret `login` is of a forbidden kind in `v1`
+        #     ^^^^^^ Secret `login` (`v1`) has a forbidden kind
         metadata: {name: login}
         ---
         apiVersion: shop.example.com/v1
         kind: Cart
-        #     ^^^^ Cart `cart` is of a forbidden kind in `shop.example.com/v1`
+        #     ^^^^ Cart `cart` (`shop.example.com/v1`) has a forbidden kind
         metadata: {name: cart}
     - params: {forbidden: [batch/v1beta1/*, PodSecurityPolicy]}
       text: |
@@ -32,7 +32,7 @@ examples:
         items:
           - apiVersion: batch/v1beta1
             kind: CronJob
-            #     ^^^^^^^ CronJob `report` is of a forbidden kind in `batch/v1beta1`
+            #     ^^^^^^^ CronJob `report` (`batch/v1beta1`) has a forbidden kind
             metadata: {name: report}
           - apiVersion: batch/v1
             kind: CronJob

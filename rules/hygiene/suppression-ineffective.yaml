@@ -24,7 +24,7 @@ examples:
       metadata: { name: web }
       data:
         a: b # seaworthy: ignore[host-pdi] the agent reads /proc
-        #                        ^^^^^^^^ `host-pdi` is no rule, case or group
+        #                        ^^^^^^^^ unknown rule, case or group `host-pdi`
     - |
       # Object-level comments and annotations.
       apiVersion: v1
@@ -32,10 +32,10 @@ examples:
       metadata:
         name: web
         # seaworthy: ignore-object[host-pid] until=2020-02-30 the agent reads /proc
-      # ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ `2020-02-30` is no date such as `2030-12-31`, so this silences nothing
+      # ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ suppression has the invalid date `2020-02-30`; use the form `2030-12-31`
         annotations:
           seaworthy/ignore: host-pid until=2020-02-28 the agent reads /proc
-          #                     ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ silences nothing since `2020-02-28` is over
+          #                 ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ suppression expired after `2020-02-28`
   good:
     - |
       # Suppressions for other linters are not checked.

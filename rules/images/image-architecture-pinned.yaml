@@ -12,7 +12,7 @@ links:
   - https://kubernetes.io/docs/reference/labels-annotations-taints/#kubernetes-io-arch
 
 target: container
-message: single-architecture image `{value}` can run on any node
+message: container `{name}` has a single-architecture image but can be scheduled on any node
 help: |
   use the multi-architecture image:
   image: registry.example/app:1.4.2
@@ -58,7 +58,7 @@ examples:
         containers:
           - name: api
             image: registry.example/api:1.4.2-amd64
-            #      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ single-architecture image `registry.example/api:1.4.2-amd64` can run on any node
+            #      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ container `api` has a single-architecture image but can be scheduled on any node
     - |
       # These node labels do not select an architecture.
       apiVersion: batch/v1
@@ -79,7 +79,7 @@ examples:
                 initContainers:
                   - name: fetch
                     image: registry.example:5000/fetch:arm64@sha256:0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef
-                    #      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ single-architecture image `registry.example:5000/fetch:arm64@sha256:0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef` can run on any node
+                    #      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ container `fetch` has a single-architecture image but can be scheduled on any node
                 containers:
                   - { name: report, image: registry.example/report:1.4.2 }
   good:

@@ -41,19 +41,19 @@ examples:
             containers:
               - name: controller
                 image: registry.k8s.io/ingress-nginx/controller:v1.11.4@sha256:0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef
-                #                                               ^^^^^^^ `registry.k8s.io/ingress-nginx/controller` v1.11.4 is vulnerable to CVE-2025-1974
+                #                                               ^^^^^^^ `registry.k8s.io/ingress-nginx/controller` v1.11.4 has CVE-2025-1974
               - name: cd
                 image: quay.io/argoproj/argocd:v2.2.3
-                #                              ^^^^^^ `quay.io/argoproj/argocd` v2.2.3 is vulnerable to CVE-2022-24348
+                #                              ^^^^^^ `quay.io/argoproj/argocd` v2.2.3 has CVE-2022-24348
               - name: grafana
                 image: grafana/grafana:9.2.0-ubuntu
-                #                      ^^^^^^^^^^^^ `grafana/grafana` 9.2.0-ubuntu is vulnerable to CVE-2022-39328
+                #                      ^^^^^^^^^^^^ `grafana/grafana` 9.2.0-ubuntu has CVE-2022-39328
               - name: kyverno
                 image: ghcr.io/kyverno/kyverno:v1.8.4
-                #                              ^^^^^^ `ghcr.io/kyverno/kyverno` v1.8.4 is vulnerable to CVE-2022-47633
+                #                              ^^^^^^ `ghcr.io/kyverno/kyverno` v1.8.4 has CVE-2022-47633
               - name: webhook
                 image: registry.k8s.io/ingress-nginx/controller:v1.12.0
-                #                                               ^^^^^^^ `registry.k8s.io/ingress-nginx/controller` v1.12.0 is vulnerable to CVE-2025-1974
+                #                                               ^^^^^^^ `registry.k8s.io/ingress-nginx/controller` v1.12.0 has CVE-2025-1974
     - |
       # Copies in a private registry have the same vulnerability.
       apiVersion: apps/v1
@@ -67,11 +67,11 @@ examples:
             initContainers:
               - name: policies
                 image: registry.example:5000/mirror/ghcr.io/kyverno/kyverno:1.8.3
-                #                                                           ^^^^^ `registry.example:5000/mirror/ghcr.io/kyverno/kyverno` 1.8.3 is vulnerable to CVE-2022-47633
+                #                                                           ^^^^^ `registry.example:5000/mirror/ghcr.io/kyverno/kyverno` 1.8.3 has CVE-2022-47633
             containers:
               - name: controller
                 image: registry.example/k8s/ingress-nginx/controller-chroot:v1.9.6
-                #                                                           ^^^^^^ `registry.example/k8s/ingress-nginx/controller-chroot` v1.9.6 is vulnerable to CVE-2025-1974
+                #                                                           ^^^^^^ `registry.example/k8s/ingress-nginx/controller-chroot` v1.9.6 has CVE-2025-1974
   good:
     - |
       apiVersion: apps/v1

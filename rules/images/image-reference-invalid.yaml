@@ -39,10 +39,10 @@ examples:
                 #      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ invalid image `registry.example/Team/shop:1.4.2`: the name must be lowercase
               - name: pinned
                 image: registry.example/pinned@sha256:abc
-                #      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ invalid image `registry.example/pinned@sha256:abc`: the digest is malformed
+                #      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ invalid image `registry.example/pinned@sha256:abc`: bad digest
               - name: cut-off
                 image: registry.example/cut@sha512:0123456789abcdef0123456789abcdef
-                #      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ invalid image `registry.example/cut@sha512:0123456789abcdef0123456789abcdef`: the digest is malformed
+                #      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ invalid image `registry.example/cut@sha512:0123456789abcdef0123456789abcdef`: bad digest
               - name: spaced
                 image: registry.example/spaced :1.4.2
                 #      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ invalid image `registry.example/spaced :1.4.2`: it contains whitespace

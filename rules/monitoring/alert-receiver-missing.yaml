@@ -38,7 +38,7 @@ examples:
         alertmanager.yaml: |
           route:
             receiver: Default
-            #         ^^^^^^^ no alert is delivered: neither `Default` nor any other receiver has an integration
+            #         ^^^^^^^ alerts are discarded: `Default` and all other receivers have no integration
             routes: [{receiver: Critical, matchers: ["severity = critical"]}]
           receivers: [{name: Default}, {name: Critical}, {name: "null"}]
       ---
@@ -53,7 +53,7 @@ examples:
       metadata: {name: alertmanager-main, namespace: monitoring}
       data:
         alertmanager.yaml: cm91dGU6IHtyZWNlaXZlcjogIm51bGwifQpyZWNlaXZlcnM6IFt7bmFtZTogIm51bGwifV0K
-        #                  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ no alert is delivered: neither `null` nor any other receiver has an integration
+        #                  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ alerts are discarded: `null` and all other receivers have no integration
     - |
       # A rendered chart, and a release with default values.
       # Source: prometheus/charts/alertmanager/templates/configmap.yaml
@@ -66,7 +66,7 @@ examples:
           - name: default-receiver
           route:
             receiver: default-receiver
-            #         ^^^^^^^^^^^^^^^^ warning: no alert is delivered: neither `default-receiver` nor any other receiver has an integration
+            #         ^^^^^^^^^^^^^^^^ warning: alerts are discarded: `default-receiver` and all other receivers have no integration
     - |
       apiVersion: helm.toolkit.fluxcd.io/v2
       kind: HelmRelease

@@ -71,7 +71,7 @@ examples:
         apiGroup: rbac.authorization.k8s.io
         kind: ClusterRole
         name: cluster-admin
-        #     ^^^^^^^^^^^^^ warning: full control of the cluster is granted to ServiceAccount `tools/tiller` and 1 more
+        #     ^^^^^^^^^^^^^ warning: ServiceAccount `tools/tiller` and 1 more can do anything in the cluster
       subjects:
         - { kind: ServiceAccount, name: tiller, namespace: tools }
         #                               ------ granted to this subject
@@ -84,9 +84,9 @@ examples:
       #                                                                        ------------- role granted here
       subjects:
         - { kind: ServiceAccount, name: default, namespace: shop }
-        #                               ^^^^^^^ the `default` ServiceAccount of `shop` has full control of the cluster
+        #                               ^^^^^^^ the `default` ServiceAccount of `shop` can do anything in the cluster
         - { kind: Group, name: system:authenticated, apiGroup: rbac.authorization.k8s.io }
-        #                      ^^^^^^^^^^^^^^^^^^^^ everyone in `system:authenticated` has full control of the cluster
+        #                      ^^^^^^^^^^^^^^^^^^^^ everyone in `system:authenticated` can do anything in the cluster
     - |
       # An aggregated role in the file set that grants everything.
       apiVersion: rbac.authorization.k8s.io/v1
@@ -106,7 +106,7 @@ examples:
       kind: ClusterRoleBinding
       metadata: { name: sum }
       roleRef: { apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: sum }
-      #                                                                        ^^^ warning: full control of the cluster is granted to ServiceAccount `ci/runner`
+      #                                                                        ^^^ warning: ServiceAccount `ci/runner` can do anything in the cluster
       subjects: [{ kind: ServiceAccount, name: runner, namespace: ci }]
       #                                        ------ granted to this subject
     - |
@@ -114,7 +114,7 @@ examples:
       kind: RoleBinding
       metadata: { name: team, namespace: shop }
       roleRef: { apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: cluster-admin }
-      #                                                                        ^^^^^^^^^^^^^ info: full control of the namespace is granted to Group `shop-team`
+      #                                                                        ^^^^^^^^^^^^^ info: Group `shop-team` can do anything in the namespace
       subjects: [{ kind: Group, name: shop-team, apiGroup: rbac.authorization.k8s.io }]
       #                               --------- granted to this subject
     - |
@@ -122,7 +122,7 @@ examples:
       kind: ClusterRoleBinding
       metadata: { name: cluster-reconciler }
       roleRef: { apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: cluster-admin }
-      #                                                                        ^^^^^^^^^^^^^ info: full control of the cluster is granted to ServiceAccount `flux-system/kustomize-controller`
+      #                                                                        ^^^^^^^^^^^^^ info: ServiceAccount `flux-system/kustomize-controller` can do anything in the cluster
       subjects: [{ kind: ServiceAccount, name: kustomize-controller, namespace: flux-system }]
       #                                        -------------------- granted to this subject
     - |
@@ -138,7 +138,7 @@ examples:
       kind: ClusterRoleBinding
       metadata: { name: ops }
       roleRef: { apiGroup: rbac.authorization.k8s.io, kind: Role, name: cluster-admin }
-      #                                                                 ^^^^^^^^^^^^^ info: full control of the cluster is granted to User `ops`
+      #                                                                 ^^^^^^^^^^^^^ info: User `ops` can do anything in the cluster
       subjects: [{ kind: User, name: ops, apiGroup: rbac.authorization.k8s.io }]
       #                              --- granted to this subject
     - |

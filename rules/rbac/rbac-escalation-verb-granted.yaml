@@ -28,7 +28,7 @@ peers:
 
 target: rbac-rule
 topic: granted-rights
-message: ClusterRole `{object}` can grant any permission, including `cluster-admin`
+message: ClusterRole `{object}` can escalate to `cluster-admin`
 help: |
   list only the required verbs, and the roles to bind:
   - apiGroups: [rbac.authorization.k8s.io]
@@ -134,7 +134,7 @@ examples:
         - apiGroups: [rbac.authorization.k8s.io]
           resources: [clusterroles, clusterrolebindings]
           verbs: [get, create, bind, escalate]
-        # ^^^^^ ClusterRole `operator` can grant any permission, including `cluster-admin`
+        # ^^^^^ ClusterRole `operator` can escalate to `cluster-admin`
         - apiGroups: [rbac.authorization.k8s.io]
           resources: [clusterroles]
           resourceNames: [app-reader]
@@ -143,7 +143,7 @@ examples:
         - apiGroups: [rbac.authorization.k8s.io]
           resources: ['*']
           verbs: [bind, create]
-        # ^^^^^ ClusterRole `operator` can grant any permission, including `cluster-admin`
+        # ^^^^^ ClusterRole `operator` can escalate to `cluster-admin`
         - apiGroups: [rbac.authorization.k8s.io]
           resources: [roles, rolebindings]
           verbs: ['*']
@@ -173,14 +173,14 @@ examples:
         - apiGroups: [rbac.authorization.k8s.io]
           resources: [clusterroles]
           verbs: [bind]
-        # ^^^^^ ClusterRole `guest` can grant any permission, including `cluster-admin`
+        # ^^^^^ ClusterRole `guest` can escalate to `cluster-admin`
         # ----- granted here
       ---
       apiVersion: rbac.authorization.k8s.io/v1
       kind: ClusterRoleBinding
       metadata: { name: jane }
       roleRef: { apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: guest }
-      #                                                                        ^^^^^ info: User `jane` gets it: ClusterRole `guest` can grant any permission, including `cluster-admin`
+      #                                                                        ^^^^^ info: bound to User `jane`: ClusterRole `guest` can escalate to `cluster-admin`
       subjects: [{ kind: User, name: jane, apiGroup: rbac.authorization.k8s.io }]
   good:
     - |

@@ -173,7 +173,7 @@ examples:
       kind: RoleBinding
       metadata: { name: jane, namespace: shop }
       roleRef: { apiGroup: rbac.authorization.k8s.io, kind: Role, name: guest }
-      #                                                                 ^^^^^ info: User `jane` gets it: Role `guest` can impersonate ServiceAccounts in its namespace
+      #                                                                 ^^^^^ info: bound to User `jane`: Role `guest` can impersonate ServiceAccounts in its namespace
       subjects: [{ kind: User, name: jane, apiGroup: rbac.authorization.k8s.io }]
   good:
     - |

@@ -105,7 +105,7 @@ examples:
       kind: RoleBinding
       metadata: { name: jane, namespace: shop }
       roleRef: { apiGroup: rbac.authorization.k8s.io, kind: Role, name: guest }
-      #                                                                 ^^^^^ info: User `jane` gets it: Role `guest` can run commands in pods
+      #                                                                 ^^^^^ info: bound to User `jane`: Role `guest` can run commands in pods
       subjects: [{ kind: User, name: jane, apiGroup: rbac.authorization.k8s.io }]
     - |
       # The role is built in, but the binding is not.
@@ -122,7 +122,7 @@ examples:
       kind: RoleBinding
       metadata: { name: support, namespace: shop }
       roleRef: { apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: 'system:debugging' }
-      #                                                                        ^^^^^^^^^^^^^^^^^^ info: Group `support` gets it: ClusterRole `system:debugging` can run commands in pods
+      #                                                                        ^^^^^^^^^^^^^^^^^^ info: bound to Group `support`: ClusterRole `system:debugging` can run commands in pods
       subjects: [{ kind: Group, name: support, apiGroup: rbac.authorization.k8s.io }]
   good:
     - |

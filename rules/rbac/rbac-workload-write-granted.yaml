@@ -110,7 +110,7 @@ examples:
       kind: RoleBinding
       metadata: { name: jane, namespace: shop }
       roleRef: { apiGroup: rbac.authorization.k8s.io, kind: Role, name: guest }
-      #                                                                 ^^^^^ info: User `jane` gets it: Role `guest` can create pods that run as any ServiceAccount
+      #                                                                 ^^^^^ info: bound to User `jane`: Role `guest` can create pods that run as any ServiceAccount
       subjects: [{ kind: User, name: jane, apiGroup: rbac.authorization.k8s.io }]
   good:
     - |

@@ -157,7 +157,7 @@ examples:
       roleRef: { apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: sync }
       subjects: [{ kind: ServiceAccount, name: other, namespace: shop }, { kind: ServiceAccount, name: sync, namespace: blog }]
     - |
-      # The ServiceAccount disables token mounting. The administered namespace has no more privileged ServiceAccount.
+      # The ServiceAccount disables token mounting. The administered namespace has no ServiceAccount with greater privileges.
       apiVersion: v1
       kind: ServiceAccount
       metadata: { name: rook, namespace: storage }

@@ -36,7 +36,7 @@ examples:
       metadata: {name: api, namespace: shop}
       spec:
         podSelector: {matchLabels: {app: api-sever}}
-        #                                ^^^^^^^^^ NetworkPolicy `api` selects no pods with `app: api-sever`; did you mean `api-server`?
+        #                                ^^^^^^^^^ NetworkPolicy `api` selects `app: api-sever`; did you mean `api-server`?
         policyTypes: [Ingress]
       ---
       apiVersion: v1

@@ -36,7 +36,7 @@ examples:
           matchLabels:
             app: payments
             component: sever
-            #          ^^^^^ PodDisruptionBudget `payments` selects no pods with `component: sever`; did you mean `server`?
+            #          ^^^^^ PodDisruptionBudget `payments` selects `component: sever`; did you mean `server`?
       ---
       apiVersion: apps/v1
       kind: Deployment

@@ -49,7 +49,7 @@ examples:
       spec:
         selector:
           app: chekout
-          #    ^^^^^^^ Service `checkout` selects no pods with `app: chekout`; did you mean `checkout`?
+          #    ^^^^^^^ Service `checkout` selects `app: chekout`; did you mean `checkout`?
         ports: [{port: 80}]
       ---
       apiVersion: apps/v1

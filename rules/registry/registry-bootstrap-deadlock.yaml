@@ -37,7 +37,7 @@ examples:
             containers:
               - name: registry
                 image: registry.infra.svc.cluster.local:5000/library/registry:3.0.0
-                #      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ the registry is pulled from `registry.infra.svc.cluster.local:5000`, which needs it to start
+                #      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ the registry must run before `registry.infra.svc.cluster.local:5000` can serve it
                 #      ------------------------------------------------------------ the registry is Deployment `infra/registry`
       ---
       apiVersion: v1
@@ -60,7 +60,7 @@ examples:
               containers:
                 - name: controller
                   image: registry.example.com/mirror/ingress-nginx/controller:v1.13.0
-                  #      ^^^^^^^^^^^^^^^^^^^^ the ingress controller is pulled from `registry.example.com`, which needs it to start
+                  #      ^^^^^^^^^^^^^^^^^^^^ the ingress controller must run before `registry.example.com` can serve it
                   args: [/nginx-ingress-controller, --ingress-class=nginx]
       files:
         registry.yaml: |
@@ -163,7 +163,7 @@ examples:
             containers:
               - name: manager
                 image: localhost:30500/longhornio/longhorn-manager:v1.10.0
-                #      ^^^^^^^^^ the storage driver is pulled from `localhost:30500`, which needs it to start
+                #      ^^^^^^^^^ the storage driver must run before `localhost:30500` can serve it
     - |
       # A webhook must approve the registry's pods. The images are cached on every node.
       apiVersion: v1alpha1
@@ -198,7 +198,7 @@ examples:
             containers:
               - name: policy
                 image: registry.infra:5000/policy:1
-                #      ^^^^^^^^^^^^^^ info: the admission webhook is pulled from `registry.infra:5000`, which needs it to start
+                #      ^^^^^^^^^^^^^^ info: the admission webhook must run before `registry.infra:5000` can serve it
       ---
       apiVersion: v1
       kind: Service

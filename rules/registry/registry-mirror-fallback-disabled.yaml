@@ -103,7 +103,7 @@ examples:
       data:
         hosts.toml: |
           server = "http://localhost:5001"
-          #^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ the in-cluster mirror has no fallback
+          #^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ the in-cluster mirror `http://localhost:5001` has no fallback
           [host."http://localhost:5001"]
           #----------------------------- only endpoint: `http://localhost:5001`
             capabilities = ["pull", "resolve"]

@@ -29,12 +29,12 @@ examples:
                 args:
                   - --destination=registry.example.com/app:1
                   - --skip-tls-verify
-      #             ^^^^^^^^^^^^^^^^^ container `kaniko` disables registry verification: `--skip-tls-verify`
+      #             ^^^^^^^^^^^^^^^^^ container `kaniko` skips TLS verification: `--skip-tls-verify`
               - name: docker
                 image: docker:28-dind
                 args:
                   - --insecure-registry=registry.example.com
-      #             ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ container `docker` disables registry verification: `--insecure-registry=registry.example.com`
+      #             ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ container `docker` skips TLS verification: `--insecure-registry=registry.example.com`
     - |
       apiVersion: source.toolkit.fluxcd.io/v1
       kind: OCIRepository

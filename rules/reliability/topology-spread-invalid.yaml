@@ -101,7 +101,7 @@ examples:
               - { maxSkew: 1, topologyKey: topology.kubernetes.io/zone, whenUnsatisfiable: ScheduleAnyway, labelSelector: { matchExpressions: [{ key: tier, operator: In, values: [front, back] }] } }
             containers: [{ name: web, image: "registry.example/web:1.4.2" }]
     - |
-      # Every pod of the namespace; a label that the controller adds; one that is not known yet.
+      # Every pod of the namespace; a label that the controller adds; a placeholder.
       apiVersion: apps/v1
       kind: StatefulSet
       metadata: { name: db }

@@ -162,7 +162,7 @@ examples:
       spec: { defaultBackend: { service: { name: both, port: { name: web } } } }
   good:
     - |
-      # A pod that meets `restricted`, and one that meets the pre-1.22 version that its namespace pins.
+      # A pod that meets `restricted`, and another that meets the pre-1.22 version that its namespace pins.
       apiVersion: v1
       kind: Namespace
       metadata: { name: shop, labels: { pod-security.kubernetes.io/enforce: restricted } }

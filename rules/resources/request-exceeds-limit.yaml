@@ -128,7 +128,7 @@ examples:
                 image: registry.example/api:1.4.2
                 resources:
                   requests: { memory: 512Mi }
-                  #                   ^^^^^ container `api` requests `512Mi` of memory, above the LimitRange's default limit of `256Mi`
+                  #                   ^^^^^ container `api` requests `512Mi` of memory, above the namespace's default limit `256Mi`
     - |
       apiVersion: v1
       kind: LimitRange
@@ -137,7 +137,7 @@ examples:
         limits:
           - type: Container
             defaultRequest: { memory: 512Mi }
-            #                         ^^^^^ LimitRange `defaults` sets memory `defaultRequest` to `512Mi`, above the `default` of `256Mi`
+            #                         ^^^^^ LimitRange `defaults` sets memory `defaultRequest` to `512Mi`, above `default: 256Mi`
             default: { memory: 256Mi }
             #                  ----- `default`
       ---
@@ -150,7 +150,7 @@ examples:
           containerPolicies:
             - containerName: '*'
               minAllowed: { cpu: 2 }
-              #                  ^ VerticalPodAutoscaler `api` sets cpu `minAllowed` to `2`, above the `maxAllowed` of `500m`
+              #                  ^ VerticalPodAutoscaler `api` sets cpu `minAllowed` to `2`, above `maxAllowed: 500m`
               maxAllowed: { cpu: 500m }
               #                  ---- `maxAllowed`
   good:

@@ -34,18 +34,18 @@ examples:
             resources:
               limits:
                 cpu:
-              # ^^^ `spec.containers[0].resources.limits.cpu` is null, which means 0
+              # ^^^ `cpu` of Pod `web` is null, which means 0
                 memory: 1Gi
             env:
               - name: PIPELINE_ID
                 value:
-              # ^^^^^ info: `spec.containers[0].env[0].value` is null, which means an empty string
+              # ^^^^^ info: `value` of Pod `web` is null, which means an empty string
         affinity:
           podAntiAffinity:
             requiredDuringSchedulingIgnoredDuringExecution:
               - topologyKey: kubernetes.io/hostname
                 labelSelector:
-              # ^^^^^^^^^^^^^ `spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution[0].labelSelector` is null, so it selects no pods
+              # ^^^^^^^^^^^^^ `labelSelector` of Pod `web` is null, so it selects no pods
     - |
       apiVersion: networking.k8s.io/v1
       kind: NetworkPolicy
@@ -56,13 +56,13 @@ examples:
           - from:
               - podSelector: { matchLabels: { app: proxy } }
                 namespaceSelector:
-              # ^^^^^^^^^^^^^^^^^ `spec.ingress[0].from[0].namespaceSelector` is null, so it selects only its own namespace
+              # ^^^^^^^^^^^^^^^^^ `namespaceSelector` of NetworkPolicy `web` is null, so it selects only its own namespace
       ---
       apiVersion: v1
       kind: ConfigMap
       metadata: { name: web }
       data: { currency: ~ }
-      #       ^^^^^^^^ info: `data.currency` is null, which means an empty string
+      #       ^^^^^^^^ info: `currency` of ConfigMap `web` is null, which means an empty string
   good:
     - |
       apiVersion: apps/v1

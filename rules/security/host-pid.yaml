@@ -4,7 +4,7 @@ default: on
 since: 0.1.0
 docs: |
   With `hostPID`, a pod sees all processes on the node. As the same user, it can kill them, attach to them and read
-  passwords from their environment. As root with `SYS_PTRACE`, it controls the node.
+  passwords from their environment in `/proc`. As root with `SYS_PTRACE`, it controls the node.
 
   To see processes within the same pod, use `shareProcessNamespace`. Node monitoring agents need `hostPID`, so
   DaemonSets have severity `info`. Jobs are a warning.

@@ -44,19 +44,19 @@ examples:
           metadata: { labels: { app: agent } }
           spec:
             hostPID: true
-            #        ^^^^ the pod uses the host PID namespace, which `baseline` forbids
+            #        ^^^^ the pod uses the host PID namespace (violates `baseline`)
             containers:
               - name: agent
                 image: registry.example/agent:1.0.0
                 ports: [{ containerPort: 9100, hostPort: 9100 }]
-                #                                        ^^^^ container `agent` uses host port `9100`, which `baseline` forbids
+                #                                        ^^^^ container `agent` uses host port `9100` (violates `baseline`)
                 securityContext:
                   capabilities: { add: [NET_RAW, CHOWN] }
-                  #                     ^^^^^^^ container `agent` adds capability `NET_RAW`, which `baseline` forbids
+                  #                     ^^^^^^^ container `agent` adds capability `NET_RAW` (violates `baseline`)
             volumes:
               - name: logs
                 hostPath: { path: /var/log }
-              # ^^^^^^^^ volume `logs` is a `hostPath`, which `baseline` forbids
+              # ^^^^^^^^ volume `logs` is a `hostPath` (violates `baseline`)
     - kubernetes: "1.18"
       text: |
         # Before 1.19, the seccomp profile was an annotation.
@@ -66,10 +66,10 @@ examples:
           name: web
           annotations:
             seccomp.security.alpha.kubernetes.io/pod: unconfined
-            #                                         ^^^^^^^^^^ an annotation sets the seccomp profile `unconfined`, which `baseline` forbids
+            #                                         ^^^^^^^^^^ an annotation sets the seccomp profile `unconfined` (violates `baseline`)
         spec:
           securityContext: { sysctls: [{ name: net.ipv4.tcp_rmem, value: "4096" }] }
-          #                                    ^^^^^^^^^^^^^^^^^ the pod sets sysctl `net.ipv4.tcp_rmem`, which `baseline` forbids
+          #                                    ^^^^^^^^^^^^^^^^^ the pod sets sysctl `net.ipv4.tcp_rmem` (violates `baseline`)
           containers: [{ name: web, image: 'registry.example/web:1.0.0' }]
   good:
     - |

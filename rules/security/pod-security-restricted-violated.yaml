@@ -61,21 +61,21 @@ examples:
             image: registry.example/setup:1.0.0
             securityContext:
               runAsUser: 0
-              #          ^ init container `setup` runs as root, which `restricted` forbids
+              #          ^ init container `setup` runs as root (violates `restricted`)
               allowPrivilegeEscalation: false
               capabilities: { drop: [ALL], add: [CHOWN] }
-              #                                  ^^^^^ init container `setup` adds capability `CHOWN`, which `restricted` forbids
+              #                                  ^^^^^ init container `setup` adds capability `CHOWN` (violates `restricted`)
               seccompProfile: { type: RuntimeDefault }
         containers:
           - name: web
-          # ^^^^ container `web` does not drop all capabilities, which `restricted` forbids
-          # ^^^^ container `web` allows privilege escalation, which `restricted` forbids
-          # ^^^^ container `web` has no seccomp profile, which `restricted` forbids
+          # ^^^^ container `web` does not drop all capabilities (violates `restricted`)
+          # ^^^^ container `web` allows privilege escalation (violates `restricted`)
+          # ^^^^ container `web` has no seccomp profile (violates `restricted`)
             image: registry.example/web:1.0.0
         volumes:
           - name: data
             nfs: { server: files.example, path: / }
-          # ^^^ volume `data` has the type `nfs`, which `restricted` forbids
+          # ^^^ volume `data` has the type `nfs` (violates `restricted`)
     - kubernetes: "1.21"
       text: |
         # Dropping capabilities was not required before 1.22.
@@ -87,8 +87,8 @@ examples:
             spec:
               restartPolicy: Never
               securityContext: { runAsNonRoot: false, seccompProfile: { type: Unconfined } }
-              #                                ^^^^^ the pod sets `runAsNonRoot: false`, which `restricted` forbids
-              #                                                               ^^^^^^^^^^ the pod sets the seccomp profile `Unconfined`, which `restricted` forbids
+              #                                ^^^^^ the pod sets `runAsNonRoot: false` (violates `restricted`)
+              #                                                               ^^^^^^^^^^ the pod sets the seccomp profile `Unconfined` (violates `restricted`)
               containers:
                 - { name: report, image: 'registry.example/report:1.0.0', securityContext: { allowPrivilegeEscalation: false } }
   good:

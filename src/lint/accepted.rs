@@ -18,7 +18,7 @@ pub(super) fn findings(linter: &Linter<'_>) -> Vec<Finding> {
 fn of_accepted(linter: &Linter<'_>, policy: &Policy, accepted: &IgnoreEntry) -> Vec<Finding> {
     let until = accepted.until.as_ref();
     if let Some((_, place)) = until.filter(|_| accepted.is_expired(linter.today)) {
-        let message = format!("accepts nothing since `{}` is over", marked(place));
+        let message = format!("suppression expired after `{}`", marked(place));
         return finding(linter, policy, place, ("expired", message), None)
             .into_iter()
             .collect();
@@ -37,7 +37,7 @@ fn of_word(
 ) -> Option<Finding> {
     let text = &word.text;
     if let Some(unknown) = &word.unknown {
-        let message = format!("`{text}` is no rule, case or group");
+        let message = format!("unknown rule, case or group `{text}`");
         let near = unknown.near.as_ref();
         let help = near.map(|near| format!("did you mean `{near}`?"));
         return finding(linter, policy, &word.place, ("unknown", message), help);
@@ -49,7 +49,7 @@ fn of_word(
     if !is_whole || !all_ran {
         return None;
     }
-    let message = format!("`{text}` has nothing to silence here");
+    let message = format!("unused suppression: `{text}` reports nothing here");
     finding(linter, policy, &word.place, (UNUSED, message), None)
 }
 

@@ -105,12 +105,12 @@ fn of_mark(linter: &Linter<'_>, policy: &Policy, judged: &TrackedDirective) -> V
         let (case, message) = match until.date {
             Some(_) => (
                 "expired",
-                format!("silences nothing since `{}` is over", until.text),
+                format!("suppression expired after `{}`", until.text),
             ),
             None => (
                 "no-date",
                 format!(
-                    "`{}` is no date such as `2030-12-31`, so this silences nothing",
+                    "suppression has the invalid date `{}`; use the form `2030-12-31`",
                     until.text
                 ),
             ),
@@ -142,7 +142,7 @@ fn of_word(
     if !linter.rules.iter().any(named) && !is_own_rule(text) {
         let ids = linter.rules.iter().map(|rule| &*rule.id);
         let help = nearest(text, ids).map(|near| format!("did you mean `{near}`?"));
-        let message = format!("`{text}` is no rule, case or group");
+        let message = format!("unknown rule, case or group `{text}`");
         return Some(Violation {
             help,
             ..violation(at, "unknown", message)
@@ -153,7 +153,13 @@ fn of_word(
     // Of a rule that did not run nobody knows what it would have said.
     let all_ran = named.all(|(rule, _)| policy.selection.has_all(rule, linter.rules));
     let is_useless = !used && all_ran && !is_own_rule(text);
-    is_useless.then(|| violation(at, UNUSED, format!("`{text}` has nothing to silence here")))
+    is_useless.then(|| {
+        violation(
+            at,
+            UNUSED,
+            format!("unused suppression: `{text}` reports nothing here"),
+        )
+    })
 }
 
 /// Whether a word names the rule about marks, which is not judged by itself.

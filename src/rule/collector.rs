@@ -111,7 +111,7 @@ const BOUND: &str = "bound";
 fn at_binding(set: &ObjectSet<'_>, index: usize, found: &Violation) -> Violation {
     let binding = &set.objects[index];
     let name = binding.root.at("/roleRef/name").unwrap_or(binding.root);
-    let message = format!("{} gets it: {}", access::holders(binding), found.message);
+    let message = format!("bound to {}: {}", access::holders(binding), found.message);
     let granted = Label {
         location: found.location,
         message: "granted here".to_owned(),

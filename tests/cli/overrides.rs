@@ -126,15 +126,15 @@ fn what_silences_nothing_is_found_in_the_configuration() {
     let cases = [
         (
             "rules: [host-pdi], reason: a",
-            "seaworthy.yaml:3:23: warning suppression-ineffective/unknown `host-pdi` is no rule, case or group",
+            "seaworthy.yaml:3:23: warning suppression-ineffective/unknown unknown rule, case or group `host-pdi`",
         ),
         (
             "rules: [host-ipc, host-pid], reason: a",
-            "seaworthy.yaml:3:23: warning suppression-ineffective/unused `host-ipc` has nothing to silence here",
+            "seaworthy.yaml:3:23: warning suppression-ineffective/unused unused suppression: `host-ipc` reports nothing here",
         ),
         (
             "rules: [host-pid], reason: a, until: 2020-02-28",
-            "seaworthy.yaml:3:52: warning suppression-ineffective/expired accepts nothing since `2020-02-28` is over",
+            "seaworthy.yaml:3:52: warning suppression-ineffective/expired suppression expired after `2020-02-28`",
         ),
     ];
     for (entry, message) in cases {
@@ -171,7 +171,7 @@ fn parameters_are_others_where_an_override_holds() {
     let ran = typed.args(["--select", "image-registry-not-allowed"]).run();
     assert_eq!(
         ran.stdout.trim_end(),
-        "vendor/pod.yaml:11:14: error image-registry-not-allowed image `docker.io/library/a` is from none of the allowed registries: ghcr.io"
+        "vendor/pod.yaml:11:14: error image-registry-not-allowed image `docker.io/library/a` is not from an allowed registry"
     );
 }
 

@@ -11,7 +11,7 @@ use crate::{folder, seaworthy};
 
 const WORDS: &str = "privileged-container,suppression-ineffective";
 /// What the finding says, in every format.
-const MESSAGE: &str = "so owns the node it runs on";
+const MESSAGE: &str = "has full access to its node";
 
 /// A folder in which the finding is silenced in some way, and the words about why.
 struct Route {

@@ -37,10 +37,7 @@ fn finds(file: &str, location: &str) {
         let check = seaworthy().inside(folder.path());
         check.check(["--select", "schema", "--show", "info", "widget.yaml"])
     };
-    check()
-        .run()
-        .exits(0)
-        .says("are not known, and were not looked at");
+    check().run().exits(0).says("so its fields are not checked");
     let ran = check().args(["--schema-location", location]).run();
     for found in FOUND {
         assert!(

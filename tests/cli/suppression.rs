@@ -248,7 +248,7 @@ fn a_mark_of_another_place_silences_nothing() {
         privileged(&text, "concise", true)
             .exits(1)
             .says("error privileged-container")
-            .says("`privileged-container` has nothing to silence here");
+            .says("unused suppression: `privileged-container` reports nothing here");
     }
     let polaris = "polaris.fairwinds.com/runAsPrivileged-exempt: 'false'";
     privileged(&deployment("", polaris, "", ""), "json", true).exits(1);
@@ -259,7 +259,7 @@ fn marks_without_an_effect_are_found() {
     let cases = [
         (
             "ignore[privileged-contaner]",
-            "`privileged-contaner` is no rule, case or group",
+            "unknown rule, case or group `privileged-contaner`",
         ),
         (
             "ignore[]",
@@ -267,11 +267,11 @@ fn marks_without_an_effect_are_found() {
         ),
         (
             "ignore[privileged-container] until=2020-01-31 soon",
-            "silences nothing since `2020-01-31` is over",
+            "suppression expired after `2020-01-31`",
         ),
         (
             "ignore[privileged-container] until=soon",
-            "`soon` is no date such as `2030-12-31`, so this silences nothing",
+            "suppression has the invalid date `soon`",
         ),
     ];
     for (words, message) in cases {

@@ -178,7 +178,7 @@ fn left_out<'t>(
         let message = format!("excludes `{}`, so it backs up no volume data", node.text());
         return Some(("resource-excluded", node, message));
     }
-    // A schedule that lists pods should include their data. One that lists only Secrets need not.
+    // A schedule that lists pods should include their data. A Secrets-only schedule need not.
     let lists = ["includedResources", "includedNamespaceScopedResources"];
     let included = lists.iter().find_map(|list| schedule.template.get(list))?;
     let has = |name: &str| {

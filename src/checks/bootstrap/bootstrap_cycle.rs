@@ -7,9 +7,6 @@ use crate::manifest::{Object, ObjectSet};
 use crate::rule::{Anchor, SetContext, label_in};
 use crate::value::ImageReference;
 
-/// Maximum number of objects to name in the message.
-const NAMED: usize = 4;
-
 /// Maximum number of labels, to bound the output on hostile input.
 const SHOWN: usize = 256;
 
@@ -44,15 +41,16 @@ fn of_circle<'t>(context: &SetContext<'_, 't>, circle: &DependencyCycle<'t>) -> 
         labels.push(label_in(context, end.object, end.node, words));
     }
     labels.truncate(SHOWN);
-    let between = all.iter().skip(1).map(|one| one.from);
-    let between: Vec<_> = between.map(title).collect();
+
     let is_soft = all.iter().any(|one| one.need == Need::Name);
     let confidence = all.iter().map(|one| one.confidence).min();
-    let message = format!(
-        "{} depends on itself{}",
-        title(first.from),
-        by_way_of(&between)
-    );
+    let message = match all.len() {
+        1 => format!("{} depends on itself", title(first.from)),
+        count => format!(
+            "{} is in a dependency cycle of {count} objects",
+            title(first.from)
+        ),
+    };
     context
         .report((start.end.object, mark(first, start)), message)
         .help(help(context, first))
@@ -60,16 +58,6 @@ fn of_circle<'t>(context: &SetContext<'_, 't>, circle: &DependencyCycle<'t>) -> 
         .severity(severity(context, all, is_soft))
         .path(labels);
     Some(())
-}
-
-fn by_way_of(between: &[String]) -> String {
-    let shown = &between[..between.len().min(NAMED)];
-    match (shown.split_last(), between.len() - shown.len()) {
-        (None, _) => String::new(),
-        (Some((last, [])), 0) => format!(" via {last}"),
-        (Some((last, others)), 0) => format!(" via {} and {last}", others.join(", ")),
-        (_, more) => format!(" via {} and {more} more", shown.join(", ")),
-    }
 }
 
 /// Lowers the severity of cycles that might resolve. A pod might start without a host, admission blocks only new pods,

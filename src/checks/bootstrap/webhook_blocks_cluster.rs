@@ -49,7 +49,7 @@ fn judge<'t>(context: &SetContext<'_, 't>, webhook: &Webhook<'t>) -> Option<()> 
         Some(server) => (
             "single-replica",
             format!(
-                "new pods in `kube-system` depend on the single webhook replica of {}",
+                "new `kube-system` pods depend on the only webhook pod of {}",
                 title(server.object)
             ),
         ),

@@ -17,7 +17,7 @@ const DEMANDS: &[FlagRequirement] = &[
         Program::ControllerManager,
         &["use-service-account-credentials"],
         is_true,
-        "has one identity",
+        "shares one account",
     ),
     FlagRequirement::absent(
         "root-ca",

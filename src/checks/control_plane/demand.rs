@@ -172,6 +172,9 @@ pub(super) fn told<'c, 't>(
     let (written, value) = (&setting.written, &setting.value);
     let message = if value.is_empty() {
         format!("`{name}` {says}: `{written}` is set")
+    } else if value.contains('=') {
+        // A list of pairs is too long to repeat.
+        format!("`{name}` {says} in `{written}`")
     } else {
         format!("`{name}` {says}: `{written}` is `{value}`")
     };

@@ -17,14 +17,14 @@ const DEMANDS: &[FlagRequirement] = &[
         Program::Kubelet,
         &["feature-gates"],
         forbids_rotation,
-        "skips cert rotation",
+        "disables serving certificate rotation",
     ),
     FlagRequirement::when(
         "server",
         Program::ControllerManager,
         &["feature-gates"],
         forbids_rotation,
-        "skips cert rotation",
+        "disables serving certificate rotation",
     ),
 ];
 

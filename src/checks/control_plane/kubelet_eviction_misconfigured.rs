@@ -42,11 +42,7 @@ fn partial<'t>(context: &SetContext<'_, 't>, kubelet: &Component<'t>, hard: &Set
         .map(|signal| format!("`{signal}`"))
         .collect();
     if !missing.is_empty() {
-        let message = format!(
-            "`{}` drops the defaults for {}",
-            hard.written,
-            missing.join(", ")
-        );
+        let message = format!("`{}` omits {}", hard.written, missing.join(", "));
         at(context, kubelet, Anchor::of_setting(hard), message).case("partial");
     }
 }

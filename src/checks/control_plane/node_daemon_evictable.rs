@@ -34,9 +34,9 @@ fn work_of(role: WorkloadRole, daemon: Workload<'_, '_>) -> Option<Work> {
         return None;
     }
     let (what, is_everywhere) = match role {
-        WorkloadRole::Network => ("network", true),
-        WorkloadRole::KubeProxy => ("Services", true),
-        WorkloadRole::ClusterDns => ("names", true),
+        WorkloadRole::Network => ("networking", true),
+        WorkloadRole::KubeProxy => ("Service routing", true),
+        WorkloadRole::ClusterDns => ("DNS", true),
         WorkloadRole::Storage if daemon.pod.is_storage_driver() => ("volumes", true),
         WorkloadRole::ImageMirror => ("images", false),
         WorkloadRole::LoadBalancer => ("load balancing", false),

@@ -43,7 +43,7 @@ fn judge<'t>(context: &ContainerContext<'_, 't>, probe: Node<'t>) -> Option<()> 
     let violation = |case: &str, mark, message| context.report(mark, message).case(case).likely();
     let seconds = |number| {
         if number == 1 {
-            "1 second".to_owned()
+            "second".to_owned()
         } else {
             format!("{number} seconds")
         }
@@ -51,8 +51,7 @@ fn judge<'t>(context: &ContainerContext<'_, 't>, probe: Node<'t>) -> Option<()> 
     let program = heavy(&command);
     if let Some(program) = program.filter(|_| timeout < 5 || period < 10) {
         let message = format!(
-            "`{kind}` of container `{name}` runs `{program}` every {} (timeout {timeout}s)",
-            seconds(period)
+            "container `{name}` probes with `{program}` every {period}s, timeout {timeout}s"
         );
         violation("heavy", Anchor::Key(probe), message);
         return Some(());

@@ -8,10 +8,7 @@ pub(crate) fn check(context: &ObjectContext) {
     let mut forbidden = context.params.strings("forbidden");
     if forbidden.any(|pattern| is_of_kind(object, pattern)) {
         let node = context.node.get("kind").unwrap_or(context.node);
-        let message = format!(
-            "{object} is of a forbidden kind in `{}`",
-            object.api_version
-        );
+        let message = format!("{object} (`{}`) has a forbidden kind", object.api_version);
         context.report(node, message);
     }
 }

@@ -55,7 +55,7 @@ pub(crate) fn check(context: &ContainerContext) -> Option<()> {
     let text = node.text();
     let (tag, hole) = hole(&text)?;
     let name = text.split(&format!(":{tag}")).next().unwrap_or_default();
-    let message = format!("`{name}` {tag} is vulnerable to {}", hole.cve);
+    let message = format!("`{name}` {tag} has {}", hole.cve);
     context
         .report(mark(node, &text, tag), message)
         .help(format!(

@@ -37,7 +37,7 @@ fn fault(text: &str) -> Option<&'static str> {
         None => (text, None),
     };
     if digest.is_some_and(|digest| !is_digest(digest)) {
-        return Some("the digest is malformed");
+        return Some("bad digest");
     }
     let (authority, path) = match name.split_once('/') {
         Some((first, rest)) if first.contains(['.', ':']) || first == "localhost" => {

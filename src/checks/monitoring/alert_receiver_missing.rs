@@ -32,9 +32,8 @@ pub(crate) fn check(context: &SetContext) {
             is_default.then_some(Severity::Warning)
         };
         let name = one.route.receiver.as_deref().unwrap_or_default();
-        let message = format!(
-            "no alert is delivered: neither `{name}` nor any other receiver has an integration"
-        );
+        let message =
+            format!("alerts are discarded: `{name}` and all other receivers have no integration");
         context
             .report((one.object, one.route.mark), message)
             .case(if is_default {

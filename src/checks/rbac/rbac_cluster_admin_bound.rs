@@ -82,7 +82,7 @@ fn judge(context: &ObjectContext, binding: &Object) -> Option<()> {
     for bound in access::subjects(binding) {
         match everybody(bound).filter(|_| is_cluster_wide) {
             Some(who) => {
-                let message = format!("{who} has full control of {scope}");
+                let message = format!("{who} can do anything in {scope}");
                 context
                     .report(bound.get("name").unwrap_or(bound), message)
                     .case("broad-subject")
@@ -97,7 +97,7 @@ fn judge(context: &ObjectContext, binding: &Object) -> Option<()> {
         count => format!(" and {} more", count - 1),
     };
     let message = format!(
-        "full control of {scope} is granted to {}{more}",
+        "{}{more} can do anything in {scope}",
         access::described(*first)
     );
     let case = match is_cluster_wide {

@@ -30,5 +30,5 @@ pub(super) mod volume_claim_ref_not_found;
 /// Maximum number of objects per name, to bound the work on hostile input.
 const MOST_OF_A_NAME: usize = 32;
 
-/// How many pods of a Service, or backends of an Ingress, are looked at, for the same reason.
+/// Maximum number of pods per Service or backends per Ingress, for the same reason.
 const MOST_COMPARED: usize = 256;

@@ -107,7 +107,7 @@ fn misspelled<'c, 't>(
     let asked = map.and_then(|map| map.get(&key)).unwrap_or(node);
     let workload = near.workload.object;
     let message = format!(
-        "{} selects no pods with `{key}: {}`; did you mean `{own}`?",
+        "{} selects `{key}: {}`; did you mean `{own}`?",
         context.object,
         asked.text()
     );

@@ -38,10 +38,7 @@ fn of_registry<'c, 't>(
     let mut circle = circle.into_iter();
     let (pull, need) = circle.next()?;
     let host = host_of(&pull);
-    let message = format!(
-        "{} is pulled from `{host}`, which needs it to start",
-        need.who
-    );
+    let message = format!("{} must run before `{host}` can serve it", need.who);
     let mut labels = way::way(registries, &pull);
     labels.extend(need.because);
     let hops = labels.len();

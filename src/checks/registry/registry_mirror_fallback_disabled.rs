@@ -64,7 +64,7 @@ fn of_endpoints<'c, 't>(
         ""
     };
     let of = if mirror.host.is_empty() {
-        String::new()
+        format!(" `{url}`")
     } else {
         format!(" for `{}`", mirror.host)
     };

@@ -33,10 +33,7 @@ pub(crate) fn check(context: &SetContext) {
                 .flat_map(Node::items)
                 .filter(|word| turns_off(&word.text(), &image))
             {
-                let message = format!(
-                    "{container} disables registry verification: `{}`",
-                    word.text()
-                );
+                let message = format!("{container} skips TLS verification: `{}`", word.text());
                 context
                     .report((workload.index, word), message)
                     .container(container);

@@ -1,4 +1,4 @@
-//! Autoscalers that divide by a request that a container does not have.
+//! Autoscalers that need a missing resource request.
 
 use super::metrics::{Metric, metrics};
 use crate::finding::Label;
@@ -10,7 +10,7 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     let autoscaler = context.graph().autoscaler(context.index)?;
     let metrics = metrics(&autoscaler);
     for (workload, _) in context.graph().scaled_by(&autoscaler) {
-        // What an operator of another kind adds to its pods is not known.
+        // An operator might add requests to its custom resource's pods.
         let is_known = workload.object.is_builtin() || workload.object.is("argoproj.io", "Rollout");
         let of_workload = metrics.iter().filter(|_| is_known);
         for metric in of_workload {
@@ -72,10 +72,10 @@ fn judge<'t>(
     Some(())
 }
 
-/// How many containers are shown.
+/// Maximum number of containers to label.
 const MOST_SHOWN: usize = 5;
 
-/// Whether resources hold a request, or a limit, which implies one, or are written elsewhere.
+/// Whether the resources have a request or a limit, or are defined elsewhere.
 fn asks(resources: Node<'_>, resource: &str) -> bool {
     let has = |field: &str| {
         let list = resources.get(field);
@@ -84,7 +84,7 @@ fn asks(resources: Node<'_>, resource: &str) -> bool {
     is_open(resources) || has("requests") || has("limits")
 }
 
-/// Whether something else is put there before it is applied.
+/// Whether the node is filled in before it is applied.
 fn is_open(node: Node<'_>) -> bool {
     node.kind() != Kind::Mapping
 }

@@ -14,7 +14,7 @@ use crate::rule::SetContext;
 /// The most quotas and limit ranges to check per namespace. This bounds the work on hostile input.
 const MAX_POLICIES: usize = 32;
 
-/// What a namespace says of its pods, and what stands in it, by places in the set.
+/// The policies and objects of a namespace, as indexes into the set.
 #[derive(Default)]
 struct Namespace {
     quotas: Vec<usize>,

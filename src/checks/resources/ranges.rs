@@ -38,7 +38,7 @@ fn in_order<'t>(context: &ObjectContext<'_, 't>, fields: Node<'t>, (low, high): 
             continue;
         };
         let message = format!(
-            "{} sets {name} `{low}` to `{}`, above the `{high}` of `{}`",
+            "{} sets {name} `{low}` to `{}`, above `{high}: {}`",
             context.object, lower.text, upper.text
         );
         context

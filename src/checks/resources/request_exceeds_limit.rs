@@ -82,7 +82,7 @@ fn above_default<'t>(
         return None;
     }
     let message = format!(
-        "{} requests `{}` of {resource}, above the LimitRange's default limit of `{}`",
+        "{} requests `{}` of {resource}, above the namespace's default limit `{}`",
         who(),
         request.text,
         default.text

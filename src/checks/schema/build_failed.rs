@@ -1,4 +1,4 @@
-//! What kustomize, Flux or Argo CD refuses to build.
+//! Build errors of kustomize, Flux and Argo CD.
 
 use crate::rule::SetContext;
 

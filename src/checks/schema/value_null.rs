@@ -18,7 +18,7 @@ pub(crate) fn check(context: &ObjectContext) {
         let parent = path.strip_suffix(&*key).unwrap_or_default();
         if let Some((case, words)) = meaning(context.object, of, parent.trim_end_matches('.'), &key)
         {
-            let message = format!("`{path}` is null, {words}");
+            let message = format!("`{key}` of {} is null, {words}", context.object);
             context.report(Anchor::Key(fault.node), message).case(case);
         }
     }

@@ -10,7 +10,7 @@ pub(crate) fn check(context: &WorkloadContext) {
 pub(super) fn check_level(context: &WorkloadContext, level: Level) {
     for breach in context.pod.breaches(level, context.cluster.minor()) {
         let mark = Anchor::of(breach.node, breach.missing);
-        let message = format!("{}, which `{level}` forbids", breach.what);
+        let message = format!("{} (violates `{level}`)", breach.what);
         context
             .report(mark, message)
             .case(breach.control)

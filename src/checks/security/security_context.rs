@@ -1,20 +1,20 @@
-//! Security contexts of a pod: what each of its containers says, and what the pod says for those that say nothing.
+//! Reads security contexts, including the fields that containers inherit from their pod.
 
 use crate::manifest::{Container, PodSpec};
 use crate::rule::{Diagnostic, WorkloadContext};
 use crate::yaml::Node;
 
-/// A field of a security context where it is written: once, however many containers it counts for.
+/// One occurrence of a security context field, which can apply to several containers.
 pub(super) struct Setting<'t> {
     /// The field.
     pub(super) node: Node<'t>,
-    /// The container that says it; `None` where the pod says it for its containers.
+    /// The container that sets it; `None` for a pod-level field.
     pub(super) container: Option<Container<'t>>,
-    /// The containers it counts for.
+    /// The containers that it applies to.
     pub(super) counts_for: Vec<Container<'t>>,
 }
 
-/// Every place of a pod at which a field of a security context is written and counts; `pointer` leads to the field.
+/// Returns each effective occurrence of the field at `pointer`.
 ///
 /// Privileged containers are left out: no wall stands around them that a field could take down.
 pub(super) fn settings<'t>(pod: &PodSpec<'t>, pointer: &str) -> Vec<Setting<'t>> {
@@ -41,7 +41,7 @@ pub(super) fn settings<'t>(pod: &PodSpec<'t>, pointer: &str) -> Vec<Setting<'t>>
     found
 }
 
-/// The containers that have walls around them.
+/// Returns the containers that are not privileged.
 pub(super) fn unprivileged<'t>(pod: &PodSpec<'t>) -> impl Iterator<Item = Container<'t>> {
     pod.containers().filter(|container| has_walls(*container))
 }
@@ -51,7 +51,7 @@ pub(super) fn has_walls(container: Container<'_>) -> bool {
     own(container, "/privileged").and_then(Node::as_bool) != Some(true)
 }
 
-/// The field that counts for a container: its own, else the pod's.
+/// Returns the container's own field, or else the pod's.
 pub(super) fn effective<'t>(
     pod: &PodSpec<'t>,
     container: Container<'t>,
@@ -68,7 +68,7 @@ fn context(node: Node<'_>) -> Option<Node<'_>> {
     node.get("securityContext")
 }
 
-/// The case of a pod that is there for its node, or whose users are nobody outside.
+/// Returns the less severe case for node agents and pods with a user namespace.
 pub(super) fn milder_case(context: &WorkloadContext) -> Option<&'static str> {
     if context.object.kind == "DaemonSet" {
         Some("daemon-set")
@@ -80,7 +80,7 @@ pub(super) fn milder_case(context: &WorkloadContext) -> Option<&'static str> {
 }
 
 impl<'t> Setting<'t> {
-    /// Who says it: ``container `app` ``, ``Deployment `web` ``.
+    /// Names the field's owner: ``container `app` `` or ``Deployment `web` ``.
     pub(super) fn speaker(&self, context: &WorkloadContext) -> String {
         match self.container {
             Some(container) => container.to_string(),
