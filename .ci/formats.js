@@ -1,4 +1,4 @@
-// Reads reports as GitHub, GitLab and a browser do: formats.js <folder with sarif, gitlab, html>. TOOLS names the folder of their programs.
+// Reads reports like GitHub, GitLab and a browser: formats.js <directory with sarif, gitlab, html>. TOOLS is the tools' directory.
 "use strict";
 
 const { execFileSync } = require("node:child_process");
@@ -33,7 +33,7 @@ const checks = {
     const logger = { info() {}, debug: (line) => wrong.push(line), warning: (line) => wrong.push(line) };
     const log = read(out, "sarif");
     await addFingerprints(log, process.cwd(), logger);
-    // One that is changed has to be noticed, or nothing was compared.
+    // Prove that the comparison detects a change.
     const marked = log.runs[0].results.find((result) => result.partialFingerprints.primaryLocationLineHash);
     marked.partialFingerprints.primaryLocationLineHash = "0:1";
     const before = wrong.length;
@@ -45,7 +45,7 @@ const checks = {
     const validated = path.join(out, "validated.sarif");
     fs.copyFileSync(path.join(out, "sarif"), path.join(out, "report.sarif"));
     const args = ["validate", path.join(out, "report.sarif"), "--rule-kind", "Sarif;Ghas", "--level", "Error;Warning;Note", "-o", validated];
-    // Its exit code says nothing.
+    // Its exit code is not meaningful.
     execFileSync(path.join(multitool, "Sarif.Multitool"), [...args, "--log", "ForceOverwrite"], {
       stdio: "ignore",
       env: { ...process.env, DOTNET_SYSTEM_GLOBALIZATION_INVARIANT: "1" },
@@ -81,7 +81,7 @@ const checks = {
     const browser = await chromium.launch({ executablePath, args: ["--no-sandbox"] });
     const wrong = [];
     for (const colorScheme of ["light", "dark"]) {
-      // The page forbids scripts, and so the one that judges it.
+      // The page forbids scripts, including the checker.
       for (const bypassCSP of [false, true]) {
         const tab = await (await browser.newContext({ offline: true, colorScheme, bypassCSP })).newPage();
         tab.on("console", (line) => wrong.push(line.text()));

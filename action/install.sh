@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Puts the release that was asked for on the path, once a runner. Inputs come as environment variables, see action.yml.
+# Installs the requested release once per runner. Inputs are environment variables; see action.yml.
 set -euo pipefail
 
 die() {
@@ -7,7 +7,7 @@ die() {
   exit 2
 }
 
-# The version of the action itself, if nobody asked for another.
+# Default to the version of the action.
 version=${SEAWORTHY_VERSION:-$(sed -n '/^version = /{s/.*"\(.*\)"/\1/p;q;}' "$GITHUB_ACTION_PATH/Cargo.toml")}
 [[ $version =~ ^[0-9]+\.[0-9]+\.[0-9]+$ ]] || die "the input 'version' is a release such as 1.2.3"
 [[ $SEAWORTHY_CHECKSUM =~ ^([0-9a-f]{64})?$ ]] || die "the input 'checksum' is a SHA-256: 64 of 0-9 and a-f"
@@ -27,7 +27,7 @@ repository=$GITHUB_REPOSITORY
 [[ $GITHUB_ACTION_PATH =~ [/\\]_actions[/\\]([^/\\]+)[/\\]([^/\\]+)[/\\] ]] && repository="${BASH_REMATCH[1]}/${BASH_REMATCH[2]}"
 releases=${SEAWORTHY_RELEASES:-$GITHUB_SERVER_URL/$repository/releases/download}
 
-# Read as a stream, here and by tar: in a name of Windows, `\` is escaped by one and `C:` is another machine to the other.
+# Use standard input here and for tar: the checksum tool escapes `\` in Windows paths, and tar treats `C:` as a host.
 sha256() {
   if command -v sha256sum >/dev/null; then sha256sum; else shasum -a 256; fi <"$1" | cut -d' ' -f1
 }
@@ -37,7 +37,7 @@ download() {
 }
 
 archive=seaworthy-$target.tar.gz
-# What was fetched under another checksum is another release.
+# A download with another checksum is a different release.
 folder=${RUNNER_TOOL_CACHE:-$RUNNER_TEMP}/seaworthy/$version/${SEAWORTHY_CHECKSUM:-published}/$target
 if [[ ! -e $folder/complete ]]; then
   mkdir -p "$folder"

@@ -2,7 +2,7 @@
 # Runs one check and writes all reports that the job needs. Inputs come as environment variables, see action.yml.
 set -euo pipefail
 
-# Words are split and nothing else is read into them: no patterns, no quotes, no commands. `read` ends with 1 at the end of the text.
+# Only split words, without expanding globs, quotes or commands. `read` returns 1 at the end of its input.
 read -r -d '' -a paths <<<"$SEAWORTHY_PATHS" || true
 read -r -d '' -a args <<<"$SEAWORTHY_ARGS" || true
 

@@ -1,8 +1,7 @@
-//! What a run costs in CPU time, as ratios of only reading the same files: `cargo bench --bench check [-- --files N]`; with
-//! `--files 0` only what is measured on the reference corpus.
+//! Measures the CPU time of a run relative to only reading the files: `cargo bench --bench check [-- --files N]`.
+//! `--files 0` measures only the reference corpus.
 //!
-//! All is measured in one process, on one thread, in turns; of several rounds the cheapest counts. The files come from
-//! a generator outside the project.
+//! All stages run interleaved on one thread, and the fastest round counts. An external generator writes the files.
 
 #![expect(clippy::print_stdout, reason = "what it measures is what it says")]
 
@@ -88,7 +87,7 @@ fn files_wanted() -> String {
     arguments.nth(1).unwrap_or_else(|| "10000".to_owned())
 }
 
-/// Prints what each stage costs, in turns so that a busy moment meets all of them.
+/// Prints the cost of each stage. Stages are interleaved so that machine load affects them equally.
 fn ratios(folder: &Path) {
     let paths = sources(folder);
     let rules = checks::rules().expect("every rule loads");
@@ -157,8 +156,7 @@ fn parse_speed(name: &str, folder: &Path) {
     );
 }
 
-/// Prints what it costs to ask whether the API server takes each object, next to parsing the same texts: file by file, as a run
-/// does it.
+/// Prints the cost of API server validation relative to parsing, file by file as in a real run.
 fn schema_checks(corpus: &Path) {
     let texts = sources(corpus).into_iter();
     let texts: Vec<_> = texts
@@ -196,10 +194,10 @@ fn ask_server(object: &Object<'_>) {
     hint::black_box(schema::verdict(object.root, api, kind, schema::NEWEST));
 }
 
-/// How many applications stand in one namespace; each is two or three objects.
+/// The number of applications in one namespace. Each has two or three objects.
 const NAMESPACES: &[usize] = &[375, 3_750, 37_500];
 
-/// Prints what an object costs that shares its namespace with all others: a rule that compares each with each would show.
+/// Prints the cost per object in one large namespace, which reveals quadratic rules.
 fn one_namespace(generator: &Path, disk: &Path) {
     let rules = checks::rules().expect("every rule loads");
     let default = Selection::default_of(&rules);
@@ -226,11 +224,10 @@ fn one_namespace(generator: &Path, disk: &Path) {
     }
 }
 
-/// How many services are in the circles that are searched; each is four objects.
+/// The number of services in a dependency cycle. Each has four objects.
 const RINGS: &[usize] = &[6_250, 12_500, 25_000];
 
-/// Prints what an object of one set costs whose parts all wait for each other, in one circle as long as the set: the same in a large
-/// set as in a small one.
+/// Prints the cost per object in one long dependency cycle. It must not grow with the set.
 fn circles() {
     let rules = checks::rules().expect("every rule loads");
     let wanted = ["bootstrap-cycle".to_owned()];
@@ -302,7 +299,7 @@ spec: {{provider: {{vault: {{server: \"http://s{next}.ring.svc\"}}}}}}
     )
 }
 
-/// Every YAML file below a folder.
+/// Every YAML file below a directory.
 fn sources(folder: &Path) -> Vec<PathBuf> {
     let walk = walkdir::WalkDir::new(folder)
         .sort_by_file_name()

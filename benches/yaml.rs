@@ -1,8 +1,8 @@
-//! How fast manifests are parsed, as ratios to other readers of the same files: `cargo bench --bench yaml`.
+//! Measures parsing speed relative to other parsers: `cargo bench --bench yaml`.
 //!
-//! The floor is finding the line ends. All is measured in one process, on one thread, in turns; of several rounds the
-//! cheapest counts. `-- --times N` only parses the small manifests, N times: what callgrind counts for 2 times, less
-//! what it counts for 1, divided by the bytes that are printed, is what a byte costs.
+//! The baseline only finds line ends. All parsers run interleaved on one thread, and the fastest round counts.
+//! `-- --times N` parses the small manifests N times. For the cost per byte, subtract callgrind's count for N=1 from
+//! that for N=2, and divide by the printed size.
 
 #![expect(clippy::print_stdout, reason = "what it measures is what it says")]
 
@@ -27,7 +27,7 @@ mod support;
 
 const ROUNDS: usize = 5;
 
-/// What is read: the name of a set, which folders it has, and what the names of its files end in.
+/// The inputs: a name, directories and a file suffix.
 const SETS: &[(&str, &[&str], &str)] = &[
     (
         "manifests",
@@ -43,10 +43,10 @@ const SETS: &[(&str, &[&str], &str)] = &[
     ("definitions", &["corpus/crds", "corpus/argo-cd"], "yaml"),
 ];
 
-/// Reads a text, and says something of it that only who has read it knows.
+/// Parses a text and returns a result that cannot be optimized away.
 type Read = fn(&mut Tree, &str) -> usize;
 
-/// Who reads: the first is the floor, the second is what the others are compared with.
+/// The parsers. The first is the baseline, and the second is the reference for ratios.
 const READERS: &[(&str, Read)] = &[
     ("line ends", |_, text| {
         memchr::memchr_iter(b'\n', text.as_bytes()).count()
@@ -110,7 +110,7 @@ fn texts(shared: &Path, folders: &[&str], ending: &str) -> Vec<String> {
         .collect()
 }
 
-/// Prints what each reader costs: MB a second of CPU time, and how often parsing fits into it.
+/// Prints each parser's throughput in MB per CPU second, and its ratio to ours.
 fn print_ratios(texts: &[String], bytes: usize) {
     let mut tree = Tree::default();
     let mut best = vec![Duration::MAX; READERS.len()];

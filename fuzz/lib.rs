@@ -1,4 +1,4 @@
-//! The YAML parser alone, so that it is instrumented without the crates around it, and what must hold of every text.
+//! Includes only the YAML parser and its invariants, so that no other code is instrumented.
 
 extern crate self as seaworthy;
 

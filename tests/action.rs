@@ -1,8 +1,9 @@
-//! The GitHub Action, step by step as a runner takes them: `action.yml` is read, its expressions are filled in, its scripts run in
-//! bash with a release that lies in a folder. Only what other actions do is left out, and noted.
+//! Runs the steps of `action.yml` in bash like a GitHub runner, against a local release. Calls to other actions are
+//! only recorded.
 //!
-//! The contract of the runner: <https://docs.github.com/en/actions/reference/workflows-and-actions/metadata-syntax> and, for
-//! `shell: bash`, <https://docs.github.com/en/actions/reference/workflows-and-actions/workflow-syntax>.
+//! The runner's behavior is documented at
+//! <https://docs.github.com/en/actions/reference/workflows-and-actions/metadata-syntax> and, for `shell: bash`, at
+//! <https://docs.github.com/en/actions/reference/workflows-and-actions/workflow-syntax>.
 
 #![cfg(unix)]
 #![expect(
@@ -66,7 +67,7 @@ fn findings_are_annotated_summed_up_and_fail_the_job() {
 }
 
 #[test]
-fn a_job_may_go_on_and_keep_quiet() {
+fn failing_and_annotations_are_optional() {
     let runner = Runner::new();
     let job = runner.run(&[
         ("paths", "shop"),
@@ -93,7 +94,7 @@ fn a_job_may_go_on_and_keep_quiet() {
 }
 
 #[test]
-fn what_is_not_the_release_is_not_run() {
+fn an_unverified_download_is_not_run() {
     let runner = Runner::new();
     let job = runner.run(&[("checksum", &"0".repeat(64))]);
 
@@ -151,7 +152,7 @@ fn inputs_are_words_and_never_commands() {
 }
 
 #[test]
-fn what_cannot_be_done_is_said() {
+fn errors_are_reported() {
     let runner = Runner::new();
     let job = runner.run(&[("paths", "nowhere")]);
     assert_eq!(job.failed.as_deref(), Some("Lint"));
@@ -207,7 +208,7 @@ struct Runner {
     checksum: String,
 }
 
-/// The URL of a folder of releases with this version in it, and the SHA-256 of its archive.
+/// The URL of a directory of releases with this version in it, and the SHA-256 of its archive.
 static RELEASE: LazyLock<(String, String)> = LazyLock::new(|| {
     let releases = Path::new(env!("CARGO_TARGET_TMPDIR")).join("releases");
     let release = releases.join(concat!("v", env!("CARGO_PKG_VERSION")));
@@ -229,19 +230,19 @@ static RELEASE: LazyLock<(String, String)> = LazyLock::new(|| {
     (format!("file://{}", releases.display()), checksum)
 });
 
-/// What came of a job.
+/// The result of a job.
 #[derive(Debug, Default)]
 struct Job {
     /// The names of the steps that were taken.
     steps: Vec<String>,
     /// The step that failed.
     failed: Option<String>,
-    /// What the steps wrote.
+    /// The output of the steps.
     log: String,
     summary: String,
     /// The outputs of the action.
     outputs: BTreeMap<String, String>,
-    /// What was given to the action that uploads.
+    /// The inputs of the upload action.
     sent: Vec<(String, String)>,
 }
 
@@ -379,7 +380,7 @@ fn filled(text: &str, known: &BTreeMap<String, String>) -> String {
     filled
 }
 
-/// Whether a condition of the form `${{ name == 'text' }}` holds, or `!=`; nothing else is written in `action.yml`.
+/// Evaluates `${{ name == 'text' }}` or `!=`, the only forms in `action.yml`.
 fn holds(condition: &Value, known: &BTreeMap<String, String>) -> bool {
     let Some(condition) = condition.as_str() else {
         return true;

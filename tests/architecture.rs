@@ -1,4 +1,4 @@
-//! `src/` is built in floors: a module names only modules on floors below its own, and its own children.
+//! `src/` is layered: a module uses only lower layers and its own children.
 #![expect(
     clippy::unwrap_used,
     reason = "a source that cannot be read is a test that fails"
@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// From the ground up; the table at the top of `src/lib.rs` says what each is for.
+/// The layers, lowest first. The table in `src/lib.rs` describes them.
 const FLOORS: &[&[&str]] = &[
     &["span"],
     &["yaml", "value", "finding"],
@@ -21,7 +21,7 @@ const FLOORS: &[&[&str]] = &[
     &["cli", "commands"],
 ];
 
-/// The one module in which, and in whose children, a package may be named. What every module may use is not in it.
+/// The only module tree that can use each package. Packages that any module can use are not listed.
 const PACKAGES: &[(&str, &str)] = &[
     ("aho_corasick", "checks/secrets/shape.rs"),
     ("anstream", "commands/terminal.rs"),
@@ -52,7 +52,7 @@ const PACKAGES: &[(&str, &str)] = &[
 ];
 
 #[test]
-fn modules_look_down_only() {
+fn modules_use_only_lower_layers() {
     let mut wrong = Vec::new();
     for (module, file, text) in modules() {
         let own = floor(&module).unwrap_or_else(|| panic!("`{module}` is on no floor"));
@@ -139,7 +139,7 @@ fn every_package_has_its_module() {
 }
 
 #[test]
-fn files_are_read_in_one_sitting() {
+fn files_are_short() {
     let long: BTreeMap<_, _> = modules()
         .into_iter()
         .map(|(_, file, text)| {

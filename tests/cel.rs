@@ -1,5 +1,4 @@
-//! Expressions mean here what they mean to the API server. `oracle/cel/main.go` asked Kubernetes' own code; `results.tsv` is what it
-//! answered.
+//! Compares CEL evaluation with Kubernetes. `oracle/cel/main.go` recorded the expected results in `results.tsv`.
 
 use seaworthy::cel::{
     Bindings, Budget, Expression, Of, Refusal, Scope, Shape, Shapes, Type, Verdict,
@@ -12,13 +11,13 @@ const OBJECT: &str = include_str!("oracle/cel/object.json");
 const CRD: &str = include_str!("oracle/cel/crd.yaml");
 const CUSTOM_OBJECT: &str = include_str!("oracle/cel/object.yaml");
 
-/// The answers were given by 1.34's functions, which a server of the next version lets new expressions use.
+/// The results use the functions of 1.34, which the next version allows in new expressions.
 const MINOR: u8 = 34;
 
-/// What is not known here, of a hundred answers: it is never an error, but should stay rare.
+/// The maximum percentage of unknown results. They are not errors, but should be rare.
 const MOST_UNKNOWN: usize = 4;
 
-/// What either side makes of a text.
+/// The result of evaluating an expression.
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum Answer {
     Refused,
@@ -117,7 +116,7 @@ fn rules_of_definitions() {
     });
 }
 
-/// Whatever stands in a manifest: the parser neither panics nor exhausts the stack, and evaluation ends.
+/// For any input, the parser neither panics nor overflows the stack, and evaluation terminates.
 #[test]
 fn hostile_expressions_end() {
     let nested = |open: &str, close: &str, times: usize| {
@@ -174,7 +173,7 @@ fn hostile_expressions_end() {
     judged.join().unwrap();
 }
 
-/// Values within values are not followed to the bottom of the stack.
+/// Deeply nested values must not overflow the stack.
 #[test]
 fn deep_values_are_not_known() {
     let text = format!("{}{}", "[".repeat(900), "]".repeat(900));
@@ -230,7 +229,7 @@ fn agree(kind: &str, answer: impl Fn(&str) -> Answer) {
         match answer(text) {
             Answer::Unknown => unknown.push(text),
             found if found == wanted => {}
-            // The server looks into constants before it evaluates.
+            // The server validates constants before evaluation.
             Answer::Errs if wanted == Answer::Refused => {}
             found => wrong.push(format!(
                 "{text}\n    wanted {:?}, found {found:?}",

@@ -1,4 +1,4 @@
-//! Real manifests of well-known projects: every place is true, and nothing depends on threads or on the order of paths.
+//! On real manifests, every location is correct, and results do not depend on threads or path order.
 
 #![expect(
     clippy::unwrap_used,
@@ -17,7 +17,7 @@ use std::path::{Path, PathBuf};
 use serde_json::Value;
 use shell::typed;
 
-/// The report of everything there is to say, and what standard error said.
+/// Returns the full report and standard error.
 fn report(corpus: &Path, jobs: &str, paths: &[PathBuf]) -> String {
     let ran = typed(env!("CARGO_BIN_EXE_seaworthy"))
         .inside(corpus)
@@ -44,7 +44,7 @@ fn report(corpus: &Path, jobs: &str, paths: &[PathBuf]) -> String {
     ran.stdout
 }
 
-/// The folders and files at the top, sorted.
+/// The directories and files at the top, sorted.
 fn top(corpus: &Path) -> Vec<PathBuf> {
     let entries = fs::read_dir(corpus).unwrap();
     let mut paths: Vec<_> = entries
@@ -55,7 +55,7 @@ fn top(corpus: &Path) -> Vec<PathBuf> {
 }
 
 #[test]
-fn every_place_is_inside_its_file_on_characters_and_counted_right() {
+fn every_location_is_valid() {
     let Some(corpus) = support::shared("corpus") else {
         return;
     };
@@ -126,7 +126,7 @@ fn places(finding: &Value) -> Vec<&Value> {
         .collect()
 }
 
-/// Counts line, column and UTF-16 column anew, from the text alone.
+/// Recomputes line, column and UTF-16 column from the text.
 fn is_true(place: &Value, text: &str) -> Result<(), String> {
     let byte = |end: &str| usize::try_from(place[end]["byte"].as_u64().unwrap()).unwrap();
     if byte("start") > byte("end") {
@@ -157,7 +157,7 @@ fn is_true(place: &Value, text: &str) -> Result<(), String> {
     Ok(())
 }
 
-/// What an edit does to the text of a file, and to nothing that is in it.
+/// An edit that changes formatting but not content.
 type Edit = fn(&str) -> String;
 const OF_FORM: [Edit; 4] = [
     |text| format!("# words\n\n{text}"),
@@ -171,7 +171,7 @@ const OF_FORM: [Edit; 4] = [
 ];
 
 #[test]
-fn a_baseline_outlives_edits_of_form() {
+fn a_baseline_survives_reformatting() {
     let Some(corpus) = support::shared("corpus") else {
         return;
     };
@@ -188,7 +188,7 @@ fn a_baseline_outlives_edits_of_form() {
     assert_eq!(written.code, Some(0), "{}", written.stderr);
     for round in 0..OF_FORM.len() {
         for (index, (path, text)) in files.iter().enumerate() {
-            // Neighbours are edited in other ways, and in other company each round.
+            // Vary the combination of edits across files and rounds.
             let edit = OF_FORM[(index * (round + 1) + index / 7 + round) % OF_FORM.len()];
             fs::write(disk.path().join(path), edit(text)).unwrap();
         }
@@ -198,7 +198,7 @@ fn a_baseline_outlives_edits_of_form() {
     }
 }
 
-/// Copies the YAML files of a folder, and notes their paths and texts.
+/// Copies the YAML files of a directory, and notes their paths and texts.
 fn copy_manifests(from: &Path, folder: &Path, to: &Path, files: &mut Vec<(PathBuf, String)>) {
     fs::create_dir_all(to.join(folder)).unwrap();
     for entry in fs::read_dir(from.join(folder)).unwrap() {

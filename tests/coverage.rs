@@ -1,5 +1,5 @@
-//! Which rule answers which check of another linter: `docs/coverage.md` is written from the rules and `tables/peers.yaml`, and what the
-//! rules say is held against a mapping that others have made.
+//! Generates `docs/coverage.md` from the rules and `tables/peers.yaml`, and compares the rules with an independent
+//! mapping.
 //!
 //! `SEAWORTHY_WRITE=1 cargo test --test coverage` writes the page.
 
@@ -19,7 +19,7 @@ use serde::Deserialize;
 #[path = "support/mod.rs"]
 mod support;
 
-/// What is said of one linter or standard.
+/// The table entry for one linter or standard.
 #[derive(Deserialize)]
 struct Peer {
     name: String,
@@ -29,7 +29,7 @@ struct Peer {
     without: Vec<Without>,
 }
 
-/// Checks that no rule answers, and the reason.
+/// Checks that no rule covers, with the reason.
 #[derive(Deserialize)]
 struct Without {
     because: String,
@@ -40,10 +40,10 @@ fn peers() -> BTreeMap<String, Peer> {
     serde_yaml::from_str(&fs::read_to_string("tables/peers.yaml").unwrap()).unwrap()
 }
 
-/// The rules that answer each check of a linter.
+/// The rules that cover each check of a linter.
 type Answers = BTreeMap<String, BTreeSet<String>>;
 
-/// What the rules say, by linter.
+/// Returns the rules' `peers`, by linter.
 fn answers(rules: &[Rule]) -> BTreeMap<String, Answers> {
     let mut answers: BTreeMap<String, Answers> = BTreeMap::new();
     for rule in rules {
@@ -77,7 +77,7 @@ fn the_table_and_the_rules_name_the_same_linters_and_no_check_twice() {
 }
 
 #[test]
-fn the_page_is_what_the_rules_say() {
+fn the_page_matches_the_rules() {
     let page = page(&peers(), &answers(&checks::rules().unwrap()));
     if env::var_os("SEAWORTHY_WRITE").is_some() {
         fs::write("docs/coverage.md", page).unwrap();
@@ -139,7 +139,7 @@ fn numbers(id: &str) -> Vec<(u64, String)> {
         .collect()
 }
 
-/// Checks that more rules answer than the mapping says, and why.
+/// Checks that more rules cover than the mapping lists, with the reason.
 const MORE: &[(&str, &str, &str)] = &[(
     "datree",
     "HPA_MISSING_MAXREPLICAS_KEY",
@@ -160,7 +160,7 @@ const MAPPED: &[(&str, &str)] = &[
 ];
 
 #[test]
-fn the_rules_answer_what_the_mapping_says() {
+fn the_rules_match_the_mapping() {
     let Some(mapping) = support::shared("conformance/mapping.yaml") else {
         return;
     };

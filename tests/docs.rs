@@ -1,7 +1,7 @@
-//! What the documentation shows is what the program prints.
+//! The documentation shows real output.
 //!
-//! Every `console` block of `README.md` and `docs/` is typed anew, and the picture in the README is drawn anew. With
-//! `SEAWORTHY_WRITE=1` what differs is written instead of refused.
+//! Reruns every `console` block in `README.md` and `docs/`, and redraws the README's picture. `SEAWORTHY_WRITE=1`
+//! updates the files instead of failing.
 
 #![expect(
     clippy::unwrap_used,
@@ -49,7 +49,7 @@ fn links_lead_to_files() {
     assert!(broken.is_empty(), "{}", broken.join("\n"));
 }
 
-/// What a page says to type can be typed: every `seaworthy` command of its blocks is read by the command line.
+/// Every `seaworthy` command in a code block must parse.
 #[test]
 fn commands_are_understood() {
     let mut wrong = Vec::new();
@@ -76,7 +76,7 @@ fn commands_are_understood() {
     );
 }
 
-/// The words of each `seaworthy` command of a line, up to a comment or to what the shell does next.
+/// Returns the arguments of each `seaworthy` command in a line, up to a comment or shell operator.
 fn commands(line: &str) -> Vec<Vec<&str>> {
     let words: Vec<_> = line
         .split_whitespace()
@@ -110,7 +110,7 @@ fn commands(line: &str) -> Vec<Vec<&str>> {
 
 /// The manifests that a page shows as examples to follow have no findings.
 #[test]
-fn what_the_recipes_apply_is_fit_for_production() {
+fn recipe_manifests_have_no_findings() {
     let page = fs::read_to_string("docs/ci.md").unwrap();
     let manifests: Vec<_> = page
         .split("```yaml\n")
@@ -140,9 +140,9 @@ fn what_the_recipes_apply_is_fit_for_production() {
     }
 }
 
-/// The words of the format are the fields, and the facts the variants, of the structs that read it.
+/// The format's keys and facts come from the types that parse it.
 #[test]
-fn every_word_of_a_rule_is_explained() {
+fn every_rule_key_is_documented() {
     let page = fs::read_to_string("docs/rules.md").unwrap();
     let format = fs::read_to_string("src/rule/file.rs").unwrap();
     let mut words: Vec<_> = format
@@ -178,7 +178,7 @@ fn kebab(variant: &str) -> String {
     word
 }
 
-/// The script for many repositories, with those of a forge that git finds in a folder.
+/// Runs the multi-repository script against local repositories.
 #[cfg(unix)]
 #[test]
 fn the_fleet_is_linted_repository_by_repository() {
@@ -261,7 +261,7 @@ mod real_output {
         anew
     }
 
-    /// What a person sees who types this in the project's folder.
+    /// Returns the output of a command in the project's directory.
     fn output(command: &str) -> String {
         let program = Path::new(env!("CARGO_BIN_EXE_seaworthy")).parent().unwrap();
         let path = format!("PATH={}:$PATH; {command}", program.display());
@@ -305,7 +305,7 @@ mod real_output {
         assert_eq!(compare(Path::new("docs/seaworthy.svg"), &picture), None);
     }
 
-    /// A file that does not show what it ought to; nothing when it was written anew.
+    /// Reports an outdated file, unless it was just rewritten.
     fn compare(file: &Path, expected: &str) -> Option<String> {
         let text = fs::read_to_string(file).unwrap_or_default();
         if text == expected {

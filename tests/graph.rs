@@ -1,4 +1,4 @@
-//! The edges of a set: what selects, routes to, mounts and names what.
+//! The edges of a set: selectors, routes, mounts and references.
 
 use seaworthy::finding::Confidence;
 use seaworthy::manifest::graph::{Axis, Encryption, Referent, references};
@@ -6,7 +6,7 @@ use seaworthy::manifest::{ObjectSet, Workload, WorkloadRole, objects};
 use seaworthy::span::SourceId;
 use seaworthy::yaml::{Syntax, Tree};
 
-/// Asks a question of the set that a text is.
+/// Parses a text as a set and queries it.
 fn with_set<T>(text: &str, ask: impl FnOnce(&ObjectSet<'_>) -> T) -> T {
     let mut tree = Tree::default();
     tree.parse(text, Syntax::Yaml);
@@ -62,7 +62,7 @@ fn services_select_pods_of_their_namespace() {
     .concat();
     with_set(&text, |set| {
         assert_eq!(services(set, "web"), ["all", "both", "any-namespace"]);
-        // It names no namespace, so that it may be in any.
+        // Without a namespace, it might be in any.
         assert_eq!(services(set, "api"), ["of-api"]);
     });
 }
@@ -90,7 +90,7 @@ fn both_ends_of_an_edge_are_known() {
 }
 
 #[test]
-fn a_service_may_select_one_pod_of_a_set() {
+fn a_service_can_select_one_pod_of_a_set() {
     let text = "apiVersion: apps/v1\nkind: StatefulSet\nmetadata: {name: db}\nspec: {template: {metadata: {labels: {app: db}}, spec: {containers: [{name: db}]}}}\n"
         .to_owned()
         + &service("db-0", "", "{statefulset.kubernetes.io/pod-name: db-0}")
@@ -203,7 +203,7 @@ spec: {hostnames: [u.example.com], parentRefs: [{name: elsewhere}], rules: [{bac
 }
 
 #[test]
-fn routes_of_other_makes() {
+fn routes_of_other_projects() {
     let text = "
 apiVersion: traefik.io/v1alpha1
 kind: IngressRoute
@@ -330,7 +330,7 @@ spec:
 }
 
 #[test]
-fn what_a_pod_names() {
+fn references_of_a_pod() {
     let text = "
 apiVersion: apps/v1
 kind: StatefulSet
@@ -409,7 +409,7 @@ provisioner: fast.csi.example.com
                 .find_map(|reference| graph.resolve(db, reference))
                 .map(|edge| edge.to.node.text())
         };
-        // Secrets of another namespace are none of the pod's.
+        // Secrets in another namespace do not match.
         assert_eq!(found(Referent::Secret), None);
         assert_eq!(found(Referent::ConfigMap).as_deref(), Some("settings"));
         assert_eq!(found(Referent::Claim).as_deref(), Some("data"));

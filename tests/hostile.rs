@@ -47,7 +47,7 @@ mod linux {
     use crate::shell::{Ran, typed};
     use crate::support;
 
-    /// What does not parse without a doubt, and the line to point at: where the trouble begins, not where it is noticed.
+    /// Definite syntax errors, with the line where each begins.
     const PLACES: &[(&str, u64)] = &[
         ("tab-indentation", 4),
         ("unclosed-quote", 13),
@@ -158,7 +158,7 @@ mod linux {
         }
     }
 
-    /// What a report says.
+    /// The relevant parts of a report.
     struct Found {
         /// Paths and rules.
         findings: BTreeSet<(String, String)>,
@@ -198,7 +198,7 @@ mod linux {
 
     /// Every regular file with a YAML name has the Pod in it.
     fn is_found(name: &str, folder: &Path, found: &Found) -> Result<(), String> {
-        // A variable that has a default may well get another value.
+        // A variable with a default might still get another value.
         let rules: &[&str] = if name == "variables" {
             &["privileged-container"]
         } else {
@@ -243,7 +243,8 @@ mod linux {
         }
     }
 
-    /// A finding names the file, and what does not parse has its line. Of a template alone the words about nothing being linted do.
+    /// A finding must name the file, and a syntax error its line. For a lone template, the note that nothing was
+    /// checked is enough.
     fn is_named(name: &str, folder: &Path, ran: &Ran, found: &Found) -> Result<(), String> {
         if name == "template" && ran.stderr.contains("manifest.yaml: a template") {
             return Ok(());
@@ -277,7 +278,7 @@ mod linux {
         let broken: &[&str] = match name {
             "broken-file" => &["a-broken.yaml", "z-broken.yaml"],
             "template-file" => &["a-template.yaml"],
-            // What the fields of a Deployment may hold is not a matter of syntax.
+            // Field values are not a matter of syntax.
             "wrong-type" => &[],
             _ => &["manifest.yaml"],
         };

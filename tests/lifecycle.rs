@@ -1,4 +1,4 @@
-//! The ends of APIs (`tables/api-versions.yaml`) against the API that was published for each version (`schemas/kubernetes.txt`).
+//! Compares API removals (`tables/api-versions.yaml`) with each version's published API (`schemas/kubernetes.txt`).
 
 use std::collections::BTreeMap;
 
@@ -8,7 +8,7 @@ use seaworthy::schema::{
 };
 use seaworthy::value::Version;
 
-/// Kinds that only answer: parts of other objects, which nobody writes into a file.
+/// Response-only kinds, which never appear in manifests.
 const PARTS: &[&str] = &[
     "DeploymentRollback",
     "EphemeralContainers",
@@ -34,7 +34,7 @@ fn of_kubernetes() -> impl Iterator<Item = &'static Lifecycle> {
 }
 
 #[test]
-fn what_is_no_longer_published_has_an_end() {
+fn unpublished_apis_have_a_removal_version() {
     let mut wrong = Vec::new();
     for kind in kinds() {
         let (api, name) = (kind.api_version, kind.kind);
@@ -58,7 +58,7 @@ fn what_is_no_longer_published_has_an_end() {
 }
 
 #[test]
-fn what_has_an_end_is_published_until_then() {
+fn apis_are_published_until_their_removal() {
     let mut wrong = Vec::new();
     for row in of_kubernetes() {
         let Some(removed) = row.removed.filter(|removed| removed.minor <= NEWEST.into()) else {
@@ -73,9 +73,9 @@ fn what_has_an_end_is_published_until_then() {
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
-/// So that whoever doubts a row can look it up.
+/// Readers must be able to verify each row.
 #[test]
-fn every_row_says_where_its_versions_stand() {
+fn every_row_has_a_source() {
     type Row = BTreeMap<String, serde_json::Value>;
     let text = include_str!("../tables/api-versions.yaml");
     let table: BTreeMap<String, Vec<Row>> = serde_yaml::from_str(text).expect("it is a table");
@@ -89,7 +89,7 @@ fn every_row_says_where_its_versions_stand() {
 }
 
 #[test]
-fn successors_are_there_when_they_are_said_to_be() {
+fn replacements_exist_in_their_stated_version() {
     let mut wrong = Vec::new();
     for row in of_kubernetes() {
         for other in row.replacements {
@@ -117,7 +117,7 @@ fn successors_are_there_when_they_are_said_to_be() {
 }
 
 #[test]
-fn what_keeps_its_fields_has_a_successor_with_all_of_them() {
+fn same_fields_replacements_have_all_fields() {
     let mut lost = Vec::new();
     for row in of_kubernetes().filter(|row| row.same_fields) {
         let last = life_of(row.api_version, row.kind).map_or(NEWEST, |(_, last)| last);

@@ -97,8 +97,7 @@ fn explain(program: &Path) -> shell::Ran {
     typed(program).args(["explain", "LATE-1"]).run()
 }
 
-/// What the program is published as, with one file more, and under a name of its own, so that it does not take the place of
-/// ours. What has not changed since the last time stays untouched, and so need not be built again.
+/// Copies the published package with one extra rule, under another name. Unchanged files are kept to avoid rebuilds.
 fn copy_project(copy: &Path) {
     let renamed = |file| {
         let text = fs::read_to_string(file).unwrap();
@@ -174,7 +173,7 @@ fn files_in(folder: &Path) -> Vec<PathBuf> {
 /// Builds the copy beside our own program, whose dependencies are built already.
 fn build(copy: &Path, ours: &Path) -> PathBuf {
     let folder = ours.parent().unwrap();
-    // Each profile has a folder of its name, but for the one that is called so.
+    // Each profile's directory has the profile's name, with this exception.
     let profile = match folder.file_name().and_then(OsStr::to_str).unwrap() {
         "debug" => "dev",
         profile => profile,

@@ -1,7 +1,7 @@
-//! How often rules speak about public manifests: few enough that people keep listening.
+//! Limits the number of findings on public manifests.
 //!
-//! The manifests are other people's and are kept outside the project; where they are absent nothing is measured. With
-//! `SEAWORTHY_WRITE=1` the counts are written to `docs/noise.md`.
+//! The manifests are kept outside the project, and the test is skipped without them. `SEAWORTHY_WRITE=1` writes the
+//! counts to `docs/noise.md`.
 
 #![expect(
     clippy::unwrap_used,
@@ -26,7 +26,7 @@ use seaworthy::source::{self, Excludes, FilePurpose, SourceKind};
 
 const PAGE: &str = "docs/noise.md";
 
-/// Each a folder of the corpus that is linted as somebody would lint the repository.
+/// Corpus directories, each checked like a repository.
 const PROJECTS: &[&str] = &[
     "argo-cd",
     "home-ops",
@@ -35,19 +35,19 @@ const PROJECTS: &[&str] = &[
     "rook",
 ];
 
-/// What one rule says.
+/// The counts for one rule.
 #[derive(Clone, Debug, Default)]
 struct Row {
     /// Errors and warnings in each project.
     projects: [usize; PROJECTS.len()],
     /// Errors and warnings in charts, and in how many.
     charts: (usize, usize),
-    /// Advice in all of them, which nobody is shown who does not ask.
+    /// All `info` findings, which are hidden by default.
     advice: usize,
 }
 
 #[test]
-fn charts_with_their_own_defaults_are_left_in_peace() {
+fn charts_with_default_values_have_few_findings() {
     let (Some(corpus), Some(charts)) =
         (support::shared("corpus"), support::shared("helm/expected"))
     else {
@@ -94,14 +94,14 @@ fn count_projects(linter: &Linter, corpus: &Path, rows: &mut BTreeMap<String, Ro
     }
 }
 
-/// What `helm template` prints of each chart with its own defaults, sorted.
+/// The sorted `helm template` output of each chart with default values.
 fn outputs(charts: &Path) -> Vec<PathBuf> {
     let folders = |path: &Path| -> Vec<PathBuf> {
         let entries = fs::read_dir(path).unwrap();
         entries.map(|entry| entry.unwrap().path()).collect()
     };
     let owners = folders(charts).into_iter();
-    // Written to ask the renderer something.
+    // These charts only test the renderer.
     let owners = owners.filter(|owner| !owner.ends_with("synthetic"));
     let charts = owners.flat_map(|owner| folders(&owner));
     let mut outputs: Vec<_> = charts.map(|chart| chart.join("default.yaml")).collect();
@@ -120,14 +120,14 @@ fn input(path: &Path) -> Input {
     }
 }
 
-/// What a person reads who asked for nothing else: errors and warnings, one a line.
+/// Returns the default output: one line per error or warning.
 fn concise(report: &Report) -> String {
     let mut text = Vec::new();
     report::write(Format::Concise, report, &View::default(), &mut text).unwrap();
     String::from_utf8(text).unwrap()
 }
 
-/// The errors and warnings by rule; advice is written into the rows.
+/// Returns errors and warnings by rule, and adds `info` counts to the rows.
 fn counts(report: &Report, rows: &mut BTreeMap<String, Row>) -> BTreeMap<String, usize> {
     let view = View {
         show_info: true,

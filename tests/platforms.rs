@@ -1,4 +1,5 @@
-//! Whole platforms under `fixtures/platforms`: the good ones are silent, and the bad one breaks every rule that it can.
+//! Checks the platforms in `fixtures/platforms`. The good ones have no findings, and the bad one violates every
+//! applicable rule.
 
 #![expect(
     clippy::unwrap_used,
@@ -41,7 +42,7 @@ fn verdict(platform: &str) -> String {
 }
 
 #[test]
-fn good_platforms_are_silent() {
+fn good_platforms_have_no_findings() {
     for platform in ["good-self-hosted", "good-managed", "homelab-gitops"] {
         let args = [
             "check",
@@ -64,9 +65,9 @@ fn good_platforms_are_silent() {
     }
 }
 
-/// What the manifests say, area by area.
+/// Compares each area of the survey.
 #[test]
-fn surveys_say_what_is_in_the_manifests() {
+fn surveys_describe_the_manifests() {
     for platform in ["good-self-hosted", "good-managed", "homelab-gitops"] {
         let ran = type_in(platform, &["survey", "."]);
         assert_eq!((ran.code, &*ran.stderr), (Some(0), ""), "{platform}");
@@ -75,7 +76,7 @@ fn surveys_say_what_is_in_the_manifests() {
 }
 
 #[test]
-fn a_platform_of_which_all_is_known_and_nothing_wrong_is_fit() {
+fn a_complete_platform_without_findings_is_fit() {
     let fit = "Fit for production, as far as files can say: every area was seen, and nothing wrong was found";
     assert_eq!(verdict("good-self-hosted"), fit);
     assert_eq!(verdict("good-managed"), fit);

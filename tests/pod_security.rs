@@ -1,5 +1,5 @@
-//! The profiles `pss-baseline` and `pss-restricted` against Pod Security Admission. `oracle/pod-security/main.go` asked
-//! Kubernetes' own code about the pods of its own tests; `verdicts.tsv` is what it answered.
+//! Compares the `pss-baseline` and `pss-restricted` profiles with Pod Security Admission. `oracle/pod-security/main.go`
+//! recorded its results in `verdicts.tsv`.
 
 #![expect(
     clippy::unwrap_used,
@@ -42,7 +42,7 @@ const CONTROLS: &[(&str, &str)] = &[
     ("windowsHostProcess", "host-process"),
 ];
 
-/// What upstream says of a pod: the checks that forbid it, by level and minor version.
+/// The upstream checks that forbid a pod, by level and minor version.
 struct Case {
     pod: &'static str,
     forbidding: BTreeMap<(&'static str, u8), Vec<&'static str>>,
@@ -72,7 +72,7 @@ fn cases() -> Vec<Case> {
 }
 
 #[test]
-fn the_profiles_answer_as_the_admission_does() {
+fn the_profiles_match_pod_security_admission() {
     let cases = cases();
     assert!(cases.len() > 300, "{} pods", cases.len());
     let rules = checks::rules().unwrap();

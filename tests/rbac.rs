@@ -1,4 +1,4 @@
-//! What roles grant, against Kubernetes' own authorizer. `oracle/rbac/main.go` asked it; `verdicts.tsv` is what it answered.
+//! Compares RBAC evaluation with Kubernetes' authorizer. `oracle/rbac/main.go` recorded its results in `verdicts.tsv`.
 
 #![expect(
     clippy::unwrap_used,
@@ -69,7 +69,7 @@ fn is_granted_by(rule: &str, request: Request<'_>) -> bool {
     request.is_granted_by(document.root().unwrap())
 }
 
-/// A user, his groups, and the namespace in which he asks.
+/// A user, their groups, and the request's namespace.
 fn is_allowed(access: &Access<'_, '_>, who: &str, request: Request<'_>) -> bool {
     let words: Vec<_> = who.split(' ').collect();
     let (Some((user, groups)), Some(namespace)) = (

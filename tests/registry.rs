@@ -1,4 +1,4 @@
-//! Whole platforms with a registry in them: what is said, and the way from each image to the registry.
+//! Platforms with an in-cluster registry: their findings, and the path from each image to the registry.
 #![expect(
     clippy::unwrap_used,
     reason = "a platform that cannot be read is a test that fails"
@@ -58,7 +58,7 @@ fn found(report: &Report) -> Vec<String> {
         .collect()
 }
 
-/// The finding's place and the steps of its way, in order.
+/// Returns the finding's location and the steps of its path.
 fn way<'r>(report: &'r Report, rule: &str) -> (&'r Finding, Vec<String>) {
     let mut findings = report.findings.iter();
     let finding = findings.find(|finding| *finding.rule == *rule).unwrap();
@@ -158,7 +158,7 @@ fn a_chart_with_its_database() {
 }
 
 #[test]
-fn a_mirror_that_all_nodes_ask() {
+fn a_mirror_that_all_nodes_use() {
     let report = lint("k3s-mirror");
     // Only Docker Hub's mirror is in the cluster, and images do not name it.
     assert_eq!(
@@ -181,7 +181,7 @@ fn a_mirror_that_all_nodes_ask() {
     );
 }
 
-/// An image by the name of a Service is one cause: that nodes cannot resolve it is said instead of where it leads.
+/// For an image on a Service name, only the unresolvable host is reported.
 #[test]
 fn one_cause_is_one_finding() {
     let registry = "
@@ -207,7 +207,7 @@ spec: {containers: [{name: shop, image: 'registry.infra.svc.cluster.local:5000/s
     assert_eq!(
         found(&report),
         [
-            // That the images are on one node, too, is the same cause at the same place.
+            // Single-node storage has the same cause and location.
             "Warning registry-storage-unsafe/host-path all.yaml:8 `hostPath`",
             "Error image-host-unresolvable/cluster-domain all.yaml:18 `registry.infra.svc.cluster.local`",
         ]

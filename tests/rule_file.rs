@@ -1,6 +1,6 @@
-//! The JSON Schema of a rule's file says the same as its reader.
+//! The JSON Schema for rule files agrees with the reader.
 //!
-//! `SEAWORTHY_WRITE=1 cargo test --test rule_file` writes the committed one.
+//! `SEAWORTHY_WRITE=1 cargo test --test rule_file` updates it.
 
 #![expect(
     clippy::unwrap_used,
@@ -28,7 +28,7 @@ fn the_schema_is_the_committed_one() {
     assert!(jsonschema::draft7::meta::is_valid(&schema()));
 }
 
-/// The words that the reader knows, as it says itself of one that it does not.
+/// Extracts the accepted names from the reader's error for an unknown name.
 fn known<T: DeserializeOwned>(text: &str) -> Vec<String> {
     let error = serde_yaml::from_str::<T>(text).err().unwrap().to_string();
     let (_, words) = error.split_once("expected").unwrap();
@@ -61,7 +61,7 @@ fn it_has_the_keys_that_are_read() {
 }
 
 #[test]
-fn it_has_the_words_that_are_read() {
+fn it_has_the_values_that_are_read() {
     let schema = schema();
     let rule = &schema["properties"];
     let of_rule = |key: &str, text: &str| known::<RuleFile>(&format!("{key}: {text}"));
@@ -114,7 +114,7 @@ fn every_rule_fits() {
 }
 
 #[test]
-fn what_is_not_read_does_not_fit() {
+fn it_rejects_invalid_rules() {
     let validator = jsonschema::draft7::new(&schema()).unwrap();
     let rule = json!({"summary": "Wrong", "severity": "error", "default": "on"});
     assert!(validator.is_valid(&rule));
@@ -149,7 +149,7 @@ fn what_is_not_read_does_not_fit() {
 }
 
 #[test]
-fn every_rule_that_comes_with_the_program_says_since_when_and_why() {
+fn every_built_in_rule_has_a_version_and_an_explanation() {
     for file in files("rules") {
         let rule: Value = serde_yaml::from_str(&fs::read_to_string(&file).unwrap()).unwrap();
         for key in ["since", "docs"] {

@@ -1,7 +1,7 @@
-//! Every example of every rule is a test, named `<rule>::<bad|good>::<n>`.
+//! Runs every rule example as a test named `<rule>::<bad|good>::<n>`.
 //!
-//! A bad example has carets, a good one none; what is found must be what the carets say: the same places, the same
-//! words, and nothing else.
+//! Bad examples have carets, and good examples have none. The findings must match the carets exactly, in location and
+//! text.
 
 use std::fs;
 use std::path::Path;
@@ -46,7 +46,7 @@ fn check(rule: &Rule, kind: &str, example: &Example) -> Result<(), Failed> {
     tried.map_err(|why| format!("\n{why}").into())
 }
 
-/// The second one shows what the rule means beyond the first. Rules of users need one of each.
+/// A second example shows the rule's scope. Custom rules need only one of each.
 fn every_rule_has_two_of_each(rules: &[Rule]) -> Result<(), Failed> {
     let has_few = |rule: &&Rule| {
         let whole = embedded::whole(&rule.id).expect("a rule has a page");
@@ -80,7 +80,7 @@ fn every_file_is_a_rule(rules: &[Rule]) -> Result<(), Failed> {
     Ok(())
 }
 
-/// Rules that no other linter has, and why the catalogue, which is made of theirs, does not either.
+/// Rules that are not in the catalogue of other linters' checks, with the reason.
 const OWN: &[(&str, &str)] = &[
     ("build-failed", "others do not build"),
     (
@@ -153,7 +153,7 @@ fn as_in_the_catalogue(rules: &[Rule]) -> Result<(), Failed> {
             ("severity", &*severity),
             ("default", default),
         ] {
-            // A change may name a case that is worse than the rest of the rule.
+            // A change can name a case that is more severe than its rule.
             let changes = entry["changes"].to_string();
             let is_changed = what == "severity"
                 && [": ", ": on, "]

@@ -1,4 +1,4 @@
-//! The tables of the Kubernetes API: what is compiled in is what `schemas/kubernetes.txt` says.
+//! The compiled Kubernetes API tables match `schemas/kubernetes.txt`.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -66,7 +66,7 @@ fn minors(interval: &str) -> std::ops::RangeInclusive<u8> {
     number(from, OLDEST)..=number(to, NEWEST)
 }
 
-/// The type as the text writes it, but for what kind of list it is and for the whole name of a definition.
+/// Formats a type like the text file, without the list type and the definition's full name.
 fn written(of: Type) -> String {
     match of {
         Type::Any => "any".into(),
@@ -194,7 +194,7 @@ fn compare<'t>(
 }
 
 #[test]
-fn lives_of_kinds_and_fields() {
+fn lifetimes_of_kinds_and_fields() {
     // https://kubernetes.io/docs/reference/using-api/deprecation-guide/: removed in 1.25.
     assert!(served("policy/v1beta1", "PodDisruptionBudget", 24).is_some());
     assert!(served("policy/v1beta1", "PodDisruptionBudget", 25).is_none());

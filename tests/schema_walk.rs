@@ -1,5 +1,4 @@
-//! The walk over Kubernetes' own kinds against `jsonschema`, which judges the same objects by schemas made of the same tables: real
-//! manifests, and what becomes of them when one thing is changed.
+//! Compares the built-in schema walk with `jsonschema`, using the same tables, on real manifests and their mutations.
 
 #![expect(
     clippy::unwrap_used,
@@ -22,7 +21,7 @@ use seaworthy::value::placeholder;
 use seaworthy::yaml::{Kind, Node, Scalar, Syntax, Tree};
 use serde_json::{Map, Value, json};
 
-/// The versions that are judged for, and how many changed objects in all. A build that is not optimised takes as long for a hundredth.
+/// The target versions and the number of mutations. Debug builds run 1% of them.
 const MINORS: &[u8] = if cfg!(debug_assertions) {
     &[NEWEST]
 } else {
@@ -35,7 +34,7 @@ const CHANGED: usize = if cfg!(debug_assertions) {
 };
 
 #[test]
-fn jsonschema_judges_alike() {
+fn jsonschema_agrees() {
     let Some(corpus) = support::shared("corpus") else {
         return;
     };
@@ -88,7 +87,7 @@ fn is_refused(object: &Value, kind: &ServedKind, minor: u8) -> bool {
     faults.iter().any(|fault| fault.problem.is_refused())
 }
 
-/// Every object of a file as Kubernetes reads it, but for those in which something is still to be filled in.
+/// Returns a file's objects as Kubernetes reads them, except those with placeholders.
 fn objects(corpus: &Path) -> Vec<Value> {
     let files = walkdir::WalkDir::new(corpus).sort_by_file_name();
     let files = files.into_iter().map(|entry| entry.unwrap().into_path());
@@ -181,12 +180,12 @@ fn another(random: &mut Random) -> Value {
     values[random.below(values.len())].clone()
 }
 
-/// What becomes of a part of an object, which decides how strictly it is read.
+/// The server's treatment of a subtree, which determines how strictly it is read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Part {
     /// It is kept.
     Kept,
-    /// It is kept but for what is not known.
+    /// It is kept, except for unknown fields.
     KnownKept,
     /// It is thrown away once it is read.
     Dropped,
@@ -274,7 +273,7 @@ impl Schemas {
                 json!({ "type": "object", "additionalProperties": self.or_null(*of, part) })
             }
             Type::List(of) => {
-                // A null item is the zero value, which no list of words has.
+                // A null item is the zero value, which no enum contains.
                 let items = match *of {
                     Type::Enum(words) if part == Part::Kept => json!({ "enum": words }),
                     of => self.or_null(of, part),
@@ -282,7 +281,7 @@ impl Schemas {
                 json!({ "type": "array", "items": items })
             }
             Type::Either(mapping, other) => {
-                // Of a list the decoder takes what is neither for nothing.
+                // For a list, the decoder treats any other value as absent.
                 let rest = match other {
                     Type::List(_) => json!({ "type": ["string", "number", "boolean"] }),
                     _ => json!(false),

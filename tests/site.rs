@@ -1,6 +1,6 @@
 //! The pages of the documentation site: what is in `docs/`, a page for every rule, one for every linter that people come from.
 //!
-//! They are written into the folder that `SEAWORTHY_SITE` names, below `target/` without it; `.ci/site` makes HTML of them.
+//! They are written into the directory that `SEAWORTHY_SITE` names, below `target/` without it; `.ci/site` makes HTML of them.
 
 #![expect(
     clippy::unwrap_used,
@@ -17,8 +17,7 @@ use seaworthy::finding::Severity;
 use seaworthy::rule::embedded::{self, Embedded};
 use seaworthy::rule::{Default, schema};
 
-/// What is written by hand, under its headings, in the order in which it is read. Pages that are not named here, or among the linters
-/// that people come from, stand behind them.
+/// The handwritten pages by heading, in reading order. Unlisted pages follow them.
 const CHAPTERS: &[(&str, &[(&str, &str)])] = &[
     (
         "Guides",
@@ -51,7 +50,7 @@ const CHAPTERS: &[(&str, &[(&str, &str)])] = &[
 /// Pages about coming from another linter that are written by hand.
 const FROM_ELSEWHERE: [&str; 2] = ["kubeconform", "differences"];
 
-/// Linters whose ids are known, as they call themselves; what is not here is a benchmark or a standard.
+/// Linters with known IDs, and their display names. Other peers are benchmarks or standards.
 const LINTERS: &[(&str, &str)] = &[
     ("checkov", "Checkov"),
     ("datree", "Datree"),
@@ -67,7 +66,7 @@ const LINTERS: &[(&str, &str)] = &[
     ("trivy", "Trivy"),
 ];
 
-/// Those of which `seaworthy import` reads the configuration.
+/// Linters that `seaworthy import` supports.
 const IMPORTED: [&str; 5] = ["checkov", "kube-linter", "kubescape", "polaris", "trivy"];
 
 /// Benchmarks and standards that rules name.
@@ -85,7 +84,7 @@ fn the_pages_are_written_and_their_links_lead_somewhere() {
     let pages = pages();
     let folder = folder();
     let src = folder.join("src");
-    // What was written before and has gone would be in the book.
+    // Remove stale pages.
     if src.exists() {
         fs::remove_dir_all(&src).unwrap();
     }
@@ -121,7 +120,7 @@ fn every_peer_is_a_linter_or_a_standard() {
 
 /// Text outside of code that a browser would take for a tag is not shown.
 #[test]
-fn no_word_is_taken_for_html() {
+fn no_text_is_mistaken_for_html() {
     let mut wrong = Vec::new();
     for (path, text) in pages()
         .into_iter()
@@ -142,7 +141,7 @@ fn no_word_is_taken_for_html() {
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
-/// What mdBook has made: every link of every page leads to a file and to a place in it. `.ci/site` runs it.
+/// Checks that every link in mdBook's output has a target file and anchor. `.ci/site` runs this test.
 #[test]
 #[ignore = "it looks at what mdBook has built"]
 fn the_built_site_has_no_dead_links() {
@@ -218,7 +217,7 @@ fn pages() -> Pages {
     for entry in fs::read_dir("docs").unwrap() {
         let path = entry.unwrap().path();
         let name = path.file_name().unwrap().to_str().unwrap().to_owned();
-        // What lies beside `docs/` lies beside the pages.
+        // Files next to `docs/` are placed next to the pages.
         let text = fs::read_to_string(&path).unwrap().replace("](../", "](");
         pages.insert(name, text);
     }
@@ -341,7 +340,7 @@ fn cell(text: &str) -> String {
     text.replace('|', "\\|")
 }
 
-/// How severe its findings are, at most, and whether it runs without being asked for.
+/// Returns a rule's highest severity and whether it is enabled by default.
 fn severity(rule: &Embedded) -> String {
     let severity = match rule.file.severity {
         Severity::Error => "error",
@@ -354,7 +353,7 @@ fn severity(rule: &Embedded) -> String {
     }
 }
 
-/// Which rules ask what another linter's checks ask.
+/// Maps another linter's checks to rules.
 fn migration(peer: &str, name: &str, rules: &[Embedded]) -> String {
     let mut checks: BTreeMap<&str, Vec<&Embedded>> = BTreeMap::new();
     for rule in rules {
@@ -421,7 +420,7 @@ fn broken_links(pages: &Pages) -> Vec<String> {
     broken
 }
 
-/// Pages that are not in the table of contents, which mdBook passes over.
+/// Returns pages outside the table of contents, which mdBook skips.
 fn unlisted(pages: &Pages) -> Vec<&String> {
     let listed = |path: &str| pages["SUMMARY.md"].contains(&format!("]({path})"));
     let pages = pages
@@ -430,7 +429,7 @@ fn unlisted(pages: &Pages) -> Vec<&String> {
     pages.filter(|path| !listed(path)).collect()
 }
 
-/// The lines of a page that are no code, with their numbers.
+/// Returns a page's numbered lines outside code blocks.
 fn prose(text: &str) -> impl Iterator<Item = (usize, &str)> {
     let mut in_code = false;
     text.lines().enumerate().filter_map(move |(index, line)| {
@@ -440,12 +439,12 @@ fn prose(text: &str) -> impl Iterator<Item = (usize, &str)> {
     })
 }
 
-/// A line without what stands in backticks.
+/// Removes inline code from a line.
 fn without_code(line: &str) -> String {
     line.split('`').step_by(2).collect()
 }
 
-/// The headings of a page, as links name them: small letters, digits and dashes.
+/// Returns a page's anchors: lowercase letters, digits and dashes.
 fn headings(text: &str) -> BTreeSet<String> {
     let headings = prose(text).filter_map(|(_, line)| line.strip_prefix('#'));
     headings

@@ -1,5 +1,4 @@
-//! The page of a survey: all that was found is on it, nothing that a manifest says becomes markup, and no verdict says more than
-//! was seen.
+//! A survey lists every finding, escapes manifest text, and claims no more than it checked.
 
 #![expect(
     clippy::unwrap_used,
@@ -18,7 +17,7 @@ use serde_json::Value;
 use sha2::{Digest, Sha256};
 use shell::{Ran, typed};
 
-/// What a person sees who types this in the project's folder.
+/// Returns the output of a command in the project's directory.
 fn survey(args: &[&str]) -> Ran {
     let mut all = vec!["survey", "--no-config"];
     all.extend(args);
@@ -29,7 +28,7 @@ fn json(path: &str) -> Value {
     serde_json::from_str(&survey(&["--format", "json", path]).stdout).unwrap()
 }
 
-/// Asks a question of the page for browsers, which is parsed as XML.
+/// Parses the HTML page as XML and queries it.
 fn with_page<T>(html: &str, ask: impl FnOnce(&Document<'_>) -> T) -> T {
     let options = ParsingOptions {
         allow_dtd: true,
@@ -48,14 +47,14 @@ fn text_of(document: &Document<'_>) -> String {
     text.split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
-/// Everything that the page may be made of.
+/// The elements that the page can contain.
 const ELEMENTS: &[&str] = &[
     "a", "body", "code", "dd", "defs", "desc", "div", "dl", "dt", "h1", "h2", "h3", "head", "html",
     "li", "main", "marker", "meta", "nav", "p", "path", "rect", "section", "span", "style", "svg",
     "table", "tbody", "td", "text", "th", "thead", "title", "tr", "ul",
 ];
 
-/// Where a page loads something from, runs something, or would be led elsewhere.
+/// Constructs that load content, run code or redirect.
 fn dangers(document: &Document<'_>) -> Vec<String> {
     let mut dangers = Vec::new();
     for node in document.descendants().filter(Node::is_element) {
@@ -117,7 +116,7 @@ fn the_page_is_well_formed_and_needs_nothing_but_itself() {
 
 /// Of <https://www.w3.org/TR/CSP3/>: the style of a page is known by the SHA-256 of its text, in Base64.
 #[test]
-fn the_policy_lets_in_the_own_style_alone() {
+fn the_policy_allows_only_the_pages_own_style() {
     let html = survey(&["--format", "html", "fixtures/shop"]).stdout;
     let style = html.split_once("<style>").unwrap().1;
     let style = style.split_once("</style>").unwrap().0;
@@ -206,7 +205,7 @@ spec: {url: "https://user:topsecret@git.example/x?token=topsecret"}
 "#;
 
 #[test]
-fn what_a_manifest_says_is_never_markup_and_never_a_secret() {
+fn manifest_text_is_escaped_and_secrets_are_hidden() {
     let folder = tempfile::tempdir().unwrap();
     fs::write(folder.path().join("a.yaml"), HOSTILE).unwrap();
     let path = folder.path().to_str().unwrap();
@@ -239,7 +238,7 @@ fn what_a_manifest_says_is_never_markup_and_never_a_secret() {
 }
 
 #[test]
-fn nothing_is_called_fit_that_was_not_understood() {
+fn unchecked_input_is_never_called_fit() {
     let empty = tempfile::tempdir().unwrap();
     let notes = tempfile::tempdir().unwrap();
     fs::write(notes.path().join("notes.yaml"), "just: words\n").unwrap();
@@ -261,9 +260,9 @@ fn nothing_is_called_fit_that_was_not_understood() {
     assert!(unseen.contains("helm template"), "{unseen}");
 }
 
-/// One of each thing that a chapter wants to know, but for one.
+/// Evidence for every area except one.
 #[test]
-fn one_area_of_which_nothing_is_known_is_enough_for_doubt() {
+fn one_unknown_area_makes_the_verdict_uncertain() {
     let folder = tempfile::tempdir().unwrap();
     let configuration =
         "clusters:\n  - name: all\n    paths: ['**']\n    complete: true\n    managed: eks\n";
@@ -288,7 +287,7 @@ fn one_area_of_which_nothing_is_known_is_enough_for_doubt() {
     );
 }
 
-/// What nobody looks for is not found.
+/// A disabled rule cannot report anything.
 #[test]
 fn a_rule_that_is_switched_off_is_named() {
     let folder = tempfile::tempdir().unwrap();
@@ -347,7 +346,7 @@ fn a_large_graph_is_drawn_in_part_and_listed_whole() {
 
 /// The registry's images go through a controller whose own image comes from there.
 #[test]
-fn a_circle_is_drawn_as_one() {
+fn a_cycle_is_drawn() {
     let html = survey(&["--format", "html", "fixtures/platforms/kube-native"]).stdout;
     with_page(&html, |document| {
         let cycles = document.descendants().filter(|node| {
@@ -355,7 +354,7 @@ fn a_circle_is_drawn_as_one() {
             node.attribute("marker-end").is_some() && class.ends_with(" cycle")
         });
         assert_eq!(cycles.count(), 2);
-        // Each box says in words what its arrows say.
+        // Each box also describes its arrows in text.
         let boxes = document
             .descendants()
             .filter(|node| node.has_tag_name(("http://www.w3.org/2000/svg", "a")));
@@ -394,7 +393,7 @@ fn threads_change_nothing() {
 }
 
 #[test]
-fn a_page_goes_where_it_is_told() {
+fn a_page_is_written_to_the_given_path() {
     let folder = tempfile::tempdir().unwrap();
     let file = folder.path().join("survey.html");
     let ran = survey(&[

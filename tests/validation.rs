@@ -1,5 +1,5 @@
-//! What is refused, against Kubernetes' own validation. `oracle/validation/main.go` asked it about objects with one thing changed;
-//! `verdicts.tsv` is what it answered.
+//! Compares validation with Kubernetes on mutated objects. `oracle/validation/main.go` recorded its results in
+//! `verdicts.tsv`.
 
 #![expect(
     clippy::unwrap_used,
@@ -12,10 +12,10 @@ use serde_json::Value;
 
 const VERDICTS: &str = include_str!("oracle/validation/verdicts.tsv");
 
-/// The version of Kubernetes that was asked.
+/// The Kubernetes version of the recorded results.
 const MINOR: u8 = 34;
 
-/// Kinds and fields about which the validation is not all that the server does.
+/// Kinds and fields for which the server does more than this validation.
 const ARGUED: &[(&str, &str, &str)] = &[(
     "LimitRange",
     "metadata.name",

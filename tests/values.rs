@@ -1,11 +1,11 @@
-//! The small grammars of a manifest against the code that reads them in a cluster. `oracle/values/main.go` asked it;
-//! `verdicts.tsv` is what it answered.
+//! Compares value parsers with their Kubernetes counterparts. `oracle/values/main.go` recorded the results in
+//! `verdicts.tsv`.
 
 use seaworthy::value::{Grammar, Quantity, cron, duration};
 
 const VERDICTS: &str = include_str!("oracle/values/verdicts.tsv");
 
-/// The strings of a grammar, each with its verdict; an error is the first words of what is said of it.
+/// Returns a grammar's strings with their verdicts. Errors are truncated to their first words.
 fn rows(grammar: &str) -> Vec<(String, Result<&'static str, &'static str>)> {
     let lines = VERDICTS.lines().filter(|line| !line.starts_with('#'));
     let columns = lines.filter_map(|line| {
@@ -23,7 +23,7 @@ fn rows(grammar: &str) -> Vec<(String, Result<&'static str, &'static str>)> {
     rows
 }
 
-/// Fails with every string of which we say something else.
+/// Fails with a list of the strings on which we disagree.
 fn agree(grammar: &str, same: impl Fn(&str, Result<&str, &str>) -> Result<(), String>) {
     let rows = rows(grammar);
     let wrong: Vec<String> = rows
@@ -42,7 +42,7 @@ fn agree(grammar: &str, same: impl Fn(&str, Result<&str, &str>) -> Result<(), St
     );
 }
 
-/// An amount that is written in billionths, digit by digit: it may have more than fit anywhere.
+/// Parses an amount in billionths digit by digit, because it can overflow any integer.
 fn amount(nanos: &str) -> Quantity {
     let (sign, digits) = match nanos.strip_prefix('-') {
         Some(digits) => (-1, digits),
@@ -70,7 +70,7 @@ fn quantities() {
 fn schedules() {
     agree("cron", |text, verdict| {
         let ours = cron::fault(text);
-        // the API server asks for the field `timeZone` before it asks the reader of schedules
+        // The API server checks for `timeZone` before it parses the schedule.
         if ours.is_some() == (verdict.is_err() || text.contains("TZ")) {
             return Ok(());
         }
@@ -137,7 +137,7 @@ fn names() {
                 // refused as a required field, without words
                 (Some(_), Err("")) => true,
                 (Some(ours), Err(theirs)) => {
-                    // some validations join what they say by commas
+                    // Some validations join their errors with commas.
                     theirs
                         .split(['!', ','])
                         .any(|said| !said.is_empty() && is_same(ours, said))

@@ -1,4 +1,4 @@
-//! Real manifests, whole and damaged: what libyaml and granit say of them, we say.
+//! Compares our parser with libyaml and granit on real and mutated manifests.
 
 #[path = "oracle/events.rs"]
 mod events;
@@ -20,7 +20,7 @@ use events::{Event, Properties, of_documents};
 use random::Random;
 use seaworthy::yaml::{Document, Kind, Node, Scalar, Syntax, Tree};
 
-/// What libyaml accepts, but go-yaml refuses when it makes values of it, or what kubectl does before it asks.
+/// Errors that go-yaml's decoder or kubectl raises for input that libyaml accepts.
 const REFUSED_LATER: &[&str] = &[
     "invalid map key",
     "key is null",
@@ -55,7 +55,7 @@ fn manifests() -> Vec<(PathBuf, String)> {
         .collect()
 }
 
-/// `values.yaml`, `values-production.yaml`, or any file of a folder `ci`. Templates are no YAML.
+/// Matches `values.yaml`, `values-production.yaml` and any file in `ci`. Templates are not YAML.
 fn is_values_file(path: &Path) -> bool {
     let name = path.file_name().unwrap_or_default().to_string_lossy();
     let folder = path.parent().and_then(Path::file_name);
@@ -63,7 +63,7 @@ fn is_values_file(path: &Path) -> bool {
         || folder.is_some_and(|folder| folder == "ci")
 }
 
-/// What is wrong with our reading of `text`, by libyaml.
+/// Describes how our result for `text` differs from libyaml's.
 fn compare_with_libyaml(tree: &mut Tree, text: &str) -> Option<String> {
     tree.parse(text, Syntax::Yaml);
     let (expected, error) = libyaml::events(text);
@@ -119,7 +119,7 @@ fn libyaml_reads_the_same() {
     );
 }
 
-/// What granit cannot know: names of anchors, and whether the text ended without a line break.
+/// Removes details that granit lacks: anchor names and a missing final line break.
 fn without_names(events: &[Event]) -> Vec<Event> {
     let nameless = |properties: &Properties| Properties {
         anchor: properties.anchor.as_ref().map(|_| String::new()),
@@ -239,7 +239,7 @@ fn scalar_spans(node: Node<'_>, spans: &mut Vec<(usize, usize)>) {
     }
 }
 
-/// The plain scalars of all manifests, each once, but those that hold what would end them elsewhere.
+/// Returns the distinct plain scalars of all manifests, except those that depend on their context.
 fn plain_scalars() -> BTreeSet<String> {
     let mut tree = Tree::default();
     let mut scalars = BTreeSet::new();
@@ -259,7 +259,7 @@ fn plain_scalars() -> BTreeSet<String> {
     scalars
 }
 
-/// What `sigs.k8s.io/yaml` makes of each scalar in a list; none where Go or its packages are absent.
+/// Resolves each scalar with `sigs.k8s.io/yaml`; `None` if Go or its packages are missing.
 #[expect(clippy::print_stderr, reason = "a test that is skipped says so")]
 fn ask_go(scalars: &BTreeSet<String>) -> Option<String> {
     let mut input = tempfile::tempfile().ok()?;
@@ -328,7 +328,7 @@ fn go_yaml_resolves_the_same() {
     );
 }
 
-/// What is put into a text.
+/// The fragments that mutations insert.
 const INSERTS: &[&str] = &[
     " ", "\n", ":", "-", "#", "'", "\"", "|", ">", "[", "]", "{", "}", ",", "&a ", "*a", "? ",
     "\t", "  ", "- ", ": ", " #c", "\n\n", "\r\n", "\r", "---\n", "\\", "%", "@", "é", "...\n",
@@ -368,7 +368,7 @@ fn damage(text: &str, random: &mut Random) -> String {
     text
 }
 
-/// Whether go-yaml and libyaml may well disagree: the test suite has the cases, and there we are with go-yaml.
+/// Whether go-yaml and libyaml might disagree. The test suite covers these cases, and we follow go-yaml.
 fn disputed(text: &str) -> bool {
     let flow = text.contains(['[', ']', '{']);
     let in_flow = ["?", "!", ":,", ":]", ":}", ":[", ":{"];
@@ -378,7 +378,7 @@ fn disputed(text: &str) -> bool {
         || flow && in_flow.iter().any(|sign| text.contains(sign))
 }
 
-/// How many damaged texts are read: an optimised build takes as long for ten times as many.
+/// The number of mutated texts. Optimized builds run ten times as many.
 const DAMAGED: usize = if cfg!(debug_assertions) {
     10_000
 } else {
@@ -386,7 +386,7 @@ const DAMAGED: usize = if cfg!(debug_assertions) {
 };
 
 #[test]
-fn damaged_manifests_are_judged_alike() {
+fn mutated_manifests_get_the_same_verdict() {
     let manifests: Vec<String> = manifests()
         .into_iter()
         .map(|(_, text)| text)

@@ -1,4 +1,4 @@
-//! What is said about broken documents: the exact place, the words of kubectl, and the likely cause.
+//! Syntax errors: their exact location, kubectl's message and the likely cause.
 
 use seaworthy::span::Span;
 use seaworthy::yaml::{Document, Error, Node, Syntax, Tree};
@@ -229,7 +229,7 @@ fn neighbours_are_read() {
 }
 
 #[test]
-fn what_is_certain_is_kept() {
+fn certain_content_is_kept() {
     let text = "metadata:\n  name: web\n  labels: {app: web}\nspec:\n  a: 1\n b: 2\nlost: true\n";
     let mut tree = Tree::default();
     tree.parse(text, Syntax::Yaml);

@@ -105,7 +105,7 @@ fn all_cases() {
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
-/// What makes the most of two bytes: a key and its value, a document, a note, an error.
+/// The densest two-byte inputs: a key with its value, a document, a note, an error.
 const DENSE: &[(&str, &str, &str)] = &[
     ("[", "a,", "]"),
     ("{", "a,", "}"),

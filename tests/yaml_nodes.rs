@@ -1,4 +1,4 @@
-//! The view of a tree: what Kubernetes reads, and where it stands.
+//! Node accessors: the values that Kubernetes reads, and their spans.
 
 use seaworthy::yaml::{Document, Kind, Node, Scalar, Style, Syntax, Tree};
 use serde_json::Value;
@@ -47,7 +47,7 @@ fn read(text: &str, syntax: Syntax) -> Option<Value> {
     document.root().map(json)
 }
 
-/// What `sigs.k8s.io/yaml` makes of scalars, as values and as keys (see `oracle/go-yaml/main.go`).
+/// Compares scalars as values and keys with `sigs.k8s.io/yaml` (see `oracle/go-yaml/main.go`).
 const SCALARS: &str = include_str!("oracle/go-yaml/scalars.tsv");
 
 #[test]
@@ -92,7 +92,7 @@ fn integral(value: Value) -> Value {
 }
 
 #[test]
-fn merges_come_in_where_they_stand() {
+fn merges_apply_at_their_position() {
     // the answers of sigs.k8s.io/yaml v1.6.0
     let cases = [
         ("{<<: {a: 1, b: 1}, a: 2}", r#"{"a":2,"b":1}"#),
@@ -170,7 +170,7 @@ fn keys_are_compared_as_strings() {
 }
 
 #[test]
-fn merged_keys_are_no_duplicates() {
+fn merged_keys_are_not_duplicates() {
     let text = "a: &a {x: 1}\nb: {<<: *a, <<: *a, x: 2}\n";
     let mut tree = Tree::default();
     tree.parse(text, Syntax::Yaml);
@@ -296,7 +296,7 @@ fn documents_and_comments() {
 }
 
 #[test]
-fn every_line_end_is_one() {
+fn all_line_endings_are_recognised() {
     let unix = "# c\na:\n  b: one\n    two\nc: |\n  x\n\n  y\nd: \"e\\\n  f\n\n  g\"\n";
     let expected = with_root(unix, json);
     for line_end in ["\r\n", "\r", "\u{85}"] {
@@ -347,7 +347,7 @@ fn json_by_its_own_rules() {
 }
 
 #[test]
-fn yaml_that_begins_like_json_may_be_json() {
+fn yaml_that_begins_like_json_can_be_json() {
     let text = "{\"a\": \"\\/\"}\n{\"b\": 1}\n---\n{\"c\": \"\\ud83d\\ude00\"}\n---\n{d: e}\n";
     let mut tree = Tree::default();
     tree.parse(text, Syntax::Yaml);
@@ -422,7 +422,7 @@ fn a_quoted_key_in_braces_needs_no_colon() {
     assert_eq!(root.get("c").and_then(Node::as_i64), Some(1));
 }
 
-/// What is broken has as many entries as it says.
+/// A broken node's length matches its entries.
 #[test]
 fn a_second_tag_adds_no_entry() {
     for text in ["r: {a: !x !y 1}", "r: {a: 1, !x !y b", "r: [{!x !y a: 1}]"] {

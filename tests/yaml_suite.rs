@@ -1,4 +1,4 @@
-//! The YAML test suite: every verdict and every tree, but where Kubernetes differs from the specification.
+//! Checks every verdict and tree of the YAML test suite, except where Kubernetes differs from the specification.
 
 #[path = "oracle/events.rs"]
 mod events;
@@ -14,11 +14,11 @@ use seaworthy::yaml::{Syntax, Tree};
 struct Case {
     id: String,
     yaml: String,
-    /// The events; none when the text is no YAML.
+    /// The events; `None` for invalid YAML.
     tree: Option<Vec<String>>,
 }
 
-/// The cases of one file. A later one inherits what it does not say from the one before.
+/// The cases of one file. Each inherits unset fields from the previous case.
 fn cases(path: &Path) -> Vec<Case> {
     let name = path
         .file_stem()
@@ -61,7 +61,7 @@ fn cases(path: &Path) -> Vec<Case> {
     cases
 }
 
-/// The text without the marks for what cannot be seen.
+/// Replaces the markers for invisible characters.
 fn plain(marked: &str) -> String {
     let text = marked
         .replace('␣', " ")
@@ -147,7 +147,7 @@ const REFUSED: &[(&str, &[&str])] = &[
     ("a comma after a tag belongs to the tag", &["WZ62"]),
 ];
 
-/// Cases that are no YAML by the specification, but go-yaml accepts them, and so do we.
+/// Invalid cases that go-yaml accepts, and so do we.
 const ACCEPTED: &[(&str, &[&str])] = &[
     (r"the escape `\'`", &["HRE5"]),
     ("a comma after a tag belongs to the tag", &["U99R"]),
@@ -168,7 +168,7 @@ const ACCEPTED: &[(&str, &[&str])] = &[
     ("`#` right after a version number", &["MUS6-00"]),
 ];
 
-/// Cases of which go-yaml makes something else, and so do we.
+/// Cases that go-yaml reads differently, and so do we.
 const OTHERWISE: &[(&str, &[&str])] = &[
     ("a `:` before a comma belongs to the word", &["4ABK"]),
     (
@@ -236,10 +236,10 @@ fn specification() {
     );
 }
 
-/// What go-yaml v2 says of each case: `ok`, or its error (see `oracle/go-yaml/main.go`).
+/// go-yaml v2's verdict for each case: `ok` or its error (see `oracle/go-yaml/main.go`).
 const GO_YAML: &str = include_str!("oracle/go-yaml/suite.tsv");
 
-/// Cases of which go-yaml says something else than we do, and why.
+/// Cases in which we differ from go-yaml, with the reason.
 const OTHER_WORDS: &[(&str, &[&str])] = &[
     (
         "a document that begins with `{` or blanks and `{` is read as JSON first, as kubectl does",

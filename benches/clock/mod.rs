@@ -1,8 +1,8 @@
-//! CPU time of this process, which a busy machine does not lengthen as it does time on the wall.
+//! Measures process CPU time, which machine load does not inflate.
 
 use std::time::Duration;
 
-/// What `work` costs, over all threads.
+/// Returns the CPU time of `work` across all threads.
 pub(crate) fn cpu(work: impl FnOnce()) -> Duration {
     let before = spent();
     work();
@@ -17,7 +17,7 @@ fn spent() -> Duration {
     Duration::new(spent.tv_sec as u64, spent.tv_nsec as u32)
 }
 
-/// Elsewhere time on the wall has to do.
+/// Other platforms fall back to wall time.
 #[cfg(not(unix))]
 fn spent() -> Duration {
     use std::sync::OnceLock;

@@ -1,4 +1,4 @@
-//! Duplicate keys are those that a comparison of each key with each other finds.
+//! The duplicate keys match those from a pairwise comparison.
 
 #![no_main]
 

@@ -1,4 +1,4 @@
-//! Spans are inside the text, on characters, and nested; what is read twice is the same.
+//! Spans are nested, in bounds and on character boundaries. Parsing is deterministic.
 
 #![no_main]
 

@@ -1,4 +1,4 @@
-//! Every scalar can be decoded and resolved, and its bytes alone say the same again.
+//! Every scalar can be decoded and resolved, and reparsing its span gives the same value.
 
 #![no_main]
 

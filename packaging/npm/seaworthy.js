@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// Runs the program of this platform, and ends as it ends.
+// Runs the binary for this platform and passes on its exit status.
 "use strict";
 
 const { spawnSync } = require("node:child_process");

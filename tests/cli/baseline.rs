@@ -1,4 +1,4 @@
-//! Findings of old do not count until what they are about changes.
+//! Baseline findings are suppressed until their subject changes.
 
 use std::fs;
 use std::path::Path;
@@ -25,7 +25,7 @@ spec:
 ";
 const SELECTED: &str = "host-pid,image-tag-mutable,memory-limit-missing";
 
-/// A folder with these files, all of whose findings are known.
+/// Creates a directory with these files and records a baseline.
 fn known(files: &[(&str, &str)]) -> TempDir {
     let disk = folder(files);
     seaworthy()
@@ -37,7 +37,7 @@ fn known(files: &[(&str, &str)]) -> TempDir {
     disk
 }
 
-/// What is new in the folder, one word of rule and object each, and what no longer occurs.
+/// Returns the new and the stale findings, each as rule and object.
 fn left(disk: &TempDir) -> (Vec<String>, Vec<String>) {
     let ran = seaworthy()
         .inside(disk)
@@ -67,7 +67,7 @@ fn left(disk: &TempDir) -> (Vec<String>, Vec<String>) {
     (new, gone.collect())
 }
 
-/// Edits the Deployment after its findings were put aside, and compares what is new and what no longer occurs.
+/// Edits the Deployment after recording a baseline, and compares the new and stale findings.
 fn edited(what: &str, edit: impl Fn(&str) -> String, new: &[&str], gone: &[&str]) {
     let disk = known(&[("web.yaml", DEPLOYMENT)]);
     let text = edit(DEPLOYMENT);
@@ -93,7 +93,7 @@ const ALL: [&str; 5] = [
 ];
 
 #[test]
-fn form_is_nothing_new() {
+fn reformatting_adds_no_findings() {
     edited(
         "lines before",
         |text| format!("# words\n---\n{text}"),
@@ -132,7 +132,7 @@ fn form_is_nothing_new() {
 }
 
 #[test]
-fn what_a_finding_is_about_is_new_when_it_changes() {
+fn a_finding_is_new_when_its_subject_changes() {
     let value = |text: &str| text.replace("web:latest", "web:stable");
     edited(
         "another value",
@@ -193,7 +193,7 @@ fn a_file_that_is_moved_keeps_its_findings() {
 }
 
 #[test]
-fn a_file_that_is_gone_is_reported_and_one_that_was_not_asked_for_is_not() {
+fn deleted_files_are_stale_but_unchecked_files_are_not() {
     let other = DEPLOYMENT.replace("name: web, ", "name: other, ");
     let disk = known(&[("web.yaml", DEPLOYMENT), ("other.yaml", &other)]);
     let baseline = [
@@ -221,7 +221,7 @@ fn a_file_that_is_gone_is_reported_and_one_that_was_not_asked_for_is_not() {
 }
 
 #[test]
-fn what_a_run_does_not_ask_for_stays_known() {
+fn entries_outside_the_run_are_kept() {
     let other = DEPLOYMENT.replace("name: web, ", "name: other, ");
     let disk = known(&[("web.yaml", DEPLOYMENT), ("other.yaml", &other)]);
     let file = disk.path().join("seaworthy-baseline.json");
@@ -253,7 +253,7 @@ fn what_a_run_does_not_ask_for_stays_known() {
 }
 
 #[test]
-fn the_file_counts_where_it_was_written_without_a_word() {
+fn the_default_baseline_applies_automatically() {
     let disk = known(&[("apps/web.yaml", DEPLOYMENT), (".git/HEAD", "")]);
     let check = |folder: &str, args: &[&str]| {
         let typed = seaworthy().inside(disk.path().join(folder));
@@ -278,7 +278,7 @@ fn the_file_counts_where_it_was_written_without_a_word() {
 }
 
 #[test]
-fn the_configuration_names_the_file_from_its_own_folder() {
+fn the_configured_path_is_relative_to_the_configuration() {
     let disk = known(&[("web.yaml", DEPLOYMENT), ("apps/sound.yaml", crate::SOUND)]);
     fs::write(
         disk.path().join("seaworthy.yaml"),
@@ -299,7 +299,7 @@ fn the_configuration_names_the_file_from_its_own_folder() {
 }
 
 #[test]
-fn one_line_a_finding_and_nothing_secret() {
+fn one_line_per_finding_and_no_secrets() {
     let secret = "apiVersion: v1\nkind: Secret\nmetadata: {name: db}\nstringData:\n  password: gherkin-and-custard-77\n";
     let disk = folder(&[("secret.yaml", secret), ("web.yaml", DEPLOYMENT)]);
     let write = || {
@@ -324,7 +324,7 @@ fn one_line_a_finding_and_nothing_secret() {
 }
 
 #[test]
-fn what_is_no_baseline_is_shown_with_its_place() {
+fn an_invalid_baseline_is_reported_with_its_location() {
     let cases = [
         (
             "{\"version\": 2, \"findings\": []}",

@@ -1,4 +1,4 @@
-//! How a report is written, and where.
+//! Output formats and destinations.
 
 use std::fs;
 
@@ -6,7 +6,7 @@ use serde_json::Value;
 
 use crate::{folder, seaworthy};
 
-/// One character of three bytes, one of two, one of four, before what is found.
+/// Has characters of three, two and four bytes before the finding.
 const WIDE: &str = "apiVersion: v1\r\nkind: Pod\r\nmetadata: {name: web}\r\nspec: {hostname: \"w\u{e9}b\u{1f6a2}\u{2192}\", hostPID: true, containers: [{name: web, image: 'web:1.0'}]}\r\n";
 
 /// The column of `true` in the fourth line of [`WIDE`], in characters and in UTF-16 code units.
@@ -77,7 +77,7 @@ fn sarif_has_the_fingerprint_of_github() {
     assert!(fingerprints["seaworthy/v1"].is_string());
 }
 
-/// A hash of few unknown characters is as good as the characters.
+/// A hash of a few unknown characters can be reversed.
 #[test]
 fn sarif_has_no_hash_of_a_secret() {
     let secret = "apiVersion: v1\nkind: Secret\nmetadata: {name: a, name: a}\nstringData: {password: hunter2}\n";
@@ -167,7 +167,7 @@ fn reports_go_to_files_and_to_standard_output() {
 }
 
 #[test]
-fn without_standard_output_nothing_is_said() {
+fn file_output_leaves_standard_output_empty() {
     let out = folder(&[]);
     let file = out.path().join("out.json").display().to_string();
     let ran = seaworthy()
@@ -201,7 +201,7 @@ fn colours_follow_flag_and_environment() {
 }
 
 #[test]
-fn advice_is_counted_and_shown_on_request() {
+fn info_is_counted_and_shown_on_request() {
     let check = |flags: &[&str]| {
         seaworthy()
             .check([
@@ -246,7 +246,7 @@ fn quiet_writes_findings_only() {
 }
 
 #[test]
-fn a_format_is_not_taken_for_a_file() {
+fn a_format_name_is_not_treated_as_a_file() {
     seaworthy()
         .check(["--output", "markdown", "fixtures/shop"])
         .run()

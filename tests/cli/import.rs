@@ -1,4 +1,4 @@
-//! The configurations of other linters, and a first one of seaworthy's own.
+//! The `import` and `init` commands.
 
 use std::fs;
 use std::path::Path;
@@ -9,7 +9,7 @@ use seaworthy::rule::embedded;
 use crate::shell::Ran;
 use crate::{SOUND, folder, seaworthy};
 
-/// What an import of these files writes and says; what it writes is a configuration without mistakes.
+/// Imports these files, checks that the result is valid, and returns the output.
 fn import(files: &[(&str, &str)], args: &[&str]) -> Ran {
     let disk = folder(files);
     let ran = seaworthy()
@@ -23,7 +23,7 @@ fn import(files: &[(&str, &str)], args: &[&str]) -> Ran {
     let mut rules = embedded::all().unwrap();
     read.apply(&mut rules)
         .unwrap_or_else(|error| panic!("{}\n{error}", ran.stdout));
-    // What has no counterpart stands in both.
+    // Unconverted settings appear in both outputs.
     for line in ran.stderr.lines() {
         let words = line.strip_prefix("not converted: ").unwrap();
         ran.says(&format!("\n# - {words}\n"));
@@ -64,7 +64,7 @@ fn kube_linter() {
         .complains(".kube-linter.yaml:7: `~/x` is outside the project")
         .complains(".kube-linter.yaml:7: `../y` is outside the project")
         .complains(".kube-linter.yaml:9: custom check `team` (template `required-label`)");
-    // All that it knows is more than what runs by default.
+    // All checks include more than the default checks.
     let all = import(
         &[(
             "kl.yml",
@@ -280,9 +280,9 @@ fn kubeconform() {
     assert_eq!(lines(&ran), expected);
 }
 
-/// What five projects say, in other words.
+/// Paraphrased from five real projects.
 #[test]
-fn as_projects_write_them() {
+fn typical_project_configurations() {
     let chart = "# Sizing is up to who installs it.\nchecks:\n  exclude:\n    # see the values\n    - unset-cpu-requirements\n    - unset-memory-requirements\n    - \"no-read-only-root-fs\"\n    - liveness-port\n";
     let ran = import(&[(".kube-linter.yaml", chart)], &[]);
     assert_eq!(ran.stderr, "");
@@ -326,7 +326,7 @@ fn as_projects_write_them() {
 }
 
 #[test]
-fn several_files_make_one_configuration_and_nothing_is_written_over() {
+fn several_files_are_merged_and_nothing_is_overwritten() {
     let files = [
         (".trivyignore", "KSV017\n"),
         ("polaris.yaml", "checks: {hostPIDSet: warning}\n"),
@@ -356,7 +356,7 @@ fn several_files_make_one_configuration_and_nothing_is_written_over() {
 }
 
 #[test]
-fn what_cannot_be_imported() {
+fn invalid_imports_are_rejected() {
     let disk = folder(&[
         ("a.yaml", SOUND),
         ("broken.yaml", "a: [\n"),
@@ -438,7 +438,7 @@ fn a_first_configuration() {
 }
 
 #[test]
-fn init_says_once_what_is_true_of_many() {
+fn init_groups_repeated_notes() {
     let overlay = "resources: [../../apps/a.yaml]\nimages: [{name: a, newTag: b}]\n";
     let disk = folder(&[
         ("apps/a.yaml", SOUND),
@@ -451,7 +451,7 @@ fn init_says_once_what_is_true_of_many() {
         .complains("found overlays/prod, and 2 more like it: kustomization: ");
 }
 
-/// What stands in the repositories of a driver, a railway's platform, a homelab and an observability stack, in other words.
+/// Paraphrased from a driver, a railway platform, a homelab and an observability stack.
 #[test]
 fn configurations_that_are_in_use() {
     let driver = "# The driver needs the devices of its node.\nchecks:\n  exclude:\n    - privileged-container\n    - privilege-escalation-container\n    - startup-port\n    - unset-cpu-requirements\n";

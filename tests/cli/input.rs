@@ -1,10 +1,10 @@
-//! What is read, and that the way it is named or read does not change what is found.
+//! Input handling. Findings do not depend on how an input is named or read.
 
 use std::fs;
 
 use crate::{SOUND, folder, seaworthy};
 
-/// A Pod of which `host-pid` speaks.
+/// A Pod that violates `host-pid`.
 const POD: &str = "apiVersion: v1\nkind: Pod\nmetadata: {name: web}\nspec: {hostPID: true, containers: [{name: web, image: 'web:1.0'}]}\n";
 
 #[test]
@@ -88,7 +88,7 @@ fn a_patch_is_not_an_object() {
 }
 
 #[test]
-fn a_template_of_ytt_is_one_by_its_comments_not_by_its_scripts() {
+fn ytt_templates_are_recognised_by_comments_only() {
     let template = POD.replace("name: web}\n", "name: web} #@ data.values.name\n");
     let script = format!(
         "{POD}---\napiVersion: v1\nkind: ConfigMap\nmetadata: {{name: mail}}\ndata:\n  user.sh: |\n    tr '#@ ' '___'\n"
@@ -102,7 +102,7 @@ fn a_template_of_ytt_is_one_by_its_comments_not_by_its_scripts() {
 }
 
 #[test]
-fn what_is_to_be_rendered_is_counted_and_no_error() {
+fn templates_are_counted_and_are_not_errors() {
     let folder = folder(&[
         (
             "helmfile.d/web.yaml",
@@ -125,7 +125,7 @@ fn what_is_to_be_rendered_is_counted_and_no_error() {
 }
 
 #[test]
-fn the_sound_is_linted_beside_the_broken() {
+fn valid_input_is_checked_next_to_broken_input() {
     let ran = seaworthy()
         .check(["--format", "concise", "fixtures/broken"])
         .run();
@@ -182,7 +182,7 @@ fn the_order_and_number_of_the_paths_does_not_matter() {
 }
 
 #[test]
-fn the_folder_one_stands_in_is_the_default() {
+fn the_current_directory_is_the_default() {
     let ran = seaworthy()
         .inside("fixtures/shop")
         .check(["--format", "concise"])
@@ -191,7 +191,7 @@ fn the_folder_one_stands_in_is_the_default() {
 }
 
 #[test]
-fn excluded_files_are_passed_over() {
+fn excluded_files_are_skipped() {
     let disk = folder(&[
         ("pod.yaml", POD),
         ("old/pod.yaml", POD),
@@ -303,7 +303,7 @@ fn names_and_texts_never_reach_a_terminal_raw() {
     }
 }
 
-/// Takes out what the program itself paints: `ESC [ … m` with digits and semicolons.
+/// Removes the program's own color codes: `ESC [ … m` with digits and semicolons.
 fn without_colors(text: &str) -> String {
     let mut plain = String::new();
     let mut parts = text.split("\u{1b}[");

@@ -1,4 +1,4 @@
-//! The program as its users meet it: arguments in; text and an exit code out.
+//! End-to-end tests of the command line: arguments, output and exit codes.
 
 #![expect(
     clippy::unwrap_used,
@@ -34,11 +34,11 @@ use serde_json::Value;
 use shell::{Ran, Typed, typed};
 use tempfile::TempDir;
 
-/// A ConfigMap, of which nothing is wrong.
+/// A ConfigMap without findings.
 const SOUND: &str =
     "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: settings}\ndata: {currency: EUR}\n";
 
-/// A folder of its own with these files in it.
+/// Creates a temporary directory with these files.
 fn folder(files: &[(&str, &str)]) -> TempDir {
     let folder = tempfile::tempdir().unwrap();
     for (name, text) in files {
@@ -49,13 +49,13 @@ fn folder(files: &[(&str, &str)]) -> TempDir {
     folder
 }
 
-/// `seaworthy`, in the project's folder.
+/// `seaworthy`, in the project's directory.
 fn seaworthy() -> Typed {
     typed(env!("CARGO_BIN_EXE_seaworthy"))
 }
 
 impl Typed {
-    /// `check` with these words.
+    /// Runs `check` with these arguments.
     fn check<const N: usize>(self, args: [&str; N]) -> Self {
         self.args(["check"]).args(args)
     }
@@ -81,7 +81,7 @@ impl Ran {
         self
     }
 
-    /// Checks that standard output holds these words.
+    /// Asserts that standard output contains this text.
     #[track_caller]
     fn says(&self, words: &str) -> &Self {
         assert!(
@@ -92,7 +92,7 @@ impl Ran {
         self
     }
 
-    /// Checks that standard output does not hold these words.
+    /// Asserts that standard output does not contain this text.
     #[track_caller]
     fn keeps_quiet_about(&self, words: &str) -> &Self {
         assert!(
@@ -103,7 +103,7 @@ impl Ran {
         self
     }
 
-    /// Checks that standard error holds these words.
+    /// Asserts that standard error contains this text.
     #[track_caller]
     fn complains(&self, words: &str) -> &Self {
         assert!(
@@ -121,7 +121,7 @@ impl Ran {
             .unwrap_or_else(|error| panic!("{error}:\n{}{}", self.stdout, self.stderr))
     }
 
-    /// The ids of the findings of a JSON report, in its order, each once in a row.
+    /// Returns the rule IDs of a JSON report in order, without consecutive duplicates.
     #[track_caller]
     fn rules_found(&self) -> Vec<String> {
         let report = self.json();

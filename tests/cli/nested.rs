@@ -1,4 +1,4 @@
-//! Configurations of sub-trees.
+//! Configuration files in subdirectories.
 
 use crate::folder;
 use crate::seaworthy;
@@ -22,7 +22,7 @@ fn check(files: &[(&str, &str)], args: &[&str]) -> Ran {
     typed.args(args.iter().copied()).run()
 }
 
-/// `path severity rule` of what is found.
+/// Returns `path severity rule` for each finding.
 fn found(files: &[(&str, &str)], args: &[&str]) -> Vec<String> {
     let ran = check(files, args);
     assert!(ran.code != Some(2), "{}", ran.stderr);
@@ -40,7 +40,7 @@ const ROOT: (&str, &str) = (
 );
 
 #[test]
-fn the_nearest_configuration_governs_a_file_and_stands_alone() {
+fn only_the_nearest_configuration_applies() {
     let alone = ("apps/seaworthy.yaml", "select: [host-pid]\n");
     assert_eq!(
         found(&[ROOT, alone], &[]),
@@ -64,7 +64,7 @@ fn the_nearest_configuration_governs_a_file_and_stands_alone() {
 }
 
 #[test]
-fn one_that_extends_builds_upon_it() {
+fn extends_inherits_the_parent_configuration() {
     let more = (
         "apps/seaworthy.yaml",
         "extends: ../seaworthy.yaml\nrules: {host-pid: info}\n",
@@ -85,7 +85,7 @@ fn one_that_extends_builds_upon_it() {
 }
 
 #[test]
-fn it_is_found_from_what_is_linted_upwards() {
+fn configuration_is_found_in_parent_directories() {
     let own = (
         "apps/seaworthy.yaml",
         "select: [host-pid]\nfail-on: never\n",
@@ -96,7 +96,7 @@ fn it_is_found_from_what_is_linted_upwards() {
     );
     check(&[ROOT, own], &["apps/web"]).exits(0);
     check(&[ROOT, own], &["apps/web/pod.yaml"]).exits(0);
-    // The one of the run says what fails.
+    // The run's configuration sets the failure threshold.
     check(&[ROOT, own], &["apps/web", "base"]).exits(1);
     assert_eq!(
         found(&[ROOT, own], &["apps/web/pod.yaml", "base"]),
@@ -108,7 +108,7 @@ fn it_is_found_from_what_is_linted_upwards() {
 }
 
 #[test]
-fn what_it_passes_over_is_seen_from_its_folder() {
+fn excludes_are_relative_to_their_configuration() {
     let own = (
         "apps/seaworthy.yaml",
         "select: [host-pid]\nexclude: [web]\n",
@@ -139,7 +139,7 @@ fn parameters_overrides_and_versions_are_its_own() {
         found(&files, &[]),
         ["apps/pod.yaml error image-registry-not-allowed"]
     );
-    // Without a word of its own the rule has the values it came with.
+    // Without its own setting, the rule uses its defaults.
     let files = [
         ("seaworthy.yaml", &*own.replace("overrides", "#")),
         (
@@ -154,7 +154,7 @@ fn parameters_overrides_and_versions_are_its_own() {
 }
 
 #[test]
-fn an_override_that_is_inherited_has_its_use_anywhere() {
+fn an_inherited_override_counts_as_used_anywhere() {
     let root = (
         "seaworthy.yaml",
         "select: [host-pid, suppression-ineffective]\noverrides:\n  - paths: [apps/web]\n    ignore: [{rules: [host-pid], reason: a}]\n",
@@ -170,7 +170,7 @@ fn an_override_that_is_inherited_has_its_use_anywhere() {
 }
 
 #[test]
-fn mistakes_of_it_are_mistakes() {
+fn errors_in_nested_configuration_are_reported() {
     check(&[ROOT, ("apps/seaworthy.yaml", "selcet: []\n")], &[])
         .exits(2)
         .complains("apps/seaworthy.yaml:1:1")
@@ -194,7 +194,7 @@ fn mistakes_of_it_are_mistakes() {
 }
 
 #[test]
-fn a_named_configuration_governs_everything() {
+fn an_explicit_configuration_applies_to_everything() {
     let own = ("apps/seaworthy.yaml", "nonsense: true\n");
     assert_eq!(
         found(&[ROOT, own], &["--no-config", "--config", "seaworthy.yaml"]).len(),

@@ -1,4 +1,4 @@
-//! What is different for some files and objects.
+//! Overrides for specific files and objects.
 
 use crate::shell::Ran;
 use crate::{folder, seaworthy};
@@ -12,7 +12,7 @@ fn pod(name: &str, namespace: &str, label: &str) -> String {
     )
 }
 
-/// What is said of two pods, in `own/` and `vendor/`, with these overrides.
+/// Checks two pods, in `own/` and `vendor/`, with these overrides.
 fn run(overrides: &str, more: &[&str]) -> Ran {
     let configuration = format!("overrides:\n{overrides}");
     let disk = folder(&[
@@ -28,7 +28,7 @@ fn run(overrides: &str, more: &[&str]) -> Ran {
         .run()
 }
 
-/// `file:line severity` of what is found.
+/// Returns `file:line severity` for each finding.
 fn found(overrides: &str) -> Vec<String> {
     let ran = run(overrides, &["--quiet", "--format", "concise"]);
     let line = |line: &str| {
@@ -52,7 +52,7 @@ const VENDOR: [&str; 3] = [
 ];
 
 #[test]
-fn every_way_to_say_where() {
+fn every_override_condition() {
     assert_eq!(found(" []\n"), [OWN, VENDOR].concat());
     for place in [
         "paths: [vendor/**]",
@@ -85,7 +85,7 @@ fn a_container_is_not_its_pod() {
 }
 
 #[test]
-fn the_later_override_counts_and_a_case_before_its_rule() {
+fn later_overrides_and_cases_take_precedence() {
     let levels = "  - paths: [vendor/**]\n    rules: {security: warning, host-pid: error}\n  - name: agent\n    container: exporter\n    rules: {privileged-container: error}\n";
     assert_eq!(
         found(levels),
@@ -101,7 +101,7 @@ fn the_later_override_counts_and_a_case_before_its_rule() {
 }
 
 #[test]
-fn what_is_ignored_is_suppressed_with_its_reason_and_place() {
+fn ignored_findings_keep_their_reason_and_location() {
     let ignore = "  - paths: [vendor/**]\n    ignore:\n      - rules: [host-pid, privileged-container]\n        reason: not ours\n        until: 9999-12-31\n";
     assert_eq!(found(ignore), OWN);
     run(ignore, &[])
@@ -122,7 +122,7 @@ fn what_is_ignored_is_suppressed_with_its_reason_and_place() {
 }
 
 #[test]
-fn what_silences_nothing_is_found_in_the_configuration() {
+fn ineffective_ignore_entries_are_reported() {
     let cases = [
         (
             "rules: [host-pdi], reason: a",
@@ -142,17 +142,17 @@ fn what_silences_nothing_is_found_in_the_configuration() {
         let select = ["--select", "host-ipc"];
         run(&ignore, &select).exits(1).says(message);
     }
-    // Of one folder nobody knows what the others need.
+    // Checking one directory cannot show that an entry is unused.
     let ignore = "  - name: agent\n    ignore: [{rules: [host-pid], reason: a}]\n";
     run(ignore, &[]).keeps_quiet_about("suppression-ineffective");
     run(ignore, &["own"]).keeps_quiet_about("suppression-ineffective");
-    // Nor of a rule that did not run.
+    // Neither can a run without the rule.
     let ignore = "  - name: agent\n    ignore: [{rules: [image-tag-mutable], reason: a}]\n";
     run(ignore, &[]).keeps_quiet_about("suppression-ineffective");
 }
 
 #[test]
-fn parameters_are_others_where_an_override_holds() {
+fn overrides_change_parameters() {
     let allowed = |list: &str| format!("image-registry-not-allowed: {{allowed: [{list}]}}");
     let configuration = format!(
         "rules: {{{}}}\noverrides:\n  - paths: [vendor]\n    rules: {{{}}}\n  - paths: [vendor]\n    container: exporter\n    rules: {{{}}}\n",
@@ -176,7 +176,7 @@ fn parameters_are_others_where_an_override_holds() {
 }
 
 #[test]
-fn words_of_overrides_are_looked_at() {
+fn names_in_overrides_are_validated() {
     let ran = run("  - name: a\n    rules: {host-pdi: off}\n", &[]);
     ran.exits(2)
         .complains("unknown rule, case, group or profile `host-pdi`")
@@ -188,7 +188,7 @@ fn words_of_overrides_are_looked_at() {
 }
 
 #[test]
-fn registries_are_those_that_images_may_come_from() {
+fn registries_lists_the_allowed_image_sources() {
     let disk = folder(&[
         ("seaworthy.yaml", "registries: [ghcr.io]\n"),
         (
@@ -220,7 +220,7 @@ fn registries_are_those_that_images_may_come_from() {
 
 /// `helm template … | seaworthy check -`: nothing there can be annotated, and no file has a name.
 #[test]
-fn what_somebody_else_rendered_is_argued_with_by_its_labels() {
+fn piped_output_is_overridden_by_label() {
     let chart = "labels: {app: ag*}";
     for (place, code) in [
         (chart, 0),

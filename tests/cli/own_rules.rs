@@ -1,4 +1,4 @@
-//! Rules of the user's own: read, tried, asked, explained and silenced like those that come with seaworthy.
+//! Custom rules are loaded, tested, run, explained and suppressed like built-in rules.
 
 use std::fs;
 use std::path::Path;
@@ -64,7 +64,7 @@ const FOUND: &str =
     "deploy/settings.yaml:3:1: warning acme-team-missing ConfigMap `settings` names no team";
 
 #[test]
-fn the_configuration_names_their_folder_as_seen_from_itself() {
+fn the_configured_directory_is_relative_to_the_configuration() {
     let project = project(CONFIGURATION);
     check(&project, ["deploy"]).exits(0).says(FOUND);
     let below = project.path().join("deploy");
@@ -74,7 +74,7 @@ fn the_configuration_names_their_folder_as_seen_from_itself() {
 }
 
 #[test]
-fn the_command_line_names_their_folder() {
+fn the_command_line_sets_the_rule_directory() {
     let project = project("{}\n");
     check(&project, ["deploy"])
         .exits(0)
@@ -85,14 +85,14 @@ fn the_command_line_names_their_folder() {
 }
 
 #[test]
-fn their_files_are_no_manifests() {
+fn rule_files_are_not_manifests() {
     let project = project(CONFIGURATION);
     let ran = check(&project, [".", "--show", "coverage"]);
     ran.exits(0).says("checked 1 object in 1 file");
 }
 
 #[test]
-fn they_are_chosen_configured_and_silenced_like_others() {
+fn custom_rules_are_selected_configured_and_suppressed() {
     let configured = |more: &str| project(&format!("{CONFIGURATION}{more}"));
     let error = configured("rules: {acme-team-missing: error}\n");
     check(&error, ["deploy"])
@@ -116,7 +116,7 @@ fn they_are_chosen_configured_and_silenced_like_others() {
 }
 
 #[test]
-fn a_wrong_word_about_one_has_its_place() {
+fn an_unknown_name_is_reported_with_its_location() {
     let project = project("custom-rules: [policies]\nignore: [acme-team-mising]\n");
     let ran = check(&project, ["deploy"]);
     ran.exits(2)
@@ -157,7 +157,7 @@ fn they_are_in_every_list() {
 }
 
 #[test]
-fn a_folder_below_is_a_group() {
+fn a_subdirectory_is_a_group() {
     let project = project(CONFIGURATION);
     fs::create_dir(project.path().join("policies/network")).unwrap();
     let [from, to] = ["policies", "policies/network"].map(|folder| project.path().join(folder));
@@ -170,7 +170,7 @@ fn a_folder_below_is_a_group() {
     check(&project, ["deploy", "--select", "storage"]).keeps_quiet_about("acme");
 }
 
-/// What is said of a rule whose file is this one, and has this name.
+/// Returns the output for a rule file with this name and content.
 fn refused(name: &str, text: &str) -> Ran {
     let project = folder(&[(&format!("policies/{name}"), text), ("a.yaml", OBJECT)]);
     let ran = check(&project, ["a.yaml", "--rules", "policies"]);
@@ -179,7 +179,7 @@ fn refused(name: &str, text: &str) -> Ran {
 }
 
 #[test]
-fn what_is_wrong_with_one_has_its_place() {
+fn an_invalid_rule_is_reported_with_its_location() {
     let wrong = |from: &str, to: &str| refused("acme-a.yaml", &RULE.replacen(from, to, 1));
     let table = [
         (
@@ -272,7 +272,7 @@ fn what_is_wrong_with_one_has_its_place() {
 }
 
 #[test]
-fn what_is_wrong_with_an_expression_is_said() {
+fn an_invalid_expression_is_reported() {
     let (before, rest) = RULE.split_once("assert:\n").unwrap();
     let (_, examples) = rest.split_once("examples:\n").unwrap();
     for (cel, says) in [
@@ -289,7 +289,7 @@ fn what_is_wrong_with_an_expression_is_said() {
 }
 
 #[test]
-fn an_expression_compares_what_is_written() {
+fn an_expression_compares_manifest_values() {
     let rule = "\
 summary: A disruption budget keeps every pod
 severity: warning
@@ -332,7 +332,7 @@ cases:
 }
 
 #[test]
-fn an_expression_that_says_nothing_says_why() {
+fn an_expression_without_a_result_is_explained() {
     let (before, rest) = RULE.split_once("assert:\n").unwrap();
     let (_, examples) = rest.split_once("examples:\n").unwrap();
     let rule = format!("{before}cel: self.metadata.labels.team != ''\nexamples:\n{examples}");
@@ -344,7 +344,7 @@ fn an_expression_that_says_nothing_says_why() {
 }
 
 #[test]
-fn every_wrong_file_is_told_at_once() {
+fn all_invalid_files_are_reported_together() {
     let wrong = RULE.replace("severity", "sevrity");
     let project = folder(&[
         ("p/acme-a.yaml", &*wrong),
@@ -358,7 +358,7 @@ fn every_wrong_file_is_told_at_once() {
 }
 
 #[test]
-fn a_name_is_free_and_a_word() {
+fn an_id_must_be_valid_and_unused() {
     refused("host-pid.yaml", RULE)
         .complains("there is a rule `host-pid` already")
         .complains("give the file another name");
@@ -378,7 +378,7 @@ fn a_name_is_free_and_a_word() {
 }
 
 #[test]
-fn a_sub_tree_has_its_own_and_those_that_it_extends() {
+fn a_subdirectory_has_its_own_and_inherited_rules() {
     let project = folder(&[
         ("seaworthy.yaml", "custom-rules: [policies]\n"),
         ("policies/acme-team-missing.yaml", RULE),
@@ -420,7 +420,7 @@ fn a_sub_tree_has_its_own_and_those_that_it_extends() {
 }
 
 #[test]
-fn a_folder_that_is_not_there_has_its_place() {
+fn a_missing_directory_is_reported_with_its_location() {
     let project = project("custom-rules:\n  - polices\n");
     let ran = check(&project, ["deploy"]);
     ran.exits(2)
@@ -433,7 +433,7 @@ fn test(project: impl AsRef<Path>, args: &[&str]) -> Ran {
 }
 
 #[test]
-fn examples_that_hold_are_counted() {
+fn passing_examples_are_counted() {
     let project = project(CONFIGURATION);
     let path = project.path();
     test(path, &[])
@@ -453,7 +453,7 @@ fn examples_that_hold_are_counted() {
 }
 
 #[test]
-fn an_example_that_does_not_hold_shows_how() {
+fn a_failing_example_shows_a_diff() {
     let moved = RULE.replace(
         "metadata:\n      #^^^^^^^ ConfigMap `settings` names no team\n        name: settings\n",
         "metadata:\n        name: settings\n      #       ^^^^^^^^ ConfigMap `settings` is nobody's\n",
@@ -477,7 +477,7 @@ p/acme-a.yaml:16: bad example 1 failed
 }
 
 #[test]
-fn what_is_no_example_is_said() {
+fn an_invalid_example_is_reported() {
     let tried = |from: &str, to: &str| {
         let text = RULE.replacen(from, to, 1);
         assert_ne!(text, RULE);
@@ -502,7 +502,7 @@ fn what_is_no_example_is_said() {
 }
 
 #[test]
-fn a_schema_beyond_the_plan_is_judged_by_the_other_engine() {
+fn a_complex_schema_uses_the_fallback_engine() {
     let beyond = "patternProperties: {'^tea': {enum: [shop]}}\n      required: [team]";
     let text = RULE.replace("required: [team]", beyond);
     let project = folder(&[("p/acme-a.yaml", &*text), ("a.yaml", OBJECT)]);
@@ -514,7 +514,7 @@ fn a_schema_beyond_the_plan_is_judged_by_the_other_engine() {
 }
 
 #[test]
-fn a_new_one_holds_as_it_is_written() {
+fn a_generated_rule_passes_its_examples() {
     let project = folder(&[("seaworthy.yaml", "custom-rules: [policies]\n")]);
     let new = |args: &[&str]| {
         seaworthy()
@@ -550,7 +550,7 @@ fn a_new_one_holds_as_it_is_written() {
 
 /// The worked examples of the documentation are the fixtures, whole.
 #[test]
-fn the_documentation_shows_rules_that_hold() {
+fn documented_rules_pass_their_examples() {
     let page = fs::read_to_string("docs/own-rules.md").unwrap();
     let mut shown = 0;
     for file in fs::read_dir("fixtures/policies").unwrap() {

@@ -29,7 +29,7 @@ fn a_page_by_another_linters_id() {
 }
 
 #[test]
-fn a_page_for_programs_has_all_that_the_file_says() {
+fn the_json_page_contains_the_whole_rule() {
     let ran = seaworthy()
         .args(["explain", "CKV_K8S_17", "--format", "json"])
         .run();
@@ -44,7 +44,7 @@ fn a_page_for_programs_has_all_that_the_file_says() {
 }
 
 #[test]
-fn no_page_is_2_with_the_nearest_rule() {
+fn an_unknown_rule_exits_2_with_a_suggestion() {
     let ran = seaworthy().args(["explain", "priviledged-container"]).run();
     ran.exits(2)
         .complains("did you mean `privileged-container`?");

@@ -1,4 +1,4 @@
-//! Paths say what is reported; what it is seen in is the project.
+//! Paths limit the report, but rules see the whole project.
 
 use std::path::Path;
 use std::process::Command;
@@ -34,7 +34,7 @@ fn check(disk: &TempDir, below: &str) -> Typed {
         .args(["check", "--format", "concise"])
 }
 
-/// What is said of references when these are checked.
+/// Returns the reference findings for these paths.
 fn said(files: &[(&str, &str)], args: &[&str]) -> Ran {
     let words =
         "service-selector-unmatched,selector-labels-mismatched,service-account-not-found,host-pid";
@@ -59,10 +59,10 @@ fn an_object_elsewhere_in_the_project_is_not_missing() {
     said(&files, &["web"]).keeps_quiet_about(missing).exits(0);
     said(&files, &["web/web.yaml"]).keeps_quiet_about(missing);
     said(&files, &["web", "--isolated"]).says(missing);
-    // One file alone does not say that accounts live there.
+    // One file is not evidence that its directory defines all accounts.
     said(&files, &["web/web.yaml", "--isolated"]).keeps_quiet_about(missing);
     said(&files[..2], &["web/web.yaml"]).says(missing);
-    // Neither git's nor the configuration's word to pass over it is forgotten.
+    // `.gitignore` and configured excludes still apply.
     let ignored = [&files[..], &[(".gitignore", "iam\n")]].concat();
     said(&ignored, &["web"]).says(missing);
     let excluded = [&files[..], &[("seaworthy.yaml", "exclude: [iam]\n")]].concat();
@@ -70,7 +70,7 @@ fn an_object_elsewhere_in_the_project_is_not_missing() {
 }
 
 #[test]
-fn the_report_and_the_exit_code_speak_of_what_was_asked() {
+fn report_and_exit_code_cover_only_the_requested_paths() {
     let bad = "apiVersion: v1\nkind: Pod\nmetadata: {name: bad}\nspec: {hostPID: true, containers: [{name: a, image: a:1}]}\n";
     let web = deployment("web", "default");
     let files = [
@@ -100,7 +100,7 @@ fn the_report_and_the_exit_code_speak_of_what_was_asked() {
 }
 
 #[test]
-fn a_finding_that_points_at_what_was_asked_is_said() {
+fn a_finding_with_a_label_in_a_requested_path_is_reported() {
     let web = deployment("web", "default");
     let service = SERVICE.replace("8080", "https");
     let disk = repository(&[("svc.yaml", &service), ("web.yaml", &web)]);
@@ -119,7 +119,7 @@ fn a_finding_that_points_at_what_was_asked_is_said() {
 }
 
 #[test]
-fn from_a_folder_below_the_root() {
+fn from_a_directory_below_the_root() {
     let (web, robot) = (deployment("web", "robot"), account("robot"));
     let keeper = account("keeper");
     let disk = repository(&[
@@ -148,7 +148,7 @@ fn from_a_folder_below_the_root() {
 }
 
 #[test]
-fn a_file_outside_of_a_project_is_a_file() {
+fn a_file_outside_a_project_is_checked_alone() {
     let (web, robot) = (deployment("web", "robot"), account("robot"));
     let keeper = account("keeper");
     let files = [
@@ -163,7 +163,7 @@ fn a_file_outside_of_a_project_is_a_file() {
         typed.args([path]).run()
     };
     run(&files, "web.yaml").keeps_quiet_about(missing);
-    // The folder of a configuration is one.
+    // A directory with a configuration is a project.
     let with = [&files[..], &[("seaworthy.yaml", "")]].concat();
     run(&with, "web.yaml").keeps_quiet_about(missing);
     run(&with[..2], "web.yaml").keeps_quiet_about(missing);
@@ -171,7 +171,7 @@ fn a_file_outside_of_a_project_is_a_file() {
 }
 
 #[test]
-fn standard_input_stands_where_its_name_says() {
+fn standard_input_is_located_by_its_name() {
     let (web, keeper) = (deployment("web", "robot"), account("keeper"));
     let disk = repository(&[
         ("web/web.yaml", "a: [\n"),
@@ -217,7 +217,7 @@ fn definitions_of_the_project_count() {
     check(&["boat.yaml", "--isolated"]).exits(0);
 }
 
-/// What git makes of a folder, seen from a real one.
+/// Uses a repository that Git itself created.
 #[test]
 fn a_real_repository_and_a_work_tree_beside_it() {
     let (web, robot, keeper) = (

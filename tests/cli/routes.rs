@@ -1,4 +1,4 @@
-//! Every way to silence a finding, in every format.
+//! Every kind of suppression, in every format.
 
 use std::fs;
 use std::path::Path;
@@ -10,10 +10,10 @@ use crate::suppression::{deployment, routes};
 use crate::{folder, seaworthy};
 
 const WORDS: &str = "privileged-container,suppression-ineffective";
-/// What the finding says, in every format.
+/// The finding's message.
 const MESSAGE: &str = "has full access to its node";
 
-/// A folder in which the finding is silenced in some way, and the words about why.
+/// A directory with a suppressed finding, and the reason.
 struct Route {
     name: String,
     disk: TempDir,
@@ -56,7 +56,7 @@ fn all() -> Vec<Route> {
     marked.chain(configured).chain([baseline]).collect()
 }
 
-/// What is written in each format, and the exit code.
+/// Returns the output in each format, and the exit code.
 fn reports(disk: &Path, show: &[&str]) -> (Vec<(Format, String)>, Option<i32>) {
     let out = tempfile::tempdir().unwrap();
     let mut args = vec!["check".to_owned(), "--select".to_owned(), WORDS.to_owned()];
@@ -85,7 +85,7 @@ fn reports(disk: &Path, show: &[&str]) -> (Vec<(Format, String)>, Option<i32>) {
 }
 
 #[test]
-fn every_way_to_silence_in_every_format() {
+fn every_suppression_in_every_format() {
     let loud = folder(&[("web.yaml", &deployment("", "", "", ""))]);
     let (texts, code) = reports(loud.path(), &[]);
     assert_eq!(code, Some(1));
@@ -101,10 +101,10 @@ fn every_way_to_silence_in_every_format() {
         let (texts, code) = reports(disk.path(), &["--show", "suppressed"]);
         assert_eq!(code, Some(0), "{name}");
         for (format, text) in texts {
-            // These have no word for a silenced finding.
+            // These formats cannot represent suppressed findings.
             let is_left_out =
                 matches!(format, Format::Gitlab | Format::Checkstyle | Format::Rdjson);
-            // A case that is skipped has its name, and why.
+            // A skipped test case has a name and a reason.
             let says = if format == Format::Junit {
                 "<testcase name=\"privileged-container 1"
             } else {

@@ -1,4 +1,4 @@
-//! Schemas that the user brings.
+//! User-supplied schemas.
 
 use crate::{folder, seaworthy};
 
@@ -50,7 +50,7 @@ fn finds(file: &str, location: &str) {
 }
 
 #[test]
-fn they_lie_where_kubeconform_and_the_catalogues_have_them() {
+fn kubeconform_and_catalogue_layouts_are_supported() {
     finds("s/master-standalone/widget-example-v1.json", "s");
     finds("s/master-standalone-strict/widget-example-v1.json", "s/");
     finds("s/example.org/widget_v1.json", "s");
@@ -64,7 +64,7 @@ fn they_lie_where_kubeconform_and_the_catalogues_have_them() {
 
 /// `openapi2jsonschema` writes `additionalProperties: false` everywhere, and the server fills in defaults first.
 #[test]
-fn a_schema_made_of_a_definition_is_read_as_the_server_reads_that() {
+fn a_schema_converted_from_a_crd_behaves_like_the_crd() {
     const MADE: &str = r#"{
         "type": "object",
         "required": ["spec"],
@@ -96,7 +96,7 @@ fn a_schema_made_of_a_definition_is_read_as_the_server_reads_that() {
 }
 
 #[test]
-fn the_first_location_that_has_one_counts() {
+fn the_first_matching_location_is_used() {
     let files = [
         ("widget.yaml", WIDGET),
         ("lax/widget_v1.json", "{}"),
@@ -115,7 +115,7 @@ fn the_first_location_that_has_one_counts() {
 }
 
 #[test]
-fn a_schema_that_is_none_is_said() {
+fn an_invalid_schema_is_reported() {
     let folder = folder(&[
         ("widget.yaml", WIDGET),
         ("s/widget_v1.json", "{\"type\": 7}"),
@@ -129,7 +129,7 @@ fn a_schema_that_is_none_is_said() {
 }
 
 #[test]
-fn what_is_no_location_is_2_and_named() {
+fn an_invalid_location_exits_2() {
     for (location, why) in [
         ("https://example.org/schemas", "nothing is fetched"),
         ("no/such/folder", "`no/such/folder` does not exist"),
@@ -144,7 +144,7 @@ fn what_is_no_location_is_2_and_named() {
 
 /// `kubectl kustomize` writes all of it into these.
 #[test]
-fn what_a_kustomization_writes_into_its_objects_is_not_missing() {
+fn fields_from_a_kustomization_are_not_missing() {
     const KUSTOMIZATION: &str = "apiVersion: kustomize.config.k8s.io/v1beta1\nkind: Kustomization\nnamespace: shop\n\
         commonLabels: { app: web }\nresources: [web.yaml]\n";
     const OBJECTS: &str = "apiVersion: v1\nkind: ServiceAccount\nmetadata: { name: web }\n---\n\

@@ -1,4 +1,4 @@
-//! Values of Secrets are never written, whatever is found around them; nor is a secret that is found elsewhere.
+//! Secret values never appear in the output, whether they are in a Secret or elsewhere.
 
 use crate::{folder, seaworthy};
 

@@ -2,7 +2,7 @@
 
 use crate::seaworthy;
 
-/// The rules that speak about the shop under these flags.
+/// Returns the rules that report findings in the shop with these flags.
 fn found<const N: usize>(flags: [&str; N]) -> Vec<String> {
     let ran = seaworthy()
         .check(["--format", "json", "--show", "info", "fixtures/shop"])
@@ -11,7 +11,7 @@ fn found<const N: usize>(flags: [&str; N]) -> Vec<String> {
     ran.rules_found()
 }
 
-/// The ids of a listing, with what `keep` wants of them.
+/// Returns the listed IDs that `keep` accepts.
 fn listed(keep: impl Fn(&serde_json::Value) -> bool) -> Vec<String> {
     let listing = seaworthy().args(["rules", "--format", "json"]).run().json();
     let rules = listing["rules"].as_array().unwrap().iter();
@@ -40,7 +40,7 @@ fn several_ids_with_commas_or_flags() {
 }
 
 #[test]
-fn a_group_runs_all_its_rules_the_opt_in_ones_too() {
+fn a_group_includes_its_opt_in_rules() {
     let resources = listed(|rule| rule["group"] == "resources");
     let found = found(["--select", "resources"]);
     assert!(found.iter().all(|id| resources.contains(id)), "{found:?}");
@@ -78,14 +78,14 @@ fn all_runs_everything() {
 }
 
 #[test]
-fn ignore_takes_away() {
+fn ignore_removes_rules() {
     let mut rest = found([]);
     rest.retain(|id| id != "privileged-container");
     assert_eq!(found(["--ignore", "privileged-container"]), rest);
 }
 
 #[test]
-fn ignore_takes_from_what_is_selected() {
+fn ignore_applies_to_selected_rules() {
     let security = found(["--select", "security"]);
     let rest = found(["--select", "security", "--ignore", "privileged-container"]);
     assert_eq!(rest.len() + 1, security.len());
@@ -96,14 +96,14 @@ fn ignore_takes_from_what_is_selected() {
 }
 
 #[test]
-fn what_does_not_parse_is_said_whatever_is_selected() {
+fn syntax_errors_are_reported_regardless_of_selection() {
     let select = "--select=privileged-container";
     seaworthy()
         .check([select, "fixtures/broken"])
         .run()
         .exits(1)
         .says("yaml-syntax-error");
-    // Who says so aloud may look away.
+    // They can still be ignored explicitly.
     let ran = seaworthy()
         .check([select, "--ignore=yaml-syntax-error", "fixtures/broken"])
         .run();
@@ -111,7 +111,7 @@ fn what_does_not_parse_is_said_whatever_is_selected() {
 }
 
 #[test]
-fn an_unknown_word_is_refused_with_the_nearest_one() {
+fn an_unknown_name_is_rejected_with_a_suggestion() {
     let check = |flag, word| seaworthy().check([flag, word, "fixtures/shop"]).run();
     check("--select", "privileged-containr")
         .exits(2)
@@ -125,7 +125,7 @@ fn an_unknown_word_is_refused_with_the_nearest_one() {
 }
 
 #[test]
-fn other_words_have_their_nearest_too() {
+fn other_names_also_get_suggestions() {
     seaworthy()
         .check(["--format", "sarf", "."])
         .run()
@@ -144,7 +144,7 @@ fn other_words_have_their_nearest_too() {
 }
 
 #[test]
-fn a_profile_runs_what_it_holds_and_select_adds_to_it() {
+fn select_adds_to_a_profile() {
     let listing = seaworthy().args(["rules", "--format", "json"]).run().json();
     let profiles = listing["profiles"].as_array().unwrap();
     let of = |name: &str| {
@@ -171,7 +171,7 @@ fn a_profile_runs_what_it_holds_and_select_adds_to_it() {
 }
 
 #[test]
-fn an_unknown_profile_is_2_with_the_nearest() {
+fn an_unknown_profile_exits_2_with_a_suggestion() {
     let ran = seaworthy()
         .check(["--profile", "kube-lint", "fixtures/shop"])
         .run();

@@ -1,4 +1,4 @@
-//! What one set misses, and what is known of it elsewhere.
+//! File sets and references between them.
 
 use crate::{folder, seaworthy};
 
@@ -15,11 +15,11 @@ spec:
 const ACCOUNT: &str =
     "apiVersion: v1\nkind: ServiceAccount\nmetadata: {name: robot, namespace: shop}\n";
 
-/// Another one beside it: accounts live here.
+/// A second account, as evidence that this directory defines accounts.
 const OTHER: &str =
     "apiVersion: v1\nkind: ServiceAccount\nmetadata: {name: keeper, namespace: shop}\n";
 
-/// The severity and the message of what is said of the account.
+/// Returns the severity and message of the account's finding.
 fn said(files: &[(&str, &str)]) -> Vec<String> {
     let folder = folder(files);
     let report = seaworthy()
@@ -46,7 +46,7 @@ fn said(files: &[(&str, &str)]) -> Vec<String> {
 }
 
 #[test]
-fn what_is_missing_is_named_where_its_kind_lives() {
+fn a_missing_object_is_reported_next_to_others_of_its_kind() {
     let nothing: [String; 0] = [];
     let empty = ("seaworthy.yaml", "external: []\n");
     assert_eq!(said(&[empty, ("a/pod.yaml", POD)]), nothing);
@@ -57,7 +57,7 @@ fn what_is_missing_is_named_where_its_kind_lives() {
 }
 
 #[test]
-fn another_folder_may_hold_it() {
+fn another_directory_can_define_it() {
     let empty = ("seaworthy.yaml", "external: []\n");
     let files = [
         empty,
@@ -72,7 +72,7 @@ fn another_folder_may_hold_it() {
 }
 
 #[test]
-fn of_a_complete_cluster_everything_is_known_but_what_is_external() {
+fn a_complete_cluster_defines_everything_except_external_objects() {
     let cluster = "clusters: [{name: main, paths: ['**'], complete: true}]\n";
     let pod = ("a/pod.yaml", POD);
     assert_eq!(
@@ -92,9 +92,9 @@ fn of_a_complete_cluster_everything_is_known_but_what_is_external() {
     }
 }
 
-/// What a cluster has is what is applied to it; the definitions that some chart brings may be older than those.
+/// A cluster has the CRDs that are applied to it. A chart's bundled CRDs might be older.
 #[test]
-fn definitions_count_for_all_and_those_of_a_chart_for_what_is_beside_them() {
+fn crds_apply_globally_but_chart_crds_apply_locally() {
     let definition = "apiVersion: apiextensions.k8s.io/v1\nkind: CustomResourceDefinition\nmetadata: {name: boats.shop.example}\nspec:\n  group: shop.example\n  scope: Namespaced\n  names: {kind: Boat, plural: boats}\n  versions:\n    - name: v1\n      served: true\n      storage: true\n      schema: {openAPIV3Schema: {type: object, properties: {spec: {type: object, properties: {sails: {type: integer}}}}}}\n";
     let boat = "apiVersion: shop.example/v1\nkind: Boat\nmetadata: {name: gull}\nspec: {oars: 2}\n";
     let check = |files: &[(&str, &str)]| {
@@ -121,9 +121,10 @@ fn definitions_count_for_all_and_those_of_a_chart_for_what_is_beside_them() {
         .says(says);
 }
 
-/// `namespace:` of a kustomization renames Namespaces, too: <https://kubectl.docs.kubernetes.io/references/kustomize/kustomization/namespace/>.
+/// A kustomization's `namespace:` also renames Namespaces:
+/// <https://kubectl.docs.kubernetes.io/references/kustomize/kustomization/namespace/>.
 #[test]
-fn a_name_is_not_judged_before_the_kustomization_gives_it() {
+fn a_name_is_checked_after_kustomize_sets_it() {
     let check = |kustomization: &str| {
         let disk = folder(&[
             ("kustomization.yaml", kustomization),
@@ -146,7 +147,7 @@ fn a_name_is_not_judged_before_the_kustomization_gives_it() {
 }
 
 #[test]
-fn a_service_may_stand_in_another_folder_than_its_pods() {
+fn a_service_can_be_in_another_directory_than_its_pods() {
     let workload = |name: &str| {
         format!(
             "apiVersion: apps/v1\nkind: Deployment\nmetadata: {{name: {name}}}\nspec:\n  template:\n    metadata: {{labels: {{app: {name}}}}}\n    spec: {{containers: [{{name: {name}, image: 'registry.example/{name}:1'}}]}}\n"
@@ -171,7 +172,7 @@ fn a_service_may_stand_in_another_folder_than_its_pods() {
 }
 
 #[test]
-fn a_patch_need_not_say_what_it_is() {
+fn a_patch_needs_no_kind() {
     let kustomization =
         "resources: [web.yaml]\npatches: [{path: port.yaml, target: {kind: Deployment}}]\n";
     let patch = "kind: Deployment\nmetadata: {name: any}\nspec: {paused: true}\n";
@@ -190,9 +191,9 @@ fn a_patch_need_not_say_what_it_is() {
         .keeps_quiet_about("port.yaml:1:7: ");
 }
 
-/// Nobody merges it where there is no kustomization: `kubectl apply` sends it as it stands, and strict decoding refuses the word.
+/// Without a kustomization, `kubectl apply` sends the directive unchanged, and strict decoding rejects it.
 #[test]
-fn a_word_of_patches_is_a_mistake_where_nothing_is_patched() {
+fn a_patch_directive_outside_a_patch_is_an_error() {
     const PATCH: &str =
         "apiVersion: v1\nkind: Namespace\nmetadata: { name: shop }\n$patch: delete\n";
     let check = |files: &[(&str, &str)]| {
@@ -216,7 +217,7 @@ fn a_word_of_patches_is_a_mistake_where_nothing_is_patched() {
 }
 
 #[test]
-fn why_these_are_one_set() {
+fn file_sets_are_explained() {
     let config = |name: &str| {
         format!("apiVersion: v1\nkind: ConfigMap\nmetadata: {{name: {name}}}\ndata: {{a: b}}\n")
     };
@@ -260,7 +261,7 @@ fn why_these_are_one_set() {
             "one set: each file of folder either alone, since some hold the same object\n  because `either/a.yaml` and `either/b.yaml` both define ConfigMap `one`, so they are alternatives\n  - either/a.yaml\n  - \
              either/b.yaml\n\n",
         );
-    // What one file is seen in, though nobody asked for it.
+    // The explanation covers the file's whole set.
     let ran = explain(&["base/one.yaml"]);
     assert_eq!(ran.stdout, kustomization);
     let typed = seaworthy()
@@ -272,7 +273,7 @@ fn why_these_are_one_set() {
         .says("one set: one stream\n  because they came as one stream\n  - <stdin>\n");
 }
 
-/// A Kustomization of Flux that has a folder of the repository applied.
+/// A Flux Kustomization that applies a directory of the repository.
 fn delivery(name: &str, path: &str, more: &str) -> String {
     format!(
         "---\napiVersion: kustomize.toolkit.fluxcd.io/v1\nkind: Kustomization\nmetadata: {{name: {name}, namespace: flux-system}}\nspec:\n  \
@@ -282,7 +283,7 @@ fn delivery(name: &str, path: &str, more: &str) -> String {
 
 /// Two clusters with a base that both have, as in <https://github.com/fluxcd/flux2-kustomize-helm-example>.
 #[test]
-fn what_flux_applies_to_one_cluster_is_one_set() {
+fn each_flux_cluster_is_one_set() {
     let root = |cluster: &str| delivery("flux-system", &format!("./clusters/{cluster}"), "");
     let apps = |cluster: &str| {
         let account = "  targetNamespace: shop\n";
@@ -334,7 +335,7 @@ fn what_flux_applies_to_one_cluster_is_one_set() {
 
 /// The pod is in the namespace that Flux puts it into, where the account is not.
 #[test]
-fn a_delivery_names_the_namespace() {
+fn gitops_sets_the_namespace() {
     let nothing: [String; 0] = [];
     let pod = POD.replace(", namespace: shop", "");
     let apps = |namespace: &str| {
@@ -361,7 +362,7 @@ fn a_delivery_names_the_namespace() {
 }
 
 #[test]
-fn a_credential_is_known_to_others_in_a_folder_for_developers_too() {
+fn credentials_are_also_reported_in_development_directories() {
     let text = "apiVersion: v1
 kind: ConfigMap
 metadata: {name: web, namespace: shop}
@@ -373,7 +374,7 @@ data: {aws.ini: aws_access_key_id = AKIAQ3EGRZ5J7T2VWXYB}
 }
 
 #[test]
-fn what_an_overlay_changes_is_not_judged_in_its_base() {
+fn values_that_an_overlay_replaces_are_not_reported() {
     let deployment = "apiVersion: apps/v1
 kind: Deployment
 metadata: {name: web}
@@ -412,7 +413,7 @@ patches:
         .keeps_quiet_about("base/web.yaml:10:");
 }
 
-/// A release of Flux whose values stand in ConfigMaps.
+/// A Flux release with values from ConfigMaps.
 const RELEASE: &str = "apiVersion: helm.toolkit.fluxcd.io/v2
 kind: HelmRelease
 metadata: {name: metrics}
@@ -431,7 +432,7 @@ configMapGenerator:
 ";
 
 #[test]
-fn values_come_from_the_files_that_a_kustomization_makes_config_maps_of() {
+fn values_come_from_generated_config_maps() {
     let all = "prometheus:\n  prometheusSpec:\n    storageSpec:\n      emptyDir: {}\n";
     let said = |own: &str| {
         let folder = folder(&[
@@ -492,7 +493,7 @@ spec:
 }
 
 #[test]
-fn a_component_that_nobody_includes_yet_is_a_set() {
+fn an_unused_component_is_a_set() {
     let binding = "apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
 metadata: {name: plugin}

@@ -1,4 +1,4 @@
-//! Runs seaworthy as a shell would, in an environment that says nothing about colours or CI.
+//! Runs seaworthy in an environment without color or CI settings.
 
 use std::ffi::OsStr;
 use std::path::Path;
@@ -6,10 +6,10 @@ use std::time::Duration;
 
 use assert_cmd::Command;
 
-/// A command that is being typed.
+/// A command under construction.
 pub(crate) struct Typed(pub(crate) Command);
 
-/// What came of it.
+/// The result of a command.
 pub(crate) struct Ran {
     /// The exit code; none when a signal or the time limit ended it.
     pub(crate) code: Option<i32>,
@@ -19,7 +19,7 @@ pub(crate) struct Ran {
     pub(crate) stderr: String,
 }
 
-/// A program, in the project's folder.
+/// A program, in the project's directory.
 pub(crate) fn typed(program: impl AsRef<OsStr>) -> Typed {
     let mut command = Command::new(program);
     for name in [
@@ -34,19 +34,19 @@ pub(crate) fn typed(program: impl AsRef<OsStr>) -> Typed {
     ] {
         command.env_remove(name);
     }
-    // No run of a test takes anything like this long; a hang is cut off.
+    // A generous timeout that stops hanging runs.
     command.timeout(Duration::from_secs(120));
     Typed(command)
 }
 
 impl Typed {
-    /// In another folder.
+    /// In another directory.
     pub(crate) fn inside(mut self, folder: impl AsRef<Path>) -> Self {
         self.0.current_dir(folder);
         self
     }
 
-    /// With these words.
+    /// Adds arguments.
     pub(crate) fn args(mut self, args: impl IntoIterator<Item = impl AsRef<OsStr>>) -> Self {
         self.0.args(args);
         self

@@ -72,7 +72,7 @@ impl Repository {
     }
 }
 
-/// Runs git as on a machine of nobody's.
+/// Runs Git without any user configuration.
 #[track_caller]
 fn git(folder: &Path, args: &[&str]) -> String {
     let mut command = Command::new("git");
@@ -89,7 +89,7 @@ fn git(folder: &Path, args: &[&str]) -> String {
     command
         .env("GIT_CONFIG_GLOBAL", "")
         .env("GIT_CONFIG_NOSYSTEM", "1");
-    // Submodules are cloned from folders here.
+    // Submodules are cloned from directories here.
     command.env("GIT_CONFIG_COUNT", "1");
     command.env("GIT_CONFIG_KEY_0", "protocol.file.allow");
     command.env("GIT_CONFIG_VALUE_0", "always");
@@ -157,7 +157,7 @@ fn shop() -> Repository {
 }
 
 #[test]
-fn a_renamed_label_breaks_the_service_in_a_file_that_nobody_touched() {
+fn a_renamed_label_breaks_a_service_in_an_unchanged_file() {
     let shop = shop();
     shop.edit("web.yaml", "app: web", "app: shop");
     let ran = shop.check(&["--since", "HEAD"]);
@@ -175,20 +175,20 @@ fn a_renamed_label_breaks_the_service_in_a_file_that_nobody_touched() {
         .keeps_quiet_about("service-selector-unmatched");
 }
 
-/// What the whole project is only told as advice: the pods may come from elsewhere.
+/// A full run reports this only as `info`, because the pods might be defined elsewhere.
 #[test]
-fn what_fitted_before_the_change_is_certainly_broken_by_it() {
+fn a_reference_broken_by_the_change_is_certain() {
     let rendered = |text: &str| format!("---\n# Source: shop/templates/all.yaml\n{text}");
     let other = WEB.replace("web", "search");
     let all = [WEB, SERVICE, &other].map(rendered).concat();
     let shop = Repository::of(&[("all.yaml", &all)]);
     let wanted = "service-selector-unmatched";
-    // The pods of the Service go, in the file that both stand in.
+    // Remove the Service's pods from the file that has both.
     shop.write(&[("all.yaml", &[SERVICE, &other].map(rendered).concat())]);
     let ran = shop.check(&["--since", "HEAD"]);
     ran.exits(1).says(&format!("error {wanted}"));
     shop.check(&[]).exits(0).keeps_quiet_about(wanted);
-    // One that is new may have its pods elsewhere.
+    // A new Service might have its pods elsewhere.
     shop.write(&[("all.yaml", &all)]);
     let more = rendered(&SERVICE.replace("web", "more"));
     shop.write(&[("more.yaml", &more)]);
@@ -197,7 +197,7 @@ fn what_fitted_before_the_change_is_certainly_broken_by_it() {
 }
 
 #[test]
-fn what_was_there_is_no_news() {
+fn existing_findings_are_not_reported() {
     let tools = Repository::of(&[("tool.yaml", POD)]);
     tools.check(&[]).exits(1).says(PID);
     tools.edit(
@@ -227,7 +227,7 @@ fn what_was_there_is_no_news() {
 }
 
 #[test]
-fn a_file_that_moves_brings_nothing() {
+fn moving_a_file_adds_no_findings() {
     let tools = Repository::of(&[("tool.yaml", POD)]);
     fs::create_dir(tools.path().join("deploy")).unwrap();
     tools.git(&["mv", "tool.yaml", "deploy/pod.yaml"]);
@@ -238,7 +238,7 @@ fn a_file_that_moves_brings_nothing() {
 }
 
 #[test]
-fn a_second_one_like_an_old_one_is_new() {
+fn a_copy_of_an_existing_finding_is_new() {
     let tools = Repository::of(&[("tool.yaml", POD)]);
     tools.write(&[("other.yaml", &POD.replace("name: tool", "name: other"))]);
     let ran = tools.check(&["--since", "HEAD"]);
@@ -248,7 +248,7 @@ fn a_second_one_like_an_old_one_is_new() {
 }
 
 #[test]
-fn nothing_changed_is_said_at_once_and_reports_are_there() {
+fn no_changes_exits_early_and_still_writes_reports() {
     let shop = Repository::of(&[("tool.yaml", POD), ("notes.txt", "one\n")]);
     shop.write(&[("notes.txt", "two\n")]);
     let ran = shop.check(&["--since", "HEAD", "--output", "sarif=out.sarif"]);
@@ -263,7 +263,7 @@ fn nothing_changed_is_said_at_once_and_reports_are_there() {
 }
 
 #[test]
-fn an_object_that_is_deleted_is_missed_elsewhere() {
+fn deleting_an_object_breaks_references_elsewhere() {
     let pod = POD.replace("  hostPID: true\n", "").replace(
         "1.4.2\n",
         "1.4.2\n      envFrom: [{configMapRef: {name: settings}}]\n",
@@ -283,7 +283,7 @@ fn an_object_that_is_deleted_is_missed_elsewhere() {
     ran.exits(1)
         .says("pod.yaml:8:")
         .says("error config-map-ref-not-found");
-    // What somebody keeps for himself does not count for the commit.
+    // Untracked files are not part of the commit.
     shop.write(&[("settings.yaml", settings)]);
     shop.check(&["--since", "HEAD"])
         .keeps_quiet_about("config-map-ref-not-found");
@@ -291,7 +291,7 @@ fn an_object_that_is_deleted_is_missed_elsewhere() {
 }
 
 #[test]
-fn a_hook_looks_at_what_git_knows() {
+fn a_hook_checks_only_tracked_files() {
     let shop = shop();
     shop.write(&[("tool.yaml", POD)]);
     shop.check(&["--since", "HEAD"]).exits(1).says(PID);
@@ -310,13 +310,13 @@ fn before_the_first_commit_everything_is_new() {
 }
 
 #[test]
-fn a_branch_answers_for_what_it_brings() {
+fn a_branch_reports_only_its_own_findings() {
     let shop = shop();
     shop.git(&["switch", "--quiet", "--create", "topic"]);
     shop.write(&[("topic.yaml", &POD.replace("hostPID", "hostIPC"))]);
     shop.commit("topic");
     shop.git(&["switch", "--quiet", "main"]);
-    // Main has mended what the branch still has.
+    // Main has fixed a finding that the branch still has.
     shop.edit("web.yaml", "1.4.2", "1.4.3");
     shop.write(&[("tool.yaml", POD)]);
     shop.commit("main");
@@ -335,7 +335,7 @@ fn a_branch_answers_for_what_it_brings() {
 }
 
 #[test]
-fn any_name_of_a_commit_will_do() {
+fn any_revision_syntax_works() {
     let tools = Repository::of(&[("tool.yaml", POD)]);
     tools.git(&["tag", "--annotate", "v1", "--message", "one"]);
     let hash = tools.git(&["rev-parse", "HEAD"]);
@@ -359,7 +359,7 @@ fn any_name_of_a_commit_will_do() {
 }
 
 #[test]
-fn the_configuration_is_the_one_of_today() {
+fn the_current_configuration_applies() {
     let opt_in = "select: [default, image-digest-missing]\nfail-on: warning\n";
     let shop = shop();
     shop.write(&[("seaworthy.yaml", opt_in)]);
@@ -368,7 +368,7 @@ fn the_configuration_is_the_one_of_today() {
 }
 
 #[test]
-fn a_mark_that_is_taken_away_makes_news() {
+fn removing_a_suppression_makes_a_finding_new() {
     let marked = POD.replace(
         "hostPID: true",
         "hostPID: true # seaworthy: ignore[host-pid] it is a tool",
@@ -383,7 +383,7 @@ fn a_mark_that_is_taken_away_makes_news() {
 }
 
 #[test]
-fn a_repository_may_have_longer_hashes() {
+fn sha256_repositories_work() {
     let tools = Repository::with_hashes("sha256");
     tools.write(&[("tool.yaml", &POD.replace("hostPID: true", "hostPID: false"))]);
     tools.commit("first");
@@ -397,7 +397,7 @@ fn a_repository_may_have_longer_hashes() {
 }
 
 #[test]
-fn a_baseline_counts_besides() {
+fn a_baseline_also_applies() {
     let tools = Repository::of(&[("tool.yaml", POD)]);
     tools.write(&[("other.yaml", &POD.replace("tool", "other"))]);
     tools.check(&["--write-baseline"]).exits(0);
@@ -408,7 +408,7 @@ fn a_baseline_counts_besides() {
 }
 
 #[test]
-fn paths_say_where_and_the_folder_does_not_matter() {
+fn paths_limit_the_report_from_any_directory() {
     let shop = Repository::of(&[("a/tool.yaml", POD), ("b/web.yaml", WEB)]);
     shop.edit(
         "a/tool.yaml",
@@ -429,13 +429,13 @@ fn paths_say_where_and_the_folder_does_not_matter() {
     let absolute = shop.path().join("a").to_string_lossy().into_owned();
     let outside = check(Path::new("/"), &[&absolute, "--since", "HEAD"], &[]);
     outside.exits(1).says("host-ipc").keeps_quiet_about(PID);
-    // A folder that was not there has no past.
+    // A new directory has no earlier findings.
     shop.write(&[("c/tool.yaml", &POD.replace("tool", "third"))]);
     shop.check(&["c", "--since", "HEAD"]).exits(1).says(PID);
 }
 
 #[test]
-fn what_was_ignored_a_template_or_a_patch_was_so_then_too() {
+fn old_revisions_are_classified_by_their_own_files() {
     let kustomization = "resources: [web.yaml]\npatches: [{path: patch.yaml}]\n";
     let patch =
         "apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: web}\nspec: {replicas: 2}\n";
@@ -468,11 +468,11 @@ fn what_was_ignored_a_template_or_a_patch_was_so_then_too() {
         "{}",
         ran.stdout
     );
-    // The chart is no chart any more: its template counts.
+    // The directory is no longer a chart, so its template is checked.
     shop.git(&["rm", "--quiet", "chart/Chart.yaml"]);
     let ran = shop.check(&["--since", "HEAD"]);
     ran.exits(1).says("chart/templates/pod.yaml:5:");
-    // And the folder is ignored no more.
+    // The directory is no longer ignored.
     shop.commit("no chart");
     shop.write(&[("out/pod.yaml", POD), (".gitignore", "")]);
     shop.check(&["--since", "HEAD"])
@@ -481,7 +481,7 @@ fn what_was_ignored_a_template_or_a_patch_was_so_then_too() {
 }
 
 #[test]
-fn what_cannot_be_compared_is_said_with_the_way_out() {
+fn comparison_errors_include_help() {
     let shop = shop();
     let unknown = shop.check(&["--since", "release"]);
     unknown
@@ -583,7 +583,7 @@ fn a_partial_clone_says_what_to_fetch() {
 }
 
 #[test]
-fn a_linked_work_tree_has_the_same_past() {
+fn a_linked_work_tree_shares_the_history() {
     let tools = Repository::of(&[("tool.yaml", POD)]);
     let folder = tempfile::tempdir().unwrap();
     let tree = folder.path().join("tree");
@@ -599,7 +599,7 @@ fn a_linked_work_tree_has_the_same_past() {
 }
 
 #[test]
-fn a_sparse_checkout_had_no_more_then_than_it_has_now() {
+fn a_sparse_checkout_also_limits_the_old_revision() {
     let shop = Repository::of(&[("a/tool.yaml", POD), ("b/web.yaml", WEB)]);
     shop.git(&["sparse-checkout", "set", "a"]);
     assert!(!shop.path().join("b/web.yaml").exists());
@@ -609,7 +609,7 @@ fn a_sparse_checkout_had_no_more_then_than_it_has_now() {
 }
 
 #[test]
-fn a_submodule_is_looked_at_as_it_was() {
+fn a_submodule_is_read_at_its_old_revision() {
     let library = Repository::of(&[("tool.yaml", POD)]);
     let shop = shop();
     let address = format!("file://{}", library.path().display());
@@ -639,14 +639,14 @@ fn a_submodule_is_looked_at_as_it_was() {
 }
 
 #[test]
-fn a_file_in_large_file_storage_is_read_where_its_content_is() {
+fn lfs_files_are_read_from_their_store() {
     let name = "4d7a214614ab2935c943f9e0ff69d22eadbb8f32b1258daaa5e2ca24d17e2393";
     let pointer = format!(
         "version https://git-lfs.github.com/spec/v1\noid sha256:{name}\nsize {}\n",
         POD.len()
     );
     let tools = Repository::of(&[("tool.yaml", &pointer)]);
-    // What the filter of Git LFS does on a checkout.
+    // Simulates the Git LFS checkout filter.
     tools.write(&[("tool.yaml", &POD.replace("spec:", "# new\nspec:"))]);
     let ran = tools.check(&["--since", "HEAD"]);
     ran.exits(2)
@@ -659,7 +659,7 @@ fn a_file_in_large_file_storage_is_read_where_its_content_is() {
 }
 
 #[test]
-fn one_that_cannot_be_read_is_said() {
+fn unreadable_input_is_reported() {
     let shop = shop();
     fs::write(shop.path().join(".git/index"), "no index").unwrap();
     let ran = shop.check(&["--since", "HEAD"]);

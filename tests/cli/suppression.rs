@@ -1,4 +1,4 @@
-//! Comments and annotations that silence a finding.
+//! Suppression comments and annotations.
 
 use crate::seaworthy;
 use crate::shell::Ran;
@@ -17,7 +17,7 @@ fn check(text: &str) -> Ran {
 }
 
 #[test]
-fn behind_the_line_or_above_it() {
+fn on_the_same_line_or_above_it() {
     check(&pod("#", ""))
         .says("error[host-pid]")
         .says("error[host-ipc]");
@@ -40,7 +40,7 @@ fn several_ids_and_groups() {
 }
 
 #[test]
-fn another_id_or_another_line_silences_nothing() {
+fn another_id_or_line_suppresses_nothing() {
     check(&pod("# seaworthy: ignore[host-ipc]", ""))
         .says("error[host-pid]")
         .says("error[host-ipc]");
@@ -48,7 +48,7 @@ fn another_id_or_another_line_silences_nothing() {
 }
 
 #[test]
-fn text_is_no_comment() {
+fn text_in_a_value_is_not_a_comment() {
     let text = pod("hostname: '# seaworthy: ignore[host-pid]'", "");
     check(&text).says("error[host-pid]");
 }
@@ -103,7 +103,7 @@ fn privileged(text: &str, format: &str, compat: bool) -> Ran {
     typed.given(text).run()
 }
 
-/// Every way to silence, ours and those of others: text, reason, and whose mark it is.
+/// Every kind of suppression: its text, its reason, and the linter that defines it.
 pub(crate) fn routes() -> Vec<(String, &'static str, Option<&'static str>)> {
     let id = "privileged-container";
     let own = [
@@ -229,7 +229,7 @@ fn every_route_in_every_format() {
 }
 
 #[test]
-fn marks_of_others_do_not_count_without_compat() {
+fn foreign_suppressions_need_compat() {
     for (text, _, peer) in routes() {
         let code = if peer.is_some() { 1 } else { 0 };
         privileged(&text, "json", false).exits(code);
@@ -237,7 +237,7 @@ fn marks_of_others_do_not_count_without_compat() {
 }
 
 #[test]
-fn a_mark_of_another_place_silences_nothing() {
+fn a_suppression_elsewhere_has_no_effect() {
     let id = "privileged-container";
     let other = format!("container.ignore.seaworthy/other: {id}");
     let neighbour = format!(
@@ -255,7 +255,7 @@ fn a_mark_of_another_place_silences_nothing() {
 }
 
 #[test]
-fn marks_without_an_effect_are_found() {
+fn ineffective_suppressions_are_reported() {
     let cases = [
         (
             "ignore[privileged-contaner]",
@@ -284,12 +284,12 @@ fn marks_without_an_effect_are_found() {
     let sound = deployment("", "", "", "# seaworthy: ignore[privileged-container]")
         .replace("privileged: true", "privileged: false");
     privileged(&sound, "concise", true).says("warning suppression-ineffective/unused");
-    // A rule that did not run may have had something to say.
+    // A rule that did not run might have used the suppression.
     check(&sound).keeps_quiet_about("suppression-ineffective");
 }
 
 #[test]
-fn what_gitleaks_is_told_to_allow_is_no_secret_here() {
+fn gitleaks_allow_comments_are_honoured() {
     let pod = |mark: &str| {
         format!(
             "apiVersion: v1\nkind: Pod\nmetadata: {{name: web}}\nspec:\n  hostPID: true # {mark}\n  containers:\n    - name: web\n      image: web:1.0\n      env:\n        - \

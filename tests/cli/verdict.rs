@@ -1,4 +1,4 @@
-//! What the exit code says.
+//! Exit codes.
 
 use std::fs;
 
@@ -20,7 +20,7 @@ fn an_error_is_1() {
 }
 
 #[test]
-fn a_warning_is_0_until_it_is_asked_for() {
+fn a_warning_exits_0_by_default() {
     let check = || seaworthy().check(["--select", "image-tag-mutable", "fixtures/shop/web.yaml"]);
     check().run().exits(0).says("image-tag-mutable");
     check().args(["--fail-on", "warning"]).run().exits(1);
@@ -28,7 +28,7 @@ fn a_warning_is_0_until_it_is_asked_for() {
 }
 
 #[test]
-fn advice_that_fails_is_shown() {
+fn info_that_fails_the_run_is_shown() {
     let check = || seaworthy().check(["--select", "cpu-limit-missing", "fixtures/shop/web.yaml"]);
     let quiet = check().args(["--fail-on", "warning"]).run();
     quiet.exits(0).says("1 info");
@@ -37,7 +37,7 @@ fn advice_that_fails_is_shown() {
 }
 
 #[test]
-fn never_is_0_whatever_is_found() {
+fn fail_on_never_always_exits_0() {
     let ran = seaworthy()
         .check(["--fail-on", "never", "fixtures/shop"])
         .run();
@@ -45,7 +45,7 @@ fn never_is_0_whatever_is_found() {
 }
 
 #[test]
-fn what_does_not_parse_is_1_and_named() {
+fn a_syntax_error_exits_1() {
     let ran = seaworthy().check(["fixtures/broken/tab.yaml"]).run();
     ran.exits(1)
         .says("fixtures/broken/tab.yaml:4:1")
@@ -94,7 +94,7 @@ fn a_configuration_of_nodes_is_linted() {
 }
 
 #[test]
-fn an_empty_folder_is_1_unless_allowed() {
+fn an_empty_directory_is_1_unless_allowed() {
     let empty = folder(&[]);
     let bare = seaworthy().inside(empty.path()).check([]).run();
     bare.exits(0).complains("no Kubernetes object was found");
@@ -112,7 +112,7 @@ fn an_empty_folder_is_1_unless_allowed() {
 }
 
 #[test]
-fn a_folder_without_kubernetes_is_1() {
+fn a_directory_without_kubernetes_is_1() {
     let other = folder(&[
         ("ci.yaml", "on: push\njobs: {}\n"),
         ("words.txt", "hello\n"),
@@ -151,7 +151,7 @@ fn an_unrendered_chart_is_1_and_says_what_to_type() {
 }
 
 #[test]
-fn a_chart_beside_sound_manifests_is_said_and_0() {
+fn a_chart_next_to_valid_manifests_exits_0() {
     let both = folder(&[
         ("checkout.yaml", SOUND),
         (
@@ -179,7 +179,7 @@ fn help_and_version_are_0() {
 
 #[test]
 #[cfg(unix)]
-fn a_reader_that_goes_away_is_no_error() {
+fn a_closed_pipe_is_not_an_error() {
     use std::process::{Command, Stdio};
 
     let many = folder(&[]);
@@ -205,7 +205,7 @@ fn a_reader_that_goes_away_is_no_error() {
 }
 
 #[test]
-fn of_a_file_with_a_newer_version_advice_is_enough() {
+fn a_file_with_a_newer_version_gets_only_info() {
     let removed = "apiVersion: policy/v1beta1\nkind: PodDisruptionBudget\nmetadata: {name: web}\n";
     let releases = folder(&[
         ("install-v1.9.0.yaml", removed),

@@ -1,4 +1,4 @@
-//! The versions of Kubernetes that manifests are judged for.
+//! Target versions of Kubernetes.
 
 use crate::{folder, seaworthy};
 
@@ -6,7 +6,7 @@ const BUDGET: &str =
     "apiVersion: policy/v1beta1\nkind: PodDisruptionBudget\nmetadata: { name: web }\n";
 
 #[test]
-fn a_version_of_the_command_line_counts() {
+fn the_command_line_sets_the_version() {
     let folder = folder(&[("pdb.yaml", BUDGET)]);
     let check = |version: &[&str]| {
         let check = seaworthy()
@@ -31,7 +31,7 @@ fn a_version_of_the_command_line_counts() {
 }
 
 #[test]
-fn the_command_line_goes_before_the_configuration_and_its_clusters() {
+fn the_command_line_overrides_configured_versions() {
     let configuration =
         "kubernetes: '1.20'\nclusters: [{name: old, paths: ['**'], kubernetes: '1.19'}]\n";
     let folder = folder(&[("pdb.yaml", BUDGET), ("seaworthy.yaml", configuration)]);
@@ -48,9 +48,9 @@ fn the_command_line_goes_before_the_configuration_and_its_clusters() {
         .says("api-version-removed");
 }
 
-/// Helm refuses to install a chart on a cluster that its `kubeVersion` does not want.
+/// Helm refuses to install a chart outside its `kubeVersion` range.
 #[test]
-fn the_output_of_a_chart_is_for_what_the_chart_asks_for() {
+fn chart_output_targets_the_charts_kube_version() {
     const OUTPUT: &str = "---\n# Source: shop/templates/report.yaml\napiVersion: batch/v1beta1\nkind: CronJob\nmetadata: { name: report }\n";
     let said = |files: &[(&str, &str)], args: &[&str]| {
         let folder = folder(files);
@@ -65,7 +65,7 @@ fn the_output_of_a_chart_is_for_what_the_chart_asks_for() {
     let removed = "was removed in Kubernetes 1.25";
     for place in ["Chart.yaml", "shop/Chart.yaml", "charts/shop/Chart.yaml"] {
         said(&[(place, new)], &["-"]).exits(1).says(removed);
-        // The oldest version that it is for does not have the successor.
+        // The oldest target version lacks the replacement.
         said(&[(place, old)], &["-"])
             .exits(0)
             .keeps_quiet_about("CronJob");
@@ -81,13 +81,13 @@ fn the_output_of_a_chart_is_for_what_the_chart_asks_for() {
         &["-"],
     )
     .exits(1);
-    // A file that somebody has rendered and put beside the chart.
+    // A rendered file next to its chart.
     let files = [("shop/Chart.yaml", old), ("rendered/shop.yaml", OUTPUT)];
     said(&files, &["."]).exits(0);
 }
 
 #[test]
-fn what_is_no_version_is_2_and_named() {
+fn an_invalid_version_exits_2() {
     for (version, why) in [
         ("latest", "`latest` is not a version such as `1.34`"),
         ("1.", "`1.` is not a version such as `1.34`"),
@@ -102,7 +102,7 @@ fn what_is_no_version_is_2_and_named() {
 }
 
 #[test]
-fn a_version_beyond_the_tables_is_named() {
+fn an_unsupported_version_is_reported() {
     let check = |version| seaworthy().check(["--kubernetes-version", version, "fixtures/upgrade"]);
     check("1.99")
         .run()

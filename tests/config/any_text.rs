@@ -1,4 +1,4 @@
-//! Whatever the file holds, there is an answer, and every place of it lies in the text.
+//! Any text yields a result whose locations are within that text.
 
 use std::path::Path;
 
@@ -85,7 +85,7 @@ fn texts() -> impl Strategy<Value = String> {
 
 proptest! {
     #[test]
-    fn an_answer_with_places_in_the_text(text in texts()) {
+    fn all_locations_are_within_the_text(text in texts()) {
         let read = Configuration::read(Path::new("seaworthy.yaml"), text.clone());
         let read = read.map_err(ConfigError::Wrong);
         let Err(error) = read.and_then(|read| read.apply(&mut files())) else {

@@ -1,4 +1,4 @@
-//! Words that must name something, and values that must fit their parameters.
+//! Validation of rule names and parameter values.
 
 use serde_json::json;
 
@@ -15,7 +15,7 @@ fn one(text: &str, mistake: &str) {
 }
 
 #[test]
-fn words_that_name_nothing() {
+fn unknown_names() {
     one(
         "select: [default, host-netwrok]\n",
         "1:19-31 unknown rule, case, group or profile `host-netwrok` | did you mean `host-network`?",
@@ -35,7 +35,7 @@ fn words_that_name_nothing() {
 }
 
 #[test]
-fn parameters_of_a_rule_that_is_none() {
+fn parameters_of_an_unknown_rule() {
     one(
         "rules:\n  image-untrustd: {registries: []}\n",
         "2:3-17 unknown rule `image-untrustd` | did you mean `image-untrusted`?",
@@ -48,7 +48,7 @@ fn parameters_of_a_rule_that_is_none() {
 }
 
 #[test]
-fn a_parameter_that_is_none() {
+fn an_unknown_parameter() {
     one(
         "rules:\n  image-untrusted:\n    registry: [ghcr.io]\n",
         "3:5-13 `image-untrusted` has no parameter `registry` | did you mean `registries`?",
@@ -124,7 +124,7 @@ fn values_reach_the_rule() {
 }
 
 #[test]
-fn a_value_that_the_rule_cannot_work_with_has_its_place() {
+fn an_invalid_value_is_reported_with_its_location() {
     let read = configuration("rules:\n  image-unknown:\n    pattern: 'a('\n");
     let mut files = files();
     read.apply(&mut files).unwrap();

@@ -37,7 +37,7 @@ fn external(kind: &str, namespace: &str, name: &str) -> External {
 }
 
 #[test]
-fn everything_that_can_be_said_of_a_cluster() {
+fn all_cluster_settings() {
     let read = configuration(TWO);
     let [shop, tools] = &read.clusters[..] else {
         panic!("two clusters")
@@ -79,7 +79,7 @@ fn the_files_of_a_cluster() {
     assert!(holds(0, "apps/web.yaml"));
     assert!(!holds(0, "apps/web/deployment.yaml"));
     assert!(!holds(0, "clusters/tools/web.yaml"));
-    // A folder stands for everything below it.
+    // A directory includes everything below it.
     assert!(holds(1, "clusters/tools/a/b/c.yaml"));
     assert!(!holds(1, "old/clusters/tools/a.yaml"));
     let absolute = std::env::current_dir().unwrap();

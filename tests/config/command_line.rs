@@ -1,4 +1,4 @@
-//! The file as the program meets it.
+//! The configuration file in end-to-end runs.
 
 use std::fs;
 
@@ -8,7 +8,7 @@ use tempfile::TempDir;
 const POD: &str = "apiVersion: v1\nkind: Pod\nmetadata: {name: web}\nspec:\n  hostNetwork: true\n  \
                    dnsPolicy: ClusterFirstWithHostNet\n  containers:\n    - {name: app, image: registry.example/app:1.4.2}\n";
 
-/// A folder with a git root, a pod in `apps/`, and this configuration.
+/// A directory with a git root, a pod in `apps/`, and this configuration.
 fn project(configuration: &str) -> TempDir {
     let folder = tempfile::tempdir().unwrap();
     fs::create_dir_all(folder.path().join(".git")).unwrap();
@@ -50,14 +50,14 @@ fn a_mistake_is_drawn_on_standard_error_and_nothing_is_linted() {
 }
 
 #[test]
-fn a_word_that_names_no_rule_is_drawn_too() {
+fn an_unknown_rule_is_shown_with_its_source() {
     let (code, _, error) = check(&project("ignore: [host-netwrok]\n"), &[]);
     assert_eq!(code, 2);
     assert!(error.contains("seaworthy.yaml:1:10]\n"), "{error}");
 }
 
 #[test]
-fn the_file_decides_and_flags_go_before_it() {
+fn flags_override_the_file() {
     let project = project("select: [host-network]\nrules: {host-network: error}\n");
     let (code, out, _) = check(&project, &[]);
     assert_eq!(code, 1, "{out}");
@@ -71,7 +71,7 @@ fn the_file_decides_and_flags_go_before_it() {
 }
 
 #[test]
-fn a_file_of_ones_own() {
+fn an_explicit_configuration_file() {
     let project = project("nonsense");
     let own = project.path().join("own.yaml");
     fs::write(

@@ -26,7 +26,7 @@ fn load(files: &[(&str, &str)]) -> Configuration {
     loaded.unwrap_or_else(|error| panic!("{error}"))
 }
 
-/// What is wrong, with `ROOT` for the folder.
+/// Returns the errors, with the directory replaced by `ROOT`.
 fn mistake(files: &[(&str, &str)]) -> (String, String) {
     let folder = folder(files);
     let error = Configuration::load(&folder.path().join("apps/seaworthy.yaml")).unwrap_err();
@@ -56,7 +56,7 @@ fn severities(configuration: &Configuration) -> Vec<(String, Option<Severity>)> 
 }
 
 #[test]
-fn what_it_does_not_say_is_what_it_extends_says() {
+fn unset_keys_are_inherited() {
     let base = "select: [all]\nignore: [memory-limit-missing]\nrules: {host-network: error, image-untrusted: info}\nfail-on: warning\nkubernetes: 1.31\nexternal: [Secret/a]\nbaseline: known.json\nclusters: [{name: base, paths: [x]}]\n";
     let read = load(&[
         ("seaworthy.yaml", base),
@@ -96,7 +96,7 @@ fn what_it_does_not_say_is_what_it_extends_says() {
 }
 
 #[test]
-fn what_it_says_goes_before_what_it_extends() {
+fn own_keys_override_inherited_keys() {
     let base = "select: [all]\nrules: {host-network: error, host-network/node-agent: error, resources: off}\nfail-on: warning\nkubernetes: 1.31\n";
     let own = "extends: ../seaworthy.yaml\nselect: [default]\nrules: {security: info, memory-limit-missing: error}\nfail-on: never\nkubernetes: 1.34\n";
     let read = load(&[("seaworthy.yaml", base), ("apps/seaworthy.yaml", own)]);
@@ -118,7 +118,7 @@ fn what_it_says_goes_before_what_it_extends() {
 }
 
 #[test]
-fn of_several_the_later_counts_and_they_may_share_a_base() {
+fn later_parents_win_and_can_share_a_base() {
     let read = load(&[
         ("common.yaml", "rules: {host-network: error}\n"),
         (
@@ -162,7 +162,7 @@ fn parameters_add_up() {
 }
 
 #[test]
-fn a_circle_has_its_place() {
+fn a_cycle_is_reported_with_its_location() {
     let (said, drawn) = mistake(&[
         (
             "seaworthy.yaml",
@@ -207,7 +207,7 @@ fn a_file_that_is_not_there() {
 }
 
 #[test]
-fn a_mistake_in_what_is_extended_has_its_place_there() {
+fn an_error_in_a_parent_is_located_there() {
     let (said, drawn) = mistake(&[
         ("seaworthy.yaml", "select: [all]\nfail-on: loud\n"),
         ("apps/seaworthy.yaml", "extends: ../seaworthy.yaml\n"),
@@ -232,7 +232,7 @@ fn a_mistake_in_what_is_extended_has_its_place_there() {
 }
 
 #[test]
-fn globs_are_seen_from_the_file_that_has_them() {
+fn globs_are_relative_to_their_file() {
     let folder = folder(&[
         ("seaworthy.yaml", "exclude: [apps/gen]\n"),
         (

@@ -1,4 +1,4 @@
-//! Which file is read, and what its globs are seen from.
+//! Finding the configuration file and resolving its globs.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -10,7 +10,7 @@ use tempfile::TempDir;
 
 use crate::options;
 
-/// A folder with these files; a name that ends in `/` is a folder.
+/// A directory with these files; a name that ends in `/` is a directory.
 fn folder(files: &[(&str, &str)]) -> (TempDir, PathBuf) {
     let folder = tempfile::tempdir().unwrap();
     let root = folder.path().canonicalize().unwrap();
@@ -32,7 +32,7 @@ fn selected(folder: &Path) -> Option<String> {
 }
 
 #[test]
-fn the_nearest_file_upwards() {
+fn the_nearest_file_in_a_parent_directory() {
     let (_guard, root) = folder(&[
         (".git/", ""),
         ("seaworthy.yaml", "select: [outer]"),
@@ -64,7 +64,7 @@ fn no_further_than_the_root_of_the_work_tree() {
 }
 
 #[test]
-fn the_file_beside_the_git_folder_counts() {
+fn the_file_beside_the_git_directory_counts() {
     let (_guard, root) = folder(&[
         (".git/", ""),
         ("seaworthy.yaml", "select: [root]"),
@@ -74,7 +74,7 @@ fn the_file_beside_the_git_folder_counts() {
 }
 
 #[test]
-fn two_in_one_folder() {
+fn two_in_one_directory() {
     let (_guard, root) = folder(&[
         ("a/seaworthy.yaml", ""),
         ("a/seaworthy.yml", ""),
@@ -91,7 +91,7 @@ fn two_in_one_folder() {
 }
 
 #[test]
-fn a_folder_of_that_name_is_passed_over() {
+fn a_directory_with_that_name_is_skipped() {
     let (_guard, root) = folder(&[
         ("seaworthy.yaml", "select: [outer]"),
         ("a/seaworthy.yaml/", ""),
@@ -120,7 +120,7 @@ fn a_file_that_is_named_and_is_not_there() {
 }
 
 #[test]
-fn a_file_that_is_no_text_is_shown_with_its_place() {
+fn a_binary_file_is_reported_with_its_location() {
     let (_guard, root) = folder(&[]);
     let file = root.join("seaworthy.yaml");
     fs::write(&file, b"select: [all]\nignore: [\xff\xfe]\n").unwrap();
@@ -138,7 +138,7 @@ fn a_file_that_is_no_text_is_shown_with_its_place() {
 }
 
 #[test]
-fn excludes_are_seen_from_the_folder_of_the_file() {
+fn excludes_are_relative_to_the_file() {
     let (_guard, root) = folder(&[
         (
             "seaworthy.yaml",
@@ -164,7 +164,7 @@ fn excludes_are_seen_from_the_folder_of_the_file() {
     let apps = ["apps/apps/old.yaml", "apps/gen/b.yaml", "apps/new.yaml"];
     assert_eq!(found("apps"), apps);
     assert_eq!(found(""), [&apps[..], &["seaworthy.yaml"]].concat());
-    // Named one by one they are left out too.
+    // They are also excluded when named explicitly.
     assert_eq!(found("gen/a.yaml"), [""; 0]);
 }
 

@@ -1,4 +1,4 @@
-//! `seaworthy.yaml`: what is read, what is refused and where, what counts when the command line speaks too.
+//! Tests for `seaworthy.yaml`: parsing, errors and precedence.
 #![expect(
     clippy::unwrap_used,
     reason = "a helper that fails is a test that fails"
@@ -27,7 +27,8 @@ fn configuration(text: &str) -> Configuration {
     read.unwrap_or_else(|problems| panic!("{:#?}", shown(&problems)))
 }
 
-/// `line:column-column message | help | + line:column word` for each: columns count characters, the last is the one after.
+/// Formats each error as `line:column-column message | help | + line:column label`. Columns count characters, and the
+/// end is exclusive.
 fn shown(problems: &[Problem]) -> Vec<String> {
     let show = |problem: &Problem| {
         let (start, end) = (problem.place.start, problem.place.end);
@@ -51,7 +52,7 @@ fn shown(problems: &[Problem]) -> Vec<String> {
     problems.iter().map(show).collect()
 }
 
-/// The same of what is wrong between a configuration and the rules.
+/// The same for errors from applying a configuration to the rules.
 fn shown_error(error: &ConfigError) -> Vec<String> {
     match error {
         ConfigError::Wrong(problems) => shown(problems),
@@ -96,7 +97,7 @@ fn rules(files: Vec<Embedded>) -> Vec<Rule> {
     files.into_iter().map(rule).collect()
 }
 
-/// A command line that says nothing.
+/// A command line without options.
 fn options() -> Options {
     Options {
         kubernetes: Versions::default(),

@@ -1,4 +1,4 @@
-//! Each kind of mistake: its place, its words, its way out.
+//! The location, message and help of each kind of error.
 
 use std::path::Path;
 
@@ -88,7 +88,7 @@ fn a_collection_in_place_of_something_else_is_marked_at_its_key() {
 }
 
 #[test]
-fn what_is_said_of_a_rule_is_a_level_or_a_mapping() {
+fn a_rule_setting_is_a_level_or_a_mapping() {
     one(
         "rules:\n  host-network: 3\n",
         "2:17-18 `3` is not one of `error`, `warning`, `info` and `off`",
@@ -105,7 +105,7 @@ fn what_is_said_of_a_rule_is_a_level_or_a_mapping() {
 }
 
 #[test]
-fn an_override_that_says_too_little() {
+fn an_incomplete_override() {
     one(
         "overrides:\n  - rules: {a: off}\n",
         "2:5-10 the override has no conditions | add `paths`, `kind`, `name`, `namespace`, `labels` or `container`, or move the settings to the top level",
@@ -145,7 +145,7 @@ fn a_mistake_of_many_lines_is_marked_in_its_first() {
 }
 
 #[test]
-fn a_word_that_yaml_reads_as_something_else() {
+fn a_value_with_an_unintended_yaml_type() {
     one(
         "ignore: [on]\n",
         "1:10-12 an item of `ignore` is a boolean, not a word | quote it: `\"on\"`",
@@ -157,7 +157,7 @@ fn a_word_that_yaml_reads_as_something_else() {
 }
 
 #[test]
-fn a_word_that_is_not_in_the_list() {
+fn an_unknown_enum_value() {
     one(
         "rules:\n  host-network: warn\n",
         "2:17-21 `warn` is not one of `error`, `warning`, `info` and `off` | did you mean `warning`?",
@@ -186,7 +186,7 @@ fn off_needs_no_quotes() {
 }
 
 #[test]
-fn a_number_that_is_none_or_too_small() {
+fn an_invalid_or_too_small_number() {
     let cluster = |value: &str| format!("clusters:\n  - {{name: a, paths: [x], nodes: {value}}}\n");
     one(
         &cluster("three"),
@@ -263,7 +263,7 @@ fn a_glob_that_cannot_match() {
 }
 
 #[test]
-fn a_version_that_is_none() {
+fn an_invalid_version() {
     one(
         "kubernetes: latest\n",
         "1:13-19 `latest` is not a version such as `1.34`",
@@ -291,7 +291,7 @@ fn a_version_that_is_none() {
 }
 
 #[test]
-fn an_external_object_that_is_none() {
+fn an_invalid_external_object() {
     let help = "write `Kind/namespace/name` or `Kind/name`, `*` for any";
     one(
         "external: [Secret]\n",
@@ -312,7 +312,7 @@ fn an_external_object_that_is_none() {
 }
 
 #[test]
-fn a_namespace_that_is_none() {
+fn an_invalid_namespace() {
     one(
         "clusters:\n  - {name: a, paths: [x], namespace: Shop}\n",
         "2:38-42 invalid namespace name `Shop` | use up to 63 lowercase letters, digits and inner dashes",

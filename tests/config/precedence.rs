@@ -1,4 +1,4 @@
-//! What counts when file and command line both speak.
+//! Precedence between the file and the command line.
 
 use seaworthy::config::{FailOn, Selection, Severities};
 use seaworthy::finding::{Confidence, Severity, Violation};
@@ -41,7 +41,7 @@ const DEFAULT: [&str; 3] = [
 ];
 
 #[test]
-fn without_a_word_the_default_runs() {
+fn default_rules_run_without_configuration() {
     runs("", &[], &[], &DEFAULT);
     runs("exclude: [a]\n", &[], &[], &DEFAULT);
 }
@@ -96,7 +96,7 @@ fn ignore_on_the_command_line_adds() {
 }
 
 #[test]
-fn what_the_file_ignores_stays_away_unless_it_is_named() {
+fn ignored_rules_run_only_if_named() {
     let file = "ignore: [memory-limit-missing]\n";
     runs(file, &["all"], &[], &ALL[..4]);
     runs(file, &["resources"], &[], &[]);
@@ -116,7 +116,7 @@ fn what_the_file_ignores_stays_away_unless_it_is_named() {
 }
 
 #[test]
-fn off_is_ignored_and_the_word_that_says_more_goes_first() {
+fn off_disables_and_the_more_specific_name_wins() {
     runs(
         "rules: {security: off}\n",
         &[],
@@ -152,7 +152,7 @@ fn a_severity_alone_switches_nothing_on() {
 }
 
 #[test]
-fn an_unknown_word_of_the_command_line() {
+fn an_unknown_name_on_the_command_line() {
     let mut options = options();
     options.select = vec!["host-netwrok".to_owned()];
     let error = Selection::configured(&rules(files()), &configuration(""), &options).unwrap_err();
@@ -190,7 +190,7 @@ fn severity(file: &str, word: &str, own: Option<Severity>) -> Severity {
 }
 
 #[test]
-fn a_severity_that_is_set_may_be_higher_or_lower() {
+fn a_configured_severity_can_be_higher_or_lower() {
     use Severity::{Error, Info, Warning};
     assert_eq!(severity("", "host-network", None), Warning);
     assert_eq!(severity("", "host-network/node-agent", None), Info);

@@ -1,4 +1,4 @@
-//! The JSON Schema and the reference are the tables that read the file, and say the same as the reader.
+//! The JSON Schema and the reference are generated from the reader's tables and agree with it.
 //!
 //! `SEAWORTHY_WRITE=1 cargo test --test config` writes both.
 
@@ -8,7 +8,7 @@ use std::path::Path;
 use seaworthy::config::{Configuration, reference, schema};
 use serde_json::{Value, json};
 
-/// Whether the committed file says what is generated; writes it when asked to.
+/// Compares the committed file with the generated text, or writes it on request.
 fn holds(path: &str, generated: &str) {
     if std::env::var_os("SEAWORTHY_WRITE").is_some() {
         fs::write(path, generated).unwrap();
@@ -42,7 +42,7 @@ fn the_schema_is_draft_07_and_valid() {
     assert!(jsonschema::draft7::meta::is_valid(&schema));
 }
 
-/// What an editor makes of a text: YAML 1.2, in which `off` is a string.
+/// Parses a text like an editor: as YAML 1.2, in which `off` is a string.
 fn value(text: &str) -> Value {
     serde_yaml::from_str(text).unwrap()
 }
@@ -57,7 +57,7 @@ fn is_valid(text: &str) -> bool {
 }
 
 #[test]
-fn schema_and_reader_take_the_same() {
+fn schema_and_reader_accept_the_same() {
     for text in GOOD {
         assert!(is_valid(text), "{text}");
     }

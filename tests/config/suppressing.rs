@@ -1,4 +1,4 @@
-//! Silencing a finding never changes another one.
+//! Suppressing a finding never changes another finding.
 
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
@@ -18,7 +18,7 @@ use crate::options;
 
 static RULES: LazyLock<Vec<Rule>> = LazyLock::new(|| checks::rules().unwrap());
 
-/// Fields of a pod that somebody has something to say about.
+/// Pod fields that cause findings.
 const OF_POD: &[&str] = &[
     "hostPID: true",
     "hostNetwork: true",
@@ -27,7 +27,7 @@ const OF_POD: &[&str] = &[
     "unknownField: 1",
 ];
 
-/// Fields of a container that somebody has something to say about.
+/// Container fields that cause findings.
 const OF_CONTAINER: &[&str] = &[
     "image: nginx",
     "image: nginx:latest",
@@ -71,7 +71,7 @@ fn manifests() -> impl Strategy<Value = String> {
     })
 }
 
-/// What is found, sorted as it is reported.
+/// Returns the findings in report order.
 fn lint(text: &str, configuration: &str) -> Vec<Finding> {
     let read = Configuration::read(Path::new("seaworthy.yaml"), configuration.to_owned()).unwrap();
     let policy = Policy::new(&RULES, &read, &options()).unwrap();
@@ -83,12 +83,12 @@ fn lint(text: &str, configuration: &str) -> Vec<Finding> {
         text: Ok(text.to_owned()),
     };
     let mut found = Linter::new(&RULES, policy).lint_texts(vec![input]).findings;
-    // What it says of marks is not of the manifests.
+    // Findings about suppressions do not describe the manifests.
     found.retain(|finding| *finding.rule != *"suppression-ineffective");
     found
 }
 
-/// All there is to a finding but what a mark behind its line and what silences it change.
+/// The parts of a finding that a suppression comment does not change.
 fn parts(finding: &Finding) -> impl PartialEq + std::fmt::Debug {
     let place = (
         finding.place.path.clone(),
@@ -130,7 +130,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(32))]
 
     #[test]
-    fn by_a_comment_behind_its_line(text in manifests(), chosen in any::<Index>()) {
+    fn by_a_trailing_comment(text in manifests(), chosen in any::<Index>()) {
         let before = lint(&text, "");
         prop_assume!(!before.is_empty());
         let one = &before[chosen.index(before.len())];
@@ -180,13 +180,13 @@ proptest! {
     }
 
     #[test]
-    fn what_is_off_goes_and_nothing_else(text in manifests(), chosen in any::<Index>()) {
+    fn disabling_a_rule_removes_only_its_findings(text in manifests(), chosen in any::<Index>()) {
         let mut before = lint(&text, "");
         prop_assume!(!before.is_empty());
         let rule = before[chosen.index(before.len())].rule.clone();
         let after = lint(&text, &format!("overrides: [{{kind: Deployment, rules: {{{rule}: off}}}}]\n"));
         before.retain(|finding| finding.rule != rule || finding.object.is_none());
-        // A general rule speaks where the specific one is silent.
+        // A general rule takes over when the specific rule is off.
         let general = RULES.iter().find(|own| own.id == rule).map(|own| own.file.silences.clone());
         let is_general = |finding: &Finding| general.iter().flatten().any(|id| **id == *finding.rule);
         let yields = |finding: &Finding| RULES.iter().any(|own| own.id == finding.rule && own.file.yields_to.iter().any(|id| **id == *rule));

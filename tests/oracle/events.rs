@@ -1,4 +1,4 @@
-//! A tree as a list of events: how libyaml and the YAML test suite say what a text means.
+//! Converts a tree to events, as libyaml and the YAML test suite represent it.
 
 use std::path::{Path, PathBuf};
 
@@ -34,7 +34,7 @@ pub(crate) struct Properties {
     pub(crate) tag: Option<String>,
 }
 
-/// The folder of data that is not part of the project; none when it is absent.
+/// The directory of data that is not part of the project; none when it is absent.
 #[expect(clippy::print_stderr, reason = "a test that is skipped says so")]
 pub(crate) fn shared() -> Option<PathBuf> {
     let path = match std::env::var_os("SEAWORTHY_SHARED") {
@@ -48,7 +48,7 @@ pub(crate) fn shared() -> Option<PathBuf> {
     Some(path)
 }
 
-/// What the tree of `text` says.
+/// Returns the events of `text`.
 pub(crate) fn of_documents(tree: &Tree, text: &str) -> Vec<Event> {
     let mut events = Vec::new();
     for document in tree.documents(text) {

@@ -1,10 +1,10 @@
-//! Asks granit, a parser of the whole specification, what a text says, and where its comments are.
+//! Parses text and comments with granit, which implements the whole specification.
 
 use granit_parser::{Event as Granit, Parser, ScalarStyle, StructureStyle, Tag};
 
 use super::events::{Event, Properties};
 
-/// What granit says.
+/// granit's result.
 #[derive(Default)]
 pub(crate) struct Answer {
     pub(crate) events: Vec<Event>,
@@ -54,7 +54,7 @@ fn convert(event: Granit<'_>, raw: Option<&str>) -> Option<Event> {
                 ScalarStyle::Folded => '>',
                 ScalarStyle::Plain => ':',
             },
-            // what is left out is said to be `~`
+            // An omitted value is reported as `~`.
             value: if value == "~" && raw != Some("~") {
                 String::new()
             } else {

@@ -1,10 +1,10 @@
-//! What holds of the tree of any text, whatever the text says. What does not hold panics.
+//! Invariants of every parsed tree. A violation panics.
 
 use std::collections::HashMap;
 
 use seaworthy::yaml::{Document, Kind, Node, Scalar, Style, Syntax, Tree};
 
-/// Spans are inside the text, on characters, and nested; the ways to ask for one thing agree.
+/// Spans are nested, in bounds and on character boundaries, and equivalent accessors agree.
 pub fn whole(tree: &Tree, text: &str) {
     for span in tree.comments() {
         assert!(
@@ -79,7 +79,7 @@ fn scalar_again(again: &mut Tree, node: Node<'_>, in_flow: bool) {
     let raw = node.raw();
     let block = matches!(node.style(), Style::Literal | Style::Folded);
     let header = raw.lines().next().unwrap_or_default();
-    // the indentation that a header names counts from what is around it
+    // An indentation indicator is relative to the parent.
     if block && header.contains(|digit: char| digit.is_ascii_digit()) {
         return;
     }
@@ -87,7 +87,7 @@ fn scalar_again(again: &mut Tree, node: Node<'_>, in_flow: bool) {
         let (one, other) = (node.text(), found.text());
         let ends = |text: &str| text.trim_end_matches(BREAKS).to_owned();
         let text = if block {
-            // how many line breaks belong to its end is seen from what follows it
+            // Trailing line breaks depend on the following text.
             ends(&one) == ends(&other)
         } else {
             one == other
@@ -117,7 +117,7 @@ fn scalar_again(again: &mut Tree, node: Node<'_>, in_flow: bool) {
     );
 }
 
-/// Infinities and what is no number are the same as themselves.
+/// Infinities and NaN equal themselves.
 fn same_scalar(one: &Scalar<'_>, other: &Scalar<'_>) -> bool {
     match (one, other) {
         (Scalar::Float(one), Scalar::Float(other)) => one.to_bits() == other.to_bits(),
@@ -127,10 +127,10 @@ fn same_scalar(one: &Scalar<'_>, other: &Scalar<'_>) -> bool {
 
 /// A walk that follows aliases and merges ends within the budget for them.
 pub fn bounded(tree: &Tree, text: &str) {
-    // go-yaml's budget: less than all of 400,000 values, or a tenth of 4,000,000, may come from aliases
+    // go-yaml lets aliases supply nearly all of 400,000 values, but only a tenth of 4,000,000.
     const MOST: usize = 5_000_000;
     for document in tree.documents(text) {
-        // a document that is refused is looked at for positions only
+        // For an invalid document, only positions are checked.
         if document.error().is_some() {
             continue;
         }
@@ -149,7 +149,7 @@ pub fn bounded(tree: &Tree, text: &str) {
     }
 }
 
-/// Duplicate keys are those that a comparison of each key with all before it finds.
+/// The duplicate keys match those from a pairwise comparison.
 pub fn duplicates(tree: &Tree, text: &str) {
     for document in tree.documents(text) {
         let mut expected = Vec::new();
@@ -180,7 +180,7 @@ pub fn duplicates(tree: &Tree, text: &str) {
     }
 }
 
-/// Whether a key is `<<` itself, not a text that says so.
+/// Whether a key is the merge key, not the string `<<`.
 fn is_merge(key: Node<'_>) -> bool {
     let tag = key.tag();
     let tag = tag.as_deref();
@@ -192,7 +192,7 @@ fn is_merge(key: Node<'_>) -> bool {
         }
 }
 
-/// Visits every node of a document once, keys included, and says whether it stands in a flow collection.
+/// Visits every node once, including keys, with a flag for flow collections.
 fn each_node<'t>(document: Document<'t>, visit: &mut dyn FnMut(Node<'t>, bool)) {
     let root = document.root();
     let mut pending: Vec<(Node<'t>, bool)> = root.map(|root| (root, false)).into_iter().collect();
@@ -206,7 +206,7 @@ fn each_node<'t>(document: Document<'t>, visit: &mut dyn FnMut(Node<'t>, bool)) 
     }
 }
 
-/// What stands directly in a node, as written: a key before its value.
+/// Returns a node's children in source order, each key before its value.
 fn children<'t>(node: Node<'t>) -> impl Iterator<Item = Node<'t>> {
     let entries = node
         .entries_written()

@@ -1,4 +1,4 @@
-//! Asks libyaml, which go-yaml is a translation of, what a text says.
+//! Parses text with libyaml, from which go-yaml was ported.
 
 #![expect(unsafe_code, reason = "libyaml has a C interface")]
 

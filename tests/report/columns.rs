@@ -132,9 +132,9 @@ fn programs_get_everything() {
     }
 }
 
-/// What comes from a manifest is words, never markup, a directive or a mention.
+/// Manifest text never becomes markup, a directive or a mention.
 #[test]
-fn words_stay_words() {
+fn manifest_text_is_escaped() {
     let mut sharp = finding(
         "r",
         "a <b>|`c`| # SKIP [x](y) @all ![i](https://e)",
@@ -162,7 +162,7 @@ fn words_stay_words() {
     ));
 }
 
-/// GitLab refuses a file in which a fingerprint stands twice.
+/// GitLab rejects a file with duplicate fingerprints.
 #[test]
 fn gitlab_has_each_fingerprint_once() {
     let mut report = hostile();
@@ -181,9 +181,9 @@ fn gitlab_has_each_fingerprint_once() {
     assert!(count > 2 && all.len() == count);
 }
 
-/// A test result says what became of every input; where a format has no word for a silenced finding, it has no finding.
+/// Test reports list every input. Formats that cannot represent suppressed findings omit them.
 #[test]
-fn results_are_of_every_input() {
+fn results_cover_every_input() {
     let mut silenced = report();
     let place = silenced.findings[0].place.clone();
     silenced.findings[0].suppressed = Some(Box::new(Suppression {

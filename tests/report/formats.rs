@@ -1,4 +1,4 @@
-//! The formats of one line a finding and for programs, and what all formats agree on.
+//! Line-based and machine-readable formats, and properties of all formats.
 
 use std::str::FromStr;
 
@@ -13,17 +13,17 @@ use crate::sample::{
 };
 
 #[test]
-fn concise_is_one_line_a_finding() {
+fn concise_has_one_line_per_finding() {
     insta::assert_snapshot!(text(Format::Concise, &sample(), &everything()));
 }
 
 #[test]
-fn json_says_everything() {
+fn json_contains_everything() {
     insta::assert_snapshot!(text(Format::Json, &sample(), &everything()));
 }
 
 #[test]
-fn github_is_one_command_a_finding_the_worst_first() {
+fn github_has_one_command_per_finding_worst_first() {
     insta::assert_snapshot!(text(Format::Github, &sample(), &everything()));
 }
 
@@ -54,7 +54,7 @@ fn github_keeps_file_names_from_being_commands() {
 }
 
 #[test]
-fn concise_is_one_line_a_topic() {
+fn concise_has_one_line_per_topic() {
     insta::assert_snapshot!(text(Format::Concise, &topics(), &View::default()));
 }
 
@@ -72,7 +72,7 @@ fn programs_get_each_finding_of_a_topic() {
 }
 
 #[test]
-fn topics_take_only_what_is_certainly_of_one_object() {
+fn topics_group_only_findings_of_one_object() {
     let mut nameless = topics();
     for finding in &mut nameless.findings {
         finding.object = object("apps/v1", "Deployment", "", "");
@@ -156,7 +156,7 @@ fn every_format_has_a_name_of_its_own() {
 }
 
 #[test]
-fn hides_what_was_not_asked_for() {
+fn optional_output_is_hidden_by_default() {
     let report = sample();
     let view = View::default();
     let hidden: Vec<_> = report
@@ -180,7 +180,7 @@ fn hides_what_was_not_asked_for() {
 }
 
 #[test]
-fn fingerprints_survive_what_does_not_matter() {
+fn fingerprints_survive_irrelevant_changes() {
     let base = selector();
     let mut moved = base.clone();
     moved.place = place("web.yaml", &format!("# a\n# b\n{WEB}"), "wbe");

@@ -11,7 +11,7 @@ use crate::sample::{
 };
 
 #[test]
-fn shows_what_nobody_had_to_ask_for() {
+fn shows_the_default_output() {
     insta::assert_snapshot!(text(Format::Full, &sample(), &View::default()));
 }
 
@@ -34,7 +34,7 @@ fn shows_hostile_text_harmlessly() {
 }
 
 #[test]
-fn folds_like_findings() {
+fn groups_similar_findings() {
     insta::assert_snapshot!(text(Format::Full, &many(), &View::default()));
 }
 
@@ -50,13 +50,13 @@ fn folds_nothing_when_asked_for_all() {
 }
 
 #[test]
-fn tells_the_findings_of_a_topic_as_one() {
+fn merges_the_findings_of_a_topic() {
     let report = topics();
     insta::assert_snapshot!(text(Format::Full, &report, &View::default()));
 }
 
 #[test]
-fn names_the_object_where_the_line_says_little() {
+fn names_the_object_if_the_line_lacks_context() {
     let mut one = finding("r", "m", place("<stdin>", WEB, "web"));
     one.object = object("apps/v1", "Deployment", "shop", "web");
     let mut report = Report {
@@ -89,7 +89,7 @@ fn breaks_sentences_where_a_terminal_would() {
 }
 
 #[test]
-fn tells_each_finding_of_a_topic_when_asked_for_all() {
+fn all_shows_each_finding_of_a_topic() {
     let all = View {
         all: true,
         ..View::default()
@@ -99,9 +99,9 @@ fn tells_each_finding_of_a_topic_when_asked_for_all() {
     assert_eq!(text.matches("]: ").count(), 13);
 }
 
-/// A way is read from place to place, wherever in a file they stand.
+/// A path is shown in step order, not in file order.
 #[test]
-fn shows_other_places_in_the_order_they_are_told() {
+fn shows_related_locations_in_reported_order() {
     let long = "a: 1\n\n\n\nb: 2\n\n\n\nc: 3\n";
     let one = Finding {
         related: vec![
@@ -200,7 +200,7 @@ fn cuts_lines_to_the_terminal() {
 }
 
 #[test]
-fn says_nothing_but_findings_when_quiet() {
+fn quiet_prints_only_findings() {
     let quiet = View {
         quiet: true,
         ..View::default()
@@ -254,7 +254,7 @@ fn ends_with_what_was_covered() {
 }
 
 #[test]
-fn lists_inputs_with_the_same_way_out_together() {
+fn groups_inputs_with_the_same_help() {
     let build = |path: &str| {
         let reason = format!("a chart: `helm template {path} | seaworthy check -`");
         entry(path, Outcome::NotUnderstood, 0, &reason)
@@ -282,7 +282,7 @@ fn lists_inputs_with_the_same_way_out_together() {
 }
 
 #[test]
-fn says_that_all_is_good_and_what_is_not_shown() {
+fn a_clean_run_mentions_hidden_findings() {
     let mut report = sample();
     report
         .findings

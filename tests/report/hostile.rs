@@ -1,4 +1,4 @@
-//! Whatever is in a report, every format writes it.
+//! Every format can write any report.
 
 use std::sync::Arc;
 
@@ -10,7 +10,7 @@ use seaworthy::{
 
 use crate::sample::{entry, finding, related, rule, text};
 
-/// Text with much of what is hard in it.
+/// Text with many special characters.
 fn nasty() -> impl Strategy<Value = String> {
     let piece = prop_oneof![
         Just("\n".to_owned()),
@@ -28,7 +28,7 @@ fn nasty() -> impl Strategy<Value = String> {
     prop::collection::vec(piece, 0..12).prop_map(|pieces| pieces.concat())
 }
 
-/// Offsets that mean something, and others.
+/// Valid and invalid offsets.
 fn number() -> impl Strategy<Value = u32> {
     prop_oneof![0_u32..60, 0_u32..6_000, any::<u32>()]
 }

@@ -1,4 +1,4 @@
-//! What `docs/report.schema.json` promises is what is written.
+//! The output conforms to `docs/report.schema.json`.
 
 use seaworthy::report::{Format, View};
 use serde_json::{Value, json};
@@ -9,7 +9,7 @@ fn schema() -> Value {
     serde_json::from_str(include_str!("../../docs/report.schema.json")).unwrap()
 }
 
-/// A schema that knows every key: readers must take keys that are added, the schema must name them.
+/// A strict variant of the schema. Readers must accept new keys, but the schema must list them all.
 fn closed(schema: &mut Value) {
     match schema {
         Value::Object(map) => {
@@ -30,7 +30,7 @@ fn errors(schema: &Value, document: &Value) -> Vec<String> {
 }
 
 #[test]
-fn every_report_is_as_the_schema_says() {
+fn every_report_matches_the_schema() {
     let mut schema = schema();
     closed(&mut schema);
     for report in [sample(), many(), topics()] {

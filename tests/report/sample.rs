@@ -85,7 +85,7 @@ fn position(text: &str, byte: usize) -> Position {
     }
 }
 
-/// A warning without anything that can be left out.
+/// A warning without optional fields.
 pub(crate) fn finding(rule: &str, message: &str, place: ResolvedLocation) -> Finding {
     Finding {
         rule: rule.into(),
@@ -156,7 +156,7 @@ pub(crate) fn rule(id: &str, group: &str, severity: Severity) -> RuleInfo {
     }
 }
 
-/// A report over a Deployment and its Service, one finding of every make.
+/// A report on a Deployment and its Service, with one finding of each kind.
 pub(crate) fn sample() -> Report {
     let web = "deploy/web.yaml";
     let service =
@@ -257,7 +257,7 @@ impl Narrowed for ResolvedLocation {
     }
 }
 
-/// What a hostile or unlucky manifest holds, a finding on each.
+/// Findings on hostile or unusual text.
 pub(crate) fn hostile() -> Report {
     let crlf = "a: 1\r\nimage: x\r\nb: 2\r\n";
     let tab = "a:\n\timage: x\n";

@@ -1,4 +1,4 @@
-//! What consumers of SARIF need and no validator checks; the shape itself is in the snapshot.
+//! SARIF requirements that validators do not check. The snapshot covers the structure.
 
 use std::collections::BTreeSet;
 
@@ -226,9 +226,9 @@ fn a_name_cannot_become_a_link() {
     );
 }
 
-/// The way from one place to the next is a code flow; other places are none of its steps.
+/// A path is a code flow. Other related locations are not part of it.
 #[test]
-fn a_way_is_a_code_flow() {
+fn a_path_is_a_code_flow() {
     let other = |words: &str| related(place("web.yaml", WEB, words), "a step");
     let with_way = Finding {
         related: vec![other("app: wbe"), other("kind"), other("image")],
@@ -287,7 +287,7 @@ fn suppressions_are_there_when_asked_for() {
 }
 
 #[test]
-fn inputs_that_were_not_understood_are_notifications() {
+fn unchecked_inputs_are_notifications() {
     let report = Report {
         coverage: Coverage {
             entries: vec![
@@ -337,7 +337,7 @@ fn a_run_is_successful_unless_an_input_could_not_be_read() {
 }
 
 #[test]
-fn begins_another_run_beyond_what_github_takes_of_one() {
+fn splits_runs_at_the_github_limit() {
     let one = |severity| {
         let mut one = finding("r", "m", place("a.yaml", WEB, "web"));
         one.severity = severity;

@@ -1,4 +1,4 @@
-//! Charts that nobody has rendered.
+//! Unrendered charts.
 
 use std::fs;
 
@@ -92,7 +92,7 @@ fn behind_a_link_the_chart_is_called_by_its_real_name() {
 }
 
 #[test]
-fn files_that_templates_render_are_templates_too() {
+fn files_that_templates_render_are_also_templates() {
     let disk = Disk::new(&["web/Chart.yaml", "web/crds/crd.yaml", "web/deploy/pod.yaml"]);
     let rule = "{{ if .Values.alerts }}\nalert: down\n{{ end }}\n";
     disk.write("web/files/rule.yaml", rule);

@@ -1,4 +1,4 @@
-//! The hostile inputs, where their generator is at hand.
+//! Hostile inputs, if their generator is available.
 
 use std::{collections::BTreeMap, env, fs, path::Path, process::Command};
 
@@ -66,7 +66,7 @@ fn hostile_inputs_are_read_or_refused_with_a_reason() {
                     assert_eq!(error.message, reason.replace("b.yaml", "manifest.yaml"));
                 }
                 (Err(error), Some(reason)) => assert_eq!(error.message, *reason, "{name}"),
-                // Root reads it all the same.
+                // Root can read the file anyway.
                 (Err(error), None) if name == "unreadable" => {
                     assert_eq!(error.message, "cannot be opened: permission denied");
                 }

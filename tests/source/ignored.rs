@@ -1,4 +1,4 @@
-//! What `.gitignore` and excludes leave out.
+//! Files that `.gitignore` and excludes skip.
 
 use std::{collections::BTreeSet, process::Command};
 
@@ -28,7 +28,7 @@ fn nested_files_the_deeper_one_and_the_later_line_win() {
 }
 
 #[test]
-fn files_above_the_walked_folder_up_to_the_repository() {
+fn files_above_the_walked_directory_up_to_the_repository() {
     let disk = Disk::new(&[
         "repo/app/x.yaml",
         "repo/app/y.yaml",
@@ -68,7 +68,7 @@ fn a_linked_work_tree_shares_the_excludes_of_its_repository() {
 }
 
 #[test]
-fn a_named_folder_that_is_ignored_is_walked() {
+fn a_named_directory_that_is_ignored_is_walked() {
     let disk = Disk::new(&["build/x.yaml", "build/sub/y.yaml"]);
     disk.write(".git/HEAD", "");
     disk.write(".gitignore", "build/\n*.yaml\n");
@@ -82,7 +82,7 @@ fn a_named_folder_that_is_ignored_is_walked() {
 }
 
 #[test]
-fn excludes_are_globs_from_the_walked_folder_and_match_folders_too() {
+fn excludes_are_relative_globs_that_also_match_directories() {
     let disk = Disk::new(&[
         "a/x.yaml",
         "a/vendor/y.yaml",
@@ -129,7 +129,7 @@ fn an_excluded_path_that_is_named_is_accounted_for() {
 }
 
 #[test]
-fn a_pattern_that_is_no_glob_is_named() {
+fn an_invalid_glob_is_reported() {
     let error = Excludes::new(&["ok", "a[b"]).unwrap_err();
     assert!(
         error.to_string().starts_with("exclude pattern `a[b`: "),

@@ -1,4 +1,4 @@
-//! Kustomizations that nobody has built.
+//! Unbuilt kustomizations.
 
 use crate::Disk;
 use seaworthy::{
@@ -55,7 +55,7 @@ fn disk() -> Disk {
 }
 
 #[test]
-fn what_they_name_as_patches_is_no_object() {
+fn listed_patches_are_not_objects() {
     let disk = disk();
     let found = disk.discover();
     let kinds = [
@@ -81,7 +81,7 @@ fn what_they_name_as_patches_is_no_object() {
 }
 
 #[test]
-fn a_patch_may_be_a_path_as_it_once_was() {
+fn a_patch_can_be_a_legacy_path() {
     let disk = Disk::new(&["web.yaml", "overlays/web.yaml"]);
     let old = "resources: [./web.yaml]\npatches:\n- overlays/web.yaml\n";
     disk.write("kustomization.yaml", old);
@@ -96,9 +96,9 @@ fn a_patch_may_be_a_path_as_it_once_was() {
     );
 }
 
-/// As in <https://github.com/kubeflow/manifests>, where patches wait behind a `#`.
+/// As in <https://github.com/kubeflow/manifests>, where patches are commented out.
 #[test]
-fn what_is_called_a_patch_beside_one_is_a_patch_unless_it_is_a_resource() {
+fn a_file_named_patch_is_a_patch_unless_it_is_a_resource() {
     let disk = Disk::new(&[
         "app/web_patch.yaml",
         "app/patch-replicas.yaml",
@@ -122,7 +122,7 @@ fn what_is_called_a_patch_beside_one_is_a_patch_unless_it_is_a_resource() {
 }
 
 #[test]
-fn one_entry_for_those_that_nobody_includes() {
+fn one_entry_per_root_kustomization() {
     let disk = disk();
     let data = "is the content of a ConfigMap or Secret that kustomize generates";
     let build = "kustomization: its files are linted as they are, without what it changes; build it: `kustomize build @/prod | seaworthy check -`";
@@ -197,7 +197,7 @@ fn a_mere_list_of_files_needs_no_build() {
 }
 
 #[test]
-fn an_object_of_flux_is_none() {
+fn a_flux_object_is_not_a_kustomization_file() {
     let disk = Disk::new(&["patch.yaml"]);
     let flux = "apiVersion: kustomize.toolkit.fluxcd.io/v1\nkind: Kustomization\npatches: [{path: patch.yaml}]\n";
     disk.write("kustomization.yaml", flux);
@@ -212,7 +212,7 @@ fn an_object_of_flux_is_none() {
 }
 
 #[test]
-fn a_broken_one_is_still_one() {
+fn a_broken_kustomization_is_still_recognised() {
     let disk = Disk::new(&["a.yaml"]);
     disk.write(
         "kustomization.yaml",

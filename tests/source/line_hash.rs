@@ -1,4 +1,4 @@
-//! The hashes GitHub knows lines by.
+//! The line hashes that GitHub uses for fingerprints.
 
 use std::collections::BTreeSet;
 
@@ -94,7 +94,7 @@ fn check(text: &str, expected: &[&str]) {
 
 /// The bytes of the first hundred units without blanks, a line feed counted as one of them.
 #[test]
-fn says_which_bytes_it_is_of() {
+fn reports_the_hashed_byte_range() {
     let text = format!("a: 1\r\n  {}\n", "v".repeat(200));
     let hashes = line_hashes(&text, &BTreeSet::from([1, 2]));
     // `a:1` and the line end are 4 units in 6 bytes; the line end's second byte and two blanks are none.

@@ -1,4 +1,4 @@
-//! Where a byte stands.
+//! Converts byte offsets to lines and columns.
 
 use seaworthy::{finding::Position, source::Lines, span::Span};
 
@@ -42,7 +42,7 @@ fn columns_are_characters_and_utf16_units() {
 }
 
 #[test]
-fn inside_a_character_is_its_start_and_beyond_the_end_is_the_end() {
+fn offsets_are_clamped_to_character_boundaries() {
     let lines = Lines::new("🚢\nx");
     assert_eq!(lines.position(3), lines.position(0));
     assert_eq!(lines.position(u32::MAX), lines.position(6));
@@ -52,7 +52,7 @@ fn inside_a_character_is_its_start_and_beyond_the_end_is_the_end() {
 
 proptest::proptest! {
     #[test]
-    fn every_position_is_what_counting_says(text in "([a-c]{0,9}|é|🚢|\n|\r|\r\n){0,900}", seed: u32) {
+    fn every_position_matches_naive_counting(text in "([a-c]{0,9}|é|🚢|\n|\r|\r\n){0,900}", seed: u32) {
         let lines = Lines::new(&text);
         for step in 0..40 {
             let mut byte = (seed.wrapping_add(step * 7919)) as usize % (text.len() + 1);

@@ -4,7 +4,7 @@ use crate::{Disk, POD};
 use seaworthy::{finding::Outcome, source::Fault};
 
 #[test]
-fn to_files_and_folders_are_followed() {
+fn to_files_and_directories_are_followed() {
     let disk = Disk::new(&["tree/own.yaml", "shared/s.yaml", "pod.txt"]);
     disk.write(".git/HEAD", "");
     disk.link("tree/base", "../shared");
@@ -36,7 +36,7 @@ fn a_file_is_taken_once_under_its_own_name() {
 }
 
 #[test]
-fn a_link_to_a_folder_around_it_is_named_and_not_followed() {
+fn a_link_to_a_directory_around_it_is_named_and_not_followed() {
     let disk = Disk::new(&["case/manifest.yaml", "stranger.yaml"]);
     disk.link("case/again", "..");
     disk.link("case/self", ".");
@@ -49,7 +49,7 @@ fn a_link_to_a_folder_around_it_is_named_and_not_followed() {
 }
 
 #[test]
-fn links_that_lead_in_circles_or_multiply_end() {
+fn cyclic_and_multiplying_links_terminate() {
     let disk = Disk::new(&["a/x.yaml", "b/y.yaml", "n30/z.yaml"]);
     disk.write(".git/HEAD", "");
     disk.link("a/b", "../b");
@@ -71,7 +71,7 @@ fn links_that_lead_in_circles_or_multiply_end() {
 }
 
 #[test]
-fn a_link_to_nowhere_or_in_a_circle_says_so() {
+fn dangling_and_cyclic_links_are_reported() {
     let disk = Disk::new(&[]);
     disk.link("m.yaml", "gone.yaml");
     let error = disk.refusal();

@@ -1,4 +1,4 @@
-//! What is found on a disk, what is read of it, and where a byte stands.
+//! File discovery, decoding and positions.
 
 #![expect(
     clippy::unwrap_used,
@@ -33,7 +33,7 @@ use tempfile::TempDir;
 
 const POD: &str = "apiVersion: v1\nkind: Pod\nmetadata: {name: web}\n";
 
-/// A folder with files in it.
+/// A directory with files in it.
 struct Disk(TempDir);
 
 impl Disk {
@@ -66,7 +66,7 @@ impl Disk {
         std::os::unix::fs::symlink(target, path).unwrap();
     }
 
-    /// Everything below the folder.
+    /// Everything below the directory.
     fn discover(&self) -> Discovery {
         self.discover_at(&[""], &[])
     }
@@ -76,14 +76,14 @@ impl Disk {
         discover(&paths, &Excludes::new(excludes).unwrap(), None).unwrap()
     }
 
-    /// A displayed path without the folder's own.
+    /// A displayed path without the directory's own.
     fn below<'a>(&self, shown: &'a str) -> &'a str {
         let own = self.0.path().to_str().unwrap().replace('\\', "/");
         let below = shown.strip_prefix(&own).unwrap_or(shown);
         below.strip_prefix('/').unwrap_or(below)
     }
 
-    /// The sources found, without the folder's own path.
+    /// The sources found, without the directory's own path.
     fn names(&self, found: &Discovery) -> Vec<String> {
         let name = |source: &seaworthy::source::Source| self.below(&source.path).to_owned();
         found.sources.iter().map(name).collect()
@@ -94,7 +94,7 @@ impl Disk {
         self.names(found).into_iter().zip(kinds).collect()
     }
 
-    /// What is skipped: path without the folder's own, outcome, and the reason with the folder's path as `@`.
+    /// Returns the skipped inputs: relative path, outcome, and the reason with the directory replaced by `@`.
     fn skipped(&self, found: &Discovery) -> Vec<(String, Outcome, String)> {
         let own = self.0.path().to_str().unwrap().replace('\\', "/");
         let skipped = found.skipped.iter();

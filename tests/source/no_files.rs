@@ -1,4 +1,4 @@
-//! What has the name of a manifest and is no file, and names that are no text.
+//! Special files with manifest names, and names that are not UTF-8.
 
 use std::{
     fs,
@@ -67,7 +67,7 @@ fn pipes_in_place_of_gitignore_and_chart_are_not_waited_for() {
 
 #[test]
 #[expect(clippy::print_stderr, reason = "says that it skips")]
-fn what_the_system_withholds_is_its_own_fault() {
+fn denied_access_is_a_system_error() {
     let disk = Disk::new(&["secret/a.yaml", "b.yaml"]);
     fs::set_permissions(disk.path("secret"), PermissionsExt::from_mode(0o000)).unwrap();
     fs::set_permissions(disk.path("b.yaml"), PermissionsExt::from_mode(0o000)).unwrap();

@@ -100,7 +100,7 @@ fn latin1_says_which_byte_and_how_to_convert_it() {
 }
 
 #[test]
-fn what_is_no_text_is_called_what_it_is() {
+fn binary_files_are_identified() {
     assert_eq!(
         refusal(b"\x1f\x8b\x08\0\0\0\0\0").message,
         "is gzip-compressed"
@@ -118,7 +118,7 @@ fn what_is_no_text_is_called_what_it_is() {
 }
 
 #[test]
-fn too_much_is_not_read() {
+fn oversized_files_are_not_read() {
     let disk = Disk::new(&["m.yaml"]);
     let file = fs::OpenOptions::new()
         .write(true)

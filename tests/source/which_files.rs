@@ -29,14 +29,14 @@ fn yaml_and_json_in_any_case_and_in_order_of_bytes() {
 }
 
 #[test]
-fn a_source_id_is_the_place_in_the_list() {
+fn a_source_id_is_its_index() {
     let disk = Disk::new(&["a.yaml", "b.yaml"]);
     let found = disk.discover();
     assert_eq!(disk.below(&found[SourceId(1)].path), "b.yaml");
 }
 
 #[test]
-fn hidden_folders_but_not_git_itself() {
+fn hidden_directories_but_not_git_itself() {
     let disk = Disk::new(&[
         ".argocd/app.yaml",
         ".x.yaml",
@@ -58,7 +58,7 @@ fn a_named_file_whatever_it_is_called() {
 }
 
 #[test]
-fn its_own_configuration_is_no_manifest() {
+fn the_configuration_is_not_a_manifest() {
     let disk = Disk::new(&["app/seaworthy.yaml", "seaworthy.yml"]);
     let found = disk.discover();
     let kinds: Vec<_> = (0..2).map(|id| found[SourceId(id)].kind).collect();
@@ -66,7 +66,7 @@ fn its_own_configuration_is_no_manifest() {
 }
 
 #[test]
-fn a_folder_called_yaml_is_walked() {
+fn a_directory_called_yaml_is_walked() {
     let disk = Disk::new(&["x.yaml/manifest.yaml"]);
     assert_eq!(disk.names(&disk.discover()), ["x.yaml/manifest.yaml"]);
 }
@@ -92,7 +92,7 @@ fn overlapping_paths_once_and_in_any_order() {
 
 #[test]
 fn relative_paths_as_written_without_a_leading_dot() {
-    // Tests run in the package's own folder.
+    // Tests run in the package's own directory.
     let discover = |paths: &[&str]| {
         let paths: Vec<_> = paths.iter().map(PathBuf::from).collect();
         let found = discover(&paths, &Excludes::default(), None).unwrap();
@@ -111,7 +111,7 @@ fn relative_paths_as_written_without_a_leading_dot() {
 }
 
 #[test]
-fn sources_are_grouped_by_folder() {
+fn sources_are_grouped_by_directory() {
     let disk = Disk::new(&["a/x.yaml", "a/b/y.yaml", "a/z.yaml", "w.yaml"]);
     let found = disk.discover();
     let folders: Vec<_> = found
@@ -152,14 +152,14 @@ fn a_path_that_does_not_exist_is_an_error_that_names_it() {
 }
 
 #[test]
-fn an_empty_folder_is_empty() {
+fn an_empty_directory_is_empty() {
     let disk = Disk::new(&[]);
     let found = disk.discover();
     assert!(found.sources.is_empty() && found.folders.is_empty() && found.skipped.is_empty());
 }
 
 #[test]
-fn standard_input_is_a_folder_of_its_own_and_can_have_a_name() {
+fn standard_input_is_a_directory_of_its_own_and_can_have_a_name() {
     let stdin = [PathBuf::from("-"), PathBuf::from("-")];
     let found = discover(&stdin, &Excludes::default(), None).unwrap();
     assert_eq!(found.sources.len(), 1);

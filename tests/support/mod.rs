@@ -1,10 +1,10 @@
-//! What several test programs need.
+//! Shared test helpers.
 
 use std::path::PathBuf;
 
-/// A folder of test data that is kept outside the project, or `None`, said aloud, where it is absent.
+/// Returns a directory of external test data, or prints a note and returns `None` if it is missing.
 ///
-/// `SEAWORTHY_SHARED` names the folder that holds it; `../shared` otherwise.
+/// `SEAWORTHY_SHARED` sets the parent directory. The default is `../shared`.
 #[expect(clippy::print_stderr, reason = "says that it skips")]
 pub(crate) fn shared(name: &str) -> Option<PathBuf> {
     let root = std::env::var_os("SEAWORTHY_SHARED")

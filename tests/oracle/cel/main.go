@@ -1,4 +1,4 @@
-// Writes what Kubernetes' own CEL makes of the expressions beside it: `go run . > results.tsv`.
+// Records Kubernetes' CEL results for the expressions in this directory: `go run . > results.tsv`.
 //
 // `expressions.txt` holds one expression a line, evaluated with `object` (object.json) of an unknown type. A result is the type
 // and, of booleans and strings, the value; or why there is none. `rules.txt` holds rules for `spec` of the definition in

@@ -1,4 +1,4 @@
-// Asks go-yaml v2 and sigs.k8s.io/yaml, which Kubernetes reads manifests with.
+// Runs go-yaml v2 and sigs.k8s.io/yaml, the parsers that Kubernetes uses.
 //
 //	go run . suite ../../../../shared/yaml-test-suite/src > suite.tsv
 //
@@ -73,7 +73,7 @@ func suite(folder string) {
 	}
 }
 
-// plain removes the marks for what cannot be seen.
+// plain replaces the markers for invisible characters.
 func plain(marked string) string {
 	text := strings.NewReplacer("␣", " ", "↵", "", "←", "\r", "⇔", "\ufeff", "—", "", "»", "\t").Replace(marked)
 	if rest, ok := strings.CutSuffix(text, "∎\n"); ok {
@@ -99,7 +99,7 @@ func verdict(text []byte) string {
 	}
 }
 
-// jsonable says what sigs.k8s.io/yaml says of values that JSON does not have.
+// jsonable reports values that JSON cannot represent, like sigs.k8s.io/yaml.
 func jsonable(value interface{}) error {
 	switch value := value.(type) {
 	case float64:

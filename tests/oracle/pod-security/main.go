@@ -1,4 +1,4 @@
-// Writes what Kubernetes' own Pod Security Admission makes of its own test pods: `go run . > verdicts.tsv`.
+// Records the verdicts of Pod Security Admission on its own test pods: `go run . > verdicts.tsv`.
 //
 // The pods are those that the tests of `k8s.io/pod-security-admission` generate for each level and minor version
 // (`test/testdata`, Apache-2.0, The Kubernetes Authors). Every pod is judged at both levels by the policy of every minor from the
@@ -57,7 +57,7 @@ func main() {
 	}
 }
 
-// What the API server fills in before the admission sees a pod, as far as a check looks at it: a volume without a source is an
+// Applies the API server defaults that affect the checks: a volume without a source is an
 // `emptyDir` (`SetDefaults_Volume` of `k8s.io/kubernetes/pkg/apis/core/v1`).
 func setDefaults(pod *corev1.Pod) {
 	for at := range pod.Spec.Volumes {

@@ -5,7 +5,7 @@ aggregationRule:
   clusterRoleSelectors:
     - matchLabels: { to-ops: "true" }
     - matchExpressions: [{ key: team, operator: In, values: [ops, base] }, { key: "off", operator: DoesNotExist }]
-# The controller puts what it gathers in the place of these.
+# The aggregation controller replaces these rules.
 rules: [{ apiGroups: [""], resources: [secrets], verbs: ["*"] }]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
@@ -92,7 +92,7 @@ metadata: { name: audit, namespace: blog }
 roleRef: { apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: everything }
 subjects: [{ kind: Group, apiGroup: rbac.authorization.k8s.io, name: auditors }]
 ---
-# Without a namespace in a ClusterRoleBinding, an account is nobody.
+# In a ClusterRoleBinding, a ServiceAccount without a namespace matches nothing.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
 metadata: { name: nobody }
@@ -117,7 +117,7 @@ metadata: { name: nothing }
 roleRef: { apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: nothing }
 subjects: [{ kind: User, apiGroup: rbac.authorization.k8s.io, name: alice }]
 ---
-# Binds what is not there.
+# Binds a missing role.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
 metadata: { name: gone }

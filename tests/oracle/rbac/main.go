@@ -1,8 +1,8 @@
 // Writes what Kubernetes' own authorizer grants: `go run . > verdicts.tsv`.
 //
-// Every request of requests.txt is asked of every rule of rules.txt; then everybody of people.txt asks for the same in the cluster of
+// Checks every request in requests.txt against every rule in rules.txt, and then for each user in people.txt in the cluster of
 // cluster.yaml, whose aggregated ClusterRoles the controller of Kubernetes fills first. A line that begins with `rule` has a rule; one
-// with `who` somebody, his groups, and the namespace in which he asks (`-` for none); the lines behind are the requests, with `yes` or
+// with `who` has a user, their groups and the namespace (`-` for none). The following lines are the requests, with `yes` or
 // `no`. A request is a verb, and a path or a group (`core`), a resource, and perhaps the name of an object.
 package main
 
@@ -154,7 +154,7 @@ func aggregated(roles []runtime.Object) []*rbacv1.ClusterRole {
 	}
 }
 
-// The lines of a file that say something.
+// The lines of a file, without blanks and comments.
 func lines(name string) []string {
 	file, err := os.Open(name)
 	must(err)

@@ -94,7 +94,7 @@ require (
 	sigs.k8s.io/structured-merge-diff/v6 v6.3.0 // indirect
 )
 
-// What `k8s.io/kubernetes` has in its own tree.
+// The staging modules of `k8s.io/kubernetes`.
 replace (
 	k8s.io/api => k8s.io/api v0.34.2
 	k8s.io/apiextensions-apiserver => k8s.io/apiextensions-apiserver v0.34.2

@@ -1,4 +1,4 @@
-// Asks Kubernetes' own validation about the objects of `seeds.yaml`, each with one thing changed, and writes what it refuses:
+// Runs Kubernetes' validation on single-field mutations of the objects in `seeds.yaml`, and records the errors:
 //
 //	go run . > verdicts.tsv
 //
@@ -153,7 +153,7 @@ func change(node any, pointer string, ask func(string, any, bool)) {
 	}
 }
 
-// others are values of the same type that say something else.
+// others are different values of the same type.
 func others(value any) []any {
 	switch value := value.(type) {
 	case string:
@@ -223,7 +223,7 @@ func jobOptions(t *api.PodTemplateSpec) batchv.JobValidationOptions {
 	return batchv.JobValidationOptions{PodValidationOptions: template(t), RequirePrefixedLabels: true}
 }
 
-// As `strategy.go` of each kind prepares an object and asks about it.
+// Prepares and validates an object like each kind's `strategy.go`.
 func validate(obj runtime.Object, gv schema.GroupVersion) field.ErrorList {
 	switch o := obj.(type) {
 	case *apiextensions.CustomResourceDefinition:

@@ -1,4 +1,4 @@
-# Objects that Kubernetes accepts, as rich as they are short: main.go changes one thing at a time.
+# Short valid objects that use many fields. main.go mutates one field at a time.
 apiVersion: v1
 kind: Pod
 metadata: { name: web, labels: { app: web }, annotations: { example.org/owner: us } }

@@ -1,4 +1,4 @@
-// Writes what Kubernetes' own code makes of strings in the small grammars of a manifest: `go run . > verdicts.tsv`.
+// Records how Kubernetes parses the small grammars of a manifest: `go run . > verdicts.tsv`.
 //
 // The strings are made here: words of each grammar, good and bad, and damaged ones, the same in every run. A line has the grammar, the
 // string as JSON, and the verdict: `ok`, a number, or the first words of
@@ -23,7 +23,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation/field"
 )
 
-// What is told apart by its first words; the rest explains with examples and regular expressions.
+// The first words identify an error. The rest are examples and regular expressions.
 const words = 70
 
 var random = rand.New(rand.NewSource(1))
@@ -156,7 +156,7 @@ func schedules() []string {
 		for _, values := range fields {
 			one = append(one, values[min(random.Intn(2*len(values)), len(values)-1)%len(values)])
 		}
-		// one field is odd at most, or nearly all are refused for the first
+		// Mutate at most one field, or the first error would hide the others.
 		odd := random.Intn(len(fields))
 		for i := range one {
 			if i != odd {
