@@ -64,6 +64,8 @@ pub struct Linter<'r> {
     today: Date,
     compat: bool,
     engine: Engine<'r>,
+    /// Runs [`set::AS_WRITTEN`].
+    as_written: Engine<'r>,
 
     hashes_lines: bool,
     charts_in: Option<PathBuf>,
@@ -133,7 +135,11 @@ impl<'r> Linter<'r> {
     pub fn governed(rules: &'r [Rule], policies: Vec<Policy>) -> Self {
         let has = |rule| move |policy: &Policy| policy.selection.has(rule, rules);
         let wanted = (0..rules.len()).filter(|&rule| policies.iter().any(has(rule)));
-        let wanted = wanted.collect();
+        let wanted: Vec<_> = wanted.collect();
+        let as_written = wanted
+            .iter()
+            .copied()
+            .filter(|&rule| set::AS_WRITTEN.contains(&&*rules[rule].id));
         Self {
             rules,
             policies,
@@ -141,6 +147,7 @@ impl<'r> Linter<'r> {
             clusters: &[],
             today: Date::today(),
             compat: true,
+            as_written: Engine::new(rules, as_written.collect()),
             engine: Engine::new(rules, wanted),
 
             hashes_lines: false,

@@ -24,6 +24,8 @@ pub(super) struct FileSet {
     pub(super) cluster: Cluster,
     /// Whether the project has kustomizations. A file that none of them lists might then be a patch.
     pub(super) may_hold_patches: bool,
+    /// Whether Flux patches other objects of the project, and does not deploy these. It would probably patch them as well.
+    pub(super) may_be_patched: bool,
 }
 
 /// Why files are one set.
@@ -150,7 +152,13 @@ impl FileSet {
             .sources
             .iter()
             .any(|source| source.kind == SourceKind::Kustomization);
+        let has_flux_patches = rendered
+            .parts()
+            .flat_map(|part| &part.unit.owner)
+            .any(|owner| owner.has_patches());
         for set in &mut sets {
+            set.may_be_patched = has_flux_patches
+                && !matches!(set.grouped_by, GroupedBy::GitOps | GroupedBy::Cluster);
             set.may_hold_patches = has_kustomizations;
             let values_files = set
                 .parts
@@ -177,6 +185,7 @@ impl FileSet {
             parts: Vec::new(),
             cluster,
             may_hold_patches: false,
+            may_be_patched: false,
         }
     }
 

@@ -14,7 +14,7 @@ use crate::finding::{
     ApiServerAction, Confidence, Edit, Excerpt, Finding, Fix, ObjectName, Position, ProblemKind,
     Related, ResolvedLocation, Severity, Suppression, SuppressionKind, Violation,
 };
-use crate::manifest::{Object, ObjectSet, objects, pointer_to, push_field};
+use crate::manifest::{Object, ObjectSet, pointer_to, push_field};
 use crate::rule::{Rule, RuleViolation, embedded};
 use crate::source::{Lines, SourceKind, line_hashes};
 use crate::span::{Location, SourceId};
@@ -54,11 +54,10 @@ impl<'a, 'r> FindingBuilder<'a, 'r> {
         linter: &'a Linter<'r>,
         inputs: &'a [Input],
         trees: &'a [Tree],
-        set: &'a ObjectSet<'a>,
+        [set, written]: [&'a ObjectSet<'a>; 2],
         governed: &'a SetPolicies<'a>,
     ) -> Self {
-        let origins = origin_files(inputs, trees);
-        let mut masks = Masks::of([set, &origins], inputs.len(), governed.map).into_iter();
+        let mut masks = Masks::of([set, written], inputs.len(), governed.map).into_iter();
         let text = |input: &'a Input| {
             let text = input.text.as_deref().unwrap_or_default();
             Text {
@@ -68,15 +67,14 @@ impl<'a, 'r> FindingBuilder<'a, 'r> {
                 masks: masks.next().unwrap_or_default(),
             }
         };
-        let marks = [(set, false), (&origins, true)]
+        let marks = [(set, false), (written, true)]
             .into_iter()
             .flat_map(|(set, of_origins)| {
                 let texts = inputs.iter().map(|input| {
-                    input
-                        .text
-                        .as_deref()
-                        .ok()
-                        .filter(|_| of_origins == (input.kind == SourceKind::Origin))
+                    input.text.as_deref().ok().filter(|_| {
+                        of_origins
+                            == matches!(input.kind, SourceKind::Origin | SourceKind::Consumed)
+                    })
                 });
                 let texts: Vec<_> = texts.map(Option::unwrap_or_default).zip(trees).collect();
                 suppress::marks(set, &texts, linter.compat)
@@ -353,21 +351,6 @@ impl<'a, 'r> FindingBuilder<'a, 'r> {
             excerpt: self.shared(location.source, excerpt),
         }
     }
-}
-
-/// What is written in the files that rendered text comes from. Their comments apply, and their secrets are masked.
-fn origin_files<'t>(inputs: &'t [Input], trees: &'t [Tree]) -> ObjectSet<'t> {
-    let mut set = ObjectSet::default();
-    let files = inputs.iter().zip(trees).zip((0..).map(SourceId));
-    for ((input, tree), source) in files.filter(|((input, _), _)| input.kind == SourceKind::Origin)
-    {
-        let documents = tree.documents(input.text.as_deref().unwrap_or_default());
-        for document in documents.filter(|document| !crate::manifest::is_template(document)) {
-            set.documents.push((source, document));
-            set.objects.extend(objects(source, document, None));
-        }
-    }
-    set
 }
 
 /// The JSON pointer of what is marked, from its object, or else its document; of a missing field, of the field that is not there.

@@ -5,13 +5,15 @@ use std::mem;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
 
+use rayon::prelude::*;
+
 use super::Input;
 use super::rendered::Rendered;
 use crate::render::Resource;
 use crate::schema::CustomKinds;
 use crate::source::{Source, SourceKind};
 use crate::span::SourceId;
-use crate::yaml::Tree;
+use crate::yaml::{Syntax, Tree};
 
 /// How many bytes of text are kept until their set is linted: so that memory does not grow with the run, the rest is read again.
 const MOST_KEPT: usize = 32 << 20;
@@ -45,15 +47,25 @@ impl DefinitionScan {
     pub(super) fn of(readings: Vec<Reading>, rendered: &Rendered<'_>) -> Self {
         let mut kinds = CustomKinds::default();
         let mut texts = Vec::with_capacity(readings.len());
-        let parts = rendered.parts().filter(|part| !part.purpose.is_kept);
-        for text in parts
-            .map(|part| &part.unit.rendering.output.text)
+        let parts: Vec<_> = rendered
+            .parts()
+            .filter(|part| !part.purpose.is_kept)
+            .collect();
+        let texts = parts
+            .par_iter()
+            .map(|part| &part.unit.rendering.output.text);
+        let defined = texts
             .filter(|text| CustomKinds::may_be_in(text))
-        {
-            let mut tree = Tree::default();
-            tree.parse(text, crate::yaml::Syntax::Yaml);
-            kinds.add(text, &tree);
-        }
+            .map(|text| {
+                let (mut tree, mut defined) = (Tree::default(), CustomKinds::default());
+                tree.parse(text, Syntax::Yaml);
+                defined.add(text, &tree);
+                defined
+            });
+        defined
+            .collect::<Vec<_>>()
+            .into_iter()
+            .for_each(|defined| kinds.merge(defined));
         for (reading, id) in readings.into_iter().zip(0..) {
             // A patch might have changed the definition.
             if rendered.consumed.get(&SourceId(id)) != Some(&true) {

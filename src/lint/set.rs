@@ -17,13 +17,17 @@ use super::{Input, Linter, PlaceOf, SetResult, coverage, diagnostics, directives
 use crate::finding::{FileSetInfo, Outcome};
 use crate::manifest::{
     ChartValues, ComponentViews, Object, ObjectSet, ValuesFiles, is_named_cluster_scoped,
-    name_charts, objects,
+    is_template, name_charts, objects,
 };
 use crate::rule::{Rule, RuleViolation};
 use crate::schema::CustomKinds;
 use crate::source::SourceKind;
 use crate::span::SourceId;
 use crate::yaml::{Document, Tree};
+
+/// The rules that also check the files of a base as they are written: a build sorts keys, and a patch can hide a credential.
+pub(super) const AS_WRITTEN: [&str; 2] = [KEY_ORDER, "credential-literal"];
+const KEY_ORDER: &str = "key-unsorted";
 
 /// What a worker uses again for each of its sets.
 #[derive(Debug, Default)]
@@ -100,7 +104,8 @@ pub(super) fn lint(
     }
     set.component_views = Some(views.get_or_init(|| ComponentViews::of(&set)));
     let governed = linter.governing(inputs, &map);
-    let builder = FindingBuilder::new(linter, inputs, trees, &set, &governed);
+    let written = as_written(inputs, trees, &[SourceKind::Origin, SourceKind::Consumed]);
+    let builder = FindingBuilder::new(linter, inputs, trees, [&set, &written], &governed);
     let duplicate = (file_set.grouped_by == GroupedBy::Folder)
         .then(|| duplicate_object(&set, inputs))
         .flatten();
@@ -117,8 +122,24 @@ pub(super) fn lint(
     let mut revealed = diagnostics::violations(linter, &map);
     revealed.retain(|(rule, found)| linter.wants(&governed, &set, *rule, found));
     conclude(&builder, &set, revealed, &mut outcome);
+    if inputs
+        .iter()
+        .any(|input| input.kind == SourceKind::Consumed)
+    {
+        let consumed = as_written(inputs, trees, &[SourceKind::Consumed]);
+        let wants = |rule, found: &_| linter.wants(&governed, &consumed, rule, found);
+        conclude(
+            &builder,
+            &consumed,
+            linter.as_written.check(&consumed, &wants),
+            &mut outcome,
+        );
+    }
     let mut judge_all = |set: &ObjectSet<'_>| {
         let mut found = linter.judged(set, &governed);
+        found.retain(|(rule, found)| {
+            *linter.rules[*rule].id != *KEY_ORDER || map.owner(found.location.source).is_none()
+        });
         if !linter.says_all() {
             found = without_general(linter.rules, found);
         }
@@ -267,8 +288,30 @@ fn object_set<'t>(file_set: &FileSet, inputs: &'t [Input], trees: &'t [Tree]) ->
     if set.objects.iter().any(Object::is_laptop) {
         set.cluster.nodes.get_or_insert(1);
     }
+    if file_set.may_be_patched {
+        let of_flux = set
+            .objects
+            .iter()
+            .filter(|object| object.group().ends_with(".fluxcd.io"));
+        set.partial = of_flux.map(|object| object.source).collect();
+        set.partial.dedup();
+    }
     name_namespaces(&mut set);
     name_charts(&mut set.objects);
+    set
+}
+
+/// What is written in the files of these kinds, which the set itself has only in rendered form.
+fn as_written<'t>(inputs: &'t [Input], trees: &'t [Tree], kinds: &[SourceKind]) -> ObjectSet<'t> {
+    let mut set = ObjectSet::default();
+    let files = inputs.iter().zip(trees).zip((0..).map(SourceId));
+    for ((input, tree), source) in files.filter(|((input, _), _)| kinds.contains(&input.kind)) {
+        let documents = tree.documents(input.text.as_deref().unwrap_or_default());
+        for document in documents.filter(|document| !is_template(document)) {
+            set.documents.push((source, document));
+            set.objects.extend(objects(source, document, None));
+        }
+    }
     set
 }
 

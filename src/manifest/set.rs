@@ -28,7 +28,7 @@ pub struct ObjectSet<'t> {
     pub patches: Vec<SourceId>,
     /// The texts that were rendered. Sorted.
     pub rendered: Vec<SourceId>,
-    /// Those of them that were rendered without some values, which only the cluster has.
+    /// The texts whose objects can differ in the cluster, because of values or patches that are not known here.
     pub partial: Vec<SourceId>,
     /// The object that has a text applied, by its place, where a GitOps controller applies it.
     pub bringers: FxHashMap<SourceId, usize>,

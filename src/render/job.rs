@@ -144,6 +144,16 @@ impl<'a> Job<'a> {
                 .first()
                 .map_or(kustomization.origin, |first| first.origin),
         )?;
+        // kustomize refuses a file in which everything is commented out, but Flux accepts it.
+        let is_blank = |entry: &kustomize::Entry| {
+            entry.value.is_null() || matches!(&*entry.key, "apiVersion" | "kind")
+        };
+        if !self.settings.is_exact
+            && kustomization.is_map()
+            && kustomization.entries().iter().all(is_blank)
+        {
+            return Ok(Vec::new());
+        }
         Ok(self.builder.build(directory, &kustomization, Vec::new())?)
     }
 

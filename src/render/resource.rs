@@ -98,6 +98,12 @@ impl Resource {
         )
     }
 
+    /// Whether it is a Flux Kustomization that patches what it deploys.
+    #[must_use]
+    pub fn has_patches(&self) -> bool {
+        !self.nodes(&["/spec/patches/0"]).is_empty()
+    }
+
     /// The mapping that holds the object.
     #[must_use]
     pub fn root(&self) -> Option<Node<'_>> {

@@ -70,7 +70,8 @@ impl<'a> Walk<'a> {
         for resource in &resources {
             self.register(resource);
         }
-        let consumed = self.bootstrap(&resources);
+        let directory = first.as_ref().and_then(|first| first.directory.as_deref());
+        let consumed = self.bootstrap(&resources, directory);
         resources.retain(|resource| !consumed.contains(&resource.file));
         let first = first.filter(|first| {
             consumed.is_empty() || !first.inputs.iter().all(|file| consumed.contains(file))
@@ -104,9 +105,9 @@ impl<'a> Walk<'a> {
         self.units
     }
 
-    /// Renders the objects that deploy their own file, and returns the files that they cover.
+    /// Renders the objects that deploy their own file or kustomization, and returns the files that they cover.
     /// The cluster has the objects of those files as they are rendered, not as they are written.
-    fn bootstrap(&mut self, resources: &[Resource]) -> BTreeSet<Arc<str>> {
+    fn bootstrap(&mut self, resources: &[Resource], directory: Option<&str>) -> BTreeSet<Arc<str>> {
         let mut consumed = BTreeSet::new();
         for resource in resources
             .iter()
@@ -114,9 +115,9 @@ impl<'a> Walk<'a> {
         {
             let targets = self.repositories.targets(resource);
             if consumed.contains(&resource.file)
-                || !targets
-                    .iter()
-                    .any(|target| paths::relative(target, &resource.file).is_some())
+                || !targets.iter().any(|target| {
+                    paths::relative(target, directory.unwrap_or(&resource.file)).is_some()
+                })
             {
                 continue;
             }

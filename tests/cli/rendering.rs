@@ -39,11 +39,14 @@ fn check(files: &[(&str, &str)], arguments: &str) -> Ran {
 
 /// `path:line:column` of each finding of a rule.
 fn places(files: &[(&str, &str)], rule: &str) -> Vec<String> {
-    let ran = check(files, &format!("--format concise --all --select {rule} ."));
+    let ran = check(
+        files,
+        &format!("--format concise --quiet --show info --all --select {rule} ."),
+    );
     let findings = ran
         .stdout
         .lines()
-        .filter(|line| line.contains(&format!(" {rule} ")));
+        .filter(|line| line.contains(&format!(" {rule}")));
     findings
         .map(|line| line.split(": ").next().unwrap().to_owned())
         .collect()
@@ -325,4 +328,40 @@ fn a_release_is_blamed_at_its_own_values() {
             [place]
         );
     }
+}
+
+#[test]
+fn a_base_is_checked_as_written_for_key_order_and_credentials() {
+    let base = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: web}\ndata: {key: AKIAQ3EGRZ5J7T2VWXYB, id: a}\n";
+    let overlay = "resources: [../base]\npatches: [{target: {name: web}, patch: '[{op: remove, path: /data/key}]'}]\n";
+    let files = [
+        BASE,
+        ("base/web.yaml", base),
+        ("north/kustomization.yaml", overlay),
+    ];
+    assert_eq!(places(&files, "credential-literal"), ["base/web.yaml:4:13"]);
+    assert_eq!(places(&files, "key-unsorted"), ["base/web.yaml:4:35"]);
+}
+
+#[test]
+fn a_cluster_that_deploys_itself_passes_its_variables_to_its_children() {
+    let shared = flux("cluster", "postBuild: {substitute: {REGION: north}}")
+        + &flux(
+            "apps",
+            "images: [{name: registry.example/web, newTag: 1.0.0}]",
+        )
+        .replace("./apps", "./${REGION}");
+    let files = [
+        (
+            "cluster/kustomization.yaml",
+            "resources: [../shared/all.yaml]\n",
+        ),
+        ("shared/all.yaml", &shared),
+        BASE,
+        ("base/web.yaml", WEB),
+        NORTH,
+    ];
+    check(&files, ".")
+        .says("3 objects")
+        .keeps_quiet_about("image-tag-mutable");
 }

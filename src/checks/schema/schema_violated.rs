@@ -20,7 +20,7 @@ pub(crate) fn check(context: &ObjectContext) {
                 (Anchor::Value(fault.node), message)
             }
             // A patch may bring it.
-            Problem::Missing(_) if context.graph().is_patched() => continue,
+            Problem::Missing(_) if context.graph().is_patched_at(context.index) => continue,
             Problem::Missing(field) => {
                 let parent = fault.node;
                 let message = format!("`{owner}` needs the field `{field}`");

@@ -46,7 +46,7 @@ pub(super) fn violated(context: &ObjectContext) {
         let (mark, message) = match &failure.why {
             Why::Unwanted => continue,
             // A patch may bring it.
-            Why::Missing(_) if context.graph().is_patched() => continue,
+            Why::Missing(_) if context.graph().is_patched_at(context.index) => continue,
             Why::Missing(field) => {
                 let mark = Anchor::missing(parent, field);
                 (mark, format!("`{owner}` needs the field `{field}`"))

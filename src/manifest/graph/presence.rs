@@ -199,7 +199,7 @@ impl<'s, 't> Graph<'s, 't> {
     /// Whether any object is patched before it is applied, or others are added, so that what is named may be another one.
     #[must_use]
     pub fn is_patched(self) -> bool {
-        self.set.is_unbuilt || !self.set.partial.is_empty() || self.population().is_patched
+        self.set.is_unbuilt || self.population().is_patched
     }
 
     /// Whether the object at this place is among those that are patched, or that others are added to.
