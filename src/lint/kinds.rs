@@ -51,10 +51,10 @@ impl DefinitionScan {
             .parts()
             .filter(|part| !part.purpose.is_kept)
             .collect();
-        let texts = parts
+        let outputs = parts
             .par_iter()
             .map(|part| &part.unit.rendering.output.text);
-        let defined = texts
+        let defined = outputs
             .filter(|text| CustomKinds::may_be_in(text))
             .map(|text| {
                 let (mut tree, mut defined) = (Tree::default(), CustomKinds::default());

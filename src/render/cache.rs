@@ -6,18 +6,21 @@ use std::mem;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use super::Rendering;
+use crate::helm::{self, Chart};
 use crate::source::{ProjectFiles, ReadError};
 
 /// Renderings and loaded charts, for later runs over nearly the same files.
 #[derive(Debug, Default)]
 pub struct RenderCache {
     pub(super) renderings: Memo<Rendering>,
+    pub(super) charts: Memo<Result<Chart, helm::Error>>,
 }
 
 impl RenderCache {
     /// Drops everything that was not used since the last call.
     pub fn evict_unused(&self) {
         self.renderings.evict_unused();
+        self.charts.evict_unused();
     }
 }
 

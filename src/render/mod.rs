@@ -5,6 +5,7 @@
 
 mod argo;
 mod cache;
+mod chart;
 mod flux;
 mod job;
 mod paths;
@@ -20,6 +21,7 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 
 use serde::Deserialize;
 
+use crate::helm::RemoteChart;
 use crate::kustomize::{self, Removal};
 use crate::source::ProjectFiles;
 use crate::span::{Location, RenderedText};
@@ -59,7 +61,7 @@ pub struct Rendering {
     /// The files whose objects are in the output, or that changed them. Sorted.
     pub inputs: Vec<Arc<str>>,
     /// The charts from elsewhere that it needs, downloaded or not.
-    pub remote_charts: Vec<String>,
+    pub remote_charts: Vec<RemoteChart>,
     /// The values files of an Application: the entry of `valueFiles`, and the file.
     pub values_files: Vec<(String, String)>,
     /// The texts of those of `output.files` that are inside archives.
@@ -169,8 +171,9 @@ impl<'a> Renderer<'a> {
                 let files = flux::Artifact::new(files, &inputs, self.settings);
                 Job::new(self, &files, &inputs, flux::options()).run(resource, flux::kustomization)
             }
-            "HelmRelease" => Job::new(self, files, &inputs, flux::options())
-                .run(resource, |_, _, _| Ok(Vec::new())),
+            "HelmRelease" => {
+                Job::new(self, files, &inputs, flux::options()).run(resource, flux::helm_release)
+            }
             kind => {
                 let render = if kind == "Application" {
                     argo::application

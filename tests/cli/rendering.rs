@@ -3,7 +3,7 @@
 use crate::shell::Ran;
 use crate::{SOUND, folder, seaworthy};
 
-/// The tag is at 11:39, the name of the container at 10:17.
+/// The tag is at 11:39, the name of the container at 10:11.
 pub(crate) const WEB: &str = "apiVersion: apps/v1
 kind: Deployment
 metadata: {name: web}
@@ -119,7 +119,7 @@ fn a_patch_is_blamed_for_what_it_sets_and_for_what_it_removes() {
         places(&files, "memory-limit-missing"),
         ["north/change.yaml:10:11"]
     );
-    assert_eq!(places(&files, "probe-missing"), ["base/web.yaml:10:17"]);
+    assert_eq!(places(&files, "probe-missing"), ["base/web.yaml:10:11"]);
     let ignoring = format!("# seaworthy: ignore-object[host-pid] reads /proc\n{WEB}");
     check(
         &[BASE, ("base/web.yaml", &ignoring), overlay, files[3]],
@@ -306,7 +306,6 @@ fn kustomizations_that_multiply_themselves_end_as_a_gap() {
 }
 
 #[test]
-#[ignore = "charts are not rendered"]
 fn a_release_is_blamed_at_its_own_values() {
     let template = WEB.replace("latest", "{{ .Values.tag }}");
     let chart = [

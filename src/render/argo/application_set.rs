@@ -1,6 +1,7 @@
 //! The Applications of an ApplicationSet: <https://argo-cd.readthedocs.io/en/stable/operator-manual/applicationset/>.
 
 use super::generators;
+use crate::helm;
 use crate::kustomize::{Data, Value};
 use crate::render::job::{Job, Result, Stop};
 use crate::render::values;
@@ -137,10 +138,7 @@ impl Engine {
         let mut rendered = template.clone();
         values::replace_strings(&mut rendered, "{{", &mut |string| {
             let text = match self.is_go {
-                true => Ok::<_, String>(replace_names(
-                    &string.text().replace("{{.", "{{"),
-                    parameters,
-                )),
+                true => helm::expand(string.text(), &data, self.is_strict),
                 false => Ok(replace_names(string.text(), parameters)),
             };
             match text {

@@ -154,7 +154,7 @@ fn render_source(job: &mut Job<'_>, app: &Application<'_>, source: &Value) -> Re
         .unwrap_or_else(|| Value::map(path.origin));
     match tool {
         "kustomize" => kustomize_source::render(job, app, &source, &options, &directory),
-        "helm" => helm_source::render_remote(job, app, &source),
+        "helm" => helm_source::render(job, app, &source, &checkout.root, &directory),
         "directory" => read_directory(job, &options, &directory),
         _ => Err(Stop::Gap(
             path.origin,

@@ -3,6 +3,7 @@
 mod artifact;
 mod envsubst;
 mod post_build;
+mod release;
 
 use super::job::{Job, Result, Stop};
 use super::paths;
@@ -11,6 +12,7 @@ use super::values::{self, non_empty};
 use crate::kustomize::{self, Data, Value};
 
 pub(super) use artifact::Artifact;
+pub(super) use release::helm_release;
 
 const GROUP: &str = "kustomize.toolkit.fluxcd.io";
 

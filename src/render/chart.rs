@@ -1,0 +1,277 @@
+//! Installs a chart with values that are part of other objects.
+
+use std::sync::Arc;
+
+use super::job::{Job, Result, Stop};
+use super::{BUILD_FAILED, Diagnostic, values};
+use crate::helm::{self, Chart, ErrorKind, FileSpan, Release, RemoteChart, SetKind, ValuesLayer};
+use crate::kustomize::{Data, Value};
+use crate::span::{Location, OriginId, Span, narrow};
+
+/// Begins the name of an [`InlineValues`], which is followed by its index. No file has such a name.
+const INLINE: char = '\0';
+
+/// The version that charts see unless one is configured: that of Helm 4.2, which Flux 2.9 and Argo CD 3.5 use.
+const DEFAULT_KUBE_VERSION: &str = "1.36.0";
+
+/// A release that is being put together.
+pub(super) struct Install {
+    pub(super) release: Release,
+    /// Replaces the part of the chart's version after `+`.
+    pub(super) build_metadata: Option<&'static str>,
+    /// What to blame if the chart has no better location.
+    origin: OriginId,
+    inline: Vec<InlineValues>,
+}
+
+/// Values as a text for Helm.
+#[derive(Default)]
+struct InlineValues {
+    text: String,
+    /// Where each key and value begins in the text, and where it was written.
+    starts: Vec<(usize, FileSpan)>,
+    /// If the values were a string, that string as it is written in its file.
+    written: Option<String>,
+}
+
+impl Install {
+    pub(super) fn new(release: Release, origin: OriginId) -> Self {
+        Self {
+            release,
+            build_metadata: None,
+            origin,
+            inline: Vec::new(),
+        }
+    }
+
+    /// Adds a mapping, or a string that contains YAML.
+    pub(super) fn add_values(&mut self, job: &Job<'_>, values: &Value) {
+        let mut inline = InlineValues::default();
+        if values.is_string() {
+            inline.push(job, values.text(), values.origin);
+            inline.written = job.written(values.origin);
+        } else {
+            inline.write(job, values);
+        }
+        let name = format!("{INLINE}{}", self.inline.len());
+        self.release
+            .values
+            .push(ValuesLayer::file(&name, &inline.text));
+        self.inline.push(inline);
+    }
+
+    /// Adds values as `--set` and its variants do.
+    pub(super) fn set(
+        &mut self,
+        job: &Job<'_>,
+        kind: SetKind,
+        assignments: &str,
+        origin: OriginId,
+    ) {
+        self.release.values.push(ValuesLayer::set(
+            kind,
+            assignments,
+            Some(job.file_span(origin)),
+        ));
+    }
+
+    /// Translates a location that Helm reports into one in a file.
+    fn resolve(&self, path: &Arc<str>, span: Span) -> FileSpan {
+        let inline = path
+            .strip_prefix(INLINE)
+            .and_then(|index| self.inline.get(index.parse::<usize>().ok()?));
+        inline
+            .and_then(|inline| inline.resolve(span))
+            .unwrap_or_else(|| FileSpan {
+                path: path.clone(),
+                span,
+            })
+    }
+}
+
+impl InlineValues {
+    fn push(&mut self, job: &Job<'_>, text: &str, origin: OriginId) {
+        self.starts.push((self.text.len(), job.file_span(origin)));
+        self.text += text;
+    }
+
+    fn write(&mut self, job: &Job<'_>, value: &Value) {
+        match &value.data {
+            Data::Scalar(_) => self.push(job, &values::to_json(value).to_string(), value.origin),
+            Data::List(items) => {
+                self.push(job, "[", value.origin);
+                for (index, item) in items.iter().enumerate() {
+                    self.text += if index > 0 { ", " } else { "" };
+                    self.write(job, item);
+                }
+                self.text += "]";
+            }
+            Data::Map(entries) => {
+                self.push(job, "{", value.origin);
+                for (index, entry) in entries.iter().enumerate() {
+                    self.text += if index > 0 { ", " } else { "" };
+                    self.push(
+                        job,
+                        &format!("{}: ", serde_json::Value::from(&*entry.key)),
+                        entry.origin,
+                    );
+                    self.write(job, &entry.value);
+                }
+                self.text += "}";
+            }
+        }
+    }
+
+    fn resolve(&self, span: Span) -> Option<FileSpan> {
+        let after = self
+            .starts
+            .partition_point(|(start, _)| *start <= span.start as usize);
+        let mut place = self.starts.get(after.checked_sub(1)?)?.1.clone();
+        if let Some(inner) = self
+            .written
+            .as_ref()
+            .and_then(|written| narrow(&self.text, span, written))
+        {
+            place.span = inner.after(place.span.start);
+        }
+        Some(place)
+    }
+}
+
+impl Job<'_> {
+    /// Returns the path of a downloaded chart. `remote` is `None` if its address is unknown.
+    pub(super) fn remote_chart(
+        &mut self,
+        remote: Option<RemoteChart>,
+        at: &Value,
+    ) -> Result<String> {
+        if let Some(chart) = &self.settings.chart {
+            return Ok(super::paths::below("", chart));
+        }
+        let remote = remote.ok_or_else(|| {
+            Stop::Gap(
+                at.origin,
+                "the source of the chart is not in this project".into(),
+            )
+        })?;
+        let path = remote.find(self.files);
+        let reason = format!(
+            "chart `{}` is not downloaded; run `seaworthy charts`",
+            remote.name
+        );
+        self.rendering.remote_charts.push(remote);
+        path.ok_or(Stop::Gap(at.origin, reason))
+    }
+
+    /// Reads a file of the project, or one inside the archive of a chart.
+    pub(super) fn chart_file(&self, chart: &str, path: &str) -> Option<String> {
+        self.read_text(path).or_else(|| {
+            Some(
+                self.load_chart(chart)
+                    .as_ref()
+                    .as_ref()
+                    .ok()?
+                    .text_of(path)?
+                    .to_owned(),
+            )
+        })
+    }
+
+    /// Renders the chart at `path`.
+    pub(super) fn install(&mut self, path: &str, mut install: Install) -> Result<Vec<Value>> {
+        let chart = self.load_chart(path);
+        let chart = chart
+            .as_ref()
+            .as_ref()
+            .map_err(|error| self.chart_error(error, &install))?;
+        let release = &mut install.release;
+        release.kube_version = release
+            .kube_version
+            .take()
+            .or_else(|| self.settings.kube_version.clone())
+            .or_else(|| Some(DEFAULT_KUBE_VERSION.to_owned()));
+        let version = chart.version().split('+').next().unwrap_or_default();
+        release.chart_version = install
+            .build_metadata
+            .map(|metadata| format!("{version}+{metadata}"));
+        let helm::Rendering {
+            mut output, errors, ..
+        } = chart.render(release);
+        let places = errors
+            .iter()
+            .filter_map(|error| error.place.as_ref())
+            .map(|place| &place.path);
+        for file in output
+            .files
+            .iter()
+            .chain(places)
+            .filter(|file| file.contains(".tgz/"))
+        {
+            self.rendering.archived.insert(
+                file.clone(),
+                chart.text_of(file).unwrap_or_default().to_owned(),
+            );
+        }
+        if let Some(error) = errors
+            .iter()
+            .find(|error| !matches!(error.kind, ErrorKind::MissingDependency))
+        {
+            return Err(self.chart_error(error, &install));
+        }
+        output.relocate(|path, span| {
+            let place = install.resolve(path, span);
+            (place.path, place.span)
+        });
+        Ok(self.builder.import_rendered(&output)?)
+    }
+
+    fn load_chart(&self, path: &str) -> Arc<std::result::Result<Chart, helm::Error>> {
+        self.renderer.cache.charts.get(path, self.files, |files| {
+            Chart::load_with_dependencies(files, path)
+        })
+    }
+
+    fn chart_error(&mut self, error: &helm::Error, install: &Install) -> Stop {
+        let has_variables = install.release.name.contains("${")
+            || install
+                .inline
+                .iter()
+                .any(|inline| inline.text.contains("${"));
+        let is_uncertain = self.rendering.is_partial
+            || self.inputs.is_detached
+            || has_variables
+            || matches!(error.kind, ErrorKind::KubeVersion | ErrorKind::Limit);
+        if is_uncertain && !self.settings.is_exact {
+            return Stop::Gap(
+                install.origin,
+                format!(
+                    "the chart cannot be rendered without the cluster: {}",
+                    error.message
+                ),
+            );
+        }
+        let anchor = self.builder.location(install.origin);
+        let mut locate = |place: &FileSpan| {
+            let place = install.resolve(&place.path, place.span);
+            Location {
+                source: self.builder.source(&place.path),
+                span: place.span,
+            }
+        };
+        let location = error.place.as_ref().map_or(anchor, &mut locate);
+        let related = error
+            .related
+            .iter()
+            .map(|(place, label)| (locate(place), label.clone()))
+            .collect();
+        Stop::Error(Box::new(Diagnostic {
+            related,
+            ..Diagnostic::new(BUILD_FAILED, location, error.message.clone(), None)
+        }))
+    }
+
+    fn file_span(&self, origin: OriginId) -> FileSpan {
+        let (path, span) = self.builder.place(origin);
+        FileSpan { path, span }
+    }
+}
