@@ -40,6 +40,8 @@ pub enum Request {
     Import(config::ImportOptions),
     /// Write a first configuration.
     Init,
+    /// Run the language server.
+    Server,
     /// List the rules.
     Rules(config::Listing, config::RuleSource),
     /// Write the beginning of a rule of the user's own.
@@ -84,6 +86,7 @@ pub fn parse(arguments: impl IntoIterator<Item = OsString>) -> Result<Request, F
             write: import.write,
         }),
         Command::Render(render) => Request::Render(Box::new(render.into_options())),
+        Command::Server => Request::Server,
         Command::Init => Request::Init,
         Command::Completions { shell } => {
             let mut script = Vec::new();
@@ -216,6 +219,8 @@ enum Command {
         #[command(flatten)]
         rules: RuleSource,
     },
+    /// Run the language server for editors, on standard input and output.
+    Server,
     /// Create `seaworthy.yaml` in the current directory.
     Init,
     /// Convert another linter's configuration to `seaworthy.yaml`.

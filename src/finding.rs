@@ -76,24 +76,52 @@ pub enum Applicability {
     Safe,
 }
 
-/// Bytes to replace by a text. A rule knows a [`Location`], a finding a [`ResolvedLocation`].
+/// What a [`Change`] does. All but `Set` do nothing if there is no value.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Edit<At = Location> {
-    /// What goes; empty for an insertion.
-    pub location: At,
-    /// What comes.
+pub enum Operation {
+    /// Sets the value, and creates the keys above it that are missing.
+    Set(serde_json::Value),
+    /// Replaces a scalar with this YAML, for spellings that JSON does not have, such as `0644`.
+    Write(String),
+    /// Removes the entry or item.
+    Remove,
+    /// Changes its key to this one.
+    Rename(String),
+    /// Moves the value to this pointer, where no value must be yet.
+    Move(String),
+    /// Copies the value to this pointer.
+    Copy(String),
+}
+
+/// A change of one value, independent of how the document is formatted.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Change {
+    /// The value at which pointers start.
+    pub location: Location,
+    /// A JSON pointer (RFC 6901). `*` is each item of a list, and `-` is a new item at its end.
+    pub pointer: String,
+    /// What happens there.
+    pub operation: Operation,
+}
+
+/// A range of a file and its new text.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Edit {
+    /// What is replaced; empty for an insertion.
+    pub location: ResolvedLocation,
+    /// The new text.
     pub text: String,
 }
 
-/// A change that would resolve a finding.
+/// What resolves a finding. A rule describes it with [`Change`]s, and the report has the [`Edit`]s that make them.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Fix<At = Location> {
+pub struct Fix<E = Change> {
     /// What it does, in the imperative.
     pub title: String,
-    /// Whether it may be applied unseen.
+    /// Whether it can be applied without review.
     pub applicability: Applicability,
-    /// The change itself; edits do not overlap.
-    pub edits: Vec<Edit<At>>,
+    /// Changes are made in order. Edits do not overlap.
+    pub edits: Vec<E>,
 }
 
 /// What one rule saw. It cannot set its own id, and may lower its severity, never raise it.
@@ -269,7 +297,7 @@ pub struct Finding {
     /// People are shown one finding for all findings of one topic in one object.
     pub topic: Option<Arc<str>>,
     /// A change that would resolve it.
-    pub fix: Option<Box<Fix<ResolvedLocation>>>,
+    pub fix: Option<Box<Fix<Edit>>>,
     /// Set when something silences it.
     pub suppressed: Option<Box<Suppression>>,
 }

@@ -10,6 +10,7 @@ mod example;
 mod file_policy;
 mod file_set;
 mod finding_builder;
+mod fixes;
 mod kinds;
 mod leftovers;
 mod mask;
@@ -396,7 +397,7 @@ impl<'r> Linter<'r> {
                 docs: if self.hashes_lines {
                     explain::page_of(&rule.id, &rule.group, &rule.file)
                 } else {
-                    String::new()
+                    rule.file.docs.clone()
                 },
                 url: explain::url(&rule.id, &rule.file).map(Arc::from),
             }

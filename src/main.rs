@@ -20,6 +20,7 @@ fn main() -> ExitCode {
         Ok(Request::Test(paths, source)) => commands::test(&paths, &source),
         Ok(Request::Import(importing)) => commands::import(&importing),
         Ok(Request::Render(options)) => commands::render(&options),
+        Ok(Request::Server) => commands::server(),
         Ok(Request::Init) => commands::init(),
         Ok(Request::Print(text)) => commands::print(&text),
         Err(failure) => Ok(failure.print()),

@@ -148,7 +148,7 @@ fn every_rule_key_is_documented() {
     let mut words: Vec<_> = format
         .lines()
         .filter_map(|line| line.trim().strip_prefix("pub ")?.split_once(": "))
-        .map(|(field, _)| field.replace('_', "-"))
+        .map(|(field, _)| field.trim_start_matches("r#").replace('_', "-"))
         .filter(|field| field != "this")
         .collect();
     let facts = format

@@ -27,6 +27,7 @@ const CHAPTERS: &[(&str, &[(&str, &str)])] = &[
             ("Start with a baseline", "baseline"),
             ("Suppress a finding", "suppress"),
             ("Check changes", "changed-files"),
+            ("Fix findings", "fixes"),
             ("Editors", "editors"),
             ("Write a custom rule", "own-rules"),
             ("Share a configuration", "central-configuration"),

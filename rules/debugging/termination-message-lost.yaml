@@ -22,6 +22,10 @@ message: container `{name}` leaves no termination message when it fails
 help: |
   keep the last lines of the log:
   terminationMessagePolicy: FallbackToLogsOnError
+fix:
+  title: use the logs as the termination message
+  changes:
+    - { set: /terminationMessagePolicy, to: FallbackToLogsOnError }
 assert:
   required: [terminationMessagePolicy]
   properties: { terminationMessagePolicy: { not: { const: File } } }

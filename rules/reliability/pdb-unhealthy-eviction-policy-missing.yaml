@@ -20,6 +20,10 @@ help: |
   allow evicting unhealthy pods:
   spec:
     unhealthyPodEvictionPolicy: AlwaysAllow
+fix:
+  title: allow evicting unhealthy pods
+  changes:
+    - { set: /spec/unhealthyPodEvictionPolicy, to: AlwaysAllow }
 assert:
   properties:
     spec: { required: [unhealthyPodEvictionPolicy] }

@@ -46,6 +46,10 @@ help: |
   disable privilege escalation:
   securityContext:
     allowPrivilegeEscalation: false
+fix:
+  title: disable privilege escalation
+  changes:
+    - { set: /securityContext/allowPrivilegeEscalation, to: false }
 assert:
   required: [securityContext]
   properties:

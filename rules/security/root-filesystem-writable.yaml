@@ -33,6 +33,10 @@ help: |
     readOnlyRootFilesystem: true
   volumeMounts:
     - { name: tmp, mountPath: /tmp }
+fix:
+  title: make the root filesystem read-only
+  changes:
+    - { set: /securityContext/readOnlyRootFilesystem, to: true }
 assert:
   required: [securityContext]
   properties:

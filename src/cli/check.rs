@@ -6,7 +6,7 @@ use clap::{Args, ValueEnum};
 
 use super::RuleSource;
 use crate::config;
-use crate::finding::Severity;
+use crate::finding::{Applicability, Severity};
 use crate::report::Format;
 use crate::schema::Location;
 use crate::source::{Buffers, Since};
@@ -20,6 +20,18 @@ pub(super) struct Check {
     /// Files and directories; `-` is standard input [default: .].
     #[arg(value_name = "PATH")]
     paths: Vec<PathBuf>,
+
+    /// Apply safe fixes, then report what is left.
+    #[arg(long, conflicts_with = "write_baseline")]
+    fix: bool,
+
+    /// Like `--fix`, but also apply fixes that might change behavior.
+    #[arg(long, conflicts_with = "write_baseline")]
+    unsafe_fixes: bool,
+
+    /// Print the fixes as a patch and change no files; exit with code 1 if there are any.
+    #[arg(long, conflicts_with_all = ["write_baseline", "output"])]
+    diff: bool,
 
     /// Output format [default: full on a terminal, github in GitHub Actions, otherwise concise].
     #[arg(long, value_name = "FORMAT", value_parser = format)]
@@ -196,6 +208,11 @@ impl Check {
         let since = self.since.map(Since::Revision);
         config::Options {
             buffers: Buffers::default(),
+            fix: self
+                .unsafe_fixes
+                .then_some(Applicability::Unsafe)
+                .or((self.fix || self.diff).then_some(Applicability::Safe)),
+            diff: self.diff,
             is_default_path: self.paths.is_empty(),
             paths: if self.paths.is_empty() {
                 vec![".".into()]

@@ -4,7 +4,7 @@ use std::io::{self, BufWriter, Write};
 
 use super::run::{Run, nothing_linted};
 use super::terminal::{self, Progress};
-use super::{CLEAN, Error, FOUND, cannot_write, fail, since};
+use super::{CLEAN, Error, FOUND, cannot_write, fail, fix, since};
 use crate::config::{Baseline, Configuration, Options, Output, Show};
 use crate::finding::{Outcome, Problem, Report, Severity};
 use crate::report::{self, Format, View};
@@ -33,10 +33,37 @@ pub fn check(options: &Options) -> Result<u8, Error> {
     if options.write_baseline {
         return renew(baseline, options, discovery, &report, &view, configuration);
     }
-    let gone = baseline.map_or_else(Vec::new, |baseline| baseline.apply(&mut report));
-    linter.enforce(&mut report);
-    if let Some(past) = changed {
-        since::keep_new(&mut report, options, &linter, &run, past)?;
+    let drop_existing = |report: &mut Report, options: &Options| {
+        let gone = baseline
+            .as_ref()
+            .map_or_else(Vec::new, |baseline| baseline.apply(report));
+        linter.enforce(report);
+        let kept = changed.map_or(Ok(()), |past| {
+            since::keep_new(report, options, &linter, &run, past)
+        });
+        kept.map(|()| gone)
+    };
+    let gone = drop_existing(&mut report, options)?;
+    if let Some(applicability) = options.fix {
+        let result = fix::compute(options, applicability, &report, &view, &mut |buffers| {
+            let options = Options {
+                buffers: buffers.clone(),
+                quiet: true,
+                ..options.clone()
+            };
+            let discovery =
+                since::discover(&options, &run.projects, &run.excludes, run.past.as_deref())?;
+            let mut report = linter.lint(&discovery, &|_| ());
+            drop_existing(&mut report, &options)?;
+            Ok(report)
+        })?;
+        if options.diff {
+            return Ok(
+                fix::show(&result, options)?.max(verdict(options, None, discovery, &report, &view))
+            );
+        }
+        fix::save(&result, options)?;
+        report = result.report;
     }
     for output in &options.outputs {
         write(output, &report, &view).map_err(fail)?;
@@ -57,7 +84,10 @@ pub fn check(options: &Options) -> Result<u8, Error> {
 }
 
 /// The file of known findings, if there is to be one. Only one that is about to be written may not be there yet.
-fn baseline(options: &Options, configuration: &Configuration) -> Result<Option<Baseline>, Error> {
+pub(super) fn baseline(
+    options: &Options,
+    configuration: &Configuration,
+) -> Result<Option<Baseline>, Error> {
     let Some(file) = configuration.baseline(options) else {
         return Ok(None);
     };

@@ -3,6 +3,7 @@
 mod check;
 mod error;
 mod explain;
+mod fix;
 mod import;
 mod init;
 mod new_rule;
@@ -11,6 +12,7 @@ mod resolved_rules;
 mod rulebook;
 mod rules;
 mod run;
+mod server;
 mod since;
 mod survey;
 mod terminal;
@@ -30,6 +32,7 @@ pub use init::init;
 pub use new_rule::new_rule;
 pub use render::render;
 pub use rules::rules;
+pub use server::server;
 pub use survey::survey;
 pub use test::test;
 

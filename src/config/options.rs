@@ -4,6 +4,7 @@ use std::io::IsTerminal;
 use std::path::PathBuf;
 
 use super::values::{FailOn, Versions};
+use crate::finding::Applicability;
 use crate::report::Format;
 use crate::schema::Location;
 use crate::source::{Buffers, Since};
@@ -15,6 +16,10 @@ pub struct Options {
     pub paths: Vec<PathBuf>,
     /// Unsaved texts, which are checked instead of their files.
     pub buffers: Buffers,
+    /// The least safe fixes to apply; `None` to fix nothing.
+    pub fix: Option<Applicability>,
+    /// Whether fixes are printed as a patch instead of written.
+    pub diff: bool,
     /// Whether the command line has no path, so that `paths` is the current directory.
     pub is_default_path: bool,
     /// Where to write what; at least one.

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use super::source_map::{MappedText, SourceMap};
 use super::{Input, Linter};
 use crate::finding::{Entry, Label, Outcome, Violation};
+use crate::fix;
 use crate::render::Diagnostic;
 use crate::rule::{RuleViolation, violation_at};
 use crate::value::placeholder;
@@ -80,11 +81,15 @@ fn violation(
         location: text.locate(*location),
         message: message.clone(),
     });
+    let at = text.locate(diagnostic.location);
+    let fix =
+        (id == "kustomize-field-deprecated").then(|| fix::of_deprecated_field(text.file(at), at));
     let violation = Violation {
+        fix: fix.flatten(),
         case: words.next().map(Arc::from),
         help: diagnostic.help.clone(),
         labels: labels.collect(),
-        ..violation_at(text.locate(diagnostic.location), &diagnostic.message)
+        ..violation_at(at, &diagnostic.message)
     };
     Some((index, linter.rules[index].with_help(violation, None)))
 }

@@ -8,6 +8,7 @@ use rustc_hash::{FxHashMap, FxHashSet};
 
 use super::directives::{TrackedDirective, Used};
 use super::file_policy::SetPolicies;
+use super::fixes::{FixResolver, document_at};
 use super::mask::Masks;
 use super::{Input, Linter};
 use crate::finding::{
@@ -30,6 +31,7 @@ pub(super) struct FindingBuilder<'a, 'r> {
     linter: &'a Linter<'r>,
     governed: &'a SetPolicies<'a>,
     texts: Vec<Text<'a>>,
+    fixes: FixResolver<'a>,
     marks: RefCell<Vec<TrackedDirective>>,
     /// Words of the configuration that have silenced something.
     accepting: RefCell<Vec<Used>>,
@@ -82,6 +84,7 @@ impl<'a, 'r> FindingBuilder<'a, 'r> {
         Self {
             linter,
             governed,
+            fixes: FixResolver::new(inputs, set, governed.map),
             texts: inputs.iter().map(text).collect(),
             marks: RefCell::new(marks.map(TrackedDirective::new).collect()),
             accepting: RefCell::default(),
@@ -102,6 +105,7 @@ impl<'a, 'r> FindingBuilder<'a, 'r> {
         let pointer = pointer(set, &violation);
         let is_about_name = pointer.ends_with("/name")
             && (pointer != "/metadata/name" || rule.id.contains("name-"));
+        let fix = self.fix(&violation);
         let covered = map.relocate(set, &mut violation, is_about_name);
         if map.is_excluded(violation.location) {
             return None;
@@ -128,7 +132,7 @@ impl<'a, 'r> FindingBuilder<'a, 'r> {
             pointer,
             object: object.map(|object| self.name_of(object)),
             template: object.and_then(|object| object.template).map(Arc::from),
-            fix: violation.fix.as_ref().map(|fix| Box::new(self.placed(fix))),
+            fix,
             suppressed: self
                 .suppression(set, index, &violation, &covered)
                 .map(Box::new),
@@ -299,17 +303,22 @@ impl<'a, 'r> FindingBuilder<'a, 'r> {
         used.chain(self.accepting.take()).collect()
     }
 
-    /// The fix with the lines its edits stand in.
-    fn placed(&self, fix: &Fix) -> Fix<ResolvedLocation> {
-        let edits = fix.edits.iter().map(|edit| Edit {
-            location: self.place(edit.location),
-            text: edit.text.clone(),
-        });
-        Fix {
+    /// There is no fix if its edits would put a secret into the report, or change an excluded file.
+    fn fix(&self, violation: &Violation) -> Option<Box<Fix<Edit>>> {
+        let fix = violation.fix.as_ref()?;
+        let edit = |(at, text): (Location, String)| {
+            let is_secret = self.texts[at.source.0 as usize].masks.touches(at.span);
+            (!is_secret && !self.governed.map.is_excluded(at)).then(|| Edit {
+                location: self.place(at),
+                text,
+            })
+        };
+        let edits = self.fixes.edits(&fix.edits, violation.location)?;
+        Some(Box::new(Fix {
             title: fix.title.clone(),
             applicability: fix.applicability,
-            edits: edits.collect(),
-        }
+            edits: edits.into_iter().map(edit).collect::<Option<_>>()?,
+        }))
     }
 
     /// The place of a finding; what a rule about secrets points at is one, wherever it is written.
@@ -355,19 +364,11 @@ impl<'a, 'r> FindingBuilder<'a, 'r> {
 
 /// The JSON pointer of what is marked, from its object, or else its document; of a missing field, of the field that is not there.
 fn pointer(set: &ObjectSet<'_>, violation: &Violation) -> String {
-    let Location { source, span } = violation.location;
+    let source = violation.location.source;
     let object = violation.object.map(|index| &set.objects[index]);
     let of_object = object.filter(|object| object.source == source);
     let of_object = of_object.map(|object| object.root);
-    let root = of_object.or_else(|| {
-        // In the order of the text.
-        let after = set.documents.partition_point(|(other, document)| {
-            (*other, document.span().start) <= (source, span.start)
-        });
-        let (other, document) = set.documents.get(after.checked_sub(1)?)?;
-        let holds = *other == source && document.span().contains(span);
-        document.root().filter(|_| holds)
-    });
+    let root = of_object.or_else(|| document_at(set, violation.location)?.root());
     let mut pointer = match root.zip(violation.node) {
         Some((root, node)) => pointer_to(root, node),
         None => String::new(),

@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use rustc_hash::{FxHashMap, FxHashSet};
 
-use crate::finding::{Finding, Severity};
+use crate::finding::{Edit, Finding, Fix, Severity};
 use crate::render::BUILD_FAILED;
 
 /// The names of the renderings that use each file.
@@ -38,6 +38,11 @@ pub(super) fn merge_rendered(findings: &mut Vec<Finding>, users: &Users) {
         let is_same = cause(later) == cause(first);
         if is_same {
             first.only_in.append(&mut later.only_in);
+            first.fix = first
+                .fix
+                .take()
+                .zip(later.fix.take())
+                .and_then(|(one, other)| join(*one, *other).map(Box::new));
         }
         is_same
     });
@@ -64,6 +69,19 @@ pub(super) fn merge_rendered(findings: &mut Vec<Finding>, users: &Users) {
         }
         findings.push(finding);
     }
+}
+
+/// Returns the fix that suits both renderings. Each can have patches of its own that must change with the base.
+fn join(mut fix: Fix<Edit>, other: Fix<Edit>) -> Option<Fix<Edit>> {
+    let place = |edit: &Edit| (edit.location.path.clone(), edit.location.span());
+    fix.edits.extend(other.edits);
+    fix.edits.sort_by_key(place);
+    fix.edits
+        .dedup_by(|later, first| place(later) == place(first) && later.text == first.text);
+    let places = fix.edits.iter().map(place);
+    places
+        .is_sorted_by(|one, next| one.0 != next.0 || one.1.end < next.1.start)
+        .then_some(fix)
 }
 
 /// Drops what the check of the files themselves has already reported, such as the syntax error that fails a build.

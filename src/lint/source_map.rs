@@ -2,7 +2,7 @@
 
 use super::Input;
 use super::rendered::{Part, Rendered};
-use crate::finding::{Edit, Fix, Label, Violation};
+use crate::finding::{Label, Violation};
 use crate::manifest::ObjectSet;
 use crate::render::Rendering;
 use crate::span::{Location, OriginId, OriginRole, SourceId, Span, narrow};
@@ -25,9 +25,9 @@ pub(super) struct MappedText<'a> {
 
 /// One of the places that a piece of rendered text came from.
 #[derive(Clone, Copy)]
-struct Link {
-    location: Location,
-    role: OriginRole,
+pub(super) struct Link {
+    pub(super) location: Location,
+    pub(super) role: OriginRole,
 }
 
 impl<'a> SourceMap<'a> {
@@ -63,7 +63,7 @@ impl<'a> SourceMap<'a> {
         )
     }
 
-    fn text(&self, source: SourceId) -> Option<&MappedText<'a>> {
+    pub(super) fn text(&self, source: SourceId) -> Option<&MappedText<'a>> {
         self.owner(source).filter(|text| text.source == source)
     }
 
@@ -116,7 +116,6 @@ impl<'a> SourceMap<'a> {
         is_about_name: bool,
     ) -> Vec<Location> {
         let mut covered = vec![violation.location];
-        violation.fix = violation.fix.take().and_then(|fix| self.relocate_fix(fix));
         let Some(text) = self.owner(violation.location.source) else {
             return covered;
         };
@@ -177,23 +176,6 @@ impl<'a> SourceMap<'a> {
         covered.push(violation.location);
         covered
     }
-
-    /// A fix survives only if each edit is inside text that was copied unchanged, and does not depend on indentation.
-    fn relocate_fix(&self, fix: Fix) -> Option<Fix> {
-        let edits = fix.edits.into_iter().map(|edit| {
-            let Some(text) = self.text(edit.location.source) else {
-                return Some(edit);
-            };
-            let location = text
-                .copied_from(edit.location.span)
-                .filter(|_| !edit.text.contains('\n'))?;
-            Some(Edit { location, ..edit })
-        });
-        Some(Fix {
-            edits: edits.collect::<Option<_>>()?,
-            ..fix
-        })
-    }
 }
 
 impl MappedText<'_> {
@@ -222,9 +204,14 @@ impl MappedText<'_> {
             .source
     }
 
-    pub(super) fn written(&self, location: Location) -> &str {
+    /// The whole text of the file that contains a location.
+    pub(super) fn file(&self, location: Location) -> &str {
         let text = self.inputs[location.source.0 as usize].text.as_deref();
         text.unwrap_or_default()
+    }
+
+    pub(super) fn written(&self, location: Location) -> &str {
+        self.file(location)
             .get(location.span.range())
             .unwrap_or_default()
     }
@@ -238,7 +225,7 @@ impl MappedText<'_> {
         )
     }
 
-    fn is_downloaded(&self, location: Location) -> bool {
+    pub(super) fn is_downloaded(&self, location: Location) -> bool {
         self.path(location)
             .is_some_and(|path| path.contains(".tgz/") || path.starts_with(".seaworthy/"))
     }
@@ -254,7 +241,7 @@ impl MappedText<'_> {
     /// The places that a span came from, the last writer first.
     ///
     /// If it has several parts, values count before templates, and the last value wins: the tag of `repository:tag`.
-    fn links(&self, span: Span) -> Vec<Link> {
+    pub(super) fn links(&self, span: Span) -> Vec<Link> {
         let span = span.first_line(&self.rendering.output.text);
         let chains = self
             .rendering
@@ -292,7 +279,7 @@ impl MappedText<'_> {
         links.collect()
     }
 
-    fn copied_from(&self, span: Span) -> Option<Location> {
+    pub(super) fn copied_from(&self, span: Span) -> Option<Location> {
         let origins = &self.rendering.output.origins;
         let (range, id) = origins
             .overlapping(span)

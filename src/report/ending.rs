@@ -11,8 +11,8 @@ use super::{
     visible,
 };
 use crate::finding::{
-    Coverage, Entry, FileSetInfo, Finding, Outcome, Report, ResolvedLocation, Severity,
-    Suppression, SuppressionKind,
+    Applicability, Coverage, Entry, FileSetInfo, Finding, Outcome, Report, ResolvedLocation,
+    Severity, Suppression, SuppressionKind,
 };
 
 /// A baseline is suggested above this number of entries.
@@ -57,7 +57,12 @@ pub(super) fn write_ending_of_topics(
     };
     let next = Paint::new(view.color).word("next:");
     let rule = visible::line(&worst.rule);
-    if topics.len() > MANY && known(report).next().is_none() {
+    if let Some((count, flag)) = fixable(report, view) {
+        writeln!(
+            out,
+            "{next} add `{flag}` to fix {count} automatically, or run `seaworthy explain {rule}`"
+        )
+    } else if topics.len() > MANY && known(report).next().is_none() {
         writeln!(
             out,
             "{next} run `seaworthy explain {rule}`, or accept existing findings with `--write-baseline`"
@@ -68,6 +73,22 @@ pub(super) fn write_ending_of_topics(
             "{next} run `seaworthy explain {rule}` to see how to fix it"
         )
     }
+}
+
+/// Returns how many findings have a safe fix, or else an unsafe one, and the flag that applies it.
+fn fixable(report: &Report, view: &View) -> Option<(usize, &'static str)> {
+    let flags = [
+        (Applicability::Safe, "--fix"),
+        (Applicability::Unsafe, "--unsafe-fixes"),
+    ];
+    flags.into_iter().find_map(|(applicability, flag)| {
+        let open = shown(report, view).filter(|finding| finding.suppressed.is_none());
+        let fixes = open.filter_map(|finding| finding.fix.as_ref());
+        let count = fixes
+            .filter(|fix| fix.applicability == applicability)
+            .count();
+        (count > 0).then_some((count, flag))
+    })
 }
 
 /// Writes the ending of a list that has one entry for each finding.
@@ -344,7 +365,7 @@ fn write_entry(entry: &Entry, paint: Paint, out: &mut dyn io::Write) -> io::Resu
 }
 
 /// `1 file`, `2 files`.
-pub(super) fn counted(count: usize, word: &str) -> String {
+pub(crate) fn counted(count: usize, word: &str) -> String {
     match count {
         1 => format!("1 {word}"),
         _ => format!("{count} {word}s"),

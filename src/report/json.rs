@@ -213,7 +213,7 @@ fn label_row(related: &Related) -> LabelRow<'_> {
     }
 }
 
-fn fix_row(fix: &Fix<ResolvedLocation>) -> FixRow<'_> {
+fn fix_row(fix: &Fix<Edit>) -> FixRow<'_> {
     FixRow {
         title: &fix.title,
         applicability: fix.applicability,
@@ -221,7 +221,7 @@ fn fix_row(fix: &Fix<ResolvedLocation>) -> FixRow<'_> {
     }
 }
 
-fn edit_row(edit: &Edit<ResolvedLocation>) -> EditRow<'_> {
+fn edit_row(edit: &Edit) -> EditRow<'_> {
     EditRow {
         at: at(&edit.location),
         text: &edit.text,

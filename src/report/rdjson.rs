@@ -104,7 +104,7 @@ fn diagnostic(finding: &Finding) -> Diagnostic<'_> {
 /// The edits of the fix; none where one of them is in another file, since half a fix is none.
 fn suggestions(finding: &Finding) -> Vec<Suggestion<'_>> {
     let edits = finding.fix.iter().flat_map(|fix| &fix.edits);
-    let is_here = |edit: &&Edit<ResolvedLocation>| edit.location.path == finding.place.path;
+    let is_here = |edit: &&Edit| edit.location.path == finding.place.path;
     if !edits.clone().all(|edit| is_here(&edit)) {
         return Vec::new();
     }

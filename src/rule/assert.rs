@@ -5,6 +5,7 @@ use std::sync::Arc;
 use serde_json::Value;
 
 use super::condition::Condition;
+use super::file::DeclaredFix;
 use super::plan::Plan;
 use super::scope::Scope;
 use super::{Anchor, Case, Fault, RuleFile, Subject, When, message};
@@ -60,6 +61,7 @@ impl Assertions {
     /// Reads the schemas; `None` for a rule that has none, which is then a coded one.
     pub(super) fn new(file: &RuleFile) -> Result<Option<Self>, Fault> {
         check_words(file)?;
+        file.fix.as_ref().map_or(Ok(()), DeclaredFix::validate)?;
         let mut assertions = Self {
             all: Vec::new(),
             variants: Vec::new(),
@@ -74,6 +76,10 @@ impl Assertions {
         }
         for (index, (name, case)) in file.cases.0.iter().enumerate() {
             let below = |fault: Fault| fault.below(&place_of_case(name));
+            case.fix
+                .as_ref()
+                .map_or(Ok(()), DeclaredFix::validate)
+                .map_err(below)?;
             let scope = || Scope::of_case(case).map_err(below);
             let questions = questions(file, &case.assert, &case.cel).map_err(below)?;
             if questions.is_empty() {
@@ -269,6 +275,10 @@ fn worded<'t>(
     let help = pick(|case| case.help.as_ref(), file.help.as_ref());
     let mut violation = subject.violation(mark, message::fill(&words, subject, node));
     violation.help = help.map(|help| message::fill(&help, subject, node));
+    let fix = case
+        .and_then(|case| case.fix.as_ref())
+        .or(file.fix.as_ref());
+    violation.fix = fix.and_then(|fix| fix.of(subject));
     violation.case = name.map(|name| Arc::from(name.as_str()));
     violation
 }

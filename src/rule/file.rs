@@ -68,6 +68,9 @@ pub struct RuleFile {
     /// What to write instead: a line of words, then YAML to paste, as it stands in the target.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub help: Option<String>,
+    /// The changes that resolve a finding of `assert` or `cel`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub fix: Option<DeclaredFix>,
     /// JSON Schema (2020-12): what a good target satisfies.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub assert: Option<Value>,
@@ -254,6 +257,9 @@ pub struct Case {
     /// What to write instead.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub help: Option<String>,
+    /// The changes that resolve a finding of `assert` or `cel`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub fix: Option<DeclaredFix>,
     /// What a good target satisfies.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub assert: Option<Value>,
@@ -263,6 +269,40 @@ pub struct Case {
     /// As in the rule.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub mark: Option<String>,
+}
+
+/// The changes that resolve a finding.
+#[derive(Clone, Debug, Deserialize, Serialize)]
+#[serde(deny_unknown_fields)]
+pub struct DeclaredFix {
+    /// What the fix does, as an imperative in lower case.
+    pub title: String,
+    /// Whether `--fix` applies it. Otherwise it needs `--unsafe-fixes`.
+    #[serde(default)]
+    pub safe: bool,
+    /// The changes, in order.
+    pub changes: Vec<DeclaredChange>,
+}
+
+/// One change, at a JSON pointer that starts at the target.
+#[derive(Clone, Debug, Deserialize, Serialize)]
+#[serde(deny_unknown_fields)]
+pub struct DeclaredChange {
+    /// The field to set.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub set: Option<String>,
+    /// The field to remove.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub remove: Option<String>,
+    /// The field to rename.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub rename: Option<String>,
+    /// The field to move.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub r#move: Option<String>,
+    /// The new value, key or pointer.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub to: Option<Value>,
 }
 
 /// Cases by name, in the order written.

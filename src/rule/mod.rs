@@ -10,6 +10,7 @@ pub mod embedded;
 pub mod engine;
 pub mod example;
 mod file;
+mod fix;
 mod kinds;
 mod matcher;
 mod message;

@@ -10,6 +10,7 @@ pub fn schema() -> Value {
     whole["title"] = "A rule of seaworthy".into();
     whole["definitions"] = json!({
         "case": mapping(&[CASE, SCOPE, WORDS], &[]),
+        "fix": mapping(&[FIX], &["title", "changes"]),
         "when": mapping(&[WHEN], &[]),
         "example": {"anyOf": [{"type": "string"}, mapping(&[EXAMPLE], &["text"])]},
         "examples": mapping(&[EXAMPLES], &["bad", "good"]),
@@ -45,6 +46,28 @@ fn mapping(words: &[&[Word]], required: &[&str]) -> Value {
         "additionalProperties": false,
     })
 }
+
+const FIX: &[Word] = &[
+    ("title", line, "What the fix does."),
+    (
+        "safe",
+        || json!({"type": "boolean"}),
+        "Whether `--fix` applies it.",
+    ),
+    (
+        "changes",
+        || json!({"type": "array", "items": mapping(&[CHANGE], &[])}),
+        "The changes, in order.",
+    ),
+];
+
+const CHANGE: &[Word] = &[
+    ("set", text, "The field to set."),
+    ("remove", text, "The field to remove."),
+    ("rename", text, "The field to rename."),
+    ("move", text, "The field to move."),
+    ("to", || json!({}), "The new value, key or pointer."),
+];
 
 /// What only the rule itself says.
 const WHOLE: &[Word] = &[
@@ -168,6 +191,11 @@ const SCOPE: &[Word] = &[
 
 /// What a rule or a case says.
 const WORDS: &[Word] = &[
+    (
+        "fix",
+        || reference("fix"),
+        "The changes that resolve a finding.",
+    ),
     (
         "message",
         line,

@@ -51,7 +51,7 @@ pub(super) fn belongs_under(
     found.map(|(path, _)| path)
 }
 
-fn holds(of: Type, value: yaml::Kind) -> bool {
+pub(super) fn holds(of: Type, value: yaml::Kind) -> bool {
     match of {
         Type::Any => false,
         Type::Object(_) | Type::Map(_) | Type::Either(..) => value == yaml::Kind::Mapping,

@@ -1,5 +1,6 @@
 //! The Kubernetes API as tables, and the walk over them: where the API server cannot read an object.
 
+mod correction;
 mod custom;
 mod elsewhere;
 mod filled;
@@ -16,6 +17,7 @@ mod variables;
 mod verdict;
 mod walk;
 
+pub use correction::Correction;
 pub use custom::CustomKinds;
 pub use lifecycle::{
     Lifecycle, OLDEST_SUPPORTED, Replacement, current_kind, introduced, lifecycle, lifecycles,

@@ -4,9 +4,9 @@ use std::borrow::Cow;
 
 use rustc_hash::FxHashSet;
 
-use super::elsewhere::belongs_under;
+use super::elsewhere::{belongs_under, holds};
 use super::plain::{self, Others, holds_schemas};
-use super::{Definition, Field, NEWEST, Type, scalar, served};
+use super::{Correction, Definition, Field, NEWEST, Type, scalar, served};
 use crate::value::near;
 use crate::value::placeholder;
 use crate::yaml::{Kind, Node, Style};
@@ -18,6 +18,8 @@ pub struct Fault<'t> {
     pub node: Node<'t>,
     /// What is wrong.
     pub problem: Problem,
+    /// What was meant, if that is certain.
+    pub correction: Option<Correction>,
 }
 
 /// What is wrong with a place.
@@ -182,7 +184,17 @@ impl<'t> Walk<'_, 't> {
                 (Type::String, Some(what)) => Problem::Unquoted(what),
                 _ => Problem::Unreadable(words),
             };
-            self.fault(node, problem);
+            let correction = match of {
+                Type::Int32 | Type::Int64 => Correction::integer(node),
+                Type::Bool => Correction::boolean(node),
+                Type::Enum(words) => Correction::word(node, words),
+                _ => None,
+            };
+            self.faults.push(Fault {
+                node,
+                problem,
+                correction,
+            });
         }
     }
 
@@ -246,7 +258,11 @@ impl<'t> Walk<'_, 't> {
                 }
                 None => {
                     let hint = self.hint(&name, value, definition);
-                    self.fault(value, Problem::Unknown(hint));
+                    self.faults.push(Fault {
+                        node: value,
+                        problem: Problem::Unknown(hint),
+                        correction: self.correction(&name, value, definition),
+                    });
                 }
             }
         }
@@ -311,8 +327,28 @@ impl<'t> Walk<'_, 't> {
         Some(format!("`{name}` belongs under `{path}`"))
     }
 
+    /// The right key or the right parent for an unknown field, unless both are possible.
+    fn correction(
+        &self,
+        name: &str,
+        value: Node<'t>,
+        definition: &Definition,
+    ) -> Option<Correction> {
+        let fields = definition
+            .fields(self.minor)
+            .filter(|field| holds(field.of, value.kind()));
+        let key = Correction::key(name, fields.map(|field| field.name));
+        let parent = belongs_under(self.root, name, value.kind(), self.minor);
+        key.xor(parent.map(Correction::Parent))
+            .filter(|_| definition.life_of(name).is_none())
+    }
+
     fn fault(&mut self, node: Node<'t>, problem: Problem) {
-        self.faults.push(Fault { node, problem });
+        self.faults.push(Fault {
+            node,
+            problem,
+            correction: None,
+        });
     }
 }
 

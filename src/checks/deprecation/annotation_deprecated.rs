@@ -3,7 +3,8 @@
 use std::borrow::Cow;
 
 use super::retired::{ANNOTATIONS, NODE_LABELS, Retired};
-use crate::finding::{Applicability, Edit, Fix};
+use crate::finding::{Applicability, Fix, Operation};
+use crate::fix::FixBuilder;
 use crate::rule::{Anchor, ObjectContext};
 use crate::yaml::Node;
 
@@ -40,7 +41,8 @@ fn of_annotation<'t>(context: &ObjectContext<'_, 't>, annotation: Node<'t>) -> O
     context
         .report(Anchor::Key(annotation), message)
         .case(case)
-        .help(format!("use {}", row.instead));
+        .help(format!("use {}", row.instead))
+        .fix(move_to_field(context, &key));
     Some(())
 }
 
@@ -150,9 +152,9 @@ fn of_label<'t>(
     is_alone: impl Fn(&Retired) -> bool,
 ) -> Option<()> {
     let name = label.name()?;
-    let (mark, place) = match *label {
-        Label::Key(node) => (Anchor::Key(node), node.key()?),
-        Label::Value(node) => (Anchor::Value(node), node),
+    let mark = match *label {
+        Label::Key(node) => Anchor::Key(node),
+        Label::Value(node) => Anchor::Value(node),
     };
     let row = Retired::named(NODE_LABELS, &name)?;
     let cluster = &context.cluster;
@@ -169,24 +171,50 @@ fn of_label<'t>(
         .help(format!("use `{}`", row.instead))
         // Nodes still have both labels.
         .info_if(!row.is_removed(cluster))
-        .fix(rename(context, place, &name, row.instead));
+        .fix(rename(context, label, row));
     Some(())
 }
 
-/// Replaces the old label and preserves its quotes.
-fn rename<'t>(
-    context: &ObjectContext<'_, 't>,
-    place: Node<'t>,
-    old: &str,
-    new: &str,
-) -> Option<Fix> {
-    let written = place.source_text().get(place.span().range())?;
-    written.contains(old).then(|| Fix {
-        title: format!("replace with `{new}`"),
-        applicability: Applicability::Safe,
-        edits: vec![Edit {
-            location: context.location(Anchor::start_of(place, old, old.len())),
-            text: new.to_owned(),
-        }],
-    })
+/// It is safe as long as nodes have both labels.
+fn rename(context: &ObjectContext, label: &Label<'_>, row: &Retired) -> Fix {
+    let (node, operation) = match *label {
+        Label::Key(node) => (node, Operation::Rename(row.instead.to_owned())),
+        Label::Value(node) => (node, Operation::Set(row.instead.into())),
+    };
+    let applicability = row
+        .removed
+        .map_or(Applicability::Safe, |_| Applicability::Unsafe);
+    FixBuilder::at(context.source, node)
+        .change("", operation)
+        .finish(applicability, format!("use the label `{}`", row.instead))
+}
+
+/// It is unsafe: an IngressClass of that name must exist, and old clusters refuse the change of an existing claim.
+fn move_to_field(context: &ObjectContext, key: &str) -> Option<Fix> {
+    let field = match (key, &*context.object.kind) {
+        ("kubernetes.io/ingress.class", "Ingress") => "ingressClassName",
+        (
+            "volume.beta.kubernetes.io/storage-class",
+            "PersistentVolume" | "PersistentVolumeClaim",
+        ) => "storageClassName",
+        _ => return None,
+    };
+    let mut fix = FixBuilder::at(context.source, context.node);
+    fix.move_to(
+        &format!("/metadata/annotations/{}", key.replace('/', "~1")),
+        &format!("/spec/{field}"),
+    );
+    if context
+        .node
+        .at("/metadata/annotations")?
+        .entries_written()
+        .count()
+        == 1
+    {
+        fix.remove("/metadata/annotations");
+    }
+    Some(fix.finish(
+        Applicability::Unsafe,
+        format!("move the value to `spec.{field}`"),
+    ))
 }

@@ -1,6 +1,8 @@
 //! The API of an object: where it is named, which versions it is for, and how to leave it.
 
-use crate::finding::{Applicability, Edit, Fix};
+use super::migration::migrate;
+use crate::finding::{Applicability, Fix};
+use crate::fix::FixBuilder;
 use crate::manifest::{Cluster, Object};
 use crate::rule::{Anchor, ObjectContext};
 use crate::schema::{Lifecycle, OLDEST_SUPPORTED, Replacement, lifecycle};
@@ -104,22 +106,23 @@ impl<'s, 't> Ending<'s, 't> {
         ))
     }
 
-    /// Writes the other API version, where nothing else changes.
-    pub(super) fn fix(&self, context: &ObjectContext<'_, 't>) -> Option<Fix> {
-        let other = self.replacement().filter(|_| self.end.same_fields)?;
-        let node = self.object.root.get("apiVersion")?;
-        let written = node.source_text().get(node.span().range())?;
-        let quote = written.chars().next().filter(|c| matches!(c, '"' | '\''));
-        let quote = quote.map(String::from).unwrap_or_default();
-        let api = other.api_version;
-        Some(Fix {
-            title: format!("write `{api}`"),
-            applicability: Applicability::Unsafe,
-            edits: vec![Edit {
-                location: context.location(Anchor::Value(node)),
-                text: format!("{quote}{api}{quote}"),
-            }],
-        })
+    /// Migrates the object. For an operator's API that is unsafe, because the installed version might not serve the new one.
+    pub(super) fn fix(&self) -> Option<Fix> {
+        let is_same_kind =
+            |other: &&Replacement| other.kind.is_empty() || other.kind == self.object.kind;
+        let api = self.replacement().filter(is_same_kind)?.api_version;
+        let mut fix = FixBuilder::at(self.object.source, self.object.root);
+        let applicability = if self.end.same_fields && self.end.changes.is_empty() {
+            self.oldest
+                .map_or(Applicability::Unsafe, |_| Applicability::Safe)
+        } else {
+            migrate(&mut fix, self.object, api)?
+        };
+        self.object.root.get("apiVersion")?;
+        Some(
+            fix.set("/apiVersion", api)
+                .finish(applicability, format!("migrate to `{api}`")),
+        )
     }
 }
 

@@ -20,7 +20,7 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
         .report(mark(ending.object), message)
         .case(case)
         .help(ending.help())
-        .fix(ending.fix(context));
+        .fix(ending.fix());
     Some(())
 }
 

@@ -1,6 +1,7 @@
 //! Deprecated fields.
 
-use crate::finding::{Applicability, Edit, Fix, Severity};
+use crate::finding::{Applicability, Fix, Severity};
+use crate::fix::FixBuilder;
 use crate::rule::{Anchor, ObjectContext};
 use crate::value::{Version, placeholder};
 use crate::yaml::Node;
@@ -41,7 +42,7 @@ fn service_account<'t>(context: &ObjectContext<'_, 't>) -> Option<()> {
                 "{} uses the deprecated field `serviceAccount`",
                 context.object
             );
-            (message, Some(rename(context, alias)?))
+            (message, Some(rename(context, alias)))
         }
         Some(name) => {
             let (own, other) = (name.text(), alias.text());
@@ -67,20 +68,13 @@ fn service_account<'t>(context: &ObjectContext<'_, 't>) -> Option<()> {
     Some(())
 }
 
-fn rename<'t>(context: &ObjectContext<'_, 't>, alias: Node<'t>) -> Option<Fix> {
-    let key = alias.key()?;
-    Some(Fix {
-        title: "rename to `serviceAccountName`".to_owned(),
-        applicability: Applicability::Safe,
-        edits: vec![Edit {
-            location: context.location(Anchor::start_of(
-                key,
-                "serviceAccount",
-                "serviceAccount".len(),
-            )),
-            text: "serviceAccountName".to_owned(),
-        }],
-    })
+fn rename(context: &ObjectContext, alias: Node<'_>) -> Fix {
+    FixBuilder::at(context.source, alias)
+        .rename("", "serviceAccountName")
+        .finish(
+            Applicability::Safe,
+            "rename the field to `serviceAccountName`",
+        )
 }
 
 /// Deprecated in 1.24 (<https://kubernetes.io/docs/concepts/services-networking/service/#loadbalancer>).

@@ -4,7 +4,7 @@ use rustc_hash::FxHashMap;
 use serde_json::{Map, Value};
 
 use super::prefix::{begins_with, name_in_full};
-use crate::finding::{Applicability, Edit, Fix};
+use crate::finding::{Applicability, Change, Fix, Operation};
 use crate::manifest::{Image, ObjectSet, images_of_pods};
 use crate::rule::{Anchor, SetContext, label_in};
 use crate::span::Location;
@@ -145,22 +145,23 @@ fn mark<'t>(image: &Image<'t>, prefix: &str) -> Anchor<'static, 't> {
     }
 }
 
-/// Writes the new prefix over the old one, in every image.
+/// Replaces the prefix in every image. It is unsafe: a firewall or a mirror might not know the new registry.
 fn fix<'t>(set: &ObjectSet<'t>, images: &[Image<'t>], prefix: &str, now: &str) -> Fix {
-    let marks = images.iter().map(|image| (image, mark(image, prefix)));
-    let edits = marks.filter_map(|(image, mark)| match mark {
-        Anchor::Bytes { span, .. } => Some(Edit {
+    let change = |image: &Image<'t>| {
+        Some(Change {
             location: Location {
                 source: set.objects[image.object].source,
-                span,
+                span: image.node.span(),
             },
-            text: now.to_owned(),
-        }),
-        _ => None,
-    });
+            pointer: String::new(),
+            operation: Operation::Set(
+                format!("{now}{}", image.node.text().strip_prefix(prefix)?).into(),
+            ),
+        })
+    };
     Fix {
-        title: format!("pull images from `{now}`"),
-        applicability: Applicability::Safe,
-        edits: edits.collect(),
+        title: format!("pull the images from `{now}`"),
+        applicability: Applicability::Unsafe,
+        edits: images.iter().filter_map(change).collect(),
     }
 }

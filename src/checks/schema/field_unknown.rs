@@ -12,7 +12,8 @@ pub(crate) fn check(context: &ObjectContext) {
             let message = format!("`{}` has no field `{path}`", context.object.kind);
             context
                 .report(Anchor::Key(fault.node), message)
-                .help(hint.clone());
+                .help(hint.clone())
+                .fix(super::correction::fix(context, fault));
         }
     }
 }

@@ -2,6 +2,7 @@
 
 mod api;
 pub(super) mod build_failed;
+mod correction;
 pub(super) mod cron_schedule_invalid;
 pub(super) mod field_dropped;
 pub(super) mod field_unknown;

@@ -1,8 +1,9 @@
 //! Unquoted scalars with an unintended type.
 
 use super::api;
-use crate::finding::{Applicability, Edit, Fix, Severity};
-use crate::rule::{Anchor, ObjectContext};
+use crate::finding::{Applicability, Fix, Operation, Severity};
+use crate::fix::FixBuilder;
+use crate::rule::ObjectContext;
 use crate::schema::Problem;
 use crate::yaml::{Kind, Node, Style};
 
@@ -30,7 +31,7 @@ fn unquoted<'t>(context: &ObjectContext<'_, 't>, root: Node<'t>, node: Node<'t>,
     context
         .report(node, message)
         .help(format!("use `{fixed}`"))
-        .fix(fix(context, node, fixed));
+        .fix(fix(context, node, fixed, Applicability::Safe));
 }
 
 /// Returns the file modes in volumes.
@@ -70,7 +71,7 @@ fn decimal<'t>(context: &ObjectContext<'_, 't>, root: Node<'t>, node: Node<'t>) 
         // The API server rejects modes above the maximum.
         .severity((value <= HIGHEST_MODE).then_some(Severity::Warning))
         .help(format!("use `{fixed}`"))
-        .fix(fix(context, node, fixed));
+        .fix(fix(context, node, fixed, Applicability::Unsafe));
     Some(())
 }
 
@@ -81,13 +82,9 @@ fn is_mode(mode: i64) -> bool {
     (4..=7).contains(&owner) && is_within(group, owner) && is_within(others, group)
 }
 
-fn fix<'t>(context: &ObjectContext<'_, 't>, node: Node<'t>, text: String) -> Fix {
-    Fix {
-        title: format!("replace with `{text}`"),
-        applicability: Applicability::Safe,
-        edits: vec![Edit {
-            location: context.location(Anchor::Value(node)),
-            text,
-        }],
-    }
+fn fix(context: &ObjectContext, node: Node<'_>, text: String, applicability: Applicability) -> Fix {
+    let title = format!("change the value to `{text}`");
+    FixBuilder::at(context.source, node)
+        .change("", Operation::Write(text))
+        .finish(applicability, title)
 }

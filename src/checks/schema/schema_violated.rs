@@ -30,6 +30,8 @@ pub(crate) fn check(context: &ObjectContext) {
                 continue;
             }
         };
-        context.report(mark, message);
+        context
+            .report(mark, message)
+            .fix(super::correction::fix(context, fault));
     }
 }

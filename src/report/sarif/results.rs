@@ -222,7 +222,7 @@ fn field_path(pointer: &str) -> String {
     path
 }
 
-fn fix(fix: &Fix<ResolvedLocation>) -> FixRow {
+fn fix(fix: &Fix<Edit>) -> FixRow {
     let mut files: BTreeMap<&str, Vec<Replacement>> = BTreeMap::new();
     for edit in &fix.edits {
         files
@@ -240,7 +240,7 @@ fn fix(fix: &Fix<ResolvedLocation>) -> FixRow {
     }
 }
 
-fn replacement(edit: &Edit<ResolvedLocation>) -> Replacement {
+fn replacement(edit: &Edit) -> Replacement {
     Replacement {
         deleted_region: region(&edit.location),
         inserted_content: Message::text(&edit.text),

@@ -7,6 +7,7 @@ use rustc_hash::FxHashSet;
 use super::lower::{Additional, Checks, Id, JsonType, ListType, Schema, Schemas, word};
 use super::rules;
 use super::value::{miscounted, one_of, wrong_number, wrong_text, wrong_type};
+use crate::schema::Correction;
 use crate::schema::scalar::unquoted;
 use crate::schema::walk::{Fault, Problem, metadata_faults};
 use crate::value::{near, placeholder};
@@ -74,6 +75,7 @@ fn nameless(root: Node<'_>) -> Option<Fault<'_>> {
     let problem = Problem::Missing("name".into());
     (!is_named).then_some(Fault {
         node: metadata.unwrap_or(root),
+        correction: None,
         problem,
     })
 }
@@ -145,7 +147,16 @@ impl<'s, 't> Judge<'s, 't> {
         if let Some(words) = schema.of.and_then(|of| wrong_type(node, of, schema)) {
             let what = unquoted(node).filter(|_| schema.of == Some(JsonType::String));
             let problem = what.map_or(Problem::Unreadable(words), Problem::Unquoted);
-            return self.faults.push(Fault { node, problem });
+            let correction = match schema.of {
+                Some(JsonType::Integer | JsonType::Number) => Correction::integer(node),
+                Some(JsonType::Boolean) => Correction::boolean(node),
+                _ => None,
+            };
+            return self.faults.push(Fault {
+                node,
+                problem,
+                correction,
+            });
         }
         match node.kind() {
             Kind::Mapping => self.object(place, schema),
@@ -215,10 +226,11 @@ impl<'s, 't> Judge<'s, 't> {
                     || placeholder::is_unknown(name);
                 if !is_known {
                     let names = schema.properties.iter().map(|(name, _)| &**name);
-                    let near = near::within(name, names, name.len().div_ceil(4).min(3));
+                    let near = near::within(name, names.clone(), name.len().div_ceil(4).min(3));
                     let hint = near.map(|near| format!("did you mean `{near}`?"));
                     self.faults.push(Fault {
                         node: value,
+                        correction: Correction::key(name, names),
                         problem: Problem::Unknown(hint),
                     });
                 }
@@ -256,7 +268,11 @@ impl<'s, 't> Judge<'s, 't> {
                 }
                 Some(_) => continue,
             };
-            self.faults.push(Fault { node, problem });
+            self.faults.push(Fault {
+                node,
+                correction: None,
+                problem,
+            });
         }
     }
 
@@ -400,6 +416,7 @@ impl<'s, 't> Judge<'s, 't> {
     fn refuse(&mut self, node: Node<'t>, words: Cow<'static, str>) {
         self.faults.push(Fault {
             node,
+            correction: None,
             problem: Problem::Unreadable(words),
         });
     }

@@ -196,6 +196,7 @@ impl<'s, 't: 's> Walk<'s, 't> {
         };
         self.faults.push(Fault {
             node: place,
+            correction: None,
             problem: Problem::Unreadable(
                 format!("breaks a rule of its definition: {message}").into(),
             ),
@@ -205,6 +206,7 @@ impl<'s, 't: 's> Walk<'s, 't> {
     fn not_judged(&mut self, node: Node<'t>) {
         self.faults.push(Fault {
             node,
+            correction: None,
             problem: Problem::NotJudged,
         });
     }

@@ -1,0 +1,142 @@
+//! `check --fix` and `check --diff`.
+
+use std::collections::BTreeMap;
+use std::fs;
+use std::io::{self, Write};
+use std::path::{Path, PathBuf};
+
+use super::{CLEAN, Error, FOUND, cannot_write, fail, print, terminal};
+use crate::config::Options;
+use crate::finding::{Applicability, Report};
+use crate::fix::{ChangedFile, FixResult, Fixer, unified_diff};
+use crate::report::{View, counted, visible};
+use crate::source::{Buffers, confine_link, repository, resolved};
+
+/// Computes the fixed files in memory. `check` makes the report for other texts.
+pub(super) fn compute(
+    options: &Options,
+    applicability: Applicability,
+    report: &Report,
+    view: &View,
+    check: &mut dyn FnMut(&Buffers) -> Result<Report, Error>,
+) -> Result<FixResult, Error> {
+    if options.paths.iter().any(|path| path.as_os_str() == "-") {
+        return Err(fail(
+            "standard input cannot be fixed; name a file, or read the edits from `--format json`",
+        ));
+    }
+    let roots = roots(&options.paths);
+    let fixer = Fixer {
+        buffers: &options.buffers,
+        applicability,
+        is_shown: &|finding| view.hides(finding).is_none(),
+        protection: &|path, text| protection(&resolved(Path::new(path)), text, &roots),
+    };
+    fixer.fix(report, check)
+}
+
+/// Prints the changes as a patch, and returns the exit code.
+pub(super) fn show(result: &FixResult, options: &Options) -> Result<u8, Error> {
+    let patches = result
+        .files
+        .iter()
+        .map(|(path, file)| unified_diff(&visible::line(path), &file.old, &file.new));
+    print(patches.collect::<String>().as_bytes())?;
+    summarize("would fix", result, options);
+    Ok(if result.files.is_empty() {
+        CLEAN
+    } else {
+        FOUND
+    })
+}
+
+pub(super) fn save(result: &FixResult, options: &Options) -> Result<(), Error> {
+    for (path, file) in &result.files {
+        let path = Path::new(&**path);
+        replace(&resolved(path), file).map_err(|error| fail(cannot_write(path, &error)))?;
+    }
+    summarize("fixed", result, options);
+    Ok(())
+}
+
+/// Returns where files can be changed: in the current directory, the given paths, and their repositories.
+///
+/// A hook passes whatever a commit contains, so a link among the paths does not make its target writable.
+fn roots(paths: &[PathBuf]) -> Vec<PathBuf> {
+    let named = paths.iter().map(PathBuf::as_path).filter(|path| {
+        path.ancestors()
+            .all(|part| part.parent() == Some(Path::new("/")) || confine_link(part).is_ok())
+    });
+    let named = named.chain([Path::new(".")]).map(resolved);
+    named
+        .map(|path| repository(&path).unwrap_or(&path).to_owned())
+        .collect()
+}
+
+fn protection(file: &Path, text: &str, roots: &[PathBuf]) -> Option<&'static str> {
+    let is_internal = file
+        .iter()
+        .any(|name| name == ".git" || name == ".seaworthy");
+    if is_internal || !roots.iter().any(|root| file.starts_with(root)) {
+        return Some("the file is outside the project");
+    }
+    if file
+        .metadata()
+        .is_ok_and(|metadata| metadata.permissions().readonly())
+    {
+        return Some("the file is read-only");
+    }
+    fs::read(file)
+        .is_ok_and(|bytes| bytes != text.as_bytes())
+        .then_some("the file is not UTF-8")
+}
+
+/// Replaces a file in one step, so that a full disk or an interrupt cannot leave half of it.
+fn replace(path: &Path, file: &ChangedFile) -> io::Result<()> {
+    let metadata = path.metadata()?;
+    let mut new = tempfile::NamedTempFile::new_in(path.parent().unwrap_or(path))?;
+    new.write_all(file.new.as_bytes())?;
+    #[cfg(unix)]
+    {
+        use std::os::unix::fs::{MetadataExt, fchown};
+        // For root in a container. Other users cannot give a file away.
+        let _ = fchown(&new, Some(metadata.uid()), Some(metadata.gid()));
+    }
+    new.as_file().set_permissions(metadata.permissions())?;
+    if fs::read(path)? != file.old.as_bytes() {
+        return Err(io::Error::other(
+            "it changed during the run; run the command again",
+        ));
+    }
+    new.persist(path)?;
+    Ok(())
+}
+
+fn summarize(verb: &str, result: &FixResult, options: &Options) {
+    if options.quiet {
+        return;
+    }
+    let mut counts = BTreeMap::<_, usize>::new();
+    for finding in &result.fixed {
+        *counts.entry(&finding.rule).or_default() += 1;
+    }
+    let (findings, files) = (
+        counted(result.fixed.len(), "finding"),
+        counted(result.files.len(), "file"),
+    );
+    if counts.is_empty() {
+        terminal::say(format_args!("{verb} nothing"));
+    } else {
+        terminal::say(format_args!("{verb} {findings} in {files}"));
+    }
+    for (rule, count) in counts {
+        terminal::say(format_args!("{count:>5}  {}", visible::line(rule)));
+    }
+    for (finding, reason) in &result.skipped {
+        let (place, rule) = (&finding.place, &finding.rule);
+        terminal::say(visible::line(&format!(
+            "not fixed: {}:{}: {rule}: {reason}",
+            place.path, place.start.line
+        )));
+    }
+}

@@ -1,0 +1,52 @@
+//! `seaworthy server`: the language server, with the engine of `check`.
+
+use std::io::{self, BufReader};
+
+use super::check::baseline;
+use super::run::Run;
+use super::{CLEAN, Error, FOUND, fail};
+use crate::config::{ConfigError, Options};
+use crate::finding::Report;
+use crate::render::RenderCache;
+use crate::server::{self, Check, Failure};
+
+/// Serves an editor on standard input and output. As the protocol requires, the exit code is 1 without a `shutdown` request.
+///
+/// # Errors
+/// When the connection fails.
+pub fn server() -> Result<u8, Error> {
+    let served = server::serve(
+        BufReader::new(io::stdin()),
+        &mut io::stdout().lock(),
+        new_check,
+    );
+    let is_shut_down =
+        served.map_err(|error| fail(format_args!("cannot talk to the editor: {error}")))?;
+    Ok(if is_shut_down { CLEAN } else { FOUND })
+}
+
+fn new_check() -> Box<Check> {
+    let cache = RenderCache::default();
+    Box::new(move |options| {
+        check(options, &cache).map_err(|error| Failure {
+            message: error.to_string(),
+            problems: match error {
+                Error::Config(ConfigError::Wrong(problems)) => problems,
+                _ => Vec::new(),
+            },
+        })
+    })
+}
+
+/// Reads the configuration and the rules each time, so they are current even if the editor does not watch files.
+fn check(options: &Options, cache: &RenderCache) -> Result<Report, Error> {
+    let run = Run::of(options)?;
+    let linter = run.linter(options).caching(cache);
+    let mut report = linter.lint(&run.discovery, &|_| ());
+    cache.evict_unused();
+    if let Some(baseline) = baseline(options, &run.configuration)? {
+        drop(baseline.apply(&mut report));
+        linter.enforce(&mut report);
+    }
+    Ok(report)
+}

@@ -1,0 +1,61 @@
+//! Replaces the deprecated fields of a kustomization, and keeps the order in which kustomize applies their items.
+
+use super::{FixBuilder, descend};
+use crate::finding::Applicability::{Safe, Unsafe};
+use crate::finding::Fix;
+use crate::span::Location;
+use crate::yaml::{Node, Syntax, Tree};
+
+/// Returns the fix for the deprecated field whose key is at `key` in the text of a kustomization.
+#[must_use]
+pub fn of_deprecated_field(text: &str, key: Location) -> Option<Fix> {
+    let mut tree = Tree::default();
+    tree.parse(text, Syntax::Yaml);
+    let root = tree.documents(text).find_map(|document| document.root())?;
+    let value = descend(root, key.span).nth(1)?;
+    let (old, mut fix) = (value.key_text()?, FixBuilder::at(key.source, root));
+    let (new, applicability) = match &*old {
+        "bases" => ("resources", Safe),
+        "imageTags" => ("images", Safe),
+        "commonLabels" => ("labels", Safe),
+        // `patches` are applied before names change, and old versions of kustomize take only one patch per file there.
+        "patchesStrategicMerge" | "patchesJson6902" => ("patches", Unsafe),
+        _ => return None,
+    };
+    match &*old {
+        "commonLabels" => {
+            let index = root.get(new).map_or(0, Node::len);
+            fix.move_to("/commonLabels", "/labels/-/pairs")
+                .set(&format!("/labels/{index}/includeSelectors"), true);
+        }
+        "patchesStrategicMerge" => {
+            for (index, item) in value.items().enumerate() {
+                let field = if item.as_str()?.contains(':') {
+                    "patch"
+                } else {
+                    "path"
+                };
+                fix.move_to(
+                    &format!("/{old}/{index}"),
+                    &format!("/{old}/{index}/{field}"),
+                );
+            }
+            append(&mut fix, root, new, &old);
+            fix.rename(&format!("/{old}"), new);
+        }
+        _ => append(&mut fix, root, &old, new),
+    }
+    Some(fix.finish(applicability, format!("replace `{old}` with `{new}`")))
+}
+
+/// Moves all items of the list `from` to the end of the list `to`.
+fn append(fix: &mut FixBuilder, root: Node<'_>, from: &str, to: &str) {
+    if root.get_written(to).is_none() {
+        fix.rename(&format!("/{from}"), to);
+        return;
+    }
+    for _ in 0..root.get(from).map_or(0, Node::len) {
+        fix.move_to(&format!("/{from}/0"), &format!("/{to}/-"));
+    }
+    fix.remove(&format!("/{from}"));
+}

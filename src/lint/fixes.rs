@@ -1,0 +1,242 @@
+//! Turns the changes that a rule describes into edits of the files that the user wrote.
+
+use std::cell::{OnceCell, RefCell};
+use std::collections::BTreeSet;
+
+use super::Input;
+use super::source_map::{MappedText, SourceMap};
+use crate::finding::{Change, Operation};
+use crate::fix::{self, Budget, descend};
+use crate::manifest::ObjectSet;
+use crate::source::SourceKind;
+use crate::span::{Location, OriginRole};
+use crate::yaml::{Document, Kind, Node, Style, Tree};
+
+type Edits = Vec<(Location, String)>;
+
+/// Resolves the fixes of one set.
+pub(super) struct FixResolver<'a> {
+    inputs: &'a [Input],
+    set: &'a ObjectSet<'a>,
+    map: &'a SourceMap<'a>,
+    /// For each input. Files that rendered text comes from are parsed only if a fix needs them.
+    origins: Vec<OnceCell<Box<Tree>>>,
+    budgets: Vec<RefCell<Budget>>,
+}
+
+impl<'a> FixResolver<'a> {
+    pub(super) fn new(inputs: &'a [Input], set: &'a ObjectSet<'a>, map: &'a SourceMap<'a>) -> Self {
+        let budget =
+            |input: &Input| Budget::for_text(input.text.as_ref().map_or(0, String::len)).into();
+        Self {
+            inputs,
+            set,
+            map,
+            origins: inputs.iter().map(|_| OnceCell::new()).collect(),
+            budgets: inputs.iter().map(budget).collect(),
+        }
+    }
+
+    /// Returns the edits for all changes, sorted, or `None` if one cannot be made. `marked` is what the rule reported.
+    pub(super) fn edits(&self, changes: &[Change], marked: Location) -> Option<Edits> {
+        let mut edits = BTreeSet::new();
+        for changes in changes.chunk_by(|one, next| one.location == next.location) {
+            let base = changes.first()?.location;
+            edits.extend(match self.map.text(base.source) {
+                Some(text) => self.at_origin(text, changes, marked)?,
+                None => self.at(base, changes)?,
+            });
+        }
+        let edits = Vec::from_iter(edits);
+        let are_apart = edits.is_sorted_by(|(one, _), (next, _)| {
+            one.source != next.source || one.span.end <= next.span.start
+        });
+        (are_apart && !edits.is_empty()).then_some(edits)
+    }
+
+    /// Makes the changes with pointers that start at `base`.
+    fn at(&self, base: Location, changes: &[Change]) -> Option<Edits> {
+        let budget = &mut self.budgets[base.source.0 as usize].borrow_mut();
+        let edits = fix::edits(self.document(base)?, base.span, changes, budget)?;
+        Some(
+            edits
+                .into_iter()
+                .map(|(span, text)| (Location { span, ..base }, text))
+                .collect(),
+        )
+    }
+
+    /// Makes changes of rendered text in the file that wrote the marked field last.
+    fn at_origin(
+        &self,
+        text: &MappedText<'_>,
+        changes: &[Change],
+        marked: Location,
+    ) -> Option<Edits> {
+        let base = changes.first()?.location;
+        let below_base = |at: Location| -> Option<Vec<_>> {
+            let nodes = descend(self.document(base)?.root()?, at.span)
+                .skip_while(|node| node.span() != base.span);
+            Some(nodes.collect())
+                .filter(|nodes: &Vec<_>| at.source == base.source && !nodes.is_empty())
+        };
+        let rendered = below_base(marked).or_else(|| below_base(base))?;
+        let field = *rendered.last()?;
+        let key = field
+            .key()
+            .filter(|key| field.kind() != Kind::Scalar || key.span().contains(marked.span));
+        let links = text.links(key.unwrap_or(field).span());
+        let is_migration = changes.last()?.pointer == "/apiVersion";
+        let link = links
+            .iter()
+            .find(|link| !is_migration || link.role != OriginRole::Patch)?;
+        let is_copied = || {
+            links
+                .iter()
+                .any(|link| text.written(link.location).contains("toYaml"))
+        };
+        match link.role {
+            _ if text.is_downloaded(link.location) => return None,
+            OriginRole::Template => {
+                return self
+                    .in_copied_text(text, changes)
+                    .filter(|edits| !is_migration || !self.chooses_version(edits));
+            }
+            OriginRole::Manifest | OriginRole::Patch => {}
+            OriginRole::Value if is_copied() => {}
+            _ => return None,
+        }
+
+        let written: Vec<_> =
+            descend(self.document(link.location)?.root()?, link.location.span).collect();
+        let origin = *written.last()?;
+        if origin.style() == Style::Literal && origin.text() != field.text() {
+            // A patch or values inside a string.
+            return self.in_copied_text(text, changes);
+        }
+        let written = &written[written.len().checked_sub(rendered.len())?..];
+        // A JSON patch has its value under another key.
+        let keeps_key = |change: &Change| {
+            !change.pointer.is_empty()
+                || matches!(change.operation, Operation::Set(_) | Operation::Write(_))
+        };
+        let mut pairs = written
+            .iter()
+            .zip(&rendered)
+            .skip(changes.iter().all(keeps_key).into());
+        let is_same_value = origin.kind() == field.kind()
+            && (key.is_some()
+                || origin.text() == field.text() && origin.is_str() == field.is_str());
+        if !is_same_value || !pairs.all(|(one, other)| one.key_text() == other.key_text()) {
+            return None;
+        }
+        let mut edits = self.at(
+            Location {
+                span: written.first()?.span(),
+                ..link.location
+            },
+            changes,
+        )?;
+        if is_migration {
+            let in_patches = self.in_patches(text, *rendered.first()?, changes, &edits)?;
+            edits.extend(in_patches);
+        }
+        Some(edits)
+    }
+
+    /// A patch finds its object by `apiVersion`, so it must follow. `None` if the fields of a patched object change.
+    fn in_patches(
+        &self,
+        text: &MappedText<'_>,
+        object: Node<'_>,
+        changes: &[Change],
+        in_base: &Edits,
+    ) -> Option<Edits> {
+        let origins = &text.rendering.output.origins;
+        let all = origins
+            .overlapping(object.span())
+            .flat_map(|(_, id)| origins.chain(id));
+        let patches = all
+            .filter(|origin| origin.role == OriginRole::Patch)
+            .map(|origin| text.locate(origin.location));
+        let mut roots: Vec<_> = patches
+            .filter_map(|at| Some((at.source, self.document(at)?.root()?)))
+            .collect();
+        if !roots.is_empty()
+            && !(self.is_one_word(in_base)
+                && self.is_one_word(&self.at(changes.first()?.location, changes)?))
+        {
+            return None;
+        }
+        roots.retain(|(_, root)| {
+            ["apiVersion", "kind"]
+                .iter()
+                .all(|key| root.get(key).map(Node::text) == object.get(key).map(Node::text))
+        });
+        let roots: BTreeSet<_> = roots
+            .into_iter()
+            .map(|(source, root)| Location {
+                source,
+                span: root.span(),
+            })
+            .collect();
+        let edits: Option<Vec<_>> = roots
+            .into_iter()
+            .map(|root| self.at(root, changes))
+            .collect();
+        Some(edits?.concat())
+    }
+
+    /// Replaces one key or value in text that cannot be parsed, but was copied to the output byte for byte.
+    fn in_copied_text(&self, text: &MappedText<'_>, changes: &[Change]) -> Option<Edits> {
+        let edits = self.at(changes.first()?.location, changes);
+        let (at, new) = edits.filter(|edits| self.is_one_word(edits))?.pop()?;
+        Some(vec![(text.copied_from(at.span)?, new)])
+    }
+
+    fn is_one_word(&self, edits: &Edits) -> bool {
+        let is_word = |text: &str| !text.is_empty() && !text.contains(char::is_whitespace);
+        matches!(&edits[..], [(at, new)] if is_word(new) && self.text(*at).get(at.span.range()).is_some_and(is_word))
+    }
+
+    /// Returns whether a template might have the old API version on purpose, for old clusters.
+    fn chooses_version(&self, edits: &Edits) -> bool {
+        edits.iter().any(|(at, new)| {
+            let template = self.text(*at);
+            template.contains("Capabilities") || template.split_whitespace().any(|word| word == new)
+        })
+    }
+
+    fn text(&self, at: Location) -> &str {
+        self.inputs[at.source.0 as usize]
+            .text
+            .as_deref()
+            .unwrap_or_default()
+    }
+
+    fn document(&self, at: Location) -> Option<Document<'_>> {
+        let input = &self.inputs[at.source.0 as usize];
+        if input.kind != SourceKind::Origin {
+            return document_at(self.set, at);
+        }
+        let tree = self.origins[at.source.0 as usize].get_or_init(|| {
+            let mut tree = Box::<Tree>::default();
+            tree.parse(self.text(at), input.syntax);
+            tree
+        });
+        tree.documents(self.text(at))
+            .find(|document| document.span().contains(at.span))
+    }
+}
+
+/// Returns the document of a set that contains a location.
+pub(super) fn document_at<'t>(
+    set: &ObjectSet<'t>,
+    Location { source, span }: Location,
+) -> Option<Document<'t>> {
+    let after = set.documents.partition_point(|(other, document)| {
+        (*other, document.span().start) <= (source, span.start)
+    });
+    let (other, document) = set.documents.get(after.checked_sub(1)?)?;
+    (*other == source && document.span().contains(span)).then_some(*document)
+}

@@ -1,0 +1,157 @@
+//! What the editor can do, what the user has set, and how the editor counts columns.
+
+use serde::{Deserialize, Serialize};
+use serde_json::{Value, json};
+
+use crate::finding::{self, Finding, ResolvedLocation};
+use crate::report::View;
+
+pub(super) const QUICK_FIX: &str = "quickfix";
+pub(super) const FIX_ALL: &str = "source.fixAll.seaworthy";
+
+#[derive(Default)]
+pub(super) struct Client {
+    /// Whether it pulls diagnostics, and can be asked to pull again after a change in another file.
+    pub(super) pulls: bool,
+    pub(super) watches_files: bool,
+    pub(super) has_related_information: bool,
+    pub(super) has_markdown: bool,
+    pub(super) has_versioned_edits: bool,
+    /// Whether it implements the command `seaworthy.ignore`, as the VS Code extension does.
+    pub(super) asks_for_reason: bool,
+    pub(super) settings: Settings,
+    counts_utf8: bool,
+}
+
+/// See `docs/editors.md`.
+#[derive(Default, Deserialize)]
+#[serde(default, rename_all = "camelCase")]
+pub(super) struct Settings {
+    show_info: bool,
+    show_possible: bool,
+    pub(super) yaml_language_server: Overlap,
+}
+
+/// What yaml-language-server already reports in open files.
+#[derive(Clone, Copy, Default, PartialEq, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub(super) enum Overlap {
+    #[default]
+    Off,
+    /// Syntax errors, and schema errors in files that name their schema.
+    Syntax,
+    /// Also schema errors in all other manifests.
+    Schema,
+}
+
+/// Both numbers start at 0.
+#[derive(Clone, Copy, PartialEq, PartialOrd, Deserialize, Serialize)]
+pub(super) struct Position {
+    pub(super) line: u32,
+    pub(super) character: u32,
+}
+
+#[derive(Clone, Copy, Deserialize, Serialize)]
+pub(super) struct Range {
+    pub(super) start: Position,
+    pub(super) end: Position,
+}
+
+impl Range {
+    pub(super) fn touches(self, other: Self) -> bool {
+        self.start <= other.end && other.start <= self.end
+    }
+}
+
+impl Client {
+    pub(super) fn new(capabilities: &Value) -> Self {
+        let has = |pointer| {
+            capabilities
+                .pointer(pointer)
+                .is_some_and(|value| *value == true || value.is_object())
+        };
+        let lists = |pointer, word: &str| {
+            let list = capabilities.pointer(pointer).and_then(Value::as_array);
+            list.is_some_and(|list| list.contains(&word.into()))
+        };
+        Self {
+            pulls: has("/textDocument/diagnostic") && has("/workspace/diagnostics/refreshSupport"),
+            watches_files: has("/workspace/didChangeWatchedFiles/dynamicRegistration"),
+            has_related_information: has("/textDocument/publishDiagnostics/relatedInformation"),
+            has_markdown: lists("/textDocument/hover/contentFormat", "markdown"),
+            has_versioned_edits: has("/workspace/workspaceEdit/documentChanges"),
+            asks_for_reason: has("/experimental/askForReason"),
+            settings: Settings::default(),
+            counts_utf8: lists("/general/positionEncodings", "utf-8"),
+        }
+    }
+
+    /// Reads the settings, which can be nested under `seaworthy`. Editors also send empty and unrelated settings.
+    pub(super) fn configure(&mut self, settings: &Value) -> serde_json::Result<()> {
+        let settings = settings.get("seaworthy").unwrap_or(settings);
+        let names = ["showInfo", "showPossible", "yamlLanguageServer"];
+        if names.iter().any(|name| settings.get(name).is_some()) {
+            self.settings = Settings::deserialize(settings)?;
+        }
+        Ok(())
+    }
+
+    pub(super) fn server_capabilities(&self) -> Value {
+        const FULL_TEXT: u8 = 1;
+        let all_files = json!({"filters": [{"scheme": "file", "pattern": {"glob": "**/*"}}]});
+        let mut capabilities = json!({
+            "positionEncoding": if self.counts_utf8 { "utf-8" } else { "utf-16" },
+            "textDocumentSync": {"openClose": true, "change": FULL_TEXT, "save": true},
+            "hoverProvider": true,
+            "codeActionProvider": {"codeActionKinds": [QUICK_FIX, FIX_ALL]},
+            "workspace": {
+                "workspaceFolders": {"supported": true, "changeNotifications": true},
+                "fileOperations": {"didRename": all_files, "didDelete": all_files},
+            },
+        });
+        if self.pulls {
+            capabilities["diagnosticProvider"] = json!({"identifier": "seaworthy", "interFileDependencies": true, "workspaceDiagnostics": false});
+        }
+        capabilities
+    }
+
+    pub(super) fn shows(&self, finding: &Finding) -> bool {
+        let view = View {
+            show_info: self.settings.show_info,
+            show_possible: self.settings.show_possible,
+            ..View::default()
+        };
+        view.hides(finding).is_none()
+    }
+
+    pub(super) fn range(&self, location: &ResolvedLocation) -> Range {
+        self.range_between((location.start, location.end))
+    }
+
+    pub(super) fn range_between(
+        &self,
+        (start, end): (finding::Position, finding::Position),
+    ) -> Range {
+        let position = |at: finding::Position| Position {
+            line: at.line.saturating_sub(1),
+            character: if self.counts_utf8 { at.utf8 } else { at.utf16 }.saturating_sub(1),
+        };
+        Range {
+            start: position(start),
+            end: position(end),
+        }
+    }
+}
+
+/// The parameters of `client/registerCapability`. Renaming or deleting a directory is reported only for the directory itself.
+pub(super) fn file_watchers() -> Value {
+    const CREATED_OR_DELETED: u8 = 5;
+    json!({"registrations": [{
+        "id": "files",
+        "method": "workspace/didChangeWatchedFiles",
+        "registerOptions": {"watchers": [
+            {"globPattern": "**/*.{yaml,yml,json,tpl,txt,tgz,env,ini,properties,gitignore,helmignore}"},
+            {"globPattern": "**/*", "kind": CREATED_OR_DELETED},
+        ]},
+    }]})
+}

@@ -1,0 +1,279 @@
+//! The open documents, the projects that they belong to, and the latest findings.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::env;
+use std::panic::{AssertUnwindSafe, catch_unwind};
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+use super::uri;
+use crate::config::Options;
+use crate::finding::{Finding, Outcome, Problem, Report};
+use crate::source::{Buffers, repository, resolved};
+
+/// Checks one project in the current directory, as `seaworthy check` does. It can keep caches between calls.
+pub type Check = dyn FnMut(&Options) -> Result<Report, Failure>;
+
+/// Why a project cannot be checked.
+#[derive(Debug, Default)]
+pub struct Failure {
+    /// The whole reason.
+    pub message: String,
+    /// The mistakes in the configuration or in custom rules.
+    pub problems: Vec<Problem>,
+}
+
+/// All paths are absolute, with links resolved.
+pub(super) struct Workspace {
+    /// Errors that the user has not seen yet.
+    pub(super) errors: Vec<String>,
+    /// The editor's directories, each with the path by which the editor knows it.
+    folders: BTreeMap<PathBuf, PathBuf>,
+    documents: BTreeMap<PathBuf, Document>,
+    /// By what is checked: a directory, or a single file outside of any repository.
+    projects: BTreeMap<PathBuf, Project>,
+    new_check: fn() -> Box<Check>,
+}
+
+pub(super) struct Document {
+    uri: String,
+    pub(super) version: Option<i64>,
+    pub(super) text: Arc<str>,
+}
+
+pub(super) struct Project {
+    /// The paths in the report are relative to this directory.
+    directory: PathBuf,
+    target: PathBuf,
+    check: Box<Check>,
+    is_stale: bool,
+    pub(super) report: Report,
+    failure: String,
+    files: BTreeMap<PathBuf, FileResult>,
+}
+
+/// What the last check found in one file.
+#[derive(Default)]
+pub(super) struct FileResult {
+    /// Indexes into the report.
+    findings: Vec<usize>,
+    pub(super) problems: Vec<Problem>,
+    /// Why it could not be checked.
+    pub(super) skipped: Option<String>,
+}
+
+impl Workspace {
+    pub(super) fn new(new_check: fn() -> Box<Check>) -> Self {
+        Self {
+            errors: Vec::new(),
+            folders: BTreeMap::new(),
+            documents: BTreeMap::new(),
+            projects: BTreeMap::new(),
+            new_check,
+        }
+    }
+
+    pub(super) fn change_folders(&mut self, added: &[PathBuf], removed: &[PathBuf]) {
+        self.folders.retain(|_, folder| !removed.contains(folder));
+        self.folders.extend(
+            added
+                .iter()
+                .map(|folder| (resolved(folder), folder.clone())),
+        );
+    }
+
+    pub(super) fn edit(&mut self, uri: &str, version: Option<i64>, text: &str) {
+        let Some(path) = uri::to_path(uri).map(|path| resolved(&path)) else {
+            return;
+        };
+        // A project also reads the rest of its repository, for example the base of an overlay.
+        for project in self.projects.values_mut() {
+            project.is_stale |=
+                repository(&project.directory).is_none_or(|root| path.starts_with(root));
+        }
+        self.documents.insert(
+            path,
+            Document {
+                uri: uri.to_owned(),
+                version,
+                text: text.into(),
+            },
+        );
+    }
+
+    pub(super) fn close(&mut self, uri: &str) {
+        self.documents.retain(|_, document| document.uri != uri);
+        self.invalidate();
+    }
+
+    /// Notes that something has changed on disk.
+    pub(super) fn invalidate(&mut self) {
+        self.projects
+            .values_mut()
+            .for_each(|project| project.is_stale = true);
+    }
+
+    /// Checks the projects that are stale, and drops those that are no longer open.
+    pub(super) fn check(&mut self) {
+        let paths = self.folders.keys().chain(self.documents.keys());
+        let roots: BTreeSet<_> = paths.map(|path| self.root(path).to_owned()).collect();
+        self.projects.retain(|root, _| roots.contains(root));
+        let buffers = self.buffers();
+        for root in roots {
+            let project = self
+                .projects
+                .entry(root)
+                .or_insert_with_key(|root| Project::new(root, (self.new_check)()));
+            if project.is_stale {
+                self.errors.extend(project.update(&buffers));
+            }
+        }
+    }
+
+    pub(super) fn buffers(&self) -> Buffers {
+        let mut buffers = Buffers::default();
+        for (path, document) in &self.documents {
+            buffers.insert(path, document.text.clone());
+        }
+        buffers
+    }
+
+    pub(super) fn document(&self, path: &Path) -> Option<&Document> {
+        self.documents.get(path)
+    }
+
+    /// Returns the files that might have diagnostics.
+    pub(super) fn files(&self) -> BTreeSet<&PathBuf> {
+        self.projects
+            .values()
+            .flat_map(|project| project.files.keys())
+            .collect()
+    }
+
+    /// Returns what was found in a file, from the innermost project that reports on it.
+    pub(super) fn result(&self, path: &Path) -> Option<(&Project, &FileResult)> {
+        let mut projects = self.projects.values().rev();
+        projects.find_map(|project| Some((project, project.files.get(path)?)))
+    }
+
+    pub(super) fn project_mut(&mut self, path: &Path) -> Option<&mut Project> {
+        self.projects
+            .values_mut()
+            .rfind(|project| project.files.contains_key(path))
+    }
+
+    /// Returns the URI by which the editor knows a file.
+    pub(super) fn uri(&self, path: &Path) -> String {
+        if let Some(document) = self.documents.get(path) {
+            return document.uri.clone();
+        }
+        let mut folders = self.folders.iter();
+        let known =
+            folders.find_map(|(folder, known)| Some(known.join(path.strip_prefix(folder).ok()?)));
+        uri::from_path(known.as_deref().unwrap_or(path))
+    }
+
+    fn root<'p>(&self, path: &'p Path) -> &'p Path {
+        let folder = path
+            .ancestors()
+            .find(|above| self.folders.contains_key(*above));
+        folder.or_else(|| repository(path)).unwrap_or(path)
+    }
+}
+
+impl Project {
+    fn new(root: &Path, check: Box<Check>) -> Self {
+        let file = root
+            .parent()
+            .zip(root.file_name())
+            .filter(|_| !root.is_dir());
+        let (directory, name) = file.unwrap_or((root, "".as_ref()));
+        Self {
+            directory: directory.to_owned(),
+            // With `./`, a file called `-` is not standard input.
+            target: Path::new(".").join(name).components().collect(),
+            check,
+            is_stale: true,
+            report: Report::default(),
+            failure: String::new(),
+            files: BTreeMap::new(),
+        }
+    }
+
+    pub(super) fn findings(&self, file: &FileResult) -> impl Iterator<Item = &Finding> {
+        file.findings
+            .iter()
+            .filter_map(|index| self.report.findings.get(*index))
+    }
+
+    /// Returns the file that a path in the report refers to.
+    pub(super) fn file(&self, path: &str) -> PathBuf {
+        resolved(&self.directory.join(path))
+    }
+
+    /// Checks the project with these texts, and does not keep the result.
+    pub(super) fn check(&mut self, buffers: &Buffers) -> Result<Report, Failure> {
+        let failure = |message| Failure {
+            message,
+            problems: Vec::new(),
+        };
+        env::set_current_dir(&self.directory).map_err(|error| {
+            failure(format!(
+                "cannot open `{}`: {error}",
+                self.directory.display()
+            ))
+        })?;
+        let options = Options {
+            paths: vec![self.target.clone()],
+            buffers: buffers.clone(),
+            compat: true,
+            quiet: true,
+            ..Options::default()
+        };
+        // A bug that one half-typed text triggers must not end the session.
+        let result = catch_unwind(AssertUnwindSafe(|| (self.check)(&options)));
+        result.unwrap_or_else(|_| {
+            Err(failure(
+                "internal error; please report it with the server's log".to_owned(),
+            ))
+        })
+    }
+
+    /// Checks the project. Returns why that failed, unless it failed for the same reason last time.
+    fn update(&mut self, buffers: &Buffers) -> Option<String> {
+        let (report, failure) = match self.check(buffers) {
+            Ok(report) => (report, Failure::default()),
+            Err(failure) => (Report::default(), failure),
+        };
+        let mut files = BTreeMap::<Arc<str>, FileResult>::new();
+        for (index, finding) in report.findings.iter().enumerate() {
+            files
+                .entry(finding.place.path.clone())
+                .or_default()
+                .findings
+                .push(index);
+        }
+        for entry in report
+            .coverage
+            .entries
+            .iter()
+            .filter(|entry| entry.outcome == Outcome::NotUnderstood)
+        {
+            files.entry(entry.path.clone()).or_default().skipped = Some(entry.reason.clone());
+        }
+        for problem in failure.problems {
+            files
+                .entry(problem.place.path.clone())
+                .or_default()
+                .problems
+                .push(problem);
+        }
+        self.files = files
+            .into_iter()
+            .map(|(path, result)| (self.file(&path), result))
+            .collect();
+        let is_new = !failure.message.is_empty() && failure.message != self.failure;
+        (self.report, self.failure, self.is_stale) = (report, failure.message, false);
+        is_new.then(|| self.failure.clone())
+    }
+}

@@ -1,0 +1,33 @@
+//! `seaworthy server`, as editors use it.
+#![expect(
+    clippy::unwrap_used,
+    reason = "a helper that fails is a test that fails"
+)]
+
+mod editor;
+mod protocol;
+#[path = "../support/random.rs"]
+mod random;
+mod random_edits;
+#[path = "../support/mod.rs"]
+mod support;
+
+use std::fs;
+use std::path::Path;
+
+use tempfile::TempDir;
+
+/// A repository whose URI needs escapes.
+fn project(files: &[(&str, &str)]) -> TempDir {
+    let directory = TempDir::with_prefix("café shop").unwrap();
+    fs::create_dir(directory.path().join(".git")).unwrap();
+    for (name, text) in files {
+        write(&directory.path().join(name), text);
+    }
+    directory
+}
+
+fn write(file: &Path, content: impl AsRef<[u8]>) {
+    fs::create_dir_all(file.parent().unwrap()).unwrap();
+    fs::write(file, content).unwrap();
+}
