@@ -250,7 +250,7 @@ fn manifest(text: &str) -> Input {
         kind: SourceKind::Manifest,
         usage: FilePurpose::default(),
         syntax: seaworthy::yaml::Syntax::Yaml,
-        text: Ok(text.to_owned()),
+        text: Ok(text.into()),
     }
 }
 

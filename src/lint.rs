@@ -85,7 +85,7 @@ pub struct Input {
     /// By which rules it is read.
     pub syntax: Syntax,
     /// The text.
-    pub text: Result<String, ReadError>,
+    pub text: Result<Arc<str>, ReadError>,
 }
 
 /// Who looks at each set while its texts are there: the set, what holds it together in words, and where its locations are.
@@ -420,7 +420,7 @@ fn read(
             kind: source.kind,
             usage: source.usage,
             syntax: source.syntax(),
-            text: kept.text.map_or_else(|| source.read(), Ok),
+            text: kept.text.map_or_else(|| source.read().map(Arc::from), Ok),
         };
         (input, kept.tree.map(|tree| *tree))
     };

@@ -375,7 +375,7 @@ provisioner: fast.csi.example.com
     with_set(text, |set| {
         let graph = set.graph();
         let db = workload(set, "db");
-        let named = references(db.pod);
+        let named = &db.pod.references;
         let words: Vec<_> = named
             .iter()
             .map(|reference| {

@@ -116,7 +116,7 @@ fn input(path: &Path) -> Input {
         kind: SourceKind::Manifest,
         usage: FilePurpose::default(),
         syntax: seaworthy::yaml::Syntax::Yaml,
-        text: Ok(fs::read_to_string(path).unwrap()),
+        text: Ok(fs::read_to_string(path).unwrap().into()),
     }
 }
 

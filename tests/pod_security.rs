@@ -126,7 +126,7 @@ fn found(rules: &[Rule], cases: &[Case], level: &str, minor: u8) -> Vec<BTreeSet
         kind: SourceKind::Manifest,
         usage: FilePurpose::default(),
         syntax: seaworthy::yaml::Syntax::Json,
-        text: Ok(case.pod.to_owned()),
+        text: Ok(case.pod.into()),
     });
     let mut found = vec![BTreeSet::new(); cases.len()];
     for finding in linter.lint_texts(inputs.collect()).findings {

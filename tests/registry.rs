@@ -38,7 +38,7 @@ fn lint_texts(texts: Vec<(String, String)>) -> Report {
         kind: SourceKind::Manifest,
         usage: FilePurpose::default(),
         syntax: seaworthy::yaml::Syntax::Yaml,
-        text: Ok(text),
+        text: Ok(text.into()),
     });
     let rules = checks::rules().unwrap();
     let wanted: Vec<_> = RULES.iter().map(|rule| (*rule).to_owned()).collect();

@@ -17,6 +17,7 @@ links:
   - https://docs.gitlab.com/ci/docker/using_docker_build/
   - https://kubernetes.io/docs/concepts/security/pod-security-standards/
 target: pod
+needs: [hostPath]
 help: remove the volume and build images with rootless BuildKit or Buildah
 silences: [runtime-socket-mounted]
 topic: node-access

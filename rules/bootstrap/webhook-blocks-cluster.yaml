@@ -18,6 +18,7 @@ links:
   - https://kubernetes.io/docs/concepts/cluster-administration/admission-webhooks-good-practices/
   - https://open-policy-agent.github.io/gatekeeper/website/docs/failing-closed/
   - https://book.kubebuilder.io/reference/webhook-bootstrap-problem
+needs: [webhooks]
 help: |
   exclude the webhook's namespace and `kube-system`:
   namespaceSelector:

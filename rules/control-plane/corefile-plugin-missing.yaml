@@ -17,6 +17,7 @@ docs: |
 links:
   - https://kubernetes.io/docs/tasks/administer-cluster/dns-custom-nameservers/
   - https://coredns.io/plugins/
+needs: [Corefile]
 help: compare with kubeadm's default Corefile and add the missing plugins
 cases:
   missing: {}

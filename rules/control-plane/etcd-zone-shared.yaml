@@ -10,6 +10,7 @@ docs: |
   severity is `info`.
 links:
   - https://kops.sigs.k8s.io/operations/high_availability/
+needs: [etcdClusters]
 help: give each member's instance group a subnet in a different zone
 formerly: [etcd-members-share-zone]
 

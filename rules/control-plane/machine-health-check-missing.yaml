@@ -10,6 +10,7 @@ docs: |
   checks. It is opt-in, because bare-metal sites often avoid automatic replacement.
 links:
   - https://cluster-api.sigs.k8s.io/tasks/automated-machine-management/healthchecking
+needs: [cluster.x-k8s.io/MachineDeployment]
 help: add a MachineHealthCheck for these machines, with a limit on concurrent replacements
 
 examples:

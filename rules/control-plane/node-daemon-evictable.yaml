@@ -10,6 +10,7 @@ docs: |
   of its pods at the same time causes an outage.
 links:
   - https://kubernetes.io/docs/tasks/administer-cluster/guaranteed-scheduling-critical-addon-pods/
+needs: [apps/DaemonSet]
 help: |
   keep the daemon running on every node:
   spec:

@@ -10,6 +10,7 @@ docs: |
   The selector is not required if GKE or a DaemonSet in the file set installs the runtime.
 links:
   - https://kubernetes.io/docs/concepts/containers/runtime-class/
+needs: [node.k8s.io/RuntimeClass]
 help: |
   select the nodes that have the runtime:
   scheduling:

@@ -18,6 +18,7 @@ links:
   - https://kubernetes.io/docs/tasks/configure-pod-container/configure-liveness-readiness-startup-probes/
 
 target: container
+needs: [exec]
 help: |
   increase the period and the timeout:
   livenessProbe:

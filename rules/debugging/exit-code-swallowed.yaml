@@ -16,6 +16,7 @@ links:
   - https://docs.docker.com/engine/containers/multi-service_container/
 
 target: container
+needs: [command, args]
 only: [regular]
 help: start the server in the foreground with `exec`, as the last command
 cases:

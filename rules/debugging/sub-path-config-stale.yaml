@@ -16,6 +16,7 @@ peers:
   datree: [CONTAINER_CVE2021_25741_INCORRECT_SUBPATH_KEY]
 
 target: pod
+needs: [subPath, subPathExpr]
 help: mount the volume without `subPath`, or restart the pods on each change
 
 examples:

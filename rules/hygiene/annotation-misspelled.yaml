@@ -15,6 +15,7 @@ links:
   - https://argo-cd.readthedocs.io/en/stable/user-guide/annotations-and-labels/
 
 target: object
+needs: [annotations]
 help: use the spelling that the controller expects
 cases:
   key: {}

@@ -16,6 +16,7 @@ peers:
   kubescape: [C-0295]
 
 target: container
+needs: [env]
 server: warns
 help: remove one of the two entries
 

@@ -14,6 +14,7 @@ peers:
   kubescape: [C-0075]
 
 target: container
+needs: [imagePullPolicy]
 unless: [helm-test]
 help: |
   pull the image if it is missing:

@@ -11,6 +11,7 @@ docs: |
 links:
   - https://prometheus-operator.dev/docs/developer/getting-started/
   - https://prometheus-operator.dev/docs/platform/troubleshooting/
+needs: [monitoring.coreos.com/*]
 help: use the Service's port name, or the container's for a PodMonitor
 examples:
   bad:

@@ -15,6 +15,7 @@ docs: |
 links:
   - https://prometheus-operator.dev/docs/platform/troubleshooting/#troubleshooting-servicemonitor-changes
   - https://prometheus-operator.dev/docs/api-reference/api/#monitoring.coreos.com/v1.ServiceMonitorSpec
+needs: [monitoring.coreos.com/*]
 peers:
   kube-linter: [dangling-servicemonitor]
   monokle: [LNK001]

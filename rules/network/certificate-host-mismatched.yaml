@@ -9,6 +9,7 @@ docs: |
   A wildcard matches exactly one label: `*.example.com` covers neither `example.com` nor `a.b.example.com`.
 links:
   - https://cert-manager.io/docs/usage/certificate/
+needs: [cert-manager.io/Certificate]
 help: add the host to the Certificate's `dnsNames`
 examples:
   bad:

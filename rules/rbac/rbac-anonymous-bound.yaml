@@ -16,6 +16,7 @@ docs: |
 links:
   - https://kubernetes.io/docs/concepts/security/rbac-good-practices/
   - https://kubernetes.io/docs/reference/access-authn-authz/rbac/#discovery-roles
+needs: [roleRef, subjects]
 peers:
   kubesec: [BindingsToSystemAnonymous]
   trivy: [KSV-0122, KSV-01011]

@@ -17,6 +17,7 @@ docs: |
 links:
   - https://kubernetes.io/docs/concepts/security/rbac-good-practices/
   - https://kubernetes.io/docs/reference/access-authn-authz/rbac/#user-facing-roles
+needs: [roleRef, subjects]
 peers:
   kube-linter: [cluster-admin-role-binding]
   polaris: [clusterrolebindingClusterAdmin, rolebindingClusterAdminClusterRole, rolebindingClusterAdminRole]

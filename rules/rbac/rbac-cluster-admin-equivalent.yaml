@@ -14,6 +14,7 @@ docs: |
 links:
   - https://kubernetes.io/docs/concepts/security/rbac-good-practices/
   - https://kubernetes.io/docs/reference/access-authn-authz/rbac/#user-facing-roles
+needs: [verbs]
 peers:
   polaris: [clusterrolebindingClusterAdmin, rolebindingClusterAdminClusterRole, rolebindingClusterAdminRole]
   trivy: [KSV-0044]

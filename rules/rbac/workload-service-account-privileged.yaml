@@ -19,6 +19,7 @@ docs: |
 links:
   - https://kubernetes.io/docs/concepts/security/rbac-good-practices/
   - https://kubernetes.io/docs/concepts/security/service-accounts/
+needs: [roleRef, subjects]
 peers:
   kubescape: [C-0267, C-0272, C-0053]
 

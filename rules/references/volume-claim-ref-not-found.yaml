@@ -16,6 +16,7 @@ links:
 peers:
   monokle: [LNK001]
 target: pod
+needs: [claimName]
 cases:
   near-miss: {}
   object: {}

@@ -17,6 +17,7 @@ links:
   - https://docs.spring.io/spring-boot/reference/actuator/endpoints.html#actuator.endpoints.kubernetes-probes
 
 target: container
+needs: [livenessProbe]
 only: [regular, sidecar]
 help: |
   check only the process itself:

@@ -16,6 +16,7 @@ peers:
   kube-score: [pod-probes-identical]
 
 target: container
+needs: [livenessProbe]
 workloads: long-running
 help: |
   use a cheaper check, or allow more failures than the readiness probe:

@@ -11,6 +11,7 @@ docs: |
 links:
   - https://kubernetes.io/docs/tasks/run-application/configure-pdb/#arbitrary-controllers-and-selectors
   - https://kubernetes.io/docs/concepts/scheduling-eviction/api-eviction/#how-api-initiated-eviction-works
+needs: [policy/PodDisruptionBudget]
 peers:
   popeye: ['209']
 

@@ -16,6 +16,7 @@ peers:
   kube-linter: [priority-class-name]
 
 target: pod
+needs: [priorityClassName]
 params:
   allowed: []
 help: use an allowed class, or add this one to the `allowed` parameter

@@ -12,6 +12,7 @@ links:
   - https://kubernetes.io/docs/tasks/configure-pod-container/configure-liveness-readiness-startup-probes/#http-probes
 
 target: container
+needs: [httpGet]
 help: |
   probe over HTTPS:
   readinessProbe:

@@ -16,6 +16,7 @@ links:
   - https://kubernetes.io/docs/concepts/containers/container-lifecycle-hooks/
 
 target: pod
+needs: [preStop, terminationGracePeriodSeconds]
 help: |
   leave time for the hook and for the last requests:
   terminationGracePeriodSeconds: 90 # longer than the hook and the last requests together

@@ -15,6 +15,7 @@ peers:
   kube-score: [pod-topology-spread-constraints]
 
 target: pod
+needs: [topologySpreadConstraints]
 help: |
   select the labels of this pod template:
   topologySpreadConstraints:

@@ -12,6 +12,7 @@ links:
   - https://kubernetes.io/docs/reference/labels-annotations-taints/
 
 target: pod
+needs: [affinity, nodeSelector, topologySpreadConstraints]
 help: |
   correct the label:
   nodeSelector:

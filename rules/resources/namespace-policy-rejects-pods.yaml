@@ -19,6 +19,7 @@ links:
   - https://kubernetes.io/docs/concepts/policy/limit-range/
   - https://kubernetes.io/docs/concepts/security/pod-security-admission/
 
+needs: [core/Namespace, core/LimitRange, core/ResourceQuota]
 help: |
   add a LimitRange with defaults, or set the container's resources:
   resources:

@@ -13,6 +13,7 @@ docs: |
 links:
   - https://kubernetes.io/docs/concepts/security/secrets-good-practices/
   - https://github.com/getsops/sops
+needs: [core/Secret]
 peers:
   kics: [b9c83569-459b-4110-8f79-6305aa33cb37]
   kubescape: [C-0234]

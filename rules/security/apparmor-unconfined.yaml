@@ -19,6 +19,7 @@ peers:
   pss: [baseline/apparmor]
 
 target: pod
+needs: [appArmorProfile, annotations]
 unless: [windows-pod]
 help: |
   use the runtime's default profile:

@@ -24,6 +24,7 @@ peers:
   pss: [restricted/running-as-non-root-user]
 
 target: pod
+needs: [runAsUser, runAsUserName]
 unless: [helm-test]
 help: |
   remove `runAsUser`, or set a non-root user:

@@ -15,6 +15,7 @@ peers:
   kubescape: [C-0062]
 
 target: container
+needs: [command, args]
 help: |
   remove `sudo` and run as the required user:
   securityContext:

@@ -20,6 +20,7 @@ peers:
   cis: ['5.2.11']
 
 target: pod
+needs: [hostProcess]
 help: |
   remove `hostProcess` and the `hostNetwork` that it requires:
   securityContext:

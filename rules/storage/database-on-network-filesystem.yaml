@@ -17,6 +17,7 @@ links:
   - https://dev.mysql.com/doc/refman/8.4/en/disk-issues.html
 
 target: pod
+needs: [volumeMounts]
 help: store the data in a claim with a block storage class
 
 examples:

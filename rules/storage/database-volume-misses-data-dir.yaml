@@ -17,6 +17,7 @@ links:
   - https://github.com/docker-library/postgres/pull/1259
 
 target: pod
+needs: [volumeMounts]
 help: |
   mount the claim at the data directory:
   containers:

@@ -15,6 +15,7 @@ links:
   - https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/#memory-backed-emptydir
 
 target: pod
+needs: [emptyDir]
 help: |
   set a size limit:
   volumes:

@@ -25,6 +25,7 @@ peers:
   kubescape: [C-0020]
 
 target: pod
+needs: [hostPath]
 unless: [static-pod]
 help: |
   mount only the required file, read-only:

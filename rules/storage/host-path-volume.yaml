@@ -30,6 +30,7 @@ peers:
   cis: [5.2.12]
 
 target: pod
+needs: [hostPath]
 unless: [static-pod, helm-test]
 help: |
   use a PersistentVolumeClaim:

@@ -12,6 +12,7 @@ links:
   - https://kubernetes.io/docs/concepts/storage/volumes/
 
 target: container
+needs: [volumeMounts]
 unless: [windows-pod]
 help: |
   use a unique absolute path:

@@ -27,6 +27,7 @@ peers:
   monokle: [KBP101, OPA-KSV006]
 
 target: pod
+needs: [hostPath, volumeMounts]
 help: remove the volume and its mounts, and use a daemonless image builder
 params:
   sockets: []

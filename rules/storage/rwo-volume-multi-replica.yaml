@@ -14,6 +14,7 @@ docs: |
 links:
   - https://kubernetes.io/docs/concepts/storage/persistent-volumes/#access-modes
 
+needs: [claimName]
 help: |
   use a shared access mode and a class that supports it:
   accessModes: [ReadWriteMany]

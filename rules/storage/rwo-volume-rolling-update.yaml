@@ -15,6 +15,7 @@ links:
   - https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#strategy
   - https://kubernetes.io/docs/concepts/storage/persistent-volumes/#access-modes
 
+needs: [claimName]
 help: |
   stop the old pod first:
   spec:

@@ -16,6 +16,7 @@ links:
   - https://kubernetes.io/docs/concepts/storage/volumes/
 
 target: pod
+needs: [volumes, volumeMounts, volumeDevices]
 server: refuses
 help: |
   declare the volume in the pod:

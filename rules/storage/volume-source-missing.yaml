@@ -15,6 +15,7 @@ links:
   - https://kubernetes.io/docs/concepts/storage/volumes/#emptydir
 
 target: pod
+needs: [volumes]
 cases:
   projected: { severity: warning, server: warns }
 help: |

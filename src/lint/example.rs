@@ -107,7 +107,7 @@ fn input(file: &File) -> Input {
         kind: SourceKind::Manifest,
         usage: FilePurpose::default(),
         syntax: syntax_of(&file.path),
-        text: Ok(file.text.clone()),
+        text: Ok(file.text.as_str().into()),
     }
 }
 

@@ -185,6 +185,6 @@ impl Linter<'_> {
 /// Whether a file that is deployed through a kustomization or GitOps is an installation bundle: a large file that includes CRDs.
 fn is_bundle(input: &Input) -> bool {
     let is_bundle =
-        |text: &String| text.len() > 30_000 && text.contains("\nkind: CustomResourceDefinition");
-    input.kind == SourceKind::Origin && input.text.as_ref().is_ok_and(is_bundle)
+        |text: &str| text.len() > 30_000 && text.contains("\nkind: CustomResourceDefinition");
+    input.kind == SourceKind::Origin && input.text.as_deref().is_ok_and(is_bundle)
 }

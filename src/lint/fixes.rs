@@ -27,7 +27,7 @@ pub(super) struct FixResolver<'a> {
 impl<'a> FixResolver<'a> {
     pub(super) fn new(inputs: &'a [Input], set: &'a ObjectSet<'a>, map: &'a SourceMap<'a>) -> Self {
         let budget =
-            |input: &Input| Budget::for_text(input.text.as_ref().map_or(0, String::len)).into();
+            |input: &Input| Budget::for_text(input.text.as_deref().map_or(0, str::len)).into();
         Self {
             inputs,
             set,

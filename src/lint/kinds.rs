@@ -37,7 +37,7 @@ pub(super) struct Reading {
 /// A text that is kept, and its tree where it had to be parsed.
 #[derive(Default)]
 pub(super) struct CachedFile {
-    pub(super) text: Option<String>,
+    pub(super) text: Option<Arc<str>>,
     /// In a box: few files have one, and there is a place for every file of the run.
     pub(super) tree: Option<Box<Tree>>,
 }
@@ -102,9 +102,10 @@ pub(super) fn reading(source: &Source, bytes: &AtomicUsize) -> Reading {
     {
         reading.resources = Resource::in_file(path, text.clone());
     }
+    let text = Arc::<str>::from(text);
     if !defines_for_itself(source) && CustomKinds::may_be_in(&text) {
         let tree = reading.kept.tree.insert(Box::default());
-        tree.parse(&text, source.syntax());
+        tree.parse_shared(&text, source.syntax());
         reading.kinds.add(&text, tree);
     }
     if bytes.fetch_add(text.len(), Ordering::Relaxed) + text.len() > MOST_KEPT {

@@ -116,7 +116,7 @@ impl<'p> Rendered<'p> {
                 purpose: input.usage,
             };
             let resources =
-                Resource::may_be_in(text).then(|| Resource::in_file(&input.path, text.clone()));
+                Resource::may_be_in(text).then(|| Resource::in_file(&input.path, text.to_string()));
             Some((input.path.clone(), file, resources.unwrap_or_default()))
         });
         Self::new(linter, project, files)
@@ -248,7 +248,7 @@ impl<'p> Rendered<'p> {
     /// The text of a part, followed by each file that its origins point into.
     fn inputs(&self, part: &Part) -> Vec<Input> {
         let rendering = &part.unit.rendering;
-        let text = Ok(rendering.output.text.clone());
+        let text = Ok(rendering.output.text.as_str().into());
         let output = Input {
             path: part.file.clone(),
             kind: SourceKind::Manifest,
@@ -267,7 +267,7 @@ impl<'p> Rendered<'p> {
                 kind: SourceKind::Origin,
                 usage: own.map_or(part.purpose, |file| file.purpose),
                 syntax: syntax_of(path),
-                text: Ok(self.text(rendering, path)),
+                text: Ok(self.text(rendering, path).into()),
             }
         });
         [output].into_iter().chain(origins).collect()

@@ -42,15 +42,10 @@ impl TreePool {
         let parse = |(input, parsed): (&Input, Option<Tree>)| {
             parsed.unwrap_or_else(|| {
                 let mut tree = self.trees.pop().unwrap_or_default();
-                let text = input
-                    .text
-                    .as_deref()
-                    .ok()
-                    .filter(|text| {
-                        input.kind != SourceKind::Origin || has_secrets_or_directives(text)
-                    })
-                    .unwrap_or_default();
-                tree.parse(text, input.syntax);
+                let text = input.text.as_ref().ok().filter(|text| {
+                    input.kind != SourceKind::Origin || has_secrets_or_directives(text)
+                });
+                tree.parse_shared(&text.cloned().unwrap_or_default(), input.syntax);
                 tree
             })
         };

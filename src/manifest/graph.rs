@@ -28,7 +28,8 @@ pub use circles::{Link, circles};
 pub use claims::{Claim, ClaimUse, StorageClass, is_default_class, is_usual_class};
 pub use drivers::drives;
 pub use presence::{MissingReason, OBJECT_STORE_HOST, Wanted, pods_with};
-pub use references::{Reference, Referent, references};
+pub(super) use references::references;
+pub use references::{Reference, Referent};
 pub use routes::{Backend, Encryption, Host, Route, only_redirects};
 pub use webhooks::{Webhook, webhooks};
 
@@ -69,7 +70,6 @@ pub struct Index<'t> {
     population: OnceLock<presence::ObjectLookup>,
     autoscalers: OnceLock<Hashed>,
     budgets: OnceLock<budgets::Budgets>,
-    references: references::Latest<'t>,
 }
 
 /// The edges of a set.

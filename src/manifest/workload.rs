@@ -2,6 +2,7 @@
 
 use rustc_hash::FxHashSet;
 
+use super::graph::{Reference, references};
 use super::{Container, Object, Role};
 use crate::value::ImageReference;
 use crate::yaml::{Kind, Node};
@@ -24,6 +25,8 @@ pub struct PodSpec<'t> {
     pub metadata: Option<Node<'t>>,
     /// The pod's `spec`.
     pub spec: Node<'t>,
+    /// The ConfigMaps, Secrets, claims and the ServiceAccount that it refers to.
+    pub references: Box<[Reference<'t>]>,
     containers: Box<[Container<'t>]>,
     volumes: Box<[Node<'t>]>,
     is_long_running: bool,
@@ -115,6 +118,7 @@ impl<'t> PodSpec<'t> {
     /// A pod that a controller made is its controller's business and none of its own.
     pub(super) fn started_by(object: &Object<'t>) -> Option<Self> {
         let mut pod = Self::of(object)?;
+        pod.references = references(object.root, &pod).into();
         pod.is_long_running = is_long_running(object, pod.spec);
         (!object.is_controlled() || !object.is_live()).then_some(pod)
     }
@@ -192,6 +196,7 @@ impl<'t> PodSpec<'t> {
         Self {
             metadata,
             spec,
+            references: Box::default(),
             containers: containers.into(),
             volumes: volumes.collect(),
             is_long_running: false,

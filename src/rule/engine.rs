@@ -2,7 +2,7 @@
 
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 
-use rustc_hash::FxHashMap;
+use rustc_hash::{FxHashMap, FxHashSet};
 
 use super::assert::{Assertion, Assertions};
 use super::collector::{RuleViolation, ViolationCollector, ViolationFilter};
@@ -11,7 +11,8 @@ use super::plan::{Plan, Run};
 use super::scope::Scope;
 use super::{Check, CompiledRule, Logic, Rule, SetContext, Subject, Target, for_each_subject};
 use crate::json_schema::Failure;
-use crate::manifest::ObjectSet;
+use crate::manifest::{Object, ObjectSet};
+use crate::yaml::KeySet;
 
 /// API version and kind.
 type KindName = (Box<str>, Box<str>);
@@ -80,6 +81,7 @@ impl<'r> Engine<'r> {
     pub fn check(&self, set: &ObjectSet<'_>, wants: &ViolationFilter<'_>) -> Vec<RuleViolation> {
         let mut heard = ViolationCollector::new(self.rules, wants);
         let mut run = Run::default();
+        let samples = one_of_each_kind(set);
         let mut kinds: FxHashMap<_, Waiting<'_, '_, 'r>> = FxHashMap::default();
         for_each_subject(set, |subject| {
             let object = subject.object.map(|(_, object)| object);
@@ -91,15 +93,15 @@ impl<'r> Engine<'r> {
             let slot = subject.target() as usize;
             kind.subjects[slot].push(*subject);
             if kind.subjects[slot].len() == TOGETHER {
-                self.check_waiting(kind, slot, &mut run, &mut heard);
+                self.check_waiting(kind, slot, &samples, &mut run, &mut heard);
             }
         });
         for kind in kinds.values_mut() {
             for slot in 0..kind.subjects.len() {
-                self.check_waiting(kind, slot, &mut run, &mut heard);
+                self.check_waiting(kind, slot, &samples, &mut run, &mut heard);
             }
         }
-        self.check_set(set, &mut heard);
+        self.check_set(set, &samples, &mut heard);
         heard.all(set)
     }
 
@@ -111,7 +113,18 @@ impl<'r> Engine<'r> {
     }
 
     /// Everything the rules about whole sets have to say.
-    fn check_set(&self, set: &ObjectSet<'_>, heard: &mut ViolationCollector<'_>) {
+    fn check_set(
+        &self,
+        set: &ObjectSet<'_>,
+        samples: &[&Object],
+        heard: &mut ViolationCollector<'_>,
+    ) {
+        let mut keys = KeySet::default();
+        for documents in set.documents.chunk_by(|one, other| one.0 == other.0) {
+            if let Some(root) = documents.iter().find_map(|(_, document)| document.root()) {
+                keys.add_all(root.keys_of_text());
+            }
+        }
         let mut sink = Sink::default();
         for &index in &self.wanted {
             let rule = &self.rules[index];
@@ -119,7 +132,10 @@ impl<'r> Engine<'r> {
                 let holds = |it: &CompiledRule| it.scope.holds_version(&set.cluster);
                 rule.file.kubernetes.is_none() || rule.judging().is_ok_and(holds)
             };
-            if let Some(Check::Set(check)) = rule.check.filter(|_| is_meant()) {
+            if let Some(Check::Set(check)) = rule.check
+                && rule.needs.might_be_met(&keys, samples)
+                && is_meant()
+            {
                 check(&SetContext {
                     set,
                     params: rule.params(),
@@ -137,6 +153,7 @@ impl<'r> Engine<'r> {
         &self,
         kind: &mut Waiting<'_, 't, 'r>,
         slot: usize,
+        samples: &[&Object],
         run: &mut Run<'t>,
         heard: &mut ViolationCollector<'_>,
     ) {
@@ -146,7 +163,7 @@ impl<'r> Engine<'r> {
         };
         let rules = kind.rules.by_target[slot].get_or_init(|| self.prepare(first));
         check_declared(rules, subjects, run, heard);
-        check_coded(rules, subjects, heard);
+        check_coded(rules, subjects, samples, heard);
         subjects.clear();
     }
 
@@ -250,13 +267,16 @@ fn add_failure<'t>(
 fn check_coded(
     rules: &TargetRules<'_>,
     subjects: &[Subject<'_, '_>],
+    samples: &[&Object],
     heard: &mut ViolationCollector<'_>,
 ) {
     let mut sink = Sink::default();
     for (index, scope, check) in &rules.coded {
-        let params = heard.rules[*index].params();
+        let rule = &heard.rules[*index];
+        let params = rule.params();
         for subject in subjects {
-            if scope.holds_in_kind(subject) {
+            let keys = subject.node.keys_of_text();
+            if rule.needs.might_be_met(keys, samples) && scope.holds_in_kind(subject) {
                 check.call(
                     SetContext {
                         set: subject.set,
@@ -271,4 +291,10 @@ fn check_coded(
             }
         }
     }
+}
+
+fn one_of_each_kind<'s, 't>(set: &'s ObjectSet<'t>) -> Vec<&'s Object<'t>> {
+    let mut seen = FxHashSet::default();
+    let is_new = |object: &&'s Object| seen.insert((object.group(), &*object.kind));
+    set.objects.iter().filter(is_new).collect()
 }

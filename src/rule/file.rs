@@ -44,6 +44,9 @@ pub struct RuleFile {
     /// What it looks at; a coded rule without one looks at the whole set.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub target: Option<Target>,
+    /// For a coded rule: keys and `group/Kind`s of which at least one must occur. Without any of them, the rule is skipped.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub needs: Vec<String>,
     /// `group/Kind` of the object, `core` for the core group, `group/*` for all kinds of it, `!group/Kind` for all but it.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub kinds: Vec<String>,

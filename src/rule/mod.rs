@@ -14,6 +14,7 @@ mod fix;
 mod kinds;
 mod matcher;
 mod message;
+mod needs;
 mod own;
 mod params;
 mod peer_id;
@@ -49,6 +50,7 @@ pub use subject::{Subject, for_each_subject};
 use crate::finding::{Severity, Violation};
 use assert::{Assertions, BeyondPlan};
 use kinds::Kinds;
+use needs::Needs;
 use scope::Scope;
 
 /// A rule: what it is called, what it says, how it decides.
@@ -61,6 +63,7 @@ pub struct Rule {
     /// What its author wrote, without the page.
     pub file: RuleFile,
     kinds: Kinds,
+    needs: Needs,
     check: Option<Check>,
     judging: OnceLock<Result<CompiledRule, Fault>>,
 }
@@ -104,6 +107,7 @@ impl Rule {
             id: id.into(),
             group: group.into(),
             kinds: Kinds::new(&file.kinds).map_err(|why| Fault::at("/kinds", why))?,
+            needs: Needs::new(&file.needs).map_err(|why| Fault::at("/needs", why))?,
             check,
             judging: OnceLock::new(),
             file,

@@ -100,6 +100,11 @@ const WHOLE: &[Word] = &[
         "Ids of other linters that ask the same question, by linter.",
     ),
     ("formerly", texts, "Ids it had before; they go on working."),
+    (
+        "needs",
+        texts,
+        "For a coded rule: keys and kinds of which at least one must occur.",
+    ),
     ("target", target, "What it looks at."),
     (
         "cases",

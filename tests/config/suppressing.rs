@@ -80,7 +80,7 @@ fn lint(text: &str, configuration: &str) -> Vec<Finding> {
         kind: SourceKind::Manifest,
         usage: FilePurpose::default(),
         syntax: seaworthy::yaml::Syntax::Yaml,
-        text: Ok(text.to_owned()),
+        text: Ok(text.into()),
     };
     let mut found = Linter::new(&RULES, policy).lint_texts(vec![input]).findings;
     // Findings about suppressions do not describe the manifests.

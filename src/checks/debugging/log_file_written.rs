@@ -21,11 +21,14 @@ pub(crate) fn check(context: &WorkloadContext) {
         .pod
         .containers()
         .filter(|container| matches!(container.role, Role::Regular | Role::Sidecar));
-    for container in regular.filter(|container| !reads_logs(container.node)) {
-        match file(container.node) {
+    for container in regular {
+        let violation = match file(container.node) {
             Some(file) => Some(in_file(context, container, &file)),
             None => on_node(context, container),
         };
+        if let Some(violation) = violation.filter(|_| reads_logs(container.node)) {
+            violation.cancel();
+        }
     }
 }
 

@@ -29,11 +29,10 @@ pub(crate) fn check(context: &ObjectContext) {
     let is_seen = context.node.alias().is_some();
     if context.object.is_builtin() && context.object.kind != "CustomResourceDefinition" && !is_seen
     {
-        walk(
-            context,
-            &Words::of(context.params.strings("words")),
-            context.node,
-        );
+        let words = Words::of(context.params.strings("words"));
+        if might_have_one(context.node, &words) {
+            walk(context, &words, context.node);
+        }
     }
 }
 
@@ -60,6 +59,15 @@ impl<'s> Words<'s> {
 /// The bit for a length; all long ones share the last.
 fn length(text: &str) -> u64 {
     1 << text.len().min(63)
+}
+
+/// A fast test that spares most objects the walk. Escapes and merges can hide a placeholder from it, so they count as one.
+fn might_have_one(root: Node, words: &Words) -> bool {
+    let raw = root.raw().as_bytes();
+    let starts_one = |at: usize| matches!(raw.get(at..at + 2), Some(b"<n" | b"<<" | b"%!" | b"{{"));
+    memchr::memchr3_iter(b'<', b'%', b'{', raw).any(starts_one)
+        || memchr::memchr(b'\\', raw).is_some()
+        || root.scalars_within().any(|node| words.has(&node.text()))
 }
 
 fn walk<'t>(context: &ObjectContext<'_, 't>, words: &Words<'_>, root: Node<'t>) {

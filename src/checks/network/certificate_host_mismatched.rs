@@ -8,9 +8,6 @@ use crate::yaml::Node;
 
 pub(crate) fn check(context: &SetContext) {
     let is_certificate = |object: &Object<'_>| object.is("cert-manager.io", "Certificate");
-    if !context.objects.iter().any(is_certificate) {
-        return;
-    }
     let served = served(context);
     let certificates = context.objects.iter().enumerate();
     for (index, object) in certificates.filter(|(_, object)| is_certificate(object)) {

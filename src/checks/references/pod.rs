@@ -13,7 +13,7 @@ pub(super) fn check(context: &ObjectContext, to: Referent) {
     let Some(workload) = context.as_workload() else {
         return;
     };
-    let all = context.graph().references(workload);
+    let all = &workload.pod.references;
     let needed = all
         .iter()
         .filter(|reference| reference.to == to && !reference.optional);

@@ -32,7 +32,7 @@ type Named<'t> = FxHashSet<(&'t str, Cow<'t, str>)>;
 fn named_by_pods<'t>(set: &ObjectSet<'t>) -> Named<'t> {
     let mut found = Named::default();
     for workload in set.workloads() {
-        let references = set.graph().references(workload);
+        let references = &workload.pod.references;
         let names = references
             .iter()
             .map(|one| (one.to.kind(), one.name.text()));

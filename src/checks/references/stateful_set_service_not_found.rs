@@ -83,7 +83,7 @@ fn is_named<'t>(context: &WorkloadContext<'_, 't>, service: &str) -> bool {
             })
     };
     let graph = context.graph();
-    let named = graph.references(context.workload);
+    let named = &context.workload.pod.references;
     let mut objects = named
         .iter()
         .filter_map(|one| graph.resolve(context.workload, one))

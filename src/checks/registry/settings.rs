@@ -135,8 +135,9 @@ impl<'t> Settings<'t> {
             )
         });
         let own: Vec<_> = own.collect();
-        for reference in graph
-            .references(workload)
+        for reference in workload
+            .pod
+            .references
             .iter()
             .filter(|reference| own.contains(&reference.name.id()))
         {

@@ -8,7 +8,6 @@ use std::borrow::Cow;
 
 use rustc_hash::FxHashMap;
 
-use crate::manifest::Object;
 use crate::rule::SetContext;
 
 /// The most quotas and limit ranges to check per namespace. This bounds the work on hostile input.
@@ -26,11 +25,7 @@ struct Namespace {
 }
 
 pub(crate) fn check(context: &SetContext) {
-    let is_policy = |object: &Object<'_>| {
-        object.is("", "ResourceQuota") || object.is("", "LimitRange") || object.is("", "Namespace")
-    };
-    // Most sets have no such policies.
-    if !context.objects.iter().any(is_policy) || context.graph().is_patched() {
+    if context.graph().is_patched() {
         return;
     }
     let mut namespaces: FxHashMap<Option<Cow<'_, str>>, Namespace> = FxHashMap::default();

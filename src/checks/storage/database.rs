@@ -3,7 +3,7 @@
 use std::borrow::Cow;
 
 use super::database_table::{DATABASES, Database, Directory};
-use crate::manifest::{Container, Role, Workload};
+use crate::manifest::{Container, Workload};
 use crate::rule::ObjectContext;
 use crate::value::{ImageReference, path, placeholder};
 use crate::yaml::Node;
@@ -65,16 +65,15 @@ pub(super) fn servers<'t>(context: &ObjectContext<'_, 't>) -> Vec<Server<'t>> {
     let Some(workload) = context.as_workload() else {
         return Vec::new();
     };
-    if !workload.is_long_running()
-        || !workload.object.is_builtin()
-        || is_by_name_for_nothing(workload)
-    {
+    if !workload.is_long_running() || !workload.object.is_builtin() {
         return Vec::new();
     }
-    let regular = |container: &Container<'_>| container.role == Role::Regular;
-    let containers = workload.pod.containers().filter(regular);
-    containers
-        .filter_map(|container| Server::of(context, container))
+    let servers = workload
+        .pod
+        .regular_containers()
+        .filter_map(|container| Server::of(context, container));
+    servers
+        .filter(|_| !is_by_name_for_nothing(workload))
         .collect()
 }
 

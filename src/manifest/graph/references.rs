@@ -1,7 +1,5 @@
 //! What a pod names: configuration, secrets, claims, its account.
 
-use std::sync::{Arc, Mutex, PoisonError};
-
 use rustc_hash::FxHashSet;
 
 use super::{Edge, End, Graph, items};
@@ -51,7 +49,7 @@ impl Referent {
 
 /// Everything a pod names, in the order of its volumes, its containers, its secrets for pulling, its account.
 #[must_use]
-pub fn references<'t>(pod: &PodSpec<'t>) -> Vec<Reference<'t>> {
+pub(in crate::manifest) fn references<'t>(root: Node<'t>, pod: &PodSpec<'t>) -> Vec<Reference<'t>> {
     let mut found = Vec::new();
     for volume in pod.volumes() {
         of_volume(volume, &mut found);
@@ -80,6 +78,8 @@ pub fn references<'t>(pod: &PodSpec<'t>) -> Vec<Reference<'t>> {
         items: None,
         optional: false,
     }));
+    let replaced = replaced_claims(root, pod);
+    found.retain(|reference| !replaced.contains(&reference.name.id()));
     found
 }
 
@@ -93,31 +93,7 @@ impl<'t> Reference<'t> {
     }
 }
 
-/// The references of the workload that was asked about last: one rule after the other asks about the same.
-pub(super) type Latest<'t> = Mutex<Option<(usize, Arc<[Reference<'t>]>)>>;
-
 impl<'s, 't> Graph<'s, 't> {
-    /// Everything that the pods of a workload name, in the order of [`references`].
-    #[must_use]
-    pub fn references(self, workload: Workload<'s, 't>) -> Arc<[Reference<'t>]> {
-        let mut latest = self
-            .index
-            .references
-            .lock()
-            .unwrap_or_else(PoisonError::into_inner);
-        if let Some((index, found)) = &*latest
-            && *index == workload.index
-        {
-            return found.clone();
-        }
-        let replaced = replaced_claims(workload);
-        let mut found = references(workload.pod);
-        found.retain(|reference| !replaced.contains(&reference.name.id()));
-        let found: Arc<[_]> = found.into();
-        *latest = Some((workload.index, found.clone()));
-        found
-    }
-
     /// From where a pod names an object to the object, if the set holds it.
     #[must_use]
     pub fn resolve(
@@ -202,8 +178,8 @@ fn reference<'t>(source: Node<'t>, name: &str, to: Referent) -> Option<Reference
 }
 
 /// The node IDs of the `claimName`s that have no effect: a claim template replaces the volume of the same name.
-fn replaced_claims(workload: Workload<'_, '_>) -> FxHashSet<u32> {
-    let Some(templates) = workload.object.root.at("/spec/volumeClaimTemplates") else {
+fn replaced_claims(root: Node, pod: &PodSpec) -> FxHashSet<u32> {
+    let Some(templates) = root.at("/spec/volumeClaimTemplates") else {
         return FxHashSet::default();
     };
     let names = templates
@@ -215,7 +191,7 @@ fn replaced_claims(workload: Workload<'_, '_>) -> FxHashSet<u32> {
             .get("name")
             .is_some_and(|name| names.contains(&*name.text()))
     };
-    let volumes = workload.pod.volumes().filter(is_replaced);
+    let volumes = pod.volumes().filter(is_replaced);
     volumes
         .filter_map(|volume| volume.at("/persistentVolumeClaim/claimName"))
         .map(Node::id)

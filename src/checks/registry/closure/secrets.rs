@@ -1,7 +1,7 @@
 //! Certificates and Secrets that a registry depends on.
 
 use super::{Need, Registries, Registry, title};
-use crate::manifest::graph::{Reference, Referent, references};
+use crate::manifest::graph::{Reference, Referent};
 use crate::manifest::{HopKind, Workload};
 use crate::rule::{Anchor, label_in};
 
@@ -49,7 +49,7 @@ pub(super) fn waits(registries: &Registries<'_, '_>, registry: &Registry<'_>) ->
         .iter()
         .filter_map(|&member| graph.workload(member));
     let mut named = members.flat_map(|member| {
-        let needed = references(member.pod).into_iter();
+        let needed = member.pod.references.iter().copied();
         let needed =
             needed.filter(|reference| reference.to == Referent::Secret && !reference.optional);
         needed

@@ -200,7 +200,7 @@ fn told<'s, 't>(graph: Graph<'s, 't>, workload: Workload<'s, 't>) -> Vec<End<'t>
             node,
         }));
     }
-    for reference in &*graph.references(workload) {
+    for reference in &workload.pod.references {
         if reference.to != Referent::ConfigMap {
             continue;
         }

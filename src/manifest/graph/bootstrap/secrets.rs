@@ -20,7 +20,7 @@ pub(super) fn find<'t>(bootstrap: &mut Bootstrap<'_, 't>) {
 /// What a pod does not start without.
 fn of_workload<'s, 't>(bootstrap: &mut Bootstrap<'s, 't>, workload: Workload<'s, 't>) {
     let namespace = workload.object.namespace.as_deref();
-    for reference in &*bootstrap.graph.references(workload) {
+    for reference in &workload.pod.references {
         if reference.to == Referent::Secret && !reference.optional {
             let name = End {
                 object: workload.index,

@@ -47,7 +47,7 @@ pub(super) fn configuration(notes: &Notes<'_, '_, '_>, map: &mut Map) {
     let operators = [WorkloadRole::SecretOperator, WorkloadRole::CertManager];
     let operators = operators.map(|role| only(notes, role));
     for workload in notes.set.workloads() {
-        for reference in notes.graph.references(workload).iter() {
+        for reference in workload.pod.references.iter() {
             let reason = match reference.to {
                 Referent::ConfigMap => Reason::Config,
                 Referent::Secret => Reason::Secret,
