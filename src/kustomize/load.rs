@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use super::builder::VALUE_WORK;
 use super::parse::Dialect;
-use super::{Builder, Data, Error, FILE_NAMES, Result, Value};
+use super::{Builder, Data, Error, FILE_NAMES, NOT_IN_GIT, Result, Value};
 use crate::span::{Location, OriginId, OriginRole, Span};
 
 impl Builder<'_> {
@@ -63,6 +63,9 @@ impl Builder<'_> {
             return Err(error.help("use a path relative to the kustomization"));
         }
         let reason = match join(directory, written) {
+            Some(path) if !is_remote(written) && self.files.is_created_locally(&path) => {
+                format!("`{written}` {NOT_IN_GIT}")
+            }
             Some(path) if !is_remote(written) || self.files.read(&path).is_ok() => {
                 return Ok(Some(path));
             }

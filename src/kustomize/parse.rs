@@ -308,7 +308,13 @@ impl Builder<'_> {
     /// Copies the origin of the first line of `span`. A value in that line wins over the template text around it.
     fn import_origin(&mut self, span: Span, rendered: &RenderedText) -> Option<OriginId> {
         let origins = &rendered.origins;
-        let span = span.first_line(&rendered.text);
+        // A string of several lines keeps them all if they were copied as one piece.
+        let is_one_piece = origins.range_at(span.start).contains(span);
+        let span = if is_one_piece {
+            span
+        } else {
+            span.first_line(&rendered.text)
+        };
         let is_value = |id| {
             origins
                 .chain(id)

@@ -6,7 +6,7 @@ use super::source_map::{MappedText, SourceMap};
 use super::{Input, Linter};
 use crate::finding::{Entry, Label, Outcome, Violation};
 use crate::fix;
-use crate::render::Diagnostic;
+use crate::render::{BUILD_FAILED, Diagnostic};
 use crate::rule::{RuleViolation, violation_at};
 use crate::value::placeholder;
 
@@ -14,10 +14,7 @@ use crate::value::placeholder;
 pub(super) fn violations(linter: &Linter<'_>, map: &SourceMap<'_>) -> Vec<RuleViolation> {
     let of_text = |text: &MappedText<'_>| {
         let rendering = text.rendering;
-        let error = rendering
-            .error
-            .iter()
-            .filter(|error| !is_gap(map, text, error));
+        let error = rendering.error.iter().filter(|error| !is_gap(text, error));
         error
             .chain(&rendering.warnings)
             .filter_map(|diagnostic| violation(linter, text, diagnostic))
@@ -53,20 +50,15 @@ pub(super) fn gaps(map: &SourceMap<'_>, inputs: &[Input]) -> Vec<Entry> {
     entries
 }
 
-/// Whether an error is about a path that is filled in or created before the project is built.
-fn is_gap(map: &SourceMap<'_>, text: &MappedText<'_>, error: &Diagnostic) -> bool {
+/// Whether an error is about a placeholder, which a script fills in before it runs kustomize.
+fn is_gap(text: &MappedText<'_>, error: &Diagnostic) -> bool {
     let written = text
         .written(text.locate(error.location))
         .trim_matches(['"', '\'']);
-    let path = written.rsplit('=').next().unwrap_or_default();
-    let is_placeholder = text.part.unit.owner.is_none() && placeholder::is_unknown(written);
-    !path.is_empty()
-        && !path.contains('\n')
-        && (is_placeholder
-            || map
-                .rendered
-                .project
-                .is_created_locally(text.rendering.path_of(error.location), path))
+    error.rule == BUILD_FAILED
+        && text.part.unit.owner.is_none()
+        && !written.contains('\n')
+        && placeholder::is_unknown(written)
 }
 
 fn violation(

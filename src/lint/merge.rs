@@ -12,8 +12,8 @@ use crate::render::BUILD_FAILED;
 /// The names of the renderings that use each file.
 pub(super) type Users = FxHashMap<Arc<str>, BTreeSet<Arc<str>>>;
 
-/// How many renderings a message names.
-const MAX_NAMED: usize = 2;
+/// If the names of the renderings are longer than this, a message has only the first.
+const MAX_NAMES_LENGTH: usize = 50;
 
 /// Keeps one finding for each cause. If only some users of its file have it, its message names them.
 ///
@@ -57,15 +57,13 @@ pub(super) fn merge_rendered(findings: &mut Vec<Finding>, users: &Users) {
                 continue;
             }
             finding.only_in = names.into_iter().collect();
-            let (named, others) = finding
-                .only_in
-                .split_at(MAX_NAMED.min(finding.only_in.len()));
-            let more = if others.is_empty() {
-                String::new()
-            } else {
-                format!(" and {} more", others.len())
+            let names = finding.only_in.join(", ");
+            finding.message += &match &finding.only_in[..] {
+                [first, _, more @ ..] if names.len() > MAX_NAMES_LENGTH => {
+                    format!(" (in {first} and {} more)", more.len() + 1)
+                }
+                _ => format!(" (in {names})"),
             };
-            finding.message += &format!(" (in {}{more})", named.join(", "));
         }
         findings.push(finding);
     }

@@ -14,7 +14,7 @@ use super::object_index::ObjectIndex;
 use super::rendered::Rendered;
 use super::source_map::SourceMap;
 use super::{Input, Linter, PlaceOf, SetResult, coverage, diagnostics, directives};
-use crate::finding::{FileSetInfo, Outcome};
+use crate::finding::{Confidence, FileSetInfo, Outcome};
 use crate::manifest::{
     ChartValues, ComponentViews, Object, ObjectSet, ValuesFiles, is_named_cluster_scoped,
     is_template, name_charts, objects,
@@ -137,6 +137,12 @@ pub(super) fn lint(
         });
         if !linter.says_all() {
             found = without_general(linter.rules, found);
+        }
+        if has_unapplied_changes(file_set, inputs) {
+            let of_objects = found.iter_mut().filter(|(rule, found)| {
+                found.object.is_some() && *linter.rules[*rule].group != *"secrets"
+            });
+            of_objects.for_each(|(_, found)| found.confidence = Confidence::Possible);
         }
         conclude(&builder, set, found, &mut outcome);
         not_judged.extend(set.not_judged());
@@ -294,6 +300,27 @@ fn object_set<'t>(file_set: &FileSet, inputs: &'t [Input], trees: &'t [Tree]) ->
     name_namespaces(&mut set);
     name_charts(&mut set.objects);
     set
+}
+
+/// Whether the set is a failed build that would have changed its files. Their findings are then uncertain.
+fn has_unapplied_changes(file_set: &FileSet, inputs: &[Input]) -> bool {
+    let kustomizations = inputs
+        .iter()
+        .filter(|input| input.kind == SourceKind::Kustomization);
+    let mut lines =
+        kustomizations.flat_map(|input| input.text.as_deref().unwrap_or_default().lines());
+    let is_change = |line: &str| {
+        [
+            "patches",
+            "images",
+            "replicas",
+            "replacements",
+            "transformers",
+        ]
+        .iter()
+        .any(|field| line.starts_with(field))
+    };
+    file_set.grouped_by == GroupedBy::Unbuilt && !file_set.parts.is_empty() && lines.any(is_change)
 }
 
 /// What is written in the files of these kinds, which the set itself has only in rendered form.

@@ -113,6 +113,10 @@ impl Recorder<'_> {
 }
 
 impl ProjectFiles for Recorder<'_> {
+    fn is_created_locally(&self, path: &str) -> bool {
+        self.read(path).is_err() && self.files.is_created_locally(path)
+    }
+
     fn read(&self, path: &str) -> Result<Arc<[u8]>, ReadError> {
         let bytes = self.files.read(path);
         lock(&self.accesses)

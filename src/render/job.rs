@@ -149,7 +149,7 @@ impl<'a> Job<'a> {
             entry.value.is_null() || matches!(&*entry.key, "apiVersion" | "kind")
         };
         if !self.settings.is_exact
-            && kustomization.is_map()
+            && (kustomization.is_map() || kustomization.is_null())
             && kustomization.entries().iter().all(is_blank)
         {
             return Ok(Vec::new());
@@ -162,7 +162,7 @@ impl<'a> Job<'a> {
         if self.renderer.is_exhausted() {
             return Err(Stop::Gap(
                 anchor,
-                "not rendered: the project produces too many objects".into(),
+                "not rendered: the project takes too much memory or time".into(),
             ));
         }
         Ok(())
@@ -203,6 +203,11 @@ impl<'a> Job<'a> {
                 error.help,
             ));
         }
+        rendering.is_partial |= rendering
+            .output
+            .gaps
+            .iter()
+            .any(|gap| gap.reason.ends_with(kustomize::NOT_IN_GIT));
         let notes = build.notes.into_iter();
         rendering.warnings.extend(
             notes.map(|note| Diagnostic::new(note.rule, note.location, note.message, note.help)),

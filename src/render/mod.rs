@@ -18,6 +18,7 @@ mod walk;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
+use std::time::Instant;
 
 use serde::Deserialize;
 
@@ -38,6 +39,9 @@ pub const BUILD_FAILED: &str = "build-failed";
 
 /// The most text that one run renders, in bytes. Objects that refer to each other can multiply a small project.
 const MAX_OUTPUT: usize = 256 << 20;
+
+/// The most seconds that one run spends on slow renderings. Only whole seconds count, so ordinary ones cost nothing.
+const MAX_SECONDS: usize = 120;
 
 /// The objects of one kustomization, release or application. The source of each location is an index into `output.files`.
 #[derive(Debug, Default)]
@@ -131,6 +135,7 @@ pub struct Renderer<'a> {
     cache: &'a RenderCache,
     /// Bytes rendered so far.
     output: AtomicUsize,
+    seconds: AtomicUsize,
 }
 
 impl<'a> Renderer<'a> {
@@ -145,6 +150,7 @@ impl<'a> Renderer<'a> {
             settings,
             cache,
             output: AtomicUsize::new(0),
+            seconds: AtomicUsize::new(0),
         }
     }
 
@@ -195,7 +201,10 @@ impl<'a> Renderer<'a> {
             .cache
             .renderings
             .get((key, self.settings), self.files, |files| {
+                let start = Instant::now();
                 let mut rendering = render(files);
+                self.seconds
+                    .fetch_add(start.elapsed().as_secs() as usize, Ordering::Relaxed);
                 // Origins also point into the files of the objects that asked for the rendering.
                 let inputs = rendering
                     .output
@@ -213,6 +222,7 @@ impl<'a> Renderer<'a> {
 
     fn is_exhausted(&self) -> bool {
         self.output.load(Ordering::Relaxed) > MAX_OUTPUT
+            || self.seconds.load(Ordering::Relaxed) > MAX_SECONDS
     }
 }
 

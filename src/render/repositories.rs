@@ -177,7 +177,11 @@ pub(super) fn used_paths(resource: &Resource, source: Option<&Resource>) -> Vec<
                 .all(|name| is_default_branch(&name.text()))
     };
     vec![UsedPath {
-        repository: format!("{} {}", reference.kind, reference.name),
+        repository: match &*reference.kind {
+            // An ArtifactGenerator splits one repository into many of these.
+            "ExternalArtifact" => reference.kind.clone(),
+            kind => format!("{kind} {}", reference.name),
+        },
         path: paths::below("", paths::fixed_prefix(&path)),
         url: git.map(|git| normalize(&git.text("/spec/url"))),
         is_default_branch: reference.kind == "GitRepository" && git.is_none_or(is_plain),

@@ -162,14 +162,6 @@ impl Project {
         })
     }
 
-    /// Whether a missing file is one that Git ignores, such as `.env`. `path` is relative to the file `referrer`.
-    #[must_use]
-    pub fn is_created_locally(&self, referrer: &str, path: &str) -> bool {
-        let full = super::path::lexical(&self.root.join(referrer).with_file_name(path));
-        self.path_of(&full)
-            .is_some_and(|path| !self.files.is_there(&full) && self.is_ignored(&path))
-    }
-
     /// The URLs of the Git remotes, each with the directory of its clone.
     #[must_use]
     pub fn remotes(&self) -> Vec<(String, String)> {
@@ -256,6 +248,10 @@ impl Project {
 }
 
 impl ProjectFiles for Project {
+    fn is_created_locally(&self, path: &str) -> bool {
+        self.read(path).is_err() && self.list(path).is_none() && self.is_ignored(path)
+    }
+
     fn read(&self, path: &str) -> Result<Arc<[u8]>, ReadError> {
         let read = |files: &Files| Ok(files.read_bytes(&self.resolve(files, path)?)?.into());
         self.contents.get(path, || match read(&self.files) {

@@ -364,3 +364,34 @@ fn a_cluster_that_deploys_itself_passes_its_variables_to_its_children() {
         .says("3 objects")
         .keeps_quiet_about("image-tag-mutable");
 }
+
+#[test]
+fn a_broken_overlay_does_not_expose_what_it_would_replace() {
+    let overlay = PINNED.1.replace("../base", "../base, gone.yaml");
+    check(&[BASE, ("base/web.yaml", WEB), (PINNED.0, &overlay)], ".")
+        .says("build-failed")
+        .keeps_quiet_about("image-tag-mutable");
+}
+
+#[test]
+fn an_ignored_env_file_does_not_stop_the_build() {
+    let overlay = format!(
+        "{}secretGenerator: [{{name: db, envs: [.env]}}]\n",
+        PINNED.1
+    );
+    let web = format!(
+        "{WEB}          env: [{{name: A, valueFrom: {{secretKeyRef: {{name: db, key: A}}}}}}]\n"
+    );
+    let files = [
+        BASE,
+        ("base/web.yaml", &web),
+        (PINNED.0, &overlay),
+        (".gitignore", ".env\n"),
+        (".git/HEAD", ""),
+    ];
+    check(&files, ".")
+        .exits(0)
+        .says("Git ignores it")
+        .says("cpu-request-missing")
+        .keeps_quiet_about("web.yaml:13");
+}

@@ -701,3 +701,26 @@ fn the_input_of_a_generator_counts_as_a_change() {
     repository.write(&[("web.env", "A=1\nA=2\n")]);
     repository.hook().exits(1).says("web.env:2:");
 }
+
+#[test]
+fn a_changed_helper_leads_to_the_releases_of_its_chart() {
+    let release = "apiVersion: helm.toolkit.fluxcd.io/v2\nkind: HelmRelease\nmetadata: {name: web}\nspec:\n  chart: {spec: {chart: ./web, sourceRef: {kind: GitRepository, name: shop}}}\n";
+    let template = crate::rendering::WEB.replace("latest", "{{ include \"tag\" . }}");
+    let repository = Repository::of(&[
+        ("release.yaml", release),
+        (
+            "web/Chart.yaml",
+            "apiVersion: v2\nname: web\nversion: 1.0.0\n",
+        ),
+        ("web/templates/web.yaml", &template),
+        (
+            "web/templates/_tag.tpl",
+            "{{ define \"tag\" }}1.0.0{{ end }}",
+        ),
+    ]);
+    repository.edit("web/templates/_tag.tpl", "1.0.0", "latest");
+    repository
+        .hook()
+        .says("image-tag-mutable")
+        .keeps_quiet_about("cpu-request-missing");
+}

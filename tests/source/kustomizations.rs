@@ -122,23 +122,20 @@ fn a_file_named_patch_is_a_patch_unless_it_is_a_resource() {
 }
 
 #[test]
-fn one_entry_per_root_kustomization() {
+fn generator_inputs_are_skipped() {
     let disk = disk();
-    let data = "is the content of a ConfigMap or Secret that kustomize generates";
-    let build = "kustomization: its files are linted as they are, without what it changes; build it: `kustomize build @/prod | seaworthy check -`";
-    let expected = [
-        ("prod", Outcome::NotUnderstood, build),
-        ("prod/app.yaml", Outcome::Nothing, data),
-        ("prod/boards/main.json", Outcome::Nothing, data),
-    ];
-    let expected =
-        expected.map(|(path, outcome, reason)| (path.to_owned(), outcome, reason.to_owned()));
-    assert_eq!(disk.skipped(&disk.discover()), expected);
-    let (path, _, reason) = disk
-        .skipped(&disk.discover_at(&["monitoring"], &[]))
-        .remove(0);
-    assert_eq!(path, "monitoring");
-    assert!(reason.starts_with("kustomize component: "), "{reason}");
+    let skipped = disk.skipped(&disk.discover());
+    let skipped: Vec<_> = skipped
+        .iter()
+        .map(|(path, outcome, _)| (&**path, *outcome))
+        .collect();
+    assert_eq!(
+        skipped,
+        [
+            ("prod/app.yaml", Outcome::Nothing),
+            ("prod/boards/main.json", Outcome::Nothing)
+        ]
+    );
 }
 
 #[test]
@@ -163,37 +160,6 @@ fn a_patch_that_is_named_is_recognised_by_the_kustomization_above_it() {
     let stdin = discover(&["-".into()], &Excludes::default(), Some(&buffer)).unwrap();
     assert_eq!(stdin.sources[0].kind, SourceKind::Patch);
     assert!(stdin.sources[0].is_stdin());
-}
-
-#[test]
-fn a_mere_list_of_files_needs_no_build() {
-    let disk = Disk::new(&["base/a.yaml", "patched/patch.yaml"]);
-    let entries = |kustomization: &str| {
-        disk.write("top/kustomization.yaml", kustomization);
-        disk.skipped(&disk.discover())
-            .into_iter()
-            .map(|(path, ..)| path)
-            .collect::<Vec<_>>()
-    };
-    disk.write(
-        "base/kustomization.yaml",
-        "namespace: shop\nresources: [a.yaml]\nimages: []\n",
-    );
-    assert!(entries("resources: [../base]\nlabels: [{pairs: {app: web}}]\n").is_empty());
-    assert_eq!(
-        entries("resources: [../base]\nimages: [{name: web, newTag: 1.2.3}]\n"),
-        ["top"]
-    );
-    assert_eq!(
-        entries("resources: [https://example.com/a.yaml]\n"),
-        ["top"]
-    );
-    disk.write(
-        "patched/kustomization.yaml",
-        "resources: [../base]\npatches: [{path: patch.yaml}]\n",
-    );
-    assert_eq!(entries("resources: [../patched]\n"), ["top"]);
-    assert_eq!(entries("resources: [../base, ../top]\n"), ["patched"]);
 }
 
 #[test]

@@ -26,7 +26,7 @@ pub(crate) fn check(context: &SetContext) {
             continue;
         }
         // Several kustomizations or releases often share an object on purpose, such as their Namespace.
-        let is_shared = context.is_rendered(&context.objects[index])
+        let is_shared = (context.is_unbuilt || !context.rendered.is_empty())
             && context.objects[*earlier].source != context.objects[index].source;
         if !is_shared {
             violation(context, *earlier, index);

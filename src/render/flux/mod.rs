@@ -43,6 +43,7 @@ pub(super) fn kustomization(
     }
     job.rendering.directory = Some(directory.clone());
     let mut kustomization = match job.builder.read_kustomization(&directory)? {
+        Some(written) if written.is_null() => Value::map(written.origin),
         Some(written) => written,
         None => generate(job, &directory, path),
     };
