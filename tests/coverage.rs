@@ -94,9 +94,9 @@ fn the_page_matches_the_rules() {
 
 fn page(peers: &BTreeMap<String, Peer>, answers: &BTreeMap<String, Answers>) -> String {
     let mut page = "# Checks of other linters\n\n\
-        Which rule answers which check, and why the others have none. `seaworthy explain` takes these ids, too; \
-        `--profile` with the name of a linter runs the rules that answer the default checks of it. \
-        Where the answers are not the same is in [differences](differences.md).\n\n\
+        This page lists the rule for each check of another linter, or the reason why there is none. `seaworthy explain` also accepts these IDs. \
+        `--profile` with the name of a linter runs the rules for its default checks. \
+        For results that differ, see [differences](differences.md).\n\n\
         | | checks | answered |\n|---|--:|--:|\n"
         .to_owned();
     for (key, peer) in peers {

@@ -24,7 +24,7 @@ server: warns
 cases:
   seccomp: {}
   apparmor: {}
-  ingress-class: {}
+  ingress-class: { severity: info }
   storage-class: {}
   node-label: {}
   critical-pod: {}
@@ -39,7 +39,7 @@ examples:
         name: web
         annotations:
           kubernetes.io/ingress.class: nginx
-      #   ^^^^^^^^^^^^^^^^^^^^^^^^^^^ `kubernetes.io/ingress.class` is deprecated since Kubernetes 1.18
+      #   ^^^^^^^^^^^^^^^^^^^^^^^^^^^ info: `kubernetes.io/ingress.class` is deprecated since Kubernetes 1.18
       spec:
         defaultBackend: { service: { name: web, port: { number: 80 } } }
       ---

@@ -12,6 +12,9 @@ docs: |
 
   - `bare-pod` (opt-in): the pod has no controller.
   - `service-unknown` (opt-in): the namespace's Services are not in the checked files.
+
+  The finding is `info` for a single replica that stops before its replacement starts, because no other pod could take
+  the requests.
 links:
   - https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#container-probes
   - https://kubernetes.io/docs/tasks/configure-pod-container/configure-liveness-readiness-startup-probes/
@@ -78,7 +81,7 @@ examples:
           spec:
             containers:
               - name: db
-            #   ^^^^ container `db` serves Service `db-0` but has no readiness probe
+            #   ^^^^ info: container `db` serves Service `db-0` but has no readiness probe
                 image: registry.example/db:1
                 ports: [{containerPort: 5432}]
                 livenessProbe: {tcpSocket: {port: 5432}}

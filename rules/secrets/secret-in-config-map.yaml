@@ -22,6 +22,7 @@ peers:
   trivy: [KSV-0109]
   kubescape: [C-0012]
 
+topic: plain-text-secret
 target: object
 kinds: [core/ConfigMap]
 help: |

@@ -26,6 +26,7 @@ peers:
   kubescape: [C-0012, C-0259]
   monokle: [KBP111]
 
+topic: plain-text-secret
 target: container
 unless: [helm-test]
 help: |

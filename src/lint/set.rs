@@ -364,8 +364,10 @@ fn describe_renderings(set: &mut ObjectSet<'_>, map: &SourceMap<'_>) {
     for text in &map.texts {
         let (rendering, owner) = (text.rendering, text.part.unit.owner.as_ref());
         set.rendered.push(text.source);
-        set.partial
-            .extend(rendering.is_partial.then_some(text.source));
+        set.partial.extend(
+            (rendering.is_partial || owner.is_none() && is_shared_base(&text.part.file))
+                .then_some(text.source),
+        );
         // Rules know which namespace a release can fill, so a missing chart does not hide what is absent elsewhere.
         let is_release = owner.is_some_and(|owner| {
             &*owner.kind == "HelmRelease" || !rendering.remote_charts.is_empty()
@@ -480,4 +482,11 @@ fn without_general(rules: &[Rule], found: Vec<RuleViolation>) -> Vec<RuleViolati
     let mut kept = found;
     kept.retain(|_| !quiet.next().unwrap_or(false));
     kept
+}
+
+/// Whether a kustomization is one of a collection of bases, such as `apps/base/web`. If nothing includes it, the patches that
+/// complete it are unknown.
+fn is_shared_base(kustomization: &str) -> bool {
+    let mut parents = kustomization.rsplit('/').skip(2);
+    parents.any(|name| matches!(name, "base" | "bases" | "components" | "templates"))
 }

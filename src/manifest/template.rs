@@ -18,7 +18,7 @@ pub fn is_template(document: &Document<'_>) -> bool {
     [line, last]
         .into_iter()
         .flatten()
-        .any(placeholder::is_action)
+        .any(|line| placeholder::is_action(line) || has_quote_in_action(line))
 }
 
 /// Whether the first error of a document is a variable that Flux puts in before Helm reads the values: `[web.${DOMAIN}:80]`, where a mapping seems
@@ -32,4 +32,12 @@ pub fn is_for_substitution(document: &Document<'_>) -> bool {
         .map_or(0, |error| error.span.start as usize);
     let (before, rest) = text.split_at_checked(at).unwrap_or_default();
     before.ends_with('$') && rest.starts_with('{') && !text.contains("apiVersion")
+}
+
+/// The inner quotes of `"{{ .name | default "web" }}"` end the YAML string.
+fn has_quote_in_action(line: &str) -> bool {
+    let action = line
+        .split_once("{{")
+        .and_then(|(_, rest)| rest.split_once("}}"));
+    action.is_some_and(|(inner, _)| inner.contains(['"', '\'']))
 }

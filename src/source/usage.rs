@@ -182,6 +182,9 @@ impl FilePurpose {
             .any(|word| folder.contains(word));
         self.is_tried |= is_hidden && !is_hidden_deploy
             || is_in(folder, &TRIED)
+            || has(&["testing"])
+            || has(&["local"]) && has(&["cluster", "clusters", "dev", "k8s", "kubernetes"])
+            || folder.ends_with(".template")
             || has(&SAMPLES) && !is_app
             || ["examples", "samples"].into_iter().any(is_samples);
         // Where programs in Go keep their code, and the templates that they fill in.
@@ -198,7 +201,7 @@ impl FilePurpose {
             ProblemKind::Disclosure => false,
         };
         let is_mild = self.is_kept
-            || self.is_vendored && concern == ProblemKind::Fitness && severity < Severity::Error
+            || self.is_vendored && concern != ProblemKind::Disclosure && severity < Severity::Error
             || self.is_superseded && concern != ProblemKind::Disclosure
             || self.is_filled_in && concern == ProblemKind::Syntax
             || self.is_tried && is_mild_trial;

@@ -253,3 +253,33 @@ fn a_format_name_is_not_treated_as_a_file() {
         .exits(2)
         .complains("`markdown` is a format");
 }
+
+#[test]
+fn a_long_list_starts_with_errors_and_shows_copies_once() {
+    let pod = |name: &str, host_pid: bool| {
+        format!(
+            "---\napiVersion: v1\nkind: Pod\nmetadata: {{name: {name}}}\nspec: {{hostPID: {host_pid}, containers: [{{name: web, image: nginx}}]}}\n"
+        )
+    };
+    let pods = ["a", "b", "c", "d", "e", "f"]
+        .map(|name| pod(name, false))
+        .concat();
+    let project = crate::folder(&[
+        ("a.yaml", &pods),
+        ("b.yaml", &pods),
+        ("z.yaml", &pod("z", true)),
+    ]);
+    let check = || {
+        seaworthy()
+            .inside(project.path())
+            .check(["--select", "host-pid,image-tag-mutable"])
+    };
+    let ran = check().run();
+    assert!(
+        ran.stdout.starts_with("z.yaml:5:17: error"),
+        "{}",
+        ran.stdout
+    );
+    ran.says("(same in b.yaml:5)").says("1 error, 7 warnings");
+    check().args(["--all"]).run().says("1 error, 13 warnings");
+}

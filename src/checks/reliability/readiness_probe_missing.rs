@@ -31,6 +31,7 @@ pub(crate) fn check(context: &ContainerContext) {
         context
             .report(mark, message)
             .case(is_bare.then_some("bare-pod"))
+            .info_if(is_only_pod(context))
             .labels([label]);
     } else if !says_itself(container) && !has_services(context, context.workload) {
         let message = format!("container `{name}` has no readiness probe");
@@ -137,4 +138,15 @@ fn is_for_metrics(port: Node<'_>) -> bool {
     ]
     .iter()
     .any(|word| name.contains(word))
+}
+
+/// Whether no second pod ever runs, not even in a rollout. Requests then fail during a start with or without a probe.
+fn is_only_pod(context: &ContainerContext) -> bool {
+    let root = context.object.root;
+    let stops_first =
+        context.object.kind == "StatefulSet" || root.has_text("/spec/strategy/type", "Recreate");
+    stops_first
+        && root
+            .at("/spec/replicas")
+            .is_none_or(|count| matches!(count.as_i64(), Some(0 | 1)))
 }

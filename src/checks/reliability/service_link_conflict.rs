@@ -86,7 +86,12 @@ pub(crate) fn check(context: &WorkloadContext) {
     if links.is_some_and(|links| links.as_bool() != Some(true)) {
         return;
     }
-    for container in context.pod.containers() {
+    // With its own command, a container runs a client or unsets the variable.
+    for container in context
+        .pod
+        .containers()
+        .filter(|container| container.node.get("command").is_none())
+    {
         for (reader, image) in readers(container) {
             judge(context, container, reader, image);
         }

@@ -16,6 +16,11 @@ pub(crate) fn check(context: &ObjectContext) {
             "{} never runs because `spec.schedule` matches no date",
             context.object
         );
-        context.report(schedule, message).case("never-fires");
+        // February 31 is a common way to define a job that is only started by hand.
+        let is_intended = schedule.text().contains(" 31 2 ");
+        context
+            .report(schedule, message)
+            .case("never-fires")
+            .info_if(is_intended);
     }
 }

@@ -40,6 +40,11 @@ pub(crate) fn check(context: &SetContext) {
             context.report(at(error.span), message).case(case);
             continue;
         }
+        let message = if is_template(document) {
+            "unquoted template is not valid YAML"
+        } else {
+            &*error.message
+        };
         let opened = error
             .opened
             .filter(|opened| opened.start != error.span.start);
@@ -48,7 +53,7 @@ pub(crate) fn check(context: &SetContext) {
             message: "opened here".to_owned(),
         });
         context
-            .report(at(error.span), error.message.clone())
+            .report(at(error.span), message)
             .help(error.hint.as_deref().map(str::to_owned))
             .labels(opened);
     }

@@ -44,6 +44,10 @@ const REFERENCES: &[&str] = &[
     "aws-sm:",
     "awssm:",
     "env:",
+    "ext:",
+    "os.environ",
+    "pullsecret:",
+    "secret:",
     "file:",
     "gcpsm:",
     "keyring:",
@@ -136,6 +140,7 @@ pub(super) fn may_say_where(name: &str, text: &str) -> bool {
             .all(|byte| is_part(byte) || matches!(byte, b'-' | b'.'))
     };
     names::may_name_an_object(name) && is_all(|byte| byte.is_ascii_lowercase())
+        || name == "accessKey" && is_all(|byte| byte.is_ascii_lowercase())
         || names::may_name_a_key(name) && is_all(|byte| byte.is_ascii_alphabetic())
 }
 
