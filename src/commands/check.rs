@@ -115,15 +115,15 @@ fn renew(
         .and_then(|mut out| out.write_all(baseline.to_string().as_bytes()))
         .map_err(|error| fail(cannot_write(file, &error)))?;
     let shown = source::shown(file);
-    let count = baseline.count();
+    let count = report::counted(baseline.count(), "finding");
     let standing = configuration.standing_baseline(options);
     if standing.is_some_and(|standing| resolved(&standing) == resolved(file)) {
         terminal::say(format_args!(
-            "wrote {count} findings to `{shown}`; commit it, and later runs report only new findings"
+            "wrote {count} to `{shown}`; commit it, and later runs report only new findings"
         ));
     } else {
         terminal::say(format_args!(
-            "wrote {count} findings to `{shown}`; to use it, set `baseline: {shown}` in seaworthy.yaml or pass `--baseline {shown}`"
+            "wrote {count} to `{shown}`; to use it, set `baseline: {shown}` in seaworthy.yaml or pass `--baseline {shown}`"
         ));
     }
     Ok(CLEAN)

@@ -8,7 +8,7 @@ use super::{CLEAN, Error, fail, import, terminal};
 use crate::config::Policy;
 use crate::finding::{Coverage, Entry, Outcome};
 use crate::lint::Linter;
-use crate::report::schema_comment;
+use crate::report::{counted, schema_comment};
 use crate::source::{self, Discovery, Excludes, shown};
 
 /// Names of folders that hold what other people wrote.
@@ -96,7 +96,11 @@ impl Found {
     /// Says what was found, and what to do next.
     fn tell(&self) {
         let Self { objects, files, .. } = self;
-        terminal::say(format_args!("found {objects} objects in {files} files"));
+        terminal::say(format_args!(
+            "found {} in {}",
+            counted(*objects, "object"),
+            counted(*files, "file")
+        ));
         for alike in self.not_understood.values() {
             let Some(first) = alike.first() else { continue };
             let more = match alike.len() - 1 {

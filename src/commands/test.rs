@@ -8,6 +8,7 @@ use super::rulebook::{clashes, configuration, own_rule, own_rules};
 use super::{CLEAN, Error, FOUND, fail, print_text};
 use crate::config::{ConfigError, RuleSource};
 use crate::lint::run_example;
+use crate::report::counted;
 use crate::rule::{OwnRule, Rule};
 use crate::source::yaml_files;
 
@@ -92,12 +93,5 @@ fn try_rule(own: &OwnRule, rule: &Rule, out: &mut String, tally: &mut Tally) {
                 let _ = writeln!(out, "{path}:{line}: {kind} example {n} failed\n{why}");
             }
         }
-    }
-}
-
-fn counted(count: usize, noun: &str) -> String {
-    match count {
-        1 => format!("1 {noun}"),
-        _ => format!("{count} {noun}s"),
     }
 }

@@ -33,6 +33,7 @@ pub(super) struct FindingBuilder<'a, 'r> {
     texts: Vec<Text<'a>>,
     fixes: FixResolver<'a>,
     marks: RefCell<Vec<TrackedDirective>>,
+    directive_index: suppress::DirectiveIndex,
     /// Words of the configuration that have silenced something.
     accepting: RefCell<Vec<Used>>,
     /// By text and node of the object: its findings share its name.
@@ -81,12 +82,14 @@ impl<'a, 'r> FindingBuilder<'a, 'r> {
                 let texts: Vec<_> = texts.map(Option::unwrap_or_default).zip(trees).collect();
                 suppress::marks(set, &texts, linter.compat)
             });
+        let marks: Vec<_> = marks.collect();
         Self {
             linter,
+            directive_index: suppress::DirectiveIndex::new(&marks),
             governed,
             fixes: FixResolver::new(inputs, set, governed.map),
             texts: inputs.iter().map(text).collect(),
-            marks: RefCell::new(marks.map(TrackedDirective::new).collect()),
+            marks: RefCell::new(marks.into_iter().map(TrackedDirective::new).collect()),
             accepting: RefCell::default(),
             names: RefCell::default(),
             common: RefCell::default(),
@@ -241,14 +244,15 @@ impl<'a, 'r> FindingBuilder<'a, 'r> {
         let mut marks = self.marks.borrow_mut();
         let mut first = None;
         // Every mark that silences it has its use: no other is called useless.
-        for judged in marks.iter_mut() {
+        for near in self.directive_index.near(covered) {
+            let judged = &mut marks[near];
             let is_silenced =
                 judged.silences(&linter.rules[index], violation, covered, linter.today);
             if is_silenced && first.is_none() {
-                first = Some(&judged.mark);
+                first = Some(near);
             }
         }
-        let by_mark = first.map(|mark| Suppression {
+        let by_mark = first.map(|near| &marks[near].mark).map(|mark| Suppression {
             place: self.place(mark.location),
             reason: mark.reason.clone(),
             peer: mark.peer,

@@ -34,6 +34,7 @@ use std::{collections::BTreeMap, fmt, io, str::FromStr};
 use serde::Serialize;
 
 pub(crate) use self::ending::counted;
+pub(crate) use self::ending::counted;
 pub(crate) use self::log_safe::LogSafe;
 use self::topic::Topic;
 use crate::finding::{Confidence, Finding, Problem, Report, Severity};

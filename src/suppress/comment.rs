@@ -153,17 +153,23 @@ impl Comment<'_> {
 
 /// The object that a comment stands in, before or, at the end of its document, behind.
 fn object_around(set: &ObjectSet<'_>, source: SourceId, text: &str, comment: Span) -> Option<Span> {
-    let objects = set.objects.iter().filter(|object| object.source == source);
-    let spans = objects.map(|object| object.root.span());
-    let (before, after): (Vec<_>, Vec<_>) = spans.partition(|span| span.end <= comment.start);
-    let next = after.first().copied();
+    let after = set.objects.partition_point(|object| {
+        (object.source, object.root.span().end) <= (source, comment.start)
+    });
+    let span_of = |index: usize| {
+        set.objects
+            .get(index)
+            .filter(|object| object.source == source)
+            .map(|object| object.root.span())
+    };
+    let (before, next) = (after.checked_sub(1).and_then(span_of), span_of(after));
     // What stands above `---` belongs to the document before, if there is one.
     let reaches_next = |next: &Span| {
         let between = text.get(comment.end as usize..next.start as usize);
         let mut lines = between.unwrap_or_default().lines().map(str::trim);
-        before.is_empty() || lines.all(|line| !line.starts_with("---"))
+        before.is_none() || lines.all(|line| !line.starts_with("---"))
     };
-    next.filter(reaches_next).or(before.last().copied())
+    next.filter(reaches_next).or(before)
 }
 
 /// The bytes of the line it speaks of: its own, or the first one below it that is no comment.

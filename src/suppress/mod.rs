@@ -2,6 +2,7 @@
 
 mod annotation;
 mod comment;
+mod index;
 mod wording;
 
 use crate::finding::Violation;
@@ -10,6 +11,8 @@ use crate::rule::{Rule, has_peer_id};
 use crate::span::{Location, SourceId, Span};
 use crate::value::Date;
 use crate::yaml::Tree;
+
+pub use index::DirectiveIndex;
 
 /// A comment or annotation that silences findings.
 #[derive(Clone, Debug)]

@@ -125,7 +125,7 @@ fn checkov() {
     ran.complains(".checkov.yaml:1: seaworthy does not check `terraform`")
         .complains(".checkov.yaml:4: `CKV_AWS_20` is not about manifests")
         .complains(".checkov.yaml:5: no rule matches the checkov check `CKV_K8S_9999`")
-        .complains(".checkov.yaml:6: `a|b` is no glob")
+        .complains(".checkov.yaml:6: cannot convert `a|b`")
         .complains(".checkov.yaml:8: `HIGH` is a severity of checkov's platform")
         .complains(".checkov.yaml:10: `quiet`");
     let only = import(&[("x.yaml", "check: CKV_K8S_16,CKV_K8S_17\n")], &["x.yaml"]);
@@ -349,7 +349,13 @@ fn several_files_are_merged_and_nothing_is_overwritten() {
         .complains("created `seaworthy.yaml`");
     let written = fs::read_to_string(disk.path().join("seaworthy.yaml")).unwrap();
     assert_eq!(written, ran.stdout);
-    seaworthy().inside(disk.path()).check([]).run().exits(0);
+    // Trivy fails an object without a namespace.
+    seaworthy()
+        .inside(disk.path())
+        .check([])
+        .run()
+        .exits(1)
+        .says("error namespace-default");
     import(&["--write"])
         .exits(2)
         .complains("`seaworthy.yaml` already exists; remove it first to create a new one");

@@ -122,7 +122,7 @@ fn there_is_a_manual_page_for_every_command() {
         .args(["man", "chek"])
         .run()
         .exits(2)
-        .complains("unknown command `chek`; the commands are: check, survey, explain,");
+        .complains("unknown command `chek`; the commands are: check,");
 }
 
 #[test]

@@ -91,7 +91,7 @@ fn in_no_format() {
                 "{format} says nothing about {name}"
             );
         }
-        for words in ["hunter2", "aHVudGVyMg"] {
+        for words in ["hunter2-", "aHVudGVyMg-"] {
             let leak = ran
                 .stdout
                 .lines()

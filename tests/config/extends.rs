@@ -225,10 +225,7 @@ fn an_error_in_a_parent_is_located_there() {
         ),
     ]);
     let said = shown_error(&read.apply(&mut files()).unwrap_err()).join("\n");
-    assert!(
-        said.starts_with("1:10-22 `host-netwrok` is no rule"),
-        "{said}"
-    );
+    assert!(said.starts_with("1:10-22 unknown rule"), "{said}");
 }
 
 #[test]

@@ -25,8 +25,8 @@ fn an_unknown_key() {
     );
     one(
         "select: [all]\nwéb🚢: 1\n",
-        "2:1-5 unknown key `wéb🚢` in the configuration | the keys are `extends`, `profile`, `select`, `ignore`, `rules`, `overrides`, \
-         `custom-rules`, `registries`, `exclude`, `fail-on`, `baseline`, `kubernetes`, `clusters`, `external` and `roles`",
+        "2:1-5 unknown key `wéb🚢` in the configuration | the keys are `extends`, `profile`, `select`, `ignore`, `enforce`, `rules`, `overrides`, \
+         `custom-rules`, `registries`, `exclude`, `fail-on`, `fail-on-gaps`, `baseline`, `kubernetes`, `clusters`, `external` and `roles`",
     );
     one(
         "fail_on: error\n",
@@ -124,7 +124,7 @@ fn an_incomplete_override() {
     );
     one(
         "overrides:\n  - kind: Pod\n    ignore: [{rules: [a], reason: b, until: soon}]\n",
-        "3:45-49 `soon` is no date such as `2030-12-31`",
+        "3:45-49 `soon` is not a date such as `2030-12-31`",
     );
     one(
         "overrides:\n  - kind: Pod\n    ignore: [{rules: [a], reason: b, until: 2030-02-30}]\n",
