@@ -1,4 +1,4 @@
-//! Every flag, turned into plain options. The only module that names clap.
+//! Parses the command line into plain options. This is the only module that uses clap.
 
 mod check;
 mod render;
@@ -18,20 +18,20 @@ use crate::schema::Location;
 use crate::survey;
 use check::{AFTER_CHECK, Check, Color, versions};
 
-/// What the command line asks for.
+/// A parsed command line.
 #[derive(Clone, Debug)]
 pub enum Request {
-    /// Lint.
+    /// Check manifests.
     Check(Box<config::Options>),
     /// Print rendered objects.
     Render(Box<config::RenderOptions>),
     /// Write one page about a platform.
     Survey {
-        /// What is linted for it.
+        /// The files and rules to check.
         options: Box<config::Options>,
-        /// How it is written.
+        /// The output format.
         format: survey::Format,
-        /// Where to; standard output when absent.
+        /// The output file, or `None` for standard output.
         file: Option<PathBuf>,
     },
     /// Show the page of a rule.
@@ -44,18 +44,19 @@ pub enum Request {
     Server,
     /// List the rules.
     Rules(config::Listing, config::RuleSource),
-    /// Write the beginning of a rule of the user's own.
+    /// Create a custom rule.
     NewRule(String, config::RuleSource),
-    /// Try the examples of the user's rules at these paths.
+    /// Test the rules at these paths against their examples.
     Test(Vec<PathBuf>, config::RuleSource),
     /// Write this to standard output: a completion script, a manual page.
     Print(Vec<u8>),
 }
 
-/// Reads the command line.
+/// Parses the command line.
 ///
 /// # Errors
-/// What is wrong with it, or the help that was asked for; clap's own words, to be printed by [`Failure::print`].
+///
+/// When it is invalid or asks for help. Print the result with [`Failure::print`].
 pub fn parse(arguments: impl IntoIterator<Item = OsString>) -> Result<Request, Failure> {
     let arguments: Vec<OsString> = arguments.into_iter().collect();
     let mut program = program(arguments.first());
@@ -97,7 +98,7 @@ pub fn parse(arguments: impl IntoIterator<Item = OsString>) -> Result<Request, F
     })
 }
 
-/// The program under the name it was called by: `kubectl` runs what is called `kubectl-seaworthy` as `kubectl seaworthy`.
+/// Returns the program under the name that started it: `kubectl seaworthy` runs the file `kubectl-seaworthy`.
 ///
 /// <https://kubernetes.io/docs/tasks/extend-kubectl/kubectl-plugins/>
 fn program(called: Option<&OsString>) -> clap::Command {
@@ -166,7 +167,7 @@ fn unknown(program: &mut clap::Command, name: &str) -> clap::Error {
     program.error(ErrorKind::InvalidSubcommand, message)
 }
 
-/// A command line that cannot be followed, or a request for help.
+/// An invalid command line, or a request for help.
 #[derive(Debug)]
 pub struct Failure(clap::Error);
 
@@ -174,7 +175,7 @@ impl Failure {
     /// Prints it where it belongs and returns the exit code: 0 for help, 2 for an error.
     #[must_use]
     pub fn print(&self) -> u8 {
-        // Nothing can be done for a person whose terminal is gone.
+        // Ignore write errors: there is no other way to report them.
         let _ = self.0.print();
         u8::try_from(self.0.exit_code()).unwrap_or(2)
     }

@@ -1,4 +1,4 @@
-//! A rule to its page.
+//! Renders the documentation page of a rule.
 
 use std::fmt::Write as _;
 
@@ -9,20 +9,21 @@ use crate::rule::embedded::{self, Embedded};
 use crate::rule::{Default, Example, OwnRule, RuleFile, has_peer_id};
 use crate::value::near::nearest;
 
-/// The page of the rule that a word names, among the built-in ones and the user's own: its id, `id/case`, a former id; or of every rule
-/// that asks the question which another linter knows under that id.
+/// Returns the Markdown pages for a rule ID, `id/case`, a former ID or another linter's ID.
 ///
 /// # Errors
-/// When the word names nothing.
+///
+/// When no rule matches.
 pub fn pages_of(word: &str, own: &[OwnRule]) -> Result<String, String> {
     let pages: Vec<_> = whole(word, own)?.iter().map(page).collect();
     Ok(pages.join("\n---\n\n"))
 }
 
-/// The same for programs: `{version, rules: [{id, group, …}]}`, each with all that its file says.
+/// Returns the same rules as JSON: `{version, rules: [{id, group, …}]}`, with all keys of the rule file.
 ///
 /// # Errors
-/// When the word names nothing.
+///
+/// When no rule matches.
 pub fn json_of(word: &str, own: &[OwnRule]) -> Result<String, String> {
     let rules = whole(word, own)?;
     let rules = rules.iter().map(|rule| {
@@ -67,7 +68,7 @@ pub fn url(id: &str, file: &RuleFile) -> Option<String> {
     file.links.iter().find(is_address).cloned()
 }
 
-/// The rules that a word names, each with its page and its examples.
+/// Loads the matching rules with their pages and examples.
 fn whole(word: &str, own: &[OwnRule]) -> Result<Vec<Embedded>, String> {
     let mut rules = embedded::all()?;
     let is_on_disk = |id: &str| own.iter().any(|rule| rule.id == id);

@@ -1,4 +1,4 @@
-//! What the linter says. Plain data: no logic, no rendering.
+//! Findings and reports as plain data.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -7,11 +7,11 @@ use serde::{Deserialize, Serialize};
 
 use crate::span::{Location, Span};
 
-/// How bad it is; ordered, so that "at or above" is `>=`.
+/// The severity of a finding, in ascending order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Deserialize, Serialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Severity {
-    /// True advice. Counted, shown on request, never in the exit code.
+    /// A possible improvement. Hidden by default.
     Info,
     /// A competent reviewer would stop the pull request for it.
     Warning,
@@ -23,7 +23,7 @@ pub enum Severity {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Deserialize, Serialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Confidence {
-    /// May well be otherwise: shown on request only.
+    /// Low confidence. Hidden by default.
     Possible,
     /// Rests on a convention, such as an image's name.
     Likely,
@@ -31,7 +31,7 @@ pub enum Confidence {
     Certain,
 }
 
-/// What the API server does about what a rule says.
+/// The API server's reaction to a problem.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum ApiServerAction {
@@ -43,30 +43,30 @@ pub enum ApiServerAction {
     Drops,
 }
 
-/// What a finding is about: how much of it matters in a text that nobody applies to production.
+/// The kind of problem. It decides how severe a finding is in samples and test data.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum ProblemKind {
-    /// Whether the text can be read at all.
+    /// The file cannot be parsed.
     Syntax,
-    /// Whether it does what it is written for.
+    /// The object does not work.
     Function,
-    /// Whether it is fit for production.
+    /// The object works, but is not fit for production.
     Fitness,
-    /// Whether it tells what nobody may know: who reads a sample learns it, too.
+    /// The file exposes a secret, which matters even in a sample.
     Disclosure,
 }
 
-/// A location with a word about it.
+/// A related location with a short message.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Label {
     /// The bytes.
     pub location: Location,
-    /// What is to be seen there; may be empty.
+    /// The message; can be empty.
     pub message: String,
 }
 
-/// Whether a fix may be applied without a person looking at it; ordered, so that "may I?" is `>=`.
+/// Whether a fix can be applied without review, in ascending order of safety.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Deserialize, Serialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Applicability {
@@ -124,16 +124,16 @@ pub struct Fix<E = Change> {
     pub edits: Vec<E>,
 }
 
-/// What one rule saw. It cannot set its own id, and may lower its severity, never raise it.
+/// A problem reported by one rule. It can lower the rule's severity, but not raise it.
 #[derive(Clone, Debug)]
 pub struct Violation {
     /// The place to point at.
     pub location: Location,
-    /// The id of the value it is about, in the tree of its text; for a missing field, of the mapping that lacks it.
+    /// The node ID of the value or, for a missing field, of its parent.
     pub node: Option<u32>,
-    /// The field that is not there.
+    /// The name of the missing field.
     pub missing: Option<String>,
-    /// Where the object it is about stands in its set.
+    /// The index of the object in its set.
     pub object: Option<usize>,
     /// Name of the container it is about.
     pub container: Option<String>,
@@ -141,11 +141,11 @@ pub struct Violation {
     pub case: Option<Arc<str>>,
     /// One line, lower case, names in backticks.
     pub message: String,
-    /// What to write instead; the rule's own help when absent.
+    /// The help, or `None` to use that of the rule.
     pub help: Option<String>,
-    /// Other places, each with its word.
+    /// The related locations.
     pub labels: Vec<Label>,
-    /// How many of the labels, from the first, are a way from one object to the next that begins at the place.
+    /// The number of leading labels that form a chain of references.
     pub hops: usize,
     /// A change that would resolve it.
     pub fix: Option<Fix>,
@@ -157,7 +157,7 @@ pub struct Violation {
     pub absent: Option<Arc<ObjectName>>,
 }
 
-/// A point of a text, in every unit somebody counts in. All but `byte` are 1-based.
+/// A position in all units that the formats need. All fields except `byte` count from 1.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub struct Position {
     /// Bytes from the beginning of the text, from 0.
@@ -186,7 +186,7 @@ pub struct Excerpt {
 /// A location made concrete: a path, two positions, and the lines around.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ResolvedLocation {
-    /// As the user wrote it or as discovered below what he wrote, `/` between segments; `<stdin>` for standard input.
+    /// The path as given or discovered, with `/` between segments; `<stdin>` for standard input.
     pub path: Arc<str>,
     /// The first character.
     pub start: Position,
@@ -207,16 +207,16 @@ impl ResolvedLocation {
     }
 }
 
-/// A second place of a finding, with a word about it.
+/// A related location of a finding.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Related {
-    /// Where.
+    /// The location.
     pub place: ResolvedLocation,
-    /// What is to be seen there.
+    /// A short description of it.
     pub message: String,
 }
 
-/// What names an object.
+/// The identity of an object.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct ObjectName {
@@ -234,28 +234,28 @@ pub struct ObjectName {
 /// Why a finding is not shown.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Suppression {
-    /// Where the words stand that silence it.
+    /// The location of the suppression.
     pub place: ResolvedLocation,
-    /// Its words about why; may be empty.
+    /// The user's reason; can be empty.
     pub reason: String,
-    /// The other linter whose mark it is.
+    /// The other linter that it was written for.
     pub peer: Option<&'static str>,
-    /// What silences it.
+    /// The kind of suppression.
     pub kind: SuppressionKind,
 }
 
-/// What silences a finding.
+/// The source of a suppression.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SuppressionKind {
     /// A comment or an annotation beside it.
     InSource,
-    /// A line of the file of known findings.
+    /// An entry of the baseline.
     Baseline,
     /// An entry of the configuration.
     Configuration,
 }
 
-/// A violation with its rule on it: what the user reads.
+/// A violation as the user sees it, with its rule and source lines.
 #[derive(Clone, Debug)]
 pub struct Finding {
     /// The rule's id.
@@ -264,27 +264,27 @@ pub struct Finding {
     pub case: Option<Arc<str>>,
     /// The rule's group.
     pub group: Arc<str>,
-    /// The address of the rule's page.
+    /// The address of the rule's page, if it has one.
     pub url: Option<Arc<str>>,
-    /// After everything that lowers it.
+    /// The final severity.
     pub severity: Severity,
     /// How sure the rule is.
     pub confidence: Confidence,
-    /// What the API server itself does about it; nothing when it does not care.
+    /// The API server's reaction, if it has one.
     pub server: Option<ApiServerAction>,
     /// One line, lower case, names in backticks.
     pub message: String,
-    /// What to write instead; may hold YAML to paste, indented for the place.
+    /// The help. It can contain YAML that is indented for pasting.
     pub help: Option<Arc<str>>,
     /// The place to point at.
     pub place: ResolvedLocation,
-    /// The other places.
+    /// The related locations.
     pub related: Vec<Related>,
-    /// How many of them, from the first, are a way from one object to the next that begins at the place.
+    /// The number of leading related locations that form a chain of references.
     pub hops: usize,
     /// JSON pointer (RFC 6901) of the field inside the object.
     pub pointer: String,
-    /// Whether that field is not there, and the place is of what lacks it.
+    /// Whether the field is missing. The location then marks its parent.
     pub is_missing: bool,
     /// The object it is about.
     pub object: Option<Arc<ObjectName>>,
@@ -298,16 +298,16 @@ pub struct Finding {
     pub topic: Option<Arc<str>>,
     /// A change that would resolve it.
     pub fix: Option<Box<Fix<Edit>>>,
-    /// Set when something silences it.
+    /// The suppression, if one applies.
     pub suppressed: Option<Box<Suppression>>,
 }
 
-/// What is wrong with a file that says how to lint: shown as a finding is, without a rule.
+/// An error in a configuration, baseline or rule file.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Problem {
     /// One line, lower case, names in backticks.
     pub message: String,
-    /// The way out.
+    /// How to fix it.
     pub help: Option<String>,
     /// The place to point at.
     pub place: ResolvedLocation,
@@ -315,43 +315,43 @@ pub struct Problem {
     pub related: Vec<Related>,
 }
 
-/// What became of one input.
+/// Whether an input was checked.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Outcome {
-    /// At least one object of it was linted, or settings of nodes.
+    /// At least one object or node configuration was checked.
     Linted,
-    /// Nothing for us is in it: not Kubernetes, or empty.
+    /// The input is empty or not for Kubernetes.
     Nothing,
-    /// It could not be understood, or must be rendered first.
+    /// The input could not be checked.
     NotUnderstood,
 }
 
-/// One input and what became of it.
+/// One input and its outcome.
 #[derive(Clone, Debug)]
 pub struct Entry {
     /// The path, as in `ResolvedLocation::path`.
     pub path: Arc<str>,
-    /// What became of it.
+    /// Whether it was checked.
     pub outcome: Outcome,
-    /// Why, in words a person can act on; empty for a plain linted file.
+    /// The reason and what to do about it; empty for a fully checked file.
     pub reason: String,
-    /// Objects linted in it.
+    /// The number of checked objects.
     pub objects: usize,
     /// How many of them have no schema, so that their fields were not checked.
     pub without_schema: usize,
-    /// What it was linted together with, and why: `folder deploy`; empty for what was not read.
+    /// The name of its file set; empty if it was not read.
     pub set: Arc<str>,
 }
 
 impl Entry {
-    /// The reason in the words that others share: `PATH` for the own one, which a command to run names.
+    /// Returns the reason with `PATH` instead of the input's path, so that equal reasons can be grouped.
     #[must_use]
     pub fn shared_reason(&self) -> String {
         self.reason.replace(&format!(" {} ", self.path), " PATH ")
     }
 }
 
-/// What was and was not linted.
+/// The outcomes of all inputs.
 #[derive(Clone, Debug, Default)]
 pub struct Coverage {
     /// Every input, sorted by path.
@@ -359,7 +359,7 @@ pub struct Coverage {
 }
 
 impl Coverage {
-    /// The number of objects linted.
+    /// The number of objects checked.
     #[must_use]
     pub fn objects(&self) -> usize {
         self.entries.iter().map(|entry| entry.objects).sum()
@@ -373,18 +373,18 @@ impl Coverage {
     }
 }
 
-/// Inputs that were linted as one set.
+/// Inputs that were checked as one set.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct FileSetInfo {
     /// As in [`Entry::set`].
     pub set: Arc<str>,
-    /// Why they are one set and no other inputs are in it, in a sentence.
+    /// A sentence that explains why these inputs belong together.
     pub why: String,
-    /// The paths of the inputs, sorted, those that nobody asked for among them.
+    /// The sorted paths of all inputs, including those outside the requested paths.
     pub inputs: Vec<Arc<str>>,
 }
 
-/// One rule as renderers need it: what is said once, not per finding.
+/// The facts about a rule that formats write once.
 #[derive(Clone, Debug)]
 pub struct RuleInfo {
     /// The id.
@@ -393,7 +393,7 @@ pub struct RuleInfo {
     pub group: Arc<str>,
     /// One sentence.
     pub summary: String,
-    /// The page, Markdown.
+    /// The whole page in Markdown. It is filled in only for SARIF.
     pub docs: String,
     /// Its address.
     pub url: Option<Arc<str>>,
@@ -406,12 +406,12 @@ pub struct RuleInfo {
 pub struct Report {
     /// Sorted by path, span and id: never depends on threads.
     pub findings: Vec<Finding>,
-    /// What was and was not linted.
+    /// The outcomes of all inputs.
     pub coverage: Coverage,
     /// Every rule that ran, sorted by id.
     pub rules: Vec<RuleInfo>,
-    /// The sets, sorted by what they are called.
+    /// The file sets, sorted by name.
     pub sets: Vec<FileSetInfo>,
-    /// What GitHub recognises the lines of findings by, by path and line; empty unless asked for, and without lines next to secrets.
+    /// GitHub's line hashes, by path and line. They are filled in only for SARIF, and omit lines near secrets.
     pub line_hashes: BTreeMap<Arc<str>, BTreeMap<u32, String>>,
 }

@@ -12,7 +12,7 @@ use crate::schema::Location;
 use crate::source::{Buffers, Since};
 use crate::value::version;
 
-/// What `check --help` ends with.
+/// The last lines of `check --help`.
 pub(super) const AFTER_CHECK: &str = "Exit codes: 0 = no findings at or above `--fail-on`, 1 = findings, or nothing to check in the given paths, 2 = seaworthy could not run";
 
 #[derive(Args, Debug)]
@@ -175,7 +175,7 @@ pub(super) enum Color {
     Never,
 }
 
-/// A file that is called as a format is nearly always a format without its file.
+/// Refuses a file that is named like a format, because the user probably forgot the file name.
 fn output(text: &str) -> Result<String, String> {
     if text.parse::<Format>().is_ok() {
         return Err(format!(

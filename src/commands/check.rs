@@ -1,4 +1,4 @@
-//! `seaworthy check`: lint, report, and say by the exit code whether all is well.
+//! `seaworthy check`: runs the rules, writes the reports and sets the exit code.
 
 use std::io::{self, BufWriter, Write};
 
@@ -10,7 +10,7 @@ use crate::finding::{Outcome, Problem, Report, Severity};
 use crate::report::{self, Format, View};
 use crate::source::{self, Discovery, resolved};
 
-/// Lints what the options name and writes the reports they ask for.
+/// Runs the command and returns the exit code.
 pub fn check(options: &Options) -> Result<u8, Error> {
     crate::lint::use_threads(options.jobs).map_err(fail)?;
     let run = Run::of(options)?;
@@ -75,7 +75,7 @@ pub fn check(options: &Options) -> Result<u8, Error> {
         terminal::say("`fail-on-gaps` is set, and some inputs could not be checked");
     }
     let code = if has_gaps { FOUND.max(code) } else { code };
-    tell_gone(&gone, options);
+    print_stale(&gone, options);
     Ok(if options.locked && !gone.is_empty() {
         FOUND.max(code)
     } else {
@@ -83,7 +83,7 @@ pub fn check(options: &Options) -> Result<u8, Error> {
     })
 }
 
-/// The file of known findings, if there is to be one. Only one that is about to be written may not be there yet.
+/// Loads the baseline, if there is one. The file must exist unless this run writes it.
 pub(super) fn baseline(
     options: &Options,
     configuration: &Configuration,
@@ -97,7 +97,7 @@ pub(super) fn baseline(
     Baseline::load(&file).map(Some).map_err(Error::from)
 }
 
-/// Writes the file of known findings anew. A run that linted nothing has nothing to say, and changes nothing.
+/// Writes the baseline. A run that checked nothing leaves it unchanged.
 fn renew(
     baseline: Option<Baseline>,
     options: &Options,
@@ -116,7 +116,7 @@ fn renew(
         .map_err(|error| fail(cannot_write(file, &error)))?;
     let shown = source::shown(file);
     let count = report::counted(baseline.count(), "finding");
-    let standing = configuration.standing_baseline(options);
+    let standing = configuration.default_baseline(options);
     if standing.is_some_and(|standing| resolved(&standing) == resolved(file)) {
         terminal::say(format_args!(
             "wrote {count} to `{shown}`; commit it, and later runs report only new findings"
@@ -129,8 +129,8 @@ fn renew(
     Ok(CLEAN)
 }
 
-/// Says what the baseline knows and the run did not find.
-fn tell_gone(gone: &[Problem], options: &Options) {
+/// Prints the stale entries of the baseline.
+fn print_stale(gone: &[Problem], options: &Options) {
     let Some(first) = gone.first().filter(|_| !options.quiet || options.locked) else {
         return;
     };
@@ -147,10 +147,10 @@ fn tell_gone(gone: &[Problem], options: &Options) {
     ));
 }
 
-/// How the report is shown; what fails a run is shown in any case.
+/// Returns the display settings. Findings that fail the run are always shown.
 fn view(options: &Options, threshold: Option<Severity>) -> View {
     let shows = |what| options.show.contains(&what);
-    let color = terminal::paints(options.color);
+    let color = terminal::uses_color(options.color);
     View {
         color,
         hyperlinks: color && terminal::links(),

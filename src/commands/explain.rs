@@ -5,7 +5,7 @@ use super::{Error, print_text};
 use crate::config::{Page, RuleSource};
 use crate::explain;
 
-/// Writes the page of a rule, for people or programs, known by its own id, a former one, or another linter's.
+/// Prints the page of a rule. `word` is its ID, a former ID or another linter's ID.
 pub fn explain(word: &str, page: Page, source: &RuleSource) -> Result<u8, Error> {
     let own = own_rules(&configuration(source)?, &source.folders)?;
     let pages = match page {

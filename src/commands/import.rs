@@ -1,4 +1,4 @@
-//! `seaworthy import`: the configurations of other linters as one of seaworthy's.
+//! `seaworthy import`: converts the configurations of other linters.
 
 use std::path::{Path, PathBuf};
 
@@ -8,7 +8,7 @@ use crate::import::Imported;
 use crate::rule::embedded;
 use crate::source::{self, CONFIGURATION};
 
-/// What other linters call their configurations, where they look for them.
+/// The default configuration files of other linters.
 pub(super) const OTHERS: [&str; 11] = [
     ".kube-linter.yaml",
     ".kube-linter.yml",
@@ -23,7 +23,7 @@ pub(super) const OTHERS: [&str; 11] = [
     "kubescape-exceptions.json",
 ];
 
-/// Writes to standard output, or to `seaworthy.yaml`, what these files and flags say; what has no counterpart is said beside it.
+/// Prints or writes the converted configuration, and lists the settings that it could not convert.
 pub fn import(importing: &ImportOptions) -> Result<u8, Error> {
     let mut files = importing.files.clone();
     if files.is_empty() && importing.kubeconform.is_none() {
@@ -58,13 +58,13 @@ pub fn import(importing: &ImportOptions) -> Result<u8, Error> {
     Ok(code)
 }
 
-/// The configurations of other linters in a folder.
+/// The configurations of other linters in a directory.
 pub(super) fn there(folder: &Path) -> Vec<PathBuf> {
     let files = OTHERS.iter().map(|name| folder.join(name));
     files.filter(|file| file.is_file()).collect()
 }
 
-/// Writes a new `seaworthy.yaml` into the current folder.
+/// Writes a new `seaworthy.yaml` into the current directory.
 pub(super) fn write(text: &str) -> Result<(), String> {
     if let Some(there) = CONFIGURATION
         .iter()

@@ -1,4 +1,4 @@
-//! `seaworthy init`: a first `seaworthy.yaml`, for what is found in the current folder.
+//! `seaworthy init`: creates `seaworthy.yaml` in the current directory.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
@@ -11,7 +11,7 @@ use crate::lint::Linter;
 use crate::report::{counted, schema_comment};
 use crate::source::{self, Discovery, Excludes, shown};
 
-/// Names of folders that hold what other people wrote.
+/// Directories that usually contain third-party files.
 const VENDORED: [&str; 5] = [
     "vendor",
     "third_party",
@@ -22,30 +22,30 @@ const VENDORED: [&str; 5] = [
 /// How many paths are listed as examples.
 const LISTED: usize = 5;
 
-/// Writes a `seaworthy.yaml` that says little and shows what can be said; one that is there stays as it is.
+/// Creates a short `seaworthy.yaml` with commented examples. It never overwrites a file.
 pub fn init() -> Result<u8, Error> {
     let here = [PathBuf::from(".")];
     let discovery = source::discover(&here, &Excludes::default(), None).map_err(fail)?;
-    let found = Found::of(&discovery);
+    let found = ProjectSummary::of(&discovery);
     import::write(&found.text()).map_err(fail)?;
-    found.tell();
+    found.print_summary();
     Ok(CLEAN)
 }
 
-/// What there is in the folder.
-struct Found {
+/// The contents of the current directory.
+struct ProjectSummary {
     objects: usize,
     files: usize,
-    /// What was not understood, such as charts and kustomizations that must be rendered: why, and the inputs of which that is so.
+    /// The inputs that could not be checked, by reason.
     not_understood: BTreeMap<String, Vec<Entry>>,
     vendored: BTreeSet<String>,
     others: Vec<String>,
 }
 
-impl Found {
+impl ProjectSummary {
     fn of(discovery: &Discovery) -> Self {
-        // Without a rule there are no findings, and the ledger says what is there.
-        let ledger = Linter::new(&[], Policy::default())
+        // A run without rules still lists the inputs.
+        let coverage = Linter::new(&[], Policy::default())
             .lint(discovery, &|_| {})
             .coverage;
         let vendored = discovery
@@ -54,15 +54,15 @@ impl Found {
             .filter_map(|source| vendored(&source.path));
         let others = import::there(Path::new("")).into_iter();
         Self {
-            objects: ledger.objects(),
-            files: ledger.count(Outcome::Linted),
-            not_understood: not_understood(&ledger),
+            objects: coverage.objects(),
+            files: coverage.count(Outcome::Linted),
+            not_understood: not_understood(&coverage),
             vendored: vendored.collect(),
             others: others.map(|file| shown(&file)).collect(),
         }
     }
 
-    /// The file.
+    /// Returns the text of the new file.
     fn text(&self) -> String {
         let mut text = schema_comment("seaworthy");
         text.push_str(
@@ -93,8 +93,8 @@ impl Found {
         text
     }
 
-    /// Says what was found, and what to do next.
-    fn tell(&self) {
+    /// Prints a summary and the next step.
+    fn print_summary(&self) {
         let Self { objects, files, .. } = self;
         terminal::say(format_args!(
             "found {} in {}",
@@ -122,10 +122,10 @@ impl Found {
     }
 }
 
-/// The inputs that were not understood, by the reason.
-fn not_understood(ledger: &Coverage) -> BTreeMap<String, Vec<Entry>> {
+/// Groups the inputs that could not be checked by their reason.
+fn not_understood(coverage: &Coverage) -> BTreeMap<String, Vec<Entry>> {
     let mut alike: BTreeMap<_, Vec<_>> = BTreeMap::new();
-    let entries = ledger.entries.iter();
+    let entries = coverage.entries.iter();
     for entry in entries.filter(|entry| entry.outcome == Outcome::NotUnderstood) {
         alike
             .entry(entry.shared_reason())
@@ -135,7 +135,7 @@ fn not_understood(ledger: &Coverage) -> BTreeMap<String, Vec<Entry>> {
     alike
 }
 
-/// The folder of other people's in which a file lies.
+/// Returns the third-party directory that contains a file.
 fn vendored(path: &str) -> Option<String> {
     let (folders, _) = path.rsplit_once('/')?;
     let mut at = 0;

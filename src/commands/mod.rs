@@ -1,4 +1,4 @@
-//! One file a command: plain options in, an exit code out.
+//! The commands, one per file. Each takes plain options and returns an exit code.
 
 mod check;
 mod error;
@@ -38,12 +38,12 @@ pub use test::test;
 
 /// Nothing at or above the threshold.
 const CLEAN: u8 = 0;
-/// Findings, or nothing to find them in.
+/// Findings, or nothing to check.
 const FOUND: u8 = 1;
 /// The work could not be done.
 const FAILED: u8 = 2;
 
-/// Writes to standard output. A reader that went away (`| head`) is no error.
+/// Writes to standard output. A closed pipe (`| head`) is not an error.
 pub fn print(bytes: &[u8]) -> Result<u8, Error> {
     match write(&mut io::stdout().lock(), bytes) {
         Ok(()) => Ok(CLEAN),

@@ -1,4 +1,4 @@
-//! `seaworthy rules new`: the beginning of a rule of the user's own.
+//! `seaworthy rules new`: creates a custom rule.
 
 use std::fs::{self, OpenOptions};
 use std::io::Write as _;
@@ -12,10 +12,10 @@ use crate::report::schema_comment;
 use crate::rule::OwnRule;
 use crate::source::shown;
 
-/// What is written: a whole rule, whose examples hold.
+/// A complete rule whose examples pass.
 const SKELETON: &str = include_str!("new_rule.yaml");
 
-/// Writes the file of a rule with this id into the first folder that the command line names, or else the configuration.
+/// Creates the rule in the first directory of `--rules` or `custom-rules`.
 pub fn new_rule(id: &str, source: &RuleSource) -> Result<u8, Error> {
     let configuration = configuration(source)?;
     let named = source.folders.first().cloned();
@@ -47,7 +47,7 @@ pub fn new_rule(id: &str, source: &RuleSource) -> Result<u8, Error> {
     Ok(CLEAN)
 }
 
-/// Writes the file, but not over another.
+/// Writes the file, unless it already exists.
 fn write(folder: &Path, file: &PathBuf) -> std::io::Result<()> {
     fs::create_dir_all(folder)?;
     let mut file = OpenOptions::new().write(true).create_new(true).open(file)?;

@@ -1,4 +1,4 @@
-//! The rules of a run, and what each configuration wants of them.
+//! Applies the configurations to the rules of a run.
 
 use super::rulebook::{self, OwnRules};
 use super::{Error, fail};
@@ -9,8 +9,7 @@ use crate::lint::Variant;
 use crate::rule::Rule;
 use crate::rule::embedded::Embedded;
 
-/// Every rule, with the parameters of the run's configuration; what each configuration wants of them, the run's first; and the
-/// rules that have other parameters in places.
+/// The compiled rules, one policy per configuration, and the variants of rules that have other parameters for some files.
 pub(super) struct ResolvedRules {
     pub(super) rules: Vec<Rule>,
     pub(super) policies: Vec<Policy>,
@@ -68,7 +67,7 @@ impl ResolvedRules {
     }
 }
 
-/// The rules that have other parameters where an override holds.
+/// Returns the rules whose parameters an override changes.
 fn overridden(
     configuration: &Configuration,
     files: &[Embedded],
@@ -87,7 +86,7 @@ fn overridden(
     all.map(variant).collect()
 }
 
-/// The rules that have other parameters in a sub-tree.
+/// Returns the rules whose parameters a subdirectory changes.
 fn differing(
     configuration: &Configuration,
     own: Vec<Embedded>,
@@ -108,13 +107,13 @@ fn differing(
     }))
 }
 
-/// The rules of these files.
+/// Compiles rule files.
 pub(super) fn made(
     files: Vec<Embedded>,
     configuration: &Configuration,
 ) -> Result<Vec<Rule>, Error> {
     let make = |rule: Embedded| {
-        if !configuration.gives_params(&rule.id, &rule.file.formerly) {
+        if !configuration.sets_params(&rule.id, &rule.file.formerly) {
             return checks::as_written(rule).map_err(fail);
         }
         let (id, formerly) = (rule.id.clone(), rule.file.formerly.clone());

@@ -1,4 +1,4 @@
-//! The rules of a run: those that come with seaworthy, and the user's own.
+//! Loads the built-in and custom rules.
 
 use std::collections::{HashMap, HashSet};
 use std::path::{Path, PathBuf};
@@ -11,7 +11,7 @@ use crate::rule::OwnRule;
 use crate::rule::embedded::{self, Embedded};
 use crate::source::{FolderError, confine_link, read_file, resolved, shown, yaml_files};
 
-/// The file that the command line names, or the nearest one upwards; an empty one where there is none.
+/// Loads the configuration of the current directory.
 pub(super) fn configuration(source: &RuleSource) -> Result<Configuration, Error> {
     let options = Options {
         rules: source.clone(),
@@ -31,17 +31,17 @@ pub(super) fn files(own: &[OwnRule]) -> Result<Vec<Embedded>, Error> {
     Ok(files)
 }
 
-/// The user's own rules, and which configurations know them.
+/// The custom rules, and the configurations that load each one.
 #[derive(Default)]
 pub(super) struct OwnRules {
     pub(super) rules: Vec<OwnRule>,
-    /// The ids that each configuration knows, the run's first.
+    /// The rule IDs of each configuration, starting with the main one.
     known: Vec<HashSet<String>>,
 }
 
 impl OwnRules {
-    /// Reads the rules in the folders that the run's configuration and those of sub-trees name, each for itself, and in those that
-    /// the command line names for all. Every file is read before anything is said.
+    /// Reads the `custom-rules` of each configuration, and the `--rules` directories for all of them. Reports all invalid files
+    /// together.
     pub(super) fn read(
         configuration: &Configuration,
         nested: &[Configuration],
@@ -73,7 +73,7 @@ impl OwnRules {
         own.checked(reading.problems)
     }
 
-    /// The same, unless something is wrong with a rule or with its name.
+    /// Fails if a rule is invalid or its ID is taken.
     fn checked(self, mut problems: Vec<Problem>) -> Result<Self, Error> {
         if self.rules.is_empty() && problems.is_empty() {
             return Ok(self);
@@ -86,7 +86,7 @@ impl OwnRules {
         }
     }
 
-    /// Whether the configuration in this place does not know the rule, though another one does.
+    /// Whether only other configurations load this rule.
     pub(super) fn is_foreign(&self, configuration: usize, id: &str) -> bool {
         let is_own = self.rules.iter().any(|rule| rule.id == id);
         let known = self.known.get(configuration);
@@ -94,17 +94,17 @@ impl OwnRules {
     }
 }
 
-/// The folders that were read, and what was in them.
+/// The rules and problems found so far.
 #[derive(Default)]
 struct Reading {
     rules: Vec<OwnRule>,
     problems: Vec<Problem>,
-    /// The ids of each, links resolved.
+    /// The rule IDs in each directory, by its resolved path.
     folders: HashMap<PathBuf, HashSet<String>>,
 }
 
 impl Reading {
-    /// The ids of the rules in a folder, which is read once.
+    /// The ids of the rules in a directory, which is read once.
     fn ids_in(
         &mut self,
         folder: &Path,
@@ -130,7 +130,7 @@ impl Reading {
     }
 }
 
-/// The rules that the run's configuration and the command line name.
+/// Loads the custom rules of the main configuration and the command line.
 pub(super) fn own_rules(
     configuration: &Configuration,
     named: &[PathBuf],
@@ -138,7 +138,7 @@ pub(super) fn own_rules(
     Ok(OwnRules::read(configuration, &[], named)?.rules)
 }
 
-/// One file below a folder of rules; a rule, or what is wrong with it.
+/// Reads one rule file.
 ///
 /// Only the command line `can_replace` a built-in rule. In a configured directory, the same name is an accident.
 pub(super) fn own_rule(
@@ -162,7 +162,7 @@ pub(super) fn own_rule(
     Ok(OwnRule::read(&path, &below, text))
 }
 
-/// Rules that have the name of another, each told at the later one.
+/// Reports each rule whose ID is already taken.
 pub(super) fn clashes(rules: &[OwnRule]) -> Result<Vec<Problem>, String> {
     let built_in = embedded::all()?;
     let clash = |(index, rule): (usize, &OwnRule)| {

@@ -1,4 +1,4 @@
-//! `seaworthy rules`: what there is.
+//! `seaworthy rules`: lists the rules and profiles.
 
 use std::fmt::Write as _;
 

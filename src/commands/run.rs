@@ -1,4 +1,4 @@
-//! What every command that lints needs before it does: the configuration, the rules, the files.
+//! Prepares a run: loads the configuration and the rules, and finds the files.
 
 use std::fmt::Write;
 use std::path::{Path, PathBuf};
@@ -16,24 +16,24 @@ use crate::schema::{NEWEST, OLDEST};
 use crate::source::{Discovery, Excludes, GitSnapshot};
 use crate::value::Version;
 
-/// What is linted, and with what.
+/// The files, rules and settings of one run.
 pub(super) struct Run {
     pub(super) configuration: Configuration,
     pub(super) discovery: Discovery,
-    /// The projects in which references are resolved, where they hold more than what is asked for.
+    /// The projects around the requested paths. References are resolved in them.
     pub(super) projects: Vec<PathBuf>,
-    /// What is passed over.
+    /// The paths to skip.
     pub(super) excludes: Excludes,
-    /// The project as it was, if it is to be compared.
+    /// The commit to compare with.
     pub(super) past: Option<Arc<GitSnapshot>>,
-    ruling: ResolvedRules,
+    resolved: ResolvedRules,
 }
 
 impl Run {
     /// Reads the configurations, makes the rules, and finds the files.
     pub(super) fn of(options: &Options) -> Result<Self, Error> {
-        let told = |configuration: Configuration| told(configuration, options);
-        let configuration = told(Configuration::for_options(options)?);
+        let with_flags = |configuration: Configuration| with_flags(configuration, options);
+        let configuration = with_flags(Configuration::for_options(options)?);
         let past = since::past(options)?;
         let projects = configuration.projects(options);
         let Found {
@@ -41,27 +41,27 @@ impl Run {
             nested,
             excludes,
         } = found(options, &configuration, &projects, past.as_deref())?;
-        let nested: Vec<_> = nested.into_iter().map(told).collect();
+        let nested: Vec<_> = nested.into_iter().map(with_flags).collect();
         if !options.quiet {
-            tell_of_unknown(&configuration, &nested);
+            warn_unsupported(&configuration, &nested);
         }
         let own = OwnRules::read(&configuration, &nested, &options.rules.folders)?;
-        let ruling = ResolvedRules::new(&configuration, &nested, &own, options)?;
+        let resolved = ResolvedRules::new(&configuration, &nested, &own, options)?;
         Ok(Self {
             configuration,
             discovery,
             projects,
             excludes,
             past,
-            ruling,
+            resolved,
         })
     }
 
-    /// The rules that would run, did the configuration not switch them off.
+    /// Returns the default rules that the configuration disables.
     pub(super) fn switched_off(&self) -> Vec<&str> {
         let ResolvedRules {
             rules, policies, ..
-        } = &self.ruling;
+        } = &self.resolved;
         let runs = |index| {
             let mut policies = policies.iter();
             policies.any(|policy| policy.selection.has(index, rules))
@@ -79,7 +79,7 @@ impl Run {
             rules,
             policies,
             variants,
-        } = &self.ruling;
+        } = &self.resolved;
         let linter = Linter::governed(rules, policies.clone())
             .with(&self.configuration.clusters)
             .varied(variants);
@@ -96,14 +96,14 @@ impl Run {
     }
 }
 
-/// A configuration with what the command line says of all.
-fn told(mut configuration: Configuration, options: &Options) -> Configuration {
+/// Applies the flags that affect every configuration.
+fn with_flags(mut configuration: Configuration, options: &Options) -> Configuration {
     configuration.pin(&options.kubernetes);
     configuration.find_schemas(options.schemas.clone());
     configuration
 }
 
-/// What there is to lint, the configurations of sub-trees, and what all of them leave out.
+/// The inputs, the configurations of subdirectories, and their combined excludes.
 struct Found {
     discovery: Discovery,
     nested: Vec<Configuration>,
@@ -132,8 +132,8 @@ fn found(
     })
 }
 
-/// Versions that the tables do not reach are judged as the nearest one they do.
-fn tell_of_unknown(configuration: &Configuration, nested: &[Configuration]) {
+/// Warns about unsupported target versions. The nearest supported version is used instead.
+fn warn_unsupported(configuration: &Configuration, nested: &[Configuration]) {
     let all = std::iter::once(configuration).chain(nested);
     let mut versions: Vec<_> = all.flat_map(Configuration::versions).collect();
     versions.sort();

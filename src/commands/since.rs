@@ -1,4 +1,4 @@
-//! `--since` and `--diff-base`: the project is linted as it is and as it was, and what is new is reported.
+//! `--since` and `--diff-base`: checks the work tree and an earlier commit, and reports only the new findings.
 
 use std::collections::{HashMap, HashSet};
 use std::env;
@@ -14,7 +14,7 @@ use crate::lint::Linter;
 use crate::report::View;
 use crate::source::{self, Discovery, Excludes, GitSnapshot, Since};
 
-/// Set by pre-commit and prek while they run hooks: what is not staged is out of the way, files that git does not know are not.
+/// pre-commit and prek set this variable. They stash unstaged changes, but leave untracked files in place.
 const HOOK: &str = "PRE_COMMIT";
 
 /// Whether pre-commit or prek started this run.
@@ -22,7 +22,7 @@ pub(super) fn is_hook() -> bool {
     env::var_os(HOOK).is_some_and(|value| value == "1")
 }
 
-/// The project as it was, if it is to be compared.
+/// Opens the commit to compare with.
 pub(super) fn past(options: &Options) -> Result<Option<Arc<GitSnapshot>>, Error> {
     let past = options
         .since
@@ -31,7 +31,7 @@ pub(super) fn past(options: &Options) -> Result<Option<Arc<GitSnapshot>>, Error>
     Ok(past.transpose().map_err(fail)?.map(Arc::new))
 }
 
-/// What there is to read. In a hook, files that will not be committed are left out: nothing can rest on them.
+/// Finds the inputs. A hook skips untracked files, because the commit will not contain them.
 pub(super) fn discover(
     options: &Options,
     projects: &[PathBuf],
@@ -52,7 +52,7 @@ pub(super) fn discover(
     discovery.map_err(fail)
 }
 
-/// Ends a run in which there is nothing to compare: the reports that are asked for are there, and empty.
+/// Writes empty reports when nothing has changed.
 pub(super) fn unchanged(options: &Options, linter: &Linter<'_>, view: &View) -> Result<u8, Error> {
     let quiet = View {
         quiet: true,
@@ -70,7 +70,7 @@ pub(super) fn unchanged(options: &Options, linter: &Linter<'_>, view: &View) -> 
     Ok(CLEAN)
 }
 
-/// Takes out of a report what was found in the project as it was.
+/// Removes the findings that the earlier commit already had.
 pub(super) fn keep_new(
     report: &mut Report,
     options: &Options,
@@ -88,7 +88,7 @@ pub(super) fn keep_new(
         return Err(fail(trouble));
     }
     let count = config::keep_new(report, &before);
-    judge_broken(report, &before, past, linter);
+    confirm_broken(report, &before, past, linter);
     if count > 0 && !options.quiet {
         let findings = if count == 1 { "finding" } else { "findings" };
         terminal::say(format_args!(
@@ -99,9 +99,8 @@ pub(super) fn keep_new(
     Ok(())
 }
 
-/// Takes the doubt from what a change has broken elsewhere. What names something that is in none of the files may find it in the cluster; what
-/// found it here before, and has not changed, finds it no more.
-fn judge_broken(report: &mut Report, before: &Report, past: &GitSnapshot, linter: &Linter<'_>) {
+/// Raises new findings in unchanged documents to `Certain`: a reference that resolved before the change was broken by it.
+fn confirm_broken(report: &mut Report, before: &Report, past: &GitSnapshot, linter: &Linter<'_>) {
     let key = |finding: &Finding| {
         let Finding { rule, pointer, .. } = finding;
         (rule.clone(), finding.object.clone(), pointer.clone())
@@ -128,7 +127,7 @@ fn judge_broken(report: &mut Report, before: &Report, past: &GitSnapshot, linter
     }
 }
 
-/// What the project is compared with, as people call it.
+/// Describes the earlier commit for messages.
 fn name(options: &Options) -> String {
     match &options.since {
         Some(Since::Revision(word)) => format!("`{word}`"),

@@ -1,4 +1,4 @@
-//! `seaworthy survey`: lint, look, and write one page for a person who decides.
+//! `seaworthy survey`: writes the production-readiness report.
 
 use std::io::{self, Write};
 use std::path::Path;
@@ -12,7 +12,7 @@ use crate::report::{self, LogSafe};
 use crate::source::create_file;
 use crate::survey::{self, Format, Screen, Survey, Verdict};
 
-/// Surveys what the options name, and writes the page to standard output or to a file.
+/// Runs the command and returns the exit code.
 pub fn survey(options: &Options, format: Format, file: Option<&Path>) -> Result<u8, Error> {
     crate::lint::use_threads(options.jobs).map_err(fail)?;
     let run = Run::of(options)?;
@@ -36,7 +36,7 @@ fn write(
 ) -> Result<(), Error> {
     let screen = match file {
         None => Screen {
-            color: terminal::paints(options.color),
+            color: terminal::uses_color(options.color),
             width: terminal::width(),
         },
         Some(_) => Screen::default(),
@@ -66,7 +66,7 @@ fn write(
     Ok(())
 }
 
-/// The exit code: as of a check that fails on errors.
+/// Returns the exit code. Only errors fail a survey.
 fn verdict(
     survey: &Survey<'_>,
     report: &Report,

@@ -1,4 +1,4 @@
-//! The terminal, if there is one: colour, hyperlinks, width, progress, and words for people beside the report.
+//! Terminal support: color, hyperlinks, width, progress and messages on standard error.
 
 use std::fmt::Display;
 use std::io::{self, IsTerminal, Write};
@@ -9,8 +9,8 @@ use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
 use crate::config::{Color, ConfigError};
 use crate::report::{Format, LogSafe, View, visible};
 
-/// Whether standard output is painted. `NO_COLOR`, `CLICOLOR`, `CLICOLOR_FORCE`, `FORCE_COLOR` and `TERM=dumb` have their say.
-pub(super) fn paints(color: Color) -> bool {
+/// Whether to use color. Honors `NO_COLOR`, `CLICOLOR`, `CLICOLOR_FORCE`, `FORCE_COLOR` and `TERM=dumb`.
+pub(super) fn uses_color(color: Color) -> bool {
     match color {
         Color::Always => true,
         Color::Never => false,
@@ -25,12 +25,12 @@ fn forced() -> bool {
     set("FORCE_COLOR") && !set("NO_COLOR")
 }
 
-/// Whether the terminal that standard output is follows hyperlinks (OSC 8). `FORCE_HYPERLINK` has its say.
+/// Whether standard output supports hyperlinks (OSC 8). Honors `FORCE_HYPERLINK`.
 pub(super) fn links() -> bool {
     supports_hyperlinks::on(supports_hyperlinks::Stream::Stdout)
 }
 
-/// Columns of the terminal that standard output is; 0 when it is none.
+/// Returns the terminal width in columns, or 0 without a terminal.
 pub(super) fn width() -> usize {
     if !io::stdout().is_terminal() {
         return 0;
@@ -38,17 +38,17 @@ pub(super) fn width() -> usize {
     terminal_size::terminal_size().map_or(0, |(width, _)| usize::from(width.0))
 }
 
-/// Says something to people.
+/// Prints a line to standard error, without control characters or workflow commands.
 pub(super) fn say(words: impl Display) {
-    // Where standard error is gone there is nobody to tell.
+    // Ignore write errors: there is no other way to report them.
     let _ = writeln!(stderr(), "{}", visible::lines(&words.to_string()));
 }
 
-/// How far a run is, on standard error, from half a second on, on a terminal.
+/// A progress bar on standard error. It appears only on a terminal.
 pub(super) struct Progress(Option<ProgressBar>);
 
 /// Shorter runs show nothing.
-const PATIENCE: Duration = Duration::from_millis(500);
+const PROGRESS_DELAY: Duration = Duration::from_millis(500);
 
 impl Progress {
     pub(super) fn new(wanted: bool, sources: usize) -> Self {
@@ -62,16 +62,16 @@ impl Progress {
         Self(Some(bar))
     }
 
-    /// So many sources more are done.
+    /// Records that more sources are done.
     pub(super) fn advance(&self, sources: usize) {
         let Some(bar) = &self.0 else { return };
         bar.inc(sources as u64);
-        if bar.is_hidden() && bar.elapsed() > PATIENCE {
+        if bar.is_hidden() && bar.elapsed() > PROGRESS_DELAY {
             bar.set_draw_target(ProgressDrawTarget::stderr());
         }
     }
 
-    /// Takes the bar away.
+    /// Removes the bar.
     pub(super) fn finish(self) {
         if let Some(bar) = self.0 {
             bar.finish_and_clear();
@@ -85,7 +85,7 @@ pub(super) fn show_problems(error: ConfigError) {
         width: width(),
         ..View::default()
     };
-    // Where standard error is gone there is nobody to tell.
+    // Ignore write errors: there is no other way to report them.
     let _ = error.write(&view, &mut stderr());
 }
 

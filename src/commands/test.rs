@@ -1,4 +1,4 @@
-//! `seaworthy test`: the examples of the user's own rules.
+//! `seaworthy test`: tests rules against their examples.
 
 use std::fmt::Write as _;
 use std::path::{Path, PathBuf};
@@ -12,7 +12,7 @@ use crate::report::counted;
 use crate::rule::{OwnRule, Rule};
 use crate::source::yaml_files;
 
-/// Tries every example of the rules at these paths; without one, of those that the configuration and the command line name.
+/// Tests the rules at these paths. Without paths, it tests all custom rules.
 pub fn test(paths: &[PathBuf], source: &RuleSource) -> Result<u8, Error> {
     let rules = if paths.is_empty() {
         own_rules(&configuration(source)?, &source.folders)?
@@ -41,7 +41,7 @@ pub fn test(paths: &[PathBuf], source: &RuleSource) -> Result<u8, Error> {
     Ok(if wrong == 0 { CLEAN } else { FOUND })
 }
 
-/// The rules in these files and folders.
+/// The rules in these files and directories.
 fn rules_at(paths: &[PathBuf]) -> Result<Vec<OwnRule>, Error> {
     let (mut rules, mut problems) = (Vec::new(), Vec::new());
     for path in paths {
@@ -66,7 +66,7 @@ fn rules_at(paths: &[PathBuf]) -> Result<Vec<OwnRule>, Error> {
     }
 }
 
-/// How many examples were tried, and how many are not as they say.
+/// The numbers of tested and failed examples.
 #[derive(Default)]
 struct Tally {
     tried: usize,

@@ -1,4 +1,4 @@
-//! The configuration and the rules: words that must name something, values that must fit their parameters.
+//! Validates the rule names and parameters of a configuration, and applies the parameters.
 
 use rustc_hash::FxHashSet;
 use serde_json::Value;
@@ -14,18 +14,18 @@ use crate::finding::Problem;
 use crate::rule::embedded::Embedded;
 use crate::source::FolderError;
 
-/// The rule about the registries that images may come from, and the parameter that lists them.
+/// The rule and the parameter that `registries` sets.
 const ALLOWING: (&str, &str) = ("image-registry-not-allowed", "allowed");
 
-/// Rules, by their place, with values for their parameters.
+/// Parameter values, by rule index.
 type Values = Vec<(usize, Vec<(String, Value)>)>;
 
 impl Configuration {
-    /// Puts the parameters of the configuration into the files of the rules.
+    /// Writes the configured parameters into the rule files.
     ///
     /// # Errors
-    /// Every word of the configuration that names no rule, case, group, profile or parameter, and every value that is not
-    /// what its parameter is.
+    ///
+    /// Lists every unknown rule, case, group, profile and parameter, and every value of the wrong type.
     pub fn apply(&self, rules: &mut [Embedded]) -> Result<(), ConfigError> {
         let (chain, names) = (self.chain(), Names::of_files(rules));
         let enforced: Vec<_> = (0..chain.len())
@@ -56,8 +56,7 @@ impl Configuration {
         Ok(())
     }
 
-    /// The rules that have other parameters where an override holds: the place of the override among all, and those rules with
-    /// their places. The rules given are those of [`Configuration::apply`].
+    /// Returns each override that changes parameters, by index, with the changed rules. Call [`Configuration::apply`] first.
     #[must_use]
     pub fn overridden(&self, rules: &[Embedded]) -> Vec<(usize, Vec<(usize, Embedded)>)> {
         let names = Names::of_files(rules);
@@ -83,7 +82,7 @@ impl Configuration {
             .collect()
     }
 
-    /// The parameters that this file alone gives to all objects; its words are looked at, those of its overrides too.
+    /// Validates this file, including its overrides, and returns its top-level parameters.
     fn own_values(&self, rules: &[Embedded]) -> Result<Values, Vec<Problem>> {
         let places = Places::new(self.path.clone(), &self.text);
         let names = Names::of_files(rules);
@@ -111,24 +110,23 @@ impl Configuration {
         Err(problems)
     }
 
-    /// The error of a rule that cannot be made with the values that the configuration gives it, under its id or one it had
-    /// before; nothing when it gives none.
+    /// Locates the parameters that keep a rule from compiling. Returns `None` if the configuration sets none.
     #[must_use]
     pub fn refused(&self, id: &str, formerly: &[String], why: &str) -> Option<ConfigError> {
-        let (file, word) = self.giver(id, formerly)?;
+        let (file, word) = self.params_source(id, formerly)?;
         let places = Places::new(file.path.clone(), &file.text);
         let message = format!("invalid parameters for `{id}`: {why}");
         Some(ConfigError::Wrong(vec![places.problem(word.span, message)]))
     }
 
-    /// Whether it gives values to a rule, under its id or one it had before, anywhere.
+    /// Whether the configuration sets parameters of a rule, under its current or a former ID.
     #[must_use]
-    pub fn gives_params(&self, id: &str, formerly: &[String]) -> bool {
-        self.giver(id, formerly).is_some()
+    pub fn sets_params(&self, id: &str, formerly: &[String]) -> bool {
+        self.params_source(id, formerly).is_some()
     }
 
-    /// The file that gives values to a rule, and the word by which it does.
-    fn giver(&self, id: &str, formerly: &[String]) -> Option<(&Self, &Word)> {
+    /// Finds the file and the key that set the parameters of a rule.
+    fn params_source(&self, id: &str, formerly: &[String]) -> Option<(&Self, &Word)> {
         let is_called = |word: &Word| word.text == id || formerly.contains(&word.text);
         let chain = self.chain().into_iter().rev();
         let mut words = chain.flat_map(|file| {
@@ -143,10 +141,10 @@ impl Configuration {
 }
 
 impl Configuration {
-    /// The error of a folder of rules that cannot be listed, by its place among [`Configuration::rule_folders`].
+    /// Locates the error for an unreadable entry of [`Configuration::rule_folders`].
     #[must_use]
     pub fn refused_folder(&self, index: usize, why: &FolderError) -> Option<ConfigError> {
-        let (file, word) = self.words_of_folders().nth(index)?;
+        let (file, word) = self.rule_directory_entries().nth(index)?;
         let places = Places::new(file.path.clone(), &file.text);
         let problem = places.problem(word.span, why.to_string());
         Some(ConfigError::Wrong(vec![problem]))
@@ -167,7 +165,7 @@ fn of_table(
             continue;
         }
         match names.rule(&word.text) {
-            Some(rule) => match fitting(&rules[rule], &setting.params, places) {
+            Some(rule) => match checked_params(&rules[rule], &setting.params, places) {
                 Ok(params) => values.push((rule, params)),
                 Err(wrong) => problems.extend(wrong),
             },
@@ -207,8 +205,8 @@ fn unknown_rule(names: &Names<'_>, id: &Word, places: &Places<'_>) -> Problem {
     }
 }
 
-/// The values, each of the type that the rule's own value of the parameter has.
-fn fitting(
+/// Checks that each value has the type of the parameter's default.
+fn checked_params(
     rule: &Embedded,
     params: &Table<Param>,
     places: &Places<'_>,
@@ -251,7 +249,7 @@ fn unknown_param(rule: &Embedded, name: &Word, places: &Places<'_>) -> Problem {
     }
 }
 
-/// Whether a value has the type of another: of lists, each item that of the items. Null has any type.
+/// Whether a value has the type of the default, including list items. A null default accepts any type.
 fn fits(value: &Value, own: &Value) -> bool {
     match (value, own) {
         (_, Value::Null) => true,
@@ -277,7 +275,7 @@ fn type_of(value: &Value) -> String {
     one.to_owned()
 }
 
-/// A list, and of what, when all of it is the same.
+/// Describes a list, with the type of its items if they all have the same one.
 fn list_of(items: &[Value]) -> String {
     let mut types: Vec<_> = items.iter().map(type_of).collect();
     types.sort();

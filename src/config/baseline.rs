@@ -1,7 +1,7 @@
-//! The findings of old, kept in a file: they are known and do not count, until what they are about changes.
+//! The baseline: a file of accepted findings.
 //!
-//! A finding is recognised by its rule, its object, the field and the value there: never by a line, so that moving, sorting and
-//! formatting change nothing. One line of the file is one finding, sorted, so that a difference reads well.
+//! An entry identifies a finding by rule, object, field and value, so it survives moving and reformatting. The file has one
+//! sorted line per finding, which keeps diffs readable.
 
 mod known;
 mod matching;
@@ -20,12 +20,12 @@ use crate::report::{self, View};
 use crate::source::{confine_link, read_file, shown};
 use crate::span::Span;
 use crate::yaml::{Node, Syntax, Tree};
-use known::{Keys, Known};
+use known::{FindingKey, KeyBuilder};
 
 /// The version of the file that is written and read.
 const VERSION: u32 = 1;
 
-/// What a file of known findings says. Its text is the file's.
+/// The entries of a baseline file. `Display` writes the file.
 #[derive(Debug, Default)]
 pub struct Baseline {
     version: Option<u32>,
@@ -33,10 +33,10 @@ pub struct Baseline {
     path: PathBuf,
 }
 
-/// A line of it, and where it stands if it was read.
+/// One finding in the baseline, with its location if it was read from the file.
 #[derive(Clone, Debug, Default)]
 struct Entry {
-    known: Known,
+    known: FindingKey,
     place: Option<ResolvedLocation>,
 }
 
@@ -44,7 +44,8 @@ impl Baseline {
     /// Reads the file.
     ///
     /// # Errors
-    /// When there is none, or something else is in it.
+    ///
+    /// When it is missing or invalid.
     pub fn load(file: &Path) -> Result<Self, ConfigError> {
         let text = confine_link(file)
             .and_then(|()| read_file(file))
@@ -69,38 +70,37 @@ impl Baseline {
         }
     }
 
-    /// Silences the findings it knows, each entry one of them. Returns what it knows and the run did not find, though it looked at the
-    /// file and asked the rule.
+    /// Suppresses one finding per entry. Returns the stale entries among the files and rules of this run.
     #[must_use]
     pub fn apply(&self, report: &mut Report) -> Vec<Problem> {
-        let keys = Keys::new(&self.path);
+        let keys = KeyBuilder::new(&self.path);
         let new = report.findings.iter_mut();
         let new = new.filter(|finding| finding.suppressed.is_none());
         let new = new.map(|finding| (keys.known(finding), finding)).collect();
-        let gone = matching::silence_known(&self.entries, new);
-        let asked = Asked::of(report, &keys);
-        let gone = gone.into_iter().filter(|entry| asked.holds(&entry.known));
+        let gone = matching::suppress_matching(&self.entries, new);
+        let scope = RunScope::of(report, &keys);
+        let gone = gone.into_iter().filter(|entry| scope.holds(&entry.known));
         gone.filter_map(Entry::gone).collect()
     }
 
-    /// What a report shows, as the file that knows it; and what this file knows that the run did not ask for.
+    /// Replaces the entries with the shown findings. Entries for files and rules outside this run are kept.
     #[must_use]
     pub fn renewed(self, report: &Report, view: &View) -> Self {
-        let keys = Keys::new(&self.path);
-        let asked = Asked::of(report, &keys);
+        let keys = KeyBuilder::new(&self.path);
+        let scope = RunScope::of(report, &keys);
         let shown = report::shown(report, view).filter(|finding| finding.suppressed.is_none());
         let shown = shown.map(|finding| Entry {
             known: keys.known(finding),
             place: None,
         });
         let old = self.entries.into_iter();
-        let old = old.filter(|entry| !asked.holds(&entry.known));
+        let old = old.filter(|entry| !scope.holds(&entry.known));
         let mut entries: Vec<_> = shown.chain(old).collect();
         entries.sort_by(|left, right| left.known.cmp(&right.known));
         Self { entries, ..self }
     }
 
-    /// A file that knows nothing yet.
+    /// Creates an empty baseline.
     #[must_use]
     pub fn new(file: &Path) -> Self {
         Self {
@@ -115,18 +115,17 @@ impl Baseline {
         &self.path
     }
 
-    /// How many findings it knows.
+    /// Returns the number of entries.
     #[must_use]
     pub fn count(&self) -> usize {
         self.entries.len()
     }
 }
 
-/// Keeps of a report what another one, of the same project at another time, does not have: findings are known by what a baseline knows
-/// them by. Returns how many it has taken out.
+/// Removes the findings that `before` also has, matched as in a baseline. Returns how many it removed.
 #[must_use]
 pub fn keep_new(report: &mut Report, before: &Report) -> usize {
-    let keys = Keys::new(Path::new(""));
+    let keys = KeyBuilder::new(Path::new(""));
     let old = before
         .findings
         .iter()
@@ -142,7 +141,7 @@ pub fn keep_new(report: &mut Report, before: &Report) -> usize {
     let open = report.findings.iter_mut();
     let open = open.filter(|finding| finding.suppressed.is_none());
     let open = open.map(|finding| (keys.known(finding), finding)).collect();
-    matching::silence_known(&old, open);
+    matching::suppress_matching(&old, open);
     let count = report.findings.len();
     let mut before = before.into_iter();
     let is_kept = |finding: &Finding| before.next() == Some(true) || finding.suppressed.is_none();
@@ -170,15 +169,15 @@ impl fmt::Display for Baseline {
     }
 }
 
-/// What a run has looked at.
-struct Asked<'r> {
+/// The rules and files of a run.
+struct RunScope<'r> {
     rules: HashSet<&'r str>,
     paths: HashSet<String>,
-    keys: &'r Keys,
+    keys: &'r KeyBuilder,
 }
 
-impl<'r> Asked<'r> {
-    fn of(report: &'r Report, keys: &'r Keys) -> Self {
+impl<'r> RunScope<'r> {
+    fn of(report: &'r Report, keys: &'r KeyBuilder) -> Self {
         let inputs = report.coverage.entries.iter();
         let inputs = inputs.filter(|input| input.outcome != Outcome::NotUnderstood);
         Self {
@@ -188,8 +187,8 @@ impl<'r> Asked<'r> {
         }
     }
 
-    /// Whether the run would have found it: its rule was asked, and its file was read, or is gone.
-    fn holds(&self, known: &Known) -> bool {
+    /// Whether the run covers an entry: its rule ran, and its file was checked or deleted.
+    fn holds(&self, known: &FindingKey) -> bool {
         let rule = known.rule.split('/').next().unwrap_or_default();
         let is_gone = || !self.keys.folder.join(&*known.path).exists();
         self.rules.contains(rule) && (self.paths.contains(&*known.path) || is_gone())
@@ -198,7 +197,7 @@ impl<'r> Asked<'r> {
 
 impl Entry {
     fn gone(&self) -> Option<Problem> {
-        let Known {
+        let FindingKey {
             rule, object, path, ..
         } = &self.known;
         let of = object.as_deref().unwrap_or(path);
@@ -236,11 +235,11 @@ impl Read for Entry {
     }
 
     fn schema() -> Value {
-        Known::schema_of_keys()
+        FindingKey::schema_of_keys()
     }
 
     fn read(node: Node<'_>, reader: &mut Reader<'_>) -> Option<Self> {
-        let known = Known::read_keys(node, reader)?;
+        let known = FindingKey::read_keys(node, reader)?;
         let place = Some(reader.places.place(mark(node)));
         Some(Self { known, place })
     }

@@ -13,7 +13,7 @@ use crate::yaml::Node;
 /// A cluster and the files that are applied to it.
 #[derive(Clone, Debug, Default)]
 pub struct DeclaredCluster {
-    /// What is known of it; the versions and external objects that hold for every cluster are in it.
+    /// The facts about the cluster, including the top-level versions and external objects.
     pub cluster: Cluster,
     /// The namespace of objects that name none.
     pub namespace: Option<Namespace>,

@@ -1,4 +1,4 @@
-//! From the text of the file to its one document, and from what it says to what follows from it.
+//! Reads the YAML document of a configuration and derives its globs and clusters.
 
 use std::collections::HashMap;
 use std::path::Path;
@@ -12,7 +12,7 @@ use crate::span::Span;
 use crate::yaml::{Document, Tree};
 
 impl Reader<'_> {
-    /// What the tree says; nothing when it is no YAML. A text without a document says nothing, and that is fine.
+    /// Reads the single document. Returns `None` if the file is empty or has a syntax error.
     pub(super) fn root<K: Keyed>(&mut self, tree: &Tree, text: &str) -> Option<K> {
         self.name = K::NAME;
         let mut documents = tree.documents(text);
@@ -57,7 +57,7 @@ impl Reader<'_> {
 }
 
 impl Configuration {
-    /// Draws the conclusions.
+    /// Compiles the globs and completes the clusters.
     pub(super) fn finish(&mut self, folder: &Path, reader: &mut Reader<'_>) {
         self.excluded = matcher(folder, &self.exclude, reader);
         for own in &mut self.overrides {
@@ -71,12 +71,12 @@ impl Configuration {
             }
         }
         let names = self.clusters.iter().filter_map(|own| own.name.as_ref());
-        tell_apart(&names.collect::<Vec<_>>(), reader);
-        self.settle();
+        check_unique(&names.collect::<Vec<_>>(), reader);
+        self.complete_clusters();
     }
 
-    /// Puts what holds for all clusters into each.
-    pub(super) fn settle(&mut self) {
+    /// Copies the top-level settings into each cluster.
+    pub(super) fn complete_clusters(&mut self) {
         for declared in &mut self.clusters {
             let versions = match &declared.versions.0[..] {
                 [] => &self.kubernetes.0,
@@ -90,7 +90,7 @@ impl Configuration {
     }
 }
 
-fn tell_apart(names: &[&Word], reader: &mut Reader<'_>) {
+fn check_unique(names: &[&Word], reader: &mut Reader<'_>) {
     let mut known: HashMap<&str, &Word> = HashMap::new();
     for &name in names {
         let first = *known.entry(&name.text).or_insert(name);
@@ -102,7 +102,7 @@ fn tell_apart(names: &[&Word], reader: &mut Reader<'_>) {
     }
 }
 
-/// Each glob is known to be one; all together may still be more than the matcher takes.
+/// Compiles valid globs. Together they can still exceed the matcher's size limit.
 fn matcher(folder: &Path, globs: &[Glob], reader: &mut Reader<'_>) -> Globs {
     Globs::new(folder, globs).unwrap_or_else(|error| {
         reader.problem(Span::default(), error.to_string());

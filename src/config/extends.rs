@@ -1,4 +1,4 @@
-//! Files that a configuration builds upon: what they say counts where it says nothing itself.
+//! `extends` and `--config`: inherits settings from other files.
 
 use std::env;
 use std::path::{Path, PathBuf};
@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use serde_json::{Value, json};
 
 use super::file::Configuration;
-use super::find::{ConfigError, seen_from};
+use super::find::{ConfigError, relative_path};
 use super::options::Options;
 use super::places::Places;
 use super::read::{Noun, Read, Reader, mark};
@@ -18,7 +18,7 @@ use crate::yaml::{Kind, Node};
 /// The most files that one configuration can extend, directly or not. This bounds the work on hostile input.
 const MAX_BASES: usize = 64;
 
-/// Paths of configurations, seen from the folder of the one that names them; the later counts before the earlier.
+/// Paths relative to the extending file. Later files take precedence.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Extends(pub(super) Vec<Word>);
 
@@ -54,10 +54,11 @@ impl Read for Extends {
 }
 
 impl Configuration {
-    /// Reads a file, and those that it extends.
+    /// Reads a file and all files that it extends.
     ///
     /// # Errors
-    /// When there is no text in one of them, the text is not a configuration, or they extend each other in a circle.
+    ///
+    /// When a file is unreadable, invalid or outside the repository, or `extends` is circular.
     pub fn load(file: &Path) -> Result<Self, ConfigError> {
         let text = confine_link(file)
             .and_then(|()| read_file(file))
@@ -65,7 +66,7 @@ impl Configuration {
         Self::with_bases(file, text, &mut vec![resolved(file)], &mut 0)
     }
 
-    /// `open` are the files that are being read, each extended by the one ahead of it, and this one last.
+    /// `open` is the stack of files being read, ending with this one. `count` is the number of files read so far.
     fn with_bases(
         file: &Path,
         text: String,
@@ -87,7 +88,8 @@ impl Configuration {
             let base = resolved(&folder.join(&word.text));
             if let Some(first) = open.iter().position(|file| *file == base) {
                 let circle = open[first..].iter().chain([&base]);
-                let names = circle.map(|file| format!("`{}`", shown(&seen_from(&current, file))));
+                let names =
+                    circle.map(|file| format!("`{}`", shown(&relative_path(&current, file))));
                 let names = names.collect::<Vec<_>>().join(" extends ");
                 let help = Some("remove this `extends`".to_owned());
                 return Err(wrong(format!("circular `extends`: {names}"), help));
@@ -100,7 +102,7 @@ impl Configuration {
             let text = read_file(&base)
                 .map_err(|error| wrong(format!("`{}` {}", word.text, error.message), error.help))?;
             open.push(base.clone());
-            let base = Self::with_bases(&seen_from(&current, &base), text, open, count)?;
+            let base = Self::with_bases(&relative_path(&current, &base), text, open, count)?;
             open.pop();
             own.bases.push(base);
         }
@@ -145,7 +147,7 @@ impl Configuration {
         Ok(())
     }
 
-    /// Takes over what it does not say itself of versions and clusters.
+    /// Inherits versions, clusters, external objects and roles.
     fn inherit(&mut self) {
         for base in self.bases.iter().rev() {
             if self.kubernetes.0.is_empty() {
@@ -159,6 +161,6 @@ impl Configuration {
         self.external = external.chain(self.external.clone()).collect();
         let roles = self.bases.iter().flat_map(|base| base.roles.0.clone());
         self.roles.0.extend(roles.collect::<Vec<_>>());
-        self.settle();
+        self.complete_clusters();
     }
 }

@@ -1,4 +1,4 @@
-//! `seaworthy.yaml`: what may stand in it. These tables are the reader, the JSON Schema and the reference.
+//! The keys of `seaworthy.yaml`. The reader, the JSON Schema and the reference page all use this table.
 
 use std::env;
 use std::path::{Path, PathBuf};
@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use super::cluster::DeclaredCluster;
 use super::extends::Extends;
-use super::find::seen_from;
+use super::find::relative_path;
 use super::options::Options;
 use super::overrides::Override;
 use super::places::Places;
@@ -21,53 +21,53 @@ use crate::source::{ExcludeError, Excludes, Globs, lies_in, nearest, shown};
 use crate::value::Version;
 use crate::yaml::{Syntax, Tree};
 
-/// The file of known findings, unless it has another name.
+/// The default name of the baseline.
 const BASELINE: &str = "seaworthy-baseline.json";
 
-/// What the file says. The default says nothing, as where there is no file.
+/// The contents of `seaworthy.yaml`. The default equals an empty file.
 #[derive(Clone, Debug, Default)]
 pub struct Configuration {
-    /// Files that it builds upon.
+    /// The files to inherit from.
     pub(super) extends: Extends,
-    /// The profile that runs in place of the default.
+    /// The profile to run instead of the default rules.
     pub profile: Option<Word>,
-    /// Words of what runs in place of the default, or besides the profile.
+    /// The rules to run instead of the default, or in addition to the profile.
     pub select: Vec<Word>,
-    /// Words of what does not run.
+    /// The rules to skip.
     pub ignore: Vec<Word>,
     /// Rules that always run, and that only this file can suppress or weaken.
     pub enforce: Vec<Word>,
-    /// How severe rules, cases and groups are, and the parameters of rules.
+    /// Severities and parameters.
     pub rules: Table<Setting>,
-    /// What is different for some files and objects, in the order written.
+    /// Settings for some files and objects, in file order.
     pub overrides: Vec<Override>,
-    /// Folders with rules of the user's own, seen from the folder of this file.
+    /// Directories with custom rules, relative to this file.
     pub custom_rules: Vec<RuleFolder>,
-    /// The registries that images may come from.
+    /// The allowed image registries.
     pub registries: Vec<Arc<str>>,
-    /// What is passed over.
+    /// The paths to skip.
     pub exclude: Vec<Glob>,
-    /// The severity from which on the exit code is 1.
+    /// The lowest severity that fails the run.
     pub fail_on: Option<FailOn>,
     /// Whether the run fails if something could not be checked.
     pub fail_on_gaps: Option<bool>,
-    /// The file of known findings, seen from the folder of this one.
+    /// The baseline, relative to this file.
     pub baseline: Option<Word>,
-    /// Versions of Kubernetes, where a cluster has none of its own.
+    /// The default target versions of Kubernetes.
     pub kubernetes: Versions,
     /// The clusters, in the order written.
     pub clusters: Vec<DeclaredCluster>,
     /// Objects that exist in every cluster and are in no file.
     pub external: Vec<External>,
-    /// What workloads are for, besides what the tables know.
+    /// Additional roles of workloads.
     pub(super) roles: Roles,
-    /// Where schemas lie; the command line says it.
+    /// The schemas from `--schema-location`.
     pub(super) schemas: Arc<Locations>,
     /// `exclude`, ready to match.
     pub(super) excluded: Globs,
     pub(super) path: Arc<str>,
     pub(super) text: String,
-    /// What it extends, the one that counts least first.
+    /// The extended files, lowest precedence first.
     pub(super) bases: Vec<Self>,
 }
 
@@ -164,12 +164,11 @@ impl Keyed for Configuration {
 }
 
 impl Configuration {
-    /// Reads the text of the file. `path` is where it stands.
-    ///
-    /// Words of rules are not looked at: that is [`Configuration::apply`]'s.
+    /// Parses the file at `path`. [`Configuration::apply`] validates the rule names later.
     ///
     /// # Errors
-    /// Everything that is wrong with it, in the order of the text.
+    ///
+    /// Lists all problems in file order.
     pub fn read(path: &Path, text: String) -> Result<Self, Vec<Problem>> {
         let name: Arc<str> = shown(path).into();
         let mut tree = Tree::default();
@@ -190,7 +189,7 @@ impl Configuration {
         })
     }
 
-    /// The files that it extends, with those that they extend, and itself: each counts before those ahead of it.
+    /// Returns all extended files and this one, lowest precedence first.
     pub(super) fn chain(&self) -> Vec<&Self> {
         let bases = self.bases.iter().flat_map(Self::chain);
         bases.chain([self]).collect()
@@ -217,7 +216,7 @@ impl Configuration {
         }
     }
 
-    /// What runs in place of the default, if the file or one that it extends says so.
+    /// Returns `profile` and `select` from the last file that sets either.
     pub(super) fn selected(&self) -> (&[Word], &[Word]) {
         let chain = self.chain().into_iter().rev();
         let mut selects = chain.map(|file| (file.profile.as_slice(), file.select.as_slice()));
@@ -225,7 +224,7 @@ impl Configuration {
         nearest.unwrap_or_default()
     }
 
-    /// Every set is for these versions of Kubernetes, whatever the file says of it; nothing changes when there are none.
+    /// Replaces the target versions of all clusters, unless `versions` is empty.
     pub fn pin(&mut self, versions: &Versions) {
         if versions.0.is_empty() {
             return;
@@ -236,7 +235,7 @@ impl Configuration {
         }
     }
 
-    /// Kinds that are not Kubernetes' own have their schemas there.
+    /// Sets where to find the schemas of custom resources.
     pub fn find_schemas(&mut self, locations: Vec<Location>) {
         self.schemas = Arc::new(Locations::new(locations));
         for declared in &mut self.clusters {
@@ -244,49 +243,50 @@ impl Configuration {
         }
     }
 
-    /// Every version of Kubernetes that a set is for.
+    /// Returns the target versions of all clusters.
     pub fn versions(&self) -> impl Iterator<Item = Version> {
         let declared = self.clusters.iter().flat_map(|own| &own.cluster.versions);
         self.kubernetes.0.iter().chain(declared).copied()
     }
 
-    /// What is passed over: what the file says, seen from its folder, and what the command line says.
+    /// Combines `exclude` and `--exclude`.
     ///
     /// # Errors
-    /// The first pattern of the command line that is no glob.
+    ///
+    /// When a glob on the command line is invalid.
     pub fn excludes(&self, options: &Options) -> Result<Excludes, ExcludeError> {
         Ok(self.add_excludes(Excludes::new(&options.exclude)?))
     }
 
-    /// The same, besides what is passed over already.
+    /// Adds `exclude` to existing excludes.
     #[must_use]
     pub fn add_excludes(&self, excludes: Excludes) -> Excludes {
         let chain = self.chain().into_iter().take(self.unrestricted());
         chain.fold(excludes, |all, file| all.and(file.excluded.clone()))
     }
 
-    /// Whether it says that something is passed over.
+    /// Whether any file sets `exclude`.
     #[must_use]
     pub fn excludes_something(&self) -> bool {
         self.chain().iter().any(|file| !file.exclude.is_empty())
     }
 
-    /// The folders with rules of the user's own: those of the files that it extends, and its own.
+    /// Returns the `custom-rules` directories of all files.
     #[must_use]
     pub fn rule_folders(&self) -> Vec<PathBuf> {
-        let words = self.words_of_folders();
+        let words = self.rule_directory_entries();
         words
             .map(|(file, word)| file.folder().join(&word.text))
             .collect()
     }
 
-    /// What names them, each with the file that it stands in.
-    pub(super) fn words_of_folders(&self) -> impl Iterator<Item = (&Self, &Word)> {
+    /// Returns each `custom-rules` entry with its file.
+    pub(super) fn rule_directory_entries(&self) -> impl Iterator<Item = (&Self, &Word)> {
         let chain = self.chain().into_iter();
         chain.flat_map(|file| file.custom_rules.iter().map(move |own| (file, &own.0)))
     }
 
-    /// The severity from which on the exit code is 1; `None` for never. The command line goes before the file.
+    /// Returns the lowest severity that fails the run, or `None` for `never`. The flag takes precedence.
     #[must_use]
     pub fn threshold(&self, options: &Options) -> Option<Severity> {
         let own = || self.configured_fail_on();
@@ -309,19 +309,18 @@ impl Configuration {
             .unwrap_or_default()
     }
 
-    /// The file of known findings: the one that the command line names, or else the standing one. Where there is neither, one is
-    /// written beside the configuration.
+    /// Returns the baseline to use: `--baseline`, the default one, or a new file next to the configuration.
     #[must_use]
     pub fn baseline(&self, options: &Options) -> Option<PathBuf> {
-        let standing = || self.standing_baseline(options);
+        let standing = || self.default_baseline(options);
         let new = || options.write_baseline.then(|| self.folder().join(BASELINE));
         options.baseline.clone().or_else(standing).or_else(new)
     }
 
-    /// The file of known findings that counts without a word on the command line: the one that the configuration names, or else
-    /// `seaworthy-baseline.json` beside it; where there is no configuration, the nearest one from the current folder upwards.
+    /// Returns the baseline that applies without a flag: `baseline`, or `seaworthy-baseline.json` next to the configuration.
+    /// Without a configuration, it searches the current directory and its parents.
     #[must_use]
-    pub fn standing_baseline(&self, options: &Options) -> Option<PathBuf> {
+    pub fn default_baseline(&self, options: &Options) -> Option<PathBuf> {
         let mut chain = self.chain().into_iter().rev();
         let named = chain.find_map(|file| Some(file.folder().join(&file.baseline.as_ref()?.text)));
         let beside = || {
@@ -337,29 +336,29 @@ impl Configuration {
                 .as_deref()
                 .is_some_and(|file| shown(file) == *self.path);
             let is_wanted = (!self.is_file() || is_central) && !options.rules.no_config;
-            is_wanted.then(|| seen_from(&current, &found))
+            is_wanted.then(|| relative_path(&current, &found))
         };
         named.or_else(beside).or_else(above)
     }
 
-    /// Whether there is a file, rather than nothing that says anything.
+    /// Whether the configuration comes from a file.
     pub(super) fn is_file(&self) -> bool {
         !self.path.is_empty()
     }
 
-    /// The folder it stands in; empty for the current one.
+    /// Returns the file's directory; empty for the current one.
     pub(super) fn folder(&self) -> &Path {
         Path::new(&*self.path).parent().unwrap_or(Path::new(""))
     }
 
-    /// Whether everything that it speaks of lies below these paths.
+    /// Whether these paths include the whole directory of the configuration.
     #[must_use]
     pub fn is_within(&self, paths: &[PathBuf]) -> bool {
         let folder = self.folder();
         paths.iter().any(|path| lies_in(folder, path))
     }
 
-    /// What is known of clusters that are not declared.
+    /// Returns the settings for files outside the declared clusters.
     #[must_use]
     pub fn undeclared(&self) -> Cluster {
         Cluster {

@@ -1,4 +1,4 @@
-//! Where the configuration stands, and what may go wrong on the way to it.
+//! Finds the configuration file and reports its errors.
 
 use std::env;
 use std::io;
@@ -10,16 +10,16 @@ use crate::finding::{Problem, ResolvedLocation};
 use crate::report::{self, View, visible};
 use crate::source::{CONFIGURATION, ReadError, nearest, resolved, shown};
 
-/// Why there is no configuration to work by.
+/// The reason why a configuration cannot be used.
 #[derive(Debug, thiserror::Error)]
 pub enum ConfigError {
-    /// One folder has two files.
+    /// One directory has two files.
     #[error("found both `{}` and `{}`; remove one of them", shown(.0), shown(.1))]
     Two(PathBuf, PathBuf),
-    /// The file has no text.
+    /// The file cannot be read.
     #[error("`{}` {}", shown(.0), .1)]
     Unreadable(PathBuf, ReadError),
-    /// The text says what it cannot say; never empty, in the order of the text.
+    /// The file is invalid. The problems are in file order, and there is at least one.
     #[error("{}", .0.iter().map(|problem| &*problem.message).collect::<Vec<_>>().join("\n"))]
     Wrong(Vec<Problem>),
 }
@@ -39,11 +39,11 @@ impl Configuration {
         own.unwrap_or_default().on_central(options)
     }
 
-    /// Reads the configuration of a run: the nearest one upwards from the folder that holds all that is linted, or else from the
-    /// current one. Standard input stands where its name says, or here.
+    /// Reads the nearest configuration above the checked paths, or else above the current directory.
     ///
     /// # Errors
-    /// As of [`Configuration::find`].
+    ///
+    /// See [`Configuration::find`].
     pub fn of_run(options: &Options) -> Result<Option<Self>, ConfigError> {
         let here = env::current_dir().unwrap_or_default();
         let stdin = options.stdin_filename.as_ref().map(Path::new);
@@ -65,23 +65,24 @@ impl Configuration {
         }
     }
 
-    /// Reads the nearest `seaworthy.yaml` or `seaworthy.yml` from a folder upwards, up to the root of its git work tree.
+    /// Reads the nearest `seaworthy.yaml` or `seaworthy.yml` in a directory or its parents, up to the repository root.
     ///
     /// # Errors
-    /// When there are two of them, or the nearest one cannot be read.
+    ///
+    /// When both files exist, or the file is invalid.
     pub fn find(folder: &Path) -> Result<Option<Self>, ConfigError> {
         match &nearest(folder, &CONFIGURATION)[..] {
             [] => Ok(None),
             [file] => {
                 let current = env::current_dir().unwrap_or_default();
-                Self::load(&seen_from(&current, file)).map(Some)
+                Self::load(&relative_path(&current, file)).map(Some)
             }
             [first, second, ..] => Err(ConfigError::Two(first.clone(), second.clone())),
         }
     }
 }
 
-/// A folder, or the one that a file stands in, links resolved.
+/// Resolves a path and returns its directory, or the path itself if it is one.
 pub(super) fn folder_around(path: &Path) -> PathBuf {
     let place = resolved(path);
     if place.is_dir() {
@@ -90,8 +91,8 @@ pub(super) fn folder_around(path: &Path) -> PathBuf {
     place.parent().unwrap_or(&place).to_owned()
 }
 
-/// The path of a file that stands in a folder above, or below, as one would type it.
-pub(super) fn seen_from(current: &Path, file: &Path) -> PathBuf {
+/// Returns `file` relative to `current`.
+pub(super) fn relative_path(current: &Path, file: &Path) -> PathBuf {
     let mut up = PathBuf::new();
     for folder in current.ancestors() {
         if let Ok(rest) = file.strip_prefix(folder) {

@@ -1,4 +1,4 @@
-//! What the user wants: which rules, which files, how loud. The command line goes before `seaworthy.yaml`.
+//! The user's settings: rules, files and severities. Flags take precedence over `seaworthy.yaml`.
 
 mod apply;
 mod baseline;

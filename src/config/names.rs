@@ -1,4 +1,4 @@
-//! The words by which rules are chosen, and what each stands for.
+//! Resolves selectors (IDs, cases, groups and profiles) to rules.
 
 use rustc_hash::FxHashSet;
 
@@ -19,32 +19,32 @@ struct Named<'r> {
     file: &'r RuleFile,
 }
 
-/// A rule by its index, and one of its cases; `None` stands for the rule itself, apart from its cases.
+/// A rule index and a case index. `None` means the rule's violations that have no case.
 pub(super) type Part = (usize, Option<usize>);
 
-/// A violation's part: of a case that the rule does not name, the rule itself.
+/// Returns the part for a violation. An undeclared case counts as the rule itself.
 pub(super) fn part(rule: usize, rules: &[Rule], case: Option<&str>) -> Part {
     let cases = &rules[rule].file.cases.0;
     let named = |name: &str| cases.iter().position(|(other, _)| other == name);
     (rule, case.and_then(named))
 }
 
-/// The word for every rule and case.
+/// The selector for every rule and case.
 pub(super) const ALL: &str = "all";
 
-/// A word that names no rule, case, group or profile.
+/// An unknown rule, case, group or profile.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("unknown {} `{word}`{}", if *.is_profile { "profile" } else { "rule, case, group or profile" }, .near.as_ref().map(|near| format!("; did you mean `{near}`?")).unwrap_or_default())]
 pub struct UnknownWord {
-    /// The word.
+    /// The selector as written.
     pub word: String,
-    /// The nearest word there is, if one is near.
+    /// A similar selector to suggest.
     pub near: Option<String>,
-    /// Whether a profile was asked for, and nothing else.
+    /// Whether only a profile is allowed here.
     pub is_profile: bool,
 }
 
-/// How much a word says; the later ones say more.
+/// How specific a selector is, in ascending order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Specificity {
     All,
@@ -72,7 +72,7 @@ impl<'r> Names<'r> {
         Self(rules.iter().map(named).collect())
     }
 
-    /// What runs when nobody asks for anything.
+    /// Returns the parts that are enabled by default.
     pub(super) fn default(&self) -> impl Iterator<Item = Part> {
         let is_on = |&(rule, case): &Part| {
             let file = self.0[rule].file;
@@ -82,7 +82,7 @@ impl<'r> Names<'r> {
         self.parts().filter(is_on)
     }
 
-    /// What a word stands for: an id, a case (`id/case`), a group, a profile, `default` or `all`.
+    /// Resolves an ID, a case (`id/case`), a group, a profile, `default` or `all`.
     pub(super) fn find(&self, word: &str) -> Result<Vec<Part>, UnknownWord> {
         let (id, case) = split(word);
         let found: Vec<_> = match word {
@@ -113,7 +113,7 @@ impl<'r> Names<'r> {
             .collect()
     }
 
-    /// What a profile holds.
+    /// Resolves a profile.
     pub(super) fn profile(&self, word: &str) -> Result<Vec<Part>, UnknownWord> {
         match Profile::named(word) {
             Some(profile) => Ok(profile.parts(self)),
@@ -144,7 +144,6 @@ impl<'r> Names<'r> {
         }
     }
 
-    /// What the file of a rule says.
     pub(super) fn file(&self, rule: usize) -> &'r RuleFile {
         self.0[rule].file
     }

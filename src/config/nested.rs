@@ -1,15 +1,15 @@
-//! Configurations of sub-trees, which govern what lies below them in place of the one of the run.
+//! Finds the project around the checked paths, and the configurations of subdirectories.
 
 use std::path::{Path, PathBuf};
 
 use super::file::Configuration;
-use super::find::{ConfigError, folder_around, seen_from};
+use super::find::{ConfigError, folder_around, relative_path};
 use super::options::Options;
 use crate::source::{CONFIGURATION, Discovery, SourceKind, lies_in, nearest, repository, resolved};
 
 impl Configuration {
-    /// The projects that hold what the command line names, where they hold more: each a repository, or else the folder of this
-    /// configuration. They are what references are resolved in.
+    /// Returns the projects that extend beyond the checked paths. A project is a repository, or the directory of this
+    /// configuration.
     #[must_use]
     pub fn projects(&self, options: &Options) -> Vec<PathBuf> {
         if options.isolated {
@@ -30,7 +30,9 @@ impl Configuration {
         projects.sort();
         projects.dedup();
         projects.retain(|project| !options.paths.iter().any(|path| lies_in(project, path)));
-        let shown = projects.iter().map(|project| seen_from(&current, project));
+        let shown = projects
+            .iter()
+            .map(|project| relative_path(&current, project));
         shown
             .map(|project| {
                 if project.as_os_str().is_empty() {
@@ -42,11 +44,11 @@ impl Configuration {
             .collect()
     }
 
-    /// The configurations besides this one that stand among what was found, or above what the command line names; each governs
-    /// its folder.
+    /// Loads the other configurations inside or above the checked paths.
     ///
     /// # Errors
-    /// When a folder has two, or one cannot be read.
+    ///
+    /// When a directory has two, or one is invalid.
     pub fn nested(
         &self,
         options: &Options,
@@ -61,7 +63,7 @@ impl Configuration {
         let among = among.map(|source| PathBuf::from(&*source.path));
         let paths = options.paths.iter().filter(|path| path.as_os_str() != "-");
         let above = paths.flat_map(|path| nearest(&folder_around(path), &CONFIGURATION));
-        let above = above.map(|file| seen_from(&current, &file));
+        let above = above.map(|file| relative_path(&current, &file));
         let mut files: Vec<_> = among
             .chain(above)
             .map(|file| (resolved(&file), file))

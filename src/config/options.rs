@@ -9,10 +9,10 @@ use crate::report::Format;
 use crate::schema::Location;
 use crate::source::{Buffers, Since};
 
-/// Everything `check` can be told.
+/// The options of `check`.
 #[derive(Clone, Debug, Default)]
 pub struct Options {
-    /// What to lint; `-` is standard input.
+    /// The paths to check; `-` is standard input.
     pub paths: Vec<PathBuf>,
     /// Unsaved texts, which are checked instead of their files.
     pub buffers: Buffers,
@@ -22,75 +22,75 @@ pub struct Options {
     pub diff: bool,
     /// Whether the command line has no path, so that `paths` is the current directory.
     pub is_default_path: bool,
-    /// Where to write what; at least one.
+    /// The reports to write; at least one.
     pub outputs: Vec<Output>,
     /// Profiles that replace the default selection.
     pub profile: Vec<String>,
-    /// Words that replace the default selection, or are added to the profiles.
+    /// Selectors that replace the default rules, or add to the profiles.
     pub select: Vec<String>,
-    /// Words that are taken from the selection.
+    /// Selectors of the rules to skip.
     pub ignore: Vec<String>,
-    /// The severity from which on the exit code is 1; `None` when nothing was said.
+    /// The lowest severity that fails the run, if the flag is set.
     pub fail_on: Option<FailOn>,
-    /// The commit since which findings are new; all count when nothing was said.
+    /// The commit to compare with. Without it, all findings are reported.
     pub since: Option<Since>,
-    /// Globs of paths to pass over.
+    /// Globs of paths to skip.
     pub exclude: Vec<String>,
-    /// Versions of Kubernetes, in place of the configuration's; empty when nothing was said.
+    /// Target versions that replace those of the configuration; can be empty.
     pub kubernetes: Versions,
-    /// Where the schemas of kinds lie that are not Kubernetes' own.
+    /// The locations of schemas for custom resources.
     pub schemas: Vec<Location>,
-    /// What is shown besides the obvious.
+    /// The hidden output to include.
     pub show: Vec<Show>,
-    /// The name standard input goes by.
+    /// The file name for standard input.
     pub stdin_filename: Option<String>,
-    /// The configuration, and the folders with rules of the user's own.
+    /// The configuration and the directories with custom rules.
     pub rules: RuleSource,
-    /// The file of known findings, in place of the one that the configuration names.
+    /// The baseline to use instead of the configured one.
     pub baseline: Option<PathBuf>,
-    /// Whether that file is written, and nothing reported.
+    /// Whether to write the baseline instead of a report.
     pub write_baseline: bool,
-    /// Whether known findings that are found no more fail the run.
+    /// Whether stale baseline entries fail the run.
     pub locked: bool,
     /// Whether rules in preview report with their real severity.
     pub preview: bool,
-    /// Whether nothing counts but what is named: not the project around it.
+    /// Whether to ignore the project around the paths.
     pub isolated: bool,
-    /// How many threads; 0 for one a core.
+    /// The number of threads; 0 uses one per core.
     pub jobs: usize,
-    /// Whether to paint.
+    /// When to use color.
     pub color: Color,
-    /// Whether a run that linted nothing is fine.
+    /// Whether a run without objects succeeds.
     pub allow_empty: bool,
-    /// Whether the marks by which other linters are told to keep quiet count.
+    /// Whether suppressions for other linters apply.
     pub compat: bool,
     /// Whether findings are counted by rule.
     pub statistics: bool,
-    /// Whether it is said what was linted together, and why.
+    /// Whether to list the file sets.
     pub explain_set: bool,
-    /// Whether each of many like findings is shown.
+    /// Whether to show similar findings one by one.
     pub all: bool,
     /// Whether only findings are written.
     pub quiet: bool,
-    /// Whether a long run shows how far it is.
+    /// Whether to show a progress bar.
     pub progress: bool,
 }
 
-/// Where the rules of a run come from, besides those that are built in.
+/// The sources of settings and custom rules.
 #[derive(Clone, Debug, Default)]
 pub struct RuleSource {
-    /// The configuration to read in place of the nearest one.
+    /// The central configuration, which the repository's files extend.
     pub config: Option<PathBuf>,
-    /// Whether no configuration is read.
+    /// Whether to ignore the repository's configuration files.
     pub no_config: bool,
-    /// Folders with rules of the user's own, besides those of the configuration.
+    /// Additional directories with custom rules.
     pub folders: Vec<PathBuf>,
 }
 
-/// Everything `import` can be told.
+/// The options of `import`.
 #[derive(Clone, Debug, Default)]
 pub struct ImportOptions {
-    /// The configurations of other linters; those of the current folder when there are none.
+    /// The configurations of other linters; those of the current directory when there are none.
     pub files: Vec<PathBuf>,
     /// The flags of kubeconform, as a shell has them.
     pub kubeconform: Option<String>,
@@ -101,15 +101,14 @@ pub struct ImportOptions {
 /// One report to write.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Output {
-    /// How.
+    /// The output format.
     pub format: Format,
-    /// Where; standard output when absent.
+    /// The file, or `None` for standard output.
     pub file: Option<PathBuf>,
 }
 
 impl Output {
-    /// The outputs that `--output` words ask for: `FORMAT=FILE`, or `FILE` in the format given; standard output when there
-    /// are none.
+    /// Parses the values of `--output`: `FORMAT=FILE` or `FILE`. Without values, the report goes to standard output.
     #[must_use]
     pub fn read(words: &[String], format: Format) -> Vec<Self> {
         let output = |word: &String| {
@@ -129,7 +128,7 @@ impl Output {
     }
 }
 
-/// The format nobody asked for: annotations in GitHub Actions, pictures on a terminal, a line a finding in a pipe.
+/// Returns the default format: `github` in GitHub Actions, `full` on a terminal, otherwise `concise`.
 #[must_use]
 pub fn format_for_here() -> Format {
     if std::env::var_os("GITHUB_ACTIONS").is_some_and(|value| value == "true") {
@@ -145,7 +144,7 @@ pub fn format_for_here() -> Format {
 /// How rules are listed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Listing {
-    /// A line a rule.
+    /// One line per rule.
     Text,
     /// For programs.
     Json,
@@ -162,23 +161,23 @@ pub enum Page {
     Json,
 }
 
-/// A thing that is hidden unless asked for.
+/// Output that is hidden by default.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Show {
-    /// Every input, and what became of it.
+    /// Every input, and whether it was checked.
     Coverage,
-    /// Advice.
+    /// Findings of severity `info`.
     Info,
-    /// Findings that a comment silences.
+    /// Suppressed findings.
     Suppressed,
-    /// Findings that may well be wrong.
+    /// Findings with low confidence.
     Possible,
 }
 
-/// When to paint.
+/// When to use color.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Color {
-    /// On a terminal that can.
+    /// If the terminal supports it.
     #[default]
     Auto,
     /// Always.

@@ -1,4 +1,4 @@
-//! What is different for some files and objects: other severities, other parameters, findings that are known and accepted.
+//! `overrides`: severities, parameters and suppressions for some files and objects.
 
 use std::path::Path;
 use std::sync::Arc;
@@ -14,7 +14,7 @@ use crate::span::Span;
 use crate::value::{Date, glob};
 use crate::yaml::{Kind, Node};
 
-/// Some files and objects, and what is different for them. What it does not name may be anything.
+/// Conditions and the settings that apply if all of them match. An absent condition matches everything.
 #[derive(Clone, Debug, Default)]
 pub struct Override {
     paths: Paths,
@@ -23,21 +23,21 @@ pub struct Override {
     namespace: Patterns,
     labels: Table<Pattern>,
     container: Patterns,
-    /// How severe rules, cases and groups are there, and the parameters of rules.
+    /// Severities and parameters.
     pub rules: Table<Setting>,
-    /// What is accepted there.
+    /// The findings to suppress.
     pub ignore: Vec<Ignore>,
     files: Globs,
 }
 
-/// Findings that are known and accepted.
+/// A suppression in the configuration.
 #[derive(Clone, Debug, Default)]
 pub struct Ignore {
     /// Ids, cases (`id/case`) and groups.
     pub rules: Vec<Word>,
-    /// Why.
+    /// The user's reason.
     pub reason: Arc<str>,
-    /// The last day on which it counts.
+    /// The last day on which it applies.
     pub until: Option<Day>,
 }
 
@@ -60,15 +60,15 @@ impl Override {
         }
     }
 
-    /// Whether it holds for the file, whatever the object.
+    /// Whether `paths` matches the file.
     #[must_use]
-    pub fn holds_for_file(&self, file: &Path) -> bool {
+    pub fn matches_file(&self, file: &Path) -> bool {
         self.paths.0.is_empty() || self.files.matches(file)
     }
 
-    /// Whether it holds for an object, or for what is in none, and for a container of it.
+    /// Whether the other conditions match an object and container.
     #[must_use]
-    pub fn holds_for(&self, object: Option<&Object<'_>>, container: Option<&str>) -> bool {
+    pub fn matches_object(&self, object: Option<&Object<'_>>, container: Option<&str>) -> bool {
         let kind = object.map(|object| &*object.kind);
         let name = object.map(|object| &*object.name);
         let namespace = object.and_then(|object| object.namespace.as_deref());
@@ -77,22 +77,22 @@ impl Override {
             labels.get(name).map(Node::text)
         };
         let mut labels = self.labels.0.iter();
-        self.kind.hold(kind)
-            && self.name.hold(name)
-            && self.namespace.hold(namespace)
-            && self.container.hold(container)
+        self.kind.matches(kind)
+            && self.name.matches(name)
+            && self.namespace.matches(namespace)
+            && self.container.matches(container)
             && labels.all(|(name, pattern)| {
                 label(&name.text).is_some_and(|value| glob::matches(&pattern.0, &value))
             })
     }
 
-    /// Puts its globs together.
+    /// Compiles the globs.
     pub(super) fn finish(&mut self, matcher: impl FnOnce(&[Glob]) -> Globs) {
         self.files = matcher(&self.paths.0);
     }
 }
 
-/// The keys that say where an override holds; it has one at least.
+/// The condition keys. An override needs at least one.
 const PLACES: [&str; 6] = ["paths", "kind", "name", "namespace", "labels", "container"];
 
 impl Keyed for Override {
@@ -226,12 +226,12 @@ impl Read for Day {
     }
 }
 
-/// Names, any of them; `*` for any run of characters. None stands for every name.
+/// Alternative names with `*` as a wildcard. An empty list matches every name.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 struct Patterns(Vec<Arc<str>>);
 
 impl Patterns {
-    fn hold(&self, name: Option<&str>) -> bool {
+    fn matches(&self, name: Option<&str>) -> bool {
         let mut patterns = self.0.iter();
         let holds = |name: &str| patterns.any(|pattern| glob::matches(pattern, name));
         self.0.is_empty() || name.is_some_and(holds)

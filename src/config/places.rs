@@ -1,4 +1,4 @@
-//! Where something stands in the file of the configuration.
+//! Resolves locations in a configuration file.
 
 use std::sync::Arc;
 
@@ -9,7 +9,7 @@ use crate::span::Span;
 /// Lines shown above and below the marked one.
 const CONTEXT: usize = 1;
 
-/// A text, and the name it goes by.
+/// A file's path and lines.
 pub(super) struct Places<'t> {
     path: Arc<str>,
     text: &'t str,
@@ -38,7 +38,7 @@ impl<'t> Places<'t> {
         }
     }
 
-    /// Of bytes that go on in the next line, the ones in their first.
+    /// Resolves the first line of a span.
     pub(super) fn place(&self, span: Span) -> ResolvedLocation {
         let marked = self.text.get(span.range()).unwrap_or_default();
         let line = marked.find(['\n', '\r']).unwrap_or(span.len());

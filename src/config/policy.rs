@@ -1,4 +1,4 @@
-//! What the user wants of the files that one configuration governs, ready to be asked.
+//! A configuration with its selectors resolved to rules.
 
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -21,7 +21,7 @@ use crate::rule::Rule;
 use crate::source::{FilePurpose, absolute};
 use crate::value::Date;
 
-/// Groups of rules about security and operation: what they find works all the same.
+/// Rule groups about security and operations. Their findings do not keep an object from working.
 const FITNESS: [&str; 9] = [
     "backup",
     "bootstrap",
@@ -46,22 +46,22 @@ fn concern(rule: &Rule) -> ProblemKind {
         })
 }
 
-/// Which rules run, how severe their findings are, and what is different for some files and objects.
+/// The selection, severities and overrides for the files below one configuration.
 #[derive(Clone, Debug, Default)]
 pub struct Policy {
-    /// What is known of the clusters that no configuration declares.
+    /// The settings for files outside the declared clusters.
     pub cluster: Cluster,
     /// Which rules run.
     pub selection: Selection,
-    /// How severe their findings are where no override says otherwise.
+    /// The severities that apply without an override.
     pub severities: Severities,
     overrides: Vec<ResolvedOverride>,
     enforced: FxHashSet<Part>,
-    /// The folder that it governs, from the root of the file system; nothing where there is no file.
+    /// The absolute directory of the configuration, if it has a file.
     folder: Option<PathBuf>,
 }
 
-/// An override with its words resolved.
+/// An override with its selectors resolved.
 #[derive(Clone, Debug)]
 struct ResolvedOverride {
     own: Override,
@@ -72,34 +72,34 @@ struct ResolvedOverride {
 /// Findings that an override accepts.
 #[derive(Clone, Debug)]
 pub struct IgnoreEntry {
-    /// What they are called.
+    /// The rules to suppress.
     pub words: Vec<AcceptedWord>,
-    /// Why.
+    /// The user's reason.
     pub reason: Arc<str>,
-    /// The last day on which they are, and where it is written.
+    /// The last day of the suppression, and its location.
     pub until: Option<(Date, ResolvedLocation)>,
-    /// Whether the run looks at all that the file governs which says so, so that what silences nothing has no use.
+    /// Whether the run covers the whole directory of the configuration. Only then can the entry be called unused.
     pub is_whole: bool,
 }
 
-/// A word of an accepted rule, case or group.
+/// A selector in an `ignore` entry.
 #[derive(Clone, Debug)]
 pub struct AcceptedWord {
     /// As written.
     pub text: Arc<str>,
-    /// Where.
+    /// Its location in the configuration.
     pub place: ResolvedLocation,
-    /// What is wrong with it, when it names nothing.
+    /// The error, if the selector is unknown.
     pub unknown: Option<UnknownWord>,
     parts: FxHashSet<Part>,
 }
 
-/// What a violation is about, as overrides ask for it.
+/// A violation with the facts that overrides match on.
 #[derive(Clone, Copy, Debug)]
 pub struct ViolationContext<'a, 't> {
-    /// The overrides that hold for its file, from [`Policy::overrides_for`].
+    /// The overrides that match its file, from [`Policy::overrides_for`].
     pub overrides: &'a [usize],
-    /// What its file is there for.
+    /// The purpose of its file.
     pub usage: FilePurpose,
     /// The object.
     pub object: Option<&'a Object<'t>>,
@@ -118,10 +118,11 @@ impl From<&Selection> for Policy {
 }
 
 impl Policy {
-    /// What a configuration says, below the words of the command line.
+    /// Combines a configuration with the flags.
     ///
     /// # Errors
-    /// The first word that names nothing; of the configuration's, [`Configuration::apply`] finds it before, with its place.
+    ///
+    /// When a selector is unknown. [`Configuration::apply`] reports those in the file first, with their location.
     pub fn new(
         rules: &[Rule],
         configuration: &Configuration,
@@ -171,18 +172,18 @@ impl Policy {
         })
     }
 
-    /// Takes out the rules whose id is foreign to the configuration.
+    /// Disables the custom rules that only other configurations load.
     pub fn leave_out(&mut self, rules: &[Rule], is_foreign: impl Fn(&str) -> bool) {
         self.selection.leave_out(rules, is_foreign);
     }
 
-    /// The same, for such a cluster.
+    /// Sets the cluster.
     #[must_use]
     pub fn on(self, cluster: Cluster) -> Self {
         Self { cluster, ..self }
     }
 
-    /// How near to a file, from the root of the file system, the configuration stands; nothing where it does not govern it.
+    /// Returns the depth of the configuration's directory, if it contains the absolute path `file`.
     #[must_use]
     pub fn nearness(&self, file: &Path) -> Option<usize> {
         match &self.folder {
@@ -193,15 +194,15 @@ impl Policy {
         }
     }
 
-    /// The overrides that hold for a file, by their place.
+    /// Returns the indexes of the overrides that match a file.
     #[must_use]
     pub fn overrides_for(&self, file: &Path) -> Vec<usize> {
         let all = self.overrides.iter().enumerate();
-        let holding = all.filter(|(_, scoped)| scoped.own.holds_for_file(file));
-        holding.map(|(index, _)| index).collect()
+        let matching = all.filter(|(_, scoped)| scoped.own.matches_file(file));
+        matching.map(|(index, _)| index).collect()
     }
 
-    /// Whether a violation of the rule is wanted.
+    /// Whether the rule is enabled for this violation.
     #[must_use]
     pub fn wants(&self, rule: usize, rules: &[Rule], about: ViolationContext<'_, '_>) -> bool {
         let case = about.violation.case.as_deref();
@@ -209,7 +210,7 @@ impl Policy {
             && self.level(part(rule, rules, case), about) != Some(Level::Off)
     }
 
-    /// How severe it is: what the user says, or else what the rule says of a file of that use.
+    /// Returns the configured severity, or else the rule's severity for this kind of file.
     #[must_use]
     pub fn severity(
         &self,
@@ -222,7 +223,7 @@ impl Policy {
             return severity;
         }
         let severity = self.severities.of(rule, rules, about.violation);
-        if self.severities.say(part) || self.enforced.contains(&part) {
+        if self.severities.is_set(part) || self.enforced.contains(&part) {
             return severity;
         }
         about.usage.severity(severity, concern(&rules[rule]))
@@ -240,7 +241,7 @@ impl Policy {
         set.fold(base, Severity::max)
     }
 
-    /// What accepts a violation of the rule today: each with the word that does.
+    /// Returns the unexpired entries that suppress a violation, each with its matching selector.
     pub fn accepting<'p>(
         &'p self,
         rule: usize,
@@ -249,7 +250,7 @@ impl Policy {
         today: Date,
     ) -> impl Iterator<Item = (&'p IgnoreEntry, &'p AcceptedWord)> {
         let part = part(rule, rules, about.violation.case.as_deref());
-        let accepted = self.holding(about).flat_map(|scoped| &scoped.accepted);
+        let accepted = self.matching(about).flat_map(|scoped| &scoped.accepted);
         let accepted = accepted.filter(move |accepted| !accepted.is_expired(today));
         accepted.flat_map(move |accepted| {
             let words = accepted.words.iter();
@@ -258,15 +259,15 @@ impl Policy {
         })
     }
 
-    /// Everything that is accepted anywhere.
+    /// Returns all `ignore` entries.
     pub fn accepted(&self) -> impl Iterator<Item = &IgnoreEntry> {
         self.overrides.iter().flat_map(|scoped| &scoped.accepted)
     }
 
-    /// The last override that holds for what the violation is about, of these.
-    pub fn last_holding(&self, of: &[usize], about: ViolationContext<'_, '_>) -> Option<usize> {
-        let mut holding = of.iter().rev().copied();
-        holding.find(|index| {
+    /// Returns the last of these overrides that matches the violation.
+    pub fn last_matching(&self, of: &[usize], about: ViolationContext<'_, '_>) -> Option<usize> {
+        let mut matching = of.iter().rev().copied();
+        matching.find(|index| {
             about.overrides.contains(index)
                 && self
                     .overrides
@@ -276,13 +277,13 @@ impl Policy {
     }
 
     fn level(&self, part: Part, about: ViolationContext<'_, '_>) -> Option<Level> {
-        let levels = self.holding(about);
+        let levels = self.matching(about);
         levels
             .filter_map(|scoped| scoped.levels.get(&part).copied())
             .last()
     }
 
-    fn holding<'p>(
+    fn matching<'p>(
         &'p self,
         about: ViolationContext<'p, '_>,
     ) -> impl Iterator<Item = &'p ResolvedOverride> {
@@ -321,7 +322,7 @@ impl ResolvedOverride {
 
     fn holds(&self, about: ViolationContext<'_, '_>) -> bool {
         self.own
-            .holds_for(about.object, about.violation.container.as_deref())
+            .matches_object(about.object, about.violation.container.as_deref())
     }
 }
 
@@ -345,7 +346,7 @@ impl IgnoreEntry {
         }
     }
 
-    /// Whether its last day is over.
+    /// Whether the entry has expired.
     #[must_use]
     pub fn is_expired(&self, today: Date) -> bool {
         self.until.as_ref().is_some_and(|(date, _)| *date < today)
@@ -353,7 +354,7 @@ impl IgnoreEntry {
 }
 
 impl AcceptedWord {
-    /// The rules it speaks of, by their place.
+    /// Returns the indexes of the selected rules.
     pub fn rules(&self) -> impl Iterator<Item = usize> {
         self.parts.iter().map(|(rule, _)| *rule)
     }

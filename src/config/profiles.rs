@@ -1,4 +1,4 @@
-//! Profiles: selections of rules that have a name, taken from what the rules say of themselves.
+//! Profiles: named selections, derived from the rule files.
 
 use super::names::{Names, Part};
 use crate::finding::Severity;
@@ -11,53 +11,53 @@ mod table {
 /// A selection that has a name.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Profile {
-    /// The word for it.
+    /// The name for `--profile`.
     pub name: &'static str,
-    /// What it is, for people.
+    /// A short description.
     pub about: String,
-    holds: Holds,
+    holds: ProfileRules,
 }
 
-/// Which rules a profile holds.
+/// The rules that a profile contains.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Holds {
-    /// Those that run when nobody asks for anything.
+enum ProfileRules {
+    /// The rules that are enabled by default.
     Default,
-    /// Those, and whatever else would stop a pull request.
+    /// The default rules and all opt-in warnings and errors.
     Strict,
     /// Those that name it under `profiles`.
     Named,
-    /// Those that ask what a standard asks: the key of `peers`.
+    /// The rules of a standard, by its key in `peers`.
     Standard(&'static str),
-    /// Those that ask what another linter asks by itself: the key of `peers`, and the ids that it leaves out.
+    /// The default checks of another linter: its key in `peers`, and the IDs that it disables by default.
     Peer(&'static str, &'static [&'static str]),
 }
 
-/// Standards: name, words, and the rules.
-const STANDARDS: &[(&str, &str, Holds)] = &[
+/// The name, description and rules of each standard.
+const STANDARDS: &[(&str, &str, ProfileRules)] = &[
     (
         "pss-baseline",
         "the Pod Security Standard `baseline`",
-        Holds::Named,
+        ProfileRules::Named,
     ),
     (
         "pss-restricted",
         "the Pod Security Standard `restricted`",
-        Holds::Named,
+        ProfileRules::Named,
     ),
     (
         "nsa",
         "the hardening guide of NSA and CISA",
-        Holds::Standard("nsa"),
+        ProfileRules::Standard("nsa"),
     ),
     (
         "cis",
         "the CIS Kubernetes Benchmark",
-        Holds::Standard("cis"),
+        ProfileRules::Standard("cis"),
     ),
 ];
 
-/// Keys of `peers` that are standards and no linters.
+/// The keys of `peers` that are standards.
 const NO_LINTERS: &[&str] = &["pss", "nsa", "cis"];
 
 /// Every profile, in the order of a list for people.
@@ -66,12 +66,12 @@ pub fn profiles() -> impl Iterator<Item = Profile> + Clone {
         (
             "default",
             "the rules that are enabled by default",
-            Holds::Default,
+            ProfileRules::Default,
         ),
         (
             "strict",
             "the default rules, plus all opt-in warnings and errors",
-            Holds::Strict,
+            ProfileRules::Strict,
         ),
     ];
     let own = own.map(|(name, about, holds)| Profile {
@@ -90,13 +90,13 @@ pub fn profiles() -> impl Iterator<Item = Profile> + Clone {
     let peers = peers.map(|(key, name, off)| Profile {
         name: key,
         about: format!("the default checks of {name}"),
-        holds: Holds::Peer(key, off),
+        holds: ProfileRules::Peer(key, off),
     });
     own.into_iter().chain(standards).chain(peers)
 }
 
 impl Profile {
-    /// The profile that is called so.
+    /// Finds a profile by name.
     pub(super) fn named(word: &str) -> Option<Self> {
         profiles().find(|profile| profile.name == word)
     }
@@ -106,18 +106,18 @@ impl Profile {
     pub fn holds(&self, file: &RuleFile) -> bool {
         let cases = (0..file.cases.0.len()).map(Some);
         let mut parts = std::iter::once(None).chain(cases);
-        parts.any(|case| self.holds_part(file, case))
+        parts.any(|case| self.contains_part(file, case))
     }
 
     /// The rules and cases that run.
     pub(super) fn parts(&self, names: &Names<'_>) -> Vec<Part> {
         let parts = names.parts();
         parts
-            .filter(|&(rule, case)| self.holds_part(names.file(rule), case))
+            .filter(|&(rule, case)| self.contains_part(names.file(rule), case))
             .collect()
     }
 
-    fn holds_part(&self, file: &RuleFile, case: Option<usize>) -> bool {
+    fn contains_part(&self, file: &RuleFile, case: Option<usize>) -> bool {
         let own = case.map(|case| &file.cases.0[case].1);
         let is_on = || own.and_then(|own| own.default).unwrap_or(file.default) == Default::On;
         let severity = || own.and_then(|own| own.severity).unwrap_or(file.severity);
@@ -126,12 +126,14 @@ impl Profile {
             return true;
         }
         match self.holds {
-            Holds::Default => is_on(),
-            // A level of a standard, as a whole, is asked for by its name.
-            Holds::Strict => is_on() || severity() >= Severity::Warning && file.profiles.is_empty(),
-            Holds::Named => false,
-            Holds::Standard(key) => ids(key).next().is_some(),
-            Holds::Peer(key, off) => ids(key).any(|id| !off.contains(&&**id)),
+            ProfileRules::Default => is_on(),
+            // Rules for a whole level of a standard run only in that standard's profile.
+            ProfileRules::Strict => {
+                is_on() || severity() >= Severity::Warning && file.profiles.is_empty()
+            }
+            ProfileRules::Named => false,
+            ProfileRules::Standard(key) => ids(key).next().is_some(),
+            ProfileRules::Peer(key, off) => ids(key).any(|id| !off.contains(&&**id)),
         }
     }
 }

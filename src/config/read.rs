@@ -1,4 +1,4 @@
-//! From nodes to typed data. A type says how it is read, what people call it, and what a JSON Schema says of it.
+//! Reads YAML nodes into typed settings. Each type has a reader, a description and a JSON Schema.
 
 use std::sync::Arc;
 
@@ -12,17 +12,17 @@ use crate::yaml::{Kind, Node, Scalar};
 
 /// A type that a configuration can hold.
 pub(super) trait Read: Sized {
-    /// What people call such values.
+    /// Describes the type for messages.
     fn noun() -> Noun;
 
     /// The JSON Schema (draft-07) of such a value.
     fn schema() -> Value;
 
-    /// The value of a node; nothing when it is none, and then the reader knows why.
+    /// Reads a node. If it is invalid, records the problem and returns `None`.
     fn read(node: Node<'_>, reader: &mut Reader<'_>) -> Option<Self>;
 }
 
-/// What people call a value, and several of them.
+/// The singular and plural description of a type.
 pub(super) struct Noun {
     /// `a word`
     pub(super) one: String,
@@ -39,15 +39,15 @@ impl Noun {
     }
 }
 
-/// A key of a mapping: everything there is to say about it.
+/// The definition of one key of a mapping.
 pub(super) struct Key<T> {
     /// As written in the file.
     pub(super) name: &'static str,
-    /// What it is for, Markdown, one paragraph.
+    /// Its documentation: one paragraph of Markdown.
     pub(super) doc: &'static str,
-    /// Whether the mapping cannot do without.
+    /// Whether the key is required.
     pub(super) required: bool,
-    /// What people call its value.
+    /// The description of its type.
     pub(super) noun: Noun,
     /// The JSON Schema of its value.
     pub(super) schema: Value,
@@ -78,7 +78,7 @@ pub(super) fn key<T: 'static, V: Read + 'static>(
 }
 
 impl<T> Key<T> {
-    /// The same key, which the mapping cannot do without.
+    /// Makes the key required.
     pub(super) fn required(self) -> Self {
         Self {
             required: true,
@@ -89,7 +89,7 @@ impl<T> Key<T> {
 
 /// A mapping with a closed list of keys.
 pub(super) trait Keyed: Default {
-    /// What people call it: `the configuration`.
+    /// Its name in messages, such as `the configuration`.
     const NAME: &'static str;
 
     /// Its keys, in the order in which they are explained.
@@ -143,10 +143,10 @@ pub(super) trait Keyed: Default {
     }
 }
 
-/// A file being read, and what was wrong with it so far.
+/// A file being read, and its problems so far.
 pub(super) struct Reader<'t> {
     pub(super) places: Places<'t>,
-    /// What people call the whole.
+    /// The file's description in messages.
     pub(super) name: &'static str,
     /// The key of the innermost list.
     list: Option<String>,
@@ -164,14 +164,14 @@ impl<'t> Reader<'t> {
         }
     }
 
-    /// Adds a problem, to which more can be said.
+    /// Adds a problem. The caller can add help to it.
     pub(super) fn problem(&mut self, span: Span, message: impl Into<String>) -> &mut Problem {
         self.problems.push(self.places.problem(span, message));
         let last = self.problems.len() - 1;
         &mut self.problems[last]
     }
 
-    /// Says that the value is not what it has to be.
+    /// Reports a value of the wrong type.
     pub(super) fn wrong_type(&mut self, node: Node<'_>, wanted: &str) -> &mut Problem {
         let subject = match (node.key_text(), &self.list) {
             (Some(key), _) => format!("`{key}`"),
@@ -222,7 +222,7 @@ pub(super) fn mark(node: Node<'_>) -> Span {
     }
 }
 
-/// `did you mean …?`, when a word is near, or this one is its beginning.
+/// Suggests a name that is similar to `word` or starts with it.
 pub(super) fn suggestion<'w>(
     word: &str,
     words: impl Iterator<Item = &'w str> + Clone,
@@ -241,7 +241,7 @@ pub(super) fn listed<'w>(words: impl Iterator<Item = &'w str>) -> String {
     }
 }
 
-/// What a node is, in words.
+/// Describes the type of a node.
 fn found(node: Node<'_>) -> &'static str {
     match (node.kind(), node.scalar()) {
         (Kind::Mapping, _) => "a mapping",
@@ -254,7 +254,7 @@ fn found(node: Node<'_>) -> &'static str {
     }
 }
 
-/// What to write instead, where it is plain.
+/// Returns the fix, if it is obvious.
 fn remedy(node: Node<'_>, wanted: &str) -> Option<String> {
     if node.kind() != Kind::Scalar || node.is_null() {
         return None;

@@ -1,4 +1,4 @@
-//! What workloads are for, where the tables do not know: a mirror under another name, a product of one's own.
+//! `roles`: identifies workloads that the built-in tables do not know.
 
 use serde_json::{Value, json};
 
@@ -6,7 +6,7 @@ use super::read::{Noun, Read, Reader, suggestion};
 use crate::manifest::{OwnRole, WorkloadRole};
 use crate::yaml::{Kind, Node};
 
-/// What tells the roles of workloads, in the order written.
+/// The configured roles, in file order.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Roles(pub(super) Vec<OwnRole>);
 

@@ -1,4 +1,4 @@
-//! What editors and people are told about the file, from the tables that read it.
+//! Generates the JSON Schema and the reference tables of the configuration.
 
 use std::fmt::Write;
 

@@ -20,7 +20,7 @@ pub struct Selection {
 const UNREADABLE: &str = "yaml-syntax-error";
 
 impl Selection {
-    /// What runs when nobody asks for anything.
+    /// Selects the rules that are enabled by default.
     #[must_use]
     pub fn default_of(rules: &[Rule]) -> Self {
         Self {
@@ -29,24 +29,25 @@ impl Selection {
         }
     }
 
-    /// The words of `--select`, which replace the default where there are any, less those of `--ignore`.
+    /// Applies `--select` and `--ignore` to the default rules.
     ///
-    /// A word is an id, a case (`id/case`), a group, a profile, `default` or `all`. Naming a thing selects it whole, its
-    /// opt-in parts included. What does not parse is found in any case, unless that rule is ignored.
+    /// A selector includes the opt-in parts of its rules. Syntax errors are always reported unless their rule is ignored.
     ///
     /// # Errors
-    /// The first word that names nothing.
+    ///
+    /// When a selector is unknown.
     pub fn new(rules: &[Rule], select: &[String], ignore: &[String]) -> Result<Self, UnknownWord> {
         Self::of(rules, &Configuration::default(), &[], select, ignore)
     }
 
-    /// The same, with the words of the configuration below those of the command line.
+    /// Combines the flags with a configuration.
     ///
-    /// `--select` and `--profile` replace the file's `select` and `profile`; what the file ignores or switches off stays
-    /// away, unless `--select` names that very rule or case. `--ignore` has the last word.
+    /// `--select` and `--profile` replace the file's selection. A rule that the file disables runs only if `--select` has its
+    /// exact ID. `--ignore` disables every rule that is not enforced.
     ///
     /// # Errors
-    /// The first word that names nothing.
+    ///
+    /// When a selector is unknown.
     pub fn configured(
         rules: &[Rule],
         configuration: &Configuration,
@@ -78,7 +79,7 @@ impl Selection {
         for profile in profiles {
             chosen.extend(names.profile(profile)?);
         }
-        // What cannot be read cannot be judged: a choice of rules does not make it right.
+        // No rule can check a file with a syntax error, so it must not pass silently.
         chosen.extend(
             parts(names, std::iter::once(UNREADABLE))
                 .into_iter()
@@ -103,13 +104,13 @@ impl Selection {
         })
     }
 
-    /// Whether everything was asked for: then a general rule speaks, too, where a more specific one says it better.
+    /// Whether `all` is selected. General rules then also report the problems that specific rules cover.
     #[must_use]
     pub fn is_all(&self) -> bool {
         self.is_all
     }
 
-    /// Takes out the rules whose id is foreign.
+    /// Disables the rules whose ID matches.
     pub(super) fn leave_out(&mut self, rules: &[Rule], is_foreign: impl Fn(&str) -> bool) {
         self.chosen
             .retain(|(rule, _)| !is_foreign(&rules[*rule].id));
@@ -131,7 +132,7 @@ impl Selection {
         parts.all(|case| self.chosen.contains(&(rule, case)))
     }
 
-    /// Whether a violation of this rule, of this case, is wanted.
+    /// Whether this case of the rule is enabled.
     #[must_use]
     pub fn wants(&self, rule: usize, rules: &[Rule], case: Option<&str>) -> bool {
         self.chosen.contains(&part(rule, rules, case))
@@ -146,7 +147,7 @@ fn words(words: &[String]) -> impl Iterator<Item = &str> {
     words.iter().map(String::as_str)
 }
 
-/// Everything that the words stand for.
+/// Resolves selectors.
 fn parts<'w>(
     names: &Names<'_>,
     words: impl Iterator<Item = &'w str>,

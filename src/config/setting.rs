@@ -1,4 +1,4 @@
-//! What the configuration says of one rule, case or group: how severe it is, and the parameters of a rule.
+//! An entry of `rules`: a severity and parameters.
 
 use serde_json::{Value, json};
 
@@ -6,13 +6,13 @@ use super::read::{Noun, Read, Reader};
 use super::values::{Level, Param, Table};
 use crate::yaml::{Kind, Node};
 
-/// The parameter that is none: how severe the findings are.
+/// The one key that is not a parameter.
 const SEVERITY: &str = "severity";
 
-/// What is said of one rule, case or group.
+/// The settings of one rule, case or group.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Setting {
-    /// How severe its findings are; nothing for as the rule says.
+    /// The severity, or `None` to keep that of the rule.
     pub level: Option<Level>,
     /// Values for the parameters of a rule.
     pub params: Table<Param>,

@@ -1,4 +1,4 @@
-//! How severe findings are, where the user says so.
+//! The severities that the user has configured.
 
 use rustc_hash::FxHashMap;
 
@@ -16,10 +16,11 @@ pub struct Severities {
 }
 
 impl Severities {
-    /// Those of the configuration.
+    /// Reads `rules` from a configuration.
     ///
     /// # Errors
-    /// The first word that names nothing; [`Configuration::apply`] finds it before, with its place.
+    ///
+    /// When a selector is unknown. [`Configuration::apply`] reports it first, with its location.
     pub fn new(rules: &[Rule], configuration: &Configuration) -> Result<Self, UnknownWord> {
         let levels = levels(&Names::of_rules(rules), configuration)?.into_iter();
         let set = levels.filter_map(|(part, level)| match level {
@@ -29,7 +30,7 @@ impl Severities {
         Ok(Self { set: set.collect() })
     }
 
-    /// How severe a violation of the rule is: what the user says, or else what the rule says.
+    /// Returns the configured severity of a violation, or else that of its rule.
     #[must_use]
     pub fn of(&self, rule: usize, rules: &[Rule], violation: &Violation) -> Severity {
         let part = part(rule, rules, violation.case.as_deref());
@@ -37,8 +38,8 @@ impl Severities {
         set.unwrap_or_else(|| rules[rule].severity_of(violation))
     }
 
-    /// Whether the user says how severe it is.
-    pub(super) fn say(&self, part: Part) -> bool {
+    /// Whether the user has set a severity.
+    pub(super) fn is_set(&self, part: Part) -> bool {
         self.set.contains_key(&part)
     }
 
@@ -57,7 +58,7 @@ impl Severities {
     }
 }
 
-/// The level of every rule and case that the configuration speaks of; what a file says goes before what it extends.
+/// Returns the configured level of each part. A file takes precedence over the files that it extends, except for enforced rules.
 pub(super) fn levels(
     names: &Names<'_>,
     file: &Configuration,
@@ -72,7 +73,7 @@ pub(super) fn levels(
     Ok(levels)
 }
 
-/// Adds the levels of a table. A word that says more goes before one that says less; of equals, the later one.
+/// Adds the levels of a table. The most specific selector wins; among equals, the last one.
 pub(super) fn add_levels(
     names: &Names<'_>,
     table: &Table<Setting>,

@@ -1,4 +1,4 @@
-//! The values that stand in a configuration: words, globs, versions, objects that are elsewhere.
+//! The value types of a configuration: names, globs, versions and external objects.
 
 use std::path::Path;
 use std::sync::Arc;
@@ -13,7 +13,7 @@ use crate::span::Span;
 use crate::value::{Version, version};
 use crate::yaml::{Kind, Node, Scalar};
 
-/// A word and where it stands: of a rule, a case, a group, a parameter.
+/// A string with its location, such as a rule ID or a path.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Word {
     /// The word.
@@ -77,10 +77,10 @@ impl<V: Read> Read for Table<V> {
     }
 }
 
-/// How loud something is.
+/// A severity, or `off`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Level {
-    /// It is not asked at all.
+    /// The rule does not run.
     Off,
     /// Every finding of it has this severity.
     At(Severity),
@@ -95,12 +95,12 @@ impl Choice for Level {
     ];
 }
 
-/// The severity from which on the exit code is 1.
+/// The lowest severity that fails the run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FailOn {
     /// This one.
     At(Severity),
-    /// No finding makes it 1.
+    /// Findings never fail the run.
     Never,
 }
 
@@ -122,7 +122,7 @@ impl Choice for ClusterRole {
     ];
 }
 
-/// A glob of paths, seen from the folder of the configuration.
+/// A glob, relative to the configuration.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Glob(pub String);
 
@@ -153,7 +153,7 @@ impl Read for Glob {
     }
 }
 
-/// A folder with rules of the user's own, seen from the folder of the configuration.
+/// A directory with custom rules, relative to the configuration.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RuleFolder(pub Word);
 
@@ -199,7 +199,7 @@ impl Read for Paths {
     }
 }
 
-/// Why a glob cannot match what its author meant, and the way out.
+/// Returns the message and help for a glob that can never match.
 fn fault(glob: &str) -> Option<(String, Option<&'static str>)> {
     if glob.starts_with('!') {
         let message = format!("negated globs such as `{glob}` are not supported");
@@ -348,7 +348,7 @@ impl Read for Namespace {
 pub struct Param {
     /// The value.
     pub value: Value,
-    /// What to point at when it is wrong.
+    /// Its range in the file.
     pub span: Span,
 }
 
@@ -368,7 +368,7 @@ impl Read for Param {
     }
 }
 
-/// The node as JSON. The parser has seen to it that aliases do not make much of little.
+/// Converts a node to JSON. The parser has already limited alias expansion.
 fn json_of(node: Node<'_>) -> Value {
     match (node.kind(), node.scalar()) {
         (Kind::Mapping, _) => {

@@ -6,7 +6,7 @@ use crate::yaml::Node;
 
 /// Frameworks with manifests in them.
 const FRAMEWORKS: [&str; 4] = ["all", "kubernetes", "helm", "kustomize"];
-/// Flags of how the report is written, which is not what a configuration says here.
+/// Output flags, which `seaworthy.yaml` does not have.
 const WRITING: [&str; 6] = [
     "compact",
     "quiet",

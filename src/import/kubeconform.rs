@@ -1,6 +1,6 @@
 //! The flags of kubeconform: <https://github.com/yannh/kubeconform#usage>.
 
-use super::{Exception, Imported, Word, pattern};
+use super::{Imported, ImportedOverride, Word, pattern};
 use crate::value::version;
 
 /// Flags that are followed by a value.
@@ -71,10 +71,10 @@ fn with_value(flag: &str, value: &str, into: &mut Imported) {
         "skip" => {
             let kinds = value.split(',').filter(|kind| !kind.is_empty());
             let kinds = kinds.map(|kind| kind.rsplit('/').next().unwrap_or(kind).to_owned());
-            into.overrides.push(Exception {
+            into.overrides.push(ImportedOverride {
                 places: vec![("kind", kinds.collect())],
                 off: vec!["schema".to_owned()],
-                ..Exception::default()
+                ..ImportedOverride::default()
             });
         }
         "ignore-filename-pattern" => match pattern::path_of(value) {
@@ -107,7 +107,7 @@ fn with_value(flag: &str, value: &str, into: &mut Imported) {
     }
 }
 
-/// The words of a line as a shell has them.
+/// Splits a line into arguments, as a shell does.
 fn words(line: &str) -> Vec<String> {
     let (mut words, mut word, mut quote) = (Vec::new(), None::<String>, None);
     let mut chars = line.chars();

@@ -1,7 +1,7 @@
 //! Exceptions of kubescape: <https://github.com/kubescape/kubescape/blob/master/examples/exceptions/README.md>.
 
 use super::peer::Peer;
-use super::{Exception, File, Imported, pattern};
+use super::{File, Imported, ImportedOverride, pattern};
 use crate::yaml::Node;
 
 pub(super) fn read(file: &File<'_>, root: Node<'_>, peer: &Peer<'_>, into: &mut Imported) {
@@ -16,7 +16,7 @@ pub(super) fn read(file: &File<'_>, root: Node<'_>, peer: &Peer<'_>, into: &mut 
                 continue;
             };
             if let Some(place) = place(file, attributes, into) {
-                into.overrides.push(Exception {
+                into.overrides.push(ImportedOverride {
                     accepted: accepted.clone(),
                     reason: format!("exception `{name}` of kubescape"),
                     ..place
@@ -26,7 +26,7 @@ pub(super) fn read(file: &File<'_>, root: Node<'_>, peer: &Peer<'_>, into: &mut 
     }
 }
 
-/// The rules that ask what the policies of an exception name.
+/// Returns the rules that match the controls of an exception.
 fn controls(
     file: &File<'_>,
     exception: Node<'_>,
@@ -54,9 +54,9 @@ fn controls(
     accepted
 }
 
-/// Where an exception holds; nothing when it cannot be said.
-fn place(file: &File<'_>, attributes: Node<'_>, into: &mut Imported) -> Option<Exception> {
-    let mut exception = Exception::default();
+/// Converts the conditions of an exception, if possible.
+fn place(file: &File<'_>, attributes: Node<'_>, into: &mut Imported) -> Option<ImportedOverride> {
+    let mut exception = ImportedOverride::default();
     for attribute in attributes.entries() {
         let (key, value) = (attribute.key_text()?, attribute.text());
         let own = ["name", "kind", "namespace"]

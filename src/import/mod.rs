@@ -1,4 +1,4 @@
-//! The configurations of other linters, put into the words of `seaworthy.yaml`.
+//! Converts the configurations of other linters to `seaworthy.yaml`.
 
 mod checkov;
 mod kube_linter;
@@ -15,7 +15,7 @@ use crate::rule::embedded::Embedded;
 use crate::yaml::{Node, Syntax, Tree};
 use peer::Peer;
 
-/// What was found in the files of others.
+/// The converted settings. `Display` writes them as YAML.
 #[derive(Clone, Debug, std::default::Default)]
 pub struct Imported {
     /// The files and flags it comes from.
@@ -24,29 +24,29 @@ pub struct Imported {
     ignore: Vec<Word>,
     rules: Vec<(Word, &'static str)>,
     exclude: Vec<Word>,
-    overrides: Vec<Exception>,
+    overrides: Vec<ImportedOverride>,
     kubernetes: Option<String>,
     fail_on: Option<&'static str>,
-    /// What has no counterpart, a line each: `file:line: words`.
+    /// The settings that were not converted, each as `file:line: message`.
     pub left: Vec<String>,
 }
 
-/// A word of the new file, and where it comes from.
+/// A value for the new file, with a note about its source.
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Word {
     text: String,
     note: String,
 }
 
-/// What is different in places.
+/// An entry of `overrides`.
 #[derive(Clone, Debug, std::default::Default)]
-struct Exception {
+struct ImportedOverride {
     /// Keys of an override, each with its patterns.
     places: Vec<(&'static str, Vec<String>)>,
     labels: Vec<(String, String)>,
-    /// Words that are off there.
+    /// The rules to disable.
     off: Vec<String>,
-    /// Words that are accepted there.
+    /// The rules to suppress.
     accepted: Vec<String>,
     reason: String,
     until: Option<String>,
@@ -59,10 +59,11 @@ struct File<'t> {
 }
 
 impl Imported {
-    /// Adds what the configuration of another linter says; its name, or else what is in it, tells which linter's it is.
+    /// Converts one file. Its name or contents identify the linter.
     ///
     /// # Errors
-    /// When it is nobody's, or does not parse.
+    ///
+    /// When the linter is unknown or the file does not parse.
     pub fn add(&mut self, name: &str, text: &str, rules: &[Embedded]) -> Result<(), String> {
         self.from.push(format!("`{name}`"));
         let file = File { name, text };
@@ -82,7 +83,7 @@ impl Imported {
         let Some(root) = document.and_then(|document| document.root()) else {
             return Ok(());
         };
-        match whose(base, root) {
+        match detect_linter(base, root) {
             Some("kube-linter") => {
                 kube_linter::read(&file, root, &Peer::new("kube-linter", rules), self)
             }
@@ -99,7 +100,7 @@ impl Imported {
         Ok(())
     }
 
-    /// Adds what flags of kubeconform say.
+    /// Converts kubeconform flags.
     pub fn add_kubeconform(&mut self, flags: &str) {
         self.from.push("the flags of kubeconform".to_owned());
         kubeconform::read(flags, self);
@@ -136,7 +137,7 @@ impl Imported {
         add(&mut self.exclude, word, note);
     }
 
-    /// Says so when no rule asks the question of an id.
+    /// Records an ID that no rule matches.
     fn unknown(&mut self, file: &File<'_>, at: Node<'_>, peer: &Peer<'_>, id: &str) {
         if peer.rules_of(id).is_empty() {
             let words = format!("no rule matches the {} check `{id}`", peer.name);
@@ -144,7 +145,7 @@ impl Imported {
         }
     }
 
-    /// A rule that runs from a severity on, though nobody has selected it.
+    /// Sets the severity of a rule, and selects it if it is opt-in.
     fn level(&mut self, rule: &Embedded, note: String, level: &'static str) {
         if level != "off" && rule.file.default == Default::OptIn {
             self.select("default", "");
@@ -160,11 +161,11 @@ impl Imported {
     }
 }
 
-/// Adds a word; one that is there already also comes from here.
+/// Adds a value, or extends the note of an existing one.
 fn add(words: &mut Vec<Word>, text: &str, note: &str) {
     let note = if note == text { "" } else { note };
     match words.iter_mut().find(|word| word.text == text) {
-        // Until now it came from a word like itself.
+        // The first source had the same name and needed no note.
         Some(word) if word.note.is_empty() && !note.is_empty() => {
             word.note = format!("{text}, {note}");
         }
@@ -191,8 +192,8 @@ impl File<'_> {
     }
 }
 
-/// Whose configuration it is, by its name, or else by what is in it.
-fn whose(name: &str, root: Node<'_>) -> Option<&'static str> {
+/// Identifies the linter by the file name, or else by the keys.
+fn detect_linter(name: &str, root: Node<'_>) -> Option<&'static str> {
     let names = [
         ("kube-linter", "kube-linter"),
         ("kubelinter", "kube-linter"),

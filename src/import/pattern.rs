@@ -1,6 +1,6 @@
-//! Regular expressions that say no more than a glob does.
+//! Converts simple regular expressions to globs.
 
-/// The name pattern that says the same, `*` for any run of characters; nothing when the expression says more.
+/// Returns an equivalent name pattern with `*`, if there is one.
 pub(super) fn name_of(regex: &str) -> Option<String> {
     let regex = regex.strip_prefix('^').unwrap_or(regex);
     let regex = regex.strip_suffix('$').unwrap_or(regex);
@@ -23,7 +23,7 @@ pub(super) fn name_of(regex: &str) -> Option<String> {
     (!name.is_empty()).then_some(name)
 }
 
-/// The glob of paths that is meant by an expression that is searched for in them: files and folders of this name, anywhere.
+/// Returns a glob for an unanchored path expression, if there is one.
 pub(super) fn path_of(regex: &str) -> Option<String> {
     let name = name_of(regex)?;
     let name = name.strip_prefix("./").unwrap_or(&name);

@@ -1,4 +1,4 @@
-//! What another linter's ids are called here.
+//! Maps another linter's check IDs to rules.
 
 use crate::rule::embedded::Embedded;
 use crate::value::glob;
@@ -14,7 +14,7 @@ impl<'r> Peer<'r> {
         Self { name, rules }
     }
 
-    /// The rules that ask the question of an id; `*` in it stands for any run of characters.
+    /// Returns the rules that match a check ID. The ID can use `*` as a wildcard.
     pub(super) fn rules_of(&self, id: &str) -> Vec<&'r Embedded> {
         let asks = |own: &String| {
             let (own, id) = (own.to_ascii_lowercase(), id.to_ascii_lowercase());
@@ -31,17 +31,17 @@ impl<'r> Peer<'r> {
             .collect()
     }
 
-    /// The ids of the rules that ask the question of an id.
+    /// Returns the IDs of those rules.
     pub(super) fn words(&self, id: &str) -> Vec<String> {
         let rules = self.rules_of(id).into_iter();
         rules.map(|rule| rule.id.clone()).collect()
     }
 
-    /// Where a word comes from; names what else of the linter's the rule asks, of which these ids do not speak.
-    pub(super) fn note(&self, rule: &Embedded, id: &str, spoken_of: &[String]) -> String {
+    /// Returns a note with the source ID and the other checks that the rule also covers.
+    pub(super) fn note(&self, rule: &Embedded, id: &str, listed: &[String]) -> String {
         let ids = rule.file.peers.get(self.name).into_iter().flatten();
         let is_new = |own: &&String| {
-            let mut all = spoken_of.iter().map(String::as_str).chain([id]);
+            let mut all = listed.iter().map(String::as_str).chain([id]);
             !all.any(|spoken| {
                 glob::matches(&spoken.to_ascii_lowercase(), &own.to_ascii_lowercase())
             })

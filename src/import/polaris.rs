@@ -2,7 +2,7 @@
 //! <https://polaris.docs.fairwinds.com/customization/exemptions/>.
 
 use super::peer::Peer;
-use super::{Exception, File, Imported, strings};
+use super::{File, Imported, ImportedOverride, strings};
 use crate::yaml::Node;
 
 pub(super) fn read(file: &File<'_>, root: Node<'_>, peer: &Peer<'_>, into: &mut Imported) {
@@ -41,12 +41,12 @@ pub(super) fn read(file: &File<'_>, root: Node<'_>, peer: &Peer<'_>, into: &mut 
     }
 }
 
-/// Names of controllers and containers are the beginnings of names.
+/// Converts an exemption. Polaris matches controller and container names by prefix.
 fn exempt(file: &File<'_>, exemption: Node<'_>, peer: &Peer<'_>, into: &mut Imported) {
     let list = |key: &str| strings(exemption.get(key));
     let beginnings = |key: &str| {
         let names = list(key).into_iter();
-        // What stands ahead of a `/` is where the file lies: no name has one.
+        // Object names have no `/`, so drop everything before it.
         let name =
             |(name, _): (String, _)| format!("{}*", name.rsplit('/').next().unwrap_or(&name));
         names.map(name).collect::<Vec<_>>()
@@ -72,11 +72,11 @@ fn exempt(file: &File<'_>, exemption: Node<'_>, peer: &Peer<'_>, into: &mut Impo
     if places.is_empty() {
         into.leave(file, exemption, "the exemption has no conditions");
     } else if !accepted.is_empty() {
-        into.overrides.push(Exception {
+        into.overrides.push(ImportedOverride {
             places,
             accepted,
             reason: format!("exempt in {}", file.name),
-            ..Exception::default()
+            ..ImportedOverride::default()
         });
     }
 }

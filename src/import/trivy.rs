@@ -1,7 +1,7 @@
 //! `.trivyignore` and `.trivyignore.yaml`: <https://trivy.dev/latest/docs/configuration/filtering/#by-finding-ids>.
 
 use super::peer::Peer;
-use super::{Exception, File, Imported, strings};
+use super::{File, Imported, ImportedOverride, strings};
 use crate::rule::canonical_peer_id;
 use crate::value::Date;
 use crate::yaml::Node;
@@ -9,7 +9,7 @@ use crate::yaml::Node;
 /// An ignore file does not say how Trivy was called, so the import assumes the strictest gate.
 const GATE: &str = "as with `trivy config --exit-code 1`; remove this line for a milder gate";
 
-/// A line an id, `exp:2030-12-31` behind it for the day on which it ends; a comment above says why.
+/// Reads one ID per line, with an optional `exp:2030-12-31`. A comment above is the reason.
 pub(super) fn lines(file: &File<'_>, peer: &Peer<'_>, into: &mut Imported) {
     into.gate("trivy", GATE);
     let mut why = String::new();
@@ -17,7 +17,7 @@ pub(super) fn lines(file: &File<'_>, peer: &Peer<'_>, into: &mut Imported) {
         let (words, comment) = line.split_once('#').unwrap_or((line, ""));
         let mut words = words.split_whitespace();
         let Some(id) = words.next() else {
-            // The comment above stands for what follows it without an empty line.
+            // A comment applies until the next empty line.
             why = comment.trim().to_owned();
             continue;
         };
@@ -91,14 +91,14 @@ impl Imported {
         } else {
             reason.to_owned()
         };
-        self.overrides.push(Exception {
+        self.overrides.push(ImportedOverride {
             places: vec![("paths", paths)],
             accepted,
             reason,
             until: day
                 .filter(|day| Date::parse(day).is_some())
                 .map(str::to_owned),
-            ..Exception::default()
+            ..ImportedOverride::default()
         });
     }
 }

@@ -1,8 +1,8 @@
-//! What was imported, as a `seaworthy.yaml`.
+//! Writes the converted settings as `seaworthy.yaml`.
 
 use std::fmt;
 
-use super::{Exception, Imported, Word};
+use super::{Imported, ImportedOverride, Word};
 use crate::report::{schema_comment, visible};
 
 impl fmt::Display for Imported {
@@ -36,7 +36,7 @@ impl fmt::Display for Imported {
 }
 
 impl Imported {
-    /// Of a rule that several words speak of, the highest level counts.
+    /// If several checks map to one rule, the highest level wins.
     fn write_rules(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         const LEVELS: [&str; 3] = ["off", "warning", "error"];
         let height = |level: &str| LEVELS.iter().position(|own| *own == level);
@@ -69,7 +69,7 @@ fn list(out: &mut fmt::Formatter<'_>, key: &str, words: &[Word]) -> fmt::Result 
     Ok(())
 }
 
-fn write_override(out: &mut fmt::Formatter<'_>, exception: &Exception) -> fmt::Result {
+fn write_override(out: &mut fmt::Formatter<'_>, exception: &ImportedOverride) -> fmt::Result {
     let flow = |words: &[String]| {
         let words: Vec<_> = words.iter().map(|word| quoted(word)).collect();
         format!("[{}]", words.join(", "))
@@ -119,7 +119,7 @@ fn comment(note: &str) -> String {
     format!(" # {}", one_line(note))
 }
 
-/// A text without what ends a line or is not to be seen.
+/// Removes line ends and control characters.
 fn one_line(text: &str) -> String {
     visible::line(&text.replace(char::is_control, " ")).into_owned()
 }

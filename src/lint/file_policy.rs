@@ -176,7 +176,7 @@ impl Linter<'_> {
             .collect();
         let overrides: Vec<usize> = of_rule.iter().filter_map(|(_, of)| *of).collect();
         let about = own.about(set, violation);
-        let last = own.policy.last_holding(&overrides, about);
+        let last = own.policy.last_matching(&overrides, about);
         let holds = |(_, of): &&(usize, Option<usize>)| *of == last;
         of_rule.iter().find(holds).map(|(index, _)| *index)
     }

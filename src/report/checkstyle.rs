@@ -1,6 +1,4 @@
-//! Checkstyle's XML, which many CI servers read.
-//!
-//! <https://checkstyle.org/>, `XMLLogger`. Columns count characters. What a comment silences has no word in it and is left out.
+//! Checkstyle XML (`XMLLogger` of <https://checkstyle.org/>). Columns count characters. Suppressed findings are left out.
 
 use std::io;
 

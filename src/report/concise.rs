@@ -1,4 +1,4 @@
-//! One line a finding: `path:line:column: severity rule[/case] message`, then the others of its topic. Columns count characters.
+//! One line per finding: `path:line:column: severity rule[/case] message`. Columns count characters.
 
 use std::io;
 

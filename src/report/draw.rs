@@ -25,7 +25,7 @@ pub(super) struct Block {
 }
 
 impl Block {
-    /// A place in the colour of a severity, and other places.
+    /// A place in the color of a severity, and other places.
     pub(super) fn new(
         severity: Severity,
         place: &ResolvedLocation,
@@ -50,7 +50,7 @@ impl Block {
         let mut text = String::new();
         let drawn = handler(self, view).render_report(&mut text, self);
         drawn.map_err(io::Error::other)?;
-        // miette begins with a message, of which there is none.
+        // Drop miette's empty message line.
         let lines = text.split_once('\n').map_or("", |(_, lines)| lines);
         out.write_all(lines.as_bytes())
     }
@@ -92,7 +92,7 @@ fn theme(block: &Block, view: &View) -> GraphicalTheme {
     }
 }
 
-/// The place of the finding in the colour of its severity, other places in blue.
+/// The place of the finding in the color of its severity, other places in blue.
 fn colors(severity: Severity, block: &Block) -> ThemeStyles {
     let ansi = ThemeStyles::ansi();
     let [error, warning, advice] =
@@ -103,7 +103,7 @@ fn colors(severity: Severity, block: &Block) -> ThemeStyles {
         Severity::Info => advice,
     };
     let other = primary.blue();
-    // miette gives styles to labels in the order in which they stand.
+    // miette assigns styles to labels in source order.
     let mut marks: Vec<_> = block.marks().map(|(at, mark)| (at, mark.primary)).collect();
     marks.sort_by_key(|(at, _)| *at);
     let style = |(_, is_primary)| if is_primary { primary } else { other };
@@ -161,7 +161,7 @@ fn label((at, mark): (usize, &Mark)) -> LabeledSpan {
 }
 
 impl SourceCode for Block {
-    /// The whole snippet around a mark. Asked without context, miette wants to know where the mark itself stands in its file.
+    /// Returns the snippet around a label. Without context lines, miette expects the label's position in its file.
     fn read_span<'a>(
         &'a self,
         span: &SourceSpan,

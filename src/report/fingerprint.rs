@@ -1,14 +1,10 @@
-//! What a finding is recognised by in another run.
-//!
-//! It says the same when lines above it come or go, when the message is worded anew and when other findings are shown.
+//! Fingerprints identify findings across runs. They do not depend on line numbers, messages or other findings.
 
 use std::collections::HashMap;
 
 use crate::finding::{Finding, ObjectName, Report};
 
-/// One for each finding of a report, in its order.
-///
-/// Sixteen hexadecimal digits over rule, object, pointer and path, then `:` and the how many'th it is of those digits, from 1.
+/// Returns one fingerprint per finding: a hash of rule, object, pointer and path in 16 hex digits, then `:` and a counter from 1.
 pub(super) fn fingerprints(report: &Report) -> Vec<String> {
     let mut seen: HashMap<u64, u32> = HashMap::new();
     let one = |finding: &Finding| {
@@ -32,11 +28,11 @@ fn hash(finding: &Finding) -> u64 {
         &finding.pointer,
         path,
     ];
-    // No UTF-8 holds the byte that ends each part.
+    // The separator byte never occurs in UTF-8.
     fnv1a(parts.iter().flat_map(|part| part.bytes().chain([0xff])))
 }
 
-/// The version of the API is left out: an object stays itself when it is written for another one.
+/// The API version is left out, so the fingerprint survives a migration.
 fn identity(object: &ObjectName) -> [&str; 4] {
     let group = object
         .api_version

@@ -1,4 +1,4 @@
-//! For people: each finding with the lines it is about, what to write instead, and the page of its rule.
+//! The format for terminals: each finding with its source lines, its help and its documentation.
 
 use std::{collections::HashSet, io};
 
@@ -15,13 +15,13 @@ use super::{
 };
 use crate::finding::{Finding, Problem, Report, Severity};
 
-/// How many of a finding's other places are shown.
+/// The most related locations to show.
 const RELATED: usize = 6;
 
 /// How many lines are given to the other findings of a topic.
 const ALSO: usize = 6;
 
-/// Writes the findings, those of one topic as one and like ones folded, then the counts and what was covered.
+/// Writes the grouped findings, then the summary.
 pub(super) fn write(report: &Report, view: &View, out: &mut dyn io::Write) -> io::Result<()> {
     let findings: Vec<_> = shown(report, view).collect();
     let topics = topics(&findings, view);
@@ -30,10 +30,10 @@ pub(super) fn write(report: &Report, view: &View, out: &mut dyn io::Write) -> io
     } else {
         fold(&topics)
     };
-    let mut told = AlreadyPrinted::default();
+    let mut printed = AlreadyPrinted::default();
     for item in items {
         match item {
-            Item::Topic(topic) => write_topic(topic, view, &mut told, out)?,
+            Item::Topic(topic) => write_topic(topic, view, &mut printed, out)?,
             Item::CollapsedFindings(more) => write_more(&more, out)?,
         }
         writeln!(out)?;
@@ -42,7 +42,7 @@ pub(super) fn write(report: &Report, view: &View, out: &mut dyn io::Write) -> io
     ending::write_ending_of_topics(report, &topics, view, out)
 }
 
-/// What need not be said again.
+/// The texts that are not repeated.
 #[derive(Default)]
 struct AlreadyPrinted<'a> {
     /// Rules whose pages were named.
@@ -54,7 +54,7 @@ struct AlreadyPrinted<'a> {
 }
 
 impl<'a> AlreadyPrinted<'a> {
-    /// Whether a help is news to the reader: it was not given for this file, nor just now. Where it stands makes no difference.
+    /// Whether a help differs from the previous one and from all others in this file. Indentation does not count.
     fn is_new(&mut self, path: &'a str, help: &str) -> bool {
         let words = help.lines().map(str::trim_start).collect::<Vec<_>>();
         let words = words.join("\n");
@@ -67,7 +67,7 @@ impl<'a> AlreadyPrinted<'a> {
 fn write_topic<'a>(
     topic: &Topic<'a>,
     view: &View,
-    told: &mut AlreadyPrinted<'a>,
+    printed: &mut AlreadyPrinted<'a>,
     out: &mut dyn io::Write,
 ) -> io::Result<()> {
     let finding = topic.lead;
@@ -92,7 +92,7 @@ fn write_topic<'a>(
     if let Some(note) = topic.copies_note() {
         writeln!(out, "  {} {note}", paint.word("note:"))?;
     }
-    let is_news = |help: &String| told.is_new(&finding.place.path, help) || view.all;
+    let is_news = |help: &String| printed.is_new(&finding.place.path, help) || view.all;
     if let Some(help) = topic.help().filter(is_news) {
         write_help(&help, block.gutter(), view, out)?;
     }
@@ -100,14 +100,14 @@ fn write_topic<'a>(
         let note = paint.word("note:");
         writeln!(out, "  {note} {}", ending::suppression_note(suppression))?;
     }
-    // The address of the rule's page is a link behind its name, or else written out at its first finding.
-    if told.rules.insert(&finding.rule) && !(view.hyperlinks && finding.url.is_some()) {
+    // Without a hyperlink, name the documentation at the rule's first finding.
+    if printed.rules.insert(&finding.rule) && !(view.hyperlinks && finding.url.is_some()) {
         writeln!(out, "  {}", paint.dim(&format!("docs: {}", page(finding))))?;
     }
     Ok(())
 }
 
-/// The first line: the severity, the rule if there is one, and what is the matter.
+/// Writes the first line: severity, rule and message.
 fn write_message(
     severity: Severity,
     finding: Option<&Finding>,
@@ -129,7 +129,7 @@ fn write_message(
     writeln!(out, "{name} {message}")
 }
 
-/// The object and its template, where a line number says little: in rendered text and in a stream.
+/// Names the object and its template for piped input, where a line number is of little use.
 fn rendered(finding: &Finding) -> Option<String> {
     let object = finding.object.as_deref()?;
     let object = format!("{} `{}`", object.kind, object.name);
@@ -174,7 +174,7 @@ fn write_also(topic: &Topic<'_>, view: &View, out: &mut dyn io::Write) -> io::Re
     Ok(())
 }
 
-/// YAML stands below the lines of the snippet, as far to the right as it stands in the file.
+/// Writes the help. Its YAML is aligned with the source lines above.
 fn write_help(help: &str, gutter: usize, view: &View, out: &mut dyn io::Write) -> io::Result<()> {
     let help = visible::lines(help);
     let head = Paint::new(view.color).word("help:");
@@ -212,7 +212,7 @@ fn page(finding: &Finding) -> String {
     visible::line(finding.url.as_deref().unwrap_or(&command)).into_owned()
 }
 
-/// Writes what is wrong with a file that says how to lint.
+/// Writes a problem in a configuration or rule file.
 pub(super) fn write_problem(
     problem: &Problem,
     view: &View,

@@ -26,7 +26,7 @@ pub(super) fn write(report: &Report, view: &View, out: &mut dyn io::Write) -> io
 fn write_command(finding: &Finding, out: &mut dyn io::Write) -> io::Result<()> {
     let place = &finding.place;
     let command = match finding.severity {
-        // What is silenced makes no run fail.
+        // A suppressed finding does not fail the run.
         _ if finding.suppressed.is_some() => "notice",
         Severity::Error => "error",
         Severity::Warning => "warning",
@@ -53,7 +53,7 @@ fn write_command(finding: &Finding, out: &mut dyn io::Write) -> io::Result<()> {
     )
 }
 
-/// The message, and below it what silences it, or what to write instead: an annotation has no other place for it.
+/// Appends the suppression or the help to the message, because an annotation has only one text.
 fn message(finding: &Finding) -> String {
     let mut text = visible::line(&message_with_template(finding)).into_owned();
     if let Some(suppression) = &finding.suppressed {

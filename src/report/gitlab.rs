@@ -1,7 +1,6 @@
-//! Code Quality, which GitLab shows in merge requests.
+//! GitLab Code Quality: <https://docs.gitlab.com/ci/testing/code_quality/#code-quality-report-format>.
 //!
-//! <https://docs.gitlab.com/ci/testing/code_quality/#code-quality-report-format>. It knows lines alone, shows no rule beside a
-//! description, and wants each fingerprint once in a file. What a comment silences has no word in it and is left out.
+//! GitLab has no columns, does not show the rule, and needs unique fingerprints. Suppressed findings are left out.
 
 use std::io;
 

@@ -1,4 +1,4 @@
-//! One page for a browser that needs nothing but itself: no script, no font, no picture. Columns count characters.
+//! One self-contained HTML page without scripts. Columns count characters.
 
 use std::{collections::BTreeMap, io};
 
@@ -29,8 +29,7 @@ a { color: inherit; }
 <h1>seaworthy</h1>
 "#;
 
-/// Writes what was covered, where there is more than one file how often each rule speaks and which files there are, then each file
-/// with its findings.
+/// Writes the summary, an index of rules and files, and the findings of each file.
 pub(super) fn write(report: &Report, view: &View, out: &mut dyn io::Write) -> io::Result<()> {
     out.write_all(HEAD.as_bytes())?;
     let plain = View {
@@ -63,7 +62,7 @@ pub(super) fn write(report: &Report, view: &View, out: &mut dyn io::Write) -> io
     writeln!(out, "</main>\n</body>\n</html>")
 }
 
-/// A page is read where nobody can ask the program again, so it names what was passed over.
+/// Lists the inputs that could not be checked, because the reader cannot run `--show coverage`.
 fn write_not_understood(report: &Report, out: &mut dyn io::Write) -> io::Result<()> {
     let entries = report.coverage.entries.iter();
     let mut entries = entries

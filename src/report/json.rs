@@ -45,9 +45,9 @@ struct Document<'a> {
     version: u32,
     /// Sorted by path, place and rule.
     findings: Vec<FindingRow<'a>>,
-    /// What was and was not linted.
+    /// The checked and skipped inputs.
     coverage: CoverageRow<'a>,
-    /// Counts over all findings, the ones that are not shown too.
+    /// The counts of all findings, including hidden ones.
     summary: Summary,
 }
 
@@ -72,11 +72,11 @@ struct FindingRow<'a> {
     severity: Severity,
     /// `certain`, `likely` or `possible`.
     confidence: Confidence,
-    /// What the API server itself does about it, `refuses`, `warns` or `drops`; or null.
+    /// The API server's reaction: `refuses`, `warns`, `drops` or null.
     server: Option<ApiServerAction>,
-    /// One line; names stand in backticks.
+    /// One line, with names in backticks.
     message: &'a str,
-    /// What to write instead, or null; may have several lines.
+    /// The help, or null. It can have several lines.
     help: Option<&'a str>,
     /// The rule's page.
     url: Option<&'a str>,
@@ -91,11 +91,11 @@ struct FindingRow<'a> {
     container: Option<&'a str>,
     /// The template that wrote the object, or null.
     template: Option<&'a str>,
-    /// Other places, each with its word.
+    /// The related locations.
     labels: Vec<LabelRow<'a>>,
     /// Changes that would resolve it.
     fixes: Vec<FixRow<'a>>,
-    /// The comment that silences it, or null.
+    /// The suppression, or null.
     suppressed: Option<SuppressionRow<'a>>,
     /// The same in every run, whatever moves around it; unique in a report.
     fingerprint: String,
@@ -115,7 +115,7 @@ struct At<'a> {
 struct LabelRow<'a> {
     #[serde(flatten)]
     at: At<'a>,
-    /// What is to be seen there; may be empty.
+    /// The message; can be empty.
     message: &'a str,
 }
 
@@ -131,10 +131,10 @@ struct FixRow<'a> {
 
 #[derive(Serialize)]
 struct EditRow<'a> {
-    /// What goes; empty for an insertion.
+    /// The range to replace; empty for an insertion.
     #[serde(flatten)]
     at: At<'a>,
-    /// What comes.
+    /// The new text.
     text: &'a str,
 }
 
@@ -142,27 +142,27 @@ struct EditRow<'a> {
 struct SuppressionRow<'a> {
     #[serde(flatten)]
     at: At<'a>,
-    /// The words of the comment; may be empty.
+    /// The user's reason; can be empty.
     reason: &'a str,
-    /// The other linter whose mark it is, or null.
+    /// The other linter that it was written for, or null.
     peer: Option<&'a str>,
 }
 
-/// What was and was not linted.
+/// The checked and skipped inputs.
 #[derive(Serialize)]
 struct CoverageRow<'a> {
-    /// Inputs of which something was linted.
+    /// The number of checked inputs.
     files: usize,
-    /// Objects linted.
+    /// Objects checked.
     objects: usize,
-    /// Inputs of which something, or all, was not.
+    /// The inputs that were skipped in whole or in part.
     skipped: Vec<SkippedRow<'a>>,
 }
 
 #[derive(Serialize)]
 struct SkippedRow<'a> {
     path: &'a str,
-    /// `linted` when only a part was left out, `nothing` when nothing is in it for us, `not-understood`.
+    /// `checked` when only a part was left out, `nothing` when nothing is in it for us, `not-understood`.
     outcome: &'static str,
     /// In words.
     reason: &'a str,

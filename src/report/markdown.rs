@@ -84,8 +84,7 @@ fn address(url: &str) -> String {
     encoded.collect()
 }
 
-/// Words that stay words: every character that may mean something in GitHub's Markdown is escaped, and no name becomes a mention or
-/// an address a link.
+/// Escapes text for GitHub's Markdown, so that it cannot become markup, a mention or a link.
 pub(crate) fn cell(text: &str) -> String {
     let mut cell = String::new();
     for c in visible::line(text).chars() {

@@ -1,6 +1,6 @@
-//! Several texts of findings as one, so that what they have in common is said once.
+//! Merges the messages and helps of several findings.
 
-/// Messages as one: how they begin alike is said once. "container `a` requests no CPU, has no memory limit"
+/// Joins messages and drops their repeated subject: "container `a` requests no CPU, has no memory limit".
 pub(super) fn messages(messages: &[&str]) -> String {
     let Some((first, rest)) = messages.split_first() else {
         return String::new();
@@ -11,7 +11,7 @@ pub(super) fn messages(messages: &[&str]) -> String {
     });
     let is_between_words = |&(at, _): &(usize, &str)| first[..at].matches('`').count() % 2 == 0;
     let words = first.match_indices(' ').filter(|(at, _)| *at < shared);
-    // One word alike, such as an article, is no subject.
+    // A single shared word, such as an article, is not a subject.
     let subject = words.filter(is_between_words).skip(1).last();
     match subject {
         Some((at, _)) if !rest.is_empty() => {
@@ -22,9 +22,7 @@ pub(super) fn messages(messages: &[&str]) -> String {
     }
 }
 
-/// Helps of words and YAML as one: the words one after the other, the YAML below each other with equal lines said once.
-///
-/// Nothing when one of them is another kind of text, or when they write one key in two ways.
+/// Joins helps and merges their YAML. Returns `None` if one has no YAML, or if they set one key to different values.
 pub(super) fn helps(helps: &[&str]) -> Option<String> {
     let mut words: Vec<&str> = Vec::new();
     let mut yaml = Vec::new();

@@ -1,6 +1,6 @@
-//! Findings in, text out: one file a format, each a function from [`Report`] to text.
+//! The output formats, one per file. Each turns a [`Report`] into text.
 //!
-//! What is visible is decided here, once, by [`View::hides`]; a renderer never asks again.
+//! [`View::hides`] decides which findings are shown, for all formats.
 
 mod checkstyle;
 mod concise;
@@ -34,7 +34,6 @@ use std::{collections::BTreeMap, fmt, io, str::FromStr};
 use serde::Serialize;
 
 pub(crate) use self::ending::counted;
-pub(crate) use self::ending::counted;
 pub(crate) use self::log_safe::LogSafe;
 use self::topic::Topic;
 use crate::finding::{Confidence, Finding, Problem, Report, Severity};
@@ -48,7 +47,7 @@ pub const HOME: Option<&str> = match env!("CARGO_PKG_HOMEPAGE") {
 /// Standard input has no file name; its path is this.
 const STDIN: &str = "<stdin>";
 
-/// The page of a rule that comes with seaworthy.
+/// Returns the address of a built-in rule's page, if there is a [`HOME`].
 #[must_use]
 pub fn rule_url(id: &str) -> Option<String> {
     HOME.map(|home| format!("{home}/rules/{id}"))
@@ -62,17 +61,17 @@ pub fn schema_comment(name: &str) -> String {
     })
 }
 
-/// A form a report can be written in.
+/// An output format.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Format {
     /// For people: each finding with the lines it is about.
     #[default]
     Full,
-    /// For people and editors: one line a finding.
+    /// For people and editors: one line per finding.
     Concise,
     /// For programs: everything that is known, versioned.
     Json,
-    /// For programs that read line by line: a finding of `Json` a line.
+    /// For programs: one finding of `Json` per line.
     JsonLines,
     /// For code scanning and editors: SARIF 2.1.0.
     Sarif,
@@ -112,7 +111,7 @@ impl Format {
         Self::Html,
     ];
 
-    /// The word for it on the command line.
+    /// Returns its name on the command line.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
@@ -139,11 +138,11 @@ impl fmt::Display for Format {
     }
 }
 
-/// A word that names no format.
+/// An unknown format name.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("unknown format `{word}`; the formats are {}", names())]
 pub struct UnknownFormat {
-    /// The word.
+    /// The name as written.
     pub word: String,
 }
 
@@ -167,26 +166,26 @@ fn names() -> String {
         .join(", ")
 }
 
-/// What of a report is shown, and how. The default shows what a person gets who asks for nothing.
+/// The display settings of a report. The default matches a run without flags.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct View {
-    /// Whether colours may be used.
+    /// Whether to use color.
     pub color: bool,
     /// Whether the terminal understands hyperlinks (OSC 8).
     pub hyperlinks: bool,
     /// Columns of the terminal; 0 when there is none.
     pub width: usize,
-    /// Whether advice is shown.
+    /// Whether `info` findings are shown.
     pub show_info: bool,
-    /// Whether findings silenced by a comment are shown.
+    /// Whether suppressed findings are shown.
     pub show_suppressed: bool,
-    /// Whether findings that may well be wrong are shown.
+    /// Whether findings with low confidence are shown.
     pub show_possible: bool,
-    /// Whether every input is listed with what became of it.
+    /// Whether every input is listed with its outcome.
     pub show_coverage: bool,
-    /// Whether the sets are listed with why each is one.
+    /// Whether the file sets are listed.
     pub show_sets: bool,
-    /// Whether each of many like findings is shown.
+    /// Whether similar findings are shown one by one.
     pub all: bool,
     /// Whether findings are counted by rule.
     pub statistics: bool,
@@ -197,11 +196,11 @@ pub struct View {
 /// Why a finding is not shown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Hidden {
-    /// A comment silences it.
+    /// It is suppressed.
     Suppressed,
-    /// It may well be wrong.
+    /// Its confidence is low.
     Possible,
-    /// It is advice.
+    /// Its severity is `info`.
     Info,
 }
 
@@ -219,9 +218,7 @@ impl View {
     }
 }
 
-/// The findings that are shown, in the order of the report.
-///
-/// The ones silenced by a comment are among them when asked for; they count neither in a summary nor in an exit code.
+/// Returns the shown findings in report order. They can include suppressed ones, which never affect the exit code.
 pub fn shown<'a>(report: &'a Report, view: &View) -> impl Iterator<Item = &'a Finding> {
     let findings = report.findings.iter();
     findings.filter(|finding| view.hides(finding).is_none())
@@ -275,7 +272,7 @@ pub fn write(
     }
 }
 
-/// Writes what is wrong with a file that says how to lint, for people.
+/// Writes a problem in a configuration or rule file.
 ///
 /// # Errors
 ///
@@ -311,7 +308,7 @@ fn by_file<'a>(report: &'a Report, view: &View) -> BTreeMap<&'a str, Vec<&'a Fin
     files
 }
 
-/// A path as those write it who compare it with the paths of a repository.
+/// Removes the leading `./`, so that services can match the path with the repository.
 fn relative(path: &str) -> &str {
     path.trim_start_matches("./")
 }

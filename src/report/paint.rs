@@ -1,10 +1,10 @@
-//! The colours of the formats for people.
+//! The colors of the formats for people.
 
 use anstyle::{AnsiColor, Style};
 
 use crate::finding::Severity;
 
-/// Puts colour on words, or leaves them as they are.
+/// Puts color on words, or leaves them as they are.
 #[derive(Clone, Copy)]
 pub(crate) struct Paint {
     color: bool,
@@ -15,7 +15,7 @@ impl Paint {
         Self { color }
     }
 
-    /// In the colour of a severity.
+    /// In the color of a severity.
     pub(crate) fn severity(self, severity: Severity, text: &str) -> String {
         let color = match severity {
             Severity::Error => AnsiColor::Red,
@@ -30,12 +30,12 @@ impl Paint {
         self.styled(AnsiColor::Cyan.on_default(), text)
     }
 
-    /// What is as it is wished for.
+    /// Colors a success.
     pub(crate) fn good(self, text: &str) -> String {
         self.styled(AnsiColor::Green.on_default().bold(), text)
     }
 
-    /// What is read last.
+    /// Dims secondary text.
     pub(crate) fn dim(self, text: &str) -> String {
         self.styled(Style::new().dimmed(), text)
     }

@@ -1,7 +1,6 @@
-//! reviewdog's diagnostics. Columns count bytes of UTF-8; ends are the byte after.
+//! reviewdog's diagnostics: <https://github.com/reviewdog/reviewdog/blob/master/proto/rdf/jsonschema/DiagnosticResult.json>.
 //!
-//! <https://github.com/reviewdog/reviewdog/blob/master/proto/rdf/jsonschema/DiagnosticResult.json>. A diagnostic is about one file, and
-//! so are its suggestions. What a comment silences has no word in it and is left out.
+//! Columns count UTF-8 bytes, and ends are exclusive. Suppressed findings are left out.
 
 use std::io;
 
@@ -101,7 +100,7 @@ fn diagnostic(finding: &Finding) -> Diagnostic<'_> {
     }
 }
 
-/// The edits of the fix; none where one of them is in another file, since half a fix is none.
+/// Returns the edits of the fix, if they are all in the finding's file.
 fn suggestions(finding: &Finding) -> Vec<Suggestion<'_>> {
     let edits = finding.fix.iter().flat_map(|fix| &fix.edits);
     let is_here = |edit: &&Edit| edit.location.path == finding.place.path;

@@ -1,7 +1,6 @@
-//! The lines a finding is about, cut to what can be shown.
+//! Cuts the source lines of a finding for display.
 //!
-//! A few lines around each marked place, long lines cut around the mark, dangerous characters replaced: whatever the manifest holds, a
-//! snippet is short and harmless, and every mark lies on character boundaries of its text.
+//! Snippets are short and free of dangerous characters. All marked ranges are on character boundaries.
 
 use std::{collections::BTreeMap, ops::Range};
 
@@ -29,11 +28,11 @@ pub(super) struct Snippet {
 pub(super) struct Mark {
     /// Bytes of the snippet's text.
     pub(super) range: Range<usize>,
-    /// What is to be seen there; may be empty.
+    /// The label; can be empty.
     pub(super) message: String,
     /// Whether it is the place of the finding itself.
     pub(super) primary: bool,
-    /// Its turn among the places of the finding.
+    /// Its index among the locations of the finding.
     pub(super) order: usize,
     /// The line in the file, from 1.
     pub(super) line: u32,
@@ -55,9 +54,7 @@ struct Row<'a> {
     targets: Vec<Target<'a>>,
 }
 
-/// The snippets of a place and of other places with a word about each; lines are cut to `width` characters.
-///
-/// They stand in the order of the places; the first one holds the place itself.
+/// Returns the snippets of a location and its related locations, in that order. Lines are cut to `width` characters.
 pub(super) fn snippets(
     place: &ResolvedLocation,
     related: &[Related],
@@ -118,7 +115,7 @@ fn mark<'a>(
     }
 }
 
-/// The bytes of a place inside its excerpt, whatever the place says.
+/// Returns the range of a location, clamped to its excerpt.
 fn clamped(place: &ResolvedLocation, excerpt: &Excerpt) -> Range<usize> {
     let inside = |byte: u32| (byte.saturating_sub(excerpt.start) as usize).min(excerpt.text.len());
     let start = inside(place.start.byte);
@@ -149,7 +146,7 @@ fn lines(text: &str) -> Vec<(usize, &str)> {
     lines
 }
 
-/// Makes a snippet of every run of lines, and one more of a line for every mark too far away in it.
+/// Makes one snippet per run of lines, plus one for each label that is too far away in its line.
 fn cut(path: &str, rows: BTreeMap<u32, Row<'_>>, width: usize) -> Vec<Snippet> {
     let mut snippets: Vec<Snippet> = Vec::new();
     let mut far = Vec::new();

@@ -15,7 +15,7 @@ pub(super) struct Summary {
     pub(super) warnings: usize,
     /// Shown, of severity info.
     pub(super) info: usize,
-    /// Shown although a comment silences them.
+    /// Shown although suppressed.
     pub(super) suppressed: usize,
     /// The others.
     pub(super) not_shown: NotShown,
@@ -24,11 +24,11 @@ pub(super) struct Summary {
 /// Findings that are not shown, each counted under the first reason.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 pub(super) struct NotShown {
-    /// A comment silences them.
+    /// Suppressed.
     pub(super) suppressed: usize,
-    /// They may well be wrong.
+    /// With low confidence.
     pub(super) possible: usize,
-    /// They are advice.
+    /// Of severity `info`.
     pub(super) info: usize,
 }
 

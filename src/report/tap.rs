@@ -1,6 +1,6 @@
-//! The Test Anything Protocol: a failed point a finding, a passed point for a file without any. Columns count characters.
+//! The Test Anything Protocol: <https://testanything.org/tap-version-14-specification.html>.
 //!
-//! <https://testanything.org/tap-version-14-specification.html>
+//! Each finding is a failed test, and each file without findings a passed one. Columns count characters.
 
 use std::io;
 

@@ -1,10 +1,8 @@
-//! Text of manifests and file names, made harmless for a terminal.
-//!
-//! What would move the cursor, hide or reorder text is replaced by a symbol one can see.
+//! Makes untrusted text safe for a terminal. Characters that move the cursor, or hide or reorder text, become visible symbols.
 
 use std::borrow::Cow;
 
-/// One line, every dangerous character of it replaced: line ends and tabs too.
+/// Replaces every dangerous character, including line ends and tabs.
 pub(crate) fn line(text: &str) -> Cow<'_, str> {
     replaced(text, symbol)
 }
@@ -17,7 +15,7 @@ pub(crate) fn lines(text: &str) -> Cow<'_, str> {
     })
 }
 
-/// What stands for a character that must not reach a terminal; nothing for all others.
+/// Returns the replacement for a dangerous character.
 pub(super) fn symbol(c: char) -> Option<char> {
     match c {
         // The control pictures are in the order of the control characters.

@@ -1,8 +1,6 @@
-//! Sentences broken into lines where a terminal would break words.
+//! Wraps text at spaces.
 
-/// Breaks a text at its spaces into lines of at most `width` characters, where one can; 0 is as wide as it takes.
-///
-/// `used` characters stand before the first line; `indent` spaces begin each of the others.
+/// Wraps text to `width` characters; 0 means no limit. The first line starts at column `used`, the others at `indent`.
 pub(crate) fn wrap(text: &str, used: usize, indent: usize, width: usize) -> String {
     if width == 0 {
         return text.to_owned();

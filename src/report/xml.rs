@@ -14,7 +14,7 @@ pub(crate) fn lines(text: &str) -> String {
     escaped(&visible::lines(text))
 }
 
-/// One line for the text of a page, with what stands between backticks as code.
+/// Escapes one line for HTML and turns backticks into code.
 pub(crate) fn prose(text: &str) -> String {
     let pieces: Vec<_> = text.split('`').collect();
     if pieces.len() % 2 == 0 {
@@ -27,7 +27,7 @@ pub(crate) fn prose(text: &str) -> String {
     pieces.iter().enumerate().map(piece).collect()
 }
 
-/// The five characters that have a meaning, and the two of the basic plane that XML 1.0, section 2.2, leaves out and no terminal minds.
+/// Escapes the five markup characters, and replaces the two that XML 1.0, section 2.2, forbids.
 fn escaped(text: &str) -> String {
     let one = |c| match c {
         '&' => Cow::Borrowed("&amp;"),

@@ -1,16 +1,16 @@
-//! Annotations of an object or of its pod template, which rendered output keeps.
+//! Reads suppressions from annotations. Unlike comments, they survive rendering.
 
 use super::{Directive, DirectiveScope, RuleSelector, wording};
 use crate::manifest::ObjectSet;
 use crate::span::{Location, SourceId, Span};
 use crate::yaml::Node;
 
-/// Silences in the whole object.
+/// Applies to the whole object.
 const OBJECT: &str = "seaworthy/ignore";
-/// Silences in the container whose name follows.
+/// Applies to the container whose name follows.
 const CONTAINER: &str = "container.ignore.seaworthy/";
 
-/// The marks among the annotations of an object and of the pod template in it.
+/// Collects the directives in the annotations of an object and its pod template.
 pub(super) fn marks(set: &ObjectSet<'_>, index: usize, marks: &mut Vec<Directive>) {
     let object = &set.objects[index];
     let pod = set.workload(index).map(|workload| workload.pod);
@@ -24,16 +24,20 @@ pub(super) fn marks(set: &ObjectSet<'_>, index: usize, marks: &mut Vec<Directive
         let annotation = Annotation {
             source: object.source,
             value,
-            area: object.root.span(),
+            scope: object.root.span(),
         };
         if key == OBJECT {
             annotation.own(marks);
         } else if let Some(name) = key.strip_prefix(CONTAINER) {
             let mut containers = pod.into_iter().flat_map(|pod| pod.containers());
             let container = containers.find(|container| container.name() == name);
-            // Of a container that is not there it says nothing, and so is found to silence nothing.
-            let area = container.map_or_else(Span::default, |one| one.node.span());
-            Annotation { area, ..annotation }.own(marks);
+            // An unknown container gets an empty scope, so the directive is reported as unused.
+            let scope = container.map_or_else(Span::default, |one| one.node.span());
+            Annotation {
+                scope,
+                ..annotation
+            }
+            .own(marks);
         } else {
             annotation.of_peer(&key, marks);
         }
@@ -43,11 +47,11 @@ pub(super) fn marks(set: &ObjectSet<'_>, index: usize, marks: &mut Vec<Directive
 struct Annotation<'t> {
     source: SourceId,
     value: Node<'t>,
-    area: Span,
+    scope: Span,
 }
 
 impl Annotation<'_> {
-    /// One mark a line: `id, id reason`, with a colon after the ids if one likes.
+    /// Reads one directive per line: `id, id reason`. A colon after the IDs is optional.
     fn own(&self, marks: &mut Vec<Directive>) {
         for line in self.value.text().lines().map(str::trim) {
             if line.is_empty() {
@@ -55,8 +59,8 @@ impl Annotation<'_> {
             }
             let (list, rest) = line.split_at(wording::list_length(line));
             let (until, reason) = wording::reason(rest.strip_prefix(':').unwrap_or(rest));
-            let mark = self.mark(list, &reason, None);
-            marks.push(Directive { until, ..mark });
+            let directive = self.directive(list, &reason, None);
+            marks.push(Directive { until, ..directive });
         }
     }
 
@@ -87,11 +91,11 @@ impl Annotation<'_> {
             _ => return,
         };
         if matches!(name, "ignore-all" | "exempt") || !wording::words(ids, 0).is_empty() {
-            marks.push(self.mark(ids, reason.trim(), Some(peer)));
+            marks.push(self.directive(ids, reason.trim(), Some(peer)));
         }
     }
 
-    fn mark(&self, ids: &str, reason: &str, peer: Option<&'static str>) -> Directive {
+    fn directive(&self, ids: &str, reason: &str, peer: Option<&'static str>) -> Directive {
         let span = self.value.span();
         let mut words = wording::words(ids, 0);
         for word in &mut words {
@@ -107,7 +111,7 @@ impl Annotation<'_> {
                 source: self.source,
                 span,
             },
-            area: DirectiveScope::Bytes(self.area),
+            scope: DirectiveScope::Bytes(self.scope),
             words,
             reason: reason.to_owned(),
             until: None,
@@ -115,7 +119,7 @@ impl Annotation<'_> {
         }
     }
 
-    /// Where a word stands in the value; the whole value where it is written with escapes.
+    /// Finds an ID in the value. If it is escaped, returns the whole value.
     fn written(&self, word: &str) -> Span {
         let span = self.value.span();
         let text = self.value.source_text().get(span.range());

@@ -1,4 +1,4 @@
-//! Comments: `# seaworthy: ignore[id] reason`, and what other linters read.
+//! Reads suppressions from comments: `# seaworthy: ignore[id] reason`, and the forms of other linters.
 
 use super::{Directive, DirectiveScope, RuleSelector, wording};
 use crate::manifest::ObjectSet;
@@ -7,7 +7,7 @@ use crate::span::{Location, SourceId, Span};
 use crate::value::near;
 use crate::yaml::Tree;
 
-/// The marks among the comments of a text.
+/// Collects the directives in the comments of a file.
 pub(super) fn marks(
     source: SourceId,
     text: &str,
@@ -27,32 +27,34 @@ pub(super) fn marks(
             location: Location { source, span },
         };
         let read = comment.own().or_else(|| comment.of_peer());
-        let Some((reach, mark)) = read else { continue };
-        let area = match reach {
-            Reach::Line => DirectiveScope::Bytes(line_meant(text, span)),
-            Reach::File => DirectiveScope::File,
-            Reach::Object => object_around(set, source, text, span).map_or_else(
-                || DirectiveScope::Bytes(line_meant(text, span)),
+        let Some((reach, directive)) = read else {
+            continue;
+        };
+        let scope = match reach {
+            CommentScope::Line => DirectiveScope::Bytes(target_line(text, span)),
+            CommentScope::File => DirectiveScope::File,
+            CommentScope::Object => object_around(set, source, text, span).map_or_else(
+                || DirectiveScope::Bytes(target_line(text, span)),
                 DirectiveScope::Bytes,
             ),
         };
-        marks.push(Directive { area, ..mark });
+        marks.push(Directive { scope, ..directive });
     }
 }
 
-/// How far a comment reaches.
+/// The scope that a comment asks for.
 #[derive(Clone, Copy)]
-enum Reach {
+enum CommentScope {
     Line,
     Object,
     File,
 }
 
-/// Ours, by what stands before the bracket.
-const REACHES: [(&str, Reach); 3] = [
-    ("ignore", Reach::Line),
-    ("ignore-object", Reach::Object),
-    ("ignore-file", Reach::File),
+/// The keyword for each scope.
+const SCOPES: [(&str, CommentScope); 3] = [
+    ("ignore", CommentScope::Line),
+    ("ignore-object", CommentScope::Object),
+    ("ignore-file", CommentScope::File),
 ];
 
 /// Words that show that a comment is meant to suppress a finding.
@@ -63,16 +65,16 @@ const VERBS: [&str; 7] = [
 struct Comment<'t> {
     /// Without the `#` and the spaces around.
     text: &'t str,
-    /// Where that begins in its source.
+    /// The byte offset of `text` in its source.
     start: usize,
     location: Location,
 }
 
 impl Comment<'_> {
     /// Case and spaces do not matter. A comment that is malformed in another way names no rule, and is reported for that.
-    fn own(&self) -> Option<(Reach, Directive)> {
+    fn own(&self) -> Option<(CommentScope, Directive)> {
         let rest = strip_word(self.text, "seaworthy")?.trim_start_matches([':', '-', ' ', '\t']);
-        let read = REACHES.iter().find_map(|(word, reach)| {
+        let read = SCOPES.iter().find_map(|(word, reach)| {
             let list = strip_word(rest, word)?.trim_start().strip_prefix('[')?;
             Some((*reach, list.split_once(']')?))
         });
@@ -83,47 +85,47 @@ impl Comment<'_> {
                 .to_ascii_lowercase();
             let is_attempt =
                 VERBS.contains(&&*verb) || verb != "ignores" && near::is_slip(&verb, "ignore");
-            return is_attempt.then(|| (Reach::Line, self.mark(Vec::new(), "", None)));
+            return is_attempt.then(|| (CommentScope::Line, self.directive(Vec::new(), "", None)));
         };
         let at = self.text.len() - rest.len() - 1 - list.len();
         let (until, reason) = wording::reason(rest);
-        let mark = Directive {
+        let directive = Directive {
             until,
-            ..self.mark(wording::words(list, self.start + at), &reason, None)
+            ..self.directive(wording::words(list, self.start + at), &reason, None)
         };
-        Some((reach, mark))
+        Some((reach, directive))
     }
 
     /// checkov: <https://www.checkov.io/2.Basics/Suppressing%20and%20Skipping%20Policies.html>, KICS:
     /// <https://docs.kics.io/latest/running-kics/#using_commands_on_scanned_files_as_comments>, trivy:
     /// <https://trivy.dev/latest/docs/configuration/filtering/#by-inline-comments>, gitleaks:
     /// <https://github.com/gitleaks/gitleaks#gitleaksallow>.
-    fn of_peer(&self) -> Option<(Reach, Directive)> {
+    fn of_peer(&self) -> Option<(CommentScope, Directive)> {
         if let Some(skip) = self.text.strip_prefix("checkov:skip=") {
             let (id, reason) = skip.split_once(':').unwrap_or((skip, ""));
-            return Some((Reach::Object, self.peer("checkov", id, reason)));
+            return Some((CommentScope::Object, self.peer("checkov", id, reason)));
         }
         if let Some(id) = self.text.strip_prefix("trivy:ignore:") {
             let (id, reason) = id.split_once(char::is_whitespace).unwrap_or((id, ""));
             return Some((
-                Reach::Line,
+                CommentScope::Line,
                 self.peer("trivy", &canonical_peer_id(id), reason),
             ));
         }
         if self.text.starts_with("gitleaks:allow") {
-            return Some((Reach::Line, self.everything(super::GITLEAKS)));
+            return Some((CommentScope::Line, self.everything(super::GITLEAKS)));
         }
         let kics = self.text.strip_prefix("kics-scan ")?.trim();
         match kics.strip_prefix("disable=") {
-            Some(ids) => Some((Reach::File, self.peer("kics", ids, ""))),
-            None if kics == "ignore" => Some((Reach::File, self.everything("kics"))),
-            None if kics == "ignore-line" => Some((Reach::Line, self.everything("kics"))),
+            Some(ids) => Some((CommentScope::File, self.peer("kics", ids, ""))),
+            None if kics == "ignore" => Some((CommentScope::File, self.everything("kics"))),
+            None if kics == "ignore-line" => Some((CommentScope::Line, self.everything("kics"))),
             None => None,
         }
     }
 
     fn peer(&self, peer: &'static str, ids: &str, reason: &str) -> Directive {
-        self.mark(wording::words(ids, self.start), reason.trim(), Some(peer))
+        self.directive(wording::words(ids, self.start), reason.trim(), Some(peer))
     }
 
     fn everything(&self, peer: &'static str) -> Directive {
@@ -131,10 +133,10 @@ impl Comment<'_> {
             text: String::new(),
             span: self.location.span,
         };
-        self.mark(vec![all], "", Some(peer))
+        self.directive(vec![all], "", Some(peer))
     }
 
-    fn mark(
+    fn directive(
         &self,
         words: Vec<RuleSelector>,
         reason: &str,
@@ -142,7 +144,7 @@ impl Comment<'_> {
     ) -> Directive {
         Directive {
             location: self.location,
-            area: DirectiveScope::File,
+            scope: DirectiveScope::File,
             words,
             reason: reason.to_owned(),
             until: None,
@@ -151,7 +153,7 @@ impl Comment<'_> {
     }
 }
 
-/// The object that a comment stands in, before or, at the end of its document, behind.
+/// Returns the object that contains the comment, or the nearest one in the same document.
 fn object_around(set: &ObjectSet<'_>, source: SourceId, text: &str, comment: Span) -> Option<Span> {
     let after = set.objects.partition_point(|object| {
         (object.source, object.root.span().end) <= (source, comment.start)
@@ -163,7 +165,7 @@ fn object_around(set: &ObjectSet<'_>, source: SourceId, text: &str, comment: Spa
             .map(|object| object.root.span())
     };
     let (before, next) = (after.checked_sub(1).and_then(span_of), span_of(after));
-    // What stands above `---` belongs to the document before, if there is one.
+    // A comment above `---` belongs to the previous document.
     let reaches_next = |next: &Span| {
         let between = text.get(comment.end as usize..next.start as usize);
         let mut lines = between.unwrap_or_default().lines().map(str::trim);
@@ -172,8 +174,8 @@ fn object_around(set: &ObjectSet<'_>, source: SourceId, text: &str, comment: Spa
     next.filter(reaches_next).or(before)
 }
 
-/// The bytes of the line it speaks of: its own, or the first one below it that is no comment.
-fn line_meant(text: &str, comment: Span) -> Span {
+/// Returns the line that a comment applies to: its own, or the next line with content.
+fn target_line(text: &str, comment: Span) -> Span {
     let own = line_around(text, comment.start as usize);
     let before = &text[own.start as usize..comment.start as usize];
     if !before.trim().is_empty() {

@@ -26,7 +26,7 @@ impl DirectiveIndex {
                     .or_default()
                     .push(index)
             };
-            match directive.area {
+            match directive.scope {
                 DirectiveScope::Bytes(span) if span.len() <= MAX_SCOPE => (span.start / BLOCK
                     ..=span.end / BLOCK)
                     .map(Some)

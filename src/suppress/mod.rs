@@ -1,4 +1,4 @@
-//! What silences a finding: comments and annotations, ours and those of other linters.
+//! Suppressions in comments and annotations, including those written for other linters.
 
 mod annotation;
 mod comment;
@@ -14,49 +14,49 @@ use crate::yaml::Tree;
 
 pub use index::DirectiveIndex;
 
-/// A comment or annotation that silences findings.
+/// A comment or annotation that suppresses findings.
 #[derive(Clone, Debug)]
 pub struct Directive {
     /// The comment, or the annotation's value.
     pub location: Location,
-    /// What it speaks of.
-    area: DirectiveScope,
-    /// What it silences there.
+    /// The part of the file that it applies to.
+    scope: DirectiveScope,
+    /// The rules that it suppresses.
     pub words: Vec<RuleSelector>,
-    /// Why.
+    /// The user's reason; can be empty.
     pub reason: String,
-    /// The last day on which it counts.
+    /// The last day on which it applies.
     pub until: Option<Until>,
-    /// The other linter whose mark it is, as rules name it in `peers`.
+    /// The other linter that it was written for, as named in `peers`.
     pub peer: Option<&'static str>,
 }
 
-/// Where the findings are that a mark silences: those that begin in these bytes.
+/// A directive applies to the findings that start in its scope.
 #[derive(Clone, Copy, Debug)]
 enum DirectiveScope {
     Bytes(Span),
     File,
 }
 
-/// An id, a case (`id/case`) or a group; of another linter's mark, one of its ids.
+/// A rule ID, a case (`id/case`), a group or another linter's ID.
 #[derive(Clone, Debug)]
 pub struct RuleSelector {
-    /// The word; empty for everything that the other linter checks.
+    /// The name. If it is empty, it selects all checks of the other linter.
     pub text: String,
-    /// Where it stands in its source.
+    /// Its range in the source.
     pub span: Span,
 }
 
-/// What stands behind `until=`.
+/// The value of `until=`.
 #[derive(Clone, Debug)]
 pub struct Until {
     /// As written.
     pub text: String,
-    /// Nothing when it is no day.
+    /// `None` if the date is invalid.
     pub date: Option<Date>,
 }
 
-/// The marks of a set, text by text: comments first, then annotations. Those of other linters only with `compat`.
+/// Collects the directives of a set: comments first, then annotations. `compat` includes those for other linters.
 #[must_use]
 pub fn marks(set: &ObjectSet<'_>, texts: &[(&str, &Tree)], compat: bool) -> Vec<Directive> {
     let mut marks = Vec::new();
@@ -66,12 +66,12 @@ pub fn marks(set: &ObjectSet<'_>, texts: &[(&str, &Tree)], compat: bool) -> Vec<
     for index in 0..set.objects.len() {
         annotation::marks(set, index, &mut marks);
     }
-    marks.retain(|mark| compat || mark.peer.is_none());
+    marks.retain(|directive| compat || directive.peer.is_none());
     marks
 }
 
 impl Directive {
-    /// Whether its last day is over. What is written there and is no day never comes.
+    /// Whether the directive has expired. An invalid date counts as expired.
     #[must_use]
     pub fn is_expired(&self, today: Date) -> bool {
         let until = self.until.as_ref();
@@ -87,7 +87,7 @@ impl Directive {
     ) -> impl Iterator<Item = usize> + use<'m> {
         let is_there = covered.iter().any(|at| {
             at.source == self.location.source
-                && match self.area {
+                && match self.scope {
                     DirectiveScope::File => true,
                     DirectiveScope::Bytes(span) => {
                         span.start <= at.span.start && at.span.start <= span.end
@@ -103,17 +103,17 @@ impl Directive {
     }
 }
 
-/// Asks one question, whether something is secret, and so has no ids.
+/// Gitleaks has no check IDs: its directive applies to the group `secrets`.
 const GITLEAKS: &str = "gitleaks";
 
-/// Whether a word of ours names a rule, or this case of it.
+/// Whether a selector matches a rule, or this case of it.
 fn is_named(word: &str, rule: &Rule, case: Option<&str>) -> bool {
     let (id, wanted) = split(word);
     let is_rule = is_called(rule, id) || *rule.group == *word;
     is_rule && wanted.is_none_or(|wanted| case == Some(wanted))
 }
 
-/// Whether a word names a rule, one of its cases, or its group.
+/// Whether a selector matches a rule, one of its cases, or its group.
 #[must_use]
 pub fn names(word: &str, rule: &Rule) -> bool {
     match split(word) {
@@ -133,7 +133,7 @@ fn split(word: &str) -> (&str, Option<&str>) {
         .map_or((word, None), |(id, case)| (id, Some(case)))
 }
 
-/// Whether another linter asks the question of the rule under this id; under any, where it is empty.
+/// Whether another linter's ID matches the rule. An empty ID matches all checks of that linter.
 fn is_peers(peer: &str, id: &str, rule: &Rule) -> bool {
     if peer == GITLEAKS {
         return *rule.group == *"secrets";

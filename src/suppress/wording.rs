@@ -1,10 +1,10 @@
-//! The words of a mark: ids with commas between, `until=YYYY-MM-DD`, and the reason.
+//! Parses the text of a directive: comma-separated IDs, `until=YYYY-MM-DD` and the reason.
 
 use super::{RuleSelector, Until};
 use crate::span::Span;
 use crate::value::Date;
 
-/// The words of a list with commas between. `start` is the byte of its source at which the list begins.
+/// Splits a comma-separated list. `start` is its byte offset in the source.
 pub(super) fn words(list: &str, start: usize) -> Vec<RuleSelector> {
     let mut words = Vec::new();
     let mut at = start;
@@ -22,7 +22,7 @@ pub(super) fn words(list: &str, start: usize) -> Vec<RuleSelector> {
     words
 }
 
-/// What follows the ids: `until=YYYY-MM-DD` where there is one, and the reason.
+/// Parses the optional `until=YYYY-MM-DD` and the reason.
 pub(super) fn reason(rest: &str) -> (Option<Until>, String) {
     let rest = rest.trim();
     let Some(dated) = rest.strip_prefix("until=") else {

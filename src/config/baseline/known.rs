@@ -1,4 +1,4 @@
-//! What a finding is recognised by in another run, whatever has moved.
+//! The identity of a finding across runs.
 
 use std::env;
 use std::path::{Path, PathBuf};
@@ -10,12 +10,12 @@ use crate::config::read::{Key, Keyed, key};
 use crate::finding::{Finding, ObjectName};
 use crate::source::shown;
 
-/// The longest value that is kept; of a longer one, its beginning.
+/// Longer values are cut to this many characters.
 const LONGEST: usize = 80;
 
-/// What a finding is recognised by: a line of the file.
+/// The identity of a finding: one line of the baseline.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(super) struct Known {
+pub(super) struct FindingKey {
     pub(super) path: Arc<str>,
     pub(super) object: Option<Arc<str>>,
     pub(super) rule: Arc<str>,
@@ -24,7 +24,7 @@ pub(super) struct Known {
     pub(super) value: Option<Arc<str>>,
 }
 
-impl Known {
+impl FindingKey {
     /// Its line in the file.
     pub(super) fn row(&self) -> Value {
         let mut row = json!({"path": &*self.path});
@@ -44,7 +44,7 @@ impl Known {
     }
 }
 
-impl Keyed for Known {
+impl Keyed for FindingKey {
     const NAME: &'static str = "the finding";
 
     fn keys() -> Vec<Key<Self>> {
@@ -75,26 +75,26 @@ impl Keyed for Known {
     }
 }
 
-/// How findings are known, seen from the folder of the file.
-pub(super) struct Keys {
+/// Computes identities, with paths relative to the baseline.
+pub(super) struct KeyBuilder {
     here: PathBuf,
     pub(super) folder: PathBuf,
 }
 
-impl Keys {
+impl KeyBuilder {
     pub(super) fn new(file: &Path) -> Self {
         let here = env::current_dir().unwrap_or_default();
         let folder = here.join(file.parent().unwrap_or(Path::new("")));
         Self { here, folder }
     }
 
-    pub(super) fn known(&self, finding: &Finding) -> Known {
+    pub(super) fn known(&self, finding: &Finding) -> FindingKey {
         let rule = match &finding.case {
             Some(case) => format!("{}/{case}", finding.rule).into(),
             None => finding.rule.clone(),
         };
         let field = without_numbers(&finding.pointer);
-        Known {
+        FindingKey {
             path: self.path(&finding.place.path).into(),
             object: finding.object.as_deref().map(object),
             rule,
@@ -114,7 +114,7 @@ impl Keys {
     }
 }
 
-/// `apps/Deployment shop/web`. The version of the API is left out: an object stays itself when it is written for another one.
+/// Returns `apps/Deployment shop/web`. The API version is left out, so the entry survives a migration.
 fn object(name: &ObjectName) -> Arc<str> {
     let group = name
         .api_version
@@ -128,7 +128,7 @@ fn object(name: &ObjectName) -> Arc<str> {
     format!("{group}{} {namespace}{}", name.kind, name.name).into()
 }
 
-/// The pointer with `*` for the places in lists, which change when an item is put before.
+/// Replaces list indexes with `*`, because they change when an item is inserted.
 fn without_numbers(pointer: &str) -> String {
     let segments = pointer.split('/').map(|segment| {
         let is_number = !segment.is_empty() && segment.bytes().all(|byte| byte.is_ascii_digit());
@@ -137,7 +137,7 @@ fn without_numbers(pointer: &str) -> String {
     segments.collect::<Vec<_>>().join("/")
 }
 
-/// What stands there; of what is missing, nothing.
+/// Returns the marked value, or `None` for a missing field.
 fn value(finding: &Finding) -> Option<Arc<str>> {
     if finding.is_missing {
         return None;

@@ -1,42 +1,42 @@
-//! Which findings are the ones of old.
+//! Matches findings with baseline entries.
 
 use std::collections::{BTreeMap, HashMap};
 use std::sync::Arc;
 
 use super::Entry;
-use super::known::Known;
+use super::known::FindingKey;
 use crate::finding::{Finding, Suppression, SuppressionKind};
 
-/// Silences the findings that entries know, each entry one of them; returns the entries that are left.
+/// Suppresses one finding per entry and returns the unused entries.
 ///
-/// The nearest first: as it was, moved to another file, in a container of another name.
-pub(super) fn silence_known<'e>(
+/// Exact matches come first, then moved objects, then renamed containers.
+pub(super) fn suppress_matching<'e>(
     entries: &'e [Entry],
-    mut new: Vec<(Known, &mut Finding)>,
+    mut new: Vec<(FindingKey, &mut Finding)>,
 ) -> Vec<&'e Entry> {
     let mut left: Vec<_> = entries.iter().map(Some).collect();
-    silence(&mut left, &mut new, Known::clone);
-    silence(&mut left, &mut new, elsewhere);
+    suppress_equal(&mut left, &mut new, FindingKey::clone);
+    suppress_equal(&mut left, &mut new, without_path);
     let renamed = renamed_containers(&left, &new);
-    silence(&mut left, &mut new, |known| {
+    suppress_equal(&mut left, &mut new, |known| {
         let container = known.container.clone();
         let name = container.map(|name| (known.object.clone(), name));
         let renamed = name.and_then(|name| renamed.get(&name).cloned());
-        Known {
+        FindingKey {
             container: renamed.or_else(|| known.container.clone()),
-            ..elsewhere(known)
+            ..without_path(known)
         }
     });
     left.into_iter().flatten().collect()
 }
 
-/// Silences each finding that is like an entry, and takes both away.
-fn silence(
+/// Suppresses each finding that matches an entry, and removes both from the lists.
+fn suppress_equal(
     left: &mut [Option<&Entry>],
-    new: &mut Vec<(Known, &mut Finding)>,
-    alike: impl Fn(&Known) -> Known,
+    new: &mut Vec<(FindingKey, &mut Finding)>,
+    alike: impl Fn(&FindingKey) -> FindingKey,
 ) {
-    let mut open: HashMap<Known, Vec<usize>> = HashMap::new();
+    let mut open: HashMap<FindingKey, Vec<usize>> = HashMap::new();
     for (index, entry) in left.iter().enumerate().rev() {
         if let Some(entry) = entry {
             open.entry(alike(&entry.known)).or_default().push(index);
@@ -58,14 +58,14 @@ fn silence(
     });
 }
 
-/// What is in no object has nothing but its file to be known by.
-fn elsewhere(known: &Known) -> Known {
+/// Drops the path, unless the finding has no object to identify it.
+fn without_path(known: &FindingKey) -> FindingKey {
     let path = if known.object.is_some() {
         Arc::default()
     } else {
         known.path.clone()
     };
-    Known {
+    FindingKey {
         path,
         ..known.clone()
     }
@@ -74,10 +74,10 @@ fn elsewhere(known: &Known) -> Known {
 /// A container, by its object and its name.
 type Container = (Option<Arc<str>>, Arc<str>);
 
-/// The containers of old, each with the new name of the one in its object that has the very same findings.
+/// Maps old container names to new ones. A container counts as renamed if it has exactly the same findings.
 fn renamed_containers(
     left: &[Option<&Entry>],
-    new: &[(Known, &mut Finding)],
+    new: &[(FindingKey, &mut Finding)],
 ) -> HashMap<Container, Arc<str>> {
     let mut fresh = by_container(new.iter().map(|(known, _)| known));
     let mut renamed = HashMap::new();
@@ -93,14 +93,16 @@ fn renamed_containers(
 }
 
 /// The findings of each container, without its name, sorted.
-fn by_container<'k>(all: impl Iterator<Item = &'k Known>) -> BTreeMap<Container, Vec<Known>> {
-    let mut containers = BTreeMap::<Container, Vec<Known>>::new();
+fn by_container<'k>(
+    all: impl Iterator<Item = &'k FindingKey>,
+) -> BTreeMap<Container, Vec<FindingKey>> {
+    let mut containers = BTreeMap::<Container, Vec<FindingKey>>::new();
     for known in all {
         if let Some(container) = &known.container {
             let container = (known.object.clone(), container.clone());
-            containers.entry(container).or_default().push(Known {
+            containers.entry(container).or_default().push(FindingKey {
                 container: None,
-                ..elsewhere(known)
+                ..without_path(known)
             });
         }
     }

@@ -23,10 +23,10 @@ use crate::finding::{Coverage, Entry, Finding, Outcome, Report};
 /// <https://docs.github.com/en/code-security/reference/code-scanning/sarif-files/sarif-support-for-code-scanning>.
 const MAX_RESULTS: usize = 25_000;
 
-/// The rule, and its case, that names an input without a text.
+/// The rule and case for an unreadable input.
 const UNREAD: (&str, Option<&str>) = ("yaml-syntax-error", Some("unreadable"));
 
-/// Writes the shown findings as one run, or as several where they are more than one may hold, the most severe first.
+/// Writes the shown findings. If they exceed one run, the first run gets the most severe ones.
 pub(super) fn write(report: &Report, view: &View, out: &mut dyn io::Write) -> io::Result<()> {
     let findings = report.findings.iter().zip(fingerprints(report));
     let mut findings: Vec<_> = findings
@@ -78,12 +78,12 @@ fn run(report: &Report, results: impl Iterator<Item = ResultRow>) -> Run {
     }
 }
 
-/// An input that cannot be read is the one thing that makes a run less than it was asked to be.
+/// Only an unreadable input makes the invocation unsuccessful.
 fn is_of_text(finding: &Finding) -> bool {
     (&*finding.rule, finding.case.as_deref()) != UNREAD
 }
 
-/// Inputs that were not understood.
+/// Lists the inputs that could not be checked.
 fn notifications(coverage: &Coverage) -> Vec<Notification> {
     let entries = coverage.entries.iter();
     let not_understood = entries.filter(|entry| entry.outcome == Outcome::NotUnderstood);

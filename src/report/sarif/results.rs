@@ -16,7 +16,7 @@ const FINGERPRINT: &str = "seaworthy/v1";
 /// The name of the one that GitHub reads.
 const GITHUB_FINGERPRINT: &str = "primaryLocationLineHash";
 
-/// What GitHub shows of one result.
+/// GitHub's limit for the related locations of one result.
 const MAX_RELATED: usize = 100;
 
 /// The result of a finding of this report.
@@ -61,7 +61,7 @@ pub(super) fn result(finding: &Finding, fingerprint: String, report: &Report) ->
     }
 }
 
-/// The other places that are shown, each with the number that links lead to; 0 is no number to readers that ask whether there is one.
+/// Numbers the related locations from 1, because some readers treat 0 as absent.
 fn linked(finding: &Finding) -> impl Iterator<Item = (usize, &Related)> {
     (1..=MAX_RELATED).zip(&finding.related)
 }
@@ -82,7 +82,7 @@ fn fingerprints(
         .collect()
 }
 
-/// The way that begins at the finding's place, each step with its word.
+/// Returns the chain of references that starts at the finding.
 fn code_flow(finding: &Finding) -> Option<CodeFlow> {
     let hops = finding.related.get(..finding.hops)?;
     let first = step(&finding.place, &finding.message);
@@ -128,7 +128,7 @@ pub(super) fn capitalised(text: &str) -> String {
     first.chain(rest.as_str().chars()).collect()
 }
 
-/// The message, what to write instead, and links to the other places: GitHub shows only those that the message links to.
+/// Joins the message, the help and links to the related locations. GitHub shows only locations that the message links to.
 fn message(finding: &Finding) -> Message {
     let mut text = sentence(&crate::report::message_with_template(finding));
     if let Some(help) = &finding.help {
@@ -181,7 +181,7 @@ fn region(place: &ResolvedLocation) -> Region {
     }
 }
 
-/// `apps/v1/Deployment/shop/web#spec.template`: the field of an object, wherever its text stands.
+/// Returns a location that does not depend on the file: `apps/v1/Deployment/shop/web#spec.template`.
 fn logical(finding: &Finding) -> Option<Logical> {
     let object = finding.object.as_deref()?;
     let parts = [

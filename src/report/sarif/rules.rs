@@ -6,7 +6,7 @@ use super::{
 };
 use crate::finding::{RuleInfo, Severity};
 
-/// What GitHub takes of a description, in characters.
+/// GitHub's limit for a description, in characters.
 const MAX_DESCRIPTION: usize = 1024;
 
 /// The descriptor of a rule that ran, whether or not it found something.
@@ -28,7 +28,7 @@ pub(super) fn rule(rule: &RuleInfo) -> Rule {
     }
 }
 
-/// A severity says how sure its rules are: an error is provable from the files, a warning holds nine times out of ten, advice depends.
+/// Derives the precision from the severity: errors are provable, and `info` findings depend on the situation.
 fn properties(rule: &RuleInfo) -> RuleProperties {
     let (precision, problem_severity) = match rule.severity {
         Severity::Error => ("very-high", "error"),

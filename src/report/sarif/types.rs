@@ -42,13 +42,13 @@ pub(super) struct Run {
     pub(super) results: Vec<ResultRow>,
 }
 
-/// Which of several runs it is: GitHub takes one for each category, which is what stands before the last slash.
+/// Identifies one of several runs. GitHub accepts one run per category, which is the text before the last slash.
 #[derive(Serialize)]
 pub(super) struct AutomationDetails {
     pub(super) id: String,
 }
 
-/// What produced the results.
+/// A `tool`.
 #[derive(Serialize)]
 pub(super) struct Tool {
     pub(super) driver: Driver,
@@ -81,13 +81,13 @@ pub(super) struct Rule {
     pub(super) properties: RuleProperties,
 }
 
-/// How bad a rule's results are.
+/// The default level of a rule.
 #[derive(Serialize)]
 pub(super) struct Configuration {
     pub(super) level: Level,
 }
 
-/// What GitHub reads beyond the standard.
+/// The rule properties that GitHub reads.
 #[derive(Serialize)]
 pub(super) struct RuleProperties {
     pub(super) tags: Vec<String>,
@@ -96,7 +96,7 @@ pub(super) struct RuleProperties {
     pub(super) problem_severity: &'static str,
 }
 
-/// Text, and Markdown where it says more.
+/// Plain text with optional Markdown.
 #[derive(Serialize)]
 pub(super) struct Message {
     pub(super) text: String,
@@ -114,7 +114,7 @@ impl Message {
     }
 }
 
-/// How bad it is.
+/// A `level`.
 #[derive(Clone, Copy, Serialize)]
 #[serde(rename_all = "lowercase")]
 pub(super) enum Level {
@@ -131,7 +131,7 @@ pub(super) struct Invocation {
     pub(super) tool_execution_notifications: Vec<Notification>,
 }
 
-/// What is to be known about the run.
+/// A `notification`.
 #[derive(Serialize)]
 pub(super) struct Notification {
     pub(super) level: Level,
@@ -140,7 +140,7 @@ pub(super) struct Notification {
     pub(super) locations: Vec<Location>,
 }
 
-/// What relative addresses are relative to. No address is given: a viewer knows its own folder, and ours is nobody's business.
+/// The base of relative paths. It has no address, so the report does not reveal the local directory.
 #[derive(Serialize)]
 pub(super) struct OriginalUriBaseIds {
     #[serde(rename = "%SRCROOT%")]
@@ -176,27 +176,27 @@ pub(super) struct ResultRow {
     pub(super) properties: Option<ResultProperties>,
 }
 
-/// What SARIF has no word for.
+/// The properties that SARIF does not define.
 #[derive(Serialize)]
 pub(super) struct ResultProperties {
     /// The case of the rule.
     pub(super) case: String,
 }
 
-/// A way from place to place.
+/// A chain of locations.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
 pub(super) struct CodeFlow {
     pub(super) thread_flows: [ThreadFlow; 1],
 }
 
-/// The steps of a way.
+/// The steps of a chain.
 #[derive(Serialize)]
 pub(super) struct ThreadFlow {
     pub(super) locations: Vec<Step>,
 }
 
-/// One step of a way.
+/// One step of a chain.
 #[derive(Serialize)]
 pub(super) struct Step {
     pub(super) location: Location,
@@ -206,7 +206,7 @@ pub(super) struct Step {
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
 pub(super) struct Location {
-    /// What a link in a message names.
+    /// The target for links in a message.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) id: Option<usize>,
     pub(super) physical_location: Physical,

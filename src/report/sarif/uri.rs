@@ -4,13 +4,11 @@
 pub(super) struct Uri {
     /// Percent-encoded, `/` between segments, without `.` segments.
     pub(super) text: String,
-    /// Whether it is relative and stays below the folder it is relative to.
+    /// Whether it is relative and stays below the directory it is relative to.
     pub(super) below_root: bool,
 }
 
-/// The address of a path as in `ResolvedLocation::path`.
-///
-/// Standard input is `stdin`: it is no file below the root, but every result needs an address.
+/// Converts a path of a finding. Standard input becomes `stdin`, because every result needs an address.
 pub(super) fn of(path: &str) -> Uri {
     if path == "<stdin>" {
         return Uri {
