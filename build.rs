@@ -34,6 +34,8 @@ mod lifecycle;
 #[expect(unreachable_pub, reason = "only the rule's format is used here")]
 #[path = "src/manifest/role.rs"]
 mod manifest;
+#[path = "schemas/operators.rs"]
+mod operator_schemas;
 #[path = "tables/operators.rs"]
 mod operators;
 #[path = "tables/peers.rs"]
@@ -106,8 +108,13 @@ fn main() -> Result<(), Box<dyn Error>> {
         let text = fs::read_to_string(root.join(file))?;
         fs::write(out.join(name), rust(&text)?)?;
     }
-    let tables = constraint_files(&root.join("schemas/constraints"))?;
+    let tables = read_files(&root.join("schemas/constraints"))?;
     fs::write(out.join("constraints.rs"), constraints::rust(&tables)?)?;
+    let tables = read_files(&root.join("schemas/operators"))?;
+    fs::write(
+        out.join("operator_schemas.rs"),
+        operator_schemas::rust(&tables)?,
+    )?;
     Ok(())
 }
 
@@ -181,8 +188,8 @@ fn without_page(mut rule: file::RuleFile) -> file::RuleFile {
     rule
 }
 
-/// The texts of what the API server checks beyond types, by the name of their file.
-fn constraint_files(folder: &Path) -> Result<BTreeMap<String, String>, Box<dyn Error>> {
+/// Returns the contents of each file in a directory, by file name.
+fn read_files(folder: &Path) -> Result<BTreeMap<String, String>, Box<dyn Error>> {
     let mut files = BTreeMap::new();
     for file in fs::read_dir(folder)? {
         let path = file?.path();

@@ -722,6 +722,27 @@ Istio:
     use: [security.istio.io/v1 AuthorizationPolicy since 1.17, security.istio.io/v1beta1 AuthorizationPolicy since 1.4]
     changes: 'a ServiceRole with its ServiceRoleBindings becomes one AuthorizationPolicy with a `selector`; ClusterRbacConfig is gone'
     source: https://istio.io/latest/blog/2021/migrate-alpha-policy/
+  - api: config.istio.io/v1alpha2
+    kinds: [ServiceClass, ServicePlan]
+    removed: "0.6"
+    source: https://github.com/istio/istio/tree/0.6.0
+  - api: config.istio.io/v1alpha2
+    kinds: [DestinationRule, ExternalService]
+    removed: "0.7"
+    source: https://github.com/istio/istio/tree/0.7.0
+  - api: config.istio.io/v1alpha2
+    kinds: [DestinationPolicy, EgressRule, RouteRule, ServiceRole, ServiceRoleBinding]
+    removed: "1.0"
+    source: https://github.com/istio/istio/tree/1.0.0
+  - api: config.istio.io/v1alpha2
+    kinds: [HTTPAPISpec, HTTPAPISpecBinding, QuotaSpec, QuotaSpecBinding]
+    removed: "1.8"
+    source: https://github.com/istio/istio/tree/1.8.0
+  - api: networking.istio.io/v1alpha3
+    kinds: [ExternalService]
+    removed: "0.8"
+    use: [networking.istio.io/v1 ServiceEntry]
+    source: https://github.com/istio/istio/tree/0.8.0
 
 # What was deprecated when: CHANGELOG/0.x-CHANGELOG.md (ReferenceGrant), the GRPCRoute of config/crd in v1.1.0.
 Gateway API:
@@ -739,6 +760,59 @@ Gateway API:
     use: [gateway.networking.k8s.io/v1beta1 since 0.6]
     same-fields: true
     source: https://github.com/kubernetes-sigs/gateway-api/blob/main/CHANGELOG/1.2-CHANGELOG.md
+  - api: gateway.networking.k8s.io/v1alpha2
+    kinds: [TLSRoute]
+    deprecated: "1.5"
+    use: [gateway.networking.k8s.io/v1]
+    source: https://github.com/kubernetes-sigs/gateway-api/tree/v1.5.0
+  - api: gateway.networking.k8s.io/v1alpha2
+    kinds: [TCPRoute, UDPRoute]
+    deprecated: "1.6"
+    use: [gateway.networking.k8s.io/v1]
+    source: https://github.com/kubernetes-sigs/gateway-api/tree/v1.6.0
+  - api: gateway.networking.k8s.io/v1alpha2
+    kinds: [ReferencePolicy]
+    removed: "0.6"
+    use: [gateway.networking.k8s.io/v1 ReferenceGrant]
+    source: https://github.com/kubernetes-sigs/gateway-api/tree/v0.6.0
+  - api: gateway.networking.k8s.io/v1alpha2
+    kinds: [Gateway, GatewayClass, HTTPRoute]
+    removed: "0.8"
+    use: [gateway.networking.k8s.io/v1]
+    source: https://github.com/kubernetes-sigs/gateway-api/tree/v0.8.0
+  - api: gateway.networking.k8s.io/v1alpha2
+    kinds: [BackendTLSPolicy]
+    removed: "1.1"
+    use: [gateway.networking.k8s.io/v1]
+    source: https://github.com/kubernetes-sigs/gateway-api/tree/v1.1.0
+  - api: gateway.networking.k8s.io/v1alpha2
+    kinds: [BackendLBPolicy]
+    removed: "1.3"
+    source: https://github.com/kubernetes-sigs/gateway-api/tree/v1.3.0
+  - api: gateway.networking.k8s.io/v1alpha3
+    kinds: [BackendTLSPolicy]
+    deprecated: "1.4"
+    use: [gateway.networking.k8s.io/v1]
+    source: https://github.com/kubernetes-sigs/gateway-api/tree/v1.4.0
+  - api: gateway.networking.k8s.io/v1alpha3
+    kinds: [TLSRoute]
+    deprecated: "1.5"
+    use: [gateway.networking.k8s.io/v1]
+    source: https://github.com/kubernetes-sigs/gateway-api/tree/v1.5.0
+  - api: gateway.networking.x-k8s.io/v1alpha1
+    kinds: [XListenerSet]
+    removed: "1.5"
+    use: [gateway.networking.k8s.io/v1 ListenerSet]
+    source: https://github.com/kubernetes-sigs/gateway-api/tree/v1.5.0
+  - api: networking.x-k8s.io/v1alpha1
+    kinds: [BackendPolicy]
+    removed: "0.5"
+    source: https://github.com/kubernetes-sigs/gateway-api/tree/v0.5.0
+  - api: networking.x-k8s.io/v1alpha1
+    kinds: [Gateway, GatewayClass, HTTPRoute, TCPRoute, TLSRoute, UDPRoute]
+    removed: "0.5"
+    use: [gateway.networking.k8s.io/v1]
+    source: https://github.com/kubernetes-sigs/gateway-api/tree/v0.5.0
 
 External Secrets:
   - api: external-secrets.io/v1beta1
@@ -748,6 +822,11 @@ External Secrets:
     use: [external-secrets.io/v1 since 0.16]
     same-fields: true
     source: https://github.com/external-secrets/external-secrets/releases/tag/v0.17.0
+  - api: external-secrets.io/v1alpha1
+    kinds: [ClusterSecretStore, ExternalSecret, SecretStore]
+    removed: "0.16"
+    use: [external-secrets.io/v1]
+    source: https://github.com/external-secrets/external-secrets/tree/v0.16.0
 
 # The syntax of `match`: docs/content/migration/v2-to-v3.md of Traefik v3.0.0.
 Traefik:
@@ -757,3 +836,924 @@ Traefik:
     use: [traefik.io/v1alpha1 since 2.10]
     changes: 'version 3 reads the new syntax of `match`, unless `core.defaultRuleSyntax: v2` is set'
     source: https://github.com/traefik/traefik/blob/v2.10.0/docs/content/migration/v2.md
+
+Argo Events:
+  - api: argoproj.io/v1alpha1
+    kinds: [Gateway]
+    removed: "0.17"
+    use: [argoproj.io/v1alpha1 EventSource]
+    source: https://github.com/argoproj/argo-events/tree/v0.17.0
+
+Calico:
+  - api: crd.projectcalico.org/v1
+    kinds: [GlobalBGPConfig, GlobalFelixConfig]
+    removed: "3.24"
+    source: https://github.com/projectcalico/calico/tree/v3.24.0
+
+Cluster API:
+  - api: addons.cluster.x-k8s.io/v1alpha3
+    kinds: [ClusterResourceSet, ClusterResourceSetBinding]
+    removed: "1.5"
+    use: [addons.cluster.x-k8s.io/v1beta2]
+    source: https://github.com/kubernetes-sigs/cluster-api/tree/v1.5.0
+  - api: addons.cluster.x-k8s.io/v1alpha4
+    kinds: [ClusterResourceSet, ClusterResourceSetBinding]
+    removed: "1.6"
+    use: [addons.cluster.x-k8s.io/v1beta2]
+    source: https://github.com/kubernetes-sigs/cluster-api/tree/v1.6.0
+  - api: addons.cluster.x-k8s.io/v1beta1
+    kinds: [ClusterResourceSet, ClusterResourceSetBinding]
+    deprecated: "1.11"
+    use: [addons.cluster.x-k8s.io/v1beta2]
+    source: https://github.com/kubernetes-sigs/cluster-api/tree/v1.11.0
+  - api: bootstrap.cluster.x-k8s.io/v1alpha2
+    kinds: [KubeadmConfig, KubeadmConfigTemplate]
+    removed: "0.4"
+    use: [bootstrap.cluster.x-k8s.io/v1beta2]
+    source: https://github.com/kubernetes-sigs/cluster-api/tree/v0.4.0
+  - api: bootstrap.cluster.x-k8s.io/v1alpha3
+    kinds: [KubeadmConfig, KubeadmConfigTemplate]
+    removed: "1.5"
+    use: [bootstrap.cluster.x-k8s.io/v1beta2]
+    source: https://github.com/kubernetes-sigs/cluster-api/tree/v1.5.0
+  - api: bootstrap.cluster.x-k8s.io/v1alpha4
+    kinds: [KubeadmConfig, KubeadmConfigTemplate]
+    removed: "1.6"
+    use: [bootstrap.cluster.x-k8s.io/v1beta2]
+    source: https://github.com/kubernetes-sigs/cluster-api/tree/v1.6.0
+  - api: bootstrap.cluster.x-k8s.io/v1beta1
+    kinds: [KubeadmConfig, KubeadmConfigTemplate]
+    deprecated: "1.11"
+    use: [bootstrap.cluster.x-k8s.io/v1beta2]
+    source: https://github.com/kubernetes-sigs/cluster-api/tree/v1.11.0
+  - api: cluster.x-k8s.io/v1alpha2
+    kinds: [Cluster, Machine, MachineDeployment, MachineSet]
+    removed: "0.4"
+    use: [cluster.x-k8s.io/v1beta2]
+    source: https://github.com/kubernetes-sigs/cluster-api/tree/v0.4.0
+  - api: cluster.x-k8s.io/v1alpha3
+    kinds: [Cluster, Machine, MachineDeployment, MachineHealthCheck, MachinePool, MachineSet]
+    removed: "1.5"
+    use: [cluster.x-k8s.io/v1beta2]
+    source: https://github.com/kubernetes-sigs/cluster-api/tree/v1.5.0
+  - api: cluster.x-k8s.io/v1alpha4
+    kinds: [Cluster, ClusterClass, Machine, MachineDeployment, MachineHealthCheck, MachinePool, MachineSet]
+    removed: "1.6"
+    use: [cluster.x-k8s.io/v1beta2]
+    source: https://github.com/kubernetes-sigs/cluster-api/tree/v1.6.0
+  - api: cluster.x-k8s.io/v1beta1
+    kinds: [Cluster, ClusterClass, Machine, MachineDeployment, MachineDrainRule, MachineHealthCheck, MachinePool, MachineSet]
+    deprecated: "1.11"
+    use: [cluster.x-k8s.io/v1beta2]
+    source: https://github.com/kubernetes-sigs/cluster-api/tree/v1.11.0
+  - api: controlplane.cluster.x-k8s.io/v1alpha3
+    kinds: [KubeadmControlPlane]
+    removed: "1.5"
+    use: [controlplane.cluster.x-k8s.io/v1beta2]
+    source: https://github.com/kubernetes-sigs/cluster-api/tree/v1.5.0
+  - api: controlplane.cluster.x-k8s.io/v1alpha4
+    kinds: [KubeadmControlPlane, KubeadmControlPlaneTemplate]
+    removed: "1.6"
+    use: [controlplane.cluster.x-k8s.io/v1beta2]
+    source: https://github.com/kubernetes-sigs/cluster-api/tree/v1.6.0
+  - api: controlplane.cluster.x-k8s.io/v1beta1
+    kinds: [KubeadmControlPlane, KubeadmControlPlaneTemplate]
+    deprecated: "1.11"
+    use: [controlplane.cluster.x-k8s.io/v1beta2]
+    source: https://github.com/kubernetes-sigs/cluster-api/tree/v1.11.0
+  - api: infrastructure.cluster.x-k8s.io/v1alpha1
+    kinds: [InMemoryCluster, InMemoryClusterTemplate, InMemoryMachine, InMemoryMachineTemplate]
+    removed: "1.10"
+    source: https://github.com/kubernetes-sigs/cluster-api/tree/v1.10.0
+  - api: infrastructure.cluster.x-k8s.io/v1alpha3
+    kinds: [DockerCluster, DockerMachine, DockerMachinePool, DockerMachineTemplate]
+    removed: "1.5"
+    use: [infrastructure.cluster.x-k8s.io/v1beta2]
+    source: https://github.com/kubernetes-sigs/cluster-api/tree/v1.5.0
+  - api: infrastructure.cluster.x-k8s.io/v1alpha4
+    kinds: [DockerCluster, DockerClusterTemplate, DockerMachine, DockerMachinePool, DockerMachineTemplate]
+    removed: "1.6"
+    use: [infrastructure.cluster.x-k8s.io/v1beta2]
+    source: https://github.com/kubernetes-sigs/cluster-api/tree/v1.6.0
+  - api: infrastructure.cluster.x-k8s.io/v1beta1
+    kinds: [DevCluster, DevClusterTemplate, DevMachine, DevMachineTemplate, DockerCluster, DockerClusterTemplate, DockerMachine, DockerMachinePool, DockerMachinePoolTemplate, DockerMachineTemplate]
+    deprecated: "1.11"
+    use: [infrastructure.cluster.x-k8s.io/v1beta2]
+    source: https://github.com/kubernetes-sigs/cluster-api/tree/v1.11.0
+  - api: infrastructure.cluster.x-k8s.io/v1beta2
+    kinds: [DockerCluster, DockerClusterTemplate, DockerMachine, DockerMachinePool, DockerMachinePoolTemplate, DockerMachineTemplate]
+    deprecated: "1.13"
+    source: https://github.com/kubernetes-sigs/cluster-api/tree/v1.13.0
+  - api: ipam.cluster.x-k8s.io/v1beta1
+    kinds: [IPAddress, IPAddressClaim]
+    deprecated: "1.11"
+    use: [ipam.cluster.x-k8s.io/v1beta2]
+    source: https://github.com/kubernetes-sigs/cluster-api/tree/v1.11.0
+  - api: runtime.cluster.x-k8s.io/v1alpha1
+    kinds: [ExtensionConfig]
+    deprecated: "1.11"
+    use: [runtime.cluster.x-k8s.io/v1beta2]
+    source: https://github.com/kubernetes-sigs/cluster-api/tree/v1.11.0
+
+Contour:
+  - api: contour.heptio.com/v1beta1
+    kinds: [TLSCertificateDelegation]
+    removed: "1.6"
+    use: [projectcontour.io/v1]
+    source: https://github.com/projectcontour/contour/tree/v1.6.0
+  - api: contour.heptio.com/v1beta1
+    kinds: [IngressRoute]
+    removed: "1.6"
+    use: [projectcontour.io/v1 HTTPProxy]
+    source: https://github.com/projectcontour/contour/tree/v1.6.0
+
+Crossplane:
+  - api: apiextensions.crossplane.io/v1
+    kinds: [CompositeResourceDefinition]
+    deprecated: "2.0"
+    use: [apiextensions.crossplane.io/v2]
+    source: https://github.com/crossplane/crossplane/tree/v2.0.0
+  - api: apiextensions.crossplane.io/v1alpha1
+    kinds: [Usage]
+    deprecated: "2.0"
+    use: [protection.crossplane.io/v1beta1 ClusterUsage]
+    source: https://github.com/crossplane/crossplane/tree/v2.0.0
+  - api: apiextensions.crossplane.io/v1alpha1
+    kinds: [InfrastructureDefinition, InfrastructurePublication]
+    removed: "0.13"
+    source: https://github.com/crossplane/crossplane/tree/v0.13.0
+  - api: apiextensions.crossplane.io/v1alpha1
+    kinds: [Composition]
+    removed: "1.0"
+    use: [apiextensions.crossplane.io/v1]
+    source: https://github.com/crossplane/crossplane/tree/v1.0.0
+  - api: apiextensions.crossplane.io/v1alpha1
+    kinds: [CompositeResourceDefinition]
+    removed: "1.0"
+    use: [apiextensions.crossplane.io/v2]
+    source: https://github.com/crossplane/crossplane/tree/v1.0.0
+  - api: apiextensions.crossplane.io/v1alpha1
+    kinds: [CompositionRevision]
+    removed: "1.13"
+    use: [apiextensions.crossplane.io/v1]
+    source: https://github.com/crossplane/crossplane/tree/v1.13.0
+  - api: apiextensions.crossplane.io/v1alpha1
+    kinds: [EnvironmentConfig]
+    removed: "2.0"
+    use: [apiextensions.crossplane.io/v1beta1]
+    source: https://github.com/crossplane/crossplane/tree/v2.0.0
+  - api: apiextensions.crossplane.io/v1beta1
+    kinds: [Usage]
+    deprecated: "2.0"
+    use: [protection.crossplane.io/v1beta1 ClusterUsage]
+    source: https://github.com/crossplane/crossplane/tree/v2.0.0
+  - api: apiextensions.crossplane.io/v1beta1
+    kinds: [Composition]
+    removed: "1.6"
+    use: [apiextensions.crossplane.io/v1]
+    source: https://github.com/crossplane/crossplane/tree/v1.6.0
+  - api: apiextensions.crossplane.io/v1beta1
+    kinds: [CompositeResourceDefinition]
+    removed: "1.6"
+    use: [apiextensions.crossplane.io/v2]
+    source: https://github.com/crossplane/crossplane/tree/v1.6.0
+  - api: apiextensions.crossplane.io/v1beta1
+    kinds: [CompositionRevision]
+    removed: "2.0"
+    use: [apiextensions.crossplane.io/v1]
+    source: https://github.com/crossplane/crossplane/tree/v2.0.0
+  - api: pkg.crossplane.io/v1alpha1
+    kinds: [Configuration, ConfigurationRevision, Provider, ProviderRevision]
+    removed: "1.0"
+    use: [pkg.crossplane.io/v1]
+    source: https://github.com/crossplane/crossplane/tree/v1.0.0
+  - api: pkg.crossplane.io/v1alpha1
+    kinds: [Lock]
+    removed: "1.11"
+    use: [pkg.crossplane.io/v1beta1]
+    source: https://github.com/crossplane/crossplane/tree/v1.11.0
+  - api: pkg.crossplane.io/v1alpha1
+    kinds: [ControllerConfig]
+    removed: "2.0"
+    use: [pkg.crossplane.io/v1beta1 DeploymentRuntimeConfig]
+    source: https://github.com/crossplane/crossplane/tree/v2.0.0
+  - api: pkg.crossplane.io/v1beta1
+    kinds: [Configuration, ConfigurationRevision, Provider, ProviderRevision]
+    removed: "1.6"
+    use: [pkg.crossplane.io/v1]
+    source: https://github.com/crossplane/crossplane/tree/v1.6.0
+
+CSI Snapshotter:
+  - api: groupsnapshot.storage.k8s.io/v1alpha1
+    kinds: [VolumeGroupSnapshot, VolumeGroupSnapshotClass, VolumeGroupSnapshotContent]
+    removed: "8.2"
+    use: [groupsnapshot.storage.k8s.io/v1]
+    source: https://github.com/kubernetes-csi/external-snapshotter/tree/v8.2.0
+  - api: groupsnapshot.storage.k8s.io/v1beta1
+    kinds: [VolumeGroupSnapshot, VolumeGroupSnapshotClass, VolumeGroupSnapshotContent]
+    deprecated: "8.4"
+    use: [groupsnapshot.storage.k8s.io/v1]
+    source: https://github.com/kubernetes-csi/external-snapshotter/tree/v8.4.0
+  - api: snapshot.storage.k8s.io/v1beta1
+    kinds: [VolumeSnapshot, VolumeSnapshotClass, VolumeSnapshotContent]
+    removed: "6.0"
+    use: [snapshot.storage.k8s.io/v1]
+    source: https://github.com/kubernetes-csi/external-snapshotter/tree/v6.0.0
+
+ECK:
+  - api: apm.k8s.elastic.co/v1alpha1
+    kinds: [ApmServer]
+    removed: "1.0"
+    use: [apm.k8s.elastic.co/v1]
+    source: https://github.com/elastic/cloud-on-k8s/tree/1.0.0
+  - api: elasticsearch.k8s.elastic.co/v1alpha1
+    kinds: [ClusterLicense, EnterpriseLicense, RemoteCluster, User]
+    removed: "0.9"
+    source: https://github.com/elastic/cloud-on-k8s/tree/0.9.0
+  - api: elasticsearch.k8s.elastic.co/v1alpha1
+    kinds: [TrustRelationship]
+    removed: "1.0"
+    source: https://github.com/elastic/cloud-on-k8s/tree/1.0.0
+  - api: elasticsearch.k8s.elastic.co/v1alpha1
+    kinds: [Elasticsearch]
+    removed: "1.0"
+    use: [elasticsearch.k8s.elastic.co/v1]
+    source: https://github.com/elastic/cloud-on-k8s/tree/1.0.0
+  - api: kibana.k8s.elastic.co/v1alpha1
+    kinds: [Kibana]
+    removed: "1.0"
+    use: [kibana.k8s.elastic.co/v1]
+    source: https://github.com/elastic/cloud-on-k8s/tree/1.0.0
+
+Envoy Gateway:
+  - api: gateway.envoyproxy.io/v1alpha1
+    kinds: [AuthenticationFilter, RateLimitFilter]
+    removed: "0.6"
+    source: https://github.com/envoyproxy/gateway/tree/v0.6.0
+
+# The versions are those of Flux itself. Each source is the controller release that this Flux version contains.
+Flux:
+  - api: helm.toolkit.fluxcd.io/v2alpha1
+    kinds: [HelmRelease]
+    removed: "0.1"
+    use: [helm.toolkit.fluxcd.io/v2]
+    source: https://github.com/fluxcd/helm-controller/tree/v0.1.0
+  - api: helm.toolkit.fluxcd.io/v2beta1
+    kinds: [HelmRelease]
+    removed: "2.7"
+    use: [helm.toolkit.fluxcd.io/v2]
+    source: https://github.com/fluxcd/helm-controller/tree/v1.4.0
+  - api: helm.toolkit.fluxcd.io/v2beta2
+    kinds: [HelmRelease]
+    removed: "2.8"
+    use: [helm.toolkit.fluxcd.io/v2]
+    source: https://github.com/fluxcd/helm-controller/tree/v1.5.0
+  - api: image.toolkit.fluxcd.io/v1alpha1
+    kinds: [ImageUpdateAutomation]
+    removed: "0.37"
+    use: [image.toolkit.fluxcd.io/v1]
+    source: https://github.com/fluxcd/image-automation-controller/tree/v0.27.0
+  - api: image.toolkit.fluxcd.io/v1alpha1
+    kinds: [ImagePolicy, ImageRepository]
+    removed: "0.37"
+    use: [image.toolkit.fluxcd.io/v1]
+    source: https://github.com/fluxcd/image-reflector-controller/tree/v0.23.0
+  - api: image.toolkit.fluxcd.io/v1alpha2
+    kinds: [ImageUpdateAutomation]
+    removed: "0.37"
+    use: [image.toolkit.fluxcd.io/v1]
+    source: https://github.com/fluxcd/image-automation-controller/tree/v0.27.0
+  - api: image.toolkit.fluxcd.io/v1alpha2
+    kinds: [ImagePolicy, ImageRepository]
+    removed: "0.37"
+    use: [image.toolkit.fluxcd.io/v1]
+    source: https://github.com/fluxcd/image-reflector-controller/tree/v0.23.0
+  - api: image.toolkit.fluxcd.io/v1beta1
+    kinds: [ImageUpdateAutomation]
+    removed: "2.7"
+    use: [image.toolkit.fluxcd.io/v1]
+    source: https://github.com/fluxcd/image-automation-controller/tree/v1.0.0
+  - api: image.toolkit.fluxcd.io/v1beta1
+    kinds: [ImagePolicy, ImageRepository]
+    removed: "2.7"
+    use: [image.toolkit.fluxcd.io/v1]
+    source: https://github.com/fluxcd/image-reflector-controller/tree/v1.0.0
+  - api: image.toolkit.fluxcd.io/v1beta2
+    kinds: [ImageUpdateAutomation]
+    removed: "2.9"
+    use: [image.toolkit.fluxcd.io/v1]
+    source: https://github.com/fluxcd/image-automation-controller/tree/v1.2.0
+  - api: image.toolkit.fluxcd.io/v1beta2
+    kinds: [ImagePolicy, ImageRepository]
+    removed: "2.9"
+    use: [image.toolkit.fluxcd.io/v1]
+    source: https://github.com/fluxcd/image-reflector-controller/tree/v1.2.0
+  - api: kustomize.toolkit.fluxcd.io/v1beta1
+    kinds: [Kustomization]
+    removed: "2.7"
+    use: [kustomize.toolkit.fluxcd.io/v1]
+    source: https://github.com/fluxcd/kustomize-controller/tree/v1.7.0
+  - api: kustomize.toolkit.fluxcd.io/v1beta2
+    kinds: [Kustomization]
+    removed: "2.8"
+    use: [kustomize.toolkit.fluxcd.io/v1]
+    source: https://github.com/fluxcd/kustomize-controller/tree/v1.8.0
+  - api: notification.toolkit.fluxcd.io/v1beta1
+    kinds: [Receiver]
+    removed: "2.7"
+    use: [notification.toolkit.fluxcd.io/v1]
+    source: https://github.com/fluxcd/notification-controller/tree/v1.7.0
+  - api: notification.toolkit.fluxcd.io/v1beta1
+    kinds: [Alert, Provider]
+    removed: "2.7"
+    use: [notification.toolkit.fluxcd.io/v1beta3]
+    source: https://github.com/fluxcd/notification-controller/tree/v1.7.0
+  - api: notification.toolkit.fluxcd.io/v1beta2
+    kinds: [Receiver]
+    removed: "2.9"
+    use: [notification.toolkit.fluxcd.io/v1]
+    source: https://github.com/fluxcd/notification-controller/tree/v1.9.0
+  - api: notification.toolkit.fluxcd.io/v1beta2
+    kinds: [Alert, Provider]
+    removed: "2.9"
+    use: [notification.toolkit.fluxcd.io/v1beta3]
+    source: https://github.com/fluxcd/notification-controller/tree/v1.9.0
+  - api: source.toolkit.fluxcd.io/v1beta1
+    kinds: [Bucket, GitRepository, HelmChart, HelmRepository]
+    removed: "2.7"
+    use: [source.toolkit.fluxcd.io/v1]
+    source: https://github.com/fluxcd/source-controller/tree/v1.7.0
+  - api: source.toolkit.fluxcd.io/v1beta2
+    kinds: [Bucket, GitRepository, HelmChart, HelmRepository, OCIRepository]
+    removed: "2.8"
+    use: [source.toolkit.fluxcd.io/v1]
+    source: https://github.com/fluxcd/source-controller/tree/v1.8.0
+
+Gatekeeper:
+  - api: externaldata.gatekeeper.sh/v1alpha1
+    kinds: [Provider]
+    deprecated: "3.11"
+    use: [externaldata.gatekeeper.sh/v1beta1]
+    source: https://github.com/open-policy-agent/gatekeeper/tree/v3.11.0
+
+Grafana Operator:
+  - api: integreatly.org/v1alpha1
+    kinds: [Grafana, GrafanaDashboard, GrafanaFolder]
+    removed: "5.0"
+    use: [grafana.integreatly.org/v1beta1]
+    source: https://github.com/grafana/grafana-operator/tree/v5.0.0
+  - api: integreatly.org/v1alpha1
+    kinds: [GrafanaNotificationChannel]
+    removed: "5.0"
+    use: [grafana.integreatly.org/v1beta1 GrafanaContactPoint]
+    source: https://github.com/grafana/grafana-operator/tree/v5.0.0
+  - api: integreatly.org/v1alpha1
+    kinds: [GrafanaDataSource]
+    removed: "5.0"
+    use: [grafana.integreatly.org/v1beta1 GrafanaDatasource]
+    source: https://github.com/grafana/grafana-operator/tree/v5.0.0
+
+K8up:
+  - api: backup.appuio.ch/v1alpha1
+    kinds: [EffectiveSchedule]
+    removed: "2.0"
+    source: https://github.com/k8up-io/k8up/tree/v2.0.0
+  - api: backup.appuio.ch/v1alpha1
+    kinds: [Archive, Backup, Check, PreBackupPod, Prune, Restore, Schedule, Snapshot]
+    removed: "2.0"
+    use: [k8up.io/v1]
+    source: https://github.com/k8up-io/k8up/tree/v2.0.0
+  - api: k8up.io/v1
+    kinds: [EffectiveSchedule]
+    removed: "2.6"
+    source: https://github.com/k8up-io/k8up/tree/v2.6.0
+
+Karpenter:
+  - api: karpenter.k8s.aws/v1alpha1
+    kinds: [AWSNodeTemplate]
+    removed: "0.33"
+    use: [karpenter.k8s.aws/v1 EC2NodeClass]
+    source: https://github.com/aws/karpenter-provider-aws/tree/v0.33.0
+  - api: karpenter.k8s.aws/v1beta1
+    kinds: [EC2NodeClass]
+    removed: "1.1"
+    use: [karpenter.k8s.aws/v1]
+    source: https://github.com/aws/karpenter-provider-aws/tree/v1.1.0
+  - api: karpenter.sh/v1alpha3
+    kinds: [Provisioner]
+    removed: "0.4"
+    use: [karpenter.sh/v1 NodePool]
+    source: https://github.com/aws/karpenter-provider-aws/tree/v0.4.0
+  - api: karpenter.sh/v1alpha4
+    kinds: [Provisioner]
+    removed: "0.5"
+    use: [karpenter.sh/v1 NodePool]
+    source: https://github.com/aws/karpenter-provider-aws/tree/v0.5.0
+  - api: karpenter.sh/v1alpha5
+    kinds: [Machine]
+    removed: "0.33"
+    use: [karpenter.sh/v1 NodeClaim]
+    source: https://github.com/aws/karpenter-provider-aws/tree/v0.33.0
+  - api: karpenter.sh/v1alpha5
+    kinds: [Provisioner]
+    removed: "0.33"
+    use: [karpenter.sh/v1 NodePool]
+    source: https://github.com/aws/karpenter-provider-aws/tree/v0.33.0
+  - api: karpenter.sh/v1beta1
+    kinds: [NodeClaim, NodePool]
+    removed: "1.1"
+    use: [karpenter.sh/v1]
+    source: https://github.com/aws/karpenter-provider-aws/tree/v1.1.0
+
+KEDA:
+  - api: keda.k8s.io/v1alpha1
+    kinds: [ScaledObject, TriggerAuthentication]
+    removed: "2.0"
+    use: [keda.sh/v1alpha1]
+    source: https://github.com/kedacore/keda/tree/v2.0.0
+
+Knative Eventing:
+  - api: eventing.knative.dev/v1alpha1
+    kinds: [Channel]
+    removed: "0.10"
+    use: [messaging.knative.dev/v1]
+    source: https://github.com/knative/eventing/tree/v0.10.0
+  - api: eventing.knative.dev/v1alpha1
+    kinds: [Trigger]
+    removed: "0.16"
+    use: [eventing.knative.dev/v1]
+    source: https://github.com/knative/eventing/tree/v0.16.0
+  - api: eventing.knative.dev/v1alpha1
+    kinds: [EventType]
+    removed: "0.16"
+    use: [eventing.knative.dev/v1beta3]
+    source: https://github.com/knative/eventing/tree/v0.16.0
+  - api: eventing.knative.dev/v1alpha1
+    kinds: [Broker]
+    removed: "0.20"
+    use: [eventing.knative.dev/v1]
+    source: https://github.com/knative/eventing/tree/v0.20.0
+  - api: eventing.knative.dev/v1alpha1
+    kinds: [ClusterChannelProvisioner]
+    removed: "0.9"
+    source: https://github.com/knative/eventing/tree/v0.9.0
+  - api: eventing.knative.dev/v1alpha1
+    kinds: [Subscription]
+    removed: "0.9"
+    use: [messaging.knative.dev/v1]
+    source: https://github.com/knative/eventing/tree/v0.9.0
+  - api: eventing.knative.dev/v1beta1
+    kinds: [EventType]
+    deprecated: "1.13"
+    use: [eventing.knative.dev/v1beta3]
+    source: https://github.com/knative/eventing/tree/knative-v1.13.0
+  - api: eventing.knative.dev/v1beta1
+    kinds: [Broker, Trigger]
+    removed: "0.23"
+    use: [eventing.knative.dev/v1]
+    source: https://github.com/knative/eventing/tree/v0.23.0
+  - api: flows.knative.dev/v1alpha1
+    kinds: [Parallel, Sequence]
+    removed: "0.16"
+    use: [flows.knative.dev/v1]
+    source: https://github.com/knative/eventing/tree/v0.16.0
+  - api: flows.knative.dev/v1beta1
+    kinds: [Parallel, Sequence]
+    removed: "0.23"
+    use: [flows.knative.dev/v1]
+    source: https://github.com/knative/eventing/tree/v0.23.0
+  - api: messaging.knative.dev/v1alpha1
+    kinds: [Parallel, Sequence]
+    removed: "0.13"
+    use: [flows.knative.dev/v1]
+    source: https://github.com/knative/eventing/tree/v0.13.0
+  - api: messaging.knative.dev/v1alpha1
+    kinds: [Channel, InMemoryChannel, Subscription]
+    removed: "0.16"
+    use: [messaging.knative.dev/v1]
+    source: https://github.com/knative/eventing/tree/v0.16.0
+  - api: messaging.knative.dev/v1alpha1
+    kinds: [Choice]
+    removed: "0.9"
+    use: [flows.knative.dev/v1 Parallel]
+    source: https://github.com/knative/eventing/tree/v0.9.0
+  - api: messaging.knative.dev/v1beta1
+    kinds: [Channel, InMemoryChannel, Subscription]
+    removed: "0.23"
+    use: [messaging.knative.dev/v1]
+    source: https://github.com/knative/eventing/tree/v0.23.0
+  - api: sources.eventing.knative.dev/v1alpha1
+    kinds: [ApiServerSource, ContainerSource, SinkBinding]
+    removed: "0.14"
+    use: [sources.knative.dev/v1]
+    source: https://github.com/knative/eventing/tree/v0.14.0
+  - api: sources.eventing.knative.dev/v1alpha1
+    kinds: [CronJobSource]
+    removed: "0.14"
+    use: [sources.knative.dev/v1 PingSource]
+    source: https://github.com/knative/eventing/tree/v0.14.0
+  - api: sources.knative.dev/v1alpha1
+    kinds: [PingSource]
+    removed: "0.16"
+    use: [sources.knative.dev/v1]
+    source: https://github.com/knative/eventing/tree/v0.16.0
+  - api: sources.knative.dev/v1alpha1
+    kinds: [ApiServerSource, SinkBinding]
+    removed: "0.23"
+    use: [sources.knative.dev/v1]
+    source: https://github.com/knative/eventing/tree/v0.23.0
+  - api: sources.knative.dev/v1alpha2
+    kinds: [ApiServerSource, ContainerSource, PingSource, SinkBinding]
+    removed: "0.23"
+    use: [sources.knative.dev/v1]
+    source: https://github.com/knative/eventing/tree/v0.23.0
+  - api: sources.knative.dev/v1beta1
+    kinds: [ApiServerSource, ContainerSource, PingSource, SinkBinding]
+    removed: "0.23"
+    use: [sources.knative.dev/v1]
+    source: https://github.com/knative/eventing/tree/v0.23.0
+  - api: sources.knative.dev/v1beta2
+    kinds: [PingSource]
+    deprecated: "1.13"
+    use: [sources.knative.dev/v1]
+    source: https://github.com/knative/eventing/tree/knative-v1.13.0
+
+Knative Serving:
+  - api: serving.knative.dev/v1alpha1
+    kinds: [Configuration, Revision, Route, Service]
+    removed: "0.19"
+    use: [serving.knative.dev/v1]
+    source: https://github.com/knative/serving/tree/v0.19.0
+  - api: serving.knative.dev/v1alpha1
+    kinds: [DomainMapping]
+    removed: "1.12"
+    use: [serving.knative.dev/v1beta1]
+    source: https://github.com/knative/serving/tree/knative-v1.12.0
+  - api: serving.knative.dev/v1beta1
+    kinds: [Configuration, Revision, Route, Service]
+    removed: "0.19"
+    use: [serving.knative.dev/v1]
+    source: https://github.com/knative/serving/tree/v0.19.0
+
+Kueue:
+  - api: kueue.x-k8s.io/v1alpha1
+    kinds: [Cohort]
+    removed: "0.13"
+    use: [kueue.x-k8s.io/v1beta2]
+    source: https://github.com/kubernetes-sigs/kueue/tree/v0.13.0
+  - api: kueue.x-k8s.io/v1alpha1
+    kinds: [Topology]
+    removed: "0.14"
+    use: [kueue.x-k8s.io/v1beta2]
+    source: https://github.com/kubernetes-sigs/kueue/tree/v0.14.0
+  - api: kueue.x-k8s.io/v1alpha1
+    kinds: [ClusterQueue, ResourceFlavor, Workload]
+    removed: "0.2"
+    use: [kueue.x-k8s.io/v1beta2]
+    source: https://github.com/kubernetes-sigs/kueue/tree/v0.2.0
+  - api: kueue.x-k8s.io/v1alpha1
+    kinds: [Queue]
+    removed: "0.2"
+    use: [kueue.x-k8s.io/v1beta2 LocalQueue]
+    source: https://github.com/kubernetes-sigs/kueue/tree/v0.2.0
+  - api: kueue.x-k8s.io/v1alpha1
+    kinds: [MultiKueueCluster, MultiKueueConfig]
+    removed: "0.9"
+    use: [kueue.x-k8s.io/v1beta2]
+    source: https://github.com/kubernetes-sigs/kueue/tree/v0.9.0
+  - api: kueue.x-k8s.io/v1alpha2
+    kinds: [ClusterQueue, LocalQueue, ResourceFlavor, Workload]
+    removed: "0.3"
+    use: [kueue.x-k8s.io/v1beta2]
+    source: https://github.com/kubernetes-sigs/kueue/tree/v0.3.0
+  - api: kueue.x-k8s.io/v1beta1
+    kinds: [AdmissionCheck, ClusterQueue, Cohort, LocalQueue, MultiKueueCluster, ProvisioningRequestConfig, ResourceFlavor, Topology, Workload, WorkloadPriorityClass]
+    deprecated: "0.16"
+    use: [kueue.x-k8s.io/v1beta2]
+    source: https://github.com/kubernetes-sigs/kueue/tree/v0.16.0
+
+Kyverno:
+  - api: kyverno.io/v1
+    kinds: [NamespacedPolicyViolation]
+    removed: "1.1"
+    source: https://github.com/kyverno/kyverno/tree/v1.1.0
+  - api: kyverno.io/v1
+    kinds: [GenerateRequest]
+    removed: "1.10"
+    use: [kyverno.io/v2 UpdateRequest]
+    source: https://github.com/kyverno/kyverno/tree/v1.10.0
+  - api: kyverno.io/v1
+    kinds: [ClusterPolicyViolation, PolicyViolation]
+    removed: "1.3"
+    source: https://github.com/kyverno/kyverno/tree/v1.3.0
+  - api: kyverno.io/v1alpha1
+    kinds: [PolicyViolation]
+    removed: "0.10"
+    source: https://github.com/kyverno/kyverno/tree/v0.10.0
+  - api: kyverno.io/v1alpha1
+    kinds: [Policy]
+    removed: "0.10"
+    use: [kyverno.io/v1]
+    source: https://github.com/kyverno/kyverno/tree/v0.10.0
+  - api: kyverno.io/v1alpha1
+    kinds: [ClusterPolicyViolation]
+    removed: "1.0"
+    source: https://github.com/kyverno/kyverno/tree/v1.0.0
+  - api: kyverno.io/v1alpha1
+    kinds: [ClusterPolicy]
+    removed: "1.0"
+    use: [kyverno.io/v1]
+    source: https://github.com/kyverno/kyverno/tree/v1.0.0
+  - api: kyverno.io/v1alpha1
+    kinds: [ClusterReportChangeRequest, ReportChangeRequest]
+    removed: "1.7"
+    source: https://github.com/kyverno/kyverno/tree/v1.7.0
+  - api: kyverno.io/v1alpha2
+    kinds: [AdmissionReport, BackgroundScanReport, ClusterAdmissionReport, ClusterBackgroundScanReport]
+    removed: "1.13"
+    source: https://github.com/kyverno/kyverno/tree/v1.13.0
+  - api: kyverno.io/v1alpha2
+    kinds: [ClusterReportChangeRequest, ReportChangeRequest]
+    removed: "1.8"
+    source: https://github.com/kyverno/kyverno/tree/v1.8.0
+  - api: kyverno.io/v1beta1
+    kinds: [UpdateRequest]
+    removed: "1.16"
+    use: [kyverno.io/v2]
+    source: https://github.com/kyverno/kyverno/tree/v1.16.0
+  - api: kyverno.io/v2
+    kinds: [AdmissionReport, BackgroundScanReport, ClusterAdmissionReport, ClusterBackgroundScanReport]
+    removed: "1.13"
+    source: https://github.com/kyverno/kyverno/tree/v1.13.0
+  - api: kyverno.io/v2alpha1
+    kinds: [GlobalContextEntry]
+    deprecated: "1.17"
+    use: [kyverno.io/v2]
+    source: https://github.com/kyverno/kyverno/tree/v1.17.0
+  - api: kyverno.io/v2alpha1
+    kinds: [CleanupPolicy, ClusterCleanupPolicy, PolicyException]
+    removed: "1.12"
+    use: [kyverno.io/v2]
+    source: https://github.com/kyverno/kyverno/tree/v1.12.0
+  - api: kyverno.io/v2beta1
+    kinds: [CleanupPolicy, ClusterCleanupPolicy, PolicyException]
+    deprecated: "1.13"
+    use: [kyverno.io/v2]
+    source: https://github.com/kyverno/kyverno/tree/v1.13.0
+  - api: policies.kyverno.io/v1alpha1
+    kinds: [DeletingPolicy, GeneratingPolicy, ImageValidatingPolicy, MutatingPolicy, PolicyException, ValidatingPolicy]
+    deprecated: "1.17"
+    use: [policies.kyverno.io/v1]
+    source: https://github.com/kyverno/kyverno/tree/v1.17.0
+  - api: wgpolicyk8s.io/v1alpha1
+    kinds: [ClusterPolicyReport, PolicyReport]
+    removed: "1.7"
+    use: [wgpolicyk8s.io/v1alpha2]
+    source: https://github.com/kyverno/kyverno/tree/v1.7.0
+
+Longhorn:
+  - api: longhorn.io/v1beta1
+    kinds: [BackingImage, BackingImageDataSource, BackingImageManager, Backup, BackupTarget, BackupVolume, Engine, EngineImage, InstanceManager, Node, RecurringJob, Replica, Setting, ShareManager, Volume]
+    removed: "1.9"
+    use: [longhorn.io/v1beta2]
+    source: https://github.com/longhorn/longhorn/tree/v1.9.0
+  - api: longhorn.rancher.io/v1alpha1
+    kinds: [Engine, EngineImage, InstanceManager, Node, Replica, Setting, Volume]
+    removed: "1.0"
+    use: [longhorn.io/v1beta2]
+    source: https://github.com/longhorn/longhorn/tree/v1.0.0
+
+MetalLB:
+  - api: metallb.io/v1alpha1
+    kinds: [AddressPool]
+    removed: "0.15"
+    use: [metallb.io/v1beta1 IPAddressPool]
+    source: https://github.com/metallb/metallb/tree/v0.15.0
+  - api: metallb.io/v1beta1
+    kinds: [BGPPeer]
+    deprecated: "0.15"
+    use: [metallb.io/v1beta2]
+    source: https://github.com/metallb/metallb/tree/v0.15.0
+  - api: metallb.io/v1beta1
+    kinds: [AddressPool]
+    removed: "0.15"
+    use: [metallb.io/v1beta1 IPAddressPool]
+    source: https://github.com/metallb/metallb/tree/v0.15.0
+
+NGINX Ingress:
+  - api: k8s.nginx.org/v1alpha1
+    kinds: [VirtualServer, VirtualServerRoute]
+    removed: "1.6"
+    use: [k8s.nginx.org/v1]
+    source: https://github.com/nginx/kubernetes-ingress/tree/v1.6.0
+  - api: k8s.nginx.org/v1alpha1
+    kinds: [GlobalConfiguration, Policy, TransportServer]
+    removed: "4.0"
+    use: [k8s.nginx.org/v1]
+    source: https://github.com/nginx/kubernetes-ingress/tree/v4.0.0
+
+OLM API:
+  - api: operators.coreos.com/v2alpha1
+    kinds: [Operator]
+    removed: "0.4"
+    use: [operators.coreos.com/v1]
+    source: https://github.com/operator-framework/api/tree/v0.4.0
+
+OpenTelemetry Operator:
+  - api: opentelemetry.io/v1alpha1
+    kinds: [OpenTelemetryCollector]
+    deprecated: "0.99"
+    use: [opentelemetry.io/v1beta1]
+    source: https://github.com/open-telemetry/opentelemetry-operator/tree/v0.99.0
+  - api: opentelemetry.io/v1alpha1
+    kinds: [OpenTelemetryService]
+    removed: "0.2"
+    use: [opentelemetry.io/v1beta1 OpenTelemetryCollector]
+    source: https://github.com/open-telemetry/opentelemetry-operator/tree/v0.2.0
+  - api: opentelemetry.io/v1beta1
+    kinds: [TargetAllocator]
+    removed: "0.101"
+    use: [opentelemetry.io/v1alpha1]
+    source: https://github.com/open-telemetry/opentelemetry-operator/tree/v0.101.0
+
+Percona PostgreSQL:
+  - api: pg.percona.com/v1
+    kinds: [Pgcluster, Pgpolicy, Pgreplica, Pgtask]
+    removed: "2.0"
+    source: https://github.com/percona/percona-postgresql-operator/tree/v2.0.0
+  - api: pg.percona.com/v1
+    kinds: [PerconaPGCluster]
+    removed: "2.0"
+    use: [pgv2.percona.com/v2]
+    source: https://github.com/percona/percona-postgresql-operator/tree/v2.0.0
+  - api: pg.percona.com/v2beta1
+    kinds: [PerconaPGBackup, PerconaPGCluster, PerconaPGRestore]
+    removed: "2.2"
+    use: [pgv2.percona.com/v2]
+    source: https://github.com/percona/percona-postgresql-operator/tree/v2.2.0
+
+Rook:
+  - api: cassandra.rook.io/v1alpha1
+    kinds: [Cluster]
+    removed: "1.8"
+    source: https://github.com/rook/rook/tree/v1.8.0
+  - api: ceph.rook.io/v1beta1
+    kinds: [Pool]
+    removed: "0.9"
+    use: [ceph.rook.io/v1 CephBlockPool]
+    source: https://github.com/rook/rook/tree/v0.9.0
+  - api: ceph.rook.io/v1beta1
+    kinds: [Cluster]
+    removed: "0.9"
+    use: [ceph.rook.io/v1 CephCluster]
+    source: https://github.com/rook/rook/tree/v0.9.0
+  - api: ceph.rook.io/v1beta1
+    kinds: [Filesystem]
+    removed: "0.9"
+    use: [ceph.rook.io/v1 CephFilesystem]
+    source: https://github.com/rook/rook/tree/v0.9.0
+  - api: ceph.rook.io/v1beta1
+    kinds: [ObjectStore]
+    removed: "0.9"
+    use: [ceph.rook.io/v1 CephObjectStore]
+    source: https://github.com/rook/rook/tree/v0.9.0
+  - api: edgefs.rook.io/v1
+    kinds: [Cluster, ISCSI, ISGW, NFS, S3, S3X, SMB, SWIFT]
+    removed: "1.6"
+    source: https://github.com/rook/rook/tree/v1.6.0
+  - api: edgefs.rook.io/v1alpha1
+    kinds: [Cluster, ISCSI, NFS, S3, S3X]
+    removed: "1.0"
+    source: https://github.com/rook/rook/tree/v1.0.0
+  - api: edgefs.rook.io/v1beta1
+    kinds: [Cluster, ISCSI, ISGW, NFS, S3, S3X, SWIFT]
+    removed: "1.1"
+    source: https://github.com/rook/rook/tree/v1.1.0
+  - api: nfs.rook.io/v1alpha1
+    kinds: [NFSServer]
+    removed: "1.8"
+    source: https://github.com/rook/rook/tree/v1.8.0
+  - api: rook.io/v1alpha2
+    kinds: [Volume]
+    removed: "1.8"
+    source: https://github.com/rook/rook/tree/v1.8.0
+
+Strimzi:
+  - api: core.strimzi.io/v1beta2
+    kinds: [StrimziPodSet]
+    removed: "1.0"
+    use: [core.strimzi.io/v1]
+    source: https://github.com/strimzi/strimzi-kafka-operator/tree/1.0.0
+  - api: kafka.strimzi.io/v1alpha1
+    kinds: [Kafka, KafkaBridge, KafkaConnect, KafkaConnector, KafkaMirrorMaker2, KafkaRebalance]
+    removed: "0.23"
+    use: [kafka.strimzi.io/v1]
+    source: https://github.com/strimzi/strimzi-kafka-operator/tree/0.23.0
+  - api: kafka.strimzi.io/v1alpha1
+    kinds: [KafkaConnectS2I]
+    removed: "0.23"
+    use: [kafka.strimzi.io/v1 KafkaConnect]
+    source: https://github.com/strimzi/strimzi-kafka-operator/tree/0.23.0
+  - api: kafka.strimzi.io/v1alpha1
+    kinds: [KafkaMirrorMaker]
+    removed: "0.23"
+    use: [kafka.strimzi.io/v1 KafkaMirrorMaker2]
+    source: https://github.com/strimzi/strimzi-kafka-operator/tree/0.23.0
+  - api: kafka.strimzi.io/v1alpha1
+    kinds: [KafkaTopic, KafkaUser]
+    removed: "1.0"
+    use: [kafka.strimzi.io/v1]
+    source: https://github.com/strimzi/strimzi-kafka-operator/tree/1.0.0
+  - api: kafka.strimzi.io/v1beta1
+    kinds: [Kafka, KafkaConnect]
+    removed: "0.23"
+    use: [kafka.strimzi.io/v1]
+    source: https://github.com/strimzi/strimzi-kafka-operator/tree/0.23.0
+  - api: kafka.strimzi.io/v1beta1
+    kinds: [KafkaConnectS2I]
+    removed: "0.23"
+    use: [kafka.strimzi.io/v1 KafkaConnect]
+    source: https://github.com/strimzi/strimzi-kafka-operator/tree/0.23.0
+  - api: kafka.strimzi.io/v1beta1
+    kinds: [KafkaMirrorMaker]
+    removed: "0.23"
+    use: [kafka.strimzi.io/v1 KafkaMirrorMaker2]
+    source: https://github.com/strimzi/strimzi-kafka-operator/tree/0.23.0
+  - api: kafka.strimzi.io/v1beta1
+    kinds: [KafkaTopic, KafkaUser]
+    removed: "1.0"
+    use: [kafka.strimzi.io/v1]
+    source: https://github.com/strimzi/strimzi-kafka-operator/tree/1.0.0
+  - api: kafka.strimzi.io/v1beta2
+    kinds: [KafkaConnectS2I]
+    removed: "0.25"
+    use: [kafka.strimzi.io/v1 KafkaConnect]
+    source: https://github.com/strimzi/strimzi-kafka-operator/tree/0.25.0
+  - api: kafka.strimzi.io/v1beta2
+    kinds: [KafkaMirrorMaker]
+    removed: "0.46"
+    use: [kafka.strimzi.io/v1 KafkaMirrorMaker2]
+    source: https://github.com/strimzi/strimzi-kafka-operator/tree/0.46.0
+  - api: kafka.strimzi.io/v1beta2
+    kinds: [Kafka, KafkaBridge, KafkaConnect, KafkaConnector, KafkaMirrorMaker2, KafkaNodePool, KafkaRebalance, KafkaTopic, KafkaUser]
+    removed: "1.0"
+    use: [kafka.strimzi.io/v1]
+    source: https://github.com/strimzi/strimzi-kafka-operator/tree/1.0.0
+
+Tekton:
+  - api: resolution.tekton.dev/v1alpha1
+    kinds: [ResolutionRequest]
+    deprecated: "0.41"
+    use: [resolution.tekton.dev/v1beta1]
+    source: https://github.com/tektoncd/pipeline/tree/v0.41.0
+  - api: tekton.dev/v1alpha1
+    kinds: [Condition]
+    removed: "0.37"
+    source: https://github.com/tektoncd/pipeline/tree/v0.37.0
+  - api: tekton.dev/v1alpha1
+    kinds: [Pipeline, PipelineRun, Task, TaskRun]
+    removed: "0.39"
+    use: [tekton.dev/v1]
+    source: https://github.com/tektoncd/pipeline/tree/v0.39.0
+  - api: tekton.dev/v1alpha1
+    kinds: [ClusterTask]
+    removed: "0.39"
+    use: [tekton.dev/v1 Task]
+    source: https://github.com/tektoncd/pipeline/tree/v0.39.0
+  - api: tekton.dev/v1alpha1
+    kinds: [PipelineResource]
+    removed: "0.46"
+    source: https://github.com/tektoncd/pipeline/tree/v0.46.0
+  - api: tekton.dev/v1alpha1
+    kinds: [Run]
+    removed: "0.47"
+    use: [tekton.dev/v1beta1 CustomRun]
+    source: https://github.com/tektoncd/pipeline/tree/v0.47.0
+  - api: tekton.dev/v1beta1
+    kinds: [ClusterTask]
+    removed: "1.0"
+    use: [tekton.dev/v1 Task]
+    source: https://github.com/tektoncd/pipeline/tree/v1.0.0
+
+Tekton Triggers:
+  - api: tekton.dev/v1alpha1
+    kinds: [ClusterTriggerBinding, EventListener, TriggerBinding, TriggerTemplate]
+    removed: "0.4"
+    use: [triggers.tekton.dev/v1beta1]
+    source: https://github.com/tektoncd/triggers/tree/v0.4.0
+
+Velero:
+  - api: ark.heptio.com/v1
+    kinds: [Config]
+    removed: "0.10"
+    source: https://github.com/vmware-tanzu/velero/tree/v0.10.0
+  - api: ark.heptio.com/v1
+    kinds: [Backup, BackupStorageLocation, DeleteBackupRequest, DownloadRequest, PodVolumeBackup, PodVolumeRestore, Restore, Schedule, VolumeSnapshotLocation]
+    removed: "0.11"
+    use: [velero.io/v1]
+    source: https://github.com/vmware-tanzu/velero/tree/v0.11.0
+  - api: ark.heptio.com/v1
+    kinds: [ResticRepository]
+    removed: "0.11"
+    use: [velero.io/v1 BackupRepository]
+    source: https://github.com/vmware-tanzu/velero/tree/v0.11.0

@@ -67,9 +67,12 @@ fn rust_of(server: &str, row: &Row, kind: &str) -> Option<String> {
 
 /// `policy/v1 since 1.21`, or `discovery.k8s.io/v1 EndpointSlice since 1.21`.
 fn replacement(words: &str, own_kind: &str) -> Option<String> {
-    let (what, since) = words.split_once(" since ")?;
+    let (what, since) = match words.split_once(" since ") {
+        Some((what, since)) => (what, Some(since.to_owned())),
+        None => (words, None),
+    };
     let (api, kind) = what.split_once(' ').unwrap_or((what, own_kind));
-    let since = version_of(since)?;
+    let since = optional(&since)?;
     Some(format!(
         "Replacement {{ api_version: {api:?}, kind: {kind:?}, since: {since} }}"
     ))

@@ -95,7 +95,7 @@ fn replacements_exist_in_their_stated_version() {
         for other in row.replacements {
             let first = introduced(other.api_version, other.kind);
             let is_published = life_of(other.api_version, other.kind).is_some();
-            let said = Some(other.since).filter(|since| since.minor > OLDEST.into());
+            let said = other.since.filter(|since| since.minor > OLDEST.into());
             // The tables begin too late, or the documentation counts from the release that recommends it.
             let agrees = first == said || other.kind == "CSIDriver";
             if !is_published || !agrees {

@@ -42,6 +42,7 @@ const CHAPTERS: &[(&str, &[(&str, &str)])] = &[
             ("Output formats", "formats"),
             ("Kubernetes versions", "versions"),
             ("Support a new Kubernetes release", "new-kubernetes-release"),
+            ("Custom resources", "custom-resources"),
             ("The rule format", "rules"),
             ("How findings are made", "how-findings-are-made"),
         ],

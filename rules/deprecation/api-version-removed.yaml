@@ -8,11 +8,10 @@ docs: |
   it.
 
   The rule uses the newest target version (`--kubernetes-version` or `kubernetes:`), by default the latest supported
-  version. It also covers cert-manager, External Secrets, the Gateway API, Istio and Traefik. It skips APIs that the
-  file set defines.
+  version. It also covers operators such as cert-manager, Flux and Traefik. It skips APIs that a CRD serves.
 
   - `version-unknown` (warning): no target version is set and a maintained release still serves the API. This case also
-    applies to add-ons of unknown version.
+    applies to operators, unless the repository installs a release without the API.
   - `capabilities-guard` (opt-in): a rendered chart uses an old PodDisruptionBudget or APIService version. Without a
     cluster, Helm's `.Capabilities` lacks `policy/v1/PodDisruptionBudget` and `apiregistration.k8s.io/v1`. Render with
     your cluster's `--kube-version` and `--api-versions`.
@@ -33,7 +32,7 @@ peers:
 target: object
 server: refuses
 cases:
-  version-unknown: { severity: warning }
+  version-unknown: { severity: warning, server: refuses }
   capabilities-guard: { default: opt-in }
 
 examples:

@@ -13,6 +13,7 @@ docs: |
   - Certificate issuers, ExternalSecret stores and KEDA trigger authentication.
   - Volumes, claims and the ServiceAccounts of tokens.
   - Flux sources and Argo CD projects.
+  - Secrets, ConfigMaps, Services and other objects in the custom resources of known operators.
 
   Case `kind` reports a mix-up between a namespaced kind and its cluster-scoped variant.
 
@@ -27,6 +28,7 @@ peers:
   monokle: [LNK001]
 target: object
 cases:
+  custom-resource: {}
   near-miss: {}
   kind: {}
   webhook-service: {}
@@ -92,6 +94,13 @@ examples:
         scaleTargetRef: {name: worker}
         triggers: [{type: rabbitmq, authenticationRef: {name: queue}}]
         #                                                     ^^^^^ info: TriggerAuthentication `queue` is not defined in any checked file
+    - |
+      apiVersion: source.toolkit.fluxcd.io/v1
+      kind: GitRepository
+      metadata: { name: shop }
+      spec:
+        secretRef: { name: deploy-key }
+        #                  ^^^^^^^^^^ info: Secret `deploy-key` is not defined in any checked file
   good:
     - |
       # Built-in objects and defined objects.

@@ -8,6 +8,10 @@ docs: |
 
   The rule uses the Kubernetes API of the newest target version, or of the latest supported version. Custom resources
   without a known schema are skipped.
+
+  Case `built-in-schema` is a warning, because it uses the built-in schema of an operator and your cluster might run
+  another release. Without a similar known field, it appears only with `--show possible`.
+  A CRD in the repository or in `--schema-location` takes precedence.
 links:
   - https://kubernetes.io/docs/reference/using-api/api-concepts/#field-validation
 peers:
@@ -16,6 +20,8 @@ peers:
 
 target: object
 server: refuses
+cases:
+  built-in-schema: { severity: warning, server: refuses }
 
 examples:
   bad:
@@ -53,6 +59,15 @@ examples:
                     #                   ^^^^^^^^^ `CronJob` has no field `spec.jobTemplate.spec.template.spec.containers[0].env[0].valuefrom`
                     resources: { limit: { memory: 1Gi } }
                     #            ^^^^^ `CronJob` has no field `spec.jobTemplate.spec.template.spec.containers[0].resources.limit`
+    - |
+      apiVersion: cert-manager.io/v1
+      kind: Certificate
+      metadata: { name: web }
+      spec:
+        secretName: web-tls
+        issuerRef: { name: ca }
+        dnsName: [web.example]
+      # ^^^^^^^ warning: `Certificate` has no field `spec.dnsName`
   good:
     - |
       apiVersion: apps/v1

@@ -10,6 +10,9 @@ docs: |
   Case `file-mode` reports decimal file modes. `defaultMode: 400` means 0620, and `ssh` and databases reject keys with
   that mode. Write `0400` in YAML or `256` in JSON. The API server rejects modes above 0777. Other suspicious modes are
   a warning.
+
+  Case `built-in-schema` is a warning, because it uses the built-in schema of an operator and your cluster might run
+  another release. A CRD in the repository or in `--schema-location` takes precedence.
 links:
   - https://kubernetes.io/docs/concepts/configuration/configmap/#configmap-object
   - https://kubernetes.io/docs/concepts/configuration/secret/#secret-files-permissions
@@ -18,6 +21,7 @@ target: object
 server: refuses
 silences: [schema-violated, object-invalid]
 cases:
+  built-in-schema: { severity: warning, server: refuses }
   file-mode: {}
 
 examples:
@@ -75,6 +79,15 @@ examples:
       metadata: { name: gull }
       spec: { version: 1.20 }
       #                ^^^^ `spec.version` must be a string, but `1.20` is a number with a fraction
+    - |
+      apiVersion: source.toolkit.fluxcd.io/v1
+      kind: OCIRepository
+      metadata: { name: web }
+      spec:
+        interval: 1h
+        url: oci://registry.example/web
+        ref: { tag: 1.10 }
+        #           ^^^^ warning: `spec.ref.tag` must be a string, but `1.10` is a number with a fraction
   good:
     - |
       apiVersion: v1

@@ -8,6 +8,8 @@ docs: |
 
   - `near-miss` (enabled by default): a built-in API group has no such kind. This case also covers kinds that are one
     letter from a checked CRD, and versions that the CRD does not serve.
+  - `built-in-schema` (warning, enabled by default): the group, version or kind is a typo of a known operator's. A
+    well-formed but unknown version appears only with `--show possible`.
   - `broken` (enabled by default): the schema is invalid.
   - `unknown` (opt-in): neither Kubernetes, a CRD in the file set nor a `--schema-location` describes the kind.
 
@@ -20,6 +22,7 @@ peers:
 
 target: object
 cases:
+  built-in-schema: { default: on, severity: warning, server: refuses }
   near-miss: { default: on, server: refuses }
   unknown: { severity: info }
   broken: { default: on, severity: warning }
@@ -82,6 +85,11 @@ examples:
       #     ^^^^^^ info: no schema found for `example.org/v1` Widget, so its fields are not checked
       metadata: { name: web }
       spec: { anything: goes }
+    - |
+      apiVersion: certmanager.io/v1
+      #           ^^^^^^^^^^^^^^^^^ warning: cert-manager has no `Certificate` in `certmanager.io/v1`
+      kind: Certificate
+      metadata: { name: web }
   good:
     - |
       apiVersion: apiextensions.k8s.io/v1

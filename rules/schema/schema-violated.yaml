@@ -11,6 +11,9 @@ docs: |
   or cannot be evaluated.
 
   `object-invalid` covers the validation that follows decoding.
+
+  Case `built-in-schema` is a warning, because it uses the built-in schema of an operator and your cluster might run
+  another release. A CRD in the repository or in `--schema-location` takes precedence.
 links:
   - https://kubernetes.io/docs/reference/using-api/api-concepts/#field-validation
 peers:
@@ -21,6 +24,8 @@ peers:
 
 target: object
 server: refuses
+cases:
+  built-in-schema: { severity: warning, server: refuses }
 
 examples:
   bad:
@@ -98,6 +103,12 @@ examples:
       spec: { cars: 30, days: [mon, sun] }
       #^^^ `spec` breaks a rule of its definition: room for 12 cars
       #                 ^^^^ `spec.days` breaks a rule of its definition: it sails on two days
+    - |
+      apiVersion: cert-manager.io/v1
+      kind: Certificate
+      metadata: { name: web }
+      spec: { secretName: web-tls }
+      #^^^ warning: `spec` needs the field `issuerRef`
   good:
     - |
       apiVersion: v1

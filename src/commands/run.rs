@@ -12,7 +12,7 @@ use crate::config::{Configuration, Options};
 use crate::finding::{Outcome, Report};
 use crate::lint::Linter;
 use crate::rule;
-use crate::schema::{NEWEST, OLDEST};
+use crate::schema::{Locations, NEWEST, OLDEST};
 use crate::source::{Discovery, Excludes, GitSnapshot};
 use crate::value::Version;
 
@@ -32,7 +32,8 @@ pub(super) struct Run {
 impl Run {
     /// Reads the configurations, makes the rules, and finds the files.
     pub(super) fn of(options: &Options) -> Result<Self, Error> {
-        let with_flags = |configuration: Configuration| with_flags(configuration, options);
+        let schemas = Arc::new(Locations::new(options.schemas.clone()));
+        let with_flags = |configuration: Configuration| with_flags(configuration, options, &schemas);
         let configuration = with_flags(Configuration::for_options(options)?);
         let past = since::past(options)?;
         let projects = configuration.projects(options);
@@ -44,6 +45,7 @@ impl Run {
         let nested: Vec<_> = nested.into_iter().map(with_flags).collect();
         if !options.quiet {
             warn_unsupported(&configuration, &nested);
+            schemas.warnings.iter().for_each(terminal::say);
         }
         let own = OwnRules::read(&configuration, &nested, &options.rules.folders)?;
         let resolved = ResolvedRules::new(&configuration, &nested, &own, options)?;
@@ -97,9 +99,13 @@ impl Run {
 }
 
 /// Applies the flags that affect every configuration.
-fn with_flags(mut configuration: Configuration, options: &Options) -> Configuration {
+fn with_flags(
+    mut configuration: Configuration,
+    options: &Options,
+    schemas: &Arc<Locations>,
+) -> Configuration {
     configuration.pin(&options.kubernetes);
-    configuration.find_schemas(options.schemas.clone());
+    configuration.find_schemas(schemas);
     configuration
 }
 

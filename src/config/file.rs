@@ -16,7 +16,7 @@ use super::setting::Setting;
 use super::values::{FailOn, Glob, RuleFolder, Table, Versions, Word};
 use crate::finding::{Problem, Severity};
 use crate::manifest::{Cluster, External};
-use crate::schema::{Location, Locations};
+use crate::schema::Locations;
 use crate::source::{ExcludeError, Excludes, Globs, lies_in, nearest, shown};
 use crate::value::Version;
 use crate::yaml::{Syntax, Tree};
@@ -236,8 +236,8 @@ impl Configuration {
     }
 
     /// Sets where to find the schemas of custom resources.
-    pub fn find_schemas(&mut self, locations: Vec<Location>) {
-        self.schemas = Arc::new(Locations::new(locations));
+    pub fn find_schemas(&mut self, locations: &Arc<Locations>) {
+        self.schemas = locations.clone();
         for declared in &mut self.clusters {
             declared.cluster.schemas = self.schemas.clone();
         }

@@ -32,6 +32,11 @@ impl fmt::Display for Container<'_> {
             Role::Init => "init container",
             _ => "container",
         };
-        write!(f, "{role} `{}`", self.name())
+        // Knative and other operators allow containers without a name.
+        let name = self
+            .node
+            .text_at("name")
+            .or_else(|| self.node.text_at("image"));
+        write!(f, "{role} `{}`", name.unwrap_or_default())
     }
 }

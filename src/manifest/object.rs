@@ -5,7 +5,7 @@ use std::fmt;
 
 use super::ChartValues;
 use crate::finding::ObjectName;
-use crate::schema::{is_directive, may_hold_directive};
+use crate::schema::{OperatorKind, Scope, is_directive, may_hold_directive};
 use crate::span::SourceId;
 use crate::yaml::{Document, Kind, Node};
 
@@ -30,6 +30,8 @@ pub struct Object<'t> {
     pub chart: Option<Cow<'t, str>>,
     /// The values of the chart that it is a release of, where they are more than its own nodes.
     pub values: Option<&'t ChartValues>,
+    /// The built-in schema of its API version and kind, even if a CRD takes precedence.
+    pub operator_kind: Option<&'static OperatorKind>,
     /// Half of the rules ask for one.
     annotations: Option<Node<'t>>,
     /// How many bytes of `api_version` are the group.
@@ -134,6 +136,7 @@ impl<'t> Object<'t> {
         Self {
             source,
             root,
+            operator_kind: OperatorKind::find(&api_version, &kind),
             api_version,
             kind,
             group_length,
@@ -193,10 +196,13 @@ impl<'t> Object<'t> {
         self.is("apps.openshift.io", "DeploymentConfig")
     }
 
-    /// Whether it is one of Kubernetes' own kinds that stand in no namespace (`kubectl api-resources --namespaced=false`).
+    /// Returns whether the kind is known to be cluster-scoped (`kubectl api-resources --namespaced=false`).
     #[must_use]
     pub fn is_cluster_scoped(&self) -> bool {
-        is_cluster_scoped(self.group(), &self.kind)
+        match self.operator_kind {
+            Some(known) => known.scope == Scope::Cluster,
+            None => is_cluster_scoped(self.group(), &self.kind),
+        }
     }
 
     /// Whether it was read from a running cluster (`kubectl get -o yaml`): the server has given it an identity.

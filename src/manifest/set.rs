@@ -9,7 +9,7 @@ use super::component::{self, Component, ComponentViews};
 use super::graph::{Graph, Index};
 use super::{Cluster, Object, PodSpec, Workload};
 use crate::schema::validation::Invalid;
-use crate::schema::{self, CustomKinds, Fault, Problem, Verdict};
+use crate::schema::{self, CustomKinds, Fault, Located, OperatorKind, Problem, Verdict};
 use crate::span::SourceId;
 use crate::yaml::{Document, Node};
 
@@ -39,7 +39,7 @@ pub struct ObjectSet<'t> {
     /// What declared rules see of the components.
     pub component_views: Option<&'t ComponentViews>,
     /// What each object starts, found when first asked for: most rules ask.
-    pods: OnceLock<Vec<Option<PodSpec<'t>>>>,
+    pods: OnceLock<Vec<Vec<PodSpec<'t>>>>,
     /// Places of the LimitRanges by namespace, empty for none, found when first asked for: every container asks.
     limit_ranges: OnceLock<FxHashMap<Cow<'t, str>, Vec<usize>>>,
     /// What the API server says of each object, found when first asked for: several rules tell of it.
@@ -91,12 +91,22 @@ impl<'t> ObjectSet<'t> {
     /// What the object at this place starts, if it starts pods.
     #[must_use]
     pub fn workload(&self, index: usize) -> Option<Workload<'_, 't>> {
-        let pods = self
+        self.workloads_at(index).next()
+    }
+
+    /// Returns one workload for each pod template of the object at `index`. Only custom resources can have several.
+    pub fn workloads_at(&self, index: usize) -> impl Iterator<Item = Workload<'_, 't>> {
+        let all = self
             .pods
             .get_or_init(|| self.objects.iter().map(PodSpec::started_by).collect());
-        let pod = pods.get(index)?.as_ref()?;
-        let object = self.objects.get(index)?;
-        Some(Workload { object, index, pod })
+        let pods = all.get(index).map_or(&[][..], Vec::as_slice).iter();
+        pods.filter_map(move |pod| {
+            Some(Workload {
+                object: self.objects.get(index)?,
+                index,
+                pod,
+            })
+        })
     }
 
     /// Where the object at this place is not what its kind says; nothing of a kind that is not known.
@@ -124,7 +134,11 @@ impl<'t> ObjectSet<'t> {
         let (root, api_version, kind) = (object.root, &object.api_version, &object.kind);
         let mut verdict = schema::verdict(root, api_version, kind, minor);
         if schema::served(api_version, kind, minor).is_none() {
-            verdict.faults = self.custom.faults(root, api_version, kind, minor);
+            verdict.faults = match (self.operator_kind(object), &*self.json_schema(object)) {
+                (Some(known), _) => known.faults(root, minor),
+                (None, Located::Schema(_, schema)) => schema::json_schema_faults(schema, root),
+                (None, _) => self.crds(object).faults(root, api_version, kind, minor),
+            };
         }
         // Whoever decrypts the file takes it out: <https://github.com/getsops/sops#encryption-protocol>.
         let sops = root.get("sops").filter(|sops| sops.get("mac").is_some());
@@ -185,33 +199,76 @@ impl<'t> ObjectSet<'t> {
             .filter_map(|&index| self.objects.get(index))
     }
 
-    /// Whether it is known what the fields of the object's kind are: it is Kubernetes' own, or the run defines it.
+    /// Returns whether any schema describes the object's kind.
     #[must_use]
     pub fn is_described(&self, object: &Object<'t>) -> bool {
-        schema::life_of(&object.api_version, &object.kind).is_some() || self.defines(object)
+        schema::life_of(&object.api_version, &object.kind).is_some()
+            || self.defines(object)
+            || self.operator_kind(object).is_some()
+            || matches!(*self.json_schema(object), Located::Schema(..))
+    }
+
+    /// Returns the built-in operator schema that applies to the object. Any CRD or JSON Schema for its kind takes precedence.
+    #[must_use]
+    pub fn operator_kind(&self, object: &Object<'t>) -> Option<&'static OperatorKind> {
+        object.operator_kind.filter(|_| {
+            !self.has_crd(object) && matches!(*self.json_schema(object), Located::Nowhere)
+        })
+    }
+
+    /// Looks up the JSON Schema of the object in `--schema-location`, unless Kubernetes or a CRD defines its kind.
+    #[must_use]
+    pub fn json_schema(&self, object: &Object<'t>) -> Arc<Located> {
+        let (api_version, kind) = (&object.api_version, &object.kind);
+        if schema::life_of(api_version, kind).is_some() || self.defines(object) {
+            return Arc::new(Located::Nowhere);
+        }
+        let version = self.cluster.is_pinned().then(|| self.cluster.newest());
+        self.cluster.schemas.find(api_version, kind, version)
+    }
+
+    /// Returns whether there is a CRD for the object's kind, in any version.
+    #[must_use]
+    pub fn has_crd(&self, object: &Object<'t>) -> bool {
+        self.crds(object).declares(object.group(), &object.kind)
+    }
+
+    /// Returns the CRDs that apply to the object: those of the checked files take precedence over those of `--schema-location`.
+    fn crds(&self, object: &Object<'t>) -> &CustomKinds {
+        let named = &self.cluster.schemas.crds;
+        if named.declares(object.group(), &object.kind)
+            && !self.custom.defines(&object.api_version, &object.kind)
+        {
+            named
+        } else {
+            &self.custom
+        }
     }
 
     /// The kind that is meant by the object's, where the run defines one so like it that this one is misspelled.
     #[must_use]
     pub fn nearly_defines(&self, object: &Object<'t>) -> Option<&str> {
-        self.custom.nearly(&object.api_version, &object.kind)
+        let mut all = [&*self.custom, &self.cluster.schemas.crds].into_iter();
+        all.find_map(|crds| crds.nearly(&object.api_version, &object.kind))
     }
 
     /// What the definition says of the object's own API version, where it is deprecated.
     #[must_use]
     pub fn deprecation(&self, object: &Object<'t>) -> Option<&str> {
-        self.custom.deprecation(&object.api_version, &object.kind)
+        self.crds(object)
+            .deprecation(&object.api_version, &object.kind)
     }
 
     /// Another API version in which the run defines the object's kind.
     #[must_use]
     pub fn defines_in(&self, object: &Object<'t>) -> Option<&str> {
-        self.custom.served_in(&object.api_version, &object.kind)
+        self.crds(object)
+            .served_in(&object.api_version, &object.kind)
     }
 
     /// Whether a definition in the run serves the object's own API version and kind.
     #[must_use]
     pub fn defines(&self, object: &Object<'t>) -> bool {
-        self.custom.defines(&object.api_version, &object.kind)
+        self.crds(object).defines(&object.api_version, &object.kind)
     }
 }

@@ -116,11 +116,14 @@ impl<'t> PodSpec<'t> {
     /// The pod an object starts, if it starts any.
     ///
     /// A pod that a controller made is its controller's business and none of its own.
-    pub(super) fn started_by(object: &Object<'t>) -> Option<Self> {
-        let mut pod = Self::of(object)?;
-        pod.references = references(object.root, &pod).into();
-        pod.is_long_running = is_long_running(object, pod.spec);
-        (!object.is_controlled() || !object.is_live()).then_some(pod)
+    pub(super) fn started_by(object: &Object<'t>) -> Vec<Self> {
+        let mut pods = Self::of(object).map_or_else(|| custom_templates(object), |pod| vec![pod]);
+        for pod in &mut pods {
+            pod.references = references(object.root, pod).into();
+            pod.is_long_running = is_long_running(object, pod.spec);
+        }
+        let is_generated = !pods.is_empty() && object.is_controlled() && object.is_live();
+        if is_generated { Vec::new() } else { pods }
     }
 
     fn of(object: &Object<'t>) -> Option<Self> {
@@ -133,17 +136,13 @@ impl<'t> PodSpec<'t> {
                 "" | "apps" | "apps.openshift.io" | "batch" | "extensions" | "serving.knative.dev",
                 _,
             ) => root.at("/spec/template"),
-            // What looks like a pod in there is a chart's values.
-            ("helm.toolkit.fluxcd.io" | "helm.cattle.io", _)
-            | ("argoproj.io", "Application" | "ApplicationSet") => None,
             ("argoproj.io", "Workflow" | "WorkflowTemplate" | "ClusterWorkflowTemplate") => {
                 return Self::of_workflow(root.get("spec")?);
             }
             ("argoproj.io", "CronWorkflow") => {
                 return Self::of_workflow(root.at("/spec/workflowSpec")?);
             }
-            _ if object.is_builtin() => None,
-            _ => return custom_template(root),
+            _ => None,
         };
         template
             .and_then(Self::at)
@@ -298,42 +297,69 @@ fn role_of(container: Node<'_>, list: &str) -> Role {
     }
 }
 
-/// How deep and how wide a custom resource is searched for a pod template.
-const MAX_DEPTH: usize = 6;
-const MAX_NODES: usize = 400;
+/// Upper limits for the search for pod templates in one custom resource.
+const MAX_DEPTH: usize = 10;
+const MAX_NODES: usize = 2000;
 
-/// The first pod template of a custom resource: a mapping under a key named `template` or `…Template` whose `spec` lists
-/// containers that name an image.
-fn custom_template(root: Node<'_>) -> Option<PodSpec<'_>> {
-    let mut level = vec![root.get("spec")?];
-    let mut seen = 0;
-    for _ in 0..MAX_DEPTH {
-        let mut next = Vec::new();
-        for child in level
-            .into_iter()
-            .flat_map(|node| node.entries().collect::<Vec<_>>())
-        {
-            seen += 1;
-            if seen > MAX_NODES {
-                return None;
-            }
-            if is_template_key(child) && has_pod_spec(child) {
-                return PodSpec::at(child);
-            }
-            next.push(child);
-        }
-        level = next;
+/// API groups whose objects contain policies, patches or chart values, which can resemble pods. Subgroups are included.
+const WITHOUT_PODS: &[&str] = &[
+    "gatekeeper.sh",
+    "helm.cattle.io",
+    "kro.run",
+    "kyverno.io",
+    "open-cluster-management.io",
+    "toolkit.fluxcd.io",
+];
+
+/// Fields that contain fragments of other objects in any kind.
+const FRAGMENTS: &[&str] = &[
+    "base",
+    "generators",
+    "helm",
+    "patch",
+    "patches",
+    "values",
+    "valuesObject",
+];
+
+/// Returns the pod templates of a custom resource, shallowest first: mappings whose `spec` has a container with an image.
+///
+/// A template without any image only overrides parts of the operator's pod, so nothing can be called missing in it.
+fn custom_templates<'t>(object: &Object<'t>) -> Vec<PodSpec<'t>> {
+    let mut pods = Vec::new();
+    if object.is_builtin()
+        || WITHOUT_PODS
+            .iter()
+            .any(|group| object.group().ends_with(group))
+    {
+        return pods;
     }
-    None
+    let mut queue = Vec::from_iter(object.root.get("spec").map(|spec| (spec, 0)));
+    let mut next = 0;
+    while let Some(&(node, depth)) = queue.get(next).filter(|_| queue.len() < MAX_NODES) {
+        next += 1;
+        for child in node
+            .entries()
+            .chain(node.items())
+            .filter(|it| it.kind() != Kind::Scalar)
+        {
+            let key = child.key_text().unwrap_or_default();
+            if FRAGMENTS.contains(&&*key) {
+                continue;
+            }
+            if child.get("spec").is_some_and(has_image) {
+                pods.extend(PodSpec::at(child));
+            } else if (key == "podSpec" || key.ends_with("PodSpec")) && has_image(child) {
+                pods.push(PodSpec::new(None, child));
+            } else if depth < MAX_DEPTH {
+                queue.push((child, depth + 1));
+            }
+        }
+    }
+    pods
 }
 
-fn is_template_key(node: Node<'_>) -> bool {
-    let key = node.key_text().unwrap_or_default();
-    key == "template" || key.ends_with("Template")
-}
-
-fn has_pod_spec(template: Node<'_>) -> bool {
-    let containers = template.at("/spec/containers");
-    let mut containers = containers.into_iter().flat_map(Node::items);
-    containers.any(|container| container.get("name").is_some() && container.get("image").is_some())
+fn has_image(spec: Node<'_>) -> bool {
+    spec.items_at("containers")
+        .any(|container| container.get("image").is_some())
 }

@@ -125,7 +125,8 @@ impl<'s, 't> SetContext<'s, 't> {
     /// The context of each pod. A pod that several workloads share through a YAML alias comes once.
     pub fn each_pod(&self) -> impl Iterator<Item = WorkloadContext<'s, 't>> {
         let mut seen = FxHashSet::default();
-        self.set.workloads().filter_map(move |workload| {
+        let workloads = (0..self.set.objects.len()).flat_map(|index| self.set.workloads_at(index));
+        workloads.filter_map(move |workload| {
             let (pod, mut outer) = (workload.pod, self.object_at(workload.index));
             outer.outer.node = pod.spec;
             seen.insert((outer.source, pod.spec.id()))

@@ -74,7 +74,11 @@ pub fn for_each_subject<'s, 't>(set: &'s ObjectSet<'t>, mut ask: impl FnMut(&Sub
                 ..subject
             });
         }
-        if let Some(workload) = subject.workload {
+        for workload in set.workloads_at(index) {
+            let subject = Subject {
+                workload: Some(workload),
+                ..subject
+            };
             in_workload(subject, workload, &mut seen, &mut ask);
         }
     }

@@ -2,10 +2,12 @@
 
 mod compile;
 mod format;
-mod judge;
+mod installed;
 mod lower;
+mod operators;
 mod rules;
 mod shapes;
+mod validate;
 mod value;
 
 use std::sync::{Arc, OnceLock};
@@ -13,11 +15,12 @@ use std::sync::{Arc, OnceLock};
 use rustc_hash::{FxHashMap, FxHashSet};
 
 use super::{Fault, Problem};
-use crate::value::near;
+use crate::value::{Version, near};
 use crate::yaml::{Document, Kind, Node, Syntax, Tree};
 pub(super) use compile::uncompiled;
-pub(super) use judge::fault_of_default;
 use lower::Schemas;
+pub use operators::{Operator, OperatorKind, ReferenceField};
+pub(super) use validate::fault_of_default;
 
 /// What completes objects before their schema is asked.
 const WEBHOOK: &str = "MutatingWebhookConfiguration";
@@ -32,6 +35,10 @@ pub struct CustomKinds {
     kinds: FxHashMap<(String, String), Vec<Arc<CustomKind>>>,
     /// Groups whose objects a webhook completes before they are judged, and the names of webhooks that say no group.
     completed: FxHashSet<String>,
+    /// The group and kind of every CRD, including CRDs whose schema cannot be used.
+    declared: FxHashSet<(String, String)>,
+    /// The operators that are installed from charts, with the oldest version that each installation allows.
+    installed: FxHashSet<(&'static str, Version)>,
 }
 
 /// One version of a kind as one definition has it.
@@ -59,7 +66,26 @@ impl CustomKinds {
     #[must_use]
     pub fn may_be_in(text: &str) -> bool {
         let has = |word: &str| memchr::memmem::find(text.as_bytes(), word.as_bytes()).is_some();
-        has("CustomResourceDefinition") || has(WEBHOOK)
+        has("CustomResourceDefinition") || has(WEBHOOK) || installed::might_be_in(text)
+    }
+
+    /// Returns whether no CRD with a usable version was found.
+    #[must_use]
+    pub fn is_empty(&self) -> bool {
+        self.kinds.is_empty()
+    }
+
+    /// Returns whether there is a CRD for the kind, in any version.
+    #[must_use]
+    pub fn declares(&self, group: &str, kind: &str) -> bool {
+        !self.declared.is_empty() && self.declared.contains(&(group.to_owned(), kind.to_owned()))
+    }
+
+    /// Returns the oldest version of an operator that the files install. `operator` is a [`super::Lifecycle::server`].
+    #[must_use]
+    pub fn installed_version(&self, operator: &str) -> Option<Version> {
+        let releases = self.installed.iter().filter(|(name, _)| *name == operator);
+        releases.map(|(_, version)| *version).min()
     }
 
     /// Whether a definition serves the kind.
@@ -74,7 +100,7 @@ impl CustomKinds {
     pub fn nearly(&self, api_version: &str, name: &str) -> Option<&str> {
         let own = self.kinds.keys().filter(|(own, _)| own == api_version);
         let kinds = own.map(|(_, kind)| kind.as_str());
-        kinds.filter(|kind| near::is_slip(name, kind)).min()
+        kinds.filter(|kind| is_misspelled_kind(name, kind)).min()
     }
 
     /// Another API version of the group in which a definition serves the kind: a stable one if there is any, and none that is deprecated.
@@ -87,13 +113,7 @@ impl CustomKinds {
             own == kind && is_of_group && version != api_version && !is_going
         });
         let versions = others.map(|((version, _), _)| version.as_str());
-        versions.max_by_key(|version| {
-            (
-                !version.contains("alpha"),
-                !version.contains("beta"),
-                *version,
-            )
-        })
+        versions.max_by_key(|version| stability(version))
     }
 
     /// What the definition says to who still writes this version of the kind; the empty text where it only says that it will go.
@@ -115,6 +135,10 @@ impl CustomKinds {
 
     fn add_document(&mut self, text: &str, document: Document<'_>) {
         self.completed.extend(completed(document));
+        for object in document.root().into_iter().flat_map(objects) {
+            self.installed.extend(installed::releases(object));
+            self.declared.extend(declared_kind(object));
+        }
         let mut own_text = None;
         for (name, version) in versions(document) {
             let whole = text.get(document.span().range()).unwrap_or_default();
@@ -131,6 +155,8 @@ impl CustomKinds {
     /// Adds what others define.
     pub fn merge(&mut self, others: Self) {
         self.completed.extend(others.completed);
+        self.declared.extend(others.declared);
+        self.installed.extend(others.installed);
         others
             .kinds
             .into_values()
@@ -168,13 +194,13 @@ impl CustomKinds {
         let key = (api_version.to_owned(), kind.to_owned());
         let known = self.kinds.get(&key).into_iter().flatten();
         let schemas = known.filter_map(|kind| kind.schemas.get_or_init(|| kind.lowered()).as_ref());
-        let faults = schemas.map(|schemas| judge::faults(root, schemas, minor));
+        let faults = schemas.map(|schemas| validate::faults(root, schemas, minor));
         let refused = |faults: &Vec<Fault<'_>>| {
             let refused = faults.iter().filter(|fault| fault.problem.is_refused());
             refused.count()
         };
         let mut faults = faults.min_by_key(refused).unwrap_or_default();
-        let group = api_version.split_once('/').map_or("", |(group, _)| group);
+        let group = group_of(api_version);
         // The name of a webhook ends in the group that it is for: `webhook.pipeline.tekton.dev`.
         if self.completed.iter().any(|of| of.ends_with(group)) {
             faults.retain(|fault| !matches!(fault.problem, Problem::Missing(_)));
@@ -195,6 +221,35 @@ impl CustomKind {
             Schemas::lowered(version.at("/schema/openAPIV3Schema")?, has_status)
         })
     }
+}
+
+/// Returns the API group; empty for the core group.
+pub(super) fn group_of(api_version: &str) -> &str {
+    api_version.split_once('/').map_or("", |(group, _)| group)
+}
+
+/// Returns a sort key that orders alpha before beta before stable versions.
+fn stability(api_version: &str) -> (bool, bool, &str) {
+    (
+        !api_version.contains("alpha"),
+        !api_version.contains("beta"),
+        api_version,
+    )
+}
+
+/// Returns whether `kind` is `known` with a typo. Kinds that differ in an acronym (`VMAgent`, `VLAgent`) are distinct.
+fn is_misspelled_kind(kind: &str, known: &str) -> bool {
+    let mut differences = kind.bytes().zip(known.bytes()).filter(|(a, b)| a != b);
+    let is_acronym = |(a, b): (u8, u8)| a.is_ascii_uppercase() && b.is_ascii_uppercase();
+    let is_sibling = differences.next().is_some_and(is_acronym) && differences.next().is_none();
+    near::is_slip(kind, known) && !is_sibling
+}
+
+/// Returns the group and kind that the object defines, if it is a CRD of any API version.
+fn declared_kind(object: Node<'_>) -> Option<(String, String)> {
+    let text = |pointer| Some(object.at(pointer)?.text().into_owned());
+    let name = (text("/spec/group")?, text("/spec/names/kind")?);
+    (text("/kind")? == "CustomResourceDefinition").then_some(name)
 }
 
 fn deprecation(version: Node<'_>) -> Option<Box<str>> {

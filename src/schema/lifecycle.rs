@@ -35,8 +35,8 @@ pub struct Replacement {
     pub api_version: &'static str,
     /// Empty for the same kinds.
     pub kind: &'static str,
-    /// The first version that serves it.
-    pub since: Version,
+    /// The first version that serves it, if known.
+    pub since: Option<Version>,
 }
 
 include!(concat!(env!("OUT_DIR"), "/lifecycle.rs"));
@@ -79,7 +79,7 @@ impl Lifecycle {
     #[must_use]
     pub fn replacement(&self, oldest: Version, newest: Version) -> Option<&'static Replacement> {
         let mut lasting = self.lasting(newest);
-        lasting.find(|other| other.since <= oldest)
+        lasting.find(|other| other.since <= Some(oldest))
     }
 
     /// What takes its place and is still there in the newest version, the best first.

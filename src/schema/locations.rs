@@ -6,9 +6,11 @@ use std::sync::{Arc, Mutex};
 
 use rustc_hash::FxHashMap;
 
-use crate::json_schema::Schema;
-use crate::source::{read_file, shown};
-use crate::value::{Version, near};
+use super::{CustomKinds, Fault, Problem};
+use crate::json_schema::{Schema, Why};
+use crate::source::{read_file, shown, syntax_of, yaml_files};
+use crate::value::{Version, near, placeholder};
+use crate::yaml::{Node, Tree};
 
 /// A place in which a schema may lie.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -17,6 +19,8 @@ pub struct Location {
     root: PathBuf,
     /// Paths with variables, in the order in which they are tried.
     templates: Vec<String>,
+    /// Whether the user gave a path without variables.
+    is_plain: bool,
 }
 
 /// What a template may name, as kubeconform calls it.
@@ -66,8 +70,103 @@ impl FromStr for Location {
         } else {
             LAYOUTS.iter().map(|layout| below(layout)).collect()
         };
-        Ok(Self { root, templates })
+        Ok(Self {
+            root,
+            templates,
+            is_plain: is_whole,
+        })
     }
+}
+
+impl Location {
+    /// Reads the CRDs of the location. Adds a warning for each unreadable file, and one if there is no schema of any type.
+    fn read_crds(&self, warnings: &mut Vec<String>) -> CustomKinds {
+        let mut crds = CustomKinds::default();
+        let entries = entries(&self.root);
+        // kubeconform's default layout has hundreds of thousands of files, and no CRDs.
+        let is_default_layout = entries
+            .iter()
+            .any(|it| file_name(it).contains("-standalone") && it.is_dir());
+        if is_default_layout || !self.is_plain && !entries.is_empty() {
+            return crds;
+        }
+        let mut files = vec![self.root.clone()];
+        if self.root.is_dir() {
+            files = yaml_files(&self.root).unwrap_or_else(|error| {
+                warnings.push(error.to_string());
+                Vec::new()
+            });
+            files.extend(
+                entries
+                    .iter()
+                    .filter(|it| is_json(it) && !is_json_schema(it))
+                    .cloned(),
+            );
+        }
+        for file in files {
+            if let Err(cause) = add_crds(&mut crds, &file) {
+                warnings.push(format!(
+                    "cannot read schemas from `{}`: {cause}",
+                    shown(&file)
+                ));
+            }
+        }
+        let nested = entries.iter().flat_map(|entry| self::entries(entry));
+        let mut files = entries.iter().cloned().chain(nested);
+        if crds.is_empty() && !is_json(&self.root) && !files.any(|file| is_json_schema(&file)) {
+            warnings.push(format!(
+                "no schema in `{}`: expected `apiextensions.k8s.io/v1` CRDs, or JSON Schemas named `GROUP/KIND_VERSION.json`",
+                shown(&self.root)
+            ));
+        }
+        crds
+    }
+}
+
+fn add_crds(crds: &mut CustomKinds, file: &Path) -> Result<(), String> {
+    let text = read_file(file).map_err(|error| error.message)?;
+    if !text.contains("CustomResourceDefinition") {
+        return Ok(());
+    }
+    let mut tree = Tree::default();
+    tree.parse(&text, syntax_of(&shown(file)));
+    crds.add(&text, &tree);
+    let error = tree.documents(&text).find_map(|document| document.error());
+    error.map_or(Ok(()), |error| {
+        let before = text.bytes().take(error.span.start as usize);
+        let line = before.filter(|byte| *byte == b'\n').count() + 1;
+        Err(format!("syntax error on line {line}"))
+    })
+}
+
+/// Returns the sorted entries of a directory; none for a file.
+fn entries(directory: &Path) -> Vec<PathBuf> {
+    let entries = directory.read_dir().into_iter().flatten().flatten();
+    let mut paths: Vec<_> = entries.map(|entry| entry.path()).collect();
+    paths.sort();
+    paths
+}
+
+fn file_name(path: &Path) -> String {
+    path.file_name()
+        .unwrap_or_default()
+        .to_string_lossy()
+        .to_lowercase()
+}
+
+fn is_json(path: &Path) -> bool {
+    path.extension()
+        .is_some_and(|extension| extension == "json")
+}
+
+/// Returns whether the file name ends in an API version, as in all of [`LAYOUTS`].
+fn is_json_schema(path: &Path) -> bool {
+    let name = file_name(path);
+    let version = name
+        .rsplit(['_', '-'])
+        .next()
+        .and_then(|it| it.strip_prefix('v'));
+    is_json(path) && version.is_some_and(|it| it.starts_with(|c: char| c.is_ascii_digit()))
 }
 
 /// The template with every variable written as `{{Name}}`.
@@ -101,6 +200,10 @@ type Wanted = (String, String, Option<Version>);
 /// The schemas of all locations, each read when an object of its kind is met.
 #[derive(Debug, Default)]
 pub struct Locations {
+    /// The CRDs in the locations.
+    pub crds: CustomKinds,
+    /// Messages about locations without schemas and about unreadable files.
+    pub warnings: Vec<String>,
     locations: Vec<Location>,
     read: Mutex<FxHashMap<Wanted, Arc<Located>>>,
 }
@@ -128,10 +231,11 @@ impl Locations {
     /// Asked in this order.
     #[must_use]
     pub fn new(locations: Vec<Location>) -> Self {
-        Self {
-            locations,
-            ..Self::default()
+        let mut all = Self::default();
+        for location in &locations {
+            all.crds.merge(location.read_crds(&mut all.warnings));
         }
+        Self { locations, ..all }
     }
 
     /// The first schema of the kind, for this version of Kubernetes; where none is named, for any.
@@ -159,6 +263,29 @@ impl Locations {
         let mut files = paths.map(PathBuf::from).filter(|path| path.is_file());
         files.next().map_or(Located::Nowhere, read)
     }
+}
+
+/// Validates an object against a JSON Schema. Placeholders are always valid.
+#[must_use]
+pub fn json_schema_faults<'t>(schema: &Schema, root: Node<'t>) -> Vec<Fault<'t>> {
+    let failures = schema.complaints(root).into_iter();
+    let faults = failures.filter_map(|(failure, message)| {
+        let node = failure.node;
+        let problem = match failure.why {
+            Why::Unwanted => Problem::Unknown(None),
+            Why::Missing(field) => Problem::Missing(field.into()),
+            Why::Value if placeholder::is_unknown(&node.text()) => return None,
+            Why::Value => {
+                Problem::Unreadable(message.map_or("does not match its schema".into(), Into::into))
+            }
+        };
+        Some(Fault {
+            node,
+            problem,
+            correction: None,
+        })
+    });
+    faults.collect()
 }
 
 /// Whether these are names of files: a manifest is not to lead out of the folder.
@@ -202,10 +329,8 @@ fn paths(template: &str, api_version: &str, kind: &str, version: Option<Version>
 
 /// Whether a file of one schema is called after the kind: `widget.json`, `widget_v1.json`, `widget-example-v1.json`.
 fn is_called(file: &Path, kind: &str) -> bool {
-    let name = file
-        .file_name()
-        .map(|name| name.to_string_lossy().to_lowercase());
-    let rest = name.as_deref().and_then(|name| name.strip_prefix(kind));
+    let name = file_name(file);
+    let rest = name.strip_prefix(kind);
     rest.is_some_and(|rest| rest.starts_with(['.', '_', '-']))
 }
 

@@ -18,11 +18,11 @@ mod verdict;
 mod walk;
 
 pub use correction::Correction;
-pub use custom::CustomKinds;
+pub use custom::{CustomKinds, Operator, OperatorKind, ReferenceField};
 pub use lifecycle::{
     Lifecycle, OLDEST_SUPPORTED, Replacement, current_kind, introduced, lifecycle, lifecycles,
 };
-pub use locations::{Located, Location, Locations};
+pub use locations::{Located, Location, Locations, json_schema_faults};
 pub use resources::{Resource, resources};
 pub use table::{
     Definition, Field, Gate, NEWEST, OLDEST, Scope, ServedKind, Type, is_cluster_scoped, kinds,

@@ -29,6 +29,13 @@ pub enum Problem {
     Unreadable(Cow<'static, str>),
     /// A text is wanted, and without quotes this one is read as what the words say: `a boolean`.
     Unquoted(&'static str),
+    /// A value of a custom resource is not in its `enum`.
+    NotInEnum {
+        /// The message that follows the field name.
+        message: Cow<'static, str>,
+        /// The allowed value that it is a typo of.
+        near: Option<String>,
+    },
     /// The field of this name is not there, and the server wants it.
     Missing(Cow<'static, str>),
     /// There is no such field; with what was meant, if that can be told.

@@ -1,4 +1,4 @@
-//! The API of an object: where it is named, which versions it is for, and how to leave it.
+//! The lifecycle of an object's API version, and advice for the migration.
 
 use super::migration::migrate;
 use crate::finding::{Applicability, Fix};
@@ -8,20 +8,23 @@ use crate::rule::{Anchor, ObjectContext};
 use crate::schema::{Lifecycle, OLDEST_SUPPORTED, Replacement, lifecycle};
 use crate::value::Version;
 
-/// Who serves Kubernetes' own APIs, as the table calls it.
+/// The name of Kubernetes itself in the lifecycle table.
 const KUBERNETES: &str = "Kubernetes";
 
-/// An object whose API has an end, and the versions that it is for.
+/// The maximum length of a message, in characters.
+const MAX_MESSAGE: usize = 90;
+
+/// An object with a deprecated or removed API, and the target versions.
 pub(super) struct Ending<'s, 't> {
     pub(super) object: &'s Object<'t>,
     pub(super) end: &'static Lifecycle,
-    /// The oldest version of what serves it; nothing where that is not known.
+    /// The oldest target version; `None` for the API of an operator.
     oldest: Option<Version>,
     newest: Option<Version>,
 }
 
 impl<'s, 't> Ending<'s, 't> {
-    /// Nothing of an API without one, and of one whose definition is in the set.
+    /// Returns `None` if the API is current, or if a CRD serves it.
     pub(super) fn of(context: &ObjectContext<'s, 't>) -> Option<Self> {
         let object = context.object;
         let end = lifecycle(&object.api_version, &object.kind)?;
@@ -38,7 +41,7 @@ impl<'s, 't> Ending<'s, 't> {
         })
     }
 
-    /// Whether the newest version does not serve it; of what serves it in a version nobody knows, whether any does not.
+    /// Returns whether the newest target version, or any release of the operator, no longer serves the API.
     pub(super) fn is_removed(&self) -> bool {
         match self.newest {
             Some(newest) => self.end.is_removed(newest),
@@ -54,13 +57,20 @@ impl<'s, 't> Ending<'s, 't> {
         }
     }
 
-    /// Whether a version that still gets fixes serves it, and nobody has said that it is for another.
-    pub(super) fn may_be_served(&self, cluster: &Cluster) -> bool {
-        let oldest = Version::of_minor(OLDEST_SUPPORTED);
-        self.oldest.is_none() || !cluster.is_pinned() && !self.end.is_removed(oldest)
+    /// Returns whether the cluster might still serve a removed API, because its version is older or unknown.
+    pub(super) fn might_be_served(&self, context: &ObjectContext<'_, 't>) -> bool {
+        if self.end.server == KUBERNETES {
+            let oldest = Version::of_minor(OLDEST_SUPPORTED);
+            return !context.cluster.is_pinned() && !self.end.is_removed(oldest);
+        }
+        match context.custom.installed_version(self.end.server) {
+            Some(installed) if self.end.is_removed(installed) => false,
+            // A CRD that serves only other versions proves that this one is gone.
+            _ => context.defines_in(self.object).is_none(),
+        }
     }
 
-    /// What all versions serve in its place.
+    /// Returns the replacement that all target versions serve.
     pub(super) fn replacement(&self) -> Option<&'static Replacement> {
         match (self.oldest, self.newest) {
             (Some(oldest), Some(newest)) => self.end.replacement(oldest, newest),
@@ -68,25 +78,22 @@ impl<'s, 't> Ending<'s, 't> {
         }
     }
 
-    /// `; use …`, or that there is nothing to use.
-    pub(super) fn way_out(&self) -> String {
-        if let Some(other) = self.replacement() {
-            let since = other.since;
-            return format!("; use {}, there since {since}", self.name_of(other));
-        }
-        let later = self
-            .newest
-            .and_then(|newest| self.end.lasting(newest).last());
-        match later {
-            Some(other) => {
-                let since = other.since;
-                format!("; {} takes its place, since {since}", self.name_of(other))
-            }
-            None => ", and nothing takes its place".to_owned(),
-        }
+    /// Builds a message from `status`, such as `was removed in Flux 2.7`. It names the replacement if that fits.
+    pub(super) fn message(&self, status: &str) -> String {
+        let message = format!("{} {status}", name(self.object));
+        let Some(other) = self.replacement().map(|other| self.name_of(other)) else {
+            return message;
+        };
+        let short = other.replace(&format!("`{}/", self.object.group()), "`");
+        let mut longer = [other, short]
+            .into_iter()
+            .map(|other| format!("{message}; use {other}"));
+        longer
+            .find(|it| it.len() <= MAX_MESSAGE)
+            .unwrap_or_else(|| message.clone())
     }
 
-    /// `` `policy/v1` ``, with the kind where it is another.
+    /// Returns `` `policy/v1` ``, followed by the kind if that changes.
     fn name_of(&self, other: &Replacement) -> String {
         let api = other.api_version;
         let is_same = other.kind.is_empty() || other.kind == self.end.kind;
@@ -94,16 +101,28 @@ impl<'s, 't> Ending<'s, 't> {
         format!("`{api}` {kind}").trim_end().to_owned()
     }
 
-    /// What else has to be changed.
-    pub(super) fn help(&self) -> Option<String> {
-        if !self.end.changes.is_empty() {
-            return Some(format!("what changes: {}", self.end.changes));
-        }
-        let other = self.replacement().filter(|_| self.end.same_fields)?;
-        let api = other.api_version;
-        Some(format!(
-            "write `apiVersion: {api}`; the fields are the same"
-        ))
+    /// Names the replacement and the other required changes.
+    pub(super) fn help(&self) -> String {
+        let later = || self.end.lasting(self.newest?).last();
+        let Some(other) = self.replacement().or_else(later) else {
+            return match self.end.changes {
+                "" => "remove the object; this API has no direct replacement".to_owned(),
+                changes => changes.to_owned(),
+            };
+        };
+        let since = other
+            .since
+            .map(|since| format!(" (available since {since})"));
+        let changes = match self.end.changes {
+            "" if self.end.same_fields => "the fields are the same",
+            "" => "its fields might differ",
+            changes => changes,
+        };
+        format!(
+            "use {}{}; {changes}",
+            self.name_of(other),
+            since.unwrap_or_default()
+        )
     }
 
     /// Migrates the object. For an operator's API that is unsafe, because the installed version might not serve the new one.
@@ -126,7 +145,7 @@ impl<'s, 't> Ending<'s, 't> {
     }
 }
 
-/// The place that names the API: the value of `apiVersion`, or the object where a list says it for all of its items.
+/// Returns the value of `apiVersion`, or the object if it inherits that from a typed list.
 pub(super) fn mark<'t>(object: &Object<'t>) -> Anchor<'static, 't> {
     Anchor::Value(object.root.get("apiVersion").unwrap_or(object.root))
 }
@@ -136,9 +155,9 @@ pub(super) fn name(object: &Object<'_>) -> String {
     format!("`{}` {}", object.api_version, object.kind)
 }
 
-/// The oldest version of Kubernetes that objects are for: where nobody says, the oldest that still gets fixes.
+/// Returns the oldest target version. The default is the oldest version that still gets fixes.
 fn oldest(cluster: &Cluster) -> Version {
-    let said = cluster.versions.first().copied();
-    let oldest = cluster.supported_from.or(said);
+    let configured = cluster.versions.first().copied();
+    let oldest = cluster.supported_from.or(configured);
     oldest.unwrap_or(Version::of_minor(OLDEST_SUPPORTED))
 }

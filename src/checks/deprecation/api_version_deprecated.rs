@@ -1,4 +1,4 @@
-//! Objects of APIs that are still served, and announced to go.
+//! Objects of APIs that are deprecated but still served.
 
 use super::api::{Ending, mark, name};
 use crate::rule::ObjectContext;
@@ -9,7 +9,7 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     let ending = Ending::of(context).filter(is_meant)?;
     let is_removed = ending.is_removed();
     let since = ending.end.deprecated?;
-    // What has no successor that the oldest version serves cannot be left yet.
+    // Migration is impossible until the oldest target version serves a replacement.
     if ending.replacement().is_none() && !ending.end.replacements.is_empty() {
         return None;
     }
@@ -17,14 +17,12 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     if !has_end && ending.object.is_live() {
         return None;
     }
-    let (what, server) = (name(ending.object), ending.end.server);
-    let goes = match ending.end.removed {
-        Some(removed) if is_removed => format!(" and gone since {removed}"),
-        Some(removed) => format!(" and goes in {removed}"),
-        None => String::new(),
-    };
-    let way_out = ending.way_out();
-    let message = format!("{what} is deprecated since {server} {since}{goes}{way_out}");
+    let server = ending.end.server;
+    let message = ending.message(&match ending.end.removed {
+        Some(removed) if is_removed => format!("was removed in {server} {removed}"),
+        Some(removed) => format!("will be removed in {server} {removed}"),
+        None => format!("is deprecated since {server} {since}"),
+    });
     let case = match has_end {
         _ if is_removed => Some("removed"),
         true => None,
@@ -38,17 +36,17 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     Some(())
 }
 
-/// A version of a kind that its definition, which stands in the run, calls deprecated.
+/// Reports a version that its CRD marks as deprecated.
 fn by_definition(context: &ObjectContext) -> Option<()> {
     let object = Some(context.object).filter(|object| !object.is_live())?;
     let words = context.deprecation(object)?;
     let (what, other) = (name(object), context.defines_in(object));
-    let said = match (words, other) {
+    let advice = match (words, other) {
         ("", None) => return None,
         ("", Some(other)) => format!("use `{other}`"),
         (words, _) => words.to_owned(),
     };
-    let message = format!("{what} is deprecated by its definition: {said}");
+    let message = format!("{what} is deprecated by its CRD: {advice}");
     context
         .report(mark(object), message)
         .case("no-removal-date");

@@ -1,20 +1,17 @@
-//! Objects of APIs that the newest version does not serve any more.
+//! Objects of APIs that the newest version no longer serves.
 
-use super::api::{Ending, mark, name};
+use super::api::{Ending, mark};
 use crate::manifest::Object;
 use crate::rule::ObjectContext;
 
 pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     let ending = Ending::of(context).filter(Ending::is_removed)?;
     let removed = ending.end.removed?;
-    let (what, server) = (name(ending.object), ending.end.server);
-    let way_out = ending.way_out();
-    let message = format!("{what} was removed in {server} {removed}{way_out}");
+    let message = ending.message(&format!("was removed in {} {removed}", ending.end.server));
     let case = if is_guarded(ending.object) {
         Some("capabilities-guard")
     } else {
-        let may_be_served = ending.may_be_served(&context.cluster);
-        may_be_served.then_some("version-unknown")
+        ending.might_be_served(context).then_some("version-unknown")
     };
     context
         .report(mark(ending.object), message)
@@ -24,8 +21,8 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     Some(())
 }
 
-/// What charts write where Helm does not know of the successor. They ask `.Capabilities`, and without a cluster Helm answers by a list
-/// that holds no kinds, and none of the API aggregation.
+/// Returns whether a chart might have chosen the API from `.Capabilities`. Without a cluster, Helm's list has no kinds and lacks the
+/// aggregation API.
 fn is_guarded(object: &Object<'_>) -> bool {
     object.template.is_some()
         && matches!(

@@ -6,7 +6,7 @@ use super::MOST_COMPARED;
 use super::missing::{missing, name_of};
 use crate::finding::Severity;
 use crate::manifest::Object;
-use crate::manifest::graph::{Wanted, is_usual_class};
+use crate::manifest::graph::{Wanted, custom_references, is_usual_class};
 use crate::rule::ObjectContext;
 use crate::yaml::Node;
 
@@ -31,6 +31,9 @@ const GIVEN_CLASSES: &[&str] = &[
     "standard",
 ];
 
+/// The case for other references that a built-in operator schema marks.
+const CUSTOM_RESOURCE: &str = "custom-resource";
+
 pub(crate) fn check(context: &ObjectContext) {
     let pod = context.as_workload().map(|workload| workload.pod.spec);
     for named in named(context.object, pod).into_iter().take(MOST_COMPARED) {
@@ -49,6 +52,21 @@ fn judge<'t>(context: &ObjectContext<'_, 't>, named: &Named<'t>) -> Option<()> {
     let is_given = GIVEN_CLASSES.contains(&&*name) || is_usual_class(&name);
     if named.kind == "StorageClass" && is_given && !context.cluster.complete {
         return None;
+    }
+    if named.case == CUSTOM_RESOURCE
+        && let Some((index, other)) = context.graph().similar_name(wanted)
+    {
+        let message = format!(
+            "{} `{name}` does not exist; did you mean `{other}`?",
+            named.kind
+        );
+        context
+            .report(named.node, message)
+            .case("near-miss")
+            .absent(name_of(wanted))
+            .label(context.name_of(index), format!("`{other}` defined here"))
+            .help(format!("change the name to `{other}`"));
+        return Some(());
     }
     let found = missing(context, context.index, named.node, wanted)?;
     if let Some(kind) = twin(&named.kind) {
@@ -77,6 +95,10 @@ fn judge<'t>(context: &ObjectContext<'_, 't>, named: &Named<'t>) -> Option<()> {
         found.severity(Severity::Warning);
     } else {
         found.case(named.case);
+        // Many operators create a missing Secret themselves, or look for it in their own namespace.
+        if named.case == CUSTOM_RESOURCE && !context.cluster.complete {
+            found.possible().severity(Severity::Info);
+        }
     }
     Some(())
 }
@@ -133,22 +155,26 @@ fn named<'t>(object: &Object<'t>, pod: Option<Node<'t>>) -> Vec<Named<'t>> {
                 class,
             ));
         }
-        ("cert-manager.io", "Certificate") => places.of_certificate(&mut found),
-        ("external-secrets.io", "ExternalSecret") => places.of_external_secret(&mut found),
         ("keda.sh", "ScaledObject" | "ScaledJob") => places.of_scaler(&mut found),
-        ("snapshot.storage.k8s.io", "VolumeSnapshot") => {
-            let class = ("snapshot.storage.k8s.io", "VolumeSnapshotClass");
-            found.extend(places.cluster_wide(
-                "class",
-                object.root,
-                "/spec/volumeSnapshotClassName",
-                class,
-            ));
-        }
         ("argoproj.io", "Application") => places.of_application(&mut found),
         ("kustomize.toolkit.fluxcd.io" | "helm.toolkit.fluxcd.io", _) => places.of_flux(&mut found),
         _ => {}
     }
+    // Other rules check the references of the pod.
+    let custom =
+        custom_references(object).filter(|it| !pod.is_some_and(|pod| pod.holds(it.name.id())));
+    found.extend(custom.map(|reference| Named {
+        case: match reference.group {
+            "cert-manager.io" => "issuer",
+            "external-secrets.io" => "secret-store",
+            _ if reference.kind.ends_with("Class") => "class",
+            _ => CUSTOM_RESOURCE,
+        },
+        node: reference.name,
+        group: reference.group.into(),
+        kind: reference.kind,
+        namespace: reference.namespace,
+    }));
     found
 }
 
@@ -248,30 +274,6 @@ impl<'t> Places<'_, 't> {
                 );
             }
             _ => {}
-        }
-    }
-
-    fn of_certificate(&self, out: &mut Vec<Named<'t>>) {
-        let Some(issuer) = self.object.root.at("/spec/issuerRef") else {
-            return;
-        };
-        // Issuers in other groups belong to external controllers.
-        let group = issuer.text_at("group");
-        if group.is_none_or(|group| group == "cert-manager.io") {
-            let kind = issuer.text_at("kind");
-            out.extend(self.scoped(
-                "issuer",
-                issuer,
-                "cert-manager.io",
-                kind.unwrap_or("Issuer".into()),
-            ));
-        }
-    }
-
-    fn of_external_secret(&self, out: &mut Vec<Named<'t>>) {
-        if let Some(store) = self.object.root.at("/spec/secretStoreRef") {
-            let kind = store.text_at("kind").unwrap_or("SecretStore".into());
-            out.extend(self.scoped("secret-store", store, "external-secrets.io", kind));
         }
     }
 

@@ -1,7 +1,21 @@
 //! Formats field paths for messages.
 
 use crate::manifest::pointer_to;
+use crate::rule::{Diagnostic, ObjectContext};
 use crate::yaml::Node;
+
+/// Marks a finding that rests only on a built-in operator schema, and returns whether it does. The cluster might run another release.
+pub(super) fn mark_built_in(context: &ObjectContext, found: Diagnostic) -> bool {
+    let Some(known) = context.operator_kind(context.object) else {
+        return false;
+    };
+    let help = format!(
+        "follow the schema of {}, or pass your CRDs with `--schema-location`",
+        known.operator
+    );
+    found.case("built-in-schema").likely().help(help);
+    true
+}
 
 /// Returns a path such as `spec.containers[0].ports`; empty for the object itself.
 pub(super) fn path<'t>(root: Node<'t>, node: Node<'t>) -> String {

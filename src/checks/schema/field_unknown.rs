@@ -5,13 +5,16 @@ use crate::rule::{Anchor, ObjectContext};
 use crate::schema::Problem;
 
 pub(crate) fn check(context: &ObjectContext) {
-    super::user_schema::unknown(context);
     for fault in context.faults(context.index) {
         if let Problem::Unknown(hint) = &fault.problem {
             let path = api::path(context.object.root, fault.node);
             let message = format!("`{}` has no field `{path}`", context.object.kind);
-            context
-                .report(Anchor::Key(fault.node), message)
+            let found = context.report(Anchor::Key(fault.node), message);
+            // Another release of the operator might have the field.
+            if api::mark_built_in(context, found) && hint.is_none() {
+                found.possible();
+            }
+            found
                 .help(hint.clone())
                 .fix(super::correction::fix(context, fault));
         }

@@ -17,7 +17,6 @@ pub(super) mod resource_name_invalid;
 pub(super) mod scalar_type_ambiguous;
 pub(super) mod schema_not_found;
 
-mod user_schema;
 pub(super) mod value_null;
 pub(super) mod yaml_key_duplicate;
 pub(super) mod yaml_not_portable;

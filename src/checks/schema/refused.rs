@@ -50,7 +50,7 @@ fn is_said(faults: &[Fault<'_>], refusal: &Invalid<'_>) -> bool {
                 fault.node.id() == parent.id() && *field == **missing
             }
             (
-                Problem::Unreadable(_) | Problem::Unquoted(_),
+                Problem::Unreadable(_) | Problem::Unquoted(_) | Problem::NotInEnum { .. },
                 Place::Value(node) | Place::Key(node),
             ) => fault.node.id() == node.id(),
             _ => false,

@@ -28,8 +28,9 @@ fn unquoted<'t>(context: &ObjectContext<'_, 't>, root: Node<'t>, node: Node<'t>,
     let (path, raw) = (api::path(root, node), node.raw());
     let message = format!("`{path}` must be a string, but `{raw}` is {what}");
     let fixed = format!("\"{raw}\"");
-    context
-        .report(node, message)
+    let found = context.report(node, message);
+    api::mark_built_in(context, found);
+    found
         .help(format!("use `{fixed}`"))
         .fix(fix(context, node, fixed, Applicability::Safe));
 }

@@ -1,9 +1,8 @@
 //! Kinds without a schema. In a built-in group, this is a mistake.
 
-use super::user_schema;
 use crate::manifest::Object;
 use crate::rule::{Anchor, Diagnostic, ObjectContext};
-use crate::schema::{self, Located, Scope, ServedKind};
+use crate::schema::{self, Located, OperatorKind, Scope, ServedKind};
 use crate::source::shown;
 use crate::value::{near, placeholder};
 
@@ -33,7 +32,7 @@ pub(crate) fn check(context: &ObjectContext) {
     if is_unknown || context.is_described(object) || has_ended(object) {
         return;
     }
-    match &*user_schema::located(context, object) {
+    match &*context.json_schema(object) {
         Located::Schema(..) => return,
         Located::Broken(path, why) => {
             let message = format!("the schema in `{}` cannot be used: {why}", shown(path));
@@ -42,7 +41,9 @@ pub(crate) fn check(context: &ObjectContext) {
         }
         Located::Nowhere => {}
     }
-    let mistake = mistake(context).or_else(|| undefined(context));
+    let mistake = mistake(context)
+        .or_else(|| undefined(context).map(|found| lower_if_outdated(context, found)))
+        .or_else(|| unknown_to_operator(context));
     if mistake.is_none() && !is_ignored(context) {
         let (api, kind) = (&object.api_version, &object.kind);
         let message = format!("no schema found for `{api}` {kind}, so its fields are not checked");
@@ -164,6 +165,51 @@ fn is_misspelled(group: &str, correct: &str) -> bool {
 fn kinds() -> impl DoubleEndedIterator<Item = &'static ServedKind> {
     let is_written = |kind: &&ServedKind| kind.scope != Scope::None;
     schema::kinds().iter().filter(is_written)
+}
+
+/// Lowers the confidence if the CRD is only a copy outside the set, while a chart of the set might install another version.
+fn lower_if_outdated<'c>(context: &ObjectContext, found: Diagnostic<'c>) -> Diagnostic<'c> {
+    let (object, graph) = (context.object, context.graph());
+    let has = |kind| graph.of_kind(kind, None).next().is_some();
+    let is_copy = context.custom.declares(object.group(), &object.kind)
+        && !has(("apiextensions.k8s.io", "CustomResourceDefinition"));
+    if is_copy && has(("helm.toolkit.fluxcd.io", "HelmRelease")) {
+        found.possible()
+    } else {
+        found
+    }
+}
+
+/// Reports a group, version or kind that is close to one of a built-in operator.
+fn unknown_to_operator<'c>(context: &'c ObjectContext) -> Option<Diagnostic<'c>> {
+    let object = Some(context.object).filter(|object| !context.has_crd(object))?;
+    let (api, kind) = (&object.api_version, &object.kind);
+    let other_version = OperatorKind::preferred(object.group(), kind);
+    let known = other_version.or_else(|| OperatorKind::near_miss(api, kind))?;
+    let (field, value) = if known.kind == kind {
+        ("apiVersion", known.api_version)
+    } else {
+        ("kind", known.kind)
+    };
+    let message = format!("{} has no `{kind}` in `{api}`", known.operator.name);
+    let found = context
+        .report(mark(object, field), message)
+        .case("built-in-schema")
+        .help(format!("did you mean `{value}`?"));
+    // Another release of the operator might serve any well-formed version.
+    let is_plausible = other_version.is_some() && has_conventional_version(api);
+    Some(if is_plausible {
+        found.possible()
+    } else {
+        found.likely()
+    })
+}
+
+/// Returns whether the version has the form `v1`, `v1alpha2` or `v2beta1`.
+fn has_conventional_version(api_version: &str) -> bool {
+    let (_, version) = api_version.rsplit_once("/v").unwrap_or_default();
+    let mut numbers = version.split("alpha").flat_map(|part| part.split("beta"));
+    numbers.all(|number| number.parse::<u16>().is_ok())
 }
 
 fn group_of(kind: &ServedKind) -> &'static str {

@@ -1,11 +1,10 @@
-//! Values that the API server cannot read, and fields that it wants.
+//! Invalid values and missing required fields.
 
 use super::api;
 use crate::rule::{Anchor, ObjectContext};
 use crate::schema::Problem;
 
 pub(crate) fn check(context: &ObjectContext) {
-    super::user_schema::violated(context);
     for fault in context.faults(context.index) {
         let path = api::path(context.object.root, fault.node);
         let owner = if path.is_empty() {
@@ -14,12 +13,14 @@ pub(crate) fn check(context: &ObjectContext) {
             path.as_str()
         };
         let (mark, message) = match &fault.problem {
-            Problem::Unreadable(words) => (Anchor::Value(fault.node), format!("`{owner}` {words}")),
+            Problem::Unreadable(words) | Problem::NotInEnum { message: words, .. } => {
+                (Anchor::Value(fault.node), format!("`{owner}` {words}"))
+            }
             Problem::Unquoted(what) => {
                 let message = format!("`{owner}` is a string, and this is {what}");
                 (Anchor::Value(fault.node), message)
             }
-            // A patch may bring it.
+            // A patch might add the field.
             Problem::Missing(_) if context.graph().is_patched_at(context.index) => continue,
             Problem::Missing(field) => {
                 let parent = fault.node;
@@ -30,8 +31,16 @@ pub(crate) fn check(context: &ObjectContext) {
                 continue;
             }
         };
-        context
+        let found = context
             .report(mark, message)
             .fix(super::correction::fix(context, fault));
+        let is_built_in = api::mark_built_in(context, found);
+        if let Problem::NotInEnum { near, .. } = &fault.problem {
+            found.help(near.as_ref().map(|near| format!("did you mean `{near}`?")));
+            // Another release of the operator might allow more values.
+            if is_built_in && near.is_none() {
+                found.possible();
+            }
+        }
     }
 }

@@ -81,6 +81,38 @@ impl<'s, 't> Graph<'s, 't> {
         })
     }
 
+    /// Returns the name that a missing object's name is a typo of, and the object that defines or creates it.
+    ///
+    /// Unlike [`Self::absence`], this does not assume that a custom resource creates the objects that are named after it.
+    #[must_use]
+    pub fn similar_name(self, wanted: Wanted<'_>) -> Option<(usize, Cow<'t, str>)> {
+        let Wanted {
+            group,
+            kind,
+            namespace,
+            name,
+        } = wanted;
+        if self.named((group, kind), namespace, name).next().is_some()
+            || self.population().products.count(namespace, (kind, name)) > 0
+            || self.is_external(wanted)
+        {
+            return None;
+        }
+        let defined = self
+            .of_kind((group, kind), namespace)
+            .map(|(index, it)| (index, it.name.clone()));
+        let creators = products::SECRET_CREATORS
+            .iter()
+            .filter(|_| kind == "Secret");
+        let creators = creators.flat_map(|kind| self.of_kind(*kind, namespace));
+        let created =
+            creators.filter_map(|(index, it)| Some((index, products::of_object(it).pop()?.1)));
+        defined
+            .chain(created)
+            .take(MOST_COMPARED)
+            .find(|(_, other)| near::is_slip(name, other))
+    }
+
     /// Decides for all rules whether something that is not in the set can be reported as not found.
     ///
     /// The set must be complete: the configuration says so, or `witness`, an object of the same sort, shows that such objects are

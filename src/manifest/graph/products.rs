@@ -9,6 +9,13 @@ use crate::yaml::{Document, Node};
 /// Kind and name of what is made.
 pub(super) type Product<'t> = (&'static str, Cow<'t, str>);
 
+/// The most common kinds that create exactly one Secret.
+pub(super) const SECRET_CREATORS: &[(&str, &str)] = &[
+    ("bitnami.com", "SealedSecret"),
+    ("cert-manager.io", "Certificate"),
+    ("external-secrets.io", "ExternalSecret"),
+];
+
 /// Whether every namespace, or every cluster, has it: Kubernetes (KEP-1205 for the certificate;
 /// <https://kubernetes.io/docs/reference/access-authn-authz/rbac/#default-roles-and-role-bindings> for the roles), OpenShift
 /// (<https://docs.redhat.com/en/documentation/openshift_container_platform/>, service CA) and Istio put it there.

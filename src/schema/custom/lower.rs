@@ -4,9 +4,10 @@ use rustc_hash::FxHashSet;
 
 use crate::schema::plain::Other;
 use crate::value::pattern::Pattern;
-use crate::yaml::{Kind, Node, Scalar};
+use crate::yaml::{Kind, Node, Scalar, Syntax, Tree};
 
 use super::format::Format;
+use super::operators::Operator;
 use super::rules::{Rule, Rules};
 
 /// Schemas that are larger are not looked at: through aliases a short text can stand for anything.
@@ -19,17 +20,24 @@ const DEEPEST_DEFAULT: u8 = 32;
 /// The number of a schema in its table.
 pub(super) type Id = usize;
 
-/// The schema of one kind; the first is the root.
+/// The schema of one kind.
 #[derive(Debug)]
 pub(super) struct Schemas {
-    all: Vec<Schema>,
+    all: Table,
+    pub(super) root: Id,
     /// Whether `status` is a subresource.
     pub(super) has_status: bool,
     /// Nothing of a definition without rules.
     pub(super) rules: Option<Rules>,
 }
 
-/// What one place of an object may hold.
+#[derive(Debug)]
+enum Table {
+    Crd(Vec<Schema>),
+    BuiltIn(&'static Operator),
+}
+
+/// The schema of one value.
 #[derive(Debug, Default)]
 pub(super) struct Schema {
     pub(super) of: Option<JsonType>,
@@ -47,6 +55,8 @@ pub(super) struct Schema {
     pub(super) list: ListType,
     pub(super) checks: Checks,
     pub(super) rules: Vec<Rule>,
+    /// `x-refers-to` of a built-in table: `GROUP/KIND`.
+    pub(super) refers_to: Option<Box<str>>,
 }
 
 /// The JSON types, and the one of Kubernetes.
@@ -125,13 +135,26 @@ impl Schemas {
         let all: Vec<_> = all.collect();
         Some(Self {
             rules: Rules::of(&all),
-            all,
+            all: Table::Crd(all),
+            root: 0,
             has_status,
         })
     }
 
+    pub(super) fn built_in(operator: &'static Operator, root: Id, has_status: bool) -> Self {
+        Self {
+            all: Table::BuiltIn(operator),
+            root,
+            has_status,
+            rules: None,
+        }
+    }
+
     pub(super) fn get(&self, id: Id) -> Option<&Schema> {
-        self.all.get(id)
+        match &self.all {
+            Table::Crd(all) => all.get(id),
+            Table::BuiltIn(operator) => operator.schema(id),
+        }
     }
 }
 
@@ -155,6 +178,18 @@ pub(super) fn ruled<'t>(root: Node<'t>, others: &[Other<'t>]) -> Option<Vec<(Sch
 const RULES: &str = "x-kubernetes-validations";
 
 impl Schema {
+    /// Parses a row of a built-in table.
+    pub(super) fn from_row(text: &str) -> Option<Self> {
+        let mut tree = Tree::default();
+        tree.parse(text, Syntax::Json);
+        let root = tree.documents(text).next()?.root()?;
+        let mut lowering = Lowering {
+            is_row: true,
+            ..Lowering::default()
+        };
+        Some(lowering.schema(root))
+    }
+
     pub(super) fn property(&self, name: &str) -> Option<Id> {
         let at = self
             .properties
@@ -164,7 +199,10 @@ impl Schema {
     }
 }
 
+#[derive(Default)]
 struct Lowering<'t> {
+    /// Whether nested schemas are given as row numbers of a built-in table.
+    is_row: bool,
     schemas: Vec<(Schema, Node<'t>)>,
     /// What is still to be read, and whether all below it is wanted.
     pending: Vec<(Id, bool)>,
@@ -179,6 +217,7 @@ struct Lowering<'t> {
 impl<'t> Lowering<'t> {
     fn of(root: Node<'t>, rules: Vec<usize>, wants_all: bool) -> Option<Vec<(Schema, Node<'t>)>> {
         let mut lowering = Self {
+            is_row: false,
             schemas: vec![(Schema::default(), root)],
             pending: vec![(0, wants_all)],
             said: (!wants_all).then(FxHashSet::default),
@@ -244,13 +283,14 @@ impl<'t> Lowering<'t> {
                 schema.properties = named.collect();
                 schema.properties.sort();
             }
-            "additionalProperties" if value.kind() == Kind::Mapping => {
+            "additionalProperties" if value.as_bool().is_none() => {
                 let below = self.id_of(value);
                 schema.additional = below.map_or(Additional::Unknown, Additional::Each);
             }
             "additionalProperties" if is_on() => schema.additional = Additional::Anything,
             "items" => schema.items = self.id_of(value),
             "x-kubernetes-list-type" => schema.list = list_type(node),
+            "x-refers-to" => schema.refers_to = value.as_str().map(Into::into),
             RULES => schema.rules = value.items().filter_map(Rule::lowered).collect(),
             _ => self.check(&mut schema.checks, node, word, value),
         }
@@ -293,6 +333,9 @@ impl<'t> Lowering<'t> {
 
     /// The number of a schema below the one that is read; none of one that nobody wants.
     fn id_of(&mut self, node: Node<'t>) -> Option<Id> {
+        if self.is_row {
+            return node.as_i64()?.try_into().ok();
+        }
         if !(self.wants_all || self.leads_to_rule(node)) {
             return None;
         }

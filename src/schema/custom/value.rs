@@ -4,8 +4,9 @@ use std::borrow::Cow;
 use std::cmp::Ordering;
 
 use super::format::Format;
-use super::lower::{Bound, Checks, JsonType, Schema, Word};
+use super::lower::{Bound, Checks, Id, JsonType, Schema, Schemas, Word};
 use crate::schema::scalar;
+use crate::value::near;
 use crate::yaml::{Kind, Node, Scalar};
 
 pub(super) fn wrong_type(
@@ -120,4 +121,29 @@ pub(super) fn one_of(words: &[Word]) -> Cow<'static, str> {
         Word::Null | Word::Other => None,
     });
     format!("is one of {}", shown.collect::<Vec<_>>().join(", ")).into()
+}
+
+/// Describes `anyOf` or `oneOf`, by field names if each branch requires one field.
+pub(super) fn describe_choice(schemas: &Schemas, count: &str, branches: &[Id]) -> String {
+    let branches = branches.iter().filter_map(|id| schemas.get(*id));
+    // Protobuf's `oneof` becomes one branch per field, and a `not` branch for none of them.
+    let (negated, plain): (Vec<_>, Vec<_>) = branches.partition(|it| it.checks.not.is_some());
+    let fields = plain.iter().map(|branch| match &*branch.checks.required {
+        [field] => Some(format!("`{field}`")),
+        _ => None,
+    });
+    match fields.collect::<Option<Vec<_>>>().filter(|it| it.len() > 1) {
+        Some(fields) if negated.is_empty() => format!("must set {count} of {}", fields.join(", ")),
+        Some(fields) => format!("must set only one of {}", fields.join(", ")),
+        None => format!("must match {count} of the alternatives in its schema"),
+    }
+}
+
+/// Returns the known name that `name` is a typo of.
+pub(super) fn near_match<'k>(
+    name: &str,
+    known: impl Iterator<Item = &'k str> + Clone,
+) -> Option<&'k str> {
+    let other_case = known.clone().find(|known| known.eq_ignore_ascii_case(name));
+    other_case.or_else(|| near::within(name, known, name.len().div_ceil(4).min(3)))
 }

@@ -32,6 +32,7 @@ mod workload;
 
 use rustc_hash::FxHashSet;
 
+use super::custom::{OperatorKind, group_of};
 use super::plain::Others;
 use super::{Definition, Scope, ServedKind, Type};
 use crate::yaml::{Kind, Node};
@@ -72,11 +73,8 @@ const READ_BY_TOOLS: &[&str] = &["tanka.dev"];
 /// Whether the group is not one of Kubernetes' own, and its objects are the API server's at all.
 fn is_custom(api_version: &str) -> bool {
     let group = group_of(api_version);
-    group.contains('.') && !group.ends_with(".k8s.io") && !READ_BY_TOOLS.contains(&group)
-}
-
-fn group_of(api_version: &str) -> &str {
-    api_version.split_once('/').map_or("", |(group, _)| group)
+    let is_reserved = group.ends_with(".k8s.io") && OperatorKind::in_group(group).next().is_none();
+    group.contains('.') && !is_reserved && !READ_BY_TOOLS.contains(&group)
 }
 
 /// Fields that Kubernetes decodes and does not look into, such as the selector of a metric, or that are

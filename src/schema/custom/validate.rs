@@ -4,14 +4,16 @@ use std::borrow::Cow;
 
 use rustc_hash::FxHashSet;
 
-use super::lower::{Additional, Checks, Id, JsonType, ListType, Schema, Schemas, word};
+use super::lower::{Additional, Checks, Id, JsonType, ListType, Schema, Schemas, Word, word};
 use super::rules;
-use super::value::{miscounted, one_of, wrong_number, wrong_text, wrong_type};
+use super::value::{
+    describe_choice, miscounted, near_match, one_of, wrong_number, wrong_text, wrong_type,
+};
 use crate::schema::Correction;
 use crate::schema::scalar::unquoted;
 use crate::schema::walk::{Fault, Problem, metadata_faults};
-use crate::value::{near, placeholder};
-use crate::yaml::{Kind, Node, Scalar};
+use crate::value::placeholder;
+use crate::yaml::{Kind, Node, Scalar, Syntax, Tree};
 
 /// How deep `anyOf`, `oneOf` and `not` are followed into each other.
 const DEEPEST: u8 = 8;
@@ -21,7 +23,7 @@ pub(super) fn faults<'t>(root: Node<'t>, schemas: &Schemas, minor: u8) -> Vec<Fa
     let mut judge = Judge::new(schemas, minor, 0);
     judge.all(Place {
         node: root,
-        schema: 0,
+        schema: schemas.root,
         part: Part::Root,
     });
     let is_as_wanted = |fault: &Fault<'_>| {
@@ -55,7 +57,9 @@ pub(in crate::schema) fn fault_of_default<'t>(
     });
     let fault = judge.faults.into_iter().next()?;
     let words = match fault.problem {
-        Problem::Unreadable(words) | Problem::Dropped(words) => words,
+        Problem::Unreadable(words)
+        | Problem::Dropped(words)
+        | Problem::NotInEnum { message: words, .. } => words,
         Problem::Unquoted(what) => format!("is a string, and this is {what}").into(),
         Problem::Missing(field) => format!("needs the field `{field}`").into(),
         Problem::Unknown(_) | Problem::Blank(_) | Problem::NotJudged => {
@@ -97,8 +101,8 @@ enum Part {
     Structure,
     /// All of it, and fields that it does not know stay: an item of a list that keeps what is unknown.
     Kept,
-    /// What values are asked: in `allOf` and its like nothing is unknown.
-    Values,
+    /// Value constraints only, as in `allOf`: no field is unknown. Holds the structural schema of the value, which has the defaults.
+    Values(Option<Id>),
 }
 
 struct Judge<'s, 't> {
@@ -163,14 +167,17 @@ impl<'s, 't> Judge<'s, 't> {
             Kind::Sequence => self.list(place, schema),
             Kind::Scalar => self.scalar(node, &schema.checks),
         }
-        if !self.is_decided_by_default(node, schema) {
-            self.junctors(node, &schema.checks);
+        let allowed = &schema.checks.words;
+        if node.kind() != Kind::Scalar && !allowed.is_empty() && !allowed.contains(&Word::Other) {
+            self.refuse(node, one_of(allowed));
         }
+        self.junctors(place, &schema.checks);
     }
 
     fn object(&mut self, place: Place<'t>, schema: &'s Schema) {
         let node = place.node;
-        let is_whole = place.part == Part::Root || schema.is_embedded && place.part != Part::Values;
+        let is_whole = place.part == Part::Root
+            || schema.is_embedded && !matches!(place.part, Part::Values(_));
         let mut count = 0;
         for value in node.entries_and_nulls() {
             let Some(name) = value.key_text() else {
@@ -179,18 +186,30 @@ impl<'s, 't> Judge<'s, 't> {
             if is_whole && matches!(&*name, "apiVersion" | "kind" | "metadata") {
                 self.of_every_object(&name, value, schema);
                 count += 1;
-            } else if self.entry(&name, value, place.part, schema) {
+            } else if self.entry(&name, value, place, schema) {
                 count += 1;
             }
         }
         if is_whole && place.part != Part::Root {
             self.missing(node, ["apiVersion", "kind"].into_iter());
         }
+        let structure = self.structure(place.part);
+        if let Some(structure) = structure.filter(|_| self.fills_in) {
+            self.check_defaults(node, schema, structure);
+        }
+        let structure = structure.unwrap_or(schema);
         let required = schema.checks.required.iter().map(|name| &**name);
         let absent: Vec<_> = required
-            .filter(|name| !self.is_filled_in(schema, node, name))
+            .filter(|name| !self.is_filled_in(structure, node, name))
             .collect();
         self.missing(node, absent.into_iter());
+        if schema.checks.fields.0.is_some() {
+            let names = structure.properties.iter().map(|(name, _)| name);
+            let absent = names.filter(|name| node.get_written(name).is_none());
+            count += absent
+                .filter(|name| self.is_filled_in(structure, node, name))
+                .count();
+        }
         if let Some(words) = miscounted(count, schema.checks.fields, "fields") {
             self.refuse(node, words);
         }
@@ -209,25 +228,31 @@ impl<'s, 't> Judge<'s, 't> {
                 self.pending.push(Place {
                     node: value,
                     schema,
-                    part: Part::Values,
+                    part: Part::Values(None),
                 });
             }
         }
     }
 
     /// Whether the entry counts: a null that may not be one is dropped before anything is judged.
-    fn entry(&mut self, name: &str, value: Node<'t>, part: Part, schema: &'s Schema) -> bool {
+    fn entry(
+        &mut self,
+        name: &str,
+        value: Node<'t>,
+        parent: Place<'t>,
+        schema: &'s Schema,
+    ) -> bool {
+        let part = parent.part;
         let below = match (schema.property(name), schema.additional) {
             (Some(id), _) | (None, Additional::Each(id)) => id,
             (None, Additional::Anything) => return true,
             (None, Additional::Unknown) => {
                 let is_known = schema.preserves
-                    || matches!(part, Part::Kept | Part::Values)
+                    || matches!(part, Part::Kept | Part::Values(_))
                     || placeholder::is_unknown(name);
                 if !is_known {
                     let names = schema.properties.iter().map(|(name, _)| &**name);
-                    let near = near::within(name, names.clone(), name.len().div_ceil(4).min(3));
-                    let hint = near.map(|near| format!("did you mean `{near}`?"));
+                    let hint = self.hint(name, parent, schema);
                     self.faults.push(Fault {
                         node: value,
                         correction: Correction::key(name, names),
@@ -242,10 +267,11 @@ impl<'s, 't> Judge<'s, 't> {
             return true;
         }
         if !value.is_null() {
-            let part = if part == Part::Values {
-                part
-            } else {
-                Part::Structure
+            let part = match part {
+                Part::Values(_) => {
+                    Part::Values(self.structure(part).and_then(|it| it.property(name)))
+                }
+                _ => Part::Structure,
             };
             self.pending.push(Place {
                 node: value,
@@ -256,6 +282,24 @@ impl<'s, 't> Judge<'s, 't> {
         }
         let below = self.schemas.get(below);
         below.is_some_and(|schema| schema.is_nullable)
+    }
+
+    /// Suggests the field that an unknown `name` was meant to be.
+    fn hint(&self, name: &str, parent: Place<'t>, schema: &Schema) -> Option<String> {
+        let spec = schema
+            .property("spec")
+            .filter(|_| parent.part == Part::Root);
+        if spec
+            .and_then(|id| self.schemas.get(id)?.property(name))
+            .is_some()
+        {
+            return Some(format!("`{name}` belongs under `spec`"));
+        }
+        let names = schema.properties.iter().map(|(name, _)| &**name);
+        let near = near_match(name, names)?;
+        // If both are set, they are probably two fields of another release.
+        let is_unset = parent.node.get(near).is_none();
+        is_unset.then(|| format!("did you mean `{near}`?"))
     }
 
     fn missing<'n>(&mut self, node: Node<'t>, names: impl Iterator<Item = &'n str>) {
@@ -282,7 +326,8 @@ impl<'s, 't> Judge<'s, 't> {
             self.refuse(node, words);
         }
         let part = match place.part {
-            Part::Values | Part::Kept => place.part,
+            Part::Values(_) => Part::Values(self.structure(place.part).and_then(|it| it.items)),
+            Part::Kept => Part::Kept,
             Part::Root | Part::Structure if schema.preserves => Part::Kept,
             Part::Root | Part::Structure => Part::Structure,
         };
@@ -321,7 +366,21 @@ impl<'s, 't> Judge<'s, 't> {
 
     fn scalar(&mut self, node: Node<'t>, checks: &'s Checks) {
         if !checks.words.is_empty() && !checks.words.contains(&word(node)) {
-            self.refuse(node, one_of(&checks.words));
+            let allowed = checks.words.iter().filter_map(|word| match word {
+                Word::Text(text) => Some(&**text),
+                _ => None,
+            });
+            let near = near_match(&node.text(), allowed).map(String::from);
+            let correction = Correction::word(node, near.as_deref().as_slice());
+            let problem = Problem::NotInEnum {
+                message: one_of(&checks.words),
+                near,
+            };
+            self.faults.push(Fault {
+                node,
+                problem,
+                correction,
+            });
         }
         let words = match node.scalar() {
             Scalar::Str(text) => wrong_text(&text, checks),
@@ -335,22 +394,32 @@ impl<'s, 't> Judge<'s, 't> {
         }
     }
 
-    /// Whether `anyOf`, `oneOf` or `not` ask for a field that the server fills in before it asks.
-    fn is_decided_by_default(&self, node: Node<'t>, schema: &Schema) -> bool {
-        let checks = &schema.checks;
-        let junctors = checks
-            .one_of
-            .iter()
-            .chain(&checks.any_of)
-            .chain(&checks.not);
-        let mut asked = junctors.filter_map(|&id| self.schemas.get(id));
-        node.kind() == Kind::Mapping
-            && asked.any(|asked| {
-                let mut names = asked.properties.iter().map(|(name, _)| &**name);
-                names.any(|name| {
-                    node.get_written(name).is_none() && self.is_filled_in(schema, node, name)
-                })
-            })
+    fn structure(&self, part: Part) -> Option<&'s Schema> {
+        match part {
+            Part::Values(structure) => self.schemas.get(structure?),
+            _ => None,
+        }
+    }
+
+    /// Checks the defaults of absent fields against a branch of `anyOf` or similar. The API server applies defaults first.
+    fn check_defaults(&mut self, node: Node<'t>, branch: &Schema, structure: &Schema) {
+        for (name, schema) in &branch.properties {
+            let field = structure
+                .property(name)
+                .filter(|_| node.get(name).is_none());
+            let Some(default) = field.and_then(|id| self.schemas.get(id)?.default.as_ref()) else {
+                continue;
+            };
+            let (text, mut tree) = (default.to_string(), Tree::default());
+            tree.parse(&text, Syntax::Yaml);
+            let value = tree.documents(&text).find_map(|document| document.root());
+            if value.is_some_and(|value| !self.matches(value, *schema, Part::Values(field))) {
+                self.refuse(
+                    node,
+                    format!("must set `{name}`: its default is not allowed here").into(),
+                );
+            }
+        }
     }
 
     /// Whether a required field that is not there comes from a default, or is a null that may be one.
@@ -362,42 +431,37 @@ impl<'s, 't> Judge<'s, 't> {
         })
     }
 
-    fn junctors(&mut self, node: Node<'t>, checks: &Checks) {
-        let all = checks.all_of.iter();
-        self.pending.extend(all.map(|&schema| Place {
-            node,
-            schema,
-            part: Part::Values,
-        }));
-        let holding = |judge: &Self, schemas: &[Id]| {
-            let holds = schemas.iter().filter(|schema| judge.holds(node, **schema));
-            holds.count()
+    fn junctors(&mut self, place: Place<'t>, checks: &Checks) {
+        let node = place.node;
+        let part = match place.part {
+            Part::Values(_) => place.part,
+            _ => Part::Values(Some(place.schema)),
         };
-        if !checks.any_of.is_empty() && holding(self, &checks.any_of) == 0 {
-            self.refuse(
-                node,
-                "holds by none of the schemas under its `anyOf`".into(),
-            );
+        let all = checks.all_of.iter();
+        self.pending
+            .extend(all.map(|&schema| Place { node, schema, part }));
+        if self.depth >= DEEPEST {
+            return;
         }
-        if !checks.one_of.is_empty() && self.depth < DEEPEST {
-            let count = holding(self, &checks.one_of);
-            if count != 1 {
-                let words = format!(
-                    "holds by {count} of the schemas under its `oneOf`, and by one of them alone it may"
-                );
-                self.refuse(node, words.into());
-            }
-        }
-        if checks
-            .not
-            .is_some_and(|not| self.depth < DEEPEST && self.holds(node, not))
-        {
-            self.refuse(node, "holds by the schema under its `not`".into());
-        }
+        let matches = |schema: &&Id| self.matches(node, **schema, part);
+        let (any_of, one_of) = (&checks.any_of, &checks.one_of);
+        // A placeholder matches every branch, so only the absence of a match is certain.
+        let is_known = || !placeholder::is_unknown(node.raw());
+        let count = one_of.iter().filter(matches).count();
+        let message = if !any_of.is_empty() && !any_of.iter().any(|id| matches(&id)) {
+            describe_choice(self.schemas, "at least one", any_of)
+        } else if !one_of.is_empty() && (count == 0 || count > 1 && is_known()) {
+            describe_choice(self.schemas, "exactly one", one_of)
+        } else if checks.not.is_some_and(|id| matches(&&id) && is_known()) {
+            "has a value that its schema excludes with `not`".to_owned()
+        } else {
+            return;
+        };
+        self.refuse(node, message.into());
     }
 
-    /// Whether a value is what a schema asks; below too many junctors it is taken for so.
-    fn holds(&self, node: Node<'t>, schema: Id) -> bool {
+    /// Returns whether the value matches the schema; `true` beyond the depth limit.
+    fn matches(&self, node: Node<'_>, schema: Id, part: Part) -> bool {
         if self.depth >= DEEPEST {
             return true;
         }
@@ -405,11 +469,7 @@ impl<'s, 't> Judge<'s, 't> {
             fills_in: self.fills_in,
             ..Judge::new(self.schemas, self.minor, self.depth + 1)
         };
-        judge.all(Place {
-            node,
-            schema,
-            part: Part::Values,
-        });
+        judge.all(Place { node, schema, part });
         judge.faults.is_empty()
     }
 
