@@ -1,4 +1,4 @@
-//! The types of an expression, as `cel-go` checks them in Kubernetes' environment: what a name and a call may be, and what comes out.
+//! Type-checks an expression as `cel-go` does in the Kubernetes environment.
 
 use super::declarations::{Overload, declarations};
 use super::expression::{Entry, Expr, Item, Literal, Loop};
@@ -7,27 +7,27 @@ use super::infer::Inference;
 use super::shape::{ShapeId, Shapes};
 use super::types::Type;
 
-/// What is known where an expression is written.
+/// The types, variables and functions that an expression can use.
 #[derive(Clone, Copy)]
 pub struct Scope<'s> {
     /// The types of objects.
     pub shapes: &'s Shapes,
     /// Variables and their types.
     pub variables: &'s [(&'s str, Type)],
-    /// The minor version of Kubernetes whose functions there are.
+    /// The Kubernetes minor version, which determines the available functions.
     pub minor: u8,
 }
 
-/// Why an expression does not hold together.
+/// The reason why type checking failed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Mismatch {
-    /// The API server refuses it, in its words.
+    /// The API server rejects the expression with this message.
     Refused(String),
-    /// Its types are larger than what is looked at.
+    /// The types exceed the size limit.
     NotRead,
 }
 
-/// The type that the expression evaluates to.
+/// Returns the result type of the expression.
 pub(super) fn check(expr: &Expr, scope: Scope<'_>) -> Result<Type, Mismatch> {
     let mut checker = Checker {
         scope,
@@ -53,9 +53,9 @@ struct Checker<'s> {
     locals: Vec<(Box<str>, Type)>,
     types: Inference,
     faults: Vec<String>,
-    /// Within the arguments of `format`, where lists may hold anything.
+    /// Whether the checker is in the arguments of `format`, where lists can mix types.
     is_in_format: bool,
-    /// Something was met that is not judged here.
+    /// Whether the expression uses an unsupported feature.
     is_unsure: bool,
 }
 
@@ -194,7 +194,7 @@ impl Checker<'_> {
                 Some(_) => Type::Dyn,
             });
         }
-        // What is constant the server converts at once.
+        // The API server converts constants at compile time.
         if let (Some(_), [Expr::Literal(literal)]) = (&result, arguments)
             && let Some(words) = functions::misconverted(function, literal)
         {
@@ -215,7 +215,7 @@ impl Checker<'_> {
         })
     }
 
-    /// The result of an overload that takes these arguments.
+    /// Returns the result type if the overload accepts these argument types.
     fn fits(&mut self, overload: &Overload, types: &[Type]) -> Option<Type> {
         if overload.arguments.len() != types.len() {
             return None;
@@ -263,7 +263,7 @@ impl Checker<'_> {
         Type::map(key, value)
     }
 
-    /// What `?value` puts into a list or map.
+    /// Returns the type that `?value` adds to a list or map.
     fn entry_type(&mut self, of: Type, is_optional: bool) -> Type {
         if !is_optional {
             return of;
@@ -279,7 +279,7 @@ impl Checker<'_> {
         }
     }
 
-    /// The type of the items of one literal: all of them are of one.
+    /// Returns the common type of a literal's items, which must be homogeneous.
     fn join(&mut self, joined: Option<Type>, of: Type) -> Type {
         let Some(joined) = joined else {
             return of;
@@ -332,7 +332,7 @@ impl Checker<'_> {
         }
     }
 
-    /// What the variables of a comprehension over this range are.
+    /// Returns the types of the variables of a comprehension over `range`.
     fn range_types(&mut self, range: &Type, is_two: bool) -> (Type, Type) {
         match range {
             Type::List(item) if is_two => (Type::Int, Type::clone(item)),
@@ -388,7 +388,7 @@ fn unwrapped(of: &Type) -> (&Type, bool) {
     }
 }
 
-/// The types of the libraries, and the three that have parameters.
+/// Looks up a library type or one of the three parameterized types.
 fn named_opaque(name: &str) -> Option<Type> {
     const OPAQUE: &[&str] = &["net.IP", "net.CIDR"];
     Some(match name {

@@ -1,4 +1,4 @@
-//! Comprehensions: `all`, `exists`, `map` and their like.
+//! Evaluates comprehensions such as `all`, `exists` and `map`.
 
 use std::cmp::Ordering;
 use std::sync::Arc;
@@ -53,7 +53,7 @@ impl<'e, 'v> Evaluation<'e, 'v> {
         }
     }
 
-    /// What the variables stand for, in turn: items, or indexes and items; keys, or keys and values.
+    /// Returns the variable values for each iteration: item, index and item, key, or key and value.
     fn pairs(
         &mut self,
         range: Value<'v>,
@@ -95,7 +95,7 @@ impl<'e, 'v> Evaluation<'e, 'v> {
         let entries = match map {
             Value::Map(entries) => entries.to_vec(),
             Value::Object(data, shape) => {
-                // Declared fields are looked for one by one.
+                // Declared fields are looked up one by one.
                 let fields = self.shapes.fields(*shape);
                 self.budget
                     .spend(fields.saturating_mul(1 + data.len() / 8))?;
@@ -107,7 +107,7 @@ impl<'e, 'v> Evaluation<'e, 'v> {
         Ok(entries)
     }
 
-    /// The body with its variables.
+    /// Evaluates the body with its variables bound.
     fn with(
         &mut self,
         names: &'e (Box<str>, Option<Box<str>>),
@@ -124,7 +124,7 @@ impl<'e, 'v> Evaluation<'e, 'v> {
         value
     }
 
-    /// `all`, or `exists`: the first item that decides wins over the failures of others.
+    /// Evaluates `all` or `exists`. An item that decides the result takes precedence over errors in other items.
     fn decide(
         &mut self,
         pairs: Vec<(Value<'v>, Value<'v>)>,
@@ -150,7 +150,7 @@ impl<'e, 'v> Evaluation<'e, 'v> {
         }
     }
 
-    /// The value of the body for each pair that passes the filter, under the first of the pair.
+    /// Evaluates the body for each pair that passes the filter. Results are keyed by the pair's first element.
     fn kept(
         &mut self,
         pairs: Vec<(Value<'v>, Value<'v>)>,

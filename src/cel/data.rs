@@ -1,11 +1,11 @@
-//! What an object says: its nodes, or the defaults that fill it in.
+//! The input of an expression: the nodes of a manifest, or schema defaults.
 
 use std::borrow::Cow;
 
 use crate::value::placeholder;
 use crate::yaml::{Kind, Node, Scalar};
 
-/// A value as it stands in a manifest or in a default.
+/// A value in a manifest or in a default.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Data<'v> {
     Node(Node<'v>),
@@ -22,7 +22,7 @@ impl<'v> Data<'v> {
         }
     }
 
-    /// The scalar; nothing of one that another tool fills in.
+    /// Returns the scalar, or `None` for a placeholder.
     pub(super) fn scalar(self) -> Option<Scalar<'v>> {
         match self {
             Self::Node(node) => (!placeholder::is_unknown(&node.text())).then(|| node.scalar()),
@@ -39,7 +39,7 @@ impl<'v> Data<'v> {
         }
     }
 
-    /// The key that leads here, in a manifest.
+    /// Returns the key of this value in the manifest.
     pub(super) fn key(self) -> Option<Cow<'v, str>> {
         match self {
             Self::Node(node) => node.key_text(),
@@ -47,7 +47,7 @@ impl<'v> Data<'v> {
         }
     }
 
-    /// The text of a scalar whatever its type; nothing of one that another tool fills in.
+    /// Returns the text of a scalar of any type, or `None` for a placeholder.
     pub(super) fn written(self) -> Option<Cow<'v, str>> {
         match self {
             Self::Node(node) => Some(node.text()).filter(|text| !placeholder::is_unknown(text)),
@@ -62,7 +62,7 @@ impl<'v> Data<'v> {
         }
     }
 
-    /// How many entries or items are looked at to find one.
+    /// Returns the number of entries or items that a lookup scans.
     pub(super) fn len(self) -> usize {
         match self {
             Self::Node(node) => node.len(),
@@ -70,7 +70,7 @@ impl<'v> Data<'v> {
         }
     }
 
-    /// The value under a key, null or not.
+    /// Returns the value of a key, even if it is null.
     pub(super) fn get(self, key: &str) -> Option<Self> {
         match self {
             Self::Node(node) => node.get_written(key).map(Self::Node),
@@ -78,7 +78,7 @@ impl<'v> Data<'v> {
         }
     }
 
-    /// Keys and values, nulls too.
+    /// Returns all keys and values, including nulls.
     pub(super) fn entries(self) -> Vec<(Cow<'v, str>, Self)> {
         match self {
             Self::Node(node) => node

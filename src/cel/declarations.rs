@@ -1,4 +1,4 @@
-//! The functions that expressions may call, from `functions.txt`.
+//! The functions that expressions can call, from `functions.txt`.
 
 use std::sync::OnceLock;
 
@@ -13,7 +13,7 @@ pub(super) struct Declarations {
 
 /// One signature of a function.
 pub(super) struct Overload {
-    /// The minor version of Kubernetes that brought it.
+    /// The Kubernetes minor version that introduced it.
     pub(super) since: u8,
     /// Whether it is called on its first argument.
     pub(super) is_member: bool,
@@ -35,13 +35,13 @@ pub(super) fn declarations() -> &'static Declarations {
 }
 
 impl Declarations {
-    /// The signatures of a function that servers of this version have; none where they have no such function.
+    /// Returns the signatures of a function in this Kubernetes version.
     pub(super) fn of(&self, name: &str, minor: u8) -> impl Iterator<Item = &Overload> {
         let all = self.functions.get(name).into_iter().flatten();
         all.filter(move |overload| overload.since <= minor)
     }
 
-    /// Whether some version has a function of this name.
+    /// Returns whether any Kubernetes version has this function.
     pub(super) fn has(&self, name: &str) -> bool {
         self.functions.contains_key(name)
     }

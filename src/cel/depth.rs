@@ -1,10 +1,9 @@
-//! How deep the tree of an expression may get, told from its text: the parser calls itself for each level, and has to be kept from
-//! texts that would exhaust the stack.
+//! Estimates the depth of an expression from its text. The parser is recursive, so deep input would overflow the stack.
 
-/// A bracket or a branch begins an expression of its own, which the parser calls itself for several times.
+/// The cost of a bracket or branch: the parser recurses several times for each subexpression.
 const BRACKET: usize = 3;
 
-/// At most so many levels: brackets and signs within each other, and operators and selections in a row.
+/// Returns an upper bound for the depth, counting nested brackets and chains of operators and selections.
 pub(super) fn levels(text: &str) -> usize {
     let mut scan = Scan {
         rest: text,
@@ -14,7 +13,7 @@ pub(super) fn levels(text: &str) -> usize {
     };
     match scan.all() {
         Some(()) => scan.deepest,
-        // Where strings begin and end is not sure: everything counts.
+        // The string boundaries are unknown, so count every character.
         None => {
             text.bytes()
                 .filter(|byte| byte.is_ascii_punctuation())
@@ -28,13 +27,13 @@ struct Scan<'t> {
     rest: &'t str,
     /// The name or number just read.
     word: &'t str,
-    /// For each bracket that is open: what stands in a row in it.
+    /// The length of the current operator chain in each open bracket.
     open: Vec<usize>,
     deepest: usize,
 }
 
 impl<'t> Scan<'t> {
-    /// Nothing where a string does not end, or may be read in two ways.
+    /// Returns `None` if a string is unterminated or ambiguous.
     fn all(&mut self) -> Option<()> {
         while let Some(c) = self.rest.chars().next() {
             let length = self
@@ -43,7 +42,7 @@ impl<'t> Scan<'t> {
                 .unwrap_or(self.rest.len());
             if length > 0 {
                 self.word = self.take(length);
-                // `a in b`, which stands in a row as well.
+                // `a in b` also extends the chain.
                 self.count(usize::from(self.word == "in"));
                 continue;
             }
@@ -60,7 +59,7 @@ impl<'t> Scan<'t> {
                 ')' | ']' | '}' if self.open.len() > 1 => {
                     self.open.pop();
                 }
-                // These stand beside each other, however many there are.
+                // These operators do not nest.
                 ',' | '&' | '|' => self.restart(),
                 '?' => self.count(BRACKET),
                 '=' if self.rest.starts_with("==") => {}
@@ -98,12 +97,12 @@ impl<'t> Scan<'t> {
         }
     }
 
-    /// Leaves a string behind, by the grammar of CEL.
+    /// Skips a string literal.
     fn string(&mut self, quote: char) -> Option<()> {
         let is_raw = match self.word {
             "" | "b" | "B" => false,
             "r" | "R" | "br" | "bR" | "Br" | "BR" => true,
-            // A name or a number and then a string: how they part is not looked into.
+            // A string directly after a name or number is ambiguous.
             _ => return None,
         };
         let triple = quote.to_string().repeat(3);

@@ -1,4 +1,4 @@
-//! The value of an expression, under a budget: manifests may hold expressions that never end.
+//! Evaluates an expression within a budget, because input can contain extremely expensive expressions.
 
 use std::sync::Arc;
 
@@ -11,14 +11,14 @@ use super::shape::Shapes;
 use super::types::Type;
 use super::value::{Fail, Outcome, Value, error, no_such_overload};
 
-/// What may still be spent, in steps: about a visit of a node of an expression, or 16 bytes that are looked at.
+/// The remaining steps. A step is about one expression node or 16 scanned bytes.
 #[derive(Debug)]
 pub struct Budget {
     left: u64,
 }
 
 impl Budget {
-    /// So many steps.
+    /// Creates a budget of `steps` steps.
     #[must_use]
     pub const fn of_steps(steps: u64) -> Self {
         Self { left: steps }
@@ -37,27 +37,27 @@ impl Budget {
         }
     }
 
-    /// For looking at so many bytes.
+    /// Charges the cost of scanning `bytes` bytes.
     pub(super) fn spend_bytes(&mut self, bytes: usize) -> Result<(), Fail> {
         self.spend(1 + bytes / 16)
     }
 }
 
-/// What an expression is evaluated with.
+/// The state of one evaluation.
 pub(super) struct Evaluation<'e, 'v> {
     pub(super) shapes: &'v Shapes,
     pub(super) bindings: &'e Bindings<'v>,
     pub(super) budget: &'e mut Budget,
     pub(super) locals: Vec<(&'e str, Value<'v>)>,
-    /// How deep in values within values it is.
+    /// The current nesting depth in a value.
     pub(super) depth: u8,
 }
 
-/// Values within values that are looked into: each takes a part of the stack.
+/// Upper limit for nested values, to bound stack use.
 const DEEPEST_VALUE: u8 = 64;
 
 impl<'e, 'v> Evaluation<'e, 'v> {
-    /// Looks into a value, one level deeper.
+    /// Runs a function one nesting level deeper.
     pub(super) fn deeper<T>(
         &mut self,
         look: impl FnOnce(&mut Self) -> Result<T, Fail>,
@@ -95,7 +95,7 @@ impl<'e, 'v> Evaluation<'e, 'v> {
                     self.expr(if holds { then } else { otherwise })
                 }
                 (function, arguments) => {
-                    // `or` and `orValue` look at their argument only where it is needed.
+                    // `or` and `orValue` evaluate their argument lazily.
                     let lazy = operators::is_lazy(function) && arguments.len() == 2;
                     let mut values = Vec::with_capacity(arguments.len());
                     for argument in arguments {
@@ -155,7 +155,7 @@ impl<'e, 'v> Evaluation<'e, 'v> {
         }
     }
 
-    /// `a && b`, or `a || b`: the one that decides wins over the other's failure.
+    /// Evaluates logical AND or OR. An operand that decides the result takes precedence over an error in the other.
     fn both(&mut self, one: &'e Expr, other: &'e Expr, decides: bool) -> Outcome<'v> {
         let one = self.expr(one).and_then(|value| value.as_bool());
         if one == Ok(decides) {
@@ -192,14 +192,14 @@ impl<'e, 'v> Evaluation<'e, 'v> {
             operand => (operand, false),
         };
         let found = match self.field(&operand, field) {
-            // What has no fields has not this one either.
+            // The operand has no fields, so this field is absent.
             Err(Fail::Error(_)) if is_optional || was_optional => None,
             found => found?,
         };
         match (found, is_optional || was_optional) {
             (Some(value), false) => Ok(value),
             (None, false) => error(format!("no such key: {field}")),
-            // Of a declared field null is nothing.
+            // A declared field that is null is absent.
             (Some(Value::Null), true) if !operators::is_dynamic(&operand, self.shapes) => {
                 Ok(Value::Optional(None))
             }
@@ -215,11 +215,11 @@ impl<'e, 'v> Evaluation<'e, 'v> {
         };
         match self.field(&operand, field) {
             Ok(found) => Ok(Value::Bool(match found {
-                // Of a declared field null is nothing.
+                // A declared field that is null is absent.
                 Some(Value::Null) => operators::is_dynamic(&operand, self.shapes),
                 found => found.is_some(),
             })),
-            // That something stands there is known, though not what.
+            // The field is present, although its value is unknown.
             Err(Fail::Unknown) if operators::is_written(&operand, self.shapes, field) => {
                 Ok(Value::Bool(true))
             }
@@ -227,7 +227,7 @@ impl<'e, 'v> Evaluation<'e, 'v> {
         }
     }
 
-    /// The value of a field or under a key.
+    /// Returns the value of a field or map key.
     pub(super) fn field(
         &mut self,
         operand: &Value<'v>,
@@ -292,7 +292,7 @@ pub(super) fn value_of<'v>(literal: &Literal) -> Value<'v> {
     }
 }
 
-/// The name that `type()` has for a type that stands under this one.
+/// Returns the result of `type()` for the type with this name.
 fn type_named(name: &str) -> Option<&'static str> {
     const OTHERS: &[&str] = &[
         "list",

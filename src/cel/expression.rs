@@ -1,4 +1,4 @@
-//! An expression as a tree: what is written, with its macros recognised.
+//! The syntax tree of an expression, with macros resolved.
 
 use std::sync::Arc;
 
@@ -21,12 +21,12 @@ pub(super) enum Expr {
         operand: Box<Expr>,
         field: Box<str>,
     },
-    /// A function or an operator; of a member the receiver is the first argument.
+    /// A function or operator call. The receiver of a member call is the first argument.
     Call {
         function: Box<str>,
         is_member: bool,
         arguments: Vec<Expr>,
-        /// The pattern of `matches` and its like, where it is a literal.
+        /// The regular expression of `matches` and similar functions, if it is a literal.
         pattern: Option<Pattern>,
     },
     List(Vec<Item>),
@@ -46,11 +46,11 @@ pub(super) enum Expr {
         body: Box<Expr>,
         is_flat: bool,
     },
-    /// `Type{field: …}`, which nothing of Kubernetes needs.
+    /// `Type{field: …}`, which is not supported.
     Struct,
 }
 
-/// An item of a list, `?item` where it may not be there.
+/// A list item; `?item` is optional.
 #[derive(Debug)]
 pub(super) struct Item {
     pub(super) value: Expr,
@@ -91,7 +91,7 @@ pub(super) enum Literal {
 }
 
 impl Expr {
-    /// `a.b.c`, of names and selections alone.
+    /// Returns `a.b.c` if the expression consists only of a name and selections.
     pub(super) fn qualified_name(&self) -> Option<String> {
         match self {
             Self::Name(name) => Some(name.to_string()),
@@ -104,7 +104,7 @@ impl Expr {
         }
     }
 
-    /// Calls `visit` on every name that the expression mentions.
+    /// Returns whether the expression uses this name.
     pub(super) fn mentions(&self, name: &str) -> bool {
         let in_any = |all: &[&Expr]| all.iter().any(|expr| expr.mentions(name));
         match self {

@@ -1,25 +1,25 @@
-//! What type parameters stand for, found out while an expression is checked (`cel-go`, `checker/types.go`).
+//! Infers type parameters during type checking (`cel-go`, `checker/types.go`).
 
 use std::sync::Arc;
 
 use super::types::Type;
 
-/// Steps that one expression may take: types can be made to grow without end.
+/// Upper limit for one expression, because hostile input can make types grow without bound.
 const MOST_STEPS: u32 = 50_000;
 
 /// The type parameters of one expression.
 #[derive(Default)]
 pub(super) struct Inference {
-    /// By number: what the parameter stands for.
+    /// The inferred type of each parameter, by number.
     known: Vec<Option<Type>>,
     steps: u32,
 }
 
-/// The parameters of one signature, made anew for each call.
+/// The type parameters of a signature, instantiated for one call.
 pub(super) struct Fresh(Vec<(u32, Type)>);
 
 impl Fresh {
-    /// The type with the call's own parameters.
+    /// Returns the type with this call's parameters substituted.
     pub(super) fn instance(&mut self, types: &mut Inference, of: &Type) -> Type {
         match of {
             Type::Param(letter) => {
@@ -43,7 +43,7 @@ impl Fresh {
 }
 
 impl Inference {
-    /// A parameter that nothing is known of.
+    /// Creates an unbound type parameter.
     pub(super) fn fresh(&mut self) -> Type {
         self.known.push(None);
         Type::Param(u32::try_from(self.known.len() - 1).unwrap_or(u32::MAX))
@@ -53,7 +53,7 @@ impl Inference {
         Fresh(Vec::new())
     }
 
-    /// Whether too many steps were taken for the answers to count.
+    /// Returns whether the step limit was exceeded, which makes the results unreliable.
     pub(super) fn is_spent(&self) -> bool {
         self.steps >= MOST_STEPS
     }
@@ -67,7 +67,7 @@ impl Inference {
         self.known.get(parameter as usize)?.as_ref()
     }
 
-    /// The type with what is known in place of parameters; `Dyn` for the others, where asked.
+    /// Substitutes inferred parameters. If `is_final` is set, unbound parameters become `Dyn`.
     pub(super) fn resolved(&mut self, of: &Type, is_final: bool) -> Type {
         if self.step() {
             return Type::Dyn;
@@ -89,12 +89,12 @@ impl Inference {
         }
     }
 
-    /// Whether a value of the one type may stand for the other; if so, what that tells of parameters is kept.
+    /// Returns whether `one` is assignable to `other`, and keeps the inferred parameters if so.
     pub(super) fn assign(&mut self, one: &Type, other: &Type) -> bool {
         self.assign_all(std::slice::from_ref(one), std::slice::from_ref(other))
     }
 
-    /// The same for each pair at once.
+    /// Like `assign`, for all pairs together.
     pub(super) fn assign_all(&mut self, ones: &[Type], others: &[Type]) -> bool {
         let before = self.known.clone();
         self.steps = self
@@ -146,7 +146,7 @@ impl Inference {
         }
     }
 
-    /// Whether the type may stand for a parameter, and whether the parameter stood for one before.
+    /// Returns whether the type can be bound to the parameter, and whether the parameter was already bound.
     fn substitute(&mut self, of: &Type, parameter: &Type, number: u32) -> (bool, bool) {
         if matches!(of, Type::Param(own) if *own == number) {
             return (true, true);
@@ -177,7 +177,7 @@ impl Inference {
         }
     }
 
-    /// Whether the parameter is the type or a part of it.
+    /// Returns whether the parameter occurs in the type.
     fn is_within(&mut self, parameter: &Type, of: &Type) -> bool {
         if self.step() {
             return true;
@@ -200,7 +200,7 @@ impl Inference {
         }
     }
 
-    /// Of two types that fit each other the one that says less.
+    /// Returns the more general of two compatible types.
     pub(super) fn more_general(&mut self, one: Type, other: Type) -> Type {
         if self.is_equal_or_less_specific(&one, &other) {
             one
@@ -228,7 +228,6 @@ impl Inference {
         }
     }
 
-    /// Whether both are one type.
     pub(super) fn is_same(&mut self, one: &Type, other: &Type) -> bool {
         if self.step() {
             return true;
@@ -245,7 +244,7 @@ impl Inference {
     }
 }
 
-/// Whether two types without parameters of their own are one.
+/// Returns whether two types without parameters are equal.
 fn is_same_leaf(one: &Type, other: &Type) -> bool {
     match (one, other) {
         (Type::Object(one), Type::Object(other)) => one == other,

@@ -1,8 +1,7 @@
-//! The Common Expression Language, as API servers evaluate it: the rules of CustomResourceDefinitions and of admission policies.
+//! The Common Expression Language (CEL), as the API server evaluates it in CRDs and admission policies.
 //!
-//! An expression is read, its types are checked as the server checks them, and it is evaluated on the nodes of a manifest under a
-//! budget. What cannot be told here (a function that is not known, a value that another tool fills in, a spent budget) is an
-//! answer of its own, and never a fault of the manifest.
+//! An expression is parsed, type-checked, and evaluated on the nodes of a manifest within a budget. An unsupported function, a
+//! placeholder or an exhausted budget makes the result unknown. An unknown result never causes a finding.
 
 mod check;
 mod comprehension;
@@ -37,37 +36,37 @@ use value::{Fail, Outcome, Value};
 
 use crate::yaml::Node;
 
-/// An expression that was read.
+/// A parsed expression.
 #[derive(Debug)]
 pub struct Expression(Expr);
 
-/// Why a text is no expression, or one that does not hold together.
+/// The reason why an expression does not parse or type-check.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Refusal {
-    /// The API server does not take it: in its words.
+    /// The API server rejects the expression with this message.
     Refused(String),
-    /// It is not looked at: too long, too deep, or with something that is not known here.
+    /// The expression is too long, too deep, or uses an unsupported feature.
     NotJudged,
 }
 
-/// What an expression says of an object.
+/// The result of a boolean expression.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Verdict {
-    /// It holds.
+    /// The expression is true.
     Holds,
-    /// It does not.
+    /// The expression is false.
     Fails,
-    /// It has no value, and the API server says why.
+    /// Evaluation fails with this message from the API server.
     Errs(String),
-    /// It cannot be told here.
+    /// The result cannot be determined from the files.
     Unknown,
 }
 
 impl Expression {
-    /// Reads an expression.
+    /// Parses an expression.
     ///
     /// # Errors
-    /// Of a text that is none, or one that is not looked at.
+    /// If the syntax is invalid or the expression exceeds a limit.
     pub fn parse(text: &str) -> Result<Self, Refusal> {
         match syntax::parse(text) {
             Ok(expr) => Ok(Self(expr)),
@@ -76,10 +75,10 @@ impl Expression {
         }
     }
 
-    /// The type that it evaluates to.
+    /// Returns the result type.
     ///
     /// # Errors
-    /// Of names and calls that there are not.
+    /// If a name is undeclared or a call has no matching overload.
     pub fn type_in(&self, scope: Scope<'_>) -> Result<Type, Refusal> {
         check::check(&self.0, scope).map_err(|mismatch| match mismatch {
             Mismatch::Refused(words) => Refusal::Refused(words),
@@ -87,13 +86,13 @@ impl Expression {
         })
     }
 
-    /// Whether it names a variable.
+    /// Returns whether the expression uses the variable.
     #[must_use]
     pub fn mentions(&self, variable: &str) -> bool {
         self.0.mentions(variable)
     }
 
-    /// Whether it holds.
+    /// Evaluates the expression as a condition.
     #[must_use]
     pub fn judge(&self, bindings: &Bindings<'_>, budget: &mut Budget) -> Verdict {
         match self.value(bindings, budget) {
@@ -104,7 +103,7 @@ impl Expression {
         }
     }
 
-    /// The text that it evaluates to, if it does.
+    /// Evaluates the expression, and returns the result if it is a string.
     #[must_use]
     pub fn text(&self, bindings: &Bindings<'_>, budget: &mut Budget) -> Option<String> {
         match self.value(bindings, budget) {
@@ -125,7 +124,7 @@ impl Expression {
     }
 }
 
-/// The variables of an expression and what they stand for.
+/// The variables of an expression and their values.
 #[derive(Debug)]
 pub struct Bindings<'v> {
     shapes: &'v Shapes,
@@ -133,7 +132,7 @@ pub struct Bindings<'v> {
 }
 
 impl<'v> Bindings<'v> {
-    /// None yet.
+    /// Creates empty bindings.
     #[must_use]
     pub fn new(shapes: &'v Shapes) -> Self {
         Self {
@@ -142,32 +141,32 @@ impl<'v> Bindings<'v> {
         }
     }
 
-    /// A variable that stands for a part of a manifest.
+    /// Binds a variable to a node of a manifest.
     pub fn node(&mut self, name: &str, node: Node<'v>, shape: ShapeId) {
         self.add(name, read::read(self.shapes, Data::Node(node), shape));
     }
 
-    /// A variable that stands for a value of ours.
+    /// Binds a variable to a JSON value.
     pub fn json(&mut self, name: &str, value: &'v serde_json::Value, shape: ShapeId) {
         self.add(name, read::read(self.shapes, Data::Json(value), shape));
     }
 
-    /// A variable that is null.
+    /// Binds a variable to null.
     pub fn null(&mut self, name: &str) {
         self.add(name, Ok(Value::Null));
     }
 
-    /// A variable of an optional type that holds nothing.
+    /// Binds a variable to an empty optional.
     pub fn nothing(&mut self, name: &str) {
         self.add(name, Ok(Value::Optional(None)));
     }
 
-    /// A variable of which nothing is known.
+    /// Declares a variable whose value is unknown.
     pub fn unknown(&mut self, name: &str) {
         self.add(name, Err(Fail::Unknown));
     }
 
-    /// A variable that stands for what an expression evaluates to with those that came before.
+    /// Binds a variable to the result of an expression, which can use earlier variables.
     pub fn expression(&mut self, name: &str, expression: &Expression, budget: &mut Budget) {
         let value = expression.value(self, budget);
         self.add(name, value);

@@ -8,7 +8,7 @@ use super::read;
 use super::shape::{ListOrder, Of, Shapes, field_named};
 use super::value::{Fail, Outcome, Value, error, no_such_overload};
 
-/// Whether the second argument is looked at only where the first is empty.
+/// Returns whether the second argument is evaluated only if the first is empty.
 pub(super) fn is_lazy(function: &str) -> bool {
     matches!(function, "or" | "orValue")
 }
@@ -22,7 +22,7 @@ pub(super) fn is_dynamic(operand: &Value<'_>, shapes: &Shapes) -> bool {
     matches!(of, Some(Of::Anything | Of::Served(_)))
 }
 
-/// Whether something is written under a field, whatever it is.
+/// Returns whether the field is present, with any value.
 pub(super) fn is_written(operand: &Value<'_>, shapes: &Shapes, field: &str) -> bool {
     let Value::Object(data, shape) = operand else {
         return false;
@@ -36,7 +36,7 @@ pub(super) fn is_written(operand: &Value<'_>, shapes: &Shapes, field: &str) -> b
 }
 
 impl<'v> Evaluation<'_, 'v> {
-    /// The value of an operator; nothing where the function is none.
+    /// Evaluates an operator, or returns `None` for other functions.
     pub(super) fn operator(
         &mut self,
         function: &str,
@@ -115,7 +115,7 @@ impl<'v> Evaluation<'_, 'v> {
         }
     }
 
-    /// Where an equal item stands in a list whose order does not count.
+    /// Returns the position of an equal item in an unordered list.
     fn position(
         &mut self,
         items: &[Value<'v>],
@@ -165,7 +165,7 @@ impl<'v> Evaluation<'_, 'v> {
         }
     }
 
-    /// Items of a set are added once, items of a keyed list replace those with their keys.
+    /// Concatenates lists. Sets drop duplicates, and in keyed lists a later item replaces the item with the same keys.
     fn joined_lists(&mut self, one: &Value<'v>, other: &Value<'v>) -> Outcome<'v> {
         let order = self.order(one);
         let (mut joined, added) = (self.items(one)?, self.items(other)?);
@@ -178,7 +178,7 @@ impl<'v> Evaluation<'_, 'v> {
                     }
                 }
             }
-            // What comes out is compared by the keys still, which a plain list does not know.
+            // The result would still be compared by keys, which a plain list cannot represent.
             ListOrder::Keys(_) => return Err(Fail::Unknown),
         }
         Ok(Value::list(joined))
@@ -199,7 +199,7 @@ impl<'v> Evaluation<'_, 'v> {
         }
     }
 
-    /// What stands under a key of a map.
+    /// Looks up a key in a map.
     fn under(&mut self, map: &Value<'v>, key: &Value<'v>) -> Result<Option<Value<'v>>, Fail> {
         match (map, key) {
             (Value::Object(data, shape), Value::Text(key)) => {
@@ -280,7 +280,7 @@ fn ordered<'v>(
 ) -> Outcome<'v> {
     match one.compare(other) {
         Some(order) => Ok(Value::Bool(holds(order))),
-        // Not a number.
+        // NaN.
         None if one.is_number() && other.is_number() => Ok(Value::Bool(false)),
         None => no_such_overload(),
     }

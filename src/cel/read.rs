@@ -1,4 +1,4 @@
-//! How what is written in a manifest becomes a value of its declared type (`k8s.io/apiserver/pkg/cel/common/valuesunstructured.go`).
+//! Converts manifest data to values of the declared type (`k8s.io/apiserver/pkg/cel/common/valuesunstructured.go`).
 
 use std::sync::LazyLock;
 
@@ -9,7 +9,7 @@ use super::value::{Fail, Outcome, Value, error};
 use crate::value::{duration, placeholder};
 use crate::yaml::{Kind, Node, Scalar, base64};
 
-/// The value of a place. What is not of its shape is not known: the schema says so elsewhere.
+/// Converts data to a value. Data of the wrong type is unknown, because schema validation reports it.
 pub(super) fn read<'v>(shapes: &'v Shapes, data: Data<'v>, id: ShapeId) -> Outcome<'v> {
     let shape = shapes.get(id).ok_or(Fail::Unknown)?;
     if data.is_null() {
@@ -24,7 +24,7 @@ pub(super) fn read<'v>(shapes: &'v Shapes, data: Data<'v>, id: ShapeId) -> Outco
             Ok(Value::Object(data, id))
         }
         (Kind::Sequence, Of::List(..) | Of::Anything | Of::Served(_)) => Ok(Value::Items(data, id)),
-        // The server writes every amount as a string.
+        // The API server serializes every quantity as a string.
         (Kind::Scalar, Of::Served(_)) if is_amount(data) => {
             Ok(Value::text(&data.written().ok_or(Fail::Unknown)?))
         }
@@ -51,13 +51,13 @@ fn scalar<'v>(scalar: Scalar<'_>, of: &Of) -> Option<Value<'v>> {
     })
 }
 
-/// A duration as Go writes it; nothing of one that does not fit.
+/// Parses a Go duration; `None` on overflow.
 pub(super) fn nanoseconds(text: &str) -> Option<i64> {
     let nanoseconds = (duration::seconds(text)? * 1e9).round();
     (nanoseconds.abs() < i64::MAX as f64).then_some(nanoseconds as i64)
 }
 
-/// The value of a field: what is written, or its default; nothing where there is neither.
+/// Returns the value of a field or its default; `None` if there is neither.
 pub(super) fn field<'v>(
     shapes: &'v Shapes,
     data: Data<'v>,
@@ -76,7 +76,7 @@ pub(super) fn field<'v>(
     written(shapes, data.get(key), below)
 }
 
-/// The value of a field as the API server has it before admission.
+/// Returns the value of a field as the API server passes it to admission.
 fn served<'v>(
     shapes: &'v Shapes,
     data: Data<'v>,
@@ -102,7 +102,7 @@ fn is_amount(data: Data<'_>) -> bool {
     data.key().is_some_and(|key| AMOUNTS.contains(&&*key))
 }
 
-/// The value of what is written, if it counts.
+/// Returns the value that the manifest sets, unless the API server drops it.
 fn written<'v>(
     shapes: &'v Shapes,
     data: Option<Data<'v>>,
@@ -119,7 +119,7 @@ fn written<'v>(
     }
 }
 
-/// Keys and values of a mapping. A key that another tool fills in makes all of them unknown.
+/// Returns the keys and values of a mapping. A placeholder in any key makes the result unknown.
 pub(super) fn entries<'v>(
     shapes: &'v Shapes,
     data: Data<'v>,
@@ -169,7 +169,7 @@ pub(super) fn items<'v>(
     items.map(|item| read(shapes, item, below)).collect()
 }
 
-/// The value under an index, as `list[index]` asks for it.
+/// Evaluates `list[index]`.
 pub(super) fn item<'v>(items: &[Value<'v>], index: i64) -> Outcome<'v> {
     let found = usize::try_from(index).ok().and_then(|at| items.get(at));
     match found {

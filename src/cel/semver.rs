@@ -2,7 +2,7 @@
 
 use std::cmp::Ordering;
 
-/// A version; what stands behind `+` does not count.
+/// A version without its build metadata.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Semver {
     pub(super) major: u64,
@@ -57,7 +57,7 @@ impl Semver {
         })
     }
 
-    /// Reads `v1.2` and `1.02.3` too.
+    /// Also accepts `v1.2` and `1.02.3`.
     pub(super) fn parse_lenient(text: &str) -> Option<Self> {
         let text = text.strip_prefix('v').unwrap_or(text);
         let mut parts: Vec<_> = text.splitn(3, '.').map(without_zeros).collect();
@@ -70,7 +70,7 @@ impl Semver {
         Self::parse(&parts.join("."))
     }
 
-    /// By the order of semantic versions.
+    /// Compares by semantic version precedence.
     pub(super) fn precedence(&self, other: &Self) -> Ordering {
         let numbers = |version: &Self| (version.major, version.minor, version.patch);
         numbers(self).cmp(&numbers(other)).then_with(|| {
@@ -104,7 +104,7 @@ impl PartialOrd for Part {
     }
 }
 
-/// Digits without a zero in front.
+/// Parses digits without a leading zero.
 fn number(text: &str) -> Option<u64> {
     let is_number = !text.is_empty()
         && text.bytes().all(|byte| byte.is_ascii_digit())

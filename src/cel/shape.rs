@@ -1,53 +1,53 @@
-//! What the values of an object are to expressions: the types that a schema declares.
+//! The CEL types that a schema declares for the values of an object.
 
 use rustc_hash::FxHashMap;
 
 use super::types::Type;
 use crate::yaml::Node;
 
-/// The number of a shape among its [`Shapes`].
+/// An index into [`Shapes`].
 pub type ShapeId = usize;
 
-/// The shapes of one schema, which name each other by number.
+/// The shapes of one schema, which refer to each other by index.
 #[derive(Debug, Default)]
 pub struct Shapes {
     all: Vec<Shape>,
 }
 
-/// What one place of an object holds.
+/// The type, nullability and default of a value.
 #[derive(Debug, Default)]
 pub struct Shape {
     /// Its type.
     pub of: Of,
-    /// Whether null is a value here.
+    /// Whether null is allowed.
     pub is_nullable: bool,
-    /// What stands here where nothing is written.
+    /// The value of the field if it is not set.
     pub default: Option<serde_json::Value>,
 }
 
-/// The type of a place, and how what is written becomes a value of it.
+/// The type of a value, which determines how manifest data is converted.
 #[derive(Debug, Default)]
 pub enum Of {
-    /// Whatever is written.
+    /// Any value.
     #[default]
     Anything,
-    /// Whatever is written, and of a field that is not, what the function says.
+    /// Any value. The function returns the server's default for an absent field.
     Served(fn(Node<'_>, &str) -> Absence),
-    /// Nothing that expressions can reach: there is no schema for it.
+    /// A value without a schema, which expressions cannot access.
     Hidden,
     /// A boolean.
     Bool,
     /// An integer.
     Int,
-    /// A number, a whole one too.
+    /// Any number, including integers.
     Double,
     /// A string.
     String,
-    /// Base64 that stands for bytes.
+    /// Base64-encoded bytes.
     Bytes,
-    /// A day or a time.
+    /// A date or timestamp.
     Timestamp,
-    /// A length of time.
+    /// A duration.
     Duration,
     /// A list of values of one shape.
     List(ShapeId, ListOrder),
@@ -55,39 +55,39 @@ pub enum Of {
     Map(ShapeId),
     /// Declared fields, by the name that expressions use.
     Object(FxHashMap<Box<str>, Field>),
-    /// A value of a library's type, which is never written.
+    /// A library type, which never occurs in a manifest.
     Opaque(&'static str),
 }
 
-/// What stands in a field that a manifest leaves out, once the API server has it.
+/// The value of an unset field after the API server has applied defaults.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Absence {
-    /// Nothing, still.
+    /// The field stays absent.
     Nothing,
     /// An empty object.
     Empty,
-    /// It cannot be told.
+    /// The value is unknown.
     Unknown,
 }
 
 /// A field of an object.
 #[derive(Clone, Debug)]
 pub struct Field {
-    /// As it is written in the object.
+    /// The key in the manifest.
     pub key: Box<str>,
-    /// What it holds.
+    /// The shape of the value.
     pub shape: ShapeId,
 }
 
-/// What the order of a list means where lists are compared and added: `x-kubernetes-list-type`.
+/// `x-kubernetes-list-type`, which determines how lists are compared and concatenated.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub enum ListOrder {
-    /// It counts.
+    /// The order matters.
     #[default]
     Atomic,
-    /// It does not; items are told from each other by their value.
+    /// Unordered; items are identified by their value.
     Set,
-    /// It does not; items are told from each other by these fields.
+    /// Unordered; items are identified by these fields.
     Keys(Vec<Box<str>>),
 }
 
@@ -98,7 +98,7 @@ impl Shapes {
         self.all.len() - 1
     }
 
-    /// Puts another shape in its place.
+    /// Replaces a shape.
     pub fn replace(&mut self, id: ShapeId, shape: Shape) {
         if let Some(place) = self.all.get_mut(id) {
             *place = shape;
@@ -125,7 +125,7 @@ impl Shapes {
         }
     }
 
-    /// The type of a shape; nothing of one that expressions cannot reach.
+    /// Returns the type of a shape, or `None` if expressions cannot access it.
     #[must_use]
     pub fn type_of(&self, id: ShapeId) -> Option<Type> {
         Some(match &self.get(id)?.of {
@@ -146,7 +146,7 @@ impl Shapes {
     }
 }
 
-/// The field that expressions mean by a name: one that is reserved in the language may be written as it is, too.
+/// Looks up a field by its name in expressions. Reserved words also match without escaping.
 pub(super) fn field_named<'f>(
     fields: &'f FxHashMap<Box<str>, Field>,
     name: &str,
@@ -159,7 +159,7 @@ pub(super) fn field_named<'f>(
     fields.get(name).or_else(|| reserved().flatten())
 }
 
-/// Words of the language.
+/// The reserved words of CEL.
 const RESERVED: &[&str] = &[
     "true",
     "false",
@@ -184,8 +184,7 @@ const RESERVED: &[&str] = &[
     "while",
 ];
 
-/// The name by which expressions know a property, by the rules of `k8s.io/apiserver/pkg/cel/escaping.go`; nothing for one that
-/// they cannot name.
+/// Escapes a property name for expressions (`k8s.io/apiserver/pkg/cel/escaping.go`). Returns `None` if that is impossible.
 #[must_use]
 pub fn escaped(name: &str) -> Option<String> {
     if name.is_empty() || name.starts_with(|c: char| c.is_ascii_digit()) {

@@ -1,5 +1,5 @@
-//! From text to [`Expr`]. The only module that names the package `cel`: it parses; what is read is judged and evaluated by our own
-//! code, which knows the types of Kubernetes and stops when its budget is spent.
+//! Parses text into an [`Expr`]. This is the only module that uses the `cel` crate. Type checking and evaluation are implemented
+//! separately, because they need Kubernetes types and a budget.
 
 use super::declarations::declarations;
 use super::depth::levels;
@@ -8,37 +8,37 @@ use crate::value::pattern::Pattern;
 use ::cel::Env;
 use ::cel::common::ast::{EntryExpr, Expr as Parsed, IdedExpr, LiteralValue, operators};
 
-/// Expressions that are longer are not looked at.
+/// Longer expressions are skipped; in bytes.
 const LONGEST: usize = 16 * 1024;
 
-/// Levels of a tree that are looked at: the parser calls itself for each.
+/// The recursion limit of the parser.
 const DEEPEST: usize = 120;
 
-/// How deep the tree of an expression may be. The API server's parser allows 250.
+/// The maximum depth of a syntax tree. The API server's parser allows 250.
 const DEEPEST_TREE: u16 = 96;
 
-/// Why a text is no expression.
+/// The reason why parsing failed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Failure {
-    /// The API server refuses it, in its words.
+    /// The API server rejects the expression with this message.
     Refused(String),
-    /// It is longer or deeper than what is looked at.
+    /// The expression exceeds the length or depth limit.
     NotRead,
 }
 
-/// Reads an expression.
+/// Parses an expression.
 pub(super) fn parse(text: &str) -> Result<Expr, Failure> {
     if text.len() > LONGEST || levels(text) > DEEPEST {
         return Err(Failure::NotRead);
     }
-    // Without macros: the calls are left as they are written.
+    // Macros are not expanded, so they remain calls.
     let parser = Env::default().parser().max_recursion_depth(DEEPEST_TREE);
     match parser.parse(text) {
         Ok(parsed) => expr(parsed),
         Err(errors) => {
             let first = errors.errors.first().map(|error| error.msg.clone());
             let message = first.unwrap_or_default();
-            // Only what the grammar says is sure; limits are the parser's own.
+            // Only syntax errors are certain. The API server has other limits than this parser.
             let is_sure = ["Syntax error", "reserved identifier"]
                 .iter()
                 .any(|words| message.starts_with(words));
@@ -187,7 +187,7 @@ fn plain(
     })
 }
 
-/// The comprehension that a call of so many arguments is, and whether it names two variables.
+/// Returns the comprehension for this function and argument count, and whether it has two variables.
 fn macro_of(function: &str, arguments: usize) -> Option<(Loop, bool)> {
     Some(match (function, arguments) {
         ("all", 2 | 3) => (Loop::All, arguments == 3),

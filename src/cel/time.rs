@@ -1,26 +1,26 @@
-//! Points in time, as expressions count them.
+//! CEL timestamps.
 
 use std::cmp::Ordering;
 
 use crate::value::Date;
 
-/// A point in time (UTC): seconds since 1970 and what is left in nanoseconds.
+/// A UTC timestamp: seconds since 1970, plus nanoseconds.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Time {
     pub(super) seconds: i64,
     nanos: u32,
-    /// The seconds by which the clock that it was written with is ahead. It shows in text only.
+    /// The original UTC offset in seconds. It affects only formatting.
     ahead: i64,
 }
 
-/// The first and the last second that `google.protobuf.Timestamp` knows: years 1 to 9999.
+/// The range of `google.protobuf.Timestamp` in seconds: years 1 to 9999.
 const FIRST: i64 = -62_135_596_800;
 const LAST: i64 = 253_402_300_799;
 const BILLION: i128 = 1_000_000_000;
 const DAY: i64 = 86_400;
 
 impl Time {
-    /// Nothing of what is beyond the years that there are.
+    /// Returns `None` if the time is out of range.
     pub(super) fn of_seconds(seconds: i64) -> Option<Self> {
         (FIRST..=LAST).contains(&seconds).then_some(Self {
             seconds,
@@ -65,7 +65,7 @@ impl Time {
         i128::from(self.seconds) * BILLION + i128::from(self.nanos)
     }
 
-    /// So many nanoseconds later; nothing where that is beyond the years that there are.
+    /// Adds nanoseconds; `None` if the result is out of range.
     pub(super) fn plus(self, nanoseconds: i128) -> Option<Self> {
         let total = self.total() + nanoseconds;
         let seconds = i64::try_from(total.div_euclid(BILLION)).ok()?;
@@ -78,12 +78,12 @@ impl Time {
         })
     }
 
-    /// The nanoseconds from the other to this one, if they fit.
+    /// Returns the nanoseconds since `other`; `None` on overflow.
     pub(super) fn since(self, other: Self) -> Option<i64> {
         i64::try_from(self.total() - other.total()).ok()
     }
 
-    /// A part of it by the name of the function that asks for it, in UTC.
+    /// Evaluates an accessor such as `getHours`, in UTC.
     pub(super) fn part(self, function: &str) -> Option<i64> {
         let day = self.seconds.div_euclid(DAY);
         let second = self.seconds.rem_euclid(DAY);
@@ -106,7 +106,7 @@ impl Time {
         })
     }
 
-    /// RFC 3339 with as many digits of a second as are needed.
+    /// Formats as RFC 3339, without trailing zeros.
     pub(super) fn to_text(self) -> String {
         let local = self.seconds + self.ahead;
         let (year, month, day) = Date::of_day(local.div_euclid(DAY));

@@ -5,20 +5,20 @@ use std::sync::Arc;
 
 use super::shape::ShapeId;
 
-/// What an expression evaluates to, as far as it can be told before it is.
+/// The static type of an expression.
 #[derive(Clone, Debug)]
 pub enum Type {
-    /// Anything: told when it is evaluated.
+    /// Any type, determined during evaluation.
     Dyn,
-    /// Of what is wrong already: nothing more is said about it.
+    /// The type of an invalid expression, which prevents follow-up errors.
     Error,
     /// `null`.
     Null,
     /// `true` or `false`.
     Bool,
-    /// 64 bits.
+    /// A signed 64-bit integer.
     Int,
-    /// 64 bits without a sign.
+    /// An unsigned 64-bit integer.
     Uint,
     /// A floating point number.
     Double,
@@ -28,7 +28,7 @@ pub enum Type {
     Bytes,
     /// A point in time.
     Timestamp,
-    /// A length of time.
+    /// A duration.
     Duration,
     /// A list.
     List(Arc<Type>),
@@ -38,11 +38,11 @@ pub enum Type {
     Object(ShapeId),
     /// A type of a library, such as `kubernetes.Quantity`.
     Opaque(&'static str),
-    /// A value that may not be there.
+    /// An optional value.
     Optional(Arc<Type>),
     /// A type itself.
     Type(Arc<Type>),
-    /// One that is not known yet.
+    /// A type parameter that is not inferred yet.
     Param(u32),
 }
 
@@ -84,7 +84,7 @@ impl Type {
         })
     }
 
-    /// The type that stands under a name in expressions, without its parameters.
+    /// Looks up a type by its name in expressions, without parameters.
     pub(super) fn named(name: &str) -> Option<Self> {
         Some(match name {
             "dyn" => Self::Dyn,
@@ -102,7 +102,7 @@ impl Type {
     }
 }
 
-/// Types between commas, those within brackets left together.
+/// Splits a list of types at top-level commas.
 pub(super) fn split(text: &'static str) -> Vec<&'static str> {
     let (mut parts, mut depth, mut start) = (Vec::new(), 0, 0);
     for (at, byte) in text.bytes().enumerate() {
@@ -120,7 +120,7 @@ pub(super) fn split(text: &'static str) -> Vec<&'static str> {
     parts
 }
 
-/// As the API server writes it.
+/// Uses the notation of the API server.
 impl fmt::Display for Type {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {

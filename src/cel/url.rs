@@ -1,9 +1,9 @@
-//! URLs, as `net/url` of Go reads the plain ones.
+//! Parses simple URLs as Go's `net/url` does.
 
 /// A URL and its parts.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Url {
-    /// As it was written.
+    /// The original text.
     pub(super) text: String,
     pub(super) scheme: String,
     pub(super) host: String,
@@ -11,12 +11,12 @@ pub(super) struct Url {
     pub(super) query: String,
 }
 
-/// What a text is, as a URL.
+/// The result of parsing a URL.
 pub(super) enum Reading {
     Url(Url),
     /// `url.ParseRequestURI` refuses it.
     None,
-    /// It holds what is not looked at here, such as escapes.
+    /// The text uses an unsupported feature, such as escapes.
     Unsure,
 }
 
@@ -38,7 +38,7 @@ pub(super) fn read(text: &str) -> Reading {
     };
     let (rest, query) = rest.split_once('?').unwrap_or((rest, ""));
     if !rest.starts_with('/') {
-        // `mailto:a` is one without a path; `a/b` is none.
+        // `mailto:a` is a URL without a path; `a/b` is invalid.
         return if scheme.is_empty() {
             Reading::None
         } else {
@@ -73,7 +73,7 @@ pub(super) fn read(text: &str) -> Reading {
     })
 }
 
-/// What stands before the colon, if it is a scheme.
+/// Splits off the scheme, if there is one.
 fn scheme(text: &str) -> Option<(&str, &str)> {
     let (scheme, rest) = text.split_once(':')?;
     let is_one = scheme.starts_with(|c: char| c.is_ascii_alphabetic())

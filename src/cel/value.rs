@@ -1,4 +1,4 @@
-//! What expressions evaluate to.
+//! The runtime values of expressions.
 
 use std::cmp::Ordering;
 use std::net::IpAddr;
@@ -22,9 +22,9 @@ pub(super) enum Value<'v> {
     Text(Arc<str>),
     Bytes(Arc<[u8]>),
     List(Arc<Vec<Self>>),
-    /// Keys and values, in the order in which they came.
+    /// Keys and values, in insertion order.
     Map(Arc<Vec<(Self, Self)>>),
-    /// A mapping of the manifest, read when it is asked.
+    /// A mapping of the manifest, converted lazily.
     Object(Data<'v>, ShapeId),
     /// A list of the manifest.
     Items(Data<'v>, ShapeId),
@@ -43,24 +43,24 @@ pub(super) enum Value<'v> {
     Format(&'static str),
 }
 
-/// Why there is no value.
+/// The reason why evaluation has no result.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Fail {
-    /// The API server has none either, in its words.
+    /// The API server fails with this message.
     Error(String),
-    /// It cannot be told here: something is not known, not supported, or takes too long.
+    /// A value is unknown, a feature is unsupported, or the budget is exhausted.
     Unknown,
 }
 
-/// A value, or why there is none.
+/// The result of an evaluation.
 pub(super) type Outcome<'v> = Result<Value<'v>, Fail>;
 
-/// A failure in the API server's words.
+/// Fails with a message of the API server.
 pub(super) fn error<T>(words: impl Into<String>) -> Result<T, Fail> {
     Err(Fail::Error(words.into()))
 }
 
-/// What the API server says where no function takes such arguments.
+/// Fails as the API server does if no overload accepts the arguments.
 pub(super) fn no_such_overload<T>() -> Result<T, Fail> {
     error("no such overload")
 }
@@ -119,7 +119,7 @@ impl<'v> Value<'v> {
         }
     }
 
-    /// Which of two scalars comes first; nothing of two that are not ordered.
+    /// Compares two scalars; `None` if they have no order.
     pub(super) fn compare(&self, other: &Self) -> Option<Ordering> {
         match (self, other) {
             (Self::Bool(one), Self::Bool(other)) => Some(one.cmp(other)),
@@ -154,7 +154,7 @@ impl<'v> Value<'v> {
         matches!(self, Self::Int(_) | Self::Uint(_) | Self::Double(_))
     }
 
-    /// Whether two values that hold no others are equal; nothing of those that hold some.
+    /// Returns whether two scalars are equal; `None` for collections.
     pub(super) fn is_equal_leaf(&self, other: &Self) -> Option<bool> {
         Some(match (self, other) {
             (Self::Null, Self::Null) => true,
@@ -185,7 +185,7 @@ fn compare_double(double: f64, integer: i128) -> Option<Ordering> {
         return None;
     }
     let whole = double.floor();
-    // Beyond 2^100 every double is larger than any integer there is.
+    // A double above 2^100 is larger than any integer.
     if whole.abs() > 1e30 {
         return double.partial_cmp(&0.0);
     }

@@ -4,7 +4,7 @@ use crate::cel::read::nanoseconds;
 use crate::cel::time::Time;
 use crate::cel::value::{Fail, Outcome, Value, error};
 
-/// The value of a call; nothing where it is none of these.
+/// Evaluates a call, or returns `None` for other functions.
 pub(super) fn call<'v>(function: &str, arguments: &[Value<'v>]) -> Option<Outcome<'v>> {
     let [value] = arguments else {
         return None;
@@ -41,7 +41,7 @@ pub(super) fn call<'v>(function: &str, arguments: &[Value<'v>]) -> Option<Outcom
     })
 }
 
-/// Go's reader is laxer than ours in places; what has the looks of a time is not judged.
+/// Go accepts more formats than this parser, so text that resembles a timestamp has an unknown result.
 fn no_time<'v>(text: &str) -> Outcome<'v> {
     if text.len() >= 10 && text.contains('T') && text.contains(':') {
         return Err(Fail::Unknown);
@@ -122,7 +122,7 @@ fn double<'v>(value: &Value<'v>) -> Option<Outcome<'v>> {
                 Err(_) if is_plain || !text.contains(['x', 'X', '_', 'i', 'I', 'n', 'N']) => error(
                     format!("strconv.ParseFloat: parsing \"{text}\": invalid syntax"),
                 ),
-                // Hexadecimal, infinite and the like.
+                // Hexadecimal, infinite and similar values are not supported.
                 _ => Err(Fail::Unknown),
             }
         }
@@ -166,7 +166,7 @@ pub(super) fn double_text(value: f64) -> String {
     format!("{digits}e{sign}{:02}", exponent.abs())
 }
 
-/// Seconds with as many digits as are needed.
+/// Formats a duration in seconds, without trailing zeros.
 pub(super) fn duration_text(nanoseconds: i64) -> String {
     let sign = if nanoseconds < 0 { "-" } else { "" };
     let all = nanoseconds.unsigned_abs();

@@ -7,7 +7,7 @@ use crate::cel::value::{Fail, Outcome, Value, error};
 use crate::value::{Date, Grammar};
 use crate::yaml::base64;
 
-/// The value of a call; nothing where it is none of these.
+/// Evaluates a call, or returns `None` for other functions.
 pub(super) fn call<'v>(
     evaluation: &mut Evaluation<'_, 'v>,
     function: &str,
@@ -58,9 +58,9 @@ const NAMES: &[&str] = &[
     "datetime",
 ];
 
-/// Nothing where the text is of the format, else what is wrong with it.
+/// Returns an empty optional if the text has the format, and the errors otherwise.
 fn validate<'v>(name: &str, text: &str) -> Outcome<'v> {
-    // A prefix may end in what a whole name may not.
+    // Unlike a full name, a prefix can end in a dash.
     let whole = |text: &str| match text.strip_suffix('-') {
         Some(rest) => format!("{rest}a"),
         None => text.to_owned(),
@@ -116,7 +116,7 @@ fn formatted<'v>(
     Ok(Value::text(&written))
 }
 
-/// `.2` before the letter.
+/// Parses a precision such as `.2`.
 fn precision(text: &str) -> (Option<usize>, &str) {
     let Some(rest) = text.strip_prefix('.') else {
         return (None, text);

@@ -5,10 +5,10 @@ use std::cmp::Ordering;
 use crate::cel::eval::Evaluation;
 use crate::cel::value::{Fail, Outcome, Value, error, no_such_overload};
 
-/// The most items that a list is made of by number alone.
+/// Upper limit for the length of a generated range.
 const LONGEST_RANGE: i64 = 10_000;
 
-/// The value of a call; nothing where it is none of these.
+/// Evaluates a call, or returns `None` for other functions.
 pub(super) fn call<'v>(
     evaluation: &mut Evaluation<'_, 'v>,
     function: &str,
@@ -77,7 +77,7 @@ fn is_sorted<'v>(evaluation: &mut Evaluation<'_, 'v>, list: &Value<'v>) -> Outco
 fn sum<'v>(evaluation: &mut Evaluation<'_, 'v>, list: &Value<'v>) -> Outcome<'v> {
     let items = evaluation.items(list)?;
     let mut items = items.into_iter();
-    // Of an empty list the type, and with it which zero, is not known.
+    // The item type of an empty list is unknown, and so is its zero value.
     let mut total = items.next().ok_or(Fail::Unknown)?;
     for item in items {
         total = evaluation

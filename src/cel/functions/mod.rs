@@ -16,7 +16,7 @@ use super::value::{Fail, Outcome, Value, error, no_such_overload};
 use crate::value::pattern::Pattern;
 use std::sync::Arc;
 
-/// The value of a call. `pattern` is the one that a literal argument holds.
+/// Evaluates a call. `pattern` is the regular expression of a literal argument.
 pub(super) fn call<'v>(
     evaluation: &mut Evaluation<'_, 'v>,
     function: &str,
@@ -37,7 +37,7 @@ pub(super) fn call<'v>(
         .or_else(|| network::call(function, &arguments))
         .or_else(|| format::call(evaluation, function, &arguments));
     found.unwrap_or_else(|| {
-        // A function that servers have and this one has not is not known; of any other there is no such overload.
+        // The result is unknown if the API server has this overload but it is not implemented here.
         if takes(function, &arguments) {
             Err(Fail::Unknown)
         } else {
@@ -46,7 +46,7 @@ pub(super) fn call<'v>(
     })
 }
 
-/// Why a literal cannot be converted to another type, if this is a conversion and it cannot.
+/// Returns the error if the function is a conversion that fails for this literal.
 pub(super) fn misconverted(function: &str, literal: &Literal) -> Option<String> {
     match convert::call(function, &[value_of(literal)])? {
         Err(Fail::Error(words)) => Some(words),
@@ -54,7 +54,7 @@ pub(super) fn misconverted(function: &str, literal: &Literal) -> Option<String> 
     }
 }
 
-/// Whether some signature of the function takes values of these types.
+/// Returns whether any overload accepts these arguments.
 fn takes(function: &str, arguments: &[Value<'_>]) -> bool {
     declarations().of(function, u8::MAX).any(|overload| {
         overload.arguments.len() == arguments.len()
@@ -89,7 +89,7 @@ fn sizes<'v>(
     let size = match value {
         Value::Text(text) => text.chars().count(),
         Value::Bytes(bytes) => bytes.len(),
-        // What is not known in a list is counted all the same.
+        // Placeholders also count as items.
         Value::Items(data, _) => data.items().len(),
         Value::List(items) => items.len(),
         map => match evaluation.entries(map) {
@@ -125,7 +125,7 @@ fn optionals<'v>(function: &str, arguments: &[Value<'v>]) -> Option<Outcome<'v>>
     }))
 }
 
-/// Whether it is the zero value of its type; nothing where that is not looked at.
+/// Returns whether the value is the zero value of its type, or `None` for unsupported types.
 fn is_zero(value: &Value<'_>) -> Option<bool> {
     Some(match value {
         Value::Null => true,

@@ -1,4 +1,4 @@
-//! URLs, addresses and ranges of addresses.
+//! Functions for URLs, IP addresses and CIDRs.
 
 use std::net::IpAddr;
 use std::sync::Arc;
@@ -7,7 +7,7 @@ use crate::cel::url::{self, Reading};
 use crate::cel::value::{Fail, Outcome, Value, error};
 use crate::value::ip;
 
-/// The value of a call; nothing where it is none of these.
+/// Evaluates a call, or returns `None` for other functions.
 pub(super) fn call<'v>(function: &str, arguments: &[Value<'v>]) -> Option<Outcome<'v>> {
     Some(match (function, arguments) {
         ("url" | "isURL", [Value::Text(text)]) => match (url::read(text), function) {

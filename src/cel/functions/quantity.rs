@@ -7,7 +7,7 @@ use crate::cel::semver::Semver;
 use crate::cel::value::{Outcome, Value, error};
 use crate::value::Quantity;
 
-/// The value of a call; nothing where it is none of these.
+/// Evaluates a call, or returns `None` for other functions.
 pub(super) fn call<'v>(function: &str, arguments: &[Value<'v>]) -> Option<Outcome<'v>> {
     Some(match (function, arguments) {
         ("quantity", [Value::Text(text)]) => match Quantity::parse(text) {

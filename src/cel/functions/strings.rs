@@ -4,7 +4,7 @@ use crate::cel::eval::Budget;
 use crate::cel::value::{Fail, Outcome, Value, error};
 use crate::value::pattern::Pattern;
 
-/// The value of a call; nothing where it is none of these.
+/// Evaluates a call, or returns `None` for other functions.
 pub(super) fn call<'v>(
     budget: &mut Budget,
     function: &str,
@@ -135,7 +135,7 @@ fn replace<'v>(budget: &mut Budget, text: &str, from: &str, to: &str, most: i64)
         Ok(most) => most,
         Err(_) => usize::MAX,
     };
-    // Every letter may grow to the new text.
+    // Each character might be replaced by the new text.
     let hits = if from.is_empty() {
         text.chars().count() + 1
     } else {
@@ -157,7 +157,7 @@ fn split<'v>(budget: &mut Budget, text: &str, by: &str, most: i64) -> Outcome<'v
             .map(|c| Value::text(c.encode_utf8(&mut buffer)))
             .collect();
         let count = usize::try_from(most).unwrap_or(usize::MAX);
-        // With fewer parts than letters the last part is the rest: not looked at.
+        // Not supported: with fewer parts than characters, the last part holds the rest.
         return if letters.len() <= count {
             Ok(Value::list(letters))
         } else {
@@ -186,7 +186,7 @@ fn by_pattern<'v>(
     let own;
     let pattern = match pattern {
         Some(pattern) => pattern,
-        // Go's engine may take what ours does not.
+        // Go might accept a pattern that `regex` rejects.
         None => match budget
             .spend(1000 + by.len())
             .ok()

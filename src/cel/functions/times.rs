@@ -1,8 +1,8 @@
-//! Parts of points in time and of lengths of time.
+//! Accessors for timestamps and durations.
 
 use crate::cel::value::{Outcome, Value};
 
-/// The value of a call; nothing where it is none of these. Time zones other than UTC are not known here.
+/// Evaluates a call, or returns `None` for other functions. The only supported time zone is UTC.
 pub(super) fn call<'v>(function: &str, arguments: &[Value<'v>]) -> Option<Outcome<'v>> {
     let found = match arguments {
         [Value::Timestamp(time)] => time.part(function)?,
