@@ -9,7 +9,7 @@ use super::scalar::Reach;
 use crate::span::Span;
 
 impl Parser<'_> {
-    /// Reads lines from `p` on until the document ends. Returns where: a separator, a directive, the end of the text.
+    /// Reads lines from `p` to the end of the document. Returns the offset of the separator, directive or end of text.
     pub(super) fn lines(&mut self, mut p: usize) -> Step {
         loop {
             let line = p;
@@ -41,7 +41,7 @@ impl Parser<'_> {
         }
     }
 
-    /// Reads the line of which the first token stands at `p`, and more when a value goes on. Returns the next line.
+    /// Reads the line whose first token is at `p`, and any continuation lines. Returns the next line.
     #[inline(always)]
     fn line(&mut self, mut p: usize, mut column: i32) -> Step {
         loop {
@@ -89,7 +89,7 @@ impl Parser<'_> {
         Ok(())
     }
 
-    /// `? ` at `p`: a key with all freedom.
+    /// `? ` at `p`: an explicit key.
     #[cold]
     fn question(&mut self, p: usize, column: i32) -> Step<()> {
         self.entry_of_mapping(p, column)?;
@@ -143,7 +143,7 @@ impl Parser<'_> {
         })
     }
 
-    /// Reads a node, with the key it may be and that key's value. Returns the next line.
+    /// Reads a node and, if it is a key, its value. Returns the next line.
     #[inline(always)]
     fn node(&mut self, place: Place) -> Step {
         let p = place.start;
@@ -153,7 +153,7 @@ impl Parser<'_> {
         self.special(place)
     }
 
-    /// Reads a node that is no plain scalar, or has properties.
+    /// Reads a node that has properties or is not a plain scalar.
     fn special(&mut self, place: Place) -> Step {
         let mut p = place.start;
         let mut own = Held::default();
@@ -166,7 +166,7 @@ impl Parser<'_> {
                 b'[' | b'{' => return self.flow_in_block(p, place, own),
                 b'|' | b'>' => {
                     let (scalar, next) = self.block_scalar(p, self.top().indent)?;
-                    // it never is a key, so it may stand in any column
+                    // It cannot be a key, so any column is allowed.
                     let key = place.key && !own.is_none();
                     let key = self.settle(Place { key, ..place }, own)?;
                     self.push_settled(key, scalar);
@@ -297,7 +297,7 @@ impl Parser<'_> {
         self.value(p)
     }
 
-    /// After a node: nothing but a comment may follow on the line. Returns the next line.
+    /// Reads the rest of a line after a node, where only a comment is allowed. Returns the next line.
     #[inline(always)]
     pub(super) fn rest(&mut self, p: usize) -> Step {
         let p = blanks(self.bytes, p);

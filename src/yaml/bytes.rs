@@ -1,16 +1,16 @@
-//! Runs of bytes: where the next one of interest stands.
+//! Fast scans for the next significant byte.
 //!
-//! A byte past the end reads as 0; a NUL never stands in a text that is scanned (see [`super::irregular`]).
+//! A byte past the end reads as 0. Scanned text never contains NUL (see [`super::irregular`]).
 
 /// Cannot start a plain scalar.
 const INDICATOR: u8 = 1;
-/// Ends a plain scalar inside a flow collection, or may end it.
+/// Can end a plain scalar in a flow collection.
 const FLOW: u8 = 2;
-/// Ends a plain scalar in a block, or may end it.
+/// Can end a plain scalar in a block.
 const BLOCK: u8 = 4;
 /// Space, tab, line break or the end of the text.
 const BLANK: u8 = 8;
-/// Letters, digits, `_` and `-`: what names of anchors are made of.
+/// The characters of anchor names: letters, digits, `_` and `-`.
 const NAME: u8 = 16;
 
 static CLASS: [u8; 256] = classes();
@@ -74,7 +74,7 @@ pub(super) fn starts_flow_plain(byte: u8, next: u8) -> bool {
     !is(byte, INDICATOR) && !matches!(byte, b'?' | b':') && (byte != b'-' || !blank(next))
 }
 
-/// The first byte from `p` on that is no space.
+/// Skips spaces.
 #[inline(always)]
 pub(super) fn spaces(bytes: &[u8], mut p: usize) -> usize {
     while let Some(word) = word(bytes, p) {
@@ -90,7 +90,7 @@ pub(super) fn spaces(bytes: &[u8], mut p: usize) -> usize {
     p
 }
 
-/// The first byte from `p` on that is neither space nor tab.
+/// Skips spaces and tabs.
 #[inline(always)]
 pub(super) fn blanks(bytes: &[u8], mut p: usize) -> usize {
     while matches!(at(bytes, p), b' ' | b'\t') {
@@ -99,7 +99,7 @@ pub(super) fn blanks(bytes: &[u8], mut p: usize) -> usize {
     p
 }
 
-/// The end of `start..end` without spaces and tabs before it.
+/// Returns the end of `start..end` without trailing spaces and tabs.
 #[inline(always)]
 pub(super) fn trimmed(bytes: &[u8], start: usize, mut end: usize) -> usize {
     while end > start && matches!(at(bytes, end - 1), b' ' | b'\t') {
@@ -108,7 +108,7 @@ pub(super) fn trimmed(bytes: &[u8], start: usize, mut end: usize) -> usize {
     end
 }
 
-/// The first byte from `p` on that may end a plain scalar of a block: `:`, `#`, a line break, the end.
+/// Finds the next byte that can end a plain scalar in a block: `:`, `#`, a line break or the end.
 #[inline(always)]
 pub(super) fn plain_run(bytes: &[u8], mut p: usize) -> usize {
     while let Some(word) = word(bytes, p) {
@@ -131,7 +131,7 @@ pub(super) fn plain_run(bytes: &[u8], mut p: usize) -> usize {
     p
 }
 
-/// The first byte from `p` on that may end a plain scalar inside a flow collection.
+/// Finds the next byte that can end a plain scalar in a flow collection.
 pub(super) fn flow_run(bytes: &[u8], mut p: usize) -> usize {
     while !is(at(bytes, p), FLOW) {
         p += 1;
@@ -139,7 +139,7 @@ pub(super) fn flow_run(bytes: &[u8], mut p: usize) -> usize {
     p
 }
 
-/// The first byte from `p` on that cannot be part of the name of an anchor.
+/// Finds the end of an anchor name.
 pub(super) fn name_end(bytes: &[u8], mut p: usize) -> usize {
     while is(at(bytes, p), NAME) {
         p += 1;
@@ -166,7 +166,7 @@ pub(super) fn after_line_end(bytes: &[u8], p: usize) -> usize {
     }
 }
 
-/// Whether `---` or `...` stands alone at `p`, the start of a line.
+/// Returns whether the line at `p` starts with the marker `---` or `...`.
 #[inline(always)]
 pub(super) fn marker(bytes: &[u8], p: usize) -> bool {
     let byte = at(bytes, p);

@@ -1,4 +1,4 @@
-//! What scalars say: line folding, escapes and block scalars.
+//! Decodes scalars: line folding, escapes and block scalars.
 
 /// The length of the line break at the start of `text`, 0 if there is none.
 fn break_length(text: &str) -> usize {
@@ -10,7 +10,7 @@ fn break_length(text: &str) -> usize {
     }
 }
 
-/// A break as it is kept: U+2028 and U+2029 stay, all others become `\n`.
+/// Normalizes a line break to `\n`, except U+2028 and U+2029.
 fn kept(line_break: &str) -> &str {
     if line_break.len() == 3 {
         line_break
@@ -19,9 +19,9 @@ fn kept(line_break: &str) -> &str {
     }
 }
 
-/// Takes the blanks and breaks at the start of `text` and adds what they fold to. Returns the rest.
+/// Folds the leading whitespace of `text` into `out`, and returns the rest.
 ///
-/// Blanks without a break are kept; `escaped`: a break came before them, as `\` at the end of a line.
+/// Whitespace without a line break is kept. `escaped` means that the previous line ended in `\`.
 fn fold<'t>(text: &'t str, out: &mut String, escaped: bool) -> &'t str {
     let mut rest = text;
     let mut first = None;
@@ -53,7 +53,7 @@ fn fold<'t>(text: &'t str, out: &mut String, escaped: bool) -> &'t str {
     rest
 }
 
-/// Whether a blank or a line break may start with this byte.
+/// Returns whether whitespace or a line break can start with this byte.
 fn folds(byte: u8) -> bool {
     matches!(byte, b' ' | b'\t' | b'\n' | b'\r' | 0xC2 | 0xE2)
 }
@@ -80,7 +80,7 @@ pub(super) fn double(raw: &str) -> String {
     flow_scalar(raw, |byte| byte == b'\\', escape)
 }
 
-/// Folds lines, and hands what starts with a special byte to `special`, which adds its text and returns the rest.
+/// Folds lines. At each special byte it calls `special`, which appends the decoded text and returns the rest.
 fn flow_scalar(
     raw: &str,
     is_special: impl Fn(u8) -> bool,

@@ -6,11 +6,11 @@ use super::bytes::newline;
 use super::parser::{Parser, Step};
 use crate::span::Span;
 
-/// How many `%TAG` directives a document may have: each tag is looked up among them.
+/// Upper limit for `%TAG` directives per document, because each tag is looked up linearly.
 const MOST: usize = 100;
 
 const UNKNOWN: &str =
-    "a line that begins with `%` is a directive; Kubernetes knows `%YAML 1.1` and `%TAG`";
+    "a line that starts with `%` is a directive; only `%YAML 1.1` and `%TAG` are supported";
 
 /// The `%TAG` directives of a document.
 pub(super) fn of_document(tree: &Tree, document: u32) -> &[TagDirective] {
@@ -44,7 +44,7 @@ impl Parser<'_> {
             (Some("YAML"), Some("1.1"), None, None) => "found duplicate %YAML directive",
             (Some("YAML"), Some(number), None, None) if number.contains('.') => {
                 let error = self.problem(p, end, "found incompatible YAML document");
-                return Err(error.hint("Kubernetes reads YAML 1.1; leave the directive out"));
+                return Err(error.hint("Kubernetes reads YAML 1.1; remove the directive"));
             }
             (Some("YAML"), Some(_), Some(_), _) => "did not find expected comment or line break",
             (Some("YAML"), ..) => "did not find expected digit or '.' character",

@@ -1,22 +1,22 @@
-//! What is wrong with a document, where, and why.
+//! Syntax errors with their location and likely cause.
 
 use std::borrow::Cow;
 
 use crate::span::Span;
 
-/// Words about an error: most are the same whatever the text is.
+/// An error text, which is usually static.
 pub(super) type Words = Cow<'static, str>;
 
-/// Why a document cannot be read, in the words `kubectl` uses.
+/// A syntax error, with the message that `kubectl` prints.
 #[derive(Clone, Debug)]
 pub struct Error {
-    /// Where; never more than one line.
+    /// The location, within one line.
     pub span: Span,
-    /// What is wrong.
+    /// The message.
     pub message: Words,
     /// The likely cause.
     pub hint: Option<Words>,
-    /// Where the quote or bracket that is not closed was opened.
+    /// The location of the unclosed quote or bracket.
     pub opened: Option<Span>,
 }
 
@@ -43,7 +43,7 @@ impl Error {
         self
     }
 
-    /// As `because`, for a cause that is there.
+    /// Like `because`, for a cause that is not optional.
     pub(super) fn hint(self: Box<Self>, cause: impl Into<Words>) -> Box<Self> {
         self.because(Some(cause.into()))
     }
@@ -64,7 +64,7 @@ pub(super) fn on_one_line(text: &str, start: usize, end: usize) -> Span {
     while !text.is_char_boundary(end) {
         end += 1;
     }
-    // no further than `end`: a line may be long, and have many such places
+    // Stop at `end`, because a long line can have many errors.
     let length = text[start..end].find(['\n', '\r']);
     Span::new(start, length.map_or(end, |length| start + length))
 }

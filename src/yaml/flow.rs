@@ -7,7 +7,7 @@ use super::parser::{Held, Holder, Parser, Scalar, State, Step};
 use super::place::KEY_LENGTH;
 
 impl Parser<'_> {
-    /// Reads the flow collection at `p`, whose place is already filled. Returns the byte after its last bracket.
+    /// Reads the flow collection at `p`, which its parent has already counted. Returns the byte after its closing bracket.
     pub(super) fn flow(&mut self, p: usize) -> Step {
         let base = self.frames.len();
         let mut p = self.open_flow(p)?;
@@ -89,7 +89,7 @@ impl Parser<'_> {
         Ok(p + 1)
     }
 
-    /// Where the collection starts that ended right before `p`.
+    /// Returns the start of the collection that ends directly before `p`.
     fn collection_before(&self, p: usize) -> Option<usize> {
         let end = trimmed(self.bytes, 0, p);
         let closed = self
@@ -190,7 +190,7 @@ impl Parser<'_> {
         Ok(end)
     }
 
-    /// Adds a scalar as key or value, whatever waits.
+    /// Adds a scalar as the expected key or value.
     fn flow_scalar(&mut self, start: usize, scalar: Scalar, own: Held) -> Step {
         let end = scalar.span.1;
         let colon = self.flow_key_colon(start, end);
@@ -203,7 +203,7 @@ impl Parser<'_> {
         Ok(end)
     }
 
-    /// The `:` on the same line after what may be an implicit key.
+    /// Finds the `:` after a possible implicit key on the same line.
     fn flow_key_colon(&self, start: usize, end: usize) -> Option<usize> {
         let p = blanks(self.bytes, end);
         let near = self.top().state == State::Entry
@@ -213,7 +213,7 @@ impl Parser<'_> {
         near.then_some(p)
     }
 
-    /// Whether the node that comes is a key; if so, makes room for it. Its properties are held.
+    /// Returns whether the next node is a key, and starts the entry if so. Its properties stay pending.
     fn flow_begins_key(&mut self, colon: bool, start: usize, own: Held) -> Step<bool> {
         let top = self.top();
         let key = match (top.state, top.holder) {
@@ -239,7 +239,7 @@ impl Parser<'_> {
         Ok(key)
     }
 
-    /// A key has been added: its value waits after the `:`, else it has none.
+    /// After a key, expects a value if there is a `:`. Otherwise the value is null.
     fn after_flow_key(&mut self, end: usize, colon: Option<usize>) -> Step {
         if let Some(colon) = colon {
             self.set(State::Value, colon + 1);
@@ -255,7 +255,7 @@ impl Parser<'_> {
         Ok(end)
     }
 
-    /// A collection fills the place that waits.
+    /// Uses the next node as the expected key or value.
     fn fill_flow(&mut self, p: usize, own: Held, collection: bool) -> Step<()> {
         let top = self.top();
         let key = top.state == State::Key
@@ -278,7 +278,7 @@ impl Parser<'_> {
         self.set(State::Comma, at as usize);
     }
 
-    /// The next byte from `p` on that is no blank, break or comment. Neither a separator nor a directive may come.
+    /// Skips whitespace and comments. Separators and directives are errors here.
     fn flow_space(&mut self, mut p: usize) -> Step {
         let mut line = None;
         loop {

@@ -1,11 +1,11 @@
-//! Likely causes of errors, from the look of the text.
+//! Heuristics for the likely cause of a syntax error.
 
 use super::error::Words;
 
-/// What is wrong with a tab.
+/// The hint for a tab in indentation.
 pub(super) const TAB: &str = "a tab cannot indent YAML; use spaces";
 
-/// A cause that explains most errors of the line of `p`, whatever they are.
+/// Returns a cause that explains almost any error on the line of `p`.
 pub(super) fn line(text: &str, p: usize) -> Option<Words> {
     let line = line_of(text, p);
     let content = line.trim_start();
@@ -43,7 +43,7 @@ pub(super) fn missing_space(text: &str, p: usize) -> Option<Words> {
     plain.then(|| format!("put a space after `{key}:`").into())
 }
 
-/// A value that begins with a character that means something else.
+/// Returns the hint for a value that starts with an indicator character.
 pub(super) fn quote(first: u8) -> Option<Words> {
     let hint = match first {
         b'`' => "quote a value that begins with a backtick",
@@ -99,7 +99,7 @@ pub(super) fn either(numbers: &[usize]) -> String {
     }
 }
 
-/// How far the line of `p` is indented, if `p` is its first character.
+/// Returns the indentation of the line if `p` is its first character.
 pub(super) fn column(text: &str, p: usize) -> Option<usize> {
     let start = line_start(text, p);
     text.get(start..p)?
@@ -108,7 +108,7 @@ pub(super) fn column(text: &str, p: usize) -> Option<usize> {
         .then_some(p - start)
 }
 
-/// The columns of what stands on the last line before that of `p`: after the indentation, and after each `- `.
+/// Returns the content columns of the previous line: after the indentation, and after each `- `.
 pub(super) fn columns_before(text: &str, p: usize) -> Vec<usize> {
     let before = text.get(..line_start(text, p)).unwrap_or_default();
     let content =

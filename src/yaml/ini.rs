@@ -1,11 +1,11 @@
-//! INI, as Ansible has its inventories, into the same tree: a list of sections, each with the list of its lines.
+//! Parses Ansible's INI inventories into a list of sections, each with a list of lines.
 
 use super::Tree;
 use super::arena::{JSON, Style};
 use super::parser::{Frame, Holder, Parser, Scalar, State};
 use crate::span::Span;
 
-/// Reads `text` into the tree, which is empty. Nothing is wrong in such a file: what stands before the first section is passed over.
+/// Parses `text` into the empty tree. This never fails; text before the first section is skipped.
 pub(super) fn parse(tree: &mut Tree, text: &str) {
     let mut parser = Parser::new(tree, text, text.as_bytes());
     parser.frames.clear();
@@ -66,15 +66,15 @@ impl Parser<'_> {
         self.ini_open(Holder::Sequence, start);
     }
 
-    /// Opens a collection where one is wanted: so few are open that there is always room.
+    /// Opens a collection. INI nesting never reaches the depth limit.
     fn ini_open(&mut self, holder: Holder, start: usize) {
         self.set(State::Entry, start);
         let opened = self.open(holder, 0, start);
-        debug_assert!(opened.is_ok(), "three collections at the most");
+        debug_assert!(opened.is_ok(), "INI nests at most three collections");
     }
 }
 
-/// A scalar that is a string, whatever stands there.
+/// Creates a scalar that is always a string.
 fn string(start: usize, text: &str) -> Scalar {
     Scalar {
         span: (start, start + text.len()),

@@ -1,15 +1,15 @@
-//! Texts with bytes that few texts have: forbidden characters, and line breaks other than `\n` and `\r\n`.
+//! Handles rare bytes: forbidden characters, and line breaks other than `\n` and `\r\n`.
 
-/// What is irregular about a text.
+/// The irregular characters of a text.
 #[derive(Default)]
 pub(super) struct Irregular {
-    /// Where characters stand that YAML forbids.
+    /// The offsets of characters that YAML forbids.
     pub(super) forbidden: Vec<u32>,
-    /// The text to scan instead, byte for byte as long: every line break is `\n` or `\r\n`, and no byte is NUL.
+    /// A normalized copy of the same length, with only `\n` or `\r\n` line breaks and without NUL.
     pub(super) scanned: Option<Vec<u8>>,
 }
 
-/// Looks for irregular characters; `None` is the usual answer.
+/// Finds irregular characters; `None` for most texts.
 pub(super) fn find(text: &str) -> Option<Irregular> {
     let bytes = text.as_bytes();
     let mut found = Irregular::default();

@@ -1,4 +1,4 @@
-//! JSON (RFC 8259) into the same tree.
+//! Parses JSON (RFC 8259) into a tree.
 
 use super::Tree;
 use super::arena::{JSON, LAZY, QUOTED, Style};
@@ -7,7 +7,7 @@ use super::error::Error;
 use super::parser::{Frame, Holder, Parser, Scalar, State, Step};
 use crate::span::Span;
 
-/// Reads all values of `text` into the tree, which is empty: each is a document.
+/// Parses each value of `text` as one document of the empty tree.
 pub(super) fn parse(tree: &mut Tree, text: &str) {
     let mut parser = Parser::new(tree, text, text.as_bytes());
     let mut from = if text.starts_with('\u{feff}') { 3 } else { 0 };
@@ -65,7 +65,7 @@ impl Parser<'_> {
         }
     }
 
-    /// Gives up what waits, but the value of a key.
+    /// Drops the pending node, unless it is the value of a key.
     fn json_abandon(&mut self) {
         for frame in &mut self.frames {
             if frame.state == State::Key || frame.holder == Holder::FlowSequence {
@@ -74,7 +74,7 @@ impl Parser<'_> {
         }
     }
 
-    /// The first byte from `p` on that is no white space.
+    /// Skips whitespace.
     pub(super) fn json_space(&self, mut p: usize) -> usize {
         while matches!(self.at(p), b' ' | b'\t' | b'\n' | b'\r') {
             p += 1;
@@ -82,7 +82,7 @@ impl Parser<'_> {
         p
     }
 
-    /// Reads one value at `p` into the place that waits. Returns the byte after it.
+    /// Reads the expected value at `p`. Returns the byte after it.
     fn json_value(&mut self, mut p: usize) -> Step {
         let base = self.frames.len();
         loop {
@@ -183,7 +183,7 @@ impl Parser<'_> {
         Ok(scalar.span.1)
     }
 
-    /// The place that waits is filled.
+    /// Records that the expected value was read.
     fn json_settled(&mut self) {
         if self.top().holder == Holder::FlowSequence {
             self.count();

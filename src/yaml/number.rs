@@ -1,4 +1,4 @@
-//! Floats as keys: how Go writes them.
+//! Formats float keys as Go does.
 
 /// `strconv.FormatFloat(value, 'g', -1, 32)`, as `sigs.k8s.io/yaml` has it.
 pub(super) fn float_key(value: f64) -> String {

@@ -1,22 +1,22 @@
-//! Where a node of a block belongs: which collection its column continues, opens or cannot be in.
+//! Uses the column of a block node to decide which collection it continues or opens.
 
 use super::parser::{Held, Holder, Parser, Scalar, State, Step};
 
-/// How long an implicit key may be, in characters.
+/// The maximum length of an implicit key, in characters.
 pub(super) const KEY_LENGTH: usize = 1024;
 
-/// Where a node may begin.
+/// The start of a node.
 #[derive(Clone, Copy)]
 pub(super) struct Place {
     /// Its first byte, properties included.
     pub(super) start: usize,
     pub(super) column: i32,
-    /// Whether it may be a key: it is the first on its line, or comes after `- ` or `? `.
+    /// Whether the node can be a key: it is first on its line, or follows `- ` or `? `.
     pub(super) key: bool,
 }
 
 impl Parser<'_> {
-    /// Makes the innermost collection a mapping of this column that waits for a key.
+    /// Ensures that the innermost collection is a mapping at this column that expects a key.
     #[inline(always)]
     pub(super) fn entry_of_mapping(&mut self, p: usize, column: i32) -> Step<()> {
         let top = self.top();
@@ -45,7 +45,7 @@ impl Parser<'_> {
         Err(self.unexpected(p))
     }
 
-    /// Opens a block collection in the place that waits.
+    /// Opens a block collection as the expected node.
     #[inline]
     pub(super) fn open_block(&mut self, holder: Holder, column: i32, p: usize) -> Step<()> {
         match self.top().state {
@@ -57,7 +57,7 @@ impl Parser<'_> {
         self.open(holder, column, p)
     }
 
-    /// Makes room for a key: closes the entry before, opens its mapping. `own` are the key's properties.
+    /// Closes the previous entry or opens a mapping for a key. `own` has the key's properties.
     #[inline(always)]
     pub(super) fn begin_key(&mut self, place: Place, own: Held) -> Step<()> {
         self.entry_of_mapping(place.start, place.column)?;
@@ -68,7 +68,7 @@ impl Parser<'_> {
         Ok(())
     }
 
-    /// Makes sure that a node that is no implicit key has a place. Returns whether it is the key after `?`.
+    /// Checks that a node other than an implicit key is allowed here. Returns whether it is the key after `?`.
     #[inline(always)]
     pub(super) fn settle(&mut self, place: Place, own: Held) -> Step<bool> {
         let top = self.top();
@@ -84,7 +84,7 @@ impl Parser<'_> {
         Ok(top.state == State::Key)
     }
 
-    /// Adds the scalar for which `settle` has made room.
+    /// Adds a scalar after `settle`.
     #[inline(always)]
     pub(super) fn push_settled(&mut self, key: bool, scalar: Scalar) {
         self.fill();
@@ -95,7 +95,7 @@ impl Parser<'_> {
         }
     }
 
-    /// As `settle`, for a flow collection.
+    /// Like `settle`, for a flow collection.
     pub(super) fn settle_collection(&mut self, p: usize, place: Place, own: Held) -> Step<()> {
         if self.top().state == State::Key {
             return Err(self.collection_as_key(p));
@@ -134,7 +134,7 @@ impl Parser<'_> {
         Ok(())
     }
 
-    /// What stands before `:` is an implicit key only on one line, and if it is not too long.
+    /// Checks that an implicit key is on one line and within the length limit.
     pub(super) fn check_implicit_key(&self, place: Place, colon: usize) -> Step<()> {
         if !place.key {
             return Err(self.value_not_allowed(place.start, colon, place.key));

@@ -1,4 +1,4 @@
-//! The errors of the parser, in the words of go-yaml, each with its likely cause.
+//! Parser errors with the messages of go-yaml, each with its likely cause.
 
 use super::bytes::{blank, blanks, line_ends, newline, spaces};
 use super::error::{Error, Words};
@@ -33,12 +33,12 @@ impl Parser<'_> {
             .because(hint::line(self.text, p))
     }
 
-    /// An error at a character that has a meaning.
+    /// An error at an indicator character.
     pub(super) fn at_sign(&self, p: usize, message: impl Into<Words>) -> Box<Error> {
         self.problem(p, p + 1, message)
     }
 
-    /// A node, key or `- ` where none can be.
+    /// The error for an unexpected node, key or `- `.
     #[cold]
     pub(super) fn unexpected(&self, p: usize) -> Box<Error> {
         let top = self.top();
@@ -56,7 +56,7 @@ impl Parser<'_> {
             .because(self.mismatched(p))
     }
 
-    /// How the column of `p` differs from those of the lines around.
+    /// Describes how the column of `p` differs from the surrounding lines.
     fn misplaced(&self, p: usize) -> Option<Words> {
         let column = hint::column(self.text, p)?;
         let mut columns = hint::columns_before(self.text, p);
@@ -78,26 +78,26 @@ impl Parser<'_> {
         )
     }
 
-    /// What stands in a column that is right for something else.
+    /// Describes a node whose column belongs to another kind of collection.
     fn mismatched(&self, p: usize) -> Option<Words> {
         hint::column(self.text, p)?;
         let hint = match self.top().holder {
-            Holder::Sequence => "the lines of this column begin with `- `",
+            Holder::Sequence => "lines at this indentation must start with `- `",
             Holder::Mapping if self.at(p) == b'-' => {
-                "the key before it has a value already, no list can follow"
+                "the previous key already has a value, so a list cannot follow"
             }
             _ => return None,
         };
         Some(hint.into())
     }
 
-    /// Nothing where a node must be.
+    /// The error for a missing node.
     #[cold]
     pub(super) fn no_content(&self, p: usize) -> Box<Error> {
         self.at_word(p, CONTENT)
     }
 
-    /// `: ` at `p` after what cannot be a key, which starts at `start`; `key`: it begins its line.
+    /// The error for `: ` at `p` after an invalid key at `start`. `key` means that the key starts its line.
     #[cold]
     pub(super) fn value_not_allowed(&self, start: usize, p: usize, key: bool) -> Box<Error> {
         let error = self
@@ -108,26 +108,26 @@ impl Parser<'_> {
             return error.hint("quote a value that contains `: `");
         }
         if matches!(self.at(start), b'"' | b'\'' | b'[' | b'{') {
-            return error.hint("a key and its `:` stand on one line");
+            return error.hint("a key and its `:` must be on the same line");
         }
         let indent = self.top().indent.max(0);
         error.because(hint::missing_space(self.text, start)).hint(if key {
-            "the line before has no `: `, so this line continues it".into()
+            "the previous line has no `: `, so this line continues it".into()
         } else {
-            Words::from(format!("the line is indented deeper than the key before, so it continues that key's value; keys here are indented by {indent}"))
+            Words::from(format!("this line is indented too far, so it continues the previous value; indent it by {indent}"))
         })
     }
 
-    /// What stands at the column of the keys, but is none.
+    /// The error for a node at key indentation that is not a key.
     #[cold]
     pub(super) fn not_a_key(&self, p: usize) -> Box<Error> {
         self.problem(p, newline(self.bytes, p), "could not find expected ':'")
             .because(hint::line(self.text, p))
             .because(hint::missing_space(self.text, p))
-            .hint("what stands in this column is a key, and `: ` follows a key")
+            .hint("a key is expected at this indentation; add `: ` after it")
     }
 
-    /// A tab where only spaces may be.
+    /// The error for a tab where only spaces are allowed.
     #[cold]
     pub(super) fn tab(&self, p: usize, message: &'static str) -> Box<Error> {
         let mut end = p;
@@ -137,13 +137,13 @@ impl Parser<'_> {
         self.problem(p, end, message).hint(hint::TAB)
     }
 
-    /// A mapping or sequence as a key, which begins at `p`. A template looks like one.
+    /// The error for a collection used as a key at `p`. Template actions parse this way.
     #[cold]
     pub(super) fn collection_as_key(&self, p: usize) -> Box<Error> {
         let (start, end) = hint::template(self.text, p).unwrap_or((p, p + 1));
         self.problem(start, end, "invalid map key")
             .because(hint::line(self.text, p))
-            .hint("a key is a string in Kubernetes, never a mapping or a list")
+            .hint("keys must be strings in Kubernetes, not mappings or lists")
     }
 
     /// `- `, `? ` or `: ` after `key:` on the same line.
@@ -152,7 +152,7 @@ impl Parser<'_> {
         match self.at(p) {
             b'-' => self
                 .at_sign(p, ENTRY)
-                .hint("a list begins on a line of its own"),
+                .hint("start the list on a new line"),
             b'?' => self
                 .at_sign(p, KEY)
                 .hint("quote a value that begins with `? `"),
@@ -162,7 +162,7 @@ impl Parser<'_> {
         }
     }
 
-    /// A character that means something else than what stands here.
+    /// The error for an indicator character that cannot start a node here.
     #[cold]
     pub(super) fn cannot_start(&self, p: usize) -> Box<Error> {
         let waits = matches!(self.top().state, State::Value | State::Key);
@@ -179,7 +179,7 @@ impl Parser<'_> {
         }
     }
 
-    /// Something after a value that is complete.
+    /// The error for text after a complete value.
     #[cold]
     pub(super) fn after_value(&self, p: usize) -> Box<Error> {
         if matches!(self.at(p), b'-' | b'?') && blank(self.at(p + 1)) {
@@ -188,7 +188,7 @@ impl Parser<'_> {
         let hint = match p.checked_sub(1).map(|before| self.at(before)) {
             Some(b'\'') => "write `''` for a quote between single quotes",
             Some(b'"') => r#"write `\"` for a quote between double quotes"#,
-            _ => "only a comment may follow the value on its line",
+            _ => "only a comment can follow the value on its line",
         };
         self.unexpected(p).hint(hint)
     }
@@ -200,7 +200,7 @@ impl Parser<'_> {
             .hint("there is no key before the `:`")
     }
 
-    /// What cannot be here in a flow collection: its bracket may be what is missing.
+    /// The error for an unexpected token in a flow collection, often caused by a missing bracket.
     #[cold]
     pub(super) fn unclosed_flow(&self, p: usize) -> Box<Error> {
         let frame = self
@@ -221,7 +221,7 @@ impl Parser<'_> {
         let closes = matches!(self.at(p), b']' | b'}');
         let ends = p >= self.bytes.len() || super::bytes::marker(self.bytes, p);
         let goes_on = newline(self.bytes, opened) < p;
-        // a line that is not indented deeper than the key of the collection belongs to it no more
+        // A line that is not indented deeper than the collection's key is outside the collection.
         let left = goes_on && !closes && self.line_column(p) <= self.top().indent;
         let error = if ends || left {
             self.at_sign(opened, message)
@@ -231,18 +231,18 @@ impl Parser<'_> {
         };
         let alone = line_ends(self.at(blanks(self.bytes, opened + 1)));
         let cause = if closes {
-            format!("`{opener}` is closed by `{closer}`")
+            format!("close `{opener}` with `{closer}`")
         } else if ends || left && !alone {
             format!("the `{opener}` that opens here is never closed")
         } else if goes_on {
             format!("a comma is missing, or the `{opener}` that opens here is never closed")
         } else {
-            "a comma separates what stands between brackets".to_owned()
+            "separate items in brackets with commas".to_owned()
         };
         error.hint(cause).opened(self.text, opened)
     }
 
-    /// How far the line of `p` is indented.
+    /// Returns the indentation of the line of `p`.
     fn line_column(&self, p: usize) -> i32 {
         let before = self.bytes.get(..p).unwrap_or_default();
         let line = memchr::memrchr(b'\n', before).map_or(0, |newline| newline + 1);
@@ -265,7 +265,7 @@ impl Parser<'_> {
     pub(super) fn unknown_anchor(&self, start: usize, end: usize) -> Box<Error> {
         let name = hint::short(&self.text[start + 1..end]);
         self.problem(start, end, format!("unknown anchor '{name}' referenced"))
-            .hint(format!("no `&{name}` stands before it in this document"))
+            .hint(format!("`&{name}` is not defined earlier in this document"))
     }
 
     /// A second anchor, or a second tag, at `p`.
@@ -273,7 +273,7 @@ impl Parser<'_> {
     pub(super) fn second_property(&self, p: usize) -> Box<Error> {
         let name = if self.at(p) == b'&' { "anchor" } else { "tag" };
         let mut error = self.unexpected(p);
-        error.hint = Some(format!("a value has one {name} at most, this is its second").into());
+        error.hint = Some(format!("a value can have only one {name}").into());
         error.opened = None;
         error
     }

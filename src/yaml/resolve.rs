@@ -1,6 +1,6 @@
-//! What a scalar means to Kubernetes: the rules of go-yaml v2, as `sigs.k8s.io/yaml` hands them on to JSON.
+//! Resolves scalar types by the rules of go-yaml v2 and the JSON conversion of `sigs.k8s.io/yaml`.
 
-/// What a plain scalar resolves to.
+/// The resolved value of a plain scalar.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) enum Plain {
     Null,
@@ -78,7 +78,7 @@ fn number(text: &str) -> Plain {
         "-.inf" | "-.Inf" | "-.INF" => return Plain::Float(f64::NEG_INFINITY),
         _ => {}
     }
-    // Nothing else is in a number: `500m` and `10.0.0.1/8` are known at once.
+    // Fast path: other characters, as in `500m` or `10.0.0.1/8`, cannot be part of a number.
     if !bytes.iter().all(|byte| {
         byte.is_ascii_hexdigit()
             || matches!(byte, b'x' | b'X' | b'o' | b'O' | b'_' | b'.' | b'+' | b'-')
@@ -144,7 +144,7 @@ fn decimal(text: &str) -> Plain {
     }
 }
 
-/// A float without fraction is written without one into JSON, and read back as an integer.
+/// A float without a fraction becomes an integer in the JSON round trip.
 pub(super) fn through_json(value: Plain) -> Plain {
     match value {
         Plain::Float(float) if float.fract() == 0.0 && float.abs() < 9.2e18 => {
@@ -154,7 +154,7 @@ pub(super) fn through_json(value: Plain) -> Plain {
     }
 }
 
-/// What tags of the YAML type repository ask for.
+/// A tag of the YAML type repository.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Tag {
     String,
@@ -165,14 +165,14 @@ pub(super) enum Tag {
     Timestamp,
     Binary,
     Merge,
-    /// Any other: what has it is a string.
+    /// Any other tag; the value is a string.
     Other,
 }
 
 /// The prefix of the tags of the YAML type repository.
 pub(super) const REPOSITORY: &str = "tag:yaml.org,2002:";
 
-/// The tag a full tag names.
+/// Parses a fully expanded tag.
 pub(super) fn tag(full: &str) -> Tag {
     match full.strip_prefix(REPOSITORY) {
         Some("str") => Tag::String,
@@ -187,7 +187,7 @@ pub(super) fn tag(full: &str) -> Tag {
     }
 }
 
-/// Resolves a scalar with a tag. An error is the name of what it is instead.
+/// Resolves a tagged scalar. The error is the name of its actual type.
 pub(super) fn tagged(tag: Tag, text: &str) -> Result<Plain, &'static str> {
     if matches!(tag, Tag::String | Tag::Binary | Tag::Merge | Tag::Other) {
         return Ok(Plain::String);

@@ -1,11 +1,11 @@
-//! Whether two values say the same, however they are written.
+//! Compares values regardless of formatting.
 
 use super::node::{Kind, Node};
 
 impl Node<'_> {
-    /// Whether both hold the same: comments, quotes, the order of keys and keys without a value make no difference.
+    /// Returns whether two values are equal, ignoring comments, quotes, key order and null fields.
     ///
-    /// Through aliases a small text can hold more than anybody reads: what holds more values than it has bytes is called different.
+    /// To bound the work, a value whose aliases expand to more nodes than it has bytes is treated as different.
     #[must_use]
     pub fn says_the_same_as(self, other: Node<'_>) -> bool {
         let most = other.raw().len() + 1;

@@ -1,4 +1,4 @@
-//! Where scalars end. What they say is found out when somebody asks (see [`super::decode`]).
+//! Finds the end of scalars. Their content is decoded on demand (see [`super::decode`]).
 
 use super::arena::{LAZY, QUOTED, Style};
 use super::bytes::{
@@ -10,9 +10,9 @@ use super::lenience;
 use super::parser::{Parser, Scalar, Step};
 
 impl Parser<'_> {
-    /// Delimits a plain scalar of a block whose first line, with nothing after it, ended at `p`.
+    /// Finds the end of a plain scalar in a block, whose first line ends at `p`.
     ///
-    /// `indent` is the column of the block around: what continues the scalar stands deeper.
+    /// Continuation lines must be indented deeper than `indent`, the column of the enclosing block.
     pub(super) fn more_plain(&mut self, start: usize, p: usize, indent: i32) -> Step<Reach> {
         let mut scalar = Scalar::plain(start, trimmed(self.bytes, start, p));
         let mut next = after_line_end(self.bytes, p);
@@ -55,7 +55,7 @@ impl Parser<'_> {
         }
     }
 
-    /// Where the part of a plain scalar that starts at `p` stops on this line: at `: `, ` #`, or the line's end.
+    /// Finds the end of a plain scalar on this line: `: `, ` #` or the line break.
     #[inline(always)]
     pub(super) fn plain_stop(&self, mut p: usize) -> usize {
         loop {
@@ -68,7 +68,7 @@ impl Parser<'_> {
         }
     }
 
-    /// Delimits a plain scalar inside a flow collection. It goes on over lines.
+    /// Finds the end of a plain scalar in a flow collection, which can span lines.
     pub(super) fn flow_plain(&mut self, start: usize) -> Step<Scalar> {
         let indent = self.top().indent;
         let mut scalar = Scalar::plain(start, start);
@@ -198,13 +198,13 @@ impl Parser<'_> {
         if let Some(stop) = (p + 2..end).find(|&digit| !self.at(digit).is_ascii_hexdigit()) {
             let error = self.problem(p, stop, "did not find expected hexdecimal number");
             return Err(
-                error.hint(r"`\x` is followed by 2 hexadecimal digits, `\u` by 4, `\U` by 8")
+                error.hint(r"`\\x` needs 2 hexadecimal digits, `\\u` needs 4, and `\\U` needs 8")
             );
         }
         let value = u32::from_str_radix(&self.text[p + 2..end], 16);
         if value.is_ok_and(|value| char::from_u32(value).is_none()) {
             let error = self.problem(p, end, "found invalid Unicode character escape code");
-            let hint = r"halves of surrogate pairs are for JSON; write the character itself, or `\U` and 8 digits";
+            let hint = r"YAML does not allow surrogate pairs; use the character itself, or `\\U` and 8 digits";
             return Err(error.hint(hint));
         }
         Ok(end)
@@ -252,7 +252,7 @@ impl Parser<'_> {
         Ok((scalar, line))
     }
 
-    /// The indentation a block scalar asks for (0: none), and where its indicators end.
+    /// Returns the explicit indentation of a block scalar (0 if absent), and the end of its indicators.
     fn block_header(&self, start: usize) -> Step<(usize, usize)> {
         let mut p = start + 1;
         let mut explicit = 0;
@@ -263,7 +263,7 @@ impl Parser<'_> {
                 b'0' if explicit == 0 => {
                     return Err(self
                         .problem(p, p + 1, "found an indentation indicator equal to 0")
-                        .hint("the indentation of a block scalar is 1 to 9"));
+                        .hint("the indentation indicator must be 1 to 9"));
                 }
                 digit @ b'1'..=b'9' if explicit == 0 => explicit = (digit - b'0') as usize,
                 _ => return Ok((explicit, p)),
@@ -282,7 +282,7 @@ impl Parser<'_> {
                 let end = newline(self.bytes, rest);
                 Err(self
                     .problem(rest, end, "did not find expected comment or line break")
-                    .hint("the text of a block scalar begins on the next line"))
+                    .hint("start the text of a block scalar on the next line"))
             }
         }
     }
@@ -310,7 +310,7 @@ impl Parser<'_> {
     }
 }
 
-/// What ends a plain scalar, and where.
+/// The token that ends a plain scalar, with its offset.
 pub(super) enum Reach {
     /// A line that is not part of it.
     Line(Scalar, usize),

@@ -1,4 +1,4 @@
-//! A stream of documents: separators, directives, and going on after an error.
+//! Parses a stream of documents: separators, directives and error recovery.
 
 use super::bytes::{after_line_end, blanks, line_ends, marker, newline, spaces};
 use super::error::Error;
@@ -43,11 +43,11 @@ fn refuse_forbidden(tree: &mut Tree, text: &str, forbidden: &[u32]) {
     }
 }
 
-/// Where the next document begins, and what begins it.
+/// The start of a document.
 struct Start {
-    /// Where the document begins, as its span says.
+    /// The start of the document's span.
     span: usize,
-    /// Where its content is looked for.
+    /// The offset at which content can start.
     content: usize,
     /// Whether it comes after `---`.
     explicit: bool,
@@ -142,10 +142,10 @@ impl Parser<'_> {
             newline(self.bytes, p),
             "did not find expected <document start>",
         )
-        .hint("a document after `...` or a directive begins with `---`")
+        .hint("a document after `...` or a directive must start with `---`")
     }
 
-    /// Nothing but a comment may follow `...`. Returns the next line.
+    /// Reads the rest of a line after `...`, where only a comment is allowed. Returns the next line.
     fn rest_of_marker(&mut self, p: usize) -> Step {
         let rest = blanks(self.bytes, p + 3);
         match self.at(rest) {
@@ -155,7 +155,7 @@ impl Parser<'_> {
         }
     }
 
-    /// Reads one document. Returns where the next one is to be looked for.
+    /// Reads one document. Returns the offset to continue at.
     fn document(&mut self, start: &Start) -> usize {
         self.after_json = false;
         self.first = self.upcoming();
@@ -200,7 +200,7 @@ impl Parser<'_> {
         self.lines(p)
     }
 
-    /// After a JSON value, another one may follow as the next document.
+    /// Another JSON value can follow as the next document.
     fn after_json(&mut self, end: usize) -> Step {
         let next = self.json_space(end);
         if self.at(next) == b'{' {
@@ -235,7 +235,7 @@ impl Parser<'_> {
         self.bytes.len()
     }
 
-    /// The start of the character `p` stands in.
+    /// Returns the start of the character that contains `p`.
     pub(super) fn boundary(&self, mut p: usize) -> usize {
         while !self.text.is_char_boundary(p) {
             p -= 1;

@@ -1,4 +1,4 @@
-//! Tags in full.
+//! Expands tag shorthands.
 
 use std::borrow::Cow;
 
@@ -6,7 +6,7 @@ use super::properties::handle;
 use super::resolve::REPOSITORY;
 use super::{Tree, directive};
 
-/// The full tag for one as written: `!!str` is `tag:yaml.org,2002:str`.
+/// Expands a tag: `!!str` becomes `tag:yaml.org,2002:str`.
 pub(super) fn full<'t>(tree: &'t Tree, text: &'t str, node: u32, written: &'t str) -> Cow<'t, str> {
     let handle = handle(written);
     let suffix = if handle.is_empty() {
