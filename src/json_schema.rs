@@ -1,4 +1,4 @@
-//! JSON Schema (2020-12) on nodes, without turning them into JSON first. The only module that names `jsonschema`.
+//! Validates nodes against JSON Schema (2020-12) without converting them to JSON. This is the only module that uses `jsonschema`.
 
 mod values;
 
@@ -15,27 +15,27 @@ pub use values::ValuesSchema;
 
 /// A compiled schema.
 ///
-/// To it a field whose value is null is absent, as it is to Kubernetes; a key is text, whatever it looks like.
+/// As in Kubernetes, a null field is absent and every key is a string.
 #[derive(Debug)]
 pub struct Schema(jsonschema::Validator<Nodes>);
 
-/// Where a node fails a schema.
+/// A node that violates a schema.
 #[derive(Clone, Debug)]
 pub struct Failure<'t> {
     /// The node that fails; for a missing property, the mapping that lacks it.
     pub node: Node<'t>,
-    /// How.
+    /// The kind of violation.
     pub why: Why,
 }
 
-/// How a node fails.
+/// The kind of a schema violation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Why {
-    /// This property is not there.
+    /// A required property is missing.
     Missing(String),
-    /// The property is not wanted here at all.
+    /// The property is not allowed.
     Unwanted,
-    /// The value is not what it may be.
+    /// The value is invalid.
     Value,
 }
 
@@ -43,7 +43,7 @@ impl Schema {
     /// Compiles a schema.
     ///
     /// # Errors
-    /// Words of `jsonschema` when it is not a valid schema or refers to something outside itself.
+    /// The message of `jsonschema`, if the schema is invalid or has an external reference.
     pub fn new(schema: &Value) -> Result<Self, String> {
         jsonschema::options_for::<Nodes>()
             .with_draft(jsonschema::Draft::Draft202012)
@@ -54,18 +54,17 @@ impl Schema {
             .map_err(|error| error.to_string())
     }
 
-    /// Compiles a schema that was made for another validator: what is older than 2020-12 in it is understood, and a pattern that no regular
-    /// expression is, is not looked at.
+    /// Compiles a schema that was written for another validator. Accepts older drafts and ignores unsupported patterns.
     ///
     /// # Errors
-    /// As [`Schema::new`].
+    /// See [`Schema::new`].
     pub fn of_user(schema: &Value) -> Result<Self, String> {
         let mut schema = schema.clone();
         modernise(&mut schema);
         Self::new(&schema)
     }
 
-    /// Every place at which the node does not satisfy it, with words that follow the field's name where there are any.
+    /// Returns all failures, each with an optional message that follows the field name.
     #[must_use]
     pub fn complaints<'t>(&self, node: Node<'t>) -> Vec<(Failure<'t>, Option<String>)> {
         if self.holds(node) {
@@ -80,13 +79,13 @@ impl Schema {
         said.collect()
     }
 
-    /// Whether the node satisfies it.
+    /// Returns whether the node is valid.
     #[must_use]
     pub fn holds(&self, node: Node<'_>) -> bool {
         self.0.is_valid(View::Node(node))
     }
 
-    /// Every place at which the node does not satisfy it.
+    /// Returns all failures.
     #[must_use]
     pub fn failures<'t>(&self, node: Node<'t>) -> Vec<Failure<'t>> {
         if self.holds(node) {
@@ -97,7 +96,7 @@ impl Schema {
     }
 }
 
-/// Rewrites what meant something else before 2020-12, bounds that were switches, and takes out what cannot be compiled.
+/// Converts the boolean bounds of older drafts, and removes keywords that cannot be compiled.
 fn modernise(schema: &mut Value) {
     let mut pending = vec![schema];
     while let Some(value) = pending.pop() {
@@ -134,8 +133,8 @@ fn modernise(schema: &mut Value) {
     }
 }
 
-/// Lets pass what an API server does that has the definition from which the schema was made: it fills in defaults before it asks what is
-/// missing, and keeps unknown fields where it is told to, which converters write down beside `additionalProperties: false`.
+/// Relaxes a schema that was converted from a CRD to match the API server. The server applies defaults before it checks
+/// `required`. It also honors `x-kubernetes-preserve-unknown-fields`, which converters combine with `additionalProperties: false`.
 fn read_as_server(schema: &mut Map<String, Value>) {
     let is = |name: &str| schema.get(name).and_then(Value::as_bool);
     if is("x-kubernetes-preserve-unknown-fields") == Some(true)
@@ -153,9 +152,9 @@ fn read_as_server(schema: &mut Map<String, Value>) {
     }
 }
 
-/// What the schema wants, in words that follow the field's name.
+/// Returns the message that follows the field name.
 fn words(kind: &ValidationErrorKind) -> Option<String> {
-    let number = |word: &str, limit: &Value| Some(format!("is {word} {limit}"));
+    let number = |word: &str, limit: &Value| Some(format!("must be {word} {limit}"));
     match kind {
         ValidationErrorKind::Enum { options } => {
             let options = options
@@ -163,25 +162,25 @@ fn words(kind: &ValidationErrorKind) -> Option<String> {
                 .iter()
                 .map(|option| format!("`{}`", text_of(option)));
             Some(format!(
-                "is one of {}",
+                "must be one of {}",
                 options.collect::<Vec<_>>().join(", ")
             ))
         }
         ValidationErrorKind::Constant { expected_value } => {
-            Some(format!("is `{}`", text_of(expected_value)))
+            Some(format!("must be `{}`", text_of(expected_value)))
         }
-        ValidationErrorKind::Pattern { pattern } => Some(format!("matches `{pattern}`")),
+        ValidationErrorKind::Pattern { pattern } => Some(format!("must match `{pattern}`")),
         ValidationErrorKind::Minimum { limit } => number("at least", limit),
         ValidationErrorKind::Maximum { limit } => number("at most", limit),
         ValidationErrorKind::ExclusiveMinimum { limit } => number("more than", limit),
         ValidationErrorKind::ExclusiveMaximum { limit } => number("less than", limit),
-        ValidationErrorKind::MinItems { limit } => Some(format!("has at least {limit} items")),
-        ValidationErrorKind::MaxItems { limit } => Some(format!("has at most {limit} items")),
+        ValidationErrorKind::MinItems { limit } => Some(format!("must have at least {limit} items")),
+        ValidationErrorKind::MaxItems { limit } => Some(format!("must have at most {limit} items")),
         ValidationErrorKind::MinLength { limit } => {
-            Some(format!("has at least {limit} characters"))
+            Some(format!("must have at least {limit} characters"))
         }
-        ValidationErrorKind::MaxLength { limit } => Some(format!("has at most {limit} characters")),
-        ValidationErrorKind::Type { kind } => Some(format!("is of type {}", types(kind))),
+        ValidationErrorKind::MaxLength { limit } => Some(format!("must have at most {limit} characters")),
+        ValidationErrorKind::Type { kind } => Some(format!("must be of type {}", types(kind))),
         _ => None,
     }
 }
@@ -235,7 +234,7 @@ fn failures_of<'t>(root: Node<'t>, error: &jsonschema::ValidationError<'_>) -> V
             let name = error.instance().as_str().unwrap_or_default();
             unwanted(name).into_iter().collect()
         }
-        // Where no property is wanted at all, the mapping is named.
+        // If no property is allowed, the error points at the mapping.
         ValidationErrorKind::FalseSchema
             if error
                 .schema_path()
@@ -260,7 +259,7 @@ fn failures_of<'t>(root: Node<'t>, error: &jsonschema::ValidationError<'_>) -> V
     }
 }
 
-/// What `jsonschema` is told a JSON value is.
+/// Adapts nodes to the JSON value interface of `jsonschema`.
 #[derive(Debug)]
 struct Nodes;
 
@@ -353,7 +352,7 @@ impl<'a> JsonNode<'a, Nodes> for View<'a> {
         }
     }
 
-    /// Mappings and sequences never equal a value: a rule that compares one would follow hostile aliases.
+    /// Collections never equal a value, because comparing them would expand hostile aliases.
     fn equals_value(&self, expected: &Value) -> bool {
         match (expected, self.scalar()) {
             (Value::String(expected), Some(Scalar::Str(text))) => *expected == text,
@@ -372,7 +371,7 @@ impl<'a> JsonNode<'a, Nodes> for View<'a> {
         }
     }
 
-    /// Asked for with every error and read by nobody but us, and by us for names only.
+    /// `jsonschema` calls this for every error, but only names are used from the result.
     fn to_value(&self) -> Cow<'a, Value> {
         Cow::Owned(match self.scalar() {
             Some(Scalar::Str(text)) => text.into(),

@@ -5,7 +5,7 @@ mod gap;
 use super::duration;
 pub use gap::{longest_gap, never_runs};
 
-/// Name, least and greatest value of each field, and the names that stand for values.
+/// The minimum, maximum and value names of each field.
 const FIELDS: [(u32, u32, &[&str]); 5] = [
     (0, 59, &[]),
     (0, 23, &[]),
@@ -20,7 +20,7 @@ const FIELDS: [(u32, u32, &[&str]); 5] = [
     (0, 6, &["sun", "mon", "tue", "wed", "thu", "fri", "sat"]),
 ];
 
-/// What is wrong with a schedule; nothing if the API server takes it.
+/// Returns the API server's error for an invalid schedule.
 #[must_use]
 pub fn fault(schedule: &str) -> Option<String> {
     if schedule.contains("TZ") {
@@ -108,7 +108,7 @@ fn range_fault(range: &str, least: u32, most: u32, names: &[&str]) -> Option<Str
     (step == 0).then(|| format!("step of range should be a positive number: {range}"))
 }
 
-/// The value of a number or a name.
+/// Parses a number or a name.
 fn value_of(text: &str, least: u32, names: &[&str]) -> Option<u32> {
     let lower = text.to_lowercase();
     let named = names.iter().position(|name| *name == lower);
@@ -118,7 +118,7 @@ fn value_of(text: &str, least: u32, names: &[&str]) -> Option<u32> {
     }
 }
 
-/// A number as `strconv.Atoi` reads it, not below zero.
+/// Parses a non-negative number as `strconv.Atoi` does.
 fn whole(text: &str) -> Option<u32> {
     let digits = text.strip_prefix('+').unwrap_or(text);
     let digits = if digits == "-0" { "0" } else { digits };
@@ -130,7 +130,7 @@ fn whole(text: &str) -> Option<u32> {
 mod tests {
     use super::*;
 
-    /// What `cron.ParseStandard` of v3.0.1 says.
+    /// Expected values are from `cron.ParseStandard` v3.0.1.
     #[test]
     fn schedules() {
         for good in [

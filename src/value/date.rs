@@ -12,7 +12,7 @@ const EPOCH: civil::Date = civil::date(1970, 1, 1);
 const SECONDS_A_DAY: u64 = 86_400;
 
 impl Date {
-    /// Reads `YYYY-MM-DD`; nothing for what is no day of the calendar.
+    /// Parses `YYYY-MM-DD`; `None` if the date is invalid.
     #[must_use]
     pub fn parse(text: &str) -> Option<Self> {
         // ISO 8601 has more forms, and `jiff` accepts them.
@@ -34,7 +34,7 @@ impl Date {
         (date.year().into(), date.month().into(), date.day().into())
     }
 
-    /// The day it is, in UTC.
+    /// Returns the current date in UTC.
     #[must_use]
     pub fn today() -> Self {
         let since = SystemTime::now().duration_since(UNIX_EPOCH);

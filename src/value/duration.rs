@@ -1,6 +1,6 @@
-//! Durations as Go writes them, `1m30s`, and as Prometheus does, `2w`.
+//! Durations in the syntax of Go (`1m30s`) and of Prometheus (`2w`).
 
-/// The seconds of a duration (Go's `time.ParseDuration`); `None` for a text that is none.
+/// Parses a duration into seconds, as Go's `time.ParseDuration` does.
 #[must_use]
 pub fn seconds(text: &str) -> Option<f64> {
     let (sign, rest) = match text.strip_prefix('-') {
@@ -13,14 +13,13 @@ pub fn seconds(text: &str) -> Option<f64> {
     in_seconds(sign * sum(rest, unit_nanos)?)
 }
 
-/// The seconds of a duration as Prometheus and Alertmanager write them, `1d12h` (`ParseDuration` of prometheus/common/model);
-/// `None` for a text that is none.
+/// Parses a duration such as `1d12h` into seconds, as `ParseDuration` of prometheus/common/model does.
 #[must_use]
 pub fn prometheus_seconds(text: &str) -> Option<f64> {
     if text == "0" {
         return Some(0.0);
     }
-    // each unit once, the largest first, and only whole numbers of it
+    // Units must be unique and in descending order, with integer values.
     let mut before = i128::MAX;
     let nanos = sum(text, |unit| {
         let size = match unit {
@@ -35,7 +34,7 @@ pub fn prometheus_seconds(text: &str) -> Option<f64> {
     in_seconds(nanos.filter(|_| !text.contains('.'))?)
 }
 
-/// Go counts nanoseconds with 64 bits: longer durations are refused.
+/// Go rejects durations that overflow 64-bit nanoseconds.
 fn in_seconds(nanos: i128) -> Option<f64> {
     i64::try_from(nanos).ok().map(|_| nanos as f64 / 1e9)
 }
@@ -86,7 +85,7 @@ fn unit_nanos(unit: &str) -> Option<i128> {
     })
 }
 
-/// A number of seconds in words, in the largest unit that it is a whole number of.
+/// Formats seconds in the largest unit that divides them.
 #[must_use]
 pub fn in_words(seconds: u64) -> String {
     let units = [(86_400, "day"), (3600, "hour"), (60, "minute")];

@@ -1,6 +1,6 @@
-//! Patterns of names: `*` for any run of characters.
+//! Name patterns in which `*` matches any sequence of characters.
 
-/// Whether a text is what a glob says: its pieces between the `*` in order, the first at the beginning, the last at the end.
+/// Returns whether the whole text matches the glob.
 #[must_use]
 pub fn matches(glob: &str, text: &str) -> bool {
     let Some((first, rest)) = glob.split_once('*') else {

@@ -2,7 +2,7 @@
 
 use memchr::{memchr, memchr2, memrchr2};
 
-/// `registry.example:5000/team/app:1.4.2@sha256:…`, taken apart.
+/// The parts of `registry.example:5000/team/app:1.4.2@sha256:…`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ImageReference<'t> {
     /// The registry's host without its port; `None` means Docker Hub.
@@ -11,14 +11,14 @@ pub struct ImageReference<'t> {
     pub port: Option<&'t str>,
     /// The repository: `team/app`; Docker Hub's `library/` is not added.
     pub path: &'t str,
-    /// What follows the colon.
+    /// The tag, without the colon.
     pub tag: Option<&'t str>,
-    /// What follows the `@`.
+    /// The digest, without the `@`.
     pub digest: Option<&'t str>,
 }
 
 impl<'t> ImageReference<'t> {
-    /// Takes a reference apart; `None` for an empty one.
+    /// Splits a reference into its parts; `None` if it is empty.
     #[must_use]
     pub fn parse(text: &'t str) -> Option<Self> {
         let (name, digest) = match memchr(b'@', text.as_bytes()) {
@@ -48,7 +48,7 @@ impl<'t> ImageReference<'t> {
     }
 }
 
-/// The first segment is a registry only with a dot, a port or the name `localhost`: `team/app` lives on Docker Hub.
+/// The first segment is a registry only if it has a dot or a port, or is `localhost`. `team/app` is on Docker Hub.
 fn is_authority(segment: &str) -> bool {
     memchr2(b'.', b':', segment.as_bytes()).is_some() || segment == "localhost"
 }

@@ -1,16 +1,16 @@
-//! Addresses of the internet protocol, as `k8s.io/utils/net` reads them: numbers may have zeros in front.
+//! Parses IP addresses as `k8s.io/utils/net` does, which allows leading zeros.
 
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr};
 
 use ipnet::IpNet;
 
-/// The address; `None` of what the API server does not call one.
+/// Parses an address; `None` if the API server rejects it.
 #[must_use]
 pub fn parse(text: &str) -> Option<IpAddr> {
     if !text.contains(':') {
         return v4(text).map(IpAddr::V4);
     }
-    // The last part of an address of version 6 may be one of version 4.
+    // An IPv6 address can end in an IPv4 address.
     let tail = text.rsplit(':').next().unwrap_or_default();
     if tail.contains('.') {
         let tail = v4(tail)?;
@@ -44,7 +44,7 @@ fn number(text: &str) -> Option<u8> {
         })
 }
 
-/// Address and length of a network such as `10.0.0.0/8`; `None` of what the API server does not call one.
+/// Parses `10.0.0.0/8` into address and prefix length; `None` if the API server rejects it.
 #[must_use]
 pub fn parse_network(text: &str) -> Option<(IpAddr, u8)> {
     let (address, length) = text.split_once('/')?;
@@ -61,7 +61,7 @@ pub fn first_of((address, length): (IpAddr, u8)) -> IpAddr {
     IpNet::new(address, length).map_or(address, |network| network.network())
 }
 
-/// Whether the network holds the address.
+/// Returns whether the network contains the address.
 #[must_use]
 pub fn holds((network, length): (IpAddr, u8), address: IpAddr) -> bool {
     IpNet::new(network, length).is_ok_and(|network| network.contains(&address))

@@ -1,4 +1,4 @@
-//! The small grammars that strings of a manifest are written in.
+//! Parsers for the string formats that manifests use.
 
 pub mod constraint;
 pub mod cron;

@@ -1,8 +1,8 @@
-//! The grammars of names, as `k8s.io/apimachinery/pkg/util/validation` has them: what the API server says of a bad one.
+//! The name formats of `k8s.io/apimachinery/pkg/util/validation`, with the API server's messages.
 
 use std::borrow::Cow;
 
-/// A grammar that a name can be written in.
+/// A name format.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Grammar {
     /// `IsDNS1123Label`: `web-1`, at most 63 characters.
@@ -17,13 +17,13 @@ pub enum Grammar {
     SearchDomain,
     /// `IsQualifiedName`: `name` or `example.org/name`.
     Qualified,
-    /// `IsValidLabelValue`: like the name of a qualified one, or empty.
+    /// `IsValidLabelValue`: the name part of a qualified name, or empty.
     LabelValue,
     /// `IsRelaxedEnvVarName`: printable ASCII without `=`.
     EnvVar,
     /// `IsConfigMapKey`.
     ConfigKey,
-    /// `IsValidPathSegmentName`: anything that can stand in a URL's path.
+    /// `IsValidPathSegmentName`: any valid segment of a URL path.
     PathSegment,
     /// `IsValidPortName`: an IANA service name.
     PortName,
@@ -37,7 +37,7 @@ pub enum Grammar {
     DomainName,
     /// `IsCIdentifier`.
     Identifier,
-    /// Whatever one likes.
+    /// Any text.
     Anything,
 }
 
@@ -50,7 +50,7 @@ const QUALIFIED: &str = "must consist of alphanumeric characters, '-', '_' or '.
 const LABEL_VALUE: &str = "a valid label must be an empty string or consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character";
 
 impl Grammar {
-    /// What is wrong with the text, in the server's words; nothing if it follows the grammar.
+    /// Returns the API server's message if the text is invalid.
     #[must_use]
     pub fn fault(self, text: &str) -> Option<Cow<'static, str>> {
         let said = match self {
@@ -89,14 +89,14 @@ fn is_lower(byte: u8) -> bool {
     byte.is_ascii_lowercase() || byte.is_ascii_digit()
 }
 
-/// Classes of the bytes of names, a bit each.
+/// Character classes, one bit each.
 const LOWER: u8 = 1;
 const UPPER: u8 = 2;
 const DASH: u8 = 4;
 const UNDERSCORE: u8 = 8;
 const DOT: u8 = 16;
 
-/// The class of every byte: every label and name of every object is asked about.
+/// A lookup table, because every label and name is validated.
 const CLASSES: [u8; 256] = {
     let mut classes = [0; 256];
     let mut byte = 0;
@@ -302,7 +302,7 @@ fn identifier(text: &str) -> Option<&'static str> {
 mod tests {
     use super::Grammar::{self, *};
 
-    /// Words and refusals of `validation_test.go` of apimachinery.
+    /// Cases from apimachinery's `validation_test.go`.
     #[test]
     fn good_and_bad() {
         let rows: &[(Grammar, &[&str], &[&str])] = &[

@@ -1,6 +1,6 @@
-//! "Did you mean": the word that a misspelled one was meant to be.
+//! Finds "did you mean" suggestions for misspelled words.
 
-/// The word that differs least, unless it differs by more than a third of the letters.
+/// Returns the closest word, if at most a third of the letters differ.
 #[must_use]
 pub fn nearest<'w>(word: &str, words: impl IntoIterator<Item = &'w str>) -> Option<&'w str> {
     let distances = words
@@ -10,14 +10,14 @@ pub fn nearest<'w>(word: &str, words: impl IntoIterator<Item = &'w str>) -> Opti
     (distance <= word.chars().count().div_ceil(3)).then_some(near)
 }
 
-/// The word that differs least, by at most so many letters.
+/// Returns the closest word within an edit distance of `letters`.
 #[must_use]
 pub fn within<'w>(
     word: &str,
     words: impl IntoIterator<Item = &'w str>,
     letters: usize,
 ) -> Option<&'w str> {
-    // One letter more or less is one byte more or less in the words of Kubernetes.
+    // Kubernetes names are ASCII, so byte length equals character count.
     let alike = words
         .into_iter()
         .filter(|other| other.len().abs_diff(word.len()) <= letters);
@@ -26,10 +26,10 @@ pub fn within<'w>(
     (distance <= letters).then_some(near)
 }
 
-/// Whether one of two names is the other one misspelled: a letter too many, too few, wrong or swapped with its neighbour, in a
-/// word of at least four letters; or letters in another case, or a dash more or less.
+/// Returns whether one name is a typo of the other. A typo is one added, missing, wrong or swapped letter in a word of at least
+/// four letters, or a difference in case or punctuation.
 ///
-/// Names that differ in a digit or in a word of few letters (`db-a`, `db-b`) are brothers.
+/// Names that differ in a digit or in a short word (`db-a`, `db-b`) are distinct.
 #[must_use]
 pub fn is_slip(one: &str, other: &str) -> bool {
     if one == other || one.len().abs_diff(other.len()) > 2 {
@@ -59,7 +59,7 @@ pub fn is_slip(one: &str, other: &str) -> bool {
 /// Shorter words differ in one letter by chance.
 const SHORT: usize = 4;
 
-/// How many letters stand together around a place.
+/// Returns the length of the word around a position.
 fn word_around(text: &[u8], at: usize) -> usize {
     let before = text
         .iter()

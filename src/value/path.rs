@@ -4,7 +4,7 @@
 #[must_use]
 pub fn clean(path: &str) -> String {
     let has = |part| memchr::memmem::find(path.as_bytes(), part).is_some();
-    // Most are.
+    // Most paths are already clean.
     if path.len() > 1 && path.starts_with('/') && !path.ends_with('/') && !has(b"//") && !has(b"/.")
     {
         return path.to_owned();
@@ -22,7 +22,7 @@ pub fn clean(path: &str) -> String {
     format!("/{}", kept.join("/"))
 }
 
-/// Whether the cleaned `path` is `directory` or lies below it.
+/// Returns whether the cleaned `path` is `directory` or is inside it.
 #[must_use]
 pub fn is_at_or_below(path: &str, directory: &str) -> bool {
     let directory = directory.trim_end_matches('/');

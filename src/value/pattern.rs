@@ -1,4 +1,4 @@
-//! Regular expressions of rules and schemas. The only module that names `regex`.
+//! Regular expressions of rules and schemas. This is the only module that uses `regex`.
 
 use std::borrow::Cow;
 use std::sync::{LazyLock, Mutex, OnceLock, PoisonError};
@@ -7,14 +7,14 @@ pub use regex::Regex;
 use regex::RegexBuilder;
 use rustc_hash::FxHashMap;
 
-/// A pattern, compiled at its first match: of all patterns a run meets few, and one can cost half a millisecond.
+/// A pattern that is compiled on first use. A run uses few patterns, and each can take half a millisecond to compile.
 #[derive(Debug)]
 pub struct Pattern {
     text: Box<str>,
     regex: OnceLock<Option<Regex>>,
 }
 
-/// What was built of each text: many rules ask the same.
+/// Compiled patterns by text, because many rules share a pattern.
 static BUILT: LazyLock<Mutex<Built>> = LazyLock::new(Mutex::default);
 
 /// The largest compiled pattern. A few characters of hostile input can ask for much more.
@@ -42,8 +42,7 @@ fn built(text: &str) -> Option<Regex> {
     })
 }
 
-/// Whether a bracket is missing, or what is to be repeated, which no engine takes. Of other faults it is not sure that every
-/// engine has them.
+/// Returns whether the pattern has an unbalanced bracket or a repetition without an operand. Every engine rejects these errors.
 #[must_use]
 pub fn is_broken(text: &str) -> bool {
     use regex_syntax::ast::ErrorKind::{
@@ -58,9 +57,9 @@ pub fn is_broken(text: &str) -> bool {
     })
 }
 
-/// The pattern with the signs escaped that Go takes as they stand, and `regex` as a class in a class, or an operation on two: `[^()[=]`.
+/// Escapes characters that are literals in Go, but nested classes or set operations in `regex`: `[^()[=]`.
 fn as_go_reads_it(text: &str) -> Cow<'_, str> {
-    // Without a second bracket there is no class in a class.
+    // A nested class needs a second bracket.
     if text.matches('[').count() < 2
         && !text.contains('\\')
         && !text.contains("&&")
@@ -87,7 +86,7 @@ fn as_go_reads_it(text: &str) -> Cow<'_, str> {
             '[' if !is_class => {
                 is_class = true;
                 written.push(sign);
-                // The first bracket is one of the signs.
+                // A leading `]` is a literal.
                 written.extend(signs.next_if_eq(&'^'));
                 written.extend(signs.next_if_eq(&']'));
                 continue;
@@ -164,7 +163,7 @@ pub fn compile_go(text: &str) -> Result<Regex, String> {
 }
 
 impl Pattern {
-    /// A pattern that nobody has looked at; one that is none matches nothing and misses nothing.
+    /// Creates a pattern without validating it. Matches against an invalid pattern are unknown.
     #[must_use]
     pub fn new(text: &str) -> Self {
         Self {
@@ -173,39 +172,39 @@ impl Pattern {
         }
     }
 
-    /// A pattern of somebody else's.
+    /// Creates a validated pattern.
     ///
     /// # Errors
-    /// As [`Pattern::check`].
+    /// See [`Pattern::check`].
     pub fn checked(text: &str) -> Result<Self, String> {
         Self::check(text).map(|()| Self::new(text))
     }
 
-    /// Whether the text is a pattern, which is cheaper to say than to build it.
+    /// Validates a pattern, which is cheaper than compiling it.
     ///
     /// # Errors
-    /// Words that say what is wrong with it.
+    /// A message that describes the syntax error.
     pub fn check(text: &str) -> Result<(), String> {
         let parsed = regex_syntax::parse(&as_go_reads_it(text));
         parsed
             .map(|_| ())
-            .map_err(|error| format!("`{text}` is not a pattern: {error}"))
+            .map_err(|error| format!("invalid regular expression `{text}`: {error}"))
     }
 
-    /// As it is written.
+    /// Returns the original text.
     #[must_use]
     pub fn text(&self) -> &str {
         &self.text
     }
 
-    /// Whether some part of the text matches; of a pattern that cannot be built nothing is known.
+    /// Returns whether any part of the text matches, or `None` if the pattern does not compile.
     #[must_use]
     pub fn matches(&self, text: &str) -> Option<bool> {
         let regex = self.regex.get_or_init(|| built(&self.text));
         regex.as_ref().map(|regex| regex.is_match(text))
     }
 
-    /// The first parts of the text that match, up to so many; of a pattern that is too large to be built nothing is known.
+    /// Returns the first matches up to the limit, or `None` if the pattern does not compile.
     #[must_use]
     pub fn find_all<'t>(&self, text: &'t str, most: usize) -> Option<Vec<&'t str>> {
         let regex = self.regex.get_or_init(|| built(&self.text));

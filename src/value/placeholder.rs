@@ -1,13 +1,12 @@
-//! Text that something else will replace before Kubernetes sees it.
+//! Detects placeholders, which another tool replaces before Kubernetes sees them.
 
 use std::borrow::Cow;
 
-/// Whether the text holds a value that cannot be known from the file: `${VAR}` (Flux, envsubst), `{{ … }}` (templates),
-/// `$VAR` in capitals (envsubst), `<placeholder>`, `ENC[…]` (SOPS), a vault reference (`op://`, `ref+vault://`), or what `ko` builds an
-/// image of (`ko://`).
+/// Returns whether the text contains a value that cannot be known from the file: `${VAR}` (Flux, envsubst), `{{ … }}` (templates),
+/// uppercase `$VAR` (envsubst), `<placeholder>`, `ENC[…]` (SOPS), a vault reference (`op://`, `ref+vault://`), or `ko://`.
 #[must_use]
 pub fn is_unknown(text: &str) -> bool {
-    // Most texts hold neither, and are asked about many times.
+    // Fast path: this function is hot, and most texts contain neither character.
     match memchr::memchr2(b'{', b'<', text.as_bytes()) {
         Some(_) if holds(text, "${", "}") || holds(text, "{{", "}}") => return true,
         Some(_) if is_angle_placeholder(text) => return true,
@@ -30,11 +29,11 @@ pub fn is_substituted(text: &str) -> bool {
     is_unknown(text) && (!text.starts_with('<') || text.starts_with("<path:"))
 }
 
-/// Whether the text waits for somebody to fill it in, asked of a value that Kubernetes does not take as it stands: what
-/// [`is_unknown`] says, `$PROJECT`, `$(project)` and words such as `PROJECT_ID`, alone or in a longer text.
+/// Returns whether an invalid value looks like a placeholder. In addition to [`is_unknown`], this matches `$PROJECT`, `$(project)`
+/// and words such as `PROJECT_ID` anywhere in the text.
 #[must_use]
 pub fn is_blank(text: &str) -> bool {
-    // Most are quantities: `500m`, `1.5Gi`.
+    // Fast path for quantities: `500m`, `1.5Gi`.
     let is_short = text.len() < SHORTEST_VARIABLE;
     if is_short && text.bytes().all(|b| b.is_ascii_alphanumeric() || b == b'.') {
         return false;
@@ -45,7 +44,7 @@ pub fn is_blank(text: &str) -> bool {
     is_unknown(text) || holds(text, "$(", ")") || is_braced(text) || words.any(is_variable)
 }
 
-/// `{Your team}`; an expression may hold `{}` and `{"depth": 2}`.
+/// Matches `{Your team}`, but not `{}` or `{"depth": 2}`.
 fn is_braced(text: &str) -> bool {
     let inner = text
         .split_once('{')
@@ -54,7 +53,7 @@ fn is_braced(text: &str) -> bool {
     inner.is_some_and(|(name, _)| !name.is_empty() && name.chars().all(is_word))
 }
 
-/// What stands for something else without any sign has so many letters: `HOSTNAME`, but `API`.
+/// The minimum length of a variable without `$`: `HOSTNAME` is a variable, `API` is not.
 const SHORTEST_VARIABLE: usize = 6;
 
 /// `$PROJECT`, `PROJECT_ID`.
@@ -70,8 +69,8 @@ fn is_variable(word: &str) -> bool {
     is_marked && name.starts_with(|c: char| c.is_ascii_uppercase()) && name.bytes().all(is_capital)
 }
 
-/// Whether a line of YAML holds an action of a template engine where a key or a value would stand: `{{ if .Enabled }}`, `name: {{ name }}`,
-/// `{% for host in hosts %}`, `<#if host??>`, `name: @NAME@`. No reader of YAML takes that.
+/// Returns whether a line has template syntax in place of a key or value, which is invalid YAML: `{{ if .Enabled }}`, `name: {{
+/// name }}`, `{% for host in hosts %}`, `<#if host??>`, `name: @NAME@`.
 #[must_use]
 pub fn is_action(line: &str) -> bool {
     let actions = ["{{", "{%", "<%", "<#", "</#"];
@@ -87,7 +86,7 @@ pub fn is_action(line: &str) -> bool {
             .any(|(at, _)| starts(&line[at + 2..]))
 }
 
-/// The text with the values that its placeholders have where nobody gives another: `${CLASS:=fast}` is `fast`.
+/// Replaces placeholders with their defaults: `${CLASS:=fast}` becomes `fast`.
 #[must_use]
 pub fn or_default(text: &str) -> Cow<'_, str> {
     let Some((before, rest)) = text.split_once("${") else {
@@ -122,7 +121,7 @@ fn is_angle_placeholder(text: &str) -> bool {
             .all(|c| c.is_alphanumeric() || "-_ .*+/,:#%()'@".contains(c))
 }
 
-/// `__IMAGE__`, `@@TAG@@`, `@TAG@`: the marks of home-made substitution.
+/// Matches the markers of ad hoc substitution: `__IMAGE__`, `@@TAG@@`, `@TAG@`.
 fn is_shouted(text: &str) -> bool {
     ["__", "@@", "%%", "@"].iter().any(|mark| {
         text.strip_prefix(mark)

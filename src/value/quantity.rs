@@ -2,21 +2,21 @@
 
 use std::cmp::Ordering;
 
-/// An exact amount: `500m`, `1.5Gi`, `12e6`.
+/// An exact quantity: `500m`, `1.5Gi`, `12e6`.
 ///
-/// Held in billionths, the finest step the API server keeps; finer values are rounded up and values with `Ki` to `Ei` beyond
-/// 2^63-1 are capped there, as the server does.
+/// Stored in billionths, the precision of the API server. As in the server, finer values are rounded up, and values with a binary
+/// suffix are capped at 2^63-1.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Quantity {
     nanos: i128,
 }
 
-/// The letters behind the number.
+/// The kind of suffix after the number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Suffix {
-    /// None at all.
+    /// No suffix.
     Absent,
-    /// `n`, `u` or `m`: a part of one.
+    /// `n`, `u` or `m`.
     Fraction,
     /// `k`, `M`, `G`, `T`, `P` or `E`.
     Decimal,
@@ -28,11 +28,11 @@ pub enum Suffix {
 
 const NANO: i128 = 1_000_000_000;
 
-/// Numbers from here on are read no more exactly: times ten and plus a digit they still fit.
+/// Further digits are ignored above this value, to prevent overflow.
 const ENOUGH: i128 = 10i128.pow(37);
 
 impl Quantity {
-    /// Reads a quantity; `None` where the API server answers "quantities must match the regular expression".
+    /// Parses a quantity; `None` if the API server rejects it.
     #[must_use]
     pub fn parse(text: &str) -> Option<Self> {
         if let Some(short) = short(text) {
@@ -45,7 +45,7 @@ impl Quantity {
         })
     }
 
-    /// What kind of letters stand behind the number; `None` for what is no quantity.
+    /// Returns the kind of suffix; `None` if the quantity is invalid.
     #[must_use]
     pub fn suffix(text: &str) -> Option<Suffix> {
         Some(scale(split(text)?.1)?.2)
@@ -67,13 +67,13 @@ impl Quantity {
         }
     }
 
-    /// Whether it is nothing at all.
+    /// Returns whether the quantity is zero.
     #[must_use]
     pub const fn is_zero(self) -> bool {
         self.nanos == 0
     }
 
-    /// So many hundredths of it.
+    /// Returns a percentage of the quantity.
     #[must_use]
     pub const fn percent(self, hundredths: i64) -> Self {
         Self {
@@ -81,7 +81,7 @@ impl Quantity {
         }
     }
 
-    /// It, so many times.
+    /// Multiplies the quantity.
     #[must_use]
     pub fn times(self, count: i64) -> Self {
         Self {
@@ -101,7 +101,7 @@ impl Quantity {
         self.nanos % NANO == 0
     }
 
-    /// The whole number of units that it is, if it is one of at most 18 digits (`Quantity.AsInt64`).
+    /// Returns the value if it is an integer of at most 18 digits (`Quantity.AsInt64`).
     #[must_use]
     pub fn as_units(self) -> Option<i64> {
         let units = self.is_whole().then_some(self.nanos / NANO)?;
@@ -110,19 +110,19 @@ impl Quantity {
             .filter(|units| units.unsigned_abs() < 10u64.pow(18))
     }
 
-    /// Whether it is a whole multiple of a step of more than zero whole units.
+    /// Returns whether the quantity is a multiple of `step`, which must be a positive integer.
     #[must_use]
     pub const fn is_multiple_of(self, step: Self) -> bool {
         step.nanos > 0 && step.is_whole() && self.nanos % step.nanos == 0
     }
 
-    /// How many times the other fits in; nothing of zero.
+    /// Returns the ratio; `None` if `other` is zero.
     #[must_use]
     pub fn divided_by(self, other: Self) -> Option<f64> {
         (other.nanos != 0).then(|| self.nanos as f64 / other.nanos as f64)
     }
 
-    /// Below, at or above zero.
+    /// Compares the quantity with zero.
     #[must_use]
     pub fn sign(self) -> Ordering {
         self.nanos.cmp(&0)
@@ -139,8 +139,7 @@ impl std::ops::Add for Quantity {
     }
 }
 
-/// A whole number of few digits, and one or two letters: `500m`, `128Mi`, `2`. Nearly all quantities are one, and every one is read
-/// by many.
+/// Fast path for a short integer with an optional suffix: `500m`, `128Mi`, `2`.
 fn short(text: &str) -> Option<Quantity> {
     const DIGITS: usize = 9;
     let digits = text.bytes().take_while(u8::is_ascii_digit).count();
@@ -167,7 +166,7 @@ fn short(text: &str) -> Option<Quantity> {
     })
 }
 
-/// The number with its sign, and the letters (with the exponent's digits) behind it.
+/// Splits the text into the signed number and the suffix or exponent.
 fn split(text: &str) -> Option<(&str, &str)> {
     let unsigned = text.strip_prefix(['+', '-']).unwrap_or(text);
     let digits = unsigned
@@ -182,7 +181,7 @@ fn split(text: &str) -> Option<(&str, &str)> {
     is_one.then_some((number, letters))
 }
 
-/// Where no digit stands before the letters, the server reads zero, `e1` and `m` too, unless it needs more digits than 64 bits have.
+/// The API server reads a suffix without digits (`e1`, `m`) as zero, unless the scale exceeds 64 bits.
 fn is_zero_without_digits(letters: &str) -> bool {
     let fits = |(base, exponent, _)| {
         if base == 2 {
@@ -194,7 +193,7 @@ fn is_zero_without_digits(letters: &str) -> bool {
     scale(letters).is_some_and(fits)
 }
 
-/// What the letters multiply by: base, exponent, and their kind.
+/// Returns the base, exponent and kind of a suffix.
 fn scale(letters: &str) -> Option<(i128, i32, Suffix)> {
     let decimal = |exponent| Some((10, exponent, Suffix::Decimal));
     let binary = |exponent| Some((2, exponent, Suffix::Binary));
@@ -222,7 +221,7 @@ fn scale(letters: &str) -> Option<(i128, i32, Suffix)> {
     }
 }
 
-/// `number × base^exponent` in billionths, rounded away from zero, capped as the server caps it, and at what 128 bits hold.
+/// Returns `number × base^exponent` in billionths, rounded away from zero. It is capped as in the API server, and at 128 bits.
 fn nanos(number: &str, base: i128, exponent: i32) -> Option<i128> {
     let negative = number.starts_with('-');
     let (mut value, mut places) = (0i128, 0i32);
@@ -234,7 +233,7 @@ fn nanos(number: &str, base: i128, exponent: i32) -> Option<i128> {
                 value = value * 10 + i128::from(byte - b'0');
                 places += i32::from(after_dot);
             }
-            // Digits beyond 37 significant ones: behind the dot they are less than a billionth, before it they only scale.
+            // After 37 significant digits, integer digits only scale the value, and fraction digits are ignored.
             b'0'..=b'9' if !after_dot => places -= 1,
             _ => {}
         }

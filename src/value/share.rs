@@ -1,6 +1,6 @@
-//! Shares of pods in percent, as `k8s.io/apimachinery/pkg/util/intstr` reads them.
+//! Percentages of pods, as `k8s.io/apimachinery/pkg/util/intstr` reads them.
 
-/// The number of a text such as `25%`; `None` for what is none, which the API server refuses.
+/// Parses `25%`; `None` if the API server rejects the text.
 #[must_use]
 pub fn percent(text: &str) -> Option<i64> {
     let digits = text.strip_suffix('%')?;
@@ -8,8 +8,7 @@ pub fn percent(text: &str) -> Option<i64> {
     is_number.then(|| digits.parse().ok())?
 }
 
-/// So many percent of a number, rounded up, as `GetScaledValueFromIntOrPercent` does for disruption budgets; `None` for more
-/// than can be counted.
+/// Returns a percentage of a number, rounded up as in `GetScaledValueFromIntOrPercent`; `None` on overflow.
 #[must_use]
 pub fn of(percent: i64, number: i64) -> Option<i64> {
     let hundredths = percent.checked_mul(number)?;

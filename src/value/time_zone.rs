@@ -2,7 +2,7 @@
 
 const NAMES: &str = include_str!("../../tables/time-zones.txt");
 
-/// Whether `time.LoadLocation` of Go knows the name: as the time zone database writes it, capitals and all.
+/// Returns whether Go's `time.LoadLocation` accepts the name, which is case-sensitive.
 #[must_use]
 pub fn is_known(name: &str) -> bool {
     name == "UTC" || NAMES.lines().skip(1).any(|line| line == name)
@@ -12,7 +12,7 @@ pub fn is_known(name: &str) -> bool {
 mod tests {
     use super::is_known;
 
-    /// What `time.LoadLocation` of Go 1.26 says.
+    /// Expected values are from `time.LoadLocation` of Go 1.26.
     #[test]
     fn names() {
         for name in [

@@ -1,14 +1,14 @@
-//! Versions as people write them: `1.34`, `v1.34.2`, `1.31..1.34`.
+//! Versions and version ranges: `1.34`, `v1.34.2`, `1.31..1.34`.
 
 use std::fmt;
 use std::str::FromStr;
 
-/// A minor version of Kubernetes, or of something that runs on it.
+/// A minor version of Kubernetes or of an operator.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Version {
-    /// 1.
+    /// The `1` in `1.34`.
     pub major: u16,
-    /// 34.
+    /// The `34` in `1.34`.
     pub minor: u16,
 }
 
@@ -46,39 +46,39 @@ impl fmt::Display for Version {
     }
 }
 
-/// More minor versions than anything will have for long.
+/// Upper limit for the width of a range.
 const MOST_MINORS: u16 = 100;
 
-/// The versions that a text stands for, oldest first: one, or for `1.31..1.34` these two and all between.
+/// Parses a version or an inclusive range such as `1.31..1.34`, oldest first.
 ///
 /// # Errors
-/// Why it stands for none.
+/// If a version or the range is invalid.
 pub fn range(text: &str) -> Result<Vec<Version>, String> {
     let Some((first, last)) = text.split_once("..") else {
         return Ok(vec![text.parse()?]);
     };
     let (first, last): (Version, Version) = (first.trim().parse()?, last.trim().parse()?);
     if first > last {
-        return Err(format!("`{text}` begins after its end"));
+        return Err(format!("version range `{text}` starts after its end"));
     }
     if first.major != last.major || last.minor - first.minor > MOST_MINORS {
-        return Err(format!("`{text}` is too wide a range"));
+        return Err(format!("version range `{text}` is too wide"));
     }
     let version = |minor| Version { minor, ..first };
     Ok((first.minor..=last.minor).map(version).collect())
 }
 
-/// Which versions are meant: `>=1.30`, `<1.27`, or both bounds with a blank between them.
+/// A version condition: `>=1.30`, `<1.27`, or both separated by a space.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Bounds {
-    /// The first that is meant.
+    /// The inclusive lower bound.
     from: Option<Version>,
-    /// The first that is meant no more.
+    /// The exclusive upper bound.
     until: Option<Version>,
 }
 
 impl Bounds {
-    /// Whether a version is meant.
+    /// Returns whether the version is within the bounds.
     #[must_use]
     pub fn hold(self, version: Version) -> bool {
         self.from.is_none_or(|from| version >= from) && self.until.is_none_or(|end| version < end)
@@ -94,14 +94,14 @@ impl FromStr for Bounds {
             let (bound, version) = match (word.strip_prefix(">="), word.strip_prefix('<')) {
                 (Some(version), _) => (&mut bounds.from, version),
                 (None, Some(version)) => (&mut bounds.until, version),
-                (None, None) => return Err(format!("`{word}` is neither `>=1.30` nor `<1.30`")),
+                (None, None) => return Err(format!("invalid version bound `{word}`; expected a form such as `>=1.30` or `<1.30`")),
             };
             if bound.replace(version.parse()?).is_some() {
-                return Err(format!("`{text}` has two bounds on one side"));
+                return Err(format!("`{text}` has two lower or two upper bounds"));
             }
         }
         if bounds == Self::default() {
-            return Err("no version is named".to_owned());
+            return Err("the version is missing".to_owned());
         }
         Ok(bounds)
     }

@@ -1,8 +1,8 @@
-//! How long it may be from one run of a schedule to the next.
+//! Calculates the longest interval between two runs of a schedule.
 
-/// The longest time, in minutes, between two runs of a schedule; `None` for one that cannot be read or never runs.
+/// Returns the longest interval in minutes, or `None` if the schedule is invalid or never runs.
 ///
-/// `@every 6h` is read by its length; `TZ=` and `CRON_TZ=` shift all runs alike.
+/// `@every 6h` gives its duration. `TZ=` and `CRON_TZ=` do not affect the result.
 #[must_use]
 pub fn longest_gap(schedule: &str) -> Option<u64> {
     let schedule = schedule.trim();
@@ -25,13 +25,13 @@ pub fn longest_gap(schedule: &str) -> Option<u64> {
     Some(between.max(within))
 }
 
-/// Whether there is no such day: the 30th of February.
+/// Returns whether the scheduled day does not exist, such as February 30.
 #[must_use]
 pub fn never_runs(schedule: &str) -> bool {
     read(schedule.trim()).is_some_and(|(.., days)| days.of_years().next().is_none())
 }
 
-/// The minutes, hours and days at which a schedule runs; `None` for one that cannot be read.
+/// Parses the minutes, hours and days of a schedule.
 fn read(schedule: &str) -> Option<(u64, u64, Days)> {
     let schedule = match schedule {
         "@yearly" | "@annually" => "0 0 1 1 *",
@@ -72,12 +72,12 @@ fn times(minutes: u64, hours: u64) -> Vec<u64> {
     all.collect()
 }
 
-/// `*` and `?`, with a step or without.
+/// Matches `*` and `?`, with or without a step.
 fn is_any(field: &str) -> bool {
     field.starts_with(['*', '?'])
 }
 
-/// The numbers of a field as bits; names count from the field's least number.
+/// Returns the values of a field as a bit set. Names are numbered from the field's minimum.
 fn bits(field: &str, least: u64, most: u64, names: &[&str]) -> Option<u64> {
     let number = |text: &str| {
         let text = text.to_ascii_lowercase();
@@ -111,17 +111,17 @@ fn bits(field: &str, least: u64, most: u64, names: &[&str]) -> Option<u64> {
     Some(bits)
 }
 
-/// On which days a schedule runs.
+/// The days on which a schedule runs.
 struct Days {
     days: u64,
     months: u64,
     weekdays: u64,
-    /// Where both the day of the month and of the week are given, either is enough.
+    /// If both the day of the month and the weekday are set, either one matches.
     is_either: bool,
 }
 
 impl Days {
-    /// The days of three years with a leap day among them (2023 to 2025, from a Sunday on), counted from the first.
+    /// Returns the matching days of 2023 to 2025, numbered from Sunday, January 1, 2023. The period includes a leap day.
     fn of_years(&self) -> impl Iterator<Item = u64> {
         let months = (2023..=2025).flat_map(|year| {
             let february = 28 + u64::from(year == 2024);
