@@ -1,4 +1,4 @@
-//! The kinds that the CustomResourceDefinitions of the input define, and what the API server refuses of their objects.
+//! Validates custom resources against CRDs and built-in operator schemas.
 
 mod compile;
 mod format;
@@ -22,18 +22,18 @@ use lower::Schemas;
 pub use operators::{Operator, OperatorKind, ReferenceField};
 pub(super) use validate::fault_of_default;
 
-/// What completes objects before their schema is asked.
+/// Mutating webhooks can add fields before schema validation.
 const WEBHOOK: &str = "MutatingWebhookConfiguration";
 
-/// Definitions of one kind that are looked at, where several charts bring their own.
+/// Upper limit for different CRDs of one kind, which several charts might contain.
 const MOST_OF_A_KIND: usize = 4;
 
-/// The kinds that the CustomResourceDefinitions of a run define, whichever text holds them.
+/// The kinds that the CRDs of a run define.
 #[derive(Clone, Debug, Default)]
 pub struct CustomKinds {
     /// By API version and kind.
     kinds: FxHashMap<(String, String), Vec<Arc<CustomKind>>>,
-    /// Groups whose objects a webhook completes before they are judged, and the names of webhooks that say no group.
+    /// The API groups that have a mutating webhook, and the names of webhooks without a group.
     completed: FxHashSet<String>,
     /// The group and kind of every CRD, including CRDs whose schema cannot be used.
     declared: FxHashSet<(String, String)>,
@@ -41,16 +41,16 @@ pub struct CustomKinds {
     installed: FxHashSet<(&'static str, Version)>,
 }
 
-/// One version of a kind as one definition has it.
+/// One version of a kind in one CRD.
 #[derive(Debug)]
 struct CustomKind {
     /// The document that defines it.
     text: Arc<str>,
     /// Its group, kind and version.
     name: Name,
-    /// Its `deprecationWarning`, where the version is deprecated.
+    /// The `deprecationWarning`, if the version is deprecated.
     deprecation: Option<Box<str>>,
-    /// Nothing where the definition has no schema, or one that is too large.
+    /// `None` if the schema is missing or too large.
     schemas: OnceLock<Option<Schemas>>,
 }
 
@@ -62,7 +62,7 @@ struct Name {
 }
 
 impl CustomKinds {
-    /// Whether the text may define a kind, or a webhook that completes its objects: it is not parsed.
+    /// Returns whether the text might contain a CRD, a mutating webhook or an operator release, without parsing it.
     #[must_use]
     pub fn may_be_in(text: &str) -> bool {
         let has = |word: &str| memchr::memmem::find(text.as_bytes(), word.as_bytes()).is_some();
@@ -88,14 +88,14 @@ impl CustomKinds {
         releases.map(|(_, version)| *version).min()
     }
 
-    /// Whether a definition serves the kind.
+    /// Returns whether a CRD serves the kind in this API version.
     #[must_use]
     pub fn defines(&self, api_version: &str, kind: &str) -> bool {
         let name = || (api_version.to_owned(), kind.to_owned());
         !self.kinds.is_empty() && self.kinds.contains_key(&name())
     }
 
-    /// The kind of an API version that a definition serves, and that a name is a slip away from.
+    /// Returns the kind of this API version that `name` is a typo of.
     #[must_use]
     pub fn nearly(&self, api_version: &str, name: &str) -> Option<&str> {
         let own = self.kinds.keys().filter(|(own, _)| own == api_version);
@@ -103,7 +103,7 @@ impl CustomKinds {
         kinds.filter(|kind| is_misspelled_kind(name, kind)).min()
     }
 
-    /// Another API version of the group in which a definition serves the kind: a stable one if there is any, and none that is deprecated.
+    /// Returns the most stable other API version that serves the kind and is not deprecated.
     #[must_use]
     pub fn served_in(&self, api_version: &str, kind: &str) -> Option<&str> {
         let (group, _) = api_version.split_once('/')?;
@@ -116,7 +116,7 @@ impl CustomKinds {
         versions.max_by_key(|version| stability(version))
     }
 
-    /// What the definition says to who still writes this version of the kind; the empty text where it only says that it will go.
+    /// Returns the CRD's warning if the version is deprecated. The warning can be empty.
     #[must_use]
     pub fn deprecation(&self, api_version: &str, kind: &str) -> Option<&str> {
         let key = || (api_version.to_owned(), kind.to_owned());
@@ -126,7 +126,7 @@ impl CustomKinds {
         said.all(|other| other.is_some()).then_some(first)
     }
 
-    /// Adds what the text defines; `tree` is its tree.
+    /// Adds the CRDs of a parsed text.
     pub fn add(&mut self, text: &str, tree: &Tree) {
         for document in tree.documents(text) {
             self.add_document(text, document);
@@ -152,7 +152,7 @@ impl CustomKinds {
         }
     }
 
-    /// Adds what others define.
+    /// Adds the CRDs of another collection.
     pub fn merge(&mut self, others: Self) {
         self.completed.extend(others.completed);
         self.declared.extend(others.declared);
@@ -178,8 +178,7 @@ impl CustomKinds {
         }
     }
 
-    /// What is refused of the object; nothing of a kind that nobody defines. Where several definitions differ, the one that
-    /// refuses least counts.
+    /// Validates an object against its CRD, if there is one. If several CRDs differ, the one with the fewest errors applies.
     #[must_use]
     pub fn faults<'t>(
         &self,
@@ -258,7 +257,7 @@ fn deprecation(version: Node<'_>) -> Option<Box<str>> {
     is_deprecated.then(|| words.unwrap_or_default().into())
 }
 
-/// The served versions that a document's definitions have.
+/// Returns the served versions of the document's CRDs.
 fn versions(document: Document<'_>) -> Vec<(Name, Node<'_>)> {
     let root = document.root().filter(|_| document.error().is_none());
     let mut found = Vec::new();
@@ -290,7 +289,7 @@ fn versions(document: Document<'_>) -> Vec<(Name, Node<'_>)> {
     found
 }
 
-/// The groups of the document's mutating webhooks; of one whose controller writes its rules, its name.
+/// Returns the API groups of the document's mutating webhooks. For a webhook without rules, returns its name.
 fn completed(document: Document<'_>) -> Vec<String> {
     let root = document.root().filter(|_| document.error().is_none());
     let mut found = Vec::new();
@@ -326,11 +325,11 @@ fn objects(root: Node<'_>) -> Vec<Node<'_>> {
     }
 }
 
-/// The `spec` of a definition that is one.
+/// Returns the `spec` if the object is a usable CRD.
 fn definition(object: Node<'_>) -> Option<Node<'_>> {
     let is_one = object.get("kind")?.as_str()? == "CustomResourceDefinition"
         && object.get("apiVersion")?.as_str()?.as_ref() == "apiextensions.k8s.io/v1";
-    // Without pruning nothing is unknown: a choice that `v1` forbids.
+    // `v1` forbids disabling pruning.
     let prunes = object
         .at("/spec/preserveUnknownFields")
         .and_then(Node::as_bool)

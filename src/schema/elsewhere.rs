@@ -1,14 +1,14 @@
-//! Where in a kind a field stands that somebody wrote in the wrong place.
+//! Finds the correct parent of a misplaced field.
 
 use std::collections::VecDeque;
 
 use super::{Definition, Type};
 use crate::yaml;
 
-/// How many fields deep it is looked for: `spec.jobTemplate.spec.template.spec.containers[]` and one more.
+/// The search depth: one level more than `spec.jobTemplate.spec.template.spec.containers[]`.
 const DEEPEST: usize = 7;
 
-/// The path to the only mapping nearest to the root that has a field of this name for such a value: `spec.template.spec`.
+/// Returns the path of the shallowest mapping that accepts this field, such as `spec.template.spec`, if it is unique.
 pub(super) fn belongs_under(
     root: &'static Definition,
     name: &str,

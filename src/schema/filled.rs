@@ -1,15 +1,15 @@
-//! What API servers fill in before admission looks at an object, by the names of the fields: defaults of
-//! `pkg/apis/*/*/defaults.go` of Kubernetes, what a server writes into every object, and what its own admission plugins add.
+//! The fields that the API server sets before admission: defaults from `pkg/apis/*/*/defaults.go`, generated metadata, and
+//! additions by built-in admission plugins.
 //!
-//! An expression that asks for such a field in a manifest that leaves it out gets no answer.
+//! If a manifest omits such a field, an expression that reads it has an unknown result.
 
 use crate::cel::Absence;
 use crate::yaml::Node;
 
-/// What the server makes of a field that one of Kubernetes' own objects leaves out.
+/// Returns the value that an omitted field of a built-in kind gets.
 pub(super) fn in_builtin(parent: Node<'_>, field: &str) -> Absence {
     match field {
-        // A pod has one always, a container only its own.
+        // A pod always gets one; a container does not.
         "securityContext" if parent.get("containers").is_some() => Absence::Empty,
         "resources" if parent.get("image").is_some() => Absence::Empty,
         _ if FILLED_IN.binary_search(&field).is_ok() => Absence::Unknown,
@@ -17,7 +17,7 @@ pub(super) fn in_builtin(parent: Node<'_>, field: &str) -> Absence {
     }
 }
 
-/// The same of an object of another kind, whose definition may hold defaults for anything.
+/// Like [`in_builtin`] for custom resources, whose CRD might default any field.
 pub(super) fn in_custom(_: Node<'_>, field: &str) -> Absence {
     match field {
         "annotations" | "labels" => Absence::Nothing,

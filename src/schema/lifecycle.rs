@@ -1,16 +1,16 @@
-//! Which APIs are gone or will go, and what takes their place. Made of `tables/api-versions.yaml` when it is compiled.
+//! Deprecated and removed APIs with their replacements. Generated from `tables/api-versions.yaml` at build time.
 
 use super::{Scope, ServedKind, table};
 use crate::value::Version;
 
-/// The first minor version of 1.x that still gets fixes while the newest known one is the newest: three do
+/// The oldest minor version that still gets fixes. Kubernetes supports the latest three
 /// (<https://kubernetes.io/releases/version-skew-policy/>).
 pub const OLDEST_SUPPORTED: u8 = table::NEWEST - 2;
 
-/// The end of a kind in one version of its group.
+/// The deprecation and removal of a kind in one API version.
 #[derive(Debug)]
 pub struct Lifecycle {
-    /// What serves it, and in whose versions all of this is: `Kubernetes`, `cert-manager`.
+    /// The project that serves the API and that the versions refer to: `Kubernetes`, `cert-manager`.
     pub server: &'static str,
     /// `policy/v1beta1`.
     pub api_version: &'static str,
@@ -18,22 +18,22 @@ pub struct Lifecycle {
     pub kind: &'static str,
     /// The first version that warns.
     pub deprecated: Option<Version>,
-    /// The first version that does not serve it; of the future, the one announced.
+    /// The first version that does not serve the API, which can be an announced future version.
     pub removed: Option<Version>,
-    /// What takes its place, the best first.
+    /// The replacements, best first.
     pub replacements: &'static [Replacement],
-    /// Whether its objects mean the same when only `apiVersion` is changed.
+    /// Whether changing `apiVersion` is enough to migrate.
     pub same_fields: bool,
-    /// What else has to be changed; may be empty.
+    /// Other required changes; can be empty.
     pub changes: &'static str,
 }
 
-/// What takes the place of an API.
+/// The replacement for an API.
 #[derive(Debug)]
 pub struct Replacement {
     /// `policy/v1`.
     pub api_version: &'static str,
-    /// Empty for the same kinds.
+    /// Empty if the kinds keep their names.
     pub kind: &'static str,
     /// The first version that serves it, if known.
     pub since: Option<Version>,
@@ -41,7 +41,7 @@ pub struct Replacement {
 
 include!(concat!(env!("OUT_DIR"), "/lifecycle.rs"));
 
-/// The end of the kind, if one is known. Lists go with their items.
+/// Looks up the lifecycle of a kind. A list kind has the lifecycle of its items.
 #[must_use]
 pub fn lifecycle(api_version: &str, kind: &str) -> Option<&'static Lifecycle> {
     let start = ROWS.partition_point(|row| row.api_version < api_version);
@@ -49,40 +49,40 @@ pub fn lifecycle(api_version: &str, kind: &str) -> Option<&'static Lifecycle> {
     let mut of_version = of_version
         .take_while(|row| row.api_version == api_version)
         .peekable();
-    // Most API versions have no end.
+    // Most API versions have no entry.
     of_version.peek()?;
     let item = kind.strip_suffix("List").unwrap_or(kind);
     let mut kinds = [kind, item, ""].into_iter();
     kinds.find_map(|kind| of_version.clone().find(|row| row.kind == kind))
 }
 
-/// Every end that is known, sorted by API version and kind.
+/// Returns all entries, sorted by API version and kind.
 #[must_use]
 pub fn lifecycles() -> &'static [Lifecycle] {
     ROWS
 }
 
 impl Lifecycle {
-    /// Whether this version does not serve it any more.
+    /// Returns whether this version no longer serves the API.
     #[must_use]
     pub fn is_removed(&self, version: Version) -> bool {
         self.removed.is_some_and(|removed| removed <= version)
     }
 
-    /// Whether this version warns of it.
+    /// Returns whether this version serves the API with a warning.
     #[must_use]
     pub fn is_deprecated(&self, version: Version) -> bool {
         self.deprecated.is_some_and(|first| first <= version) && !self.is_removed(version)
     }
 
-    /// The best of what takes its place that all versions from the oldest to the newest serve.
+    /// Returns the best replacement that all versions from `oldest` to `newest` serve.
     #[must_use]
     pub fn replacement(&self, oldest: Version, newest: Version) -> Option<&'static Replacement> {
         let mut lasting = self.lasting(newest);
         lasting.find(|other| other.since <= Some(oldest))
     }
 
-    /// What takes its place and is still there in the newest version, the best first.
+    /// Returns the replacements that are not removed in `newest`, best first.
     pub fn lasting(&self, newest: Version) -> impl Iterator<Item = &'static Replacement> {
         let is_there = move |other: &&Replacement| {
             let end = lifecycle(other.api_version, other.kind);
@@ -92,7 +92,7 @@ impl Lifecycle {
     }
 }
 
-/// The first version of Kubernetes that serves the kind; nothing where it has no such kind, or had it before the tables begin.
+/// Returns the first Kubernetes version that serves the kind; `None` if the kind is unknown or older than the tables.
 #[must_use]
 pub fn introduced(api_version: &str, kind: &str) -> Option<Version> {
     let (first, _) = table::life_of(api_version, kind)?;

@@ -1,4 +1,4 @@
-//! JSON Schemas of the user's own, by where they lie: the layouts and templates of kubeconform.
+//! The schemas of `--schema-location`: CRDs, and JSON Schemas in the layouts and templates of kubeconform.
 
 use std::path::{Path, PathBuf};
 use std::str::FromStr;
@@ -12,10 +12,10 @@ use crate::source::{read_file, shown, syntax_of, yaml_files};
 use crate::value::{Version, near, placeholder};
 use crate::yaml::{Node, Tree};
 
-/// A place in which a schema may lie.
+/// A file, directory or path template with schemas.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Location {
-    /// What stands before any variable: it must exist.
+    /// The part of the path before the first variable. It must exist.
     root: PathBuf,
     /// Paths with variables, in the order in which they are tried.
     templates: Vec<String>,
@@ -23,7 +23,7 @@ pub struct Location {
     is_plain: bool,
 }
 
-/// What a template may name, as kubeconform calls it.
+/// The template variables of kubeconform.
 const VARIABLES: [&str; 6] = [
     "NormalizedKubernetesVersion",
     "StrictSuffix",
@@ -33,8 +33,7 @@ const VARIABLES: [&str; 6] = [
     "KindSuffix",
 ];
 
-/// Where schemas lie in a folder: of kubeconform's default, of the catalogues of custom resources, and of what its
-/// `openapi2jsonschema` writes.
+/// The supported directory layouts: kubeconform's default, the CRD catalog, and the output of `openapi2jsonschema`.
 const LAYOUTS: [&str; 4] = [
     "{{NormalizedKubernetesVersion}}-standalone{{StrictSuffix}}/{{ResourceKind}}{{KindSuffix}}.json",
     "{{Group}}/{{ResourceKind}}_{{ResourceAPIVersion}}.json",
@@ -45,11 +44,11 @@ const LAYOUTS: [&str; 4] = [
 impl FromStr for Location {
     type Err = String;
 
-    /// A folder, a file, or a path with `{{.ResourceKind}}` and the like in it.
+    /// Parses a directory, a file, or a path with variables such as `{{.ResourceKind}}`.
     fn from_str(text: &str) -> Result<Self, String> {
         if text.starts_with("http://") || text.starts_with("https://") {
             return Err(format!(
-                "`{text}` is not here, and nothing is fetched: clone it, and name the folder"
+                "URLs are not supported; download `{text}` and pass the directory"
             ));
         }
         let template = normal(text)?;
@@ -176,14 +175,14 @@ fn normal(text: &str) -> Result<String, String> {
     while let Some((before, after)) = rest.split_once("{{") {
         let (name, after) = after
             .split_once("}}")
-            .ok_or_else(|| format!("`{text}` opens a `{{{{` that nothing closes"))?;
+            .ok_or_else(|| format!("unclosed `{{{{` in `{text}`"))?;
         let name = name.trim().trim_start_matches('.').trim();
         if !VARIABLES.contains(&name) {
             let near =
                 near::nearest(name, VARIABLES).map(|near| format!("; did you mean `{near}`?"));
-            let known = || format!("; there are `{}`", VARIABLES.join("`, `"));
+            let known = || format!("; expected one of `{}`", VARIABLES.join("`, `"));
             return Err(format!(
-                "`{name}` is no variable{}",
+                "unknown variable `{name}`{}",
                 near.unwrap_or_else(known)
             ));
         }
@@ -197,7 +196,7 @@ fn normal(text: &str) -> Result<String, String> {
 /// API version, kind, and the version of Kubernetes.
 type Wanted = (String, String, Option<Version>);
 
-/// The schemas of all locations, each read when an object of its kind is met.
+/// The schemas of all locations. A JSON Schema is read when its kind first occurs.
 #[derive(Debug, Default)]
 pub struct Locations {
     /// The CRDs in the locations.
@@ -208,14 +207,14 @@ pub struct Locations {
     read: Mutex<FxHashMap<Wanted, Arc<Located>>>,
 }
 
-/// What the locations have for a kind.
+/// The result of a JSON Schema lookup.
 #[derive(Debug)]
 pub enum Located {
-    /// Nothing.
+    /// No location has the kind.
     Nowhere,
-    /// A file that is no schema: which, and why.
+    /// The path of an invalid schema, and the error.
     Broken(PathBuf, String),
-    /// A schema, and where it lies.
+    /// The path and the schema.
     Schema(PathBuf, Schema),
 }
 
@@ -228,7 +227,7 @@ impl PartialEq for Locations {
 impl Eq for Locations {}
 
 impl Locations {
-    /// Asked in this order.
+    /// Reads the CRDs of all locations. JSON Schemas are looked up in the given order.
     #[must_use]
     pub fn new(locations: Vec<Location>) -> Self {
         let mut all = Self::default();
@@ -238,14 +237,14 @@ impl Locations {
         Self { locations, ..all }
     }
 
-    /// The first schema of the kind, for this version of Kubernetes; where none is named, for any.
+    /// Returns the first JSON Schema for the kind and Kubernetes version. Without a version, it uses `master`.
     #[must_use]
     pub fn find(&self, api_version: &str, kind: &str, version: Option<Version>) -> Arc<Located> {
         if self.locations.is_empty() || !is_inside(api_version, kind) {
             return Arc::new(Located::Nowhere);
         }
         let key = (api_version.to_owned(), kind.to_owned(), version);
-        // A lock is poisoned where another thread has panicked: then that is what is reported.
+        // If the lock is poisoned, another thread already reports a panic.
         let Ok(mut read) = self.read.lock() else {
             return Arc::new(Located::Nowhere);
         };
@@ -288,7 +287,7 @@ pub fn json_schema_faults<'t>(schema: &Schema, root: Node<'t>) -> Vec<Fault<'t>>
     faults.collect()
 }
 
-/// Whether these are names of files: a manifest is not to lead out of the folder.
+/// Returns whether the names are safe path segments, so that a manifest cannot escape the directory.
 fn is_inside(api_version: &str, kind: &str) -> bool {
     let (group, version) = api_version.split_once('/').unwrap_or(("", api_version));
     [group, version, kind]
@@ -296,7 +295,7 @@ fn is_inside(api_version: &str, kind: &str) -> bool {
         .all(|name| !name.contains(['/', '\\', '\0']) && !name.contains(".."))
 }
 
-/// The paths that a template stands for: with and without `-strict`, for the version and for `master`.
+/// Expands a template, with and without `-strict`.
 fn paths(template: &str, api_version: &str, kind: &str, version: Option<Version>) -> Vec<String> {
     if !template.contains("{{") {
         let is_of = is_called(Path::new(template), &kind.to_lowercase());
@@ -327,7 +326,7 @@ fn paths(template: &str, api_version: &str, kind: &str, version: Option<Version>
     vec![fill("-strict"), fill("")]
 }
 
-/// Whether a file of one schema is called after the kind: `widget.json`, `widget_v1.json`, `widget-example-v1.json`.
+/// Returns whether a file is named after the kind: `widget.json`, `widget_v1.json`, `widget-example-v1.json`.
 fn is_called(file: &Path, kind: &str) -> bool {
     let name = file_name(file);
     let rest = name.strip_prefix(kind);
@@ -385,10 +384,10 @@ mod tests {
     #[test]
     fn what_is_no_location_is_named() {
         for (text, why) in [
-            ("https://example.org/schemas", "nothing is fetched"),
-            ("src/{{.Kind}}.json", "`Kind` is no variable"),
+            ("https://example.org/schemas", "URLs are not supported"),
+            ("src/{{.Kind}}.json", "unknown variable `Kind`"),
             ("src/{{.ResourceKnd}}.json", "did you mean `ResourceKind`?"),
-            ("src/{{.Group", "nothing closes"),
+            ("src/{{.Group", "unclosed"),
             ("no/such/folder", "`no/such/folder` does not exist"),
             ("no/such/{{.Group}}.json", "`no/such` does not exist"),
         ] {

@@ -1,4 +1,4 @@
-//! The Kubernetes API as tables, and the walk over them: where the API server cannot read an object.
+//! The schemas of Kubernetes and of operators, and the API server's decoding and validation.
 
 mod correction;
 mod custom;

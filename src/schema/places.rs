@@ -1,6 +1,6 @@
-//! Where a name stands in a table that is sorted by names: its hash leads there. `build.rs` makes the places.
+//! Looks up names in a sorted table through a hash index that `build.rs` generates.
 
-/// The first row of this name. `places` are made by `schemas/places.rs`; `is_at` says whether a row has the name.
+/// Returns the first row with this name. `schemas/places.rs` generates the index; `is_at` tests whether a row has the name.
 #[inline]
 pub(super) fn first(places: &[u16], name: &str, is_at: impl Fn(usize) -> bool) -> Option<usize> {
     let mask = places.len().checked_sub(1)?;
@@ -14,7 +14,7 @@ pub(super) fn first(places: &[u16], name: &str, is_at: impl Fn(usize) -> bool) -
     }
 }
 
-/// Of the length and four bytes: names of fields differ in them.
+/// Hashes the length and four bytes, which is enough to distinguish field names.
 #[inline]
 pub(crate) fn hash(name: &str) -> usize {
     let bytes = name.as_bytes();

@@ -1,5 +1,4 @@
-//! A definition of a custom resource holds thousands of schemas, and most say of which type a value is, describe it, and no more.
-//! The API server takes all of those: one look tells them from the others, and only these are judged.
+//! Skips the trivial schemas of a CRD. Most of its thousands of schemas have only a type and a description, and are always valid.
 
 use std::rc::Rc;
 
@@ -8,16 +7,16 @@ use rustc_hash::{FxHashMap, FxHashSet};
 use super::Definition;
 use crate::yaml::{Kind, Node};
 
-/// A schema that says more, or that something is wrong with.
+/// A schema that has more keywords or is malformed.
 #[derive(Clone, Copy)]
 pub(super) struct Other<'t> {
     pub(super) schema: Node<'t>,
     pub(super) level: Level,
-    /// Whether it stands below `items` or `additionalProperties`, where the server overlooks what it does not know.
+    /// Whether it is inside `items` or `additionalProperties`, where the API server ignores unknown keywords.
     pub(super) is_overlooked: bool,
 }
 
-/// Where a schema stands.
+/// The position of a schema in its parent.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Level {
     Root,
@@ -25,16 +24,16 @@ pub(super) enum Level {
     Item,
     /// Under `properties` or `additionalProperties`.
     Field,
-    /// Under `allOf`, `anyOf`, `oneOf` or `not`, or below one that does.
+    /// Anywhere inside `allOf`, `anyOf`, `oneOf` or `not`.
     Logic,
 }
 
-/// Whether the type is that of schemas.
+/// Returns whether the definition is `JSONSchemaProps`.
 pub(super) fn is_schema(definition: &Definition) -> bool {
     definition.name == "JSONSchemaProps"
 }
 
-/// Whether schemas stand in the value of such a word. [`Others`] finds them.
+/// Returns whether the value of this keyword contains schemas, which [`Others`] finds.
 #[inline]
 pub(super) fn holds_schemas(word: &str, value: Kind) -> bool {
     match word {
@@ -44,12 +43,12 @@ pub(super) fn holds_schemas(word: &str, value: Kind) -> bool {
     }
 }
 
-/// What was found in the schemas that were asked for: more than one judge asks.
+/// A cache of non-trivial schemas, which decoding and validation share.
 #[derive(Default)]
 pub(super) struct Others<'t>(FxHashMap<u32, Rc<Vec<Other<'t>>>>);
 
 impl<'t> Others<'t> {
-    /// The schema, and all below it that are not plain. What an alias stands for is there once.
+    /// Returns the schema and its non-trivial descendants. An alias target occurs once.
     pub(super) fn of(&mut self, schema: Node<'t>) -> Rc<Vec<Other<'t>>> {
         let found = self.0.entry(schema.id());
         found.or_insert_with(|| Rc::new(others(schema))).clone()
@@ -76,7 +75,7 @@ fn others(root: Node<'_>) -> Vec<Other<'_>> {
     others
 }
 
-/// Whether there is nothing to judge but the schemas below, which it adds to `pending`.
+/// Returns whether the schema itself is trivial, and adds its children to `pending`.
 fn is_plain<'t>(of: Other<'t>, pending: &mut Vec<Other<'t>>) -> bool {
     let (mut is_plain, mut has_items, mut kind) = (true, false, None);
     for value in of.schema.entries_and_nulls() {
@@ -127,7 +126,7 @@ impl<'t> Other<'t> {
     }
 }
 
-/// Whether the schema names a type that needs no more words: three of four do no more than that.
+/// Returns whether the schema has only a simple type, as three out of four do.
 #[inline]
 fn has_only_type(schema: Node<'_>) -> bool {
     let of = schema.only("type").and_then(json_type);
@@ -142,7 +141,7 @@ enum JsonType {
     Other,
 }
 
-/// The type that the word names, if there is such a one.
+/// Parses the value of `type`.
 #[inline]
 fn json_type(word: Node<'_>) -> Option<JsonType> {
     match &*word.text() {

@@ -1,10 +1,10 @@
-//! Kubernetes' own resources, by the names that roles and quotas have for them.
+//! The built-in resources, by the names that roles and quotas use.
 
 use std::sync::LazyLock;
 
 use super::table::{NEWEST, Scope, kinds};
 
-/// What the API server keeps of one kind, in all versions of its group.
+/// The resource of one kind, across all versions of its group.
 #[derive(Debug)]
 pub struct Resource {
     /// `apps`; empty for the core group.
@@ -13,13 +13,13 @@ pub struct Resource {
     pub name: String,
     /// `Deployment`.
     pub kind: &'static str,
-    /// Where its objects stand.
+    /// Whether the resource is namespaced.
     pub scope: Scope,
-    /// Whether the newest version that the tables know still serves it.
+    /// Whether the latest supported version serves it.
     is_current: bool,
 }
 
-/// Kinds that are only sent to a part of another resource: `pods/eviction`, `deployments/scale`.
+/// Kinds of subresources, such as `pods/eviction` and `deployments/scale`.
 const SENT_TO_PARTS: &[&str] = &[
     "DeploymentRollback",
     "EphemeralContainers",
@@ -33,7 +33,7 @@ static RESOURCES: LazyLock<Vec<Resource>> = LazyLock::new(|| {
     let objects = kinds().iter().filter(|row| {
         row.scope != Scope::None
             && stands_alone(row.kind)
-            // The answers of discovery have none.
+            // Discovery responses have no metadata.
             && row.definition.life_of("metadata").is_some()
     });
     let mut found: Vec<Resource> = Vec::new();
@@ -61,13 +61,13 @@ static RESOURCES: LazyLock<Vec<Resource>> = LazyLock::new(|| {
     found
 });
 
-/// Every resource that any version of Kubernetes serves, what the newest one still does first, by group and name.
+/// Returns the resources of all Kubernetes versions: current resources first, then sorted by group and name.
 #[must_use]
 pub fn resources() -> &'static [Resource] {
     &RESOURCES
 }
 
-/// As `UnsafeGuessKindToResource` of `k8s.io/apimachinery/pkg/api/meta` guesses it, which is right for all of Kubernetes' own.
+/// Follows `UnsafeGuessKindToResource` of `k8s.io/apimachinery/pkg/api/meta`, which is correct for all built-in kinds.
 fn plural(kind: &str) -> String {
     let singular = kind.to_ascii_lowercase();
     match singular.strip_suffix('y') {
@@ -82,7 +82,7 @@ fn plural(kind: &str) -> String {
 mod tests {
     use super::*;
 
-    /// What `kubectl api-resources` shows, and what version 1.15 showed and 1.22 does not.
+    /// Expected values are from `kubectl api-resources`, including resources removed between 1.15 and 1.22.
     #[test]
     fn names_and_groups() {
         let groups = |name: &str| -> Vec<&str> {

@@ -6,7 +6,7 @@ use super::{Type, time};
 use crate::value::quantity::Quantity;
 use crate::yaml::{self, Kind, Node, Scalar, Style};
 
-/// What is wrong with the scalar, in words that follow the field's name; nothing if it can be read.
+/// Returns the message that follows the field name, if the scalar cannot be decoded.
 pub(super) fn fault(node: Node<'_>, of: Type) -> Option<Cow<'static, str>> {
     if matches!(of, Type::String | Type::IntOrString) && node.is_str() {
         return None;
@@ -15,9 +15,9 @@ pub(super) fn fault(node: Node<'_>, of: Type) -> Option<Cow<'static, str>> {
     let said = match (of, &scalar) {
         (Type::Any, _) | (_, Scalar::Null) => return None,
         (Type::Object(_) | Type::Map(_), _) => {
-            format!("holds fields, and this is {}", what(&scalar))
+            format!("must be a mapping, not {}", what(&scalar))
         }
-        (Type::List(_), _) => format!("is a list, and this is {}", what(&scalar)),
+        (Type::List(_), _) => format!("must be a list, not {}", what(&scalar)),
         (Type::Bool, Scalar::Bool(_)) => return None,
         (Type::Number | Type::Quantity, Scalar::Int(_) | Scalar::UInt(_) | Scalar::Float(_)) => {
             return None;
@@ -25,7 +25,7 @@ pub(super) fn fault(node: Node<'_>, of: Type) -> Option<Cow<'static, str>> {
         (Type::Int64, Scalar::Int(_)) => return None,
         (Type::Int32 | Type::IntOrString, Scalar::Int(value)) => {
             return i32::try_from(*value).is_err().then_some(Cow::Borrowed(
-                "is an integer of 32 bits, and this one does not fit",
+                "must fit in a 32-bit integer",
             ));
         }
         (Type::Enum(words), Scalar::Str(text)) => return not_a_word(words, text),
@@ -33,24 +33,24 @@ pub(super) fn fault(node: Node<'_>, of: Type) -> Option<Cow<'static, str>> {
         (Type::Bytes, Scalar::Str(text)) => {
             return yaml::base64(text)
                 .is_none()
-                .then_some(Cow::Borrowed("is base64, and this is not"));
+                .then_some(Cow::Borrowed("must be base64"));
         }
         (Type::Time, Scalar::Str(text)) => {
             return (!time::is_time(text)).then_some(Cow::Borrowed(
-                "is a time such as `2025-01-02T15:04:05Z`, and this is not",
+                "must be a time such as `2025-01-02T15:04:05Z`",
             ));
         }
         (Type::MicroTime, Scalar::Str(text)) => {
             return (!time::is_micro_time(text)).then_some(Cow::Borrowed(
-                "is a time such as `2025-01-02T15:04:05.000000Z`, and this is not",
+                "must be a time such as `2025-01-02T15:04:05.000000Z`",
             ));
         }
-        _ => format!("is {}, and this is {}", wanted(of), what(&scalar)),
+        _ => format!("must be {}, not {}", wanted(of), what(&scalar)),
     };
     Some(Cow::Owned(said))
 }
 
-/// What it is, with its article.
+/// Returns the type name with its article.
 pub(super) fn what(scalar: &Scalar<'_>) -> &'static str {
     match scalar {
         Scalar::Null => "nothing",
@@ -61,14 +61,14 @@ pub(super) fn what(scalar: &Scalar<'_>) -> &'static str {
     }
 }
 
-/// What a text without quotes is read as, if it is no text.
+/// Returns the type of an unquoted scalar that is not a string.
 pub(super) fn unquoted(node: Node<'_>) -> Option<&'static str> {
     let scalar = node.scalar();
     let is_other = !matches!(scalar, Scalar::Str(_) | Scalar::Null);
     (node.style() == Style::Plain && is_other).then(|| what(&scalar))
 }
 
-/// What a field of this type holds.
+/// Describes the values that a type accepts.
 pub(super) fn wanted(of: Type) -> &'static str {
     match of {
         Type::Any => "anything",
@@ -76,8 +76,8 @@ pub(super) fn wanted(of: Type) -> &'static str {
         Type::Int32 | Type::Int64 => "an integer",
         Type::Number => "a number",
         Type::Bool => "a boolean",
-        Type::Bytes => "a string of base64",
-        Type::Time | Type::MicroTime => "a string with a time",
+        Type::Bytes => "a base64 string",
+        Type::Time | Type::MicroTime => "a timestamp",
         Type::IntOrString => "an integer or a string",
         Type::Quantity => "a quantity such as `500m` or `1Gi`",
         Type::Object(_) | Type::Map(_) => "a mapping",
@@ -86,7 +86,7 @@ pub(super) fn wanted(of: Type) -> &'static str {
     }
 }
 
-/// An empty text is absent, and has a default.
+/// An empty string is valid, because it gets the default.
 fn not_a_word(words: &[&str], text: &str) -> Option<Cow<'static, str>> {
     if text.is_empty() || words.contains(&text) {
         return None;
@@ -94,7 +94,7 @@ fn not_a_word(words: &[&str], text: &str) -> Option<Cow<'static, str>> {
     Some(one_of(words))
 }
 
-/// What is wrong with an item of a list of words that says nothing: no default takes its place.
+/// Returns the message for an empty item in a list of enum values, which gets no default.
 pub(super) fn fault_of_blank(item: Node<'_>, of: Type) -> Option<Cow<'static, str>> {
     let is_blank =
         matches!(item.scalar(), Scalar::Null) || item.as_str().is_some_and(|text| text.is_empty());
@@ -110,13 +110,13 @@ fn one_of(words: &[&str]) -> Cow<'static, str> {
         .filter(|word| !word.is_empty())
         .map(|word| format!("`{word}`"))
         .collect();
-    Cow::Owned(format!("is one of {}", words.join(", ")))
+    Cow::Owned(format!("must be one of {}", words.join(", ")))
 }
 
 /// `Quantity.UnmarshalJSON` of `k8s.io/apimachinery` trims spaces.
 fn not_a_quantity(text: &str) -> Option<Cow<'static, str>> {
     let is_one = Quantity::parse(text.trim()).is_some();
     (!is_one).then_some(Cow::Borrowed(
-        "is a quantity such as `500m` or `1Gi`, and this is not",
+        "must be a quantity such as `500m` or `1Gi`",
     ))
 }

@@ -1,20 +1,19 @@
-//! What the API of every minor version of Kubernetes holds. Made of `schemas/kubernetes.txt` when it is compiled, so that
-//! there is nothing to open.
+//! The API of every supported Kubernetes version. Generated from `schemas/kubernetes.txt` at build time.
 
 use super::places;
 
-/// What a field holds, as the API server decodes it.
+/// The type of a field, as the API server decodes it.
 #[derive(Clone, Copy, Debug)]
 pub enum Type {
-    /// Anything at all.
+    /// Any value.
     Any,
-    /// A text.
+    /// A string.
     String,
-    /// A text out of a closed set.
+    /// A string from a fixed set.
     Enum(&'static [&'static str]),
-    /// An integer of 32 bits.
+    /// A 32-bit integer.
     Int32,
-    /// An integer of 64 bits.
+    /// A 64-bit integer.
     Int64,
     /// A number.
     Number,
@@ -24,19 +23,19 @@ pub enum Type {
     Bytes,
     /// A time (RFC 3339).
     Time,
-    /// A time to the millionth of a second: six digits of it.
+    /// A time with six fractional digits.
     MicroTime,
-    /// An integer of 32 bits, or a text.
+    /// A 32-bit integer or a string.
     IntOrString,
-    /// An amount: `500m`, `1Gi`, or a number.
+    /// A quantity: `500m`, `1Gi`, or a number.
     Quantity,
-    /// Fields.
+    /// A mapping with declared fields.
     Object(&'static Definition),
-    /// Keys of the user's own.
+    /// A mapping with arbitrary keys.
     Map(&'static Type),
-    /// Items.
+    /// A list.
     List(&'static Type),
-    /// The first where a mapping stands, else the second.
+    /// The first type for a mapping, and the second for any other value.
     Either(&'static Type, &'static Type),
 }
 
@@ -45,9 +44,9 @@ pub enum Type {
 pub struct Definition {
     /// `PodSpec`.
     pub name: &'static str,
-    /// Sorted by name; one that changed its type stands there once for each.
+    /// Sorted by name. A field that changed its type has one row per type.
     fields: &'static [Field],
-    /// Where their names stand.
+    /// The hash index of `fields`.
     places: &'static [u16],
 }
 
@@ -56,46 +55,46 @@ pub struct Definition {
 pub struct Field {
     /// `containerPort`.
     pub name: &'static str,
-    /// What it holds.
+    /// The type of the value.
     pub of: Type,
     from: u8,
     to: u8,
     required_from: u8,
     required_to: u8,
-    /// The feature gate without which the API server throws it away.
+    /// The feature gate without which the API server drops the field.
     pub gate: Option<Gate>,
 }
 
-/// A feature gate that is off in some minor versions, unless somebody turns it on.
+/// A feature gate that is disabled by default in some versions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Gate {
     /// `ImageVolume`.
     pub name: &'static str,
-    /// The first minor version in which it is on; beyond [`NEWEST`] where there is none yet.
+    /// The first minor version that enables it by default; greater than [`NEWEST`] if there is none yet.
     pub on_since: u8,
-    /// A value that the field keeps all the same; empty for none.
+    /// A value that does not need the gate; empty if there is none.
     pub kept: &'static str,
 }
 
-/// Where the objects of a kind stand.
+/// The scope of a kind.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Scope {
     /// In a namespace.
     Namespaced,
-    /// In none.
+    /// Cluster-scoped.
     Cluster,
-    /// The kind is a list, or only an answer of the server.
+    /// A list or a response type.
     None,
 }
 
-/// A kind in one version of its group, and the minor versions that know it.
+/// A kind in one API version, and the minor versions that serve it.
 #[derive(Debug)]
 pub struct ServedKind {
     /// `apps/v1`; `v1` for the core group.
     pub api_version: &'static str,
     /// `Deployment`.
     pub kind: &'static str,
-    /// Where its objects stand.
+    /// Whether the kind is namespaced.
     pub scope: Scope,
     from: u8,
     to: u8,
@@ -107,7 +106,7 @@ include!(concat!(env!("OUT_DIR"), "/versions.rs"));
 include!(concat!(env!("OUT_DIR"), "/gates.rs"));
 include!(concat!(env!("OUT_DIR"), "/schema.rs"));
 
-/// The kind, as this minor version knows it.
+/// Looks up a kind in a minor version.
 #[must_use]
 pub fn served(api_version: &str, kind: &str, minor: u8) -> Option<&'static ServedKind> {
     rows(api_version, kind).find(|row| row.is_in(minor))
@@ -137,13 +136,13 @@ pub(super) fn is_gate_enabled(gate: &str, minor: u8) -> bool {
         .any(|&(name, since)| name == gate && minor < since)
 }
 
-/// Every kind that any version knows, sorted by API version and name; one that changed its type stands there once for each.
+/// Returns the kinds of all versions, sorted by API version and name. A kind that changed its type has one row per type.
 #[must_use]
 pub fn kinds() -> &'static [ServedKind] {
     KINDS
 }
 
-/// The first and the last minor version that know the kind.
+/// Returns the first and last minor version that serve the kind.
 #[must_use]
 pub fn life_of(api_version: &str, kind: &str) -> Option<(u8, u8)> {
     let mut rows = rows(api_version, kind);
@@ -200,13 +199,13 @@ impl Field {
         self.from <= minor && minor <= self.to
     }
 
-    /// Whether the published schema of this minor version requires it; the server itself asks for less, and for more.
+    /// Returns whether the published schema requires the field. The API server's validation can differ in both directions.
     #[must_use]
     pub fn is_required(&self, minor: u8) -> bool {
         self.required_from <= minor && minor <= self.required_to
     }
 
-    /// Whether the server keeps any value of it: the gate of the field is on, or some values need none.
+    /// Returns whether the API server keeps any value: the gate is enabled, or some value does not need it.
     pub(super) fn is_kept(&self, minor: u8) -> bool {
         self.gate
             .is_none_or(|gate| gate.on_since <= minor || !gate.kept.is_empty())

@@ -1,17 +1,17 @@
-//! Times as Go's `time.Parse` takes them, which is what `metav1.Time` and `metav1.MicroTime` are decoded by.
+//! Validates times as Go's `time.Parse` does for `metav1.Time` and `metav1.MicroTime`.
 
-/// RFC 3339, `time.Parse(time.RFC3339, …)`. It is laxer than the RFC: an hour of one digit, a comma before the fraction.
+/// Follows `time.Parse(time.RFC3339, …)`, which also allows a one-digit hour and a comma before the fraction.
 pub(super) fn is_time(text: &str) -> bool {
     parts(text).is_some_and(|(fraction, zone)| fraction != Some("") && is_zone(zone))
 }
 
-/// The same with exactly six digits of a second: `2006-01-02T15:04:05.000000Z07:00`.
+/// Like [`is_time`], with exactly six fractional digits: `2006-01-02T15:04:05.000000Z07:00`.
 pub(super) fn is_micro_time(text: &str) -> bool {
     parts(text)
         .is_some_and(|(fraction, zone)| fraction.is_some_and(|f| f.len() == 6) && is_zone(zone))
 }
 
-/// What stands behind the seconds: the digits of the fraction, and the zone.
+/// Returns the fractional digits and the zone.
 fn parts(text: &str) -> Option<(Option<&str>, &str)> {
     let (date, clock) = text.split_once('T')?;
     let (hour, rest) = clock.split_once(':')?;
@@ -45,7 +45,7 @@ fn is_zone(zone: &str) -> bool {
     parts.is_some_and(|(hours, minutes)| below(hours, 24) && below(minutes, 60))
 }
 
-/// Digits alone, for no more than this.
+/// Parses digits, up to a maximum value.
 fn number(digits: &str, most: u32) -> Option<u32> {
     let all = digits.bytes().all(|byte| byte.is_ascii_digit());
     let number = all.then(|| digits.parse().ok()).flatten();
@@ -56,7 +56,7 @@ fn number(digits: &str, most: u32) -> Option<u32> {
 mod tests {
     use super::{is_micro_time, is_time};
 
-    /// What Go 1.26 answers for each text, as a time and as a time with millionths.
+    /// Expected values are from Go 1.26, for both formats.
     #[test]
     fn times_of_go() {
         for (text, time, micro_time) in [

@@ -1,5 +1,5 @@
-//! The variables that expressions of Kubernetes' own kinds may name, and their types: those of
-//! `k8s.io/apiserver/pkg/admission/plugin/cel/compile.go` and of `k8s.io/dynamic-resource-allocation/cel`.
+//! The CEL variables of built-in kinds and their types, from `k8s.io/apiserver/pkg/admission/plugin/cel/compile.go` and
+//! `k8s.io/dynamic-resource-allocation/cel`.
 
 use std::sync::OnceLock;
 
@@ -52,7 +52,7 @@ const OBJECTS: &[(&str, &[(&str, &str)])] = &[
             ("options", "dyn"),
         ],
     ),
-    // Its fields are those of the policy at hand.
+    // Its fields depend on the policy.
     ("variables", &[]),
     ("kubernetes.NamespaceSpec", &[("finalizers", "list string")]),
     (
@@ -108,10 +108,10 @@ const OBJECTS: &[(&str, &[(&str, &str)])] = &[
     ),
 ];
 
-/// The objects above as shapes.
+/// The shapes of the variables.
 #[derive(Debug)]
 pub struct Variables {
-    /// All of them.
+    /// The shapes of all object types.
     pub shapes: Shapes,
     named: FxHashMap<&'static str, ShapeId>,
 }
@@ -145,8 +145,8 @@ pub fn variables() -> &'static Variables {
 }
 
 impl Variables {
-    /// The shape of an object by its name; `dyn` is whatever is written, `builtin` and `custom` are objects that a manifest holds and the
-    /// API server fills in.
+    /// Looks up a shape. `dyn` is any value. `builtin` and `custom` are manifest objects after the API server has applied
+    /// defaults.
     #[must_use]
     pub fn named(&self, name: &str) -> ShapeId {
         self.named.get(name).copied().unwrap_or_default()

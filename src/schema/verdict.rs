@@ -1,20 +1,20 @@
-//! What the API server says of one object, all stages at once: it stops at the first that fails.
+//! Runs all of the API server's stages on one object. The server itself stops at the first stage that fails.
 
 use super::plain::Others;
 use super::validation::{self, Invalid};
 use super::{Fault, served, walk};
 use crate::yaml::Node;
 
-/// What the API server does not take of an object.
+/// The API server's errors for an object.
 #[derive(Debug, Default)]
 pub struct Verdict<'t> {
-    /// What it cannot read, or takes for something else than is written there, in the order of the walk.
+    /// Decoding problems, in traversal order.
     pub faults: Vec<Fault<'t>>,
-    /// What it reads and refuses, likewise.
+    /// Validation errors, in traversal order.
     pub refusals: Vec<Invalid<'t>>,
 }
 
-/// The verdict of this minor version on an object; of a kind that is not Kubernetes' own, on its metadata.
+/// Checks an object for a minor version. For a custom resource, this checks only the metadata.
 #[must_use]
 pub fn verdict<'t>(root: Node<'t>, api_version: &str, kind: &str, minor: u8) -> Verdict<'t> {
     let Some(kind) = served(api_version, kind, minor) else {

@@ -1,4 +1,4 @@
-//! The walk over one object: wherever the API server cannot read it.
+//! Finds the values of an object that the API server cannot decode.
 
 use std::borrow::Cow;
 
@@ -11,23 +11,23 @@ use crate::value::near;
 use crate::value::placeholder;
 use crate::yaml::{Kind, Node, Style};
 
-/// One place of an object that the server refuses, or takes for something else than is written there.
+/// A value that the API server rejects, drops or reinterprets.
 #[derive(Debug)]
 pub struct Fault<'t> {
-    /// The value; of a missing field, the mapping that lacks it.
+    /// The value, or the parent of a missing field.
     pub node: Node<'t>,
-    /// What is wrong.
+    /// The kind of problem.
     pub problem: Problem,
     /// What was meant, if that is certain.
     pub correction: Option<Correction>,
 }
 
-/// What is wrong with a place.
+/// The kind of a decoding or schema problem.
 #[derive(Debug)]
 pub enum Problem {
-    /// It holds what the field cannot hold: words that follow the field's name.
+    /// The value is invalid. The message follows the field name.
     Unreadable(Cow<'static, str>),
-    /// A text is wanted, and without quotes this one is read as what the words say: `a boolean`.
+    /// A string is expected, but the unquoted value has this type, such as `a boolean`.
     Unquoted(&'static str),
     /// A value of a custom resource is not in its `enum`.
     NotInEnum {
@@ -36,16 +36,15 @@ pub enum Problem {
         /// The allowed value that it is a typo of.
         near: Option<String>,
     },
-    /// The field of this name is not there, and the server wants it.
+    /// This required field is missing.
     Missing(Cow<'static, str>),
-    /// There is no such field; with what was meant, if that can be told.
+    /// The field is unknown. Holds a hint if the intended field is known.
     Unknown(Option<String>),
-    /// The server reads it and throws it away: words that follow the field's name.
+    /// The API server accepts and drops the field. The message follows the field name.
     Dropped(Cow<'static, str>),
-    /// A key without a value. In a map of the user's own keys it is there, and is the zero value of the type; a field of an object is
-    /// absent.
+    /// A key without a value. In a map it gets the zero value; a declared field is absent.
     Blank(Type),
-    /// A rule of its definition that cannot be evaluated here: nobody knows what the server will say.
+    /// A CEL rule of the CRD could not be evaluated.
     NotJudged,
 }
 
@@ -57,20 +56,20 @@ impl Problem {
     }
 }
 
-/// What the server does with a part of an object.
+/// How the API server processes a part of an object.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Use {
-    /// It decodes it strictly, and validates it.
+    /// Decoded strictly and validated.
     All,
-    /// It decodes it and validates it; what it does not know it throws away.
+    /// Decoded and validated; unknown fields are dropped.
     Known,
-    /// It decodes it strictly, and throws it away.
+    /// Decoded strictly and dropped.
     None,
 }
 
-/// Every fault of an object of this definition, in the order of the walk.
+/// Returns the faults of an object, in traversal order.
 ///
-/// Null is absent, and of `status` only what cannot be decoded is said: the server throws it away.
+/// Null is absent. `status` is only decoded, because the API server drops it.
 pub(super) fn faults<'t>(
     root: Node<'t>,
     definition: &'static Definition,
@@ -109,9 +108,9 @@ pub(super) fn metadata_faults(metadata: Node<'_>, minor: u8) -> Vec<Fault<'_>> {
 struct Walk<'o, 't> {
     root: &'static Definition,
     minor: u8,
-    /// What is still to be judged.
+    /// The values left to check.
     pending: Vec<(Node<'t>, Type, Use)>,
-    /// What was reached through an alias, and the address of what its type holds: judged once, however often it is named.
+    /// Alias targets with the address of their type, so that each is checked once.
     shared: FxHashSet<(u32, usize)>,
     others: &'o mut Others<'t>,
     faults: Vec<Fault<'t>>,
@@ -133,7 +132,7 @@ impl<'t> Walk<'_, 't> {
             (Kind::Mapping, Type::Either(mapping, _)) => {
                 self.pending.push((node, *mapping, Use::Known));
             }
-            // Of a list the decoder takes what is neither for nothing.
+            // The decoder ignores a scalar in place of a mapping or list.
             (Kind::Scalar, Type::Either(_, Type::List(_))) => {}
             (_, Type::Either(_, other)) => self.pending.push((node, *other, Use::Known)),
             // A null item of a list is an object without fields.
@@ -172,7 +171,7 @@ impl<'t> Walk<'_, 't> {
                 } else {
                     "a mapping"
                 };
-                let words = format!("is {}, and this is {what}", scalar::wanted(of));
+                let words = format!("must be {}, not {what}", scalar::wanted(of));
                 self.fault(node, Problem::Unreadable(words.into()));
             }
         }
@@ -180,7 +179,7 @@ impl<'t> Walk<'_, 't> {
 
     fn scalar(&mut self, node: Node<'t>, of: Type, usage: Use) {
         let of = match of {
-            // Which words it may hold is asked of what is kept.
+            // Enum values are checked only in fields that are kept.
             Type::Enum(_) if usage == Use::None => Type::String,
             of => of,
         };
@@ -205,7 +204,7 @@ impl<'t> Walk<'_, 't> {
         }
     }
 
-    /// A schema and all below it.
+    /// Checks a CRD schema and its descendants.
     fn schemas(&mut self, root: Node<'t>, definition: &'static Definition, usage: Use) {
         for other in self.others.of(root).iter() {
             let usage = if other.is_overlooked {
@@ -227,7 +226,7 @@ impl<'t> Walk<'_, 't> {
         }
     }
 
-    /// The fields of an object. Of their values those are judged after it that `is_left` says.
+    /// Checks the fields of an object, and queues the values for which `is_left` returns `true`.
     fn object(
         &mut self,
         node: Node<'t>,
@@ -252,7 +251,7 @@ impl<'t> Walk<'_, 't> {
                         || self.is_kept(field, value) && !self.is_lost(node, field, value);
                     let is_input = is_kept && !(is_root && field.name == "status");
                     let usage = if is_input { usage } else { Use::None };
-                    // Most fields hold a text, and most texts are one.
+                    // Fast path: most fields are valid strings.
                     let is_read = matches!(field.of, Type::String) && value.is_str();
                     if !is_read && is_left(&name, value) {
                         self.pending.push((value, field.of, usage));
@@ -260,7 +259,7 @@ impl<'t> Walk<'_, 't> {
                 }
                 None if placeholder::is_unknown(&name) => {}
                 None if usage == Use::Known => {
-                    let words = "is thrown away: there is no such field, and nobody is told here";
+                    let words = "is unknown, and the API server drops it without a warning";
                     self.fault(value, Problem::Dropped(words.into()));
                 }
                 None => {
@@ -290,38 +289,38 @@ impl<'t> Walk<'_, 't> {
             _ => "in every version of Kubernetes".to_owned(),
         };
         let words = format!(
-            "is thrown away: the feature gate `{}` is off {until}",
+            "is dropped: feature gate `{}` is disabled {until}",
             gate.name
         );
         self.fault(value, Problem::Dropped(words.into()));
         false
     }
 
-    /// Whether it is a source of a claim that the server throws away.
+    /// Reports and returns whether the API server drops this `dataSource` of a claim.
     fn is_lost(&mut self, spec: Node<'t>, field: &Field, value: Node<'t>) -> bool {
         let is_lost = field.name == "dataSource"
             && self.root.name == "PersistentVolumeClaim"
             && !is_source_kept(spec, value);
         if is_lost {
-            let words = "is thrown away: only a PersistentVolumeClaim or a VolumeSnapshot may stand here, anything else in `dataSourceRef`";
+            let words = "is dropped: use `dataSourceRef` for anything but a claim or a VolumeSnapshot";
             self.fault(value, Problem::Dropped(words.into()));
         }
         is_lost
     }
 
-    /// What was meant by a name that the definition does not have.
+    /// Suggests the intended field for an unknown name.
     fn hint(&self, name: &str, value: Node<'t>, definition: &Definition) -> Option<String> {
         if is_directive(name) {
-            let words = "it is a word of patches: list the file under `patches` of a kustomization";
+            let words = "this is a patch directive; list the file under `patches` in a kustomization";
             return Some(words.to_owned());
         }
         if let Some((from, to)) = definition.life_of(name) {
             let minor = self.minor;
             return Some(if from > minor {
-                format!("`{name}` needs Kubernetes 1.{from}, and this is for 1.{minor}")
+                format!("`{name}` needs Kubernetes 1.{from}, but the target version is 1.{minor}")
             } else {
                 format!(
-                    "`{name}` is gone since Kubernetes 1.{}",
+                    "`{name}` was removed in Kubernetes 1.{}",
                     to.saturating_add(1)
                 )
             });
@@ -359,7 +358,7 @@ impl<'t> Walk<'_, 't> {
     }
 }
 
-/// Whether a key tells a strategic merge patch what to do; no object has it
+/// Returns whether a key is a strategic merge patch directive
 /// (<https://github.com/kubernetes/community/blob/master/contributors/devel/sig-api-machinery/strategic-merge-patch.md>).
 #[must_use]
 pub fn is_directive(key: &str) -> bool {
@@ -377,7 +376,7 @@ const DIRECTIVES: [&str; 4] = [
     "$deleteFromPrimitiveList",
 ];
 
-/// Whether such a key may stand in a text: few have one, and patterns of definitions are full of `$`.
+/// Returns whether a text might contain a directive. Searching for `$` is not enough, because CRD patterns use it often.
 #[must_use]
 pub fn may_hold_directive(text: &str) -> bool {
     let mut places = memchr::memchr_iter(b'$', text.as_bytes());
@@ -389,8 +388,8 @@ pub fn may_hold_directive(text: &str) -> bool {
     places.any(|at| text.as_bytes().get(at..).is_some_and(is_one))
 }
 
-/// Whether a claim keeps what stands in its `dataSource`: `EnforceDataSourceBackwardsCompatibility` of
-/// `pkg/api/persistentvolumeclaim`. A reference into another namespace is gone by then.
+/// Returns whether a claim keeps its `dataSource`: `EnforceDataSourceBackwardsCompatibility` of `pkg/api/persistentvolumeclaim`.
+/// Cross-namespace references are dropped before this step.
 pub(super) fn is_source_kept(spec: Node<'_>, source: Node<'_>) -> bool {
     let text = |field: &str| source.get(field).map(Node::text).unwrap_or_default();
     let reference = spec
@@ -408,14 +407,14 @@ fn is_capital(text: &str) -> bool {
     !is_boolean && text.len() > 2 && text.bytes().all(|byte| byte.is_ascii_uppercase())
 }
 
-/// Whether something else puts the value in: in a field that holds no text, `$(PORT)` waits for kustomize or a build.
+/// Returns whether an invalid value is a placeholder, such as `$(PORT)` in an integer field.
 fn is_replaced(text: &str, of: Type) -> bool {
-    // `ROLLING_UPDATE` is a mistake where there is a choice of words, and `DISK_SIZE` waits for a size.
+    // `ROLLING_UPDATE` is a mistake in an enum, but `DISK_SIZE` is a placeholder for a size.
     let waits = match of {
         Type::Enum(_) => placeholder::is_unknown,
         // A note such as `<your password>` is left in Secrets by mistake more often than a program replaces it.
         Type::Bytes => placeholder::is_substituted,
-        // `PORT` is no text here.
+        // `PORT` can only be a placeholder here.
         Type::Int32 | Type::Int64 | Type::Quantity if is_capital(text) => return true,
         _ => placeholder::is_blank,
     };

@@ -17,7 +17,7 @@ pub(crate) fn check(context: &ObjectContext) {
                 (Anchor::Value(fault.node), format!("`{owner}` {words}"))
             }
             Problem::Unquoted(what) => {
-                let message = format!("`{owner}` is a string, and this is {what}");
+                let message = format!("`{owner}` must be a string, not {what}");
                 (Anchor::Value(fault.node), message)
             }
             // A patch might add the field.

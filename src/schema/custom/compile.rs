@@ -1,4 +1,4 @@
-//! The rules of a definition, before there is any object: which of them the API server does not take.
+//! Finds the CEL rules of a CRD that the API server cannot compile.
 
 use super::lower::{Additional, ListType, Schema, ruled};
 use super::shapes;
@@ -6,7 +6,8 @@ use crate::cel::{Expression, Refusal, Scope, Type};
 use crate::schema::plain::Other;
 use crate::yaml::Node;
 
-/// Rules and messages that do not compile, each with why. What cannot be judged here is left out. `others` are those of the root.
+/// Returns the rules and messages that do not compile, with their errors. Unsupported expressions are skipped. `others` are the
+/// non-trivial schemas of `root`.
 pub(in crate::schema) fn uncompiled<'t>(
     root: Node<'t>,
     others: &[Other<'t>],
@@ -30,7 +31,7 @@ pub(in crate::schema) fn uncompiled<'t>(
             let scope = Scope {
                 shapes: &shapes,
                 variables: &variables,
-                // What an expression may use is decided by the version before, so that the server can be rolled back.
+                // The API server allows only the features of the previous version, so that it can be rolled back.
                 minor: minor.saturating_sub(1),
             };
             let fault = fault(rule, scope, apart.get(id) == Some(&true));
@@ -40,7 +41,7 @@ pub(in crate::schema) fn uncompiled<'t>(
     found
 }
 
-/// The first thing wrong with a rule.
+/// Returns the first error of a rule.
 fn fault<'t>(rule: Node<'t>, scope: Scope<'_>, is_apart: bool) -> Option<(Node<'t>, String)> {
     let written = rule
         .get("rule")
@@ -57,7 +58,7 @@ fn fault<'t>(rule: Node<'t>, scope: Scope<'_>, is_apart: bool) -> Option<(Node<'
     if has_old_self && is_apart {
         return Some((
             written,
-            "oldSelf cannot be used on the uncorrelatable portion of the schema: within a list that is no map".into(),
+            "oldSelf cannot be used on the uncorrelatable portion of the schema: within a list without keys".into(),
         ));
     }
     if let Some(optional) = rule.get("optionalOldSelf").filter(|_| !has_old_self) {
@@ -89,7 +90,7 @@ fn compiled(written: Node<'_>, scope: Scope<'_>) -> Result<(Expression, Type), R
     Ok((expression, of))
 }
 
-/// By schema: whether its values cannot be found again in an older object, because a list above tells its items by no key.
+/// Returns for each schema whether it is inside a list without keys, where values cannot be matched with the old object.
 fn apart(schemas: &[Schema]) -> Vec<bool> {
     let mut apart = vec![false; schemas.len()];
     for (id, schema) in schemas.iter().enumerate() {

@@ -1,4 +1,4 @@
-//! The formats of strings that the API server looks at in custom resources, those that can be told for certain.
+//! The string formats that the API server validates in custom resources, as far as they can be checked with certainty.
 
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr};
 
@@ -9,7 +9,7 @@ use crate::yaml;
 /// A `format` of a schema. The API server ignores those it does not know.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Format {
-    /// Of integers.
+    /// Applies to integers.
     Int32,
     Byte,
     Date,
@@ -39,25 +39,25 @@ impl Format {
 
     pub(super) fn name(self) -> &'static str {
         match self {
-            Self::Int32 => "an integer of 32 bits",
+            Self::Int32 => "a 32-bit integer",
             Self::Byte => "base64",
             Self::Date => "a date such as `2025-01-02`",
             Self::DateTime => "a time such as `2025-01-02T15:04:05Z`",
             Self::Duration => "a duration such as `1h30m`",
             Self::Ipv4 => "an IPv4 address",
             Self::Ipv6 => "an IPv6 address",
-            Self::Cidr => "a range of addresses such as `10.0.0.0/8`",
+            Self::Cidr => "a CIDR such as `10.0.0.0/8`",
             Self::Uuid => "a UUID",
         }
     }
 
-    /// Whether the string is one, by `k8s.io/kube-openapi/pkg/validation/strfmt`.
+    /// Returns whether the text has this format, as in `k8s.io/kube-openapi/pkg/validation/strfmt`.
     pub(super) fn holds(self, text: &str) -> bool {
         match self {
             Self::Int32 => true,
             Self::Byte => yaml::base64(text).is_some(),
             Self::Date => is_date(text),
-            // It lets letters be small.
+            // Lowercase letters are allowed.
             Self::DateTime => is_time(&text.to_ascii_uppercase()),
             Self::Duration => duration::seconds(text).is_some() || is_worded_duration(text),
             Self::Ipv4 => text.parse::<Ipv4Addr>().is_ok(),
@@ -68,8 +68,7 @@ impl Format {
     }
 }
 
-/// `3 days`, `2w`: a number and a unit somewhere in the text are enough. Which units there are is not asked: the longest of them
-/// may end in anything.
+/// Matches `3 days` or `2w` anywhere in the text. Units are not checked, because long units can have any suffix.
 fn is_worded_duration(text: &str) -> bool {
     text.split(|c: char| !c.is_ascii_digit() && !c.is_whitespace() && !c.is_alphabetic())
         .any(|part| {
@@ -92,7 +91,7 @@ fn is_cidr(text: &str) -> bool {
         && bits.parse::<u8>().is_ok_and(|bits| bits <= most)
 }
 
-/// Dashes may be left out.
+/// Dashes are optional.
 fn is_uuid(text: &str) -> bool {
     let digits = text.bytes().filter(|byte| *byte != b'-');
     let is_hex = text

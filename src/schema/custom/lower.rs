@@ -1,4 +1,4 @@
-//! A structural schema as a table: nodes that name each other by number, so that walking it reads no YAML.
+//! Lowers a structural schema to a table whose rows refer to each other by index, so validation does not read YAML.
 
 use rustc_hash::FxHashSet;
 
@@ -10,14 +10,14 @@ use super::format::Format;
 use super::operators::Operator;
 use super::rules::{Rule, Rules};
 
-/// Schemas that are larger are not looked at: through aliases a short text can stand for anything.
+/// Larger schemas are skipped, because aliases can expand a short text without bound.
 const MOST_NODES: usize = 200_000;
 
-/// Defaults of more values, or deeper ones, are not known.
+/// Larger or deeper defaults are treated as unknown.
 const MOST_DEFAULTS: usize = 10_000;
 const DEEPEST_DEFAULT: u8 = 32;
 
-/// The number of a schema in its table.
+/// The index of a schema in its table.
 pub(super) type Id = usize;
 
 /// The schema of one kind.
@@ -27,7 +27,7 @@ pub(super) struct Schemas {
     pub(super) root: Id,
     /// Whether `status` is a subresource.
     pub(super) has_status: bool,
-    /// Nothing of a definition without rules.
+    /// `None` if there are no CEL rules.
     pub(super) rules: Option<Rules>,
 }
 
@@ -46,7 +46,7 @@ pub(super) struct Schema {
     pub(super) preserves: bool,
     /// `x-kubernetes-embedded-resource`.
     pub(super) is_embedded: bool,
-    /// What an absent value is filled in with before anything is judged.
+    /// The default, which is applied before validation.
     pub(super) default: Option<serde_json::Value>,
     /// Sorted by name.
     pub(super) properties: Vec<(Box<str>, Id)>,
@@ -59,7 +59,7 @@ pub(super) struct Schema {
     pub(super) refers_to: Option<Box<str>>,
 }
 
-/// The JSON types, and the one of Kubernetes.
+/// The JSON types, and Kubernetes' int-or-string.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum JsonType {
     Object,
@@ -71,7 +71,7 @@ pub(super) enum JsonType {
     IntOrString,
 }
 
-/// What stands under keys that are no properties.
+/// `additionalProperties`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) enum Additional {
     #[default]
@@ -89,7 +89,7 @@ pub(super) enum ListType {
     Map(Vec<Box<str>>),
 }
 
-/// What a value is asked besides its type.
+/// The constraints on a value in addition to its type.
 #[derive(Debug, Default)]
 pub(super) struct Checks {
     pub(super) required: Vec<Box<str>>,
@@ -99,7 +99,7 @@ pub(super) struct Checks {
     pub(super) least: Option<Bound>,
     pub(super) most: Option<Bound>,
     pub(super) multiple_of: Option<f64>,
-    /// Least and most: letters of a string, items of a list, fields of an object.
+    /// Minimum and maximum number of characters, items and fields.
     pub(super) letters: (Option<usize>, Option<usize>),
     pub(super) items: (Option<usize>, Option<usize>),
     pub(super) fields: (Option<usize>, Option<usize>),
@@ -129,7 +129,7 @@ pub(super) enum Word {
 }
 
 impl Schemas {
-    /// Nothing of a schema that is too large.
+    /// Lowers a schema; `None` if it is too large.
     pub(super) fn lowered(root: Node<'_>, has_status: bool) -> Option<Self> {
         let all = table(root)?.into_iter().map(|(schema, _)| schema);
         let all: Vec<_> = all.collect();
@@ -158,14 +158,13 @@ impl Schemas {
     }
 }
 
-/// Every schema with the node that it was read from, by number; nothing of one that is too large. What stands in a schema has a
-/// greater number.
+/// Returns every schema with its source node, or `None` if there are too many. Children have a higher index than their parent.
 fn table(root: Node<'_>) -> Option<Vec<(Schema, Node<'_>)>> {
     Lowering::of(root, Vec::new(), true)
 }
 
-/// The same of what rules look at, which is a small part of most definitions: schemas that have rules, what is below them and has a name
-/// that a rule says, and the way there. Nothing where there are no rules. `others` are those of the root.
+/// Like [`table`], limited to schemas with CEL rules, their ancestors, and the descendants that rules mention. Returns `None` if
+/// there are no rules. `others` are the non-trivial schemas of `root`.
 pub(super) fn ruled<'t>(root: Node<'t>, others: &[Other<'t>]) -> Option<Vec<(Schema, Node<'t>)>> {
     let rules = others.iter().filter_map(|other| other.schema.get(RULES));
     let mut places: Vec<_> = rules.map(|rules| rules.span().start as usize).collect();
@@ -204,13 +203,13 @@ struct Lowering<'t> {
     /// Whether nested schemas are given as row numbers of a built-in table.
     is_row: bool,
     schemas: Vec<(Schema, Node<'t>)>,
-    /// What is still to be read, and whether all below it is wanted.
+    /// The schemas left to read, each with its `wants_all`.
     pending: Vec<(Id, bool)>,
-    /// Where rules are written, in bytes of the text.
+    /// The byte offsets of the CEL rules.
     rules: Vec<usize>,
-    /// Whether all below the schema that is read is wanted, and not only the way to rules.
+    /// Whether to lower all descendants of the current schema, not only those that lead to rules.
     wants_all: bool,
-    /// The names that rules say, where only rules look at the schemas.
+    /// The names that rules mention, if only schemas for rules are lowered.
     said: Option<FxHashSet<Box<str>>>,
 }
 
@@ -238,7 +237,7 @@ impl<'t> Lowering<'t> {
         Some(lowering.schemas)
     }
 
-    /// Remembers every word of the rules: their names of fields are among them.
+    /// Records every word of the rules, which includes all field names that they use.
     fn hear(&mut self, rules: impl Iterator<Item = Node<'t>>) {
         let Some(said) = &mut self.said else { return };
         let texts = rules.flat_map(|rule| [rule.get("rule"), rule.get("messageExpression")]);
@@ -248,14 +247,14 @@ impl<'t> Lowering<'t> {
         }
     }
 
-    /// Whether a rule may say the name. One that expressions write in another way may be any word.
+    /// Returns whether a rule might mention the name. Names that need escaping always match.
     fn is_said(&self, name: &str) -> bool {
         let is_word = name.bytes().all(|byte| byte.is_ascii_alphanumeric());
         let said = self.said.as_ref().filter(|_| is_word);
         said.is_none_or(|said| said.contains(name))
     }
 
-    /// In one pass over what is written: of all the words that a schema may have, most have two.
+    /// Iterates over the keywords that are set, because most schemas have only two.
     fn schema(&mut self, node: Node<'t>) -> Schema {
         let mut schema = Schema::default();
         for value in node.entries() {
@@ -315,7 +314,7 @@ impl<'t> Lowering<'t> {
                 checks.required = names.map(Into::into).collect();
             }
             "enum" => checks.words = value.items().map(self::word).collect(),
-            // What Go's engine takes and ours does not is not asked.
+            // A pattern that only Go can compile is not checked.
             "pattern" => checks.pattern = value.as_str().map(|text| Pattern::new(&text)),
             "format" => checks.format = value.as_str().and_then(|text| Format::of(&text)),
             "minimum" => checks.least = bound("exclusiveMinimum"),
@@ -331,7 +330,7 @@ impl<'t> Lowering<'t> {
         }
     }
 
-    /// The number of a schema below the one that is read; none of one that nobody wants.
+    /// Queues a nested schema and returns its index; `None` if it is not needed.
     fn id_of(&mut self, node: Node<'t>) -> Option<Id> {
         if self.is_row {
             return node.as_i64()?.try_into().ok();
@@ -347,7 +346,7 @@ impl<'t> Lowering<'t> {
         Some(id)
     }
 
-    /// Rules that are reached through an alias are judged where they are written.
+    /// Rules reached through an alias are checked at their anchor.
     fn leads_to_rule(&self, node: Node<'_>) -> bool {
         let span = node.span().range();
         let first = self.rules.partition_point(|place| *place < span.start);
@@ -422,7 +421,7 @@ fn list_type(node: Node<'_>) -> ListType {
     }
 }
 
-/// A scalar as it is compared with the words of an `enum`.
+/// Converts a scalar for comparison with `enum` values.
 pub(super) fn word(node: Node<'_>) -> Word {
     if node.kind() != Kind::Scalar {
         return Word::Other;

@@ -1,5 +1,4 @@
-//! `x-kubernetes-validations`: the rules of a definition, evaluated on an object as
-//! `k8s.io/apiextensions-apiserver/pkg/apiserver/schema/cel` does when it is created.
+//! Evaluates `x-kubernetes-validations` on a new object, as `k8s.io/apiextensions-apiserver/pkg/apiserver/schema/cel` does.
 
 use std::sync::OnceLock;
 
@@ -11,44 +10,44 @@ use crate::cel::{Bindings, Budget, Expression, Scope, ShapeId, Shapes, Type, Ver
 use crate::schema::walk::{Fault, Problem};
 use crate::yaml::{Kind, Node};
 
-/// Steps for an object, and for each of its nodes more.
+/// The step budget per object, plus a budget per node.
 const STEPS: u64 = 20_000;
 const STEPS_A_NODE: u64 = 500;
 
-/// Letters of a rule that are shown where it has no message.
+/// The number of characters shown of a rule without a message.
 const SHOWN: usize = 200;
 
-/// A rule as it is written.
+/// The source of a CEL rule.
 #[derive(Debug, Default)]
 pub(super) struct Rule {
     pub(super) rule: Box<str>,
     pub(super) message: Option<Box<str>>,
     pub(super) message_expression: Option<Box<str>>,
     pub(super) field_path: Option<Box<str>>,
-    /// `optionalOldSelf`: it speaks of new objects too, although it names `oldSelf`.
+    /// `optionalOldSelf`: the rule also applies to new objects, although it uses `oldSelf`.
     pub(super) has_optional_old_self: bool,
     program: OnceLock<Option<Program>>,
 }
 
-/// A rule that was read.
+/// A compiled rule.
 #[derive(Debug)]
 struct Program {
     rule: Expression,
     message: Option<Expression>,
 }
 
-/// What the rules of a kind need besides its schema.
+/// The data for evaluating the rules of a kind.
 #[derive(Debug)]
 pub(super) struct Rules {
     shapes: Shapes,
-    /// By schema: whether there is a rule at it or below.
+    /// Whether each schema or one of its descendants has a rule.
     is_ruled: Vec<bool>,
 }
 
 impl Rules {
-    /// Nothing of a definition without rules.
+    /// Returns `None` if there are no rules.
     pub(super) fn of(schemas: &[Schema]) -> Option<Self> {
-        // What is below has a greater number.
+        // Children have a higher index than their parent.
         let mut is_ruled = vec![false; schemas.len()];
         for (id, schema) in schemas.iter().enumerate().rev() {
             let holds =
@@ -81,7 +80,7 @@ fn below(schema: &Schema) -> impl Iterator<Item = Id> {
         .chain(all_of)
 }
 
-/// What the rules refuse of an object whose values are all as its schema wants them.
+/// Evaluates the rules on an object that is otherwise valid.
 pub(super) fn faults<'t>(root: Node<'t>, schemas: &Schemas, rules: &Rules) -> Vec<Fault<'t>> {
     let mut walk = Walk {
         schemas,
@@ -108,7 +107,7 @@ pub(super) fn faults<'t>(root: Node<'t>, schemas: &Schemas, rules: &Rules) -> Ve
                         Additional::Each(below) => Some(below),
                         _ => None,
                     });
-                    // `status` is thrown away at this door.
+                    // The API server drops `status` if it is a subresource.
                     let is_dropped = id == 0 && name == "status" && schemas.has_status;
                     pending.extend(below.filter(|_| !is_dropped).map(|below| (value, below)));
                 }
@@ -141,13 +140,13 @@ struct Walk<'s, 't> {
     schemas: &'s Schemas,
     rules: &'s Rules,
     budget: Budget,
-    /// What was reached through an alias, with its schema: judged once, however often it is named.
+    /// Alias targets with their schema, so that each is checked once.
     seen: FxHashSet<(u32, Id)>,
     faults: Vec<Fault<'t>>,
 }
 
 impl<'s, 't: 's> Walk<'s, 't> {
-    /// Rules look at values that are not null: those above them look at whether they are there.
+    /// Evaluates the rules of one non-null value.
     fn place(&mut self, node: Node<'t>, schema: &'s Schema, id: Id) {
         if node.kind() == Kind::Scalar && node.is_null() {
             return;
@@ -198,7 +197,7 @@ impl<'s, 't: 's> Walk<'s, 't> {
             node: place,
             correction: None,
             problem: Problem::Unreadable(
-                format!("breaks a rule of its definition: {message}").into(),
+                format!("violates a CRD rule: {message}").into(),
             ),
         });
     }
@@ -229,7 +228,7 @@ impl Rule {
         })
     }
 
-    /// Nothing of a rule that the API server does not take, or that is not looked at here.
+    /// Returns `None` if the rule is invalid or unsupported.
     fn compiled(&self, shapes: &Shapes, of: &Type) -> Option<Program> {
         let typed = |text: &str, wanted: fn(&Type) -> bool| {
             let expression = Expression::parse(text).ok()?;
@@ -247,7 +246,7 @@ impl Rule {
         })
     }
 
-    /// What the rule says, or what it is.
+    /// Returns the rule's message, or else its shortened expression.
     fn short(&self) -> String {
         match &self.message {
             Some(message) => message.trim().to_owned(),
@@ -261,7 +260,7 @@ impl Rule {
         }
     }
 
-    /// What `fieldPath` leads to, as far as it is there.
+    /// Follows `fieldPath` as far as the fields exist.
     fn place<'t>(&self, node: Node<'t>) -> Node<'t> {
         let steps = self.field_path.as_deref().map(steps).unwrap_or_default();
         let mut place = node;
@@ -285,7 +284,7 @@ pub(super) fn variables(of: &Type, has_optional_old_self: bool) -> [(&'static st
     [("self", of.clone()), ("oldSelf", old)]
 }
 
-/// What a server that holds the definition already knows: everything.
+/// A stored CRD can use all CEL functions.
 fn scope<'s>(shapes: &'s Shapes, variables: &'s [(&'s str, Type)]) -> Scope<'s> {
     Scope {
         shapes,

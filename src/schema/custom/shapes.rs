@@ -1,11 +1,10 @@
-//! A lowered schema as the types of expressions (`k8s.io/apiserver/pkg/cel/common/schemas.go`): the shape of a schema has its
-//! number.
+//! Converts a lowered schema to CEL types (`k8s.io/apiserver/pkg/cel/common/schemas.go`). A shape has the index of its schema.
 
 use super::format::Format;
 use super::lower::{Additional, JsonType, ListType, Schema};
 use crate::cel::{Field, ListOrder, Of, Shape, ShapeId, Shapes, escaped};
 
-/// The shapes of all schemas, and after them those that stand in none.
+/// Returns the shapes of all schemas, followed by implicit shapes.
 pub(super) fn of(schemas: &[Schema]) -> Shapes {
     let mut shapes = Shapes::default();
     for (id, schema) in schemas.iter().enumerate() {
@@ -66,7 +65,7 @@ fn fields(schema: &Schema) -> impl Iterator<Item = (Box<str>, Field)> {
     })
 }
 
-/// What every whole object has, whatever its schema says.
+/// Adds the fields that every object has, regardless of its schema.
 fn whole(shapes: &mut Shapes, schema: &Schema) -> Of {
     let text = shapes.add(Shape {
         of: Of::String,

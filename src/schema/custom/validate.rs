@@ -1,4 +1,4 @@
-//! The walk over a custom resource, as `k8s.io/apiextensions-apiserver` decodes, prunes, defaults and validates it.
+//! Decodes, prunes, defaults and validates a custom resource as `k8s.io/apiextensions-apiserver` does.
 
 use std::borrow::Cow;
 
@@ -15,7 +15,7 @@ use crate::schema::walk::{Fault, Problem, metadata_faults};
 use crate::value::placeholder;
 use crate::yaml::{Kind, Node, Scalar, Syntax, Tree};
 
-/// How deep `anyOf`, `oneOf` and `not` are followed into each other.
+/// The nesting limit for `anyOf`, `oneOf` and `not`.
 const DEEPEST: u8 = 8;
 
 /// Every fault of the object, in the order of the walk.
@@ -29,7 +29,7 @@ pub(super) fn faults<'t>(root: Node<'t>, schemas: &Schemas, minor: u8) -> Vec<Fa
     let is_as_wanted = |fault: &Fault<'_>| {
         matches!(fault.problem, Problem::Unknown(_)) || !fault.problem.is_refused()
     };
-    // Of values that its schema refuses the server asks no rules.
+    // The API server evaluates CEL rules only if the schema accepts the object.
     if let Some(rules) = &schemas.rules
         && judge.faults.iter().all(is_as_wanted)
     {
@@ -39,7 +39,7 @@ pub(super) fn faults<'t>(root: Node<'t>, schemas: &Schemas, minor: u8) -> Vec<Fa
     judge.faults
 }
 
-/// The first place of a default that its schema refuses, and why.
+/// Returns the first invalid node of a default, with the message.
 pub(in crate::schema) fn fault_of_default<'t>(
     schema: Node<'t>,
     default: Node<'t>,
@@ -60,7 +60,7 @@ pub(in crate::schema) fn fault_of_default<'t>(
         Problem::Unreadable(words)
         | Problem::Dropped(words)
         | Problem::NotInEnum { message: words, .. } => words,
-        Problem::Unquoted(what) => format!("is a string, and this is {what}").into(),
+        Problem::Unquoted(what) => format!("must be a string, not {what}").into(),
         Problem::Missing(field) => format!("needs the field `{field}`").into(),
         Problem::Unknown(_) | Problem::Blank(_) | Problem::NotJudged => {
             "must not have unknown fields".into()
@@ -69,7 +69,7 @@ pub(in crate::schema) fn fault_of_default<'t>(
     Some((fault.node, words))
 }
 
-/// An object without a name, and without the beginning of one.
+/// Reports an object with neither `name` nor `generateName`.
 fn nameless(root: Node<'_>) -> Option<Fault<'_>> {
     let metadata = root.get("metadata");
     let is_named = ["name", "generateName"].into_iter().any(|field| {
@@ -84,7 +84,7 @@ fn nameless(root: Node<'_>) -> Option<Fault<'_>> {
     })
 }
 
-/// A value that is still to be judged.
+/// A value to validate.
 #[derive(Clone, Copy)]
 struct Place<'t> {
     node: Node<'t>,
@@ -92,14 +92,14 @@ struct Place<'t> {
     part: Part,
 }
 
-/// Which part of the schema a place is judged by.
+/// The validation mode for a value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Part {
-    /// All of it, and the object is a whole one.
+    /// Full validation of the object's root.
     Root,
-    /// All of it.
+    /// Full validation.
     Structure,
-    /// All of it, and fields that it does not know stay: an item of a list that keeps what is unknown.
+    /// Full validation that allows unknown fields, for items of a list that preserves them.
     Kept,
     /// Value constraints only, as in `allOf`: no field is unknown. Holds the structural schema of the value, which has the defaults.
     Values(Option<Id>),
@@ -109,10 +109,10 @@ struct Judge<'s, 't> {
     schemas: &'s Schemas,
     minor: u8,
     depth: u8,
-    /// Whether the server gives absent fields their defaults before it asks. To a default it gives none.
+    /// Whether absent fields get their defaults first. They do not when a default itself is validated.
     fills_in: bool,
     pending: Vec<Place<'t>>,
-    /// Collections that were reached through an alias, with their schema: judged once, however often they are named.
+    /// Alias targets with their schema, so that each is checked once.
     shared: FxHashSet<(u32, Id)>,
     faults: Vec<Fault<'t>>,
 }
@@ -215,12 +215,11 @@ impl<'s, 't> Judge<'s, 't> {
         }
     }
 
-    /// `apiVersion`, `kind` and `metadata`; the last by the type that all objects share, and by what the schema asks of its
-    /// values.
+    /// Validates `apiVersion`, `kind` or `metadata`. Metadata must match both `ObjectMeta` and the schema.
     fn of_every_object(&mut self, name: &str, value: Node<'t>, schema: &Schema) {
         if name != "metadata" {
             if !value.is_null() && value.as_str().is_none_or(|text| text.is_empty()) {
-                self.refuse(value, "is a string that says something".into());
+                self.refuse(value, "must be a non-empty string".into());
             }
         } else {
             self.faults.extend(metadata_faults(value, self.minor));
@@ -234,7 +233,7 @@ impl<'s, 't> Judge<'s, 't> {
         }
     }
 
-    /// Whether the entry counts: a null that may not be one is dropped before anything is judged.
+    /// Validates an entry and returns whether it is kept. A null in a non-nullable field is dropped.
     fn entry(
         &mut self,
         name: &str,
@@ -262,7 +261,7 @@ impl<'s, 't> Judge<'s, 't> {
                 return true;
             }
         };
-        // `status` has a door of its own, and is thrown away at this one.
+        // The API server drops `status` if it is a subresource.
         if part == Part::Root && name == "status" && self.schemas.has_status {
             return true;
         }
@@ -307,7 +306,7 @@ impl<'s, 't> Judge<'s, 't> {
             let problem = match node.get_written(name) {
                 None => Problem::Missing(Cow::Owned(name.to_owned())),
                 Some(value) if value.is_null() => {
-                    self.refuse(value, "is needed, and has no value".into());
+                    self.refuse(value, "is required but has no value".into());
                     continue;
                 }
                 Some(_) => continue,
@@ -341,10 +340,10 @@ impl<'s, 't> Judge<'s, 't> {
         }
         match &schema.list {
             ListType::Atomic => {}
-            ListType::Set => self.doubles(node, "stands in this set twice", |item| {
+            ListType::Set => self.doubles(node, "duplicates an earlier item", |item| {
                 Some(vec![word_key(item)?])
             }),
-            ListType::Map(keys) => self.doubles(node, "has the keys of an earlier item", |item| {
+            ListType::Map(keys) => self.doubles(node, "has the same keys as an earlier item", |item| {
                 keys.iter().map(|key| word_key(item.get(key)?)).collect()
             }),
         }
@@ -422,7 +421,7 @@ impl<'s, 't> Judge<'s, 't> {
         }
     }
 
-    /// Whether a required field that is not there comes from a default, or is a null that may be one.
+    /// Returns whether a required field is satisfied by a default or by an allowed null.
     fn is_filled_in(&self, schema: &Schema, node: Node<'_>, name: &str) -> bool {
         let property = schema.property(name).and_then(|id| self.schemas.get(id));
         property.is_some_and(|property| {
@@ -482,7 +481,7 @@ impl<'s, 't> Judge<'s, 't> {
     }
 }
 
-/// What a scalar is told from others by; nothing of what is no scalar, or not known.
+/// Returns a comparison key for a scalar; `None` for collections and placeholders.
 fn word_key(node: Node<'_>) -> Option<String> {
     let is_known = node.kind() == Kind::Scalar && !placeholder::is_unknown(&node.text());
     is_known.then(|| format!("{:?}", word(node)))

@@ -1,4 +1,4 @@
-//! What is wrong with one value of a custom resource.
+//! Validates a single value of a custom resource.
 
 use std::borrow::Cow;
 use std::cmp::Ordering;
@@ -37,7 +37,7 @@ pub(super) fn wrong_type(
         JsonType::Object => "a mapping",
         JsonType::Array => "a list",
         JsonType::String => "a string",
-        JsonType::Integer if schema.checks.format.is_some() => "an integer of 32 bits",
+        JsonType::Integer if schema.checks.format.is_some() => "a 32-bit integer",
         JsonType::Integer => "an integer",
         JsonType::Number => "a number",
         JsonType::Boolean => "a boolean",
@@ -48,15 +48,14 @@ pub(super) fn wrong_type(
         Kind::Sequence => "a list",
         Kind::Scalar => scalar::what(&scalar),
     };
-    // An integer that is none of 32 bits.
-    if wanted.starts_with(what) {
-        return Some(format!("is {wanted}, and this one does not fit").into());
+    if matches!(scalar, Scalar::Int(_) | Scalar::UInt(_)) && wanted.contains("integer") {
+        return Some(format!("is out of range for {wanted}").into());
     }
-    Some(format!("is {wanted}, and this is {what}").into())
+    Some(format!("must be {wanted}, not {what}").into())
 }
 
 pub(super) fn wrong_text(text: &str, checks: &Checks) -> Option<Cow<'static, str>> {
-    if let Some(words) = miscounted(text.chars().count(), checks.letters, "letters") {
+    if let Some(words) = miscounted(text.chars().count(), checks.letters, "characters") {
         return Some(words);
     }
     if let Some(pattern) = checks
@@ -64,10 +63,10 @@ pub(super) fn wrong_text(text: &str, checks: &Checks) -> Option<Cow<'static, str
         .as_ref()
         .filter(|pattern| pattern.matches(text) == Some(false))
     {
-        return Some(format!("matches `{}`, and this does not", pattern.text()).into());
+        return Some(format!("must match `{}`", pattern.text()).into());
     }
     let format = checks.format.filter(|format| !format.holds(text))?;
-    Some(format!("is {}, and this is not", format.name()).into())
+    Some(format!("must be {}", format.name()).into())
 }
 
 pub(super) fn wrong_number(value: f64, checks: &Checks) -> Option<Cow<'static, str>> {
@@ -81,7 +80,7 @@ pub(super) fn wrong_number(value: f64, checks: &Checks) -> Option<Cow<'static, s
         } else {
             "at least"
         };
-        return Some(format!("is {than} {}", bound.value).into());
+        return Some(format!("must be {than} {}", bound.value).into());
     }
     if let Some(bound) = checks
         .most
@@ -92,13 +91,13 @@ pub(super) fn wrong_number(value: f64, checks: &Checks) -> Option<Cow<'static, s
         } else {
             "at most"
         };
-        return Some(format!("is {than} {}", bound.value).into());
+        return Some(format!("must be {than} {}", bound.value).into());
     }
     let of = checks.multiple_of.filter(|of| {
         let times = value / of;
         (times - times.round()).abs() > 1e-9
     })?;
-    Some(format!("is a multiple of {of}").into())
+    Some(format!("must be a multiple of {of}").into())
 }
 
 pub(super) fn miscounted(
@@ -107,10 +106,10 @@ pub(super) fn miscounted(
     what: &str,
 ) -> Option<Cow<'static, str>> {
     if let Some(least) = least.filter(|least| count < *least) {
-        return Some(format!("has at least {least} {what}, and this has {count}").into());
+        return Some(format!("must have {least} or more {what}, but has {count}").into());
     }
     let most = most.filter(|most| count > *most)?;
-    Some(format!("has at most {most} {what}, and this has {count}").into())
+    Some(format!("must have {most} or fewer {what}, but has {count}").into())
 }
 
 pub(super) fn one_of(words: &[Word]) -> Cow<'static, str> {
@@ -120,7 +119,7 @@ pub(super) fn one_of(words: &[Word]) -> Cow<'static, str> {
         Word::Bool(value) => Some(format!("`{value}`")),
         Word::Null | Word::Other => None,
     });
-    format!("is one of {}", shown.collect::<Vec<_>>().join(", ")).into()
+    format!("must be one of {}", shown.collect::<Vec<_>>().join(", ")).into()
 }
 
 /// Describes `anyOf` or `oneOf`, by field names if each branch requires one field.

@@ -6,7 +6,7 @@ use super::read::{flag, has, int, is_blank, is_filled, list, text};
 use crate::value::Grammar;
 use crate::yaml::{Node, base64};
 
-/// The function of a definition of this group.
+/// Returns the validation function for a definition of this group.
 pub(super) fn hook(definition: &str) -> Option<Hook> {
     Some(match definition {
         "ValidatingWebhook" | "MutatingWebhook" => webhook,
@@ -102,7 +102,7 @@ pub(super) fn url_path<'t>(judge: &mut Judge<'t>, path: Node<'t>) {
     }
 }
 
-/// `validateRuleWithOperations`: `*` stands alone.
+/// `validateRuleWithOperations`: `*` must be the only item.
 fn rule<'t>(judge: &mut Judge<'t>, rule: Node<'t>) {
     for field in ["operations", "apiGroups", "apiVersions"] {
         let several = list(rule, field).count() > 1;
@@ -314,7 +314,7 @@ pub(super) fn api_service<'t>(judge: &mut Judge<'t>, root: Node<'t>) {
     }
 }
 
-/// `ValidateSubjectAccessReviewSpec` and its kin.
+/// `ValidateSubjectAccessReviewSpec` and related functions.
 pub(super) fn review<'t>(judge: &mut Judge<'t>, root: Node<'t>) {
     let Some(spec) = root.get("spec") else {
         judge.required(root, "spec", "");
@@ -364,7 +364,7 @@ pub(super) fn review<'t>(judge: &mut Judge<'t>, root: Node<'t>) {
     }
 }
 
-/// `validateCertificateSigningRequest`; of the request itself that it is one.
+/// `validateCertificateSigningRequest`. Only the format of the request itself is checked.
 pub(super) fn signing_request<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
     if let Some(request) = spec
         .get("request")
@@ -407,7 +407,7 @@ pub(super) fn signing_request<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
     }
 }
 
-/// `ValidateEventCreate`: what has an `eventTime` was written by the new API.
+/// `ValidateEventCreate`: an event with `eventTime` uses the new API.
 pub(super) fn event<'t>(judge: &mut Judge<'t>, root: Node<'t>) {
     let is_new = judge.group == "events.k8s.io";
     let (object, component, message) = match is_new {

@@ -1,4 +1,4 @@
-//! What the tables say of the fields of a definition, and how it is judged. Made of `schemas/constraints/*.txt`.
+//! Table-driven field constraints. Generated from `schemas/constraints/*.txt` at build time.
 
 use super::judge::{Judge, words};
 use super::read::{is_blank, is_zero};
@@ -7,47 +7,47 @@ use crate::value::{Grammar, Quantity, ip};
 use crate::yaml::{Kind, Node, Scalar};
 use std::cmp::Ordering;
 
-/// Something that holds for a field. Absent and empty values satisfy all but the first three; of a list each item is judged,
-/// an empty one too.
+/// A constraint on a field. Absent and empty values satisfy all but the first three. In a list, every item is checked, even if
+/// empty.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Constraint {
-    /// It is there, and not the zero value of its type.
+    /// The field is set, and not to the zero value.
     Required,
-    /// It is there.
+    /// The field is set.
     Present,
-    /// If it is there it is not empty.
+    /// If the field is set, it is not empty.
     Filled,
-    /// An integer from the first to the second.
+    /// An integer in this inclusive range.
     Range(i64, i64),
-    /// An integer, this or more.
+    /// An integer with this minimum.
     Min(i64),
-    /// One of these words.
+    /// One of these values.
     OneOf(&'static [&'static str]),
     /// A text that follows the grammar.
     Is(Grammar),
     /// The metadata of an object whose name follows the grammar.
     Named(Grammar),
-    /// So many bytes at most.
+    /// The maximum length in bytes.
     MaxLength(i64),
-    /// So many items at most.
+    /// The maximum number of items.
     MaxItems(i64),
-    /// A list whose items differ: as wholes, or in these fields taken together.
+    /// The items are unique, as a whole or by these fields.
     Unique(&'static [&'static str]),
-    /// A path that does not start with `/` and does not go up.
+    /// A relative path without `..` segments.
     Relative,
     /// A relative path that does not start with `..`.
     NonReserved,
-    /// A path that does not go up.
+    /// A path without `..` segments.
     NoBacksteps,
     /// A path that starts with `/`.
     Absolute,
-    /// An address.
+    /// An IP address.
     Ip,
-    /// A network: address and length.
+    /// A CIDR.
     Network,
     /// Keys and values of labels.
     Labels,
-    /// An integer from 0, or a percentage.
+    /// A non-negative integer or a percentage.
     IntOrPercent,
     /// A percentage of 100 at most, or an integer.
     AtMostAll,
@@ -55,13 +55,13 @@ pub(super) enum Constraint {
     NotNegative,
     /// A quantity of more than zero.
     Positive,
-    /// One of these fields is there, and no other of them.
+    /// Exactly one of these fields is set.
     Exactly(&'static [&'static str]),
-    /// At least one of these fields is there.
+    /// At least one of these fields is set.
     Any(&'static [&'static str]),
 }
 
-/// A field and what holds for it.
+/// A field and its constraints.
 #[derive(Debug)]
 pub(super) struct Row {
     /// From the definition to the field; empty for the value itself.
@@ -70,24 +70,24 @@ pub(super) struct Row {
 }
 
 impl Row {
-    /// The field of the definition that it is about, or begins with.
+    /// Returns the first field of the path.
     pub(super) fn field(&self) -> Option<&'static str> {
         self.path.first().copied()
     }
 }
 
-/// A definition that something holds for.
+/// A definition with constraints.
 #[derive(Debug)]
 struct Constrained {
     name: &'static str,
-    /// The group of the objects in which it does; empty for all that have no row of their own.
+    /// The API group that the rows apply to; empty for all other groups.
     group: &'static str,
     rows: &'static [Row],
 }
 
 include!(concat!(env!("OUT_DIR"), "/constraints.rs"));
 
-/// What holds for the definition in objects of the group.
+/// Returns the constraints of a definition in an API group.
 pub(super) fn rows(name: &str, group: &str) -> &'static [Row] {
     let is_at = |row| {
         let row: Option<&Constrained> = CONSTRAINED.get(row);
@@ -113,7 +113,7 @@ pub(super) fn grammar_of_names(kind: &str, group: &str) -> Grammar {
     named.next().unwrap_or(Grammar::Subdomain)
 }
 
-/// Judges a value by the row.
+/// Validates a value against a row.
 pub(super) fn judge<'t>(judge: &mut Judge<'t>, node: Node<'t>, row: &Row) {
     let Some((field, above)) = row.path.split_last() else {
         for constraint in row.constraints {
@@ -153,7 +153,7 @@ pub(super) fn judge<'t>(judge: &mut Judge<'t>, node: Node<'t>, row: &Row) {
     }
 }
 
-/// What holds for the fields of a value together.
+/// Checks a constraint across several fields.
 fn together<'t>(judge: &mut Judge<'t>, node: Node<'t>, constraint: Constraint) {
     let there = |fields: &'static [&'static str]| {
         fields
@@ -175,7 +175,7 @@ fn together<'t>(judge: &mut Judge<'t>, node: Node<'t>, constraint: Constraint) {
     }
 }
 
-/// What holds for one value.
+/// Checks a constraint on one value.
 fn one<'t>(judge: &mut Judge<'t>, node: Node<'t>, constraint: Constraint) {
     match constraint {
         Constraint::Range(..) | Constraint::Min(_) => {
@@ -280,7 +280,7 @@ fn text<'t>(judge: &mut Judge<'t>, node: Node<'t>, text: &str, constraint: Const
     judge.invalid(node, said);
 }
 
-/// Says so where an item repeats one before it.
+/// Reports duplicate items.
 fn unique<'t>(judge: &mut Judge<'t>, node: Node<'t>, by: &[&str]) {
     let mut seen = rustc_hash::FxHashSet::default();
     for item in node.items() {
@@ -304,7 +304,7 @@ fn unique<'t>(judge: &mut Judge<'t>, node: Node<'t>, by: &[&str]) {
     }
 }
 
-/// The amount of a node: null is zero, as in every map.
+/// Parses a quantity. Null is zero, as in every map.
 pub(super) fn amount(node: Node<'_>) -> Option<Quantity> {
     if node.is_null() {
         return Some(Quantity::from_units(0));

@@ -1,4 +1,4 @@
-//! Containers: `validateContainerCommon` of `pkg/apis/core/validation`, and what depends on their role in the pod.
+//! Containers: `validateContainerCommon` of `pkg/apis/core/validation`, and the rules for each container type.
 
 use std::borrow::Cow;
 
@@ -11,7 +11,7 @@ use super::volume::Volumes;
 use crate::value::Grammar;
 use crate::yaml::{Node, Scalar};
 
-/// What the containers of a pod need to know of it.
+/// The pod data that container validation needs.
 pub(super) struct Pod<'t> {
     pub(super) spec: Node<'t>,
     pub(super) grace_period: i64,
@@ -22,7 +22,7 @@ pub(super) struct Pod<'t> {
     pub(super) restart_policy: Cow<'t, str>,
 }
 
-/// In which list a container stands.
+/// The list that a container is in.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Role {
     Regular,
@@ -32,7 +32,7 @@ pub(super) enum Role {
 
 const INIT: &str = "may not be set for init containers without restartPolicy=Always";
 
-/// A container wherever it stands.
+/// Validates a container of any type.
 pub(super) fn container<'t>(judge: &mut Judge<'t>, container: Node<'t>) {
     let mut names = FxHashSet::default();
     for name in list(container, "ports").filter_map(|port| port.get("name")) {
@@ -55,7 +55,7 @@ pub(super) fn container<'t>(judge: &mut Judge<'t>, container: Node<'t>) {
     }
 }
 
-/// What a container may not be where it stands.
+/// Checks the restrictions of the container's type and pod.
 pub(super) fn in_pod<'t>(judge: &mut Judge<'t>, container: Node<'t>, role: Role, pod: &Pod<'t>) {
     mounts(judge, container, pod);
     devices(judge, container, pod);
@@ -106,7 +106,7 @@ pub(super) fn in_pod<'t>(judge: &mut Judge<'t>, container: Node<'t>, role: Role,
     }
 }
 
-/// `validateEphemeralContainers`: what one that is added later cannot have.
+/// `validateEphemeralContainers`.
 fn ephemeral<'t>(judge: &mut Judge<'t>, container: Node<'t>, pod: &Pod<'t>) {
     const WHY: &str = "cannot be set for an Ephemeral Container";
     for field in [
@@ -142,7 +142,7 @@ fn ephemeral<'t>(judge: &mut Judge<'t>, container: Node<'t>, pod: &Pod<'t>) {
     }
 }
 
-/// Says so where a container takes a port of the node that one before it has.
+/// Reports duplicate host ports.
 pub(super) fn host_ports<'t>(
     judge: &mut Judge<'t>,
     container: Node<'t>,
@@ -172,7 +172,7 @@ pub(super) fn host_ports<'t>(
     }
 }
 
-/// Whether the pod of the judged object uses the network of its node: its `hostPort` is then its `containerPort`.
+/// Returns whether the pod uses the host network, in which `hostPort` equals `containerPort`.
 fn flag_of_host<'t>(judge: &Judge<'t>, container: Node<'t>) -> bool {
     let specs = [
         "/spec",
@@ -309,7 +309,7 @@ fn life<'t>(judge: &mut Judge<'t>, container: Node<'t>, pod: &Pod<'t>) {
     }
 }
 
-/// What a probe or a hook does: exactly one thing.
+/// A probe or hook must have exactly one handler.
 fn handler<'t>(
     judge: &mut Judge<'t>,
     node: Node<'t>,
@@ -345,7 +345,7 @@ fn handler<'t>(
     }
 }
 
-/// The port that a probe asks: a number or a name.
+/// Validates a probe's port number or name.
 fn port<'t>(judge: &mut Judge<'t>, action: Node<'t>) {
     match action.get("port") {
         None => judge.required(action, "port", "must be between 1 and 65535, inclusive"),

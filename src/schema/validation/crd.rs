@@ -1,4 +1,4 @@
-//! Definitions of custom resources: `pkg/apis/apiextensions/validation` of `k8s.io/apiextensions-apiserver`.
+//! CRDs: `pkg/apis/apiextensions/validation` of `k8s.io/apiextensions-apiserver`.
 
 use rustc_hash::FxHashSet;
 
@@ -10,7 +10,7 @@ use crate::schema::custom::uncompiled;
 use crate::value::Grammar;
 use crate::yaml::Node;
 
-/// The function of a definition of this group.
+/// Returns the validation function for a definition of this group.
 pub(super) fn hook(definition: &str) -> Option<Hook> {
     Some(match definition {
         "CustomResourceDefinition" => resource,
@@ -51,7 +51,7 @@ fn resource<'t>(judge: &mut Judge<'t>, root: Node<'t>) {
     }
 }
 
-/// `validateAPIApproval`: groups of the community are not for everybody.
+/// `validateAPIApproval`: Kubernetes community groups need an approval annotation.
 fn approval<'t>(judge: &mut Judge<'t>, metadata: Node<'t>) {
     const NAME: &str = "api-approved.kubernetes.io";
     let annotation = metadata
@@ -141,7 +141,7 @@ fn version<'t>(judge: &mut Judge<'t>, version: Node<'t>) {
             judge.invalid(warning, "must be 1 to 256 printable characters");
         }
     }
-    // Before `v1` one schema could stand for all versions.
+    // Before `v1`, all versions could share one schema.
     let is_shared = judge
         .root
         .get("spec")
@@ -170,7 +170,7 @@ fn version<'t>(judge: &mut Judge<'t>, version: Node<'t>) {
         .is_some_and(|subresources| has(subresources, "status"));
     let before = judge.found.len();
     structural::root(judge, schema, has_status);
-    // Of a schema with other faults the server compiles no rules.
+    // The API server compiles rules only if the schema is otherwise valid.
     if judge.found.len() == before {
         let others = judge.others.of(schema);
         for (place, words) in uncompiled(schema, &others, judge.minor) {
@@ -190,7 +190,7 @@ fn version<'t>(judge: &mut Judge<'t>, version: Node<'t>) {
     }
 }
 
-/// A path to a scalar that the schema knows, outside the metadata.
+/// The path must lead to a declared scalar outside the metadata.
 fn selectable<'t>(judge: &mut Judge<'t>, schema: Node<'t>, path: Node<'t>) {
     let text = path.text();
     let Some(names) = text.strip_prefix('.').filter(|names| !names.contains('[')) else {

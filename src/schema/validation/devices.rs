@@ -1,4 +1,4 @@
-//! Devices and claims of them: `pkg/apis/resource/validation`.
+//! Devices and resource claims: `pkg/apis/resource/validation`.
 
 use rustc_hash::FxHashMap;
 
@@ -9,7 +9,7 @@ use crate::schema::table::is_gate_enabled;
 use crate::value::Grammar;
 use crate::yaml::{Kind, Node};
 
-/// The function of a definition of this group.
+/// Returns the validation function for a definition of this group.
 pub(super) fn hook(definition: &str) -> Option<Hook> {
     Some(match definition {
         "DeviceClaim" => claim,
@@ -55,7 +55,7 @@ fn claim<'t>(judge: &mut Judge<'t>, claim: Node<'t>) {
 
 fn request<'t>(judge: &mut Judge<'t>, request: Node<'t>) {
     if has(request, "deviceClassName") {
-        // Before `v1` and `v1beta2` a request was one of exactly this.
+        // Before `v1beta2`, the fields of `exactly` were directly in the request.
         wanted(judge, request);
         return;
     }
@@ -113,7 +113,7 @@ fn constraint<'t>(judge: &mut Judge<'t>, constraint: Node<'t>) {
             let why = identifier(&text).unwrap_or_else(|| "must include a domain".into());
             judge.invalid(attribute, why);
         }
-        // The server looks no further at one with more slashes.
+        // The API server does not validate names with more slashes.
         Some((_, name)) if name.contains('/') => {}
         Some((domain, name)) => {
             if let Some(why) = Grammar::Subdomain
@@ -199,7 +199,7 @@ fn slice<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
     counters(judge, spec);
 }
 
-/// What devices use of shared counters is there.
+/// The shared counters that devices consume must exist.
 fn counters<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
     let sets: FxHashMap<_, Vec<_>> = list(spec, "sharedCounters")
         .map(|set| {
@@ -277,7 +277,7 @@ fn device<'t>(judge: &mut Judge<'t>, device: Node<'t>) {
             judge.invalid(value, "exactly one value must be specified");
         }
     }
-    // Each says what the other is for; before their gate is on both are thrown away.
+    // The two fields require each other. Both are dropped while their gate is disabled.
     for (one, other) in [
         ("bindingConditions", "bindingFailureConditions"),
         ("bindingFailureConditions", "bindingConditions"),

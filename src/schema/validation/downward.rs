@@ -1,4 +1,4 @@
-//! Where variables and files take their values from: `validateEnvVarValueFrom`, `validateObjectFieldSelector` and
+//! The sources of environment variables and downward API files: `validateEnvVarValueFrom`, `validateObjectFieldSelector` and
 //! `validateContainerResourceFieldSelector` of `pkg/apis/core/validation`.
 
 use super::judge::Judge;
@@ -6,7 +6,7 @@ use super::read::{is_filled, quantity, text};
 use crate::value::{Grammar, Quantity};
 use crate::yaml::Node;
 
-/// Where the value of a variable comes from.
+/// Validates `valueFrom`.
 pub(super) fn env_var_source<'t>(judge: &mut Judge<'t>, from: Node<'t>) {
     let mut sources = [
         "fieldRef",
@@ -45,7 +45,7 @@ const OF_ENV: &[&str] = &[
     "status.podIPs",
 ];
 
-/// The fields of a pod that a file may hold.
+/// The pod fields that a downward API file can contain.
 pub(super) const OF_FILE: &[&str] = &[
     "metadata.annotations",
     "metadata.labels",
@@ -112,7 +112,7 @@ pub(super) fn field_ref<'t>(judge: &mut Judge<'t>, reference: Node<'t>) {
     }
 }
 
-/// Whether a field without a key is one of those that this place knows.
+/// Checks that a field path without a subscript is supported here.
 pub(super) fn field_of_pod<'t>(
     judge: &mut Judge<'t>,
     reference: Node<'t>,

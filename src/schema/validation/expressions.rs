@@ -7,7 +7,7 @@ use crate::schema::variables::variables;
 use crate::value::placeholder;
 use crate::yaml::Node;
 
-/// Conditions and validations of a policy, and the variables that they name.
+/// Compiles the conditions, validations and variables of a policy.
 pub(super) fn policy<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
     let has_params = has(spec, "paramKind");
     conditions(judge, spec, has_params);
@@ -58,16 +58,16 @@ pub(super) fn selector<'t>(judge: &mut Judge<'t>, selector: Node<'t>) {
     }
 }
 
-/// What an expression of admission sees.
+/// The variables of an admission expression.
 #[derive(Clone)]
 struct Admission {
     has_params: bool,
     has_authorizer: bool,
     /// Whether the policy has variables of its own.
     has_own: bool,
-    /// Those that were compiled.
+    /// The policy variables compiled so far.
     own: Vec<(String, Type)>,
-    /// Whether there are no others.
+    /// Whether that list is complete.
     is_closed: bool,
 }
 
@@ -82,7 +82,7 @@ impl Admission {
         }
     }
 
-    /// Compiles a variable of the policy and lets those behind it see it.
+    /// Compiles a policy variable and makes it visible to later expressions.
     fn variable<'t>(&mut self, judge: &mut Judge<'t>, variable: Node<'t>) {
         self.has_own = true;
         let Some(written) = said(judge, variable, "expression") else {
@@ -114,9 +114,9 @@ impl Admission {
         }
     }
 
-    /// The type of an expression, or why it does not compile; nothing where that cannot be told.
+    /// Returns the type of an expression or its compile error; `None` if it is unsupported.
     fn compiled(&self, minor: u8, written: Node<'_>) -> Option<Result<Type, String>> {
-        // One that says nothing is missing.
+        // An empty expression is reported as missing.
         if written.text().trim().is_empty() {
             return None;
         }
@@ -143,7 +143,7 @@ impl Admission {
             .collect();
         names.extend(own.iter().map(|(name, of)| (name.as_str(), of.clone())));
         if self.has_own {
-            // Any other field of `variables` is not there.
+            // Any other field of `variables` is undefined.
             let rest = if self.is_closed {
                 known.type_of("variables")
             } else {
@@ -155,7 +155,7 @@ impl Admission {
     }
 }
 
-/// An expression; one of blanks is missing.
+/// Returns an expression. One that has only whitespace counts as missing.
 fn said<'t>(judge: &mut Judge<'t>, owner: Node<'t>, field: &str) -> Option<Node<'t>> {
     let written = owner.get(field)?;
     let text = written.text();
@@ -165,7 +165,7 @@ fn said<'t>(judge: &mut Judge<'t>, owner: Node<'t>, field: &str) -> Option<Node<
     Some(written)
 }
 
-/// The type of an expression, or why it does not compile; nothing where that cannot be told.
+/// Returns the type of an expression or its compile error; `None` if it is unsupported.
 fn compiled(
     shapes: &Shapes,
     variables: &[(&str, Type)],
@@ -176,7 +176,7 @@ fn compiled(
     if placeholder::is_unknown(&text) {
         return None;
     }
-    // What an expression may use is decided by the version before, so that the server can be rolled back.
+    // The API server allows only the features of the previous version, so that it can be rolled back.
     let scope = Scope {
         shapes,
         variables,

@@ -5,7 +5,7 @@ use super::read::{flag, has, int, is_filled, list, text};
 use crate::value::Grammar;
 use crate::yaml::Node;
 
-/// The function of a definition of this group.
+/// Returns the validation function for a definition of this group.
 pub(super) fn hook(definition: &str) -> Option<Hook> {
     Some(match definition {
         "FlowSchemaSpec" => schema,
@@ -105,7 +105,7 @@ fn verbs<'t>(judge: &mut Judge<'t>, rule: Node<'t>) {
     }
 }
 
-/// Whether there is a `*`; says so where it does not stand alone.
+/// Returns whether the list contains `*`, and reports it if there are other items.
 fn alone<'t>(judge: &mut Judge<'t>, rule: Node<'t>, field: &str) -> bool {
     let is_open = list(rule, field).any(|item| item.text() == "*");
     if is_open
@@ -202,7 +202,7 @@ fn limit_response<'t>(judge: &mut Judge<'t>, response: Node<'t>) {
     }
 }
 
-/// The defaults are 64 queues and hands of 8.
+/// The defaults are 64 queues and a hand size of 8.
 fn queuing<'t>(judge: &mut Judge<'t>, config: Node<'t>) {
     let number = |field: &str, default: i64| {
         int(config, field)

@@ -1,4 +1,4 @@
-//! Which function judges which definition, where its fields have to do with each other.
+//! Maps definitions to the functions that validate relations between their fields.
 
 use super::judge::Hook;
 use super::{
@@ -6,7 +6,7 @@ use super::{
     scaling, scheduling, security, service, storage, volume, workload,
 };
 
-/// The function of a definition in objects of a group.
+/// Returns the validation function of a definition in an API group.
 pub(super) fn of(definition: &str, group: &str) -> Option<Hook> {
     match definition {
         "PodSpec" | "PodTemplateSpec" | "Pod" => pods(definition),

@@ -40,7 +40,7 @@ pub(super) fn job<'t>(judge: &mut Judge<'t>, root: Node<'t>) {
     judge.topic = Topic::Field;
 }
 
-/// The selector is made by the server unless the user asks to write it.
+/// The API server generates the selector unless `manualSelector` is set.
 fn selector<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
     let selector = spec.get("selector");
     if !flag(spec, "manualSelector") {
@@ -112,7 +112,7 @@ fn indexed<'t>(
     parallelism: i64,
     failed: Option<i64>,
 ) {
-    // Where both are absent a job has one of each; the template of one does not.
+    // If both are absent, they default to 1 in a Job, but not in a job template.
     let is_filled_in = judge.kind == "Job" && !has(spec, "parallelism");
     if !has(spec, "completions") && !is_filled_in {
         judge.required(spec, "completions", "when completion mode is Indexed");
@@ -180,7 +180,7 @@ fn success_rule<'t>(judge: &mut Judge<'t>, rule: Node<'t>, completions: i64) {
     }
 }
 
-/// How many indexes `1,3-5` names: `validateIndexesFormat`.
+/// Counts the indexes in `1,3-5`: `validateIndexesFormat`.
 fn count_of(text: &str, completions: i64) -> Result<i64, &'static str> {
     let (mut last, mut total) = (None, 0);
     for interval in text.split(',').filter(|_| !text.is_empty()) {
@@ -293,7 +293,7 @@ pub(super) fn job_template<'t>(judge: &mut Judge<'t>, template: Node<'t>) {
     }
 }
 
-/// `ValidateCronJobCreate`: the name of a job has 11 characters more.
+/// `ValidateCronJobCreate`: job names add 11 characters.
 pub(super) fn cron_job<'t>(judge: &mut Judge<'t>, root: Node<'t>) {
     if let Some(name) = root
         .get("metadata")
@@ -306,7 +306,7 @@ pub(super) fn cron_job<'t>(judge: &mut Judge<'t>, root: Node<'t>) {
     }
 }
 
-/// `validateCronJobSpec`: when it runs.
+/// `validateCronJobSpec`.
 pub(super) fn cron_job_spec<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
     judge.topic = Topic::Schedule;
     match spec

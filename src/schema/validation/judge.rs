@@ -1,4 +1,4 @@
-//! What is said of one object while it is judged.
+//! Collects the validation errors of one object.
 
 use std::borrow::Cow;
 
@@ -9,20 +9,20 @@ use crate::value::Grammar;
 use crate::value::placeholder;
 use crate::yaml::{Kind, Node};
 
-/// A value that the API server refuses although it can read it.
+/// A value that the API server can decode but rejects.
 #[derive(Debug)]
 pub struct Invalid<'t> {
-    /// Where.
+    /// The location of the error.
     pub place: Place<'t>,
-    /// What is wrong, in the server's words.
+    /// The type of error, with the API server's message.
     pub said: FieldErrorKind,
-    /// What it is about.
+    /// The topic, which selects the rule that reports it.
     pub topic: Topic,
-    /// Whether it follows from a mistake that is said elsewhere, and goes with it.
+    /// Whether the error is a consequence of another reported error.
     pub follows: bool,
 }
 
-/// Where something is refused.
+/// The location of a validation error.
 #[derive(Clone, Debug)]
 pub enum Place<'t> {
     /// The key that leads to the node, or the node as a whole.
@@ -34,7 +34,7 @@ pub enum Place<'t> {
 }
 
 impl<'t> Place<'t> {
-    /// The node that it is about; of a missing field, the mapping that lacks it.
+    /// Returns the invalid node, or the parent of a missing field.
     #[must_use]
     pub fn node(&self) -> Node<'t> {
         match self {
@@ -43,24 +43,24 @@ impl<'t> Place<'t> {
     }
 }
 
-/// How the server puts it.
+/// The error types of the API server's `field.Error`.
 #[derive(Debug)]
 pub enum FieldErrorKind {
-    /// `Required value`, and why.
+    /// `Required value`, with the detail.
     Required(Cow<'static, str>),
-    /// `Invalid value`, and why.
+    /// `Invalid value`, with the detail.
     Invalid(Cow<'static, str>),
-    /// `Forbidden`, and why.
+    /// `Forbidden`, with the detail.
     Forbidden(Cow<'static, str>),
     /// `Duplicate value`.
     Duplicate,
-    /// `Unsupported value`; these are supported.
+    /// `Unsupported value`, with the supported values.
     Unsupported(String),
     /// `Not found`.
     NotFound(Cow<'static, str>),
 }
 
-/// What a refusal is about.
+/// The topic of a validation error.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Topic {
     /// The name of the object.
@@ -73,7 +73,7 @@ pub enum Topic {
     Field,
 }
 
-/// What is known of the object, and what has been said.
+/// The object being validated, and its errors so far.
 pub(super) struct Judge<'t> {
     /// The object.
     pub(super) root: Node<'t>,
@@ -83,20 +83,20 @@ pub(super) struct Judge<'t> {
     pub(super) kind: &'static str,
     /// The minor version of Kubernetes.
     pub(super) minor: u8,
-    /// What what is said now is about.
+    /// The topic of new errors.
     pub(super) topic: Topic,
     pub(super) found: Vec<Invalid<'t>>,
-    /// What is known of the schemas of a definition.
+    /// The non-trivial schemas of a CRD.
     pub(super) others: Others<'t>,
-    /// The specifications of pods that were judged.
+    /// The pod specs validated so far.
     pub(super) pods: Vec<Node<'t>>,
-    /// Whether what is said now follows from another mistake.
+    /// Whether new errors are consequences of another error.
     follows: bool,
-    /// One cause at a place is enough.
+    /// Each location gets at most one error.
     seen: FxHashSet<(u32, Cow<'static, str>)>,
 }
 
-/// Judges a value of one definition.
+/// Validates a value of one definition.
 pub(super) type Hook = for<'t> fn(&mut Judge<'t>, Node<'t>);
 
 impl<'t> Judge<'t> {
@@ -115,14 +115,14 @@ impl<'t> Judge<'t> {
         }
     }
 
-    /// Says what the server refuses besides, because of a mistake that is said elsewhere.
+    /// Marks the errors of the closure as consequences of another error.
     pub(super) fn following(&mut self, say: impl FnOnce(&mut Self)) {
         self.follows = true;
         say(self);
         self.follows = false;
     }
 
-    /// The mapping lacks the field, or it is the zero value.
+    /// Reports a field that is missing or has the zero value.
     pub(super) fn required(
         &mut self,
         parent: Node<'t>,
@@ -137,22 +137,22 @@ impl<'t> Judge<'t> {
         self.say(place, FieldErrorKind::Required(why.into()));
     }
 
-    /// The value is wrong.
+    /// Reports an invalid value.
     pub(super) fn invalid(&mut self, node: Node<'t>, why: impl Into<Cow<'static, str>>) {
         self.say(Place::Value(node), FieldErrorKind::Invalid(why.into()));
     }
 
-    /// The key is wrong.
+    /// Reports an invalid key.
     pub(super) fn invalid_key(&mut self, value: Node<'t>, why: impl Into<Cow<'static, str>>) {
         self.say(Place::Key(value), FieldErrorKind::Invalid(why.into()));
     }
 
-    /// The field may not be set.
+    /// Reports a forbidden field.
     pub(super) fn forbidden(&mut self, node: Node<'t>, why: impl Into<Cow<'static, str>>) {
         self.say(Place::Key(node), FieldErrorKind::Forbidden(why.into()));
     }
 
-    /// The field may not be set, if it is there.
+    /// Reports a field as forbidden if it is set.
     pub(super) fn forbid(
         &mut self,
         parent: Node<'t>,
@@ -164,12 +164,12 @@ impl<'t> Judge<'t> {
         }
     }
 
-    /// The value stands there already.
+    /// Reports a duplicate value.
     pub(super) fn duplicate(&mut self, node: Node<'t>) {
         self.say(Place::Value(node), FieldErrorKind::Duplicate);
     }
 
-    /// The value is none of these.
+    /// Reports a value that is not in `supported`.
     pub(super) fn unsupported(&mut self, node: Node<'t>, supported: &[&str]) {
         self.say(
             Place::Value(node),
@@ -177,12 +177,12 @@ impl<'t> Judge<'t> {
         );
     }
 
-    /// The value names something that is not there.
+    /// Reports a reference that does not resolve.
     pub(super) fn not_found(&mut self, node: Node<'t>, why: impl Into<Cow<'static, str>>) {
         self.say(Place::Value(node), FieldErrorKind::NotFound(why.into()));
     }
 
-    /// The text of the field does not follow the grammar; an empty one does not either.
+    /// Reports a field that is empty or does not follow the grammar.
     pub(super) fn grammar(&mut self, parent: Node<'t>, field: &'static str, grammar: Grammar) {
         let text = super::read::text(parent, field);
         match (parent.get(field), grammar.fault(&text)) {
@@ -192,7 +192,7 @@ impl<'t> Judge<'t> {
         }
     }
 
-    /// The text of the field is none of these; neither is an absent one.
+    /// Reports a field that is absent or not in `supported`.
     pub(super) fn one_of(&mut self, parent: Node<'t>, field: &'static str, supported: &[&str]) {
         match parent.get(field) {
             Some(node) if !supported.contains(&&*node.text()) => self.unsupported(node, supported),
@@ -201,14 +201,14 @@ impl<'t> Judge<'t> {
         }
     }
 
-    /// Says it where nothing has been said yet, and the value is known.
+    /// Records an error, unless the location already has one or the value is a placeholder.
     pub(super) fn say(&mut self, place: Place<'t>, said: FieldErrorKind) {
         let node = place.node();
         let field = match &place {
             Place::Key(_) | Place::Value(_) => Cow::Borrowed(""),
             Place::Missing(_, field) => field.clone(),
         };
-        // `0 3 * * SUNDAY` is a schedule, and a wrong one.
+        // `0 3 * * SUNDAY` is an invalid schedule, not a placeholder.
         let is_schedule = self.topic == Topic::Schedule && node.text().contains([' ', '/']);
         let waits = match said {
             FieldErrorKind::Invalid(_) if !is_schedule => placeholder::is_blank,

@@ -1,4 +1,4 @@
-//! The metadata of objects, and what selects them by it: `ValidateObjectMeta` and `ValidateLabelSelector` of apimachinery.
+//! Metadata and label selectors: `ValidateObjectMeta` and `ValidateLabelSelector` of apimachinery.
 
 use std::borrow::Cow;
 
@@ -9,7 +9,7 @@ use crate::schema::Scope;
 use crate::value::Grammar;
 use crate::yaml::{Kind, Node};
 
-/// Kinds that are asked, not stored: they need no name.
+/// Review kinds are not stored, so they need no name.
 const REVIEWS: &[&str] = &[
     "LocalSubjectAccessReview",
     "SelfSubjectAccessReview",
@@ -19,10 +19,10 @@ const REVIEWS: &[&str] = &[
     "TokenReview",
 ];
 
-/// Bytes that all annotations together may have.
+/// The maximum total size of annotations, in bytes.
 const ANNOTATIONS_MOST: usize = 256 << 10;
 
-/// The metadata of the judged object.
+/// Validates the object's metadata.
 pub(super) fn object(judge: &mut Judge<'_>, scope: Scope) {
     if REVIEWS.contains(&judge.kind) {
         return;
@@ -72,7 +72,7 @@ fn finalizers<'t>(judge: &mut Judge<'t>, owner: Node<'t>) {
     }
 }
 
-/// Kinds whose validation asks apimachinery alone about their metadata, which takes any qualified name for a finalizer.
+/// Returns whether only apimachinery validates the kind's metadata. It accepts any qualified name as a finalizer.
 fn has_free_finalizers(judge: &Judge<'_>) -> bool {
     matches!(
         (judge.group, judge.kind),
@@ -95,7 +95,7 @@ const AGGREGATED: [&str; 4] = [
     "user.openshift.io",
 ];
 
-/// The metadata of an object of a custom kind.
+/// Validates the metadata of a custom resource.
 pub(super) fn custom(judge: &mut Judge<'_>, group: &str) {
     let grammar = match AGGREGATED.contains(&group) {
         true => Grammar::PathSegment,
@@ -129,7 +129,7 @@ fn name<'t>(judge: &mut Judge<'t>, metadata: Node<'t>, grammar: Grammar, is_need
     judge.topic = Topic::Field;
 }
 
-/// A name that begins so: `maskTrailingDash` of apimachinery.
+/// Turns a prefix into a name: `maskTrailingDash` of apimachinery.
 fn of_prefix(text: &str) -> Cow<'_, str> {
     match text.strip_suffix('-') {
         Some(rest) if !rest.is_empty() => {
@@ -142,7 +142,7 @@ fn of_prefix(text: &str) -> Cow<'_, str> {
     }
 }
 
-/// What holds for the metadata of every object.
+/// Checks the metadata rules that apply to all kinds.
 fn common<'t>(judge: &mut Judge<'t>, metadata: Node<'t>) {
     if let Some(labels) = metadata.get("labels") {
         judge.labels(labels);
@@ -182,7 +182,7 @@ fn common<'t>(judge: &mut Judge<'t>, metadata: Node<'t>) {
     }
 }
 
-/// The annotations of the metadata: names, and their size together.
+/// Validates annotation keys and their total size.
 pub(super) fn annotations<'t>(judge: &mut Judge<'t>, metadata: Node<'t>) {
     let outer = std::mem::replace(&mut judge.topic, Topic::Label);
     let mut size = 0;
@@ -245,7 +245,7 @@ pub(super) fn selector<'t>(judge: &mut Judge<'t>, node: Node<'t>) {
     judge.topic = outer;
 }
 
-/// The server also refuses a selector as a whole for a fault in it, where it uses the selector itself.
+/// If the API server uses a selector itself, it also rejects the whole selector for an error inside it.
 pub(super) fn refuse_whole<'t>(judge: &mut Judge<'t>, node: Node<'t>) {
     let mut trial = Judge::new(judge.root, judge.group, judge.kind, judge.minor);
     selector(&mut trial, node);
@@ -254,7 +254,7 @@ pub(super) fn refuse_whole<'t>(judge: &mut Judge<'t>, node: Node<'t>) {
     }
 }
 
-/// The operator of a requirement, and whether it goes with the values.
+/// Validates the operator of a requirement against its values.
 fn operator<'t>(judge: &mut Judge<'t>, requirement: Node<'t>) {
     match &*text(requirement, "operator") {
         "In" | "NotIn" if !is_filled(requirement, "values") => {
@@ -279,7 +279,7 @@ fn operator<'t>(judge: &mut Judge<'t>, requirement: Node<'t>) {
     }
 }
 
-/// Whether the labels of `metadata` are those that the selector asks for; nothing where that cannot be told.
+/// Returns whether the selector matches the labels of `metadata`; `None` if that is unknown.
 pub(super) fn selects<'t>(selector: Node<'t>, metadata: Option<Node<'t>>) -> Option<bool> {
     let label = |key: &str| metadata.and_then(|metadata| metadata.get("labels")?.get_written(key));
     let is_unknown = |text: &str| crate::value::placeholder::is_unknown(text);
@@ -323,13 +323,13 @@ pub(super) fn selects<'t>(selector: Node<'t>, metadata: Option<Node<'t>>) -> Opt
     Some(true)
 }
 
-/// Whether a `LabelSelector` asks for nothing.
+/// Returns whether a `LabelSelector` has no requirements.
 pub(super) fn is_empty(selector: Node<'_>) -> bool {
     map(selector, "matchLabels").next().is_none()
         && list(selector, "matchExpressions").next().is_none()
 }
 
-/// A namespace: its finalizers, and the levels of pod security that its labels set.
+/// Validates the finalizers and Pod Security labels of a namespace.
 pub(super) fn namespace<'t>(judge: &mut Judge<'t>, root: Node<'t>) {
     if let Some(spec) = root.get("spec") {
         finalizers(judge, spec);

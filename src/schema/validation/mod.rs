@@ -1,7 +1,7 @@
-//! What the API server refuses although it can read it: the rules of `pkg/apis/*/validation` of Kubernetes.
+//! The API server's validation of decoded objects: `pkg/apis/*/validation` of Kubernetes.
 //!
-//! What a table can say stands in `schemas/constraints`; what fields have to do with each other is code, one file a topic.
-//! Defaults are applied as far as a verdict depends on them.
+//! Simple constraints are tables in `schemas/constraints`. Relations between fields are code, one file per topic. Defaults are
+//! applied if the result depends on them.
 
 mod admission;
 mod constraint;
@@ -39,7 +39,7 @@ use crate::yaml::{Kind, Node};
 use judge::Judge;
 pub use judge::{FieldErrorKind, Invalid, Place, Topic};
 
-/// Everything that the API server refuses in an object of a kind of its own, in the order of the walk.
+/// Returns the validation errors of a built-in kind, in traversal order.
 pub(super) fn refusals<'t>(
     root: Node<'t>,
     kind: &'static ServedKind,
@@ -57,7 +57,7 @@ pub(super) fn refusals<'t>(
     judge.found
 }
 
-/// Everything that it refuses in the metadata of an object of a custom kind.
+/// Returns the validation errors in the metadata of a custom resource.
 pub(super) fn of_custom<'t>(root: Node<'t>, api_version: &str) -> Vec<Invalid<'t>> {
     if !is_custom(api_version) {
         return Vec::new();
@@ -67,24 +67,23 @@ pub(super) fn of_custom<'t>(root: Node<'t>, api_version: &str) -> Vec<Invalid<'t
     judge.found
 }
 
-/// Groups of files that only a tool reads, whose names no API server sees.
+/// API groups of tool configuration, which never reaches an API server.
 const READ_BY_TOOLS: &[&str] = &["tanka.dev"];
 
-/// Whether the group is not one of Kubernetes' own, and its objects are the API server's at all.
+/// Returns whether the API version belongs to a custom resource.
 fn is_custom(api_version: &str) -> bool {
     let group = group_of(api_version);
     let is_reserved = group.ends_with(".k8s.io") && OperatorKind::in_group(group).next().is_none();
     group.contains('.') && !is_reserved && !READ_BY_TOOLS.contains(&group)
 }
 
-/// Fields that Kubernetes decodes and does not look into, such as the selector of a metric, or that are
-/// judged with what they stand in.
+/// Fields that Kubernetes does not validate, such as a metric's selector, or that are validated with their parent.
 const UNJUDGED: &[(&str, &str)] = &[
     ("CustomResourceValidation", "openAPIV3Schema"),
     ("MetricIdentifier", "selector"),
 ];
 
-/// Judges every value of a known definition, each once. What the server throws away it does not look at.
+/// Validates each value of a known definition once. Dropped fields are skipped.
 fn walk<'t>(judge: &mut Judge<'t>, root: Node<'t>, definition: &'static Definition) {
     let mut pending = vec![(root, definition)];
     let mut seen = FxHashSet::default();
@@ -105,7 +104,7 @@ fn walk<'t>(judge: &mut Judge<'t>, root: Node<'t>, definition: &'static Definiti
             hook(judge, node);
         }
         let start = pending.len();
-        // Scalars are judged with what they stand in.
+        // Scalars are validated with their parent.
         let inner = node.entries().filter(|value| value.kind() != Kind::Scalar);
         for value in inner {
             let field = value
@@ -126,7 +125,7 @@ fn walk<'t>(judge: &mut Judge<'t>, root: Node<'t>, definition: &'static Definiti
     }
 }
 
-/// The values of known definitions that stand in a field.
+/// Queues the values of known definitions inside a field.
 fn below<'t>(value: Node<'t>, of: Type, pending: &mut Vec<(Node<'t>, &'static Definition)>) {
     match (of, value.kind()) {
         (Type::Object(definition), Kind::Mapping) => pending.push((value, definition)),

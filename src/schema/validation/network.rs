@@ -6,7 +6,7 @@ use super::read::{has, is_filled, known, list, map, text};
 use crate::value::{Grammar, ip};
 use crate::yaml::{Kind, Node, Scalar};
 
-/// The function of a definition of this group.
+/// Returns the validation function for a definition of this group.
 pub(super) fn hook(definition: &str) -> Option<Hook> {
     Some(match definition {
         "Ingress" => ingress,
@@ -76,7 +76,7 @@ fn host<'t>(judge: &mut Judge<'t>, host: Node<'t>, is_name: bool) {
     }
 }
 
-/// `validateHTTPIngressPath`. The betas fill in `ImplementationSpecific` where no type is given.
+/// `validateHTTPIngressPath`. In beta versions, the type defaults to `ImplementationSpecific`.
 fn path<'t>(judge: &mut Judge<'t>, path: Node<'t>) {
     let Some(kind) = known(path, "pathType") else {
         return;
@@ -196,7 +196,7 @@ fn parameters<'t>(judge: &mut Judge<'t>, parameters: Node<'t>) {
         _ if has(parameters, "scope") => {
             judge.one_of(parameters, "scope", &["Cluster", "Namespace"])
         }
-        // Without a scope it is of the cluster: `SetDefaults_IngressClass`.
+        // The scope defaults to `Cluster`: `SetDefaults_IngressClass`.
         _ => judge.forbid(
             parameters,
             "namespace",

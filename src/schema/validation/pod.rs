@@ -13,7 +13,7 @@ use super::volume;
 use crate::value::Grammar;
 use crate::yaml::Node;
 
-/// A pod that is created as one.
+/// Validates a standalone Pod.
 pub(super) fn pod<'t>(judge: &mut Judge<'t>, root: Node<'t>) {
     let Some(spec) = root.get("spec") else {
         return;
@@ -76,7 +76,7 @@ fn has_annotation(metadata: Node<'_>, name: &str) -> bool {
     map(metadata, "annotations").any(|(key, _)| key == name)
 }
 
-/// The annotations that mean something to a pod.
+/// Validates the annotations that configure a pod.
 fn annotations<'t>(judge: &mut Judge<'t>, metadata: Node<'t>, spec: Node<'t>) {
     for (key, value) in map(metadata, "annotations") {
         let text = value.text();
@@ -101,7 +101,7 @@ fn is_deletion_cost(text: &str) -> bool {
     has_good_start && !digits.starts_with('+') && text.parse::<i32>().is_ok()
 }
 
-/// The specification of a pod, wherever it stands.
+/// Validates the spec of a pod or template.
 pub(super) fn spec<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
     judge.pods.push(spec);
     let pod = Pod {
@@ -161,7 +161,7 @@ fn containers<'t>(judge: &mut Judge<'t>, pod: &Pod<'t>) {
     }
 }
 
-/// To the server a volume with a fault is none, and what mounts it names nothing. Asked once everything else is said.
+/// The API server treats an invalid volume as missing, so its mounts also fail. This must run last.
 pub(super) fn lost_volumes(judge: &mut Judge<'_>) {
     if judge.found.is_empty() {
         return;
@@ -204,7 +204,7 @@ fn list_of_claims<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
     }
 }
 
-/// What a pod may not do when it shares namespaces of its node.
+/// Checks the restrictions on pods that share host namespaces.
 fn host<'t>(judge: &mut Judge<'t>, pod: &Pod<'t>) {
     let spec = pod.spec;
     if flag(spec, "hostNetwork") {

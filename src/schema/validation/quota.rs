@@ -80,10 +80,10 @@ fn limit<'t>(judge: &mut Judge<'t>, item: Node<'t>, kind: &str) {
     }
 }
 
-/// An amount and where it stands; what was filled in is where what it was made of stands.
+/// A quantity and its node. A default has the node that it was derived from.
 type Amount<'t> = Option<(Quantity, Node<'t>)>;
 
-/// The amounts of one resource, defaults filled in as `SetDefaults_LimitRangeItem` does, are in order.
+/// Checks the order of one resource's quantities, after the defaults of `SetDefaults_LimitRangeItem`.
 fn of_resource<'t>(judge: &mut Judge<'t>, item: Node<'t>, kind: &str, name: &str) {
     let written = |side: &str| -> Amount<'t> {
         let (_, value) = map(item, side).find(|(key, _)| *key == name)?;
@@ -162,7 +162,7 @@ fn of_resource<'t>(judge: &mut Judge<'t>, item: Node<'t>, kind: &str, name: &str
     }
 }
 
-/// `IsStandardQuotaResourceName`: what is asked for, and not `storage` as such.
+/// `IsStandardQuotaResourceName`, which excludes plain `storage`.
 fn is_standard(name: &str) -> bool {
     resources::is_standard(name) && name != "storage"
 }
@@ -219,7 +219,7 @@ const COMPUTE: &[&str] = &[
     "requests.memory",
 ];
 
-/// A scope, and whether what is limited can be in it: `IsResourceQuotaScopeValidForResource`.
+/// Validates a scope against the limited resources: `IsResourceQuotaScopeValidForResource`.
 fn scope<'t>(judge: &mut Judge<'t>, spec: Node<'t>, scope: Node<'t>) {
     let text = scope.text();
     let limited: &[&str] = match &*text {

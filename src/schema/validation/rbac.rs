@@ -6,7 +6,7 @@ use super::read::{is_filled, list, text};
 use crate::value::{Grammar, placeholder};
 use crate::yaml::Node;
 
-/// The function of a definition of this group.
+/// Returns the validation function for a definition of this group.
 pub(super) fn hook(definition: &str) -> Option<Hook> {
     Some(match definition {
         "PolicyRule" => policy_rule,
@@ -86,7 +86,7 @@ fn binding<'t>(judge: &mut Judge<'t>, root: Node<'t>) {
     }
 }
 
-/// `ValidateRoleBindingSubject`. An absent group is that of the kind.
+/// `ValidateRoleBindingSubject`. The group defaults to that of the kind.
 fn subject<'t>(judge: &mut Judge<'t>, subject: Node<'t>) {
     if !is_filled(subject, "name") {
         judge.required(subject, "name", "");

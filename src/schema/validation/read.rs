@@ -1,4 +1,4 @@
-//! Fields as the API server's decoder hands them on: what is absent, null or of another type is the zero value.
+//! Reads fields as the API server's decoder does: an absent, null or mistyped field has the zero value.
 
 use std::borrow::Cow;
 
@@ -6,12 +6,12 @@ use crate::value::Quantity;
 use crate::value::placeholder;
 use crate::yaml::{Kind, Node, Scalar};
 
-/// The text of a field; empty where there is none.
+/// Returns the text of a field; empty if it is absent.
 pub(super) fn text<'t>(node: Node<'t>, field: &str) -> Cow<'t, str> {
     node.get(field).and_then(Node::as_str).unwrap_or_default()
 }
 
-/// The text of a field that decides about others; none where it is filled in later.
+/// Returns the text of a field; `None` for a placeholder.
 pub(super) fn known<'t>(node: Node<'t>, field: &str) -> Option<Cow<'t, str>> {
     let text = text(node, field);
     (!placeholder::is_unknown(&text)).then_some(text)
@@ -22,22 +22,22 @@ pub(super) fn int(node: Node<'_>, field: &str) -> Option<i64> {
     node.get(field).and_then(Node::as_i64)
 }
 
-/// The boolean of a field; false where there is none.
+/// Returns the boolean of a field; `false` if it is absent.
 pub(super) fn flag(node: Node<'_>, field: &str) -> bool {
     node.get(field).and_then(Node::as_bool).unwrap_or(false)
 }
 
-/// Whether a field is there.
+/// Returns whether a field is set.
 pub(super) fn has(node: Node<'_>, field: &str) -> bool {
     node.get(field).is_some()
 }
 
-/// Whether a field is there and not the zero value of its type.
+/// Returns whether a field is set, and not to the zero value.
 pub(super) fn is_filled(node: Node<'_>, field: &str) -> bool {
     node.get(field).is_some_and(|value| !is_zero(value))
 }
 
-/// Whether it is null, an empty text, zero, false, or an empty list. An empty mapping is there.
+/// Returns whether the value is null, `""`, zero, false or an empty list. An empty mapping is not zero.
 pub(super) fn is_zero(node: Node<'_>) -> bool {
     match node.kind() {
         Kind::Mapping => false,
@@ -50,7 +50,7 @@ pub(super) fn is_zero(node: Node<'_>) -> bool {
     }
 }
 
-/// Whether an item of a list of texts says nothing: a null one is the empty text.
+/// Returns whether a string item is empty or null.
 pub(super) fn is_blank(item: Node<'_>) -> bool {
     item.is_null() || item.kind() == Kind::Scalar && item.text().is_empty()
 }
@@ -60,7 +60,7 @@ pub(super) fn list<'t>(node: Node<'t>, field: &str) -> impl Iterator<Item = Node
     node.get(field).into_iter().flat_map(Node::items)
 }
 
-/// The entries of a field, those that are null too: in a map null is the zero value.
+/// Returns the entries of a field, including nulls, which are zero values in a map.
 pub(super) fn map<'t>(
     node: Node<'t>,
     field: &str,
@@ -71,12 +71,12 @@ pub(super) fn map<'t>(
         .filter_map(|value| Some((value.key_text()?, value)))
 }
 
-/// The entries of a map, merges followed, those that are null too.
+/// Returns the entries of a map with merges resolved, including nulls.
 pub(super) fn entries<'t>(map: Node<'t>) -> impl Iterator<Item = Node<'t>> {
     map.entries().chain(map.nulls())
 }
 
-/// The amount a scalar stands for.
+/// Parses a scalar as a quantity.
 pub(super) fn quantity(node: Node<'_>) -> Option<Quantity> {
     match node.scalar() {
         Scalar::Str(text) => Quantity::parse(text.trim()),

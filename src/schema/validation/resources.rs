@@ -1,4 +1,4 @@
-//! Amounts of resources: `ValidateContainerResourceRequirements` of `pkg/apis/core/validation`.
+//! Resource quantities: `ValidateContainerResourceRequirements` of `pkg/apis/core/validation`.
 
 use super::constraint::amount;
 use super::judge::Judge;
@@ -6,7 +6,7 @@ use super::read::{entries, list, map, text};
 use crate::value::{Grammar, Quantity};
 use crate::yaml::Node;
 
-/// What is wrong with the name of a resource in some place.
+/// A function that returns the error for an invalid resource name.
 pub(super) type NameRule = fn(&str) -> Option<&'static str>;
 
 const STANDARD: &[&str] = &[
@@ -102,7 +102,7 @@ fn pod_name(name: &str) -> Option<&'static str> {
     (!is_supported).then_some("supported values are `cpu`, `memory` and huge pages")
 }
 
-/// Names and values of a map of amounts.
+/// Validates the names and values of a map of quantities.
 pub(super) fn amounts<'t>(judge: &mut Judge<'t>, amounts: Node<'t>, rule: NameRule) {
     for value in entries(amounts) {
         let Some(name) = value.key_text() else {
@@ -117,12 +117,12 @@ pub(super) fn amounts<'t>(judge: &mut Judge<'t>, amounts: Node<'t>, rule: NameRu
     }
 }
 
-/// `ValidateResourceQuantityValue`, and of huge pages `validateResourceQuantityHugePageValue`.
+/// `ValidateResourceQuantityValue` and `validateResourceQuantityHugePageValue`.
 pub(super) fn value<'t>(judge: &mut Judge<'t>, name: &str, node: Node<'t>, amount: Quantity) {
     if amount.sign().is_lt() {
         judge.invalid(node, "must be greater than or equal to 0");
     }
-    // The server counts thousandths, and cannot count those of an integer of 64 bits that is large.
+    // The API server converts to thousandths, which overflows for large 64-bit integers.
     let is_large =
         amount > Quantity::from_units(i64::MAX / 1000) && amount < Quantity::from_units(i64::MAX);
     let is_countable = amount.is_whole() && !is_large;
@@ -137,7 +137,7 @@ pub(super) fn value<'t>(judge: &mut Judge<'t>, name: &str, node: Node<'t>, amoun
     }
 }
 
-/// Requests and limits together. A request that is absent is its limit.
+/// Compares requests and limits. A request defaults to its limit.
 pub(super) fn requirements<'t>(judge: &mut Judge<'t>, required: Node<'t>, rule: NameRule) {
     let (limits, requests) = (required.get("limits"), required.get("requests"));
     for side in [limits, requests].into_iter().flatten() {
@@ -183,7 +183,7 @@ pub(super) fn requirements<'t>(judge: &mut Judge<'t>, required: Node<'t>, rule: 
     }
 }
 
-/// `validateResourceClaimNames`: claims of a container are claims of its pod.
+/// `validateResourceClaimNames`: the pod must declare the claims of its containers.
 pub(super) fn claims<'t>(judge: &mut Judge<'t>, required: Node<'t>, of_pod: &[String]) {
     let mut seen: Vec<(String, String)> = Vec::new();
     for claim in list(required, "claims") {

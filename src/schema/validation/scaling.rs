@@ -59,7 +59,7 @@ pub(super) fn autoscaler<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
     }
 }
 
-/// `ValidateAPIVersion`: a group and a version, and no more.
+/// `ValidateAPIVersion`: at most a group and a version.
 fn api_version<'t>(judge: &mut Judge<'t>, reference: Node<'t>) {
     if let Some(version) = reference.get("apiVersion")
         && version.text().matches('/').count() > 1
@@ -68,7 +68,7 @@ fn api_version<'t>(judge: &mut Judge<'t>, reference: Node<'t>) {
     }
 }
 
-/// What is scaled names its group, unless it is the one kind of the core group that can be scaled. What is measured need not.
+/// A scale target needs an API group, unless it is a ReplicationController. A metric's object does not.
 fn names_group<'t>(judge: &mut Judge<'t>, reference: Node<'t>) {
     let version = text(reference, "apiVersion");
     let is_core = text(reference, "kind") == "ReplicationController";
@@ -122,7 +122,7 @@ fn metric<'t>(judge: &mut Judge<'t>, metric: Node<'t>) {
     }
 }
 
-/// What each source asks of its target.
+/// Checks the target fields that each metric source requires.
 fn source<'t>(judge: &mut Judge<'t>, kind: &str, source: Node<'t>) {
     if kind == "containerResource"
         && let Some(name) = source.get("name")

@@ -1,4 +1,4 @@
-//! Where pods may run: affinity, tolerations, spreading, taints, runtime and priority classes.
+//! Scheduling: affinity, tolerations, topology spread, taints, runtime classes and priority classes.
 
 use rustc_hash::FxHashSet;
 
@@ -8,7 +8,7 @@ use super::resources;
 use crate::value::Grammar;
 use crate::yaml::Node;
 
-/// `ValidateNodeSelector`: values are judged where the selector is required, not where it is a preference.
+/// `ValidateNodeSelector`: values are validated in required selectors, but not in preferences.
 pub(super) fn node_selector<'t>(judge: &mut Judge<'t>, selector: Node<'t>) {
     let terms = list(selector, "nodeSelectorTerms");
     for value in terms
@@ -81,7 +81,7 @@ fn wrong_operator<'t>(judge: &mut Judge<'t>, requirement: Node<'t>) {
     }
 }
 
-/// `validatePodAffinityTerm`: keys to match need a selector, and are not in it twice.
+/// `validatePodAffinityTerm`: `matchLabelKeys` needs a selector, and must not repeat its keys.
 pub(super) fn pod_affinity_term<'t>(judge: &mut Judge<'t>, term: Node<'t>) {
     label_keys(judge, term);
     for key in list(term, "matchLabelKeys") {
@@ -117,7 +117,7 @@ fn label_keys<'t>(judge: &mut Judge<'t>, node: Node<'t>) {
     }
 }
 
-/// `validateTopologySpreadConstraints`: one constraint; that they differ is judged with the pod.
+/// `validateTopologySpreadConstraints` for one constraint. Duplicates are checked with the pod.
 pub(super) fn spread_constraint<'t>(judge: &mut Judge<'t>, constraint: Node<'t>) {
     label_keys(judge, constraint);
     if has(constraint, "minDomains") && text(constraint, "whenUnsatisfiable") != "DoNotSchedule" {

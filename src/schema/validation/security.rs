@@ -1,10 +1,10 @@
-//! Security contexts, profiles and what the operating system of a pod forbids.
+//! Security contexts, profiles and restrictions by operating system.
 
 use super::judge::Judge;
 use super::read::{flag, is_filled, list, map, text};
 use crate::yaml::Node;
 
-/// What holds for the security context of a pod and of all its containers together.
+/// Validates the security contexts of a pod and its containers together.
 pub(super) fn pod<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
     let context = spec.get("securityContext");
     if let Some(context) = context {
@@ -263,7 +263,7 @@ const SECCOMP: &str = "seccomp.security.alpha.kubernetes.io/pod";
 const SECCOMP_OF: &str = "container.seccomp.security.alpha.kubernetes.io/";
 const APP_ARMOR_OF: &str = "container.apparmor.security.beta.kubernetes.io/";
 
-/// The annotations that profiles were set with before there were fields.
+/// Validates the legacy profile annotations.
 pub(super) fn annotation<'t>(judge: &mut Judge<'t>, key: &str, value: Node<'t>, spec: Node<'t>) {
     let text = value.text();
     if key == SECCOMP || key.starts_with(SECCOMP_OF) {
@@ -284,7 +284,7 @@ pub(super) fn annotation<'t>(judge: &mut Judge<'t>, key: &str, value: Node<'t>, 
     }
 }
 
-/// Where an annotation and a field set the same profile, they agree.
+/// If an annotation and a field set the same profile, they must agree.
 pub(super) fn annotations_match<'t>(judge: &mut Judge<'t>, metadata: Node<'t>, spec: Node<'t>) {
     let annotation = |name: String| {
         map(metadata, "annotations")
@@ -390,7 +390,7 @@ pub(super) fn windows_options<'t>(judge: &mut Judge<'t>, options: Node<'t>) {
     judge.invalid(user, why);
 }
 
-/// A NetBIOS name or a domain of the DNS, in any case.
+/// Returns whether the text is a NetBIOS name or a DNS domain, ignoring case.
 fn is_domain(text: &str) -> bool {
     let forbidden = ['\\', '/', ':', '*', '?', '"', '<', '>', '|'];
     let is_netbios = (1..=15).contains(&text.chars().count())

@@ -49,7 +49,7 @@ pub(super) fn service<'t>(judge: &mut Judge<'t>, root: Node<'t>) {
     }
 }
 
-/// The specification of a service. Without a type it is a `ClusterIP`.
+/// Validates the spec of a Service. The type defaults to `ClusterIP`.
 pub(super) fn spec<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
     ports(judge, spec);
     for address in list(spec, "externalIPs") {
@@ -283,7 +283,7 @@ fn affinity<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
     }
 }
 
-/// Whether it is an address; says so where it is none.
+/// Returns whether the value is an IP address, and reports it if not.
 fn endpoint_ip<'t>(judge: &mut Judge<'t>, address: Node<'t>) -> bool {
     let is_one = ip::parse(&address.text()).is_some();
     if !is_one {
@@ -295,7 +295,7 @@ fn endpoint_ip<'t>(judge: &mut Judge<'t>, address: Node<'t>) -> bool {
     is_one
 }
 
-/// `ValidateEndpointIP`: others can reach it.
+/// `ValidateEndpointIP`: the address must be reachable from other hosts.
 fn reachable<'t>(judge: &mut Judge<'t>, address: Node<'t>) {
     let parsed = ip::parse(&address.text()).map(|address| address.to_canonical());
     let why = match parsed {

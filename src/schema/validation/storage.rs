@@ -1,4 +1,4 @@
-//! Volumes that outlive pods, their claims and classes, and the objects that hold data.
+//! Persistent volumes, claims, storage classes, ConfigMaps and Secrets.
 
 use super::judge::Judge;
 use super::read::{has, is_filled, known, list, map, text};
@@ -33,14 +33,14 @@ const SOURCES: &[&str] = &[
     "csi",
 ];
 
-/// `ValidatePersistentVolumeSpec`; inline in an attachment most of it may not be said.
+/// `ValidatePersistentVolumeSpec`. Most fields are forbidden in a VolumeAttachment's inline spec.
 pub(super) fn volume_spec<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
     access_modes(judge, spec);
     let sources = || SOURCES.iter().filter(|source| has(spec, source));
     if sources().next().is_none() {
         judge.invalid(spec, "must specify a volume type");
     }
-    // The server lets this one pass.
+    // The API server does not report this source.
     let others = sources().skip(1).filter(|source| **source != "flexVolume");
     for other in others.filter_map(|source| spec.get(source)) {
         judge.forbidden(other, "may not specify more than 1 volume type");
@@ -154,7 +154,7 @@ pub(super) fn claim_spec<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
                 (None, Some(resources)) => (resources, "requests"),
                 (None, None) => (spec, "resources"),
             };
-            judge.required(parent, field, "a claim asks for an amount of `storage`");
+            judge.required(parent, field, "a claim must request `storage`");
         }
         Some(amount) => {
             if super::constraint::amount(amount).is_some_and(|amount| !amount.sign().is_gt()) {
@@ -244,7 +244,7 @@ pub(super) fn class<'t>(judge: &mut Judge<'t>, root: Node<'t>) {
     }
 }
 
-/// `validateAllowedTopologies`: they differ, and none is empty.
+/// `validateAllowedTopologies`: terms must be unique and non-empty.
 fn topologies<'t>(judge: &mut Judge<'t>, root: Node<'t>) {
     let mut seen = Vec::new();
     for term in list(root, "allowedTopologies") {
@@ -301,7 +301,7 @@ fn parameters<'t>(judge: &mut Judge<'t>, root: Node<'t>) {
     }
 }
 
-/// Bytes that the data of one object may have.
+/// The maximum data size of one object, in bytes.
 const DATA_MOST: usize = 1 << 20;
 
 /// `ValidateConfigMap`.
@@ -319,7 +319,7 @@ pub(super) fn config_map<'t>(judge: &mut Judge<'t>, root: Node<'t>) {
         data_key(judge, value);
         written += value.span().len();
     }
-    // An escape stands for less than twice its bytes: what is short as it is written need not be read.
+    // Decoding at most doubles the size, so short text does not need to be decoded.
     if written > DATA_MOST / 2 && size_of_data(root) > DATA_MOST {
         judge.invalid(
             root.get("data").or(binary).unwrap_or(root),
@@ -344,7 +344,7 @@ fn data_key<'t>(judge: &mut Judge<'t>, value: Node<'t>) {
     }
 }
 
-/// `ValidateSecret`; `stringData` is data, in place of `data` of the same key.
+/// `ValidateSecret`. `stringData` overrides `data` for the same key.
 pub(super) fn secret<'t>(judge: &mut Judge<'t>, root: Node<'t>) {
     let plain = |key: &str| {
         root.get("stringData")
@@ -372,7 +372,7 @@ pub(super) fn secret<'t>(judge: &mut Judge<'t>, root: Node<'t>) {
         );
     }
     let has_key = |key: &str| plain(key).or(coded(key)).is_some();
-    // What tools fill in later is not known here.
+    // Placeholders might become any key.
     let is_open = map(root, "data")
         .chain(map(root, "stringData"))
         .any(|(key, value)| placeholder::is_unknown(&key) || key == "<<" && value.is_null());
@@ -426,7 +426,7 @@ pub(super) fn secret<'t>(judge: &mut Judge<'t>, root: Node<'t>) {
     }
 }
 
-/// The data lacks a key that the type of the secret asks for.
+/// Reports a missing key that the Secret's type requires.
 fn missing<'t>(judge: &mut Judge<'t>, root: Node<'t>, key: &'static str) {
     match root
         .get("data")

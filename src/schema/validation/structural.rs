@@ -1,4 +1,4 @@
-//! Schemas of custom resources: what makes them structural, and whether their defaults fit them.
+//! Checks that CRD schemas are structural and that their defaults are valid.
 
 mod lists;
 
@@ -28,7 +28,7 @@ pub(super) fn root<'t>(judge: &mut Judge<'t>, schema: Node<'t>, has_status: bool
     let mut patterns = Vec::new();
     for &Other { schema, level, .. } in judge.others.of(schema).iter() {
         let is_metadata = metadata.is_some_and(|metadata| metadata.holds(schema.id()));
-        // A schema without words has no type.
+        // An empty schema has no type.
         let is_one = schema.kind() == Kind::Mapping || schema.is_null();
         if is_metadata || !is_one || level == Level::Logic {
             continue;
@@ -43,7 +43,7 @@ pub(super) fn root<'t>(judge: &mut Judge<'t>, schema: Node<'t>, has_status: bool
     self::patterns(judge, patterns);
 }
 
-/// What a schema says, looked through once.
+/// A summary of a schema's keywords, collected in one pass.
 #[derive(Default)]
 struct Parts<'t> {
     /// `type`.
@@ -55,13 +55,13 @@ struct Parts<'t> {
     pattern: Option<Node<'t>>,
     /// Whether there is `allOf`, `anyOf`, `oneOf` or `not`.
     has_logic: bool,
-    /// Whether there is a word of [`UNSUPPORTED`].
+    /// Whether it has a keyword from [`UNSUPPORTED`].
     has_unsupported: bool,
-    /// Whether it says of which type its list or map is.
+    /// Whether it sets a list type or map type.
     has_list_type: bool,
-    /// Whether there is a word that only some schemas of Kubernetes have.
+    /// Whether it has a rarely used keyword.
     has_more: bool,
-    /// Whether it asks more of a value than its type.
+    /// Whether it has constraints in addition to the type.
     has_checks: bool,
 }
 
@@ -90,7 +90,7 @@ impl<'t> Parts<'t> {
         parts
     }
 
-    /// Whether a scalar is of the type, and no more is asked of it: so are most defaults.
+    /// Fast path for most defaults: a scalar of the right type without other constraints.
     fn plainly_fit(&self, default: Node<'_>) -> bool {
         let is_asked = self.has_checks || self.has_more || self.has_logic || self.pattern.is_some();
         let of = self.of.map(Node::text).unwrap_or_default();
@@ -104,7 +104,7 @@ impl<'t> Parts<'t> {
     }
 }
 
-/// What may not stand in the parts of `allOf`, `anyOf`, `oneOf` and `not`.
+/// Validates the branches of `allOf`, `anyOf`, `oneOf` and `not`.
 fn logic<'t>(judge: &mut Judge<'t>, schema: Node<'t>) {
     for field in ["allOf", "anyOf", "oneOf"] {
         if !(field == "anyOf" && is_int_or_string(schema)) {
@@ -118,7 +118,7 @@ fn logic<'t>(judge: &mut Judge<'t>, schema: Node<'t>) {
     }
 }
 
-/// Regular expressions that the server does not compile. A definition repeats the same few hundreds of times.
+/// Reports invalid regular expressions. A CRD repeats the same few patterns hundreds of times.
 fn patterns<'t>(judge: &mut Judge<'t>, patterns: Vec<Node<'t>>) {
     let mut known = FxHashMap::default();
     for node in patterns {
@@ -131,7 +131,7 @@ fn patterns<'t>(judge: &mut Judge<'t>, patterns: Vec<Node<'t>>) {
     }
 }
 
-/// What the root of a schema may say where `status` is a subresource: `allowedFieldsAtRootSchema`.
+/// The keywords allowed at the root if `status` is a subresource: `allowedFieldsAtRootSchema`.
 const BESIDE_STATUS: &[&str] = &[
     "description",
     "example",
@@ -175,7 +175,7 @@ fn beside_status<'t>(judge: &mut Judge<'t>, schema: Node<'t>) {
     }
 }
 
-/// Of the metadata only the names may be restricted.
+/// A schema can restrict only `name` and `generateName` in the metadata.
 fn metadata<'t>(judge: &mut Judge<'t>, schema: Node<'t>) {
     if text(schema, "type") != "object" {
         match schema.get("type") {
@@ -195,7 +195,7 @@ fn is_int_or_string(schema: Node<'_>) -> bool {
     types.eq(["integer", "string"].map(|of| Some(of.into())))
 }
 
-/// Fields that schemas of Kubernetes do not have.
+/// Keywords that CRDs do not support.
 const UNSUPPORTED: &[&str] = &[
     "id",
     "additionalItems",
@@ -240,7 +240,7 @@ fn one<'t>(judge: &mut Judge<'t>, schema: Node<'t>, level: Level, parts: &Parts<
     }
 }
 
-/// The words that few schemas have.
+/// Validates rarely used keywords.
 fn more<'t>(judge: &mut Judge<'t>, schema: Node<'t>, parts: &Parts<'t>) {
     for field in UNSUPPORTED.iter().filter(|_| parts.has_unsupported) {
         if is_filled(schema, field) {
@@ -267,7 +267,7 @@ fn more<'t>(judge: &mut Judge<'t>, schema: Node<'t>, parts: &Parts<'t>) {
     rules(judge, schema);
 }
 
-/// A whole object inside another.
+/// Validates the schema of an embedded resource.
 fn embedded<'t>(judge: &mut Judge<'t>, schema: Node<'t>) {
     judge.forbid(
         schema,
@@ -327,7 +327,7 @@ fn kind<'t>(judge: &mut Judge<'t>, schema: Node<'t>, level: Level, parts: &Parts
     }
 }
 
-/// Rules of CEL: what can be said without reading the expressions.
+/// Validates CEL rules, without compiling them.
 fn rules<'t>(judge: &mut Judge<'t>, schema: Node<'t>) {
     for rule in list(schema, "x-kubernetes-validations") {
         if text(rule, "rule").trim().is_empty() {
@@ -356,7 +356,7 @@ fn rules<'t>(judge: &mut Judge<'t>, schema: Node<'t>) {
     }
 }
 
-/// What may not stand in a schema under `allOf`, `anyOf`, `oneOf` or `not`.
+/// Reports keywords that are forbidden inside `allOf`, `anyOf`, `oneOf` and `not`.
 fn nested<'t>(judge: &mut Judge<'t>, schema: Node<'t>, is_all: bool) {
     const FORBIDDEN: &[&str] = &[
         "type",

@@ -13,13 +13,13 @@ use crate::yaml::Node;
 pub(super) struct Volumes<'t>(FxHashMap<std::borrow::Cow<'t, str>, bool>);
 
 impl Volumes<'_> {
-    /// Whether the volume of this name is a claim; nothing if there is none.
+    /// Returns whether the volume is a claim; `None` if it does not exist.
     pub(super) fn source(&self, name: &str) -> Option<bool> {
         self.0.get(name).copied()
     }
 }
 
-/// The volumes of a pod, those that the claim templates of its workload make among them.
+/// Returns the volumes of a pod, including those from claim templates.
 pub(super) fn names<'t>(judge: &mut Judge<'t>, spec: Node<'t>) -> Volumes<'t> {
     let mut names = FxHashMap::default();
     for volume in list(spec, "volumes") {
@@ -73,7 +73,7 @@ const SOURCES: &[&str] = &[
     "image",
 ];
 
-/// A volume has one source; without any it is an `emptyDir`.
+/// A volume has one source, which defaults to `emptyDir`.
 pub(super) fn volume<'t>(judge: &mut Judge<'t>, volume: Node<'t>) {
     let keeps_images = is_gate_enabled("ImageVolume", judge.minor);
     let is_kept = |source: &&&str| keeps_images || **source != "image";
@@ -97,14 +97,14 @@ pub(super) fn volume<'t>(judge: &mut Judge<'t>, volume: Node<'t>) {
     }
 }
 
-/// `validateImageVolumeSource`: a template may leave out what a pod needs.
+/// `validateImageVolumeSource`: only templates can omit the reference.
 pub(super) fn image<'t>(judge: &mut Judge<'t>, source: Node<'t>) {
     if judge.kind == "Pod" && !is_filled(source, "reference") {
         judge.required(source, "reference", "");
     }
 }
 
-/// The volume and its portal name a file together.
+/// The volume name and the portal form a file name.
 pub(super) fn portal<'t>(judge: &mut Judge<'t>, iscsi: Node<'t>, name: &str) {
     if let Some(portal) = iscsi.get("targetPortal")
         && name.len() + 1 + portal.text().len() > 64
@@ -226,7 +226,7 @@ pub(super) fn flocker<'t>(judge: &mut Judge<'t>, source: Node<'t>) {
     }
 }
 
-/// `validateFlexVolumeSource`: options of Kubernetes' own are reserved.
+/// `validateFlexVolumeSource`: Kubernetes prefixes are reserved in options.
 pub(super) fn flex<'t>(judge: &mut Judge<'t>, source: Node<'t>) {
     for (key, value) in map(source, "options") {
         let domain = format!(
@@ -239,7 +239,7 @@ pub(super) fn flex<'t>(judge: &mut Judge<'t>, source: Node<'t>) {
     }
 }
 
-/// `validateAzureDisk`: what the address of a disk begins with depends on its kind.
+/// `validateAzureDisk`: the URI prefix depends on the kind of disk.
 pub(super) fn azure_disk<'t>(judge: &mut Judge<'t>, source: Node<'t>) {
     let Some(uri) = source.get("diskURI") else {
         return;
@@ -255,7 +255,7 @@ pub(super) fn azure_disk<'t>(judge: &mut Judge<'t>, source: Node<'t>) {
     }
 }
 
-/// `ValidateCSIDriverName`: a subdomain in any case.
+/// `ValidateCSIDriverName`: a subdomain, ignoring case.
 pub(super) fn csi_driver<'t>(judge: &mut Judge<'t>, source: Node<'t>) {
     if let Some(driver) = source
         .get("driver")
@@ -275,7 +275,7 @@ pub(super) fn driver_name<'t>(judge: &mut Judge<'t>, driver: Node<'t>) {
     }
 }
 
-/// Bundles and certificates are dropped where their gates are off.
+/// Trust bundles and certificates are dropped while their gates are disabled.
 const PROJECTIONS: &[&str] = &["secret", "configMap", "downwardAPI", "serviceAccountToken"];
 
 /// `validateProjectionSources`.
@@ -309,7 +309,7 @@ pub(super) fn projected<'t>(judge: &mut Judge<'t>, volume: Node<'t>) {
     }
 }
 
-/// A file that holds something of the pod.
+/// Validates a downward API file.
 pub(super) fn downward_file<'t>(judge: &mut Judge<'t>, file: Node<'t>) {
     if let Some(reference) = file.get("fieldRef") {
         field_of_pod(judge, reference, OF_FILE);

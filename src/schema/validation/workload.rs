@@ -130,7 +130,7 @@ pub(super) fn stateful_set<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
     selector(judge, spec, "statefulset");
     template(judge, spec);
     for claim in list(spec, "volumeClaimTemplates") {
-        // Each is a volume of the pods.
+        // Each claim template becomes a volume of the pods.
         match claim.get("metadata") {
             Some(metadata) if is_filled(metadata, "name") => {
                 judge.grammar(metadata, "name", Grammar::Label);
@@ -150,7 +150,7 @@ pub(super) fn stateful_set<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
     }
 }
 
-/// The selector is there and asks for something, and the template's pods have what it asks for.
+/// The selector must be non-empty and match the template's labels.
 fn selector<'t>(judge: &mut Judge<'t>, spec: Node<'t>, kind: &str) {
     let Some(selector) = spec.get("selector") else {
         judge.required(spec, "selector", "");
@@ -175,7 +175,7 @@ fn selector<'t>(judge: &mut Judge<'t>, spec: Node<'t>, kind: &str) {
     }
 }
 
-/// The labels of the template, or the nearest place to where they would be.
+/// Reports a mismatch at the template's labels, or at their closest existing parent.
 fn mismatch<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
     let why = "`selector` does not match template `labels`";
     let Some(template) = spec.get("template") else {
@@ -191,7 +191,7 @@ fn mismatch<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
     }
 }
 
-/// What a workload that keeps its pods running asks of their template.
+/// Validates the template of a long-running workload.
 fn template<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
     let Some(template) = spec.get("template") else {
         judge.required(spec, "template", "");

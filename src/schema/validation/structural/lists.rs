@@ -1,10 +1,10 @@
-//! Types of lists and maps: what `x-kubernetes-list-type`, its keys and `x-kubernetes-map-type` may say together.
+//! The valid combinations of `x-kubernetes-list-type`, its keys, and `x-kubernetes-map-type`.
 
 use crate::schema::validation::judge::Judge;
 use crate::schema::validation::read::{flag, has, is_filled, list, text};
 use crate::yaml::{Kind, Node};
 
-/// Judges what a schema says of its list or map.
+/// Validates the list type and map type of a schema.
 pub(super) fn judge<'t>(judge: &mut Judge<'t>, schema: Node<'t>) {
     let (of_list, of_map) = (
         schema.get("x-kubernetes-list-type"),
