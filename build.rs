@@ -1,8 +1,7 @@
-//! Embeds every `rules/<group>/<id>.yaml`, so that adding a rule is adding its file.
+//! Embeds every `rules/<group>/<id>.yaml`, so adding a file adds a rule.
 //!
-//! What a run needs goes into one JSON text (reading 350 YAML files at start costs 10 ms, this under one); the files
-//! themselves are kept beside it for `seaworthy explain`. What is data in `tables/` and `schemas/`
-//! becomes Rust by the code beside it.
+//! The parts that a run needs go into one JSON text, which loads in under 1 ms instead of 10 ms for the YAML files. The full files
+//! are also embedded for `seaworthy explain`. The generators in `tables/` and `schemas/` convert their data to Rust.
 
 use std::collections::BTreeMap;
 use std::error::Error;
@@ -62,10 +61,10 @@ mod rows;
 #[path = "src/span/mod.rs"]
 mod span;
 
-/// A table: the file it is in, and what makes Rust of its text.
+/// The file of a table, and the function that converts it to Rust.
 type Table = (&'static str, fn(&str) -> Result<String, String>);
 
-/// What each file of `OUT_DIR` is made of.
+/// The generated files in `OUT_DIR`, with their sources.
 const TABLES: &[(&str, Table)] = &[
     ("backups.rs", ("tables/backups.yaml", backups::rust)),
     ("charts.rs", ("tables/charts.yaml", charts::rust)),
@@ -118,7 +117,7 @@ fn main() -> Result<(), Box<dyn Error>> {
     Ok(())
 }
 
-/// Writes what a run needs of every rule, and their pages.
+/// Writes the run-time data and the documentation of every rule.
 fn embed_rules(rules: &Path, out: &Path) -> Result<(), Box<dyn Error>> {
     let mut hot = Vec::new();
     let (mut pages, mut checks) = (String::new(), String::new());
@@ -171,7 +170,7 @@ fn rule_files(rules: &Path) -> Result<Vec<Place>, Box<dyn Error>> {
                     .into_owned()
             };
             if file.extension().is_none_or(|extension| extension != "yaml") {
-                return Err(format!("{}: a rule is a `.yaml` file", file.display()).into());
+                return Err(format!("{}: a rule file must end in `.yaml`", file.display()).into());
             }
             found.push((name(&group), name(&file), file));
         }
@@ -180,7 +179,7 @@ fn rule_files(rules: &Path) -> Result<Vec<Place>, Box<dyn Error>> {
     Ok(found)
 }
 
-/// The rule without what only its page and its tests need.
+/// Removes the documentation and examples from a rule.
 fn without_page(mut rule: file::RuleFile) -> file::RuleFile {
     rule.docs.clear();
     rule.links.clear();

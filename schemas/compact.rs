@@ -1,13 +1,13 @@
-//! The table of the Kubernetes API, `kubernetes.txt`, as Rust: a static for each definition, which name each other.
+//! Converts the Kubernetes API table `kubernetes.txt` to Rust, with one static per definition.
 
 use std::fmt::Write;
 
 use crate::places;
 
-/// The Rust text of `src/schema/table.rs`' tables.
+/// Returns the source that `src/schema/table.rs` includes.
 ///
 /// # Errors
-/// The line that says what no table says.
+/// If a line is invalid.
 pub(crate) fn rust(text: &str) -> Result<String, String> {
     let names: Vec<&str> = text
         .lines()
@@ -17,7 +17,7 @@ pub(crate) fn rust(text: &str) -> Result<String, String> {
     let mut out = String::new();
     let mut fields = Vec::new();
     for (line, number) in text.lines().zip(1..) {
-        let wrong = || format!("kubernetes.txt, line {number}: `{line}` says nothing");
+        let wrong = || format!("kubernetes.txt, line {number}: invalid line `{line}`");
         if let Some(kind) = line.strip_prefix("\t= ") {
             kinds.push(kind_row(kind, &out).ok_or_else(wrong)?);
         } else if let Some(field) = line.strip_prefix('\t') {
@@ -37,11 +37,11 @@ pub(crate) fn rust(text: &str) -> Result<String, String> {
     let places = places::rust(kinds.iter().map(|(key, _)| (key, key.1.as_str())))?;
     let rows: String = kinds.iter().map(|(_, row)| row.as_str()).collect();
     Ok(format!(
-        "{out}static KINDS: &[ServedKind] = &[\n{rows}];\n/// Where the kinds stand, by their names.\nstatic KIND_PLACES: &[u16] = {places};\n"
+        "{out}static KINDS: &[ServedKind] = &[\n{rows}];\n/// The hash index of `KINDS`.\nstatic KIND_PLACES: &[u16] = {places};\n"
     ))
 }
 
-/// Ends a definition with where its fields stand.
+/// Ends a definition with the hash index of its fields.
 fn close(out: &mut String, fields: &mut Vec<&str>) -> Result<(), String> {
     if !out.is_empty() {
         let places = places::rust(fields.drain(..).map(|field| (field, field)))?;
@@ -54,7 +54,7 @@ fn index_of(name: &str, names: &[&str]) -> Option<usize> {
     names.binary_search(&name).ok()
 }
 
-/// `apps/v1 Deployment namespaced 16-`, of the definition begun last in `out`; with what rows are sorted by.
+/// Converts `apps/v1 Deployment namespaced 16-` for the last definition in `out`. Also returns the sort key.
 fn kind_row(row: &str, out: &str) -> Option<((String, String), String)> {
     let mut words = row.split(' ');
     let (api_version, kind, scope) = (words.next()?, words.next()?, words.next()?);
@@ -96,7 +96,7 @@ fn field_row(row: &str, names: &[&str]) -> Option<String> {
     ))
 }
 
-/// `ImageVolume:35`; the version is left out where there is none yet, and `!Always` added for a value that needs no gate.
+/// Converts `ImageVolume:35`. A gate that is still disabled has no version. `!Always` adds a value that needs no gate.
 fn gate_of(text: &str) -> Option<String> {
     let (name, rest) = text.split_once(':')?;
     let (on_since, kept) = rest.split_once('!').unwrap_or((rest, ""));
@@ -110,7 +110,7 @@ fn gate_of(text: &str) -> Option<String> {
     ))
 }
 
-/// `30-`, `11-21`, or nothing for always.
+/// Parses `30-` or `11-21`. Empty text means all versions.
 fn interval(text: &str) -> Option<(u8, u8)> {
     if text.is_empty() {
         return Some((0, u8::MAX));
@@ -144,7 +144,7 @@ fn type_of(text: &str, names: &[&str]) -> Option<String> {
         .strip_prefix("enum(")
         .and_then(|rest| rest.strip_suffix(')'))
     {
-        // A word with spaces has `_` for them.
+        // `_` represents a space.
         let words: Vec<_> = words
             .split('|')
             .map(|word| word.replace('_', " "))

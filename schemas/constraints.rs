@@ -1,18 +1,18 @@
-//! The tables of what the API server checks beyond types, `constraints/*.txt`, as Rust.
+//! Converts the API server's field constraints in `constraints/*.txt` to Rust.
 //!
-//! A line without indentation names a definition, `Subject@rbac.authorization.k8s.io` only in objects of that group, and the
-//! function of Kubernetes that the lines below it are taken from. Each of those names a field, `secretRef.name` one of a
-//! field that is there, `.` the value itself, and what holds for it: `port range(1,65535)`.
+//! An unindented line names a definition and the Kubernetes function that its constraints are from.
+//! `Subject@rbac.authorization.k8s.io` limits it to one API group. Each indented line has a field and its constraints: `port
+//! range(1,65535)`. `secretRef.name` applies only if `secretRef` is set, and `.` is the value itself.
 
 use std::collections::BTreeMap;
 use std::fmt::Write;
 
 use crate::places;
 
-/// The Rust text of the table, made of the texts of its files.
+/// Returns the source of the table.
 ///
 /// # Errors
-/// The line that says what no table says.
+/// If a line is invalid.
 pub(crate) fn rust(files: &BTreeMap<String, String>) -> Result<String, String> {
     let mut definitions: BTreeMap<(&str, &str), Vec<String>> = BTreeMap::new();
     for (file, text) in files {
@@ -22,7 +22,7 @@ pub(crate) fn rust(files: &BTreeMap<String, String>) -> Result<String, String> {
             .zip(1..)
             .filter(|(line, _)| !line.is_empty() && !line.starts_with('#'));
         for (line, number) in lines {
-            let wrong = || format!("{file}, line {number}: `{line}` says nothing");
+            let wrong = || format!("{file}, line {number}: invalid line `{line}`");
             match line.strip_prefix('\t') {
                 Some(row) => {
                     let rows = current
@@ -34,7 +34,7 @@ pub(crate) fn rust(files: &BTreeMap<String, String>) -> Result<String, String> {
                     let (name, _) = line.split_once(' ').ok_or_else(wrong)?;
                     let key = name.split_once('@').unwrap_or((name, ""));
                     if definitions.insert(key, Vec::new()).is_some() {
-                        return Err(format!("{file}, line {number}: `{name}` stands twice"));
+                        return Err(format!("{file}, line {number}: duplicate definition `{name}`"));
                     }
                     current = Some(key);
                 }
@@ -52,7 +52,7 @@ pub(crate) fn rust(files: &BTreeMap<String, String>) -> Result<String, String> {
     }
     let places = places::rust(definitions.keys().map(|(name, _)| (name, *name)))?;
     Ok(format!(
-        "{out}];\n/// Where their names stand.\nstatic PLACES: &[u16] = {places};\n"
+        "{out}];\n/// The hash index of the table.\nstatic PLACES: &[u16] = {places};\n"
     ))
 }
 

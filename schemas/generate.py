@@ -28,14 +28,14 @@ INPUTS = {
 }
 HERE = pathlib.Path(__file__).parent
 OLDEST, *_, NEWEST = map(int, re.findall(r'^"1\.(\d+)"', (HERE / '../tables/kubernetes-releases.yaml').read_text(), re.M))
-# Definitions whose decoder reads more, or less, than their schema says.
+# Definitions whose decoder differs from their schema.
 SPECIAL = {
     'io.k8s.apimachinery.pkg.util.intstr.IntOrString': 'int-or-string',
     'io.k8s.apimachinery.pkg.api.resource.Quantity': 'quantity',
     'io.k8s.apimachinery.pkg.apis.meta.v1.Time': 'time',
     'io.k8s.apimachinery.pkg.apis.meta.v1.MicroTime': 'micro-time',
 }
-# Definitions that are one thing or another; neither has a schema.
+# Union types, which have no schema.
 EITHER = {'JSONSchemaPropsOrArray': 'list<{0}>', 'JSONSchemaPropsOrBool': 'bool', 'JSONSchemaPropsOrStringArray': 'list<string>'}
 SCALARS = {
     ('string', None): 'string', ('string', 'byte'): 'bytes', ('string', 'date-time'): 'time', ('string', 'int-or-string'): 'int-or-string',
@@ -161,7 +161,7 @@ class Table:
             return short(name) if 'properties' in target else self.type_of(target, definitions, place)
         kind = schema.get('type')
         if isinstance(kind, list):
-            # "null" stands beside every optional field: absent and null are the same to the server.
+            # Every optional field also has the type "null", because the API server treats null as absent.
             kind = [one for one in kind if one != 'null']
             kind = kind[0] if len(kind) == 1 else None
         if kind is None:

@@ -1,12 +1,12 @@
-//! Where the rows of a sorted table stand, by the hash of a name, as `src/schema/places.rs` reads it.
+//! Generates the hash index of a sorted table, which `src/schema/places.rs` reads.
 
 use crate::place_of_name::hash;
 
-/// As many places as a power of two, half of them empty at least: each 0, or the number of the first row with a key, from 1 on.
-/// Each row comes with its key and with the name in it that is hashed.
+/// Returns an open-addressing table whose size is a power of two, at most half full. Each slot is 0 or the 1-based number of the
+/// first row with a key. Each input row has a key and the name to hash.
 ///
 /// # Errors
-/// When the table has more rows than a place can say.
+/// If a row number does not fit in a slot.
 pub(crate) fn rust<'n, K: PartialEq>(
     table: impl IntoIterator<Item = (K, &'n str)>,
 ) -> Result<String, String> {

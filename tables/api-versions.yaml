@@ -1,22 +1,23 @@
-# APIs that are gone or will go, by what serves them.
+# Deprecated and removed APIs, by the project that serves them.
 #
-# deprecated, removed: the first version that warns, and the first that no longer serves it. What is not announced is absent.
-# use:         what takes its place, the best first, each with the first version that serves it; a kind stands between where it
-#              has another name.
-# same-fields: its objects mean the same when only `apiVersion` is changed.
-# changes:     what else has to be changed, or what to do where nothing takes its place.
-# source:      where the versions stand.
+# - deprecated, removed: the first version that warns, and the first that no longer serves the API; omitted unless announced.
+# - use: the replacements, best first, as `API_VERSION [KIND] [since VERSION]`.
+# - same-fields: changing `apiVersion` is enough.
+# - changes: other required changes, or advice if there is no replacement.
+# - source: the evidence for the versions. A link to a release tag means that they were read from its CRDs.
 #
-# Of Kubernetes, `deprecated` is what its lifecycle markers say (`+k8s:prerelease-lifecycle-gen`, in the zz_generated files of
-# k8s.io/api); they begin with 1.19, and what had a stable successor by then counts as deprecated since that came. Alphas that went earlier
-# than their markers say are dated by the API that was published, and deprecated since their successor came. tests/lifecycle.rs
-# holds these rows against schemas/kubernetes.txt.
+# For Kubernetes, `deprecated` is from the `+k8s:prerelease-lifecycle-gen` markers in k8s.io/api, which start with 1.19. Older APIs
+# count as deprecated since their stable successor appeared. Alpha APIs that were removed earlier than their markers announced are
+# dated by the published API, and count as deprecated since their successor appeared. tests/lifecycle.rs compares these rows with
+# schemas/kubernetes.txt.
+#
+# APIs that another product still serves or reads are not listed, such as IstioOperator and the filters of Ambassador Edge Stack.
 
 Kubernetes:
   - api: admissionregistration.k8s.io/v1alpha1
     kinds: [InitializerConfiguration]
     removed: "1.14"
-    changes: 'there is no such API any more: use a MutatingWebhookConfiguration'
+    changes: 'use a MutatingWebhookConfiguration'
     source: https://github.com/kubernetes/kubernetes/blob/master/CHANGELOG/CHANGELOG-1.14.md
   - api: admissionregistration.k8s.io/v1alpha1
     kinds: [MutatingAdmissionPolicy, MutatingAdmissionPolicyBinding]
@@ -41,7 +42,7 @@ Kubernetes:
     deprecated: "1.16"
     removed: "1.22"
     use: [admissionregistration.k8s.io/v1 since 1.16]
-    changes: 'each webhook needs `sideEffects` (`None` or `NoneOnDryRun`) and `admissionReviewVersions`; `failurePolicy` is `Fail`, `matchPolicy` `Equivalent` and `timeoutSeconds` 10 where nothing is said'
+    changes: 'each webhook needs `sideEffects` (`None` or `NoneOnDryRun`) and `admissionReviewVersions`; `failurePolicy` is `Fail`, `matchPolicy` `Equivalent` and `timeoutSeconds` 10 by default'
     source: https://kubernetes.io/docs/reference/using-api/deprecation-guide/#webhook-resources-v122
   - api: admissionregistration.k8s.io/v1beta1
     kinds: [ValidatingAdmissionPolicy, ValidatingAdmissionPolicyBinding]
@@ -54,7 +55,7 @@ Kubernetes:
     deprecated: "1.16"
     removed: "1.22"
     use: [apiextensions.k8s.io/v1 since 1.16]
-    changes: '`spec.scope` must be said; `version`, `validation`, `subresources` and `additionalPrinterColumns` go into each of `spec.versions`, whose `schema.openAPIV3Schema` is required and structural'
+    changes: '`spec.scope` is required; `version`, `validation`, `subresources` and `additionalPrinterColumns` go into each of `spec.versions`, whose `schema.openAPIV3Schema` is required and structural'
     source: https://kubernetes.io/docs/reference/using-api/deprecation-guide/#customresourcedefinition-v122
   - api: apiregistration.k8s.io/v1beta1
     kinds: [APIService]
@@ -74,14 +75,14 @@ Kubernetes:
     deprecated: "1.8"
     removed: "1.16"
     use: [apps/v1 since 1.9]
-    changes: '`spec.selector` is required and cannot be changed later; `progressDeadlineSeconds` is 600, `revisionHistoryLimit` 10, `maxSurge` and `maxUnavailable` 25% where nothing is said'
+    changes: '`spec.selector` is required and cannot be changed later; `progressDeadlineSeconds` is 600, `revisionHistoryLimit` 10, `maxSurge` and `maxUnavailable` 25% by default'
     source: https://kubernetes.io/docs/reference/using-api/deprecation-guide/#deployment-v116
   - api: apps/v1beta1
     kinds: [StatefulSet]
     deprecated: "1.8"
     removed: "1.16"
     use: [apps/v1 since 1.9]
-    changes: '`spec.selector` is required and cannot be changed later; `spec.updateStrategy.type` is `RollingUpdate` where nothing is said'
+    changes: '`spec.selector` is required and cannot be changed later; `spec.updateStrategy.type` is `RollingUpdate` by default'
     source: https://kubernetes.io/docs/reference/using-api/deprecation-guide/#statefulset-v116
   - api: apps/v1beta2
     kinds: [ControllerRevision]
@@ -120,7 +121,7 @@ Kubernetes:
   - api: auditregistration.k8s.io/v1alpha1
     kinds: [AuditSink]
     removed: "1.19"
-    changes: 'there is no such API any more: give the API server `--audit-webhook-config-file`'
+    changes: 'run the API server with `--audit-webhook-config-file`'
     source: https://github.com/kubernetes/kubernetes/blob/master/CHANGELOG/CHANGELOG-1.19.md
   - api: authentication.k8s.io/v1alpha1
     kinds: [SelfSubjectReview]
@@ -146,14 +147,14 @@ Kubernetes:
     deprecated: "1.6"
     removed: "1.22"
     use: [authorization.k8s.io/v1 since 1.6]
-    changes: '`spec.group` is called `spec.groups`'
+    changes: '`spec.group` is renamed to `spec.groups`'
     source: https://kubernetes.io/docs/reference/using-api/deprecation-guide/#subjectaccessreview-resources-v122
   - api: autoscaling/v2beta1
     kinds: [HorizontalPodAutoscaler]
     deprecated: "1.22"
     removed: "1.25"
     use: [autoscaling/v2 since 1.23]
-    changes: '`targetAverageUtilization` of a metric becomes `target: {type: Utilization, averageUtilization: …}`, `targetAverageValue` `target: {type: AverageValue, averageValue: …}`'
+    changes: '`targetAverageUtilization` of a metric becomes `target: {type: Utilization, averageUtilization: …}`, and `targetAverageValue` becomes `target: {type: AverageValue, averageValue: …}`'
     source: https://kubernetes.io/docs/reference/using-api/deprecation-guide/#horizontalpodautoscaler-v125
   - api: autoscaling/v2beta2
     kinds: [HorizontalPodAutoscaler]
@@ -239,21 +240,21 @@ Kubernetes:
     deprecated: "1.22"
     removed: "1.25"
     use: [events.k8s.io/v1 since 1.19]
-    changes: '`involvedObject` is called `regarding`; `action`, `reason`, `reportingController` and `reportingInstance` are required'
+    changes: '`involvedObject` is renamed to `regarding`; `action`, `reason`, `reportingController` and `reportingInstance` are required'
     source: https://kubernetes.io/docs/reference/using-api/deprecation-guide/#event-v125
   - api: extensions/v1beta1
     kinds: [DaemonSet]
     deprecated: "1.8"
     removed: "1.16"
     use: [apps/v1 since 1.9]
-    changes: '`spec.selector` is required and cannot be changed later; `spec.templateGeneration` is gone; `spec.updateStrategy.type` is `RollingUpdate` where it was `OnDelete`'
+    changes: '`spec.selector` is required and cannot be changed later; `spec.templateGeneration` is removed; `spec.updateStrategy.type` defaults to `RollingUpdate` instead of `OnDelete`'
     source: https://kubernetes.io/docs/reference/using-api/deprecation-guide/#daemonset-v116
   - api: extensions/v1beta1
     kinds: [Deployment]
     deprecated: "1.8"
     removed: "1.16"
     use: [apps/v1 since 1.9]
-    changes: '`spec.selector` is required and cannot be changed later; `progressDeadlineSeconds` is 600, `revisionHistoryLimit` 10, `maxSurge` and `maxUnavailable` 25% where nothing is said'
+    changes: '`spec.selector` is required and cannot be changed later; `progressDeadlineSeconds` is 600, `revisionHistoryLimit` 10, `maxSurge` and `maxUnavailable` 25% by default'
     source: https://kubernetes.io/docs/reference/using-api/deprecation-guide/#deployment-v116
   - api: extensions/v1beta1
     kinds: [ReplicaSet]
@@ -267,7 +268,7 @@ Kubernetes:
     deprecated: "1.14"
     removed: "1.22"
     use: [networking.k8s.io/v1 since 1.19, networking.k8s.io/v1beta1 since 1.14]
-    changes: '`spec.backend` is called `defaultBackend`; `serviceName` and `servicePort` of a backend become `service.name` and `service.port.number` or `.name`; each path needs a `pathType`'
+    changes: '`spec.backend` is renamed to `defaultBackend`; `serviceName` and `servicePort` of a backend become `service.name` and `service.port.number` or `.name`; each path needs a `pathType`'
     source: https://kubernetes.io/docs/reference/using-api/deprecation-guide/#ingress-v122
   - api: extensions/v1beta1
     kinds: [NetworkPolicy]
@@ -294,14 +295,14 @@ Kubernetes:
     deprecated: "1.23"
     removed: "1.26"
     use: [flowcontrol.apiserver.k8s.io/v1 since 1.29, flowcontrol.apiserver.k8s.io/v1beta3 since 1.26, flowcontrol.apiserver.k8s.io/v1beta2 since 1.23]
-    changes: '`spec.limited.assuredConcurrencyShares` of a PriorityLevelConfiguration is called `nominalConcurrencyShares`'
+    changes: '`spec.limited.assuredConcurrencyShares` of a PriorityLevelConfiguration is renamed to `nominalConcurrencyShares`'
     source: https://kubernetes.io/docs/reference/using-api/deprecation-guide/#flowcontrol-resources-v126
   - api: flowcontrol.apiserver.k8s.io/v1beta2
     kinds: [FlowSchema, PriorityLevelConfiguration]
     deprecated: "1.26"
     removed: "1.29"
     use: [flowcontrol.apiserver.k8s.io/v1 since 1.29, flowcontrol.apiserver.k8s.io/v1beta3 since 1.26]
-    changes: '`spec.limited.assuredConcurrencyShares` of a PriorityLevelConfiguration is called `nominalConcurrencyShares`'
+    changes: '`spec.limited.assuredConcurrencyShares` of a PriorityLevelConfiguration is renamed to `nominalConcurrencyShares`'
     source: https://kubernetes.io/docs/reference/using-api/deprecation-guide/#flowcontrol-resources-v129
   - api: flowcontrol.apiserver.k8s.io/v1beta3
     kinds: [FlowSchema, PriorityLevelConfiguration]
@@ -319,7 +320,6 @@ Kubernetes:
     kinds: [ClusterCIDR]
     deprecated: "1.28"
     removed: "1.29"
-    changes: 'there is no such API any more'
     source: https://github.com/kubernetes/kubernetes/blob/master/CHANGELOG/CHANGELOG-1.29.md
   - api: networking.k8s.io/v1alpha1
     kinds: [IPAddress, ServiceCIDR]
@@ -338,7 +338,7 @@ Kubernetes:
     deprecated: "1.19"
     removed: "1.22"
     use: [networking.k8s.io/v1 since 1.19]
-    changes: '`spec.backend` is called `defaultBackend`; `serviceName` and `servicePort` of a backend become `service.name` and `service.port.number` or `.name`; each path needs a `pathType`'
+    changes: '`spec.backend` is renamed to `defaultBackend`; `serviceName` and `servicePort` of a backend become `service.name` and `service.port.number` or `.name`; each path needs a `pathType`'
     source: https://kubernetes.io/docs/reference/using-api/deprecation-guide/#ingress-v122
   - api: networking.k8s.io/v1beta1
     kinds: [IngressClass]
@@ -366,13 +366,13 @@ Kubernetes:
     removed: "1.25"
     use: [policy/v1 since 1.21]
     same-fields: true
-    changes: 'an empty `spec.selector` (`{}`) selects every pod of the namespace, where it selected none'
+    changes: 'an empty `spec.selector` (`{}`) selects every pod of the namespace instead of none'
     source: https://kubernetes.io/docs/reference/using-api/deprecation-guide/#poddisruptionbudget-v125
   - api: policy/v1beta1
     kinds: [PodSecurityPolicy]
     deprecated: "1.21"
     removed: "1.25"
-    changes: 'there is no such API any more: set the labels `pod-security.kubernetes.io/enforce` of Pod Security Admission on the namespaces, or use an admission policy'
+    changes: 'set the labels `pod-security.kubernetes.io/enforce` of Pod Security Admission on the namespaces, or use an admission policy'
     source: https://kubernetes.io/docs/reference/using-api/deprecation-guide/#psp-v125
   - api: rbac.authorization.k8s.io/v1alpha1
     kinds: [ClusterRole, Role]
@@ -493,7 +493,7 @@ Kubernetes:
   - api: settings.k8s.io/v1alpha1
     kinds: [PodPreset]
     removed: "1.20"
-    changes: 'there is no such API any more: use a mutating webhook or write the fields into the workloads'
+    changes: 'use a mutating webhook or write the fields into the workloads'
     source: https://github.com/kubernetes/kubernetes/blob/master/CHANGELOG/CHANGELOG-1.20.md
   - api: storage.k8s.io/v1alpha1
     kinds: [CSIStorageCapacity]
@@ -575,7 +575,7 @@ Kubernetes:
   - api: v1
     kinds: [ComponentStatus]
     deprecated: "1.19"
-    changes: 'ask `/livez` and `/readyz` of the components instead'
+    changes: 'query `/livez` and `/readyz` of the components instead'
     source: https://github.com/kubernetes/kubernetes/pull/93570
   - api: audit.k8s.io/v1alpha1
     kinds: [Event, Policy]
@@ -599,56 +599,56 @@ cert-manager:
     deprecated: "0.11"
     removed: "0.11"
     use: [cert-manager.io/v1 since 1.0, cert-manager.io/v1alpha2 since 0.11]
-    changes: 'Order and Challenge are in `acme.cert-manager.io`; annotations begin with `cert-manager.io/`; `spec.acme` of a Certificate is gone, its solvers stand in the Issuer'
+    changes: 'Order and Challenge are in `acme.cert-manager.io`; annotations begin with `cert-manager.io/`; `spec.acme` of a Certificate is removed, and its solvers move to the Issuer'
     source: https://cert-manager.io/docs/releases/upgrading/upgrading-0.10-0.11/
   - api: cert-manager.io/v1alpha2
     kinds: [Certificate]
     deprecated: "1.4"
     removed: "1.6"
     use: [cert-manager.io/v1 since 1.0]
-    changes: 'the fields for the key go into `spec.privateKey` (`keyAlgorithm` becomes `algorithm`), `organization` into `subject.organizations`; `uriSANs` is called `uris`, `emailSANs` `emailAddresses`; `cmctl convert` does it'
+    changes: 'the key fields move into `spec.privateKey` (`keyAlgorithm` becomes `algorithm`), `organization` into `subject.organizations`; `uriSANs` is renamed to `uris`, `emailSANs` to `emailAddresses`; `cmctl convert` migrates the file'
     source: https://cert-manager.io/docs/releases/upgrading/remove-deprecated-apis/
   - api: cert-manager.io/v1alpha2
     kinds: [CertificateRequest]
     deprecated: "1.4"
     removed: "1.6"
     use: [cert-manager.io/v1 since 1.0]
-    changes: '`csr` is called `request`; `cmctl convert` does it'
+    changes: '`csr` is renamed to `request`; `cmctl convert` migrates the file'
     source: https://cert-manager.io/docs/releases/upgrading/remove-deprecated-apis/
   - api: cert-manager.io/v1alpha2
     kinds: [ClusterIssuer, Issuer]
     deprecated: "1.4"
     removed: "1.6"
     use: [cert-manager.io/v1 since 1.0]
-    changes: '`acmedns`, `azuredns` and `clouddns` of a solver are called `acmeDNS`, `azureDNS` and `cloudDNS`; `cmctl convert` does it'
+    changes: '`acmedns`, `azuredns` and `clouddns` of a solver are renamed to `acmeDNS`, `azureDNS` and `cloudDNS`; `cmctl convert` migrates the file'
     source: https://cert-manager.io/docs/releases/upgrading/remove-deprecated-apis/
   - api: cert-manager.io/v1alpha3
     kinds: [Certificate]
     deprecated: "1.4"
     removed: "1.6"
     use: [cert-manager.io/v1 since 1.0]
-    changes: 'the fields for the key go into `spec.privateKey` (`keyAlgorithm` becomes `algorithm`); `uriSANs` is called `uris`, `emailSANs` `emailAddresses`; `cmctl convert` does it'
+    changes: 'the key fields move into `spec.privateKey` (`keyAlgorithm` becomes `algorithm`); `uriSANs` is renamed to `uris`, `emailSANs` to `emailAddresses`; `cmctl convert` migrates the file'
     source: https://cert-manager.io/docs/releases/upgrading/remove-deprecated-apis/
   - api: cert-manager.io/v1alpha3
     kinds: [CertificateRequest]
     deprecated: "1.4"
     removed: "1.6"
     use: [cert-manager.io/v1 since 1.0]
-    changes: '`csr` is called `request`; `cmctl convert` does it'
+    changes: '`csr` is renamed to `request`; `cmctl convert` migrates the file'
     source: https://cert-manager.io/docs/releases/upgrading/remove-deprecated-apis/
   - api: cert-manager.io/v1alpha3
     kinds: [ClusterIssuer, Issuer]
     deprecated: "1.4"
     removed: "1.6"
     use: [cert-manager.io/v1 since 1.0]
-    changes: '`acmedns`, `azuredns` and `clouddns` of a solver are called `acmeDNS`, `azureDNS` and `cloudDNS`; `cmctl convert` does it'
+    changes: '`acmedns`, `azuredns` and `clouddns` of a solver are renamed to `acmeDNS`, `azureDNS` and `cloudDNS`; `cmctl convert` migrates the file'
     source: https://cert-manager.io/docs/releases/upgrading/remove-deprecated-apis/
   - api: cert-manager.io/v1beta1
     kinds: [Certificate]
     deprecated: "1.4"
     removed: "1.6"
     use: [cert-manager.io/v1 since 1.0]
-    changes: '`uriSANs` is called `uris`, `emailSANs` `emailAddresses`; `cmctl convert` does it'
+    changes: '`uriSANs` is renamed to `uris`, `emailSANs` to `emailAddresses`; `cmctl convert` migrates the file'
     source: https://cert-manager.io/docs/releases/upgrading/remove-deprecated-apis/
   - api: cert-manager.io/v1beta1
     kinds: [CertificateRequest]
@@ -662,42 +662,42 @@ cert-manager:
     deprecated: "1.4"
     removed: "1.6"
     use: [cert-manager.io/v1 since 1.0]
-    changes: '`acmedns`, `azuredns` and `clouddns` of a solver are called `acmeDNS`, `azureDNS` and `cloudDNS`; `cmctl convert` does it'
+    changes: '`acmedns`, `azuredns` and `clouddns` of a solver are renamed to `acmeDNS`, `azureDNS` and `cloudDNS`; `cmctl convert` migrates the file'
     source: https://cert-manager.io/docs/releases/upgrading/remove-deprecated-apis/
   - api: acme.cert-manager.io/v1alpha2
     kinds: [Challenge]
     deprecated: "1.4"
     removed: "1.6"
     use: [acme.cert-manager.io/v1 since 1.0]
-    changes: '`authzURL` is called `authorizationURL`; `acmedns`, `azuredns` and `clouddns` of a solver are called `acmeDNS`, `azureDNS` and `cloudDNS`; `cmctl convert` does it'
+    changes: '`authzURL` is renamed to `authorizationURL`; `acmedns`, `azuredns` and `clouddns` of a solver are renamed to `acmeDNS`, `azureDNS` and `cloudDNS`; `cmctl convert` migrates the file'
     source: https://cert-manager.io/docs/releases/upgrading/remove-deprecated-apis/
   - api: acme.cert-manager.io/v1alpha2
     kinds: [Order]
     deprecated: "1.4"
     removed: "1.6"
     use: [acme.cert-manager.io/v1 since 1.0]
-    changes: '`csr` is called `request`; `cmctl convert` does it'
+    changes: '`csr` is renamed to `request`; `cmctl convert` migrates the file'
     source: https://cert-manager.io/docs/releases/upgrading/remove-deprecated-apis/
   - api: acme.cert-manager.io/v1alpha3
     kinds: [Challenge]
     deprecated: "1.4"
     removed: "1.6"
     use: [acme.cert-manager.io/v1 since 1.0]
-    changes: '`authzURL` is called `authorizationURL`; `acmedns`, `azuredns` and `clouddns` of a solver are called `acmeDNS`, `azureDNS` and `cloudDNS`; `cmctl convert` does it'
+    changes: '`authzURL` is renamed to `authorizationURL`; `acmedns`, `azuredns` and `clouddns` of a solver are renamed to `acmeDNS`, `azureDNS` and `cloudDNS`; `cmctl convert` migrates the file'
     source: https://cert-manager.io/docs/releases/upgrading/remove-deprecated-apis/
   - api: acme.cert-manager.io/v1alpha3
     kinds: [Order]
     deprecated: "1.4"
     removed: "1.6"
     use: [acme.cert-manager.io/v1 since 1.0]
-    changes: '`csr` is called `request`; `cmctl convert` does it'
+    changes: '`csr` is renamed to `request`; `cmctl convert` migrates the file'
     source: https://cert-manager.io/docs/releases/upgrading/remove-deprecated-apis/
   - api: acme.cert-manager.io/v1beta1
     kinds: [Challenge]
     deprecated: "1.4"
     removed: "1.6"
     use: [acme.cert-manager.io/v1 since 1.0]
-    changes: '`acmedns`, `azuredns` and `clouddns` of a solver are called `acmeDNS`, `azureDNS` and `cloudDNS`; `cmctl convert` does it'
+    changes: '`acmedns`, `azuredns` and `clouddns` of a solver are renamed to `acmeDNS`, `azureDNS` and `cloudDNS`; `cmctl convert` migrates the file'
     source: https://cert-manager.io/docs/releases/upgrading/remove-deprecated-apis/
   - api: acme.cert-manager.io/v1beta1
     kinds: [Order]
@@ -720,7 +720,7 @@ Istio:
     deprecated: "1.4"
     removed: "1.6"
     use: [security.istio.io/v1 AuthorizationPolicy since 1.17, security.istio.io/v1beta1 AuthorizationPolicy since 1.4]
-    changes: 'a ServiceRole with its ServiceRoleBindings becomes one AuthorizationPolicy with a `selector`; ClusterRbacConfig is gone'
+    changes: 'a ServiceRole with its ServiceRoleBindings becomes one AuthorizationPolicy with a `selector`; ClusterRbacConfig is removed'
     source: https://istio.io/latest/blog/2021/migrate-alpha-policy/
   - api: config.istio.io/v1alpha2
     kinds: [ServiceClass, ServicePlan]
@@ -744,7 +744,7 @@ Istio:
     use: [networking.istio.io/v1 ServiceEntry]
     source: https://github.com/istio/istio/tree/0.8.0
 
-# What was deprecated when: CHANGELOG/0.x-CHANGELOG.md (ReferenceGrant), the GRPCRoute of config/crd in v1.1.0.
+# Deprecations: CHANGELOG/0.x-CHANGELOG.md (ReferenceGrant), and the GRPCRoute of config/crd in v1.1.0.
 Gateway API:
   - api: gateway.networking.k8s.io/v1alpha2
     kinds: [GRPCRoute]

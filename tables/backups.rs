@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use crate::rows::{kind, list};
 
-/// What is known of products that make backups, and of databases.
+/// The known backup products and databases.
 #[derive(serde::Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Backups {
@@ -13,7 +13,7 @@ struct Backups {
     dumps: Vec<String>,
 }
 
-/// What makes backups or says where they go.
+/// A kind that creates backups or configures their destination.
 #[derive(serde::Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Product {
@@ -23,7 +23,7 @@ struct Product {
     endpoints: Vec<String>,
 }
 
-/// Where a database says how it is backed up.
+/// The backup fields of a database kind.
 #[derive(Default, serde::Deserialize)]
 #[serde(default, deny_unknown_fields, rename_all = "kebab-case")]
 struct Database {
@@ -34,10 +34,10 @@ struct Database {
     replica: String,
 }
 
-/// The Rust text of `src/checks/backup/table.rs`' tables.
+/// Returns the source that `src/checks/backup/table.rs` includes.
 ///
 /// # Errors
-/// The row that says nothing.
+/// If a row is invalid.
 pub(crate) fn rust(text: &str) -> Result<String, String> {
     let table: Backups =
         serde_yaml::from_str(text).map_err(|error| format!("backups.yaml: {error}"))?;

@@ -1,7 +1,8 @@
-# Custom resources that make backups, and databases that an operator runs. Fields are JSON pointers; `*` stands for every item
-# of a list and every entry of a mapping.
+# Custom resources for backups and databases. Fields are JSON pointers; `*` matches every list item and mapping entry.
 
-# What makes backups or says where they go. paused: the field that stops it. endpoints: fields with the URL or host they go to.
+# Kinds that create backups or configure their destination.
+# - paused: the field that suspends backups.
+# - endpoints: fields with the destination URL or host.
 products:
   # https://velero.io/docs/main/api-types/
   velero.io/Schedule: { paused: /spec/paused }
@@ -49,9 +50,12 @@ products:
   # https://ranchermanager.docs.rancher.com/reference-guides/cluster-configuration/rancher-server-configuration/rke2-cluster-configuration
   provisioning.cattle.io/Cluster: { endpoints: [/spec/rkeConfig/etcd/s3/endpoint] }
 
-# Databases of operators. section: fields one of which must be there for any backup; enabled: a switch that may turn all off;
-# schedules: fields one of which must be there for backups to be made again and again; made-by: other kinds that make them, with
-# the field that names the database; replica: set where it copies another database that has backups of its own.
+# Databases that an operator runs.
+# - section: backups require one of these fields.
+# - enabled: a switch that can disable all backups.
+# - schedules: recurring backups require one of these fields.
+# - made-by: other kinds that create backups, with the field that refers to the database.
+# - replica: a field that is set if the database replicates another one, which has its own backups.
 databases:
   # https://cloudnative-pg.io/documentation/current/backup/
   postgresql.cnpg.io/Cluster:
@@ -97,7 +101,7 @@ databases:
   scylla.scylladb.com/ScyllaCluster:
     section: [/spec/backups]
 
-# Programs that copy data elsewhere, as words of a command line. One word, or words that follow each other at any distance.
+# Commands that copy data elsewhere. The words of an entry must occur in the command line in this order.
 dumps:
   - barman-cloud-backup
   - borg

@@ -1,10 +1,10 @@
-//! `charts.yaml` as Rust: for each chart, in their order, where its values say what.
+//! Converts `charts.yaml` to Rust, sorted by chart name.
 
 use std::collections::BTreeMap;
 
 use crate::rows::list;
 
-/// What the values of a chart say.
+/// The known values of a chart.
 #[derive(Default, serde::Deserialize)]
 #[serde(default, deny_unknown_fields)]
 struct Chart {
@@ -13,10 +13,10 @@ struct Chart {
     defines: Vec<String>,
 }
 
-/// The Rust text of `src/manifest/release.rs`' table.
+/// Returns the source that `src/manifest/release.rs` includes.
 ///
 /// # Errors
-/// The chart that says nothing.
+/// If an entry is invalid.
 pub(crate) fn rust(text: &str) -> Result<String, String> {
     let charts: BTreeMap<String, Chart> =
         serde_yaml::from_str(text).map_err(|error| format!("charts.yaml: {error}"))?;

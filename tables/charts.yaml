@@ -1,10 +1,10 @@
-# Where the values of well-known charts say what rendered objects would: JSON pointers, `*` for every item and entry.
+# The values of well-known charts, for releases that are not rendered. Each is a JSON pointer; `*` matches every item and entry.
 #
-# hosts:   names under which the pods of a release are reached from outside.
-# backups: where backups go: URLs or hosts.
-# defines: API groups whose kinds exist once the release is installed, unless its values say otherwise.
+# hosts:   the external host names of a release.
+# backups: the URLs or hosts of backup destinations.
+# defines: API groups whose CRDs the release installs, unless its values disable that.
 #
-# The pointers are those of the charts' own values.yaml:
+# The pointers are from each chart's values.yaml:
 #   https://github.com/goharbor/harbor-helm
 #   https://github.com/twuni/docker-registry.helm
 #   https://github.com/project-zot/helm-charts

@@ -1,7 +1,7 @@
-# The day on which support of a minor version of Kubernetes ends, or ended: after it there are no fixes, not even of security.
+# The end-of-life date of each Kubernetes minor version. After it, there are no security fixes.
 #
-# https://kubernetes.io/releases/patch-releases/ has those that are supported and those that were; the page of each version, such as
-# https://kubernetes.io/releases/1.37/, its own. Before 1.11 nothing is told apart: nobody writes their versions any more.
+# Sources: https://kubernetes.io/releases/patch-releases/ and the page of each version, such as
+# https://kubernetes.io/releases/1.37/. Versions before 1.11 are not distinguished.
 
 "1.11": 2019-05-01
 "1.12": 2019-07-08

@@ -1,13 +1,13 @@
-//! `kubernetes-releases.yaml` as Rust: minor versions of 1.x with the day on which their support ends.
+//! Converts `kubernetes-releases.yaml` to Rust: minor versions with their end-of-life dates.
 
 use std::collections::BTreeMap;
 
 use crate::rows::list;
 
-/// The Rust text of `src/checks/control_plane/versions.rs`' table.
+/// Returns the source that `src/checks/control_plane/versions.rs` includes.
 ///
 /// # Errors
-/// The version that is none.
+/// If a version is invalid.
 pub(crate) fn rust(text: &str) -> Result<String, String> {
     let releases: BTreeMap<String, String> =
         serde_yaml::from_str(text).map_err(|error| format!("kubernetes-releases.yaml: {error}"))?;

@@ -2,12 +2,12 @@
 
 use std::collections::BTreeMap;
 
-/// One row of the table. What it says is at the head of the file.
+/// One row of the table. The comment at the top of the file describes the fields.
 #[derive(serde::Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
 struct Row {
     api: String,
-    /// None for every kind of the API version.
+    /// Empty if the row applies to every kind of the API version.
     #[serde(default)]
     kinds: Vec<String>,
     deprecated: Option<String>,
@@ -21,17 +21,17 @@ struct Row {
     source: String,
 }
 
-/// The Rust text of `src/schema/lifecycle.rs`' table.
+/// Returns the source that `src/schema/lifecycle.rs` includes.
 ///
 /// # Errors
-/// The row that says nothing, or has no source.
+/// If a row is invalid or has no source.
 pub(crate) fn rust(text: &str) -> Result<String, String> {
     let table: BTreeMap<String, Vec<Row>> =
         serde_yaml::from_str(text).map_err(|error| format!("api-versions.yaml: {error}"))?;
     let mut rows = Vec::new();
     for (server, own) in &table {
         for row in own {
-            let wrong = || format!("api-versions.yaml: a row of `{}` says nothing", row.api);
+            let wrong = || format!("api-versions.yaml: invalid row for `{}`", row.api);
             let any = row.kinds.is_empty().then_some("");
             for kind in row.kinds.iter().map(String::as_str).chain(any) {
                 let text = rust_of(server, row, kind).ok_or_else(wrong)?;
@@ -78,7 +78,7 @@ fn replacement(words: &str, own_kind: &str) -> Option<String> {
     ))
 }
 
-/// `Some(…)` of a version that is given, as Rust.
+/// Converts an optional version to a Rust expression.
 pub(crate) fn optional(version: &Option<String>) -> Option<String> {
     match version {
         Some(version) => Some(format!("Some({})", version_of(version)?)),

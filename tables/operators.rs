@@ -1,13 +1,13 @@
-//! `operators.yaml` as Rust: the images of each group's program, sorted by group.
+//! Converts `operators.yaml` to Rust: the controller images of each API group, sorted by group.
 
 use std::collections::BTreeMap;
 
 use crate::rows::list;
 
-/// The Rust text of `src/manifest/roles.rs`' table of operators.
+/// Returns the source of the operator table in `src/manifest/roles.rs`.
 ///
 /// # Errors
-/// The group that says nothing.
+/// If an entry is invalid.
 pub(crate) fn rust(text: &str) -> Result<String, String> {
     let groups: BTreeMap<String, Vec<String>> =
         serde_yaml::from_str(text).map_err(|error| format!("operators.yaml: {error}"))?;

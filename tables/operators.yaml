@@ -1,6 +1,6 @@
-# The programs that make something of custom resources: by the group of these, the end of the program's image as in roles.yaml.
+# The controller images of each API group, in the format of roles.yaml.
 #
-# The images are those of the projects' own manifests and charts:
+# The images are from the projects' manifests and charts:
 #   https://github.com/zalando/postgres-operator
 #   https://github.com/argoproj/argo-cd
 #   https://github.com/bitnami-labs/sealed-secrets

@@ -1,8 +1,8 @@
-//! `peers.yaml` as Rust: which checks other linters do not run by themselves.
+//! Converts `peers.yaml` to Rust: the opt-in checks of other linters.
 
 use std::collections::BTreeMap;
 
-/// What is said of one linter or standard.
+/// The entry for one linter or standard.
 #[derive(serde::Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Peer {
@@ -13,7 +13,7 @@ struct Peer {
     without: Vec<Without>,
 }
 
-/// Checks that no rule answers, and the reason.
+/// Checks without an equivalent rule, and the reason.
 #[derive(serde::Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Without {
@@ -21,17 +21,17 @@ struct Without {
     ids: Vec<String>,
 }
 
-/// The Rust text of `src/config/profiles.rs`' table: each linter's key and name, and what of it is off.
+/// Returns the source that `src/config/profiles.rs` includes: each linter's key, name and opt-in checks.
 ///
 /// # Errors
-/// What is not in the form of the file, and a reason without a check.
+/// If the file is invalid, or a reason lists no check.
 pub(crate) fn rust(text: &str) -> Result<String, String> {
     let peers: BTreeMap<String, Peer> =
         serde_yaml::from_str(text).map_err(|error| format!("peers.yaml: {error}"))?;
     let mut rows = Vec::new();
     for (key, peer) in peers {
         if let Some(empty) = peer.without.iter().find(|without| without.ids.is_empty()) {
-            return Err(format!("peers.yaml: `{key}`: nothing `{}`", empty.because));
+            return Err(format!("peers.yaml: `{key}`: no checks for the reason `{}`", empty.because));
         }
         rows.push(format!("({key:?}, {:?}, &{:?})", peer.name, peer.off));
     }

@@ -1,8 +1,7 @@
-# Other linters and standards, by the word that rules name them with under `peers`.
+# Other linters and standards, by their key under `peers` in rule files.
 #
-# off:     checks that the linter does not run by itself: a profile of its name leaves the rules out that answer nothing
-#          else of it. From its own list of checks.
-# without: checks that no rule answers, and why not. Everything else is answered by the rule that names it.
+# - off: the linter's opt-in checks, from its own documentation. Its profile omits rules that cover only such checks.
+# - without: checks without an equivalent rule, and the reason. Every other check is covered by the rule that lists it.
 
 kube-linter:
   name: kube-linter
@@ -26,7 +25,7 @@ kubesec:
 trivy:
   name: Trivy
   without:
-    - because: looks at owners and modes of files on a node
+    - because: checks file owners and permissions on a node
       ids:
         [KCV-0048, KCV-0049, KCV-0050, KCV-0051, KCV-0052, KCV-0053, KCV-0054, KCV-0055, KCV-0056, KCV-0057, KCV-0058, KCV-0059,
          KCV-0060, KCV-0061, KCV-0062, KCV-0063, KCV-0064, KCV-0065, KCV-0066, KCV-0067, KCV-0068, KCV-0069, KCV-0070, KCV-0071,
@@ -36,34 +35,34 @@ checkov:
 kics:
   name: KICS
   without:
-    - because: 'lists what there is: every object of a kind fails'
+    - because: 'is only an inventory: every object of a kind fails'
       ids:
         [e84eaf4d-2f45-47b2-abe8-e581b06deb66]
-    - because: 'wants `hostAliases` in every pod, which is no improvement; KICS has withdrawn it'
+    - because: 'requires `hostAliases` in every pod, which has no benefit; KICS has withdrawn it'
       ids:
         [72b03514-20ae-4409-8842-2dd70c2e25aa]
 kubescape:
   name: Kubescape
   without:
-    - because: 'lists what there is: every object of a kind fails; `kind-forbidden` says so for kinds one does not want'
+    - because: 'is only an inventory: every object of a kind fails; use `kind-forbidden` for unwanted kinds'
       ids:
         [C-0026, C-0036, C-0039, C-0209]
-    - because: asks a running cluster for its version
+    - because: queries a running cluster for its version
       ids:
         [C-0058, C-0079, C-0087, C-0089, C-0273]
-    - because: asks a registry or a scanner about the image
+    - because: queries a registry or a scanner about the image
       ids:
         [C-0083, C-0084, C-0085, C-0236, C-0237]
-    - because: looks at owners and modes of files on a node
+    - because: checks file owners and permissions on a node
       ids:
         [C-0092, C-0093, C-0094, C-0095, C-0096, C-0097, C-0098, C-0099, C-0100, C-0101, C-0102, C-0103, C-0104, C-0105, C-0106,
          C-0107, C-0108, C-0109, C-0110, C-0111, C-0112, C-0162, C-0163, C-0164, C-0165, C-0166, C-0167, C-0168, C-0169, C-0170,
          C-0171, C-0235, C-0238]
-    - because: asks the cloud about the settings of the account or the cluster
+    - because: queries the cloud about the settings of the account or the cluster
       ids:
         [C-0221, C-0222, C-0223, C-0226, C-0227, C-0228, C-0229, C-0230, C-0232, C-0233, C-0240, C-0241, C-0243, C-0244, C-0247,
          C-0248, C-0250, C-0251, C-0252, C-0285, C-0308]
-    - because: is a reminder for people, without a check behind it
+    - because: is a manual check
       ids:
         [C-0242, C-0249, C-0254, C-0286, C-0287, C-0288]
     - because: fails every workload that mounts a Secret, a ConfigMap or a claim
@@ -111,7 +110,7 @@ datree:
 popeye:
   name: Popeye
   without:
-    - because: compares with what a running cluster measures
+    - because: needs metrics from a running cluster
       ids:
         ['109', '110', '111', '112', '402', '503', '504', '505', '506', '602', '603', '604', '605', '708', '709', '710']
     - because: reads the status of a running cluster
@@ -121,7 +120,7 @@ popeye:
     - because: reports on the tool itself or the connection to a cluster
       ids:
         ['404', '405', '406', '666']
-    - because: has no code behind it
+    - because: is not implemented
       ids:
         ['502']
     - because: reads endpoints, which a controller writes
@@ -142,17 +141,17 @@ pss:
 nsa:
   name: NSA and CISA hardening guide
   without:
-    - because: looks at owners and modes of files on a node
+    - because: checks file owners and permissions on a node
       ids:
         ['6.0']
 cis:
   name: CIS Kubernetes Benchmark 1.12
   without:
-    - because: looks at owners and modes of files on a node
+    - because: checks file owners and permissions on a node
       ids:
         ['1.1.1', '1.1.2', '1.1.3', '1.1.4', '1.1.5', '1.1.6', '1.1.7', '1.1.8', '1.1.9', '1.1.10', '1.1.11', '1.1.12',
          '1.1.13', '1.1.14', '1.1.15', '1.1.16', '1.1.17', '1.1.18', '1.1.19', '1.1.20', '1.1.21', '4.1.1', '4.1.2', '4.1.3',
          '4.1.4', '4.1.5', '4.1.6', '4.1.7', '4.1.8', '4.1.9', '4.1.10']
-    - because: is a question about people, not about manifests
+    - because: concerns processes, not manifests
       ids:
         ['3.1.1', '3.1.2', '3.1.3', '5.7.1']

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use crate::rows::{kind, list, variant};
 
-/// What is known of who makes volumes.
+/// The known properties of volume provisioners.
 #[derive(serde::Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Provisioners {
@@ -14,7 +14,7 @@ struct Provisioners {
     databases: BTreeMap<String, Claims>,
 }
 
-/// Where a resource says what claims its operator makes.
+/// The fields of a custom resource that determine the claims that its operator creates.
 #[derive(serde::Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Claims {
@@ -23,10 +23,10 @@ struct Claims {
     size: String,
 }
 
-/// The Rust text of `src/manifest/provisioners.rs`' tables.
+/// Returns the source that `src/manifest/provisioners.rs` includes.
 ///
 /// # Errors
-/// The row that says nothing.
+/// If a row is invalid.
 pub(crate) fn rust(text: &str) -> Result<String, String> {
     let table: Provisioners =
         serde_yaml::from_str(text).map_err(|error| format!("provisioners.yaml: {error}"))?;

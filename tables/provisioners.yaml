@@ -1,10 +1,10 @@
-# Who makes volumes, and what is known of them.
+# Volume provisioners and their properties.
 #
-# Names of provisioners as a StorageClass has them (`provisioner:`); `*` stands for any run of characters, as the drivers of
-# Rook and of nfs-subdir carry a prefix that their user chooses.
+# Names are the `provisioner` of a StorageClass. `*` matches any characters, because Rook and nfs-subdir have a configurable
+# prefix.
 
 traits:
-  # The volume is a directory, a disk or a part of one, of a single node; pods that use it run there or nowhere.
+  # The volume is a directory, disk or partition of one node, so its pods can run only there.
   # https://kubernetes.io/docs/concepts/storage/volumes/#local, https://github.com/rancher/local-path-provisioner,
   # https://openebs.io/docs/concepts/data-engines/localstorage, https://github.com/topolvm/topolvm,
   # https://github.com/minio/directpv, https://github.com/metal-stack/csi-driver-lvm, https://github.com/alibaba/open-local,
@@ -27,9 +27,9 @@ traits:
     - topolvm.io
     - zfs.csi.openebs.io
 
-  # A file system on it is mounted by one node at a time: the driver refuses ReadWriteMany, except for raw blocks.
-  # https://kubernetes-csi.github.io/docs/drivers.html and the drivers' own pages. A class without provisioner is not here: its
-  # volumes are whatever somebody wrote.
+  # Only one node at a time can mount the file system: the driver rejects ReadWriteMany, except for raw block volumes.
+  # Sources: https://kubernetes-csi.github.io/docs/drivers.html and the drivers' documentation.
+  # Classes without a provisioner are not listed, because their volumes are created manually.
   one-node-file-system:
     - '*.rbd.csi.ceph.com'
     - block.csi.vultr.com
@@ -47,7 +47,7 @@ traits:
     - rancher.io/local-path
     - topolvm.io
 
-  # Files on a server, without blocks underneath that a pod could have.
+  # File servers, which do not support raw block volumes.
   # https://github.com/kubernetes-csi/csi-driver-nfs, https://github.com/kubernetes-csi/csi-driver-smb,
   # https://docs.aws.amazon.com/eks/latest/userguide/efs-csi.html, https://github.com/ceph/ceph-csi
   files-only:
@@ -62,8 +62,9 @@ traits:
     - nfs.csi.k8s.io
     - smb.csi.k8s.io
 
-  # NFS and SMB, whose locks and `fsync` databases do not trust: https://prometheus.io/docs/prometheus/latest/storage/,
-  # https://www.sqlite.org/howtocorrupt.html, https://dev.mysql.com/doc/refman/8.4/en/disk-issues.html. CephFS has POSIX locks.
+  # NFS and SMB, whose locks and `fsync` are unreliable for databases. CephFS has POSIX locks.
+  # https://prometheus.io/docs/prometheus/latest/storage/, https://www.sqlite.org/howtocorrupt.html,
+  # https://dev.mysql.com/doc/refman/8.4/en/disk-issues.html.
   network-file-system:
     - '*nfs-subdir-external-provisioner*'
     - cluster.local/nfs-*
@@ -75,7 +76,7 @@ traits:
     - nfs.csi.k8s.io
     - smb.csi.k8s.io
 
-  # The driver makes a volume larger while it is used: https://kubernetes-csi.github.io/docs/drivers.html, column "Expansion".
+  # The driver supports online volume expansion: https://kubernetes-csi.github.io/docs/drivers.html, column "Expansion".
   expandable:
     - '*.cephfs.csi.ceph.com'
     - '*.rbd.csi.ceph.com'
@@ -116,7 +117,7 @@ traits:
     - topolvm.io
     - zfs.csi.openebs.io
 
-  # The volume is a disk of a cloud, or on a server or an array that is no node: its data survive the cluster.
+  # The volume is a cloud disk or is on external storage, so its data survives the loss of the cluster.
   # https://kubernetes-csi.github.io/docs/drivers.html, https://kubernetes.io/docs/concepts/storage/volumes/
   off-cluster:
     - '*nfs-subdir-external-provisioner*'
@@ -142,7 +143,7 @@ traits:
     - pd.csi.storage.gke.io
     - smb.csi.k8s.io
 
-# The class of this name, where a distribution, a cloud or the driver's own manifests make it: whose it is.
+# The provisioner of each StorageClass that a distribution, cloud or driver installs.
 classes:
   ceph-block: rook-ceph.rbd.csi.ceph.com        # https://rook.io/docs/rook/latest/Helm-Charts/ceph-cluster-chart/
   ceph-filesystem: rook-ceph.cephfs.csi.ceph.com
@@ -165,7 +166,7 @@ classes:
   do-block-storage: dobs.csi.digitalocean.com   # https://github.com/digitalocean/csi-digitalocean
   hcloud-volumes: csi.hetzner.cloud             # https://github.com/hetznercloud/csi-driver
 
-# The parameter of a class that encrypts its volumes, where it is off unless asked for.
+# The StorageClass parameter that enables encryption, for drivers that do not encrypt by default.
 # https://github.com/kubernetes-sigs/aws-ebs-csi-driver/blob/master/docs/parameters.md,
 # https://longhorn.io/docs/latest/advanced-resources/security/volume-encryption/,
 # https://github.com/ceph/ceph-csi/blob/devel/docs/rbd/deploy.md
@@ -176,8 +177,7 @@ encryption:
   '*.rbd.csi.ceph.com': encrypted
   '*.cephfs.csi.ceph.com': encrypted
 
-# Resources from which an operator makes a database with claims: where they say how many members it has, of which class its
-# volumes are, and how large. Without `members`, there is one.
+# Database kinds with their fields for member count, storage class and volume size. Without `members`, the count is one.
 databases:
   postgresql.cnpg.io/Cluster:                   # https://cloudnative-pg.io/documentation/current/cloudnative-pg.v1/
     { members: /spec/instances, class: /spec/storage/storageClass, size: /spec/storage/size }

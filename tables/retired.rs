@@ -1,10 +1,10 @@
-//! `retired.yaml` as Rust: a list a topic, sorted by name.
+//! Converts `retired.yaml` to Rust: one list per topic, sorted by name.
 
 use std::collections::BTreeMap;
 
 use crate::lifecycle::optional;
 
-/// One row of the table. What it says is at the head of the file.
+/// One row of the table. The comment at the top of the file describes the fields.
 #[derive(serde::Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Row {
@@ -20,10 +20,10 @@ struct Row {
     source: String,
 }
 
-/// The Rust text of `src/checks/deprecation/retired.rs`' tables.
+/// Returns the source that `src/checks/deprecation/retired.rs` includes.
 ///
 /// # Errors
-/// The row that says nothing, or has no source.
+/// If a row is invalid or has no source.
 pub(crate) fn rust(text: &str) -> Result<String, String> {
     let table: BTreeMap<String, Vec<Row>> =
         serde_yaml::from_str(text).map_err(|error| format!("retired.yaml: {error}"))?;
@@ -31,7 +31,7 @@ pub(crate) fn rust(text: &str) -> Result<String, String> {
     for (topic, mut rows) in table {
         rows.sort_by(|left, right| left.name.cmp(&right.name));
         let rows = rows.iter().map(|row| {
-            rust_of(row).ok_or_else(|| format!("retired.yaml: `{}` says nothing", row.name))
+            rust_of(row).ok_or_else(|| format!("retired.yaml: invalid row `{}`", row.name))
         });
         let rows = rows.collect::<Result<String, _>>()?;
         let name = topic.to_uppercase().replace('-', "_");

@@ -1,10 +1,11 @@
-# What Kubernetes has deprecated or dropped inside of APIs that go on.
+# Deprecated and removed features of Kubernetes APIs that are still served.
 #
-# deprecated: the first version that says so; removed: the first in which it does nothing, or nothing without its successor.
-# use:        what to write instead. of a node label, the label; else the end of a sentence that begins with "use".
-# driver:     of a volume plugin: the CSI driver to which its volumes are handed over.
-# provisioner: of a volume plugin: the end of `kubernetes.io/…` in a StorageClass.
-# source:     where the versions stand. Most of them are the API server's own warnings.
+# - deprecated: the first version that deprecates the feature.
+# - removed: the first version in which it has no effect, or none without its successor.
+# - use: the replacement: a node label, or the rest of a sentence that starts with "use".
+# - driver: the CSI driver that a volume plugin is migrated to.
+# - provisioner: the name of a volume plugin after `kubernetes.io/` in a StorageClass.
+# - source: the evidence for the versions, usually the API server's warnings.
 
 volume-plugins:
   - { name: awsElasticBlockStore, provisioner: aws-ebs, removed: "1.25", driver: ebs.csi.aws.com, source: "https://github.com/kubernetes/enhancements/tree/master/keps/sig-storage/1487-csi-migration-aws" }
@@ -31,11 +32,11 @@ node-labels:
   - { name: failure-domain.beta.kubernetes.io/zone, deprecated: "1.17", use: topology.kubernetes.io/zone, source: "https://github.com/kubernetes/kubernetes/blob/v1.34.2/pkg/api/node/util.go" }
   - { name: node-role.kubernetes.io/master, deprecated: "1.20", removed: "1.24", use: node-role.kubernetes.io/control-plane, source: "https://kubernetes.io/docs/reference/labels-annotations-taints/#node-role-kubernetes-io-master" }
 
-# A key that ends in `/` stands for every key that begins with it.
+# A key that ends in `/` is a prefix.
 annotations:
   - { name: container.apparmor.security.beta.kubernetes.io/, deprecated: "1.30", use: "`securityContext.appArmorProfile`", source: "https://github.com/kubernetes/kubernetes/blob/v1.34.2/pkg/api/pod/warnings.go" }
   - { name: container.seccomp.security.alpha.kubernetes.io/, deprecated: "1.19", removed: "1.27", use: "`securityContext.seccompProfile`", source: "https://github.com/kubernetes/kubernetes/blob/v1.34.2/pkg/api/pod/warnings.go" }
-  - { name: kubernetes.io/enforce-mountable-secrets, deprecated: "1.32", use: "namespaces of their own to keep secrets apart", source: "https://kubernetes.io/docs/concepts/security/service-accounts/#enforce-mountable-secrets" }
+  - { name: kubernetes.io/enforce-mountable-secrets, deprecated: "1.32", use: "separate namespaces to isolate Secrets", source: "https://kubernetes.io/docs/concepts/security/service-accounts/#enforce-mountable-secrets" }
   - { name: kubernetes.io/ingress.class, deprecated: "1.18", use: "`spec.ingressClassName`", source: "https://kubernetes.io/docs/concepts/services-networking/ingress/#deprecated-annotation" }
   - { name: scheduler.alpha.kubernetes.io/critical-pod, deprecated: "1.13", removed: "1.16", use: "`priorityClassName`", source: "https://github.com/kubernetes/kubernetes/blob/v1.34.2/pkg/api/pod/warnings.go" }
   - { name: seccomp.security.alpha.kubernetes.io/pod, deprecated: "1.19", removed: "1.27", use: "`securityContext.seccompProfile`", source: "https://github.com/kubernetes/kubernetes/blob/v1.34.2/pkg/api/pod/warnings.go" }

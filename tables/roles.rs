@@ -1,10 +1,10 @@
-//! `roles.yaml` as Rust: sorted lists of what tells a role, each with the role.
+//! Converts `roles.yaml` to Rust: sorted lists of images, charts and kinds, each with its role.
 
 use std::collections::BTreeMap;
 
 use crate::rows::{list, variant};
 
-/// What tells the role of a workload.
+/// The images, charts and kinds that identify a role.
 #[derive(Default, serde::Deserialize)]
 #[serde(default, deny_unknown_fields)]
 struct Signs {
@@ -13,10 +13,11 @@ struct Signs {
     kinds: Vec<String>,
 }
 
-/// The Rust text of `src/manifest/roles.rs`' tables: images by the last segment of their pattern, those with `*` apart.
+/// Returns the source that `src/manifest/roles.rs` includes. Images are keyed by their last segment; patterns with `*` are
+/// separate.
 ///
 /// # Errors
-/// The role that says nothing.
+/// If an entry is invalid.
 pub(crate) fn rust(text: &str) -> Result<String, String> {
     let roles: BTreeMap<String, Signs> =
         serde_yaml::from_str(text).map_err(|error| format!("roles.yaml: {error}"))?;

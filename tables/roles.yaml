@@ -1,9 +1,9 @@
-# What a workload is for, told by what it runs.
+# The roles of workloads, identified by the software that they run.
 #
-# images: the end of an image's repository, whole segments, `*` for the rest of one; Docker Hub's official images are
-#         below `library/`. Registry, tag and digest do not count, so that a mirrored image is known too.
-# charts: names of Helm charts, for releases that are not rendered.
-# kinds:  custom resources whose operator runs it, as group/Kind.
+# - images: the last segments of an image repository; `*` matches the rest of a segment. Official Docker Hub images start with
+# `library/`. Registry, tag and digest are ignored, so mirrored images also match.
+# - charts: names of Helm charts, for releases that are not rendered.
+# - kinds: custom resources whose operator runs the software, as group/Kind.
 
 registry:
   images:

@@ -1,12 +1,12 @@
 //! Rows of a table, as Rust.
 
-/// A list that is a constant of its module's parent; `of` is the type of a row.
+/// Returns the source of a `pub(super)` constant list. `of` is the row type.
 pub(crate) fn list(name: &str, of: &str, rows: &[String]) -> String {
     let rows = rows.join(",\n");
     format!("pub(super) const {name}: &[{of}] = &[\n{rows}\n];\n")
 }
 
-/// The variant of an enum that a name stands for: `NodeLocal` for `node-local`.
+/// Converts a name to an enum variant: `node-local` becomes `NodeLocal`.
 pub(crate) fn variant(name: &str) -> String {
     let words = name.split('-').map(|word| {
         let mut letters = word.chars();
@@ -16,13 +16,13 @@ pub(crate) fn variant(name: &str) -> String {
     words.collect()
 }
 
-/// Group and kind of `group/Kind`, as a tuple.
+/// Converts `group/Kind` to a tuple.
 ///
 /// # Errors
-/// What is not written so.
+/// If the name has another format.
 pub(crate) fn kind(name: &str) -> Result<String, String> {
     match name.split_once('/') {
         Some((group, kind)) => Ok(format!("({group:?}, {kind:?})")),
-        None => Err(format!("`{name}`: a kind is written `group/Kind`")),
+        None => Err(format!("invalid kind `{name}`; expected `group/Kind`")),
     }
 }
