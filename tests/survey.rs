@@ -247,14 +247,14 @@ fn unchecked_input_is_never_called_fit() {
         assert_eq!(ran.code, Some(1), "{}", ran.stdout);
         let first = ran.stdout.lines().next().unwrap();
         assert!(
-            first.starts_with("Whether it is fit for production cannot be said"),
+            first.starts_with("Production readiness is unknown"),
             "{first}"
         );
     }
     let page = json("fixtures/chart");
     for area in page["areas"].as_array().unwrap() {
         let verdict = area["verdict"].as_str().unwrap();
-        assert!(["cannot be said", "none here"].contains(&verdict), "{area}");
+        assert!(["unknown", "none here"].contains(&verdict), "{area}");
     }
     let unseen = page["unseen"].to_string();
     assert!(unseen.contains("helm template"), "{unseen}");
@@ -277,7 +277,7 @@ fn one_unknown_area_makes_the_verdict_uncertain() {
         .args(["survey", "."])
         .run();
     assert_eq!(ran.code, Some(0), "{}", ran.stderr);
-    assert!(ran.stdout.starts_with("Whether it is fit for production cannot be said: nothing was found of: Installation, Monitoring, Backup"), "{}", ran.stdout);
+    assert!(ran.stdout.starts_with("Production readiness is unknown: no information on Installation, Monitoring, Backup"), "{}", ran.stdout);
     assert!(ran.stdout.contains("`eks` runs it"), "{}", ran.stdout);
     // The one set is complete, and all of it was read.
     assert!(

@@ -1,27 +1,27 @@
 //! The areas of a survey, and the questions that each has to answer.
 
-/// What a person asks about who decides whether a cluster can go to production.
+/// An area of production readiness.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Area {
-    /// How the cluster comes into being, and could again.
+    /// How the cluster is built and rebuilt.
     Installation,
     /// API servers and etcd.
     ControlPlane,
-    /// Who watches, and who is told.
+    /// Metrics and alerting.
     Monitoring,
-    /// What is saved, and where to.
+    /// Backups and their destinations.
     Backup,
     /// Where images come from.
     Registry,
-    /// What builds, and what applies what is built.
+    /// CI, Git servers and GitOps controllers.
     Delivery,
-    /// Volumes, and who provides them.
+    /// Volumes and their provisioners.
     Storage,
-    /// Ceph, where there is one.
+    /// Ceph, if the cluster uses it.
     Ceph,
-    /// What is left to look at after something failed.
+    /// Logs and other evidence of failures.
     Debugging,
-    /// Everything that runs, and all that is in no other area.
+    /// Workloads, and everything outside the other areas.
     Workloads,
 }
 
@@ -57,13 +57,13 @@ impl Area {
         }
     }
 
-    /// Whether a cluster may do without, so that nothing of it need be found.
+    /// Returns whether a cluster can be ready without this area.
     #[must_use]
     pub const fn is_optional(self) -> bool {
         matches!(self, Self::Ceph)
     }
 
-    /// The area of what a rule says.
+    /// Returns the area of a rule's findings.
     #[must_use]
     pub fn of_rule(group: &str, rule: &str) -> Self {
         let is_delivery = || {
@@ -91,9 +91,9 @@ impl Area {
     }
 }
 
-/// What the manifests are asked.
+/// A question that the survey answers from the manifests.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-#[expect(missing_docs, reason = "each says in `text` what it asks")]
+#[expect(missing_docs, reason = "`text` describes each variant")]
 pub enum Question {
     Definition,
     Version,
@@ -151,7 +151,7 @@ impl Question {
         Self::Hostname,
     ];
 
-    /// The area that it is of.
+    /// Returns the area of the question.
     #[must_use]
     pub const fn area(self) -> Area {
         match self {
@@ -168,39 +168,39 @@ impl Question {
         }
     }
 
-    /// The question, in words.
+    /// Returns the text of the question.
     #[must_use]
     pub const fn text(self) -> &'static str {
         match self {
             Self::Definition => "How is the cluster built?",
-            Self::Version => "Which version of Kubernetes is it?",
-            Self::ControlPlaneNodes => "How many nodes hold the control plane?",
-            Self::ControlPlaneSettings => "Which of its programs are told something?",
+            Self::Version => "Which Kubernetes version does it run?",
+            Self::ControlPlaneNodes => "How many control-plane nodes are there?",
+            Self::ControlPlaneSettings => "Which components are configured?",
             Self::Metrics => "What collects metrics?",
             Self::AlertSender => "What sends alerts?",
-            Self::AlertTarget => "Who is told?",
-            Self::BackupMaker => "What makes backups?",
-            Self::BackupTarget => "Where do they go?",
-            Self::EtcdBackup => "What saves etcd?",
+            Self::AlertTarget => "Where are alerts sent?",
+            Self::BackupMaker => "What creates backups?",
+            Self::BackupTarget => "Where are backups stored?",
+            Self::EtcdBackup => "What backs up etcd?",
             Self::ImageSource => "Where do images come from?",
             Self::OwnRegistry => "Which registries and mirrors run here?",
             Self::Applier => "What applies the manifests?",
-            Self::ManifestSource => "Where does it read them?",
-            Self::Forge => "Which forges, CI servers and runners run here?",
-            Self::StorageClass => "Which classes of storage are there?",
+            Self::ManifestSource => "Where do the manifests come from?",
+            Self::Forge => "Which Git servers, CI servers and runners run here?",
+            Self::StorageClass => "Which storage classes are there?",
             Self::StorageDriver => "What provides volumes?",
-            Self::Claim => "What keeps data in volumes?",
+            Self::Claim => "Which workloads store data in volumes?",
             Self::CephCluster => "Which Ceph clusters are there?",
-            Self::CephPool => "How do they keep data?",
+            Self::CephPool => "How is their data replicated?",
             Self::Logs => "What collects logs?",
-            Self::LastWords => "Do pods tell why they ended?",
-            Self::Running => "What runs?",
+            Self::LastWords => "Do failed pods leave a termination message?",
+            Self::Running => "Which workloads run?",
             Self::Database => "Which databases are there?",
-            Self::Hostname => "What is reached from outside?",
+            Self::Hostname => "What is exposed outside the cluster?",
         }
     }
 
-    /// Whether somebody who goes to production has to be able to answer it.
+    /// Returns whether production readiness requires an answer.
     #[must_use]
     pub const fn is_required(self) -> bool {
         matches!(

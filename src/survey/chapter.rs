@@ -1,4 +1,4 @@
-//! One area of a survey: what was found, what is wrong, what was not seen.
+//! The report on one area: answers, findings and gaps.
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -9,44 +9,44 @@ use super::verdict::{self, Assessment, Tally};
 use crate::finding::{Finding, Report, Severity};
 use crate::report::{self, View};
 
-/// One area.
+/// The report on one area.
 #[derive(Debug)]
 pub struct AreaReport<'r> {
-    /// Which.
+    /// The area.
     pub area: Area,
-    /// What is to be thought of it.
+    /// The verdict on the area.
     pub judgement: Assessment,
-    /// Its questions, each with what was found; those to which nothing need be found only where something was.
+    /// The questions with their answers. Optional questions without an answer are omitted.
     pub questions: Vec<(Question, Vec<Answer>)>,
-    /// What is wrong, the worst first.
+    /// The findings by rule, most severe first.
     pub concerns: Vec<Concern<'r>>,
-    /// What was not seen.
+    /// The parts that could not be checked.
     pub gaps: Vec<Gap>,
-    /// What was found and is not shown.
+    /// The counts of hidden findings.
     pub hidden: Hidden,
 }
 
-/// What one rule says.
+/// The findings of one rule.
 #[derive(Debug)]
 pub struct Concern<'r> {
     /// The rule's id.
     pub rule: &'r str,
-    /// What is wrong, in one sentence.
+    /// The rule's title.
     pub summary: &'r str,
     /// The highest severity of the findings.
     pub severity: Severity,
-    /// The worst first, and those in the order of the report.
+    /// Sorted by severity, then in report order.
     pub findings: Vec<&'r Finding>,
 }
 
 /// How many findings are not shown, and why.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Hidden {
-    /// Advice.
+    /// Findings with severity `info`.
     pub advice: usize,
-    /// What may well be otherwise.
+    /// Findings with low confidence.
     pub possible: usize,
-    /// What a comment or an annotation silences.
+    /// Suppressed findings.
     pub silenced: usize,
 }
 
@@ -85,13 +85,13 @@ impl AreaReport<'_> {
 }
 
 impl Hidden {
-    /// In words; empty where there is nothing.
+    /// Describes the counts; empty if all are zero.
     #[must_use]
     pub fn words(self) -> String {
         let parts = [
             (self.advice, "advice"),
-            (self.possible, "only possible"),
-            (self.silenced, "silenced in the manifests"),
+            (self.possible, "with low confidence"),
+            (self.silenced, "suppressed"),
         ];
         let some = parts.into_iter().filter(|(count, _)| *count > 0);
         let words: Vec<_> = some
@@ -101,7 +101,7 @@ impl Hidden {
     }
 }
 
-/// Every area with what belongs to it.
+/// Builds the report of every area.
 pub(super) fn chapters<'r>(report: &'r Report, sightings: &[SetSurvey]) -> Vec<AreaReport<'r>> {
     let summaries: BTreeMap<&str, &str> = report
         .rules
@@ -170,7 +170,7 @@ fn assemble<'r>(
     let open = questions
         .iter()
         .filter(|(question, answers)| question.is_required() && !answered(answers));
-    // Who saves etcd says nothing of the data of what runs.
+    // An etcd backup does not cover the data of workloads.
     let told = questions.iter();
     let told = told.filter(|(question, _)| *question != Question::EtcdBackup);
     let tally = Tally {
@@ -192,7 +192,7 @@ fn assemble<'r>(
     }
 }
 
-/// What all sets say to each question: the same answer once, with all its spots.
+/// Merges the answers of all sets. Equal answers become one with all their locations.
 fn answers(sightings: &[SetSurvey]) -> BTreeMap<Question, Vec<Answer>> {
     let mut by_text: BTreeMap<(Question, &str), Answer> = BTreeMap::new();
     for answer in sightings.iter().flat_map(|one| &one.answers) {

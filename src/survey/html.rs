@@ -1,4 +1,4 @@
-//! The page for a browser: one file that needs nothing but itself, and runs nothing. It is well-formed XML, too.
+//! The HTML format: one self-contained file without scripts. It is also well-formed XML.
 
 use std::io;
 
@@ -15,10 +15,10 @@ use crate::report::{rule_url, severity_word, xml};
 
 const STYLE: &str = include_str!("style.css");
 
-/// The SHA-256 of the style, so that the page can forbid every other.
+/// The SHA-256 hash of the style sheet, for the content security policy.
 const STYLE_HASH: &str = "KyAIPElX1n2NBWpM5gCSVDeNrVxyKXC9IpKI+utvt6c=";
 
-/// Writes the verdict, a table of the areas, the chapters, what was not seen, and the graph.
+/// Writes the verdict, the overview, the areas, the gaps and the graph.
 pub(super) fn write(survey: &Survey<'_>, out: &mut dyn io::Write) -> io::Result<()> {
     let judgement = &survey.judgement;
     let sentence = judgement.verdict.sentence();
@@ -43,7 +43,7 @@ pub(super) fn write(survey: &Survey<'_>, out: &mut dyn io::Write) -> io::Result<
     if !survey.unseen.is_empty() {
         writeln!(
             out,
-            "<section aria-labelledby=\"unseen\">\n<h2 id=\"unseen\">What could not be seen</h2>\n<ul>"
+            "<section aria-labelledby=\"unseen\">\n<h2 id=\"unseen\">Not checked</h2>\n<ul>"
         )?;
         for unseen in &survey.unseen {
             writeln!(out, "<li>{}</li>", xml::prose(unseen))?;
@@ -102,7 +102,7 @@ fn write_chapter(chapter: &AreaReport<'_>, out: &mut dyn io::Write) -> io::Resul
         write_concern(concern, out)?;
     }
     if !chapter.gaps.is_empty() {
-        writeln!(out, "<h3>Not seen</h3>\n<ul>")?;
+        writeln!(out, "<h3>Not checked</h3>\n<ul>")?;
         for gap in &chapter.gaps {
             let spots = [gap.spot.clone()];
             writeln!(out, "<li>{}{}</li>", xml::prose(&gap.text), places(&spots))?;
@@ -149,7 +149,7 @@ fn write_questions(
     Ok(())
 }
 
-/// How many spots of one answer are listed.
+/// The maximum number of locations listed per answer.
 const MOST_SPOTS: usize = 5;
 
 fn places(spots: &[SourceLine]) -> String {
@@ -189,7 +189,7 @@ fn write_concern(concern: &Concern<'_>, out: &mut dyn io::Write) -> io::Result<(
     writeln!(out, "</ul>")
 }
 
-/// The severity of a finding, where its rule has worse ones.
+/// Labels a finding that is less severe than others of its rule.
 fn milder(severity: Severity, worst: Severity) -> String {
     let word = severity_word(severity);
     match severity == worst {
@@ -206,18 +206,18 @@ fn write_landscape(survey: &Survey<'_>, out: &mut dyn io::Write) -> io::Result<(
     let drawing = layout::draw(landscape);
     writeln!(
         out,
-        "<section aria-labelledby=\"graph\">\n<h2 id=\"graph\">What needs what</h2>"
+        "<section aria-labelledby=\"graph\">\n<h2 id=\"graph\">Dependencies</h2>"
     )?;
     let (drawn, all) = (drawing.nodes.len(), landscape.parts.len());
     if drawn > 0 {
         writeln!(
             out,
-            "<p>{drawn} of {all} parts are drawn, from what needs, on the left, to what is needed, on the right. Configuration, Secrets and sources that but one part reads are left out, and what comes after the first 60. A part leads to its line in the table, which has all.</p>"
+            "<p>{drawn} of {all} parts are drawn, each to the left of its dependencies. The graph shows at most 60 parts, and omits configuration, Secrets and sources that only one part uses. Each part links to its row in the full table.</p>"
         )?;
         write_legend(&drawing, out)?;
         writeln!(
             out,
-            "<div class=\"scroll\" tabindex=\"0\" role=\"region\" aria-label=\"Drawing of what needs what\">"
+            "<div class=\"scroll\" tabindex=\"0\" role=\"region\" aria-label=\"Dependency graph\">"
         )?;
         svg::write(&drawing, landscape, out)?;
         writeln!(out, "</div>")?;
@@ -229,7 +229,7 @@ fn write_landscape(survey: &Survey<'_>, out: &mut dyn io::Write) -> io::Result<(
 fn write_legend(drawing: &layout::Drawing, out: &mut dyn io::Write) -> io::Result<()> {
     writeln!(
         out,
-        "<ul class=\"legend\" aria-label=\"What the lines mean\">"
+        "<ul class=\"legend\" aria-label=\"Legend\">"
     )?;
     for (stroke, meaning) in svg::STROKES {
         writeln!(out, "<li>{} {meaning}</li>", svg::sample(stroke))?;
@@ -238,7 +238,7 @@ fn write_legend(drawing: &layout::Drawing, out: &mut dyn io::Write) -> io::Resul
         let cycle = svg::sample("cycle");
         writeln!(
             out,
-            "<li>{cycle} is part of a circle: each needs the other first</li>"
+            "<li>{cycle} is part of a dependency cycle</li>"
         )?;
     }
     writeln!(out, "</ul>")
@@ -248,7 +248,7 @@ fn write_table(survey: &Survey<'_>, out: &mut dyn io::Write) -> io::Result<()> {
     let landscape = &survey.landscape;
     writeln!(
         out,
-        "<h3 id=\"parts\">All parts</h3>\n<div class=\"scroll\" tabindex=\"0\" role=\"region\" aria-labelledby=\"parts\">\n<table>\n<thead><tr><th scope=\"col\">Part</th><th scope=\"col\">What it is</th><th scope=\"col\">Where</th><th scope=\"col\">What it needs</th></tr></thead>\n<tbody>"
+        "<h3 id=\"parts\">All parts</h3>\n<div class=\"scroll\" tabindex=\"0\" role=\"region\" aria-labelledby=\"parts\">\n<table>\n<thead><tr><th scope=\"col\">Part</th><th scope=\"col\">Type</th><th scope=\"col\">Location</th><th scope=\"col\">Depends on</th></tr></thead>\n<tbody>"
     )?;
     for (index, part) in landscape.parts.iter().enumerate() {
         let needs = landscape.needs_of(index).map(|need| {
@@ -263,7 +263,7 @@ fn write_table(survey: &Survey<'_>, out: &mut dyn io::Write) -> io::Result<()> {
         });
         let needs: String = needs.collect();
         let needs = match needs.is_empty() {
-            true => "nothing that was read".to_owned(),
+            true => "nothing in the checked files".to_owned(),
             false => format!("<ul>{needs}</ul>"),
         };
         writeln!(

@@ -1,4 +1,4 @@
-//! The page for programs.
+//! The JSON format.
 
 use std::io;
 
@@ -9,7 +9,7 @@ use super::chapter::{AreaReport, Concern};
 use super::set_survey::{Answer, SourceLine};
 use crate::report::severity_word;
 
-/// Of the format: it grows when a field goes or changes what it means.
+/// The format version. It increases when a field is removed or changes its meaning.
 const VERSION: u32 = 1;
 
 /// Writes one object.

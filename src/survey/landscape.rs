@@ -1,20 +1,20 @@
-//! The graphs of all sets as one.
+//! Merges the dependency graphs of all sets.
 
 use std::collections::BTreeMap;
 
 use super::set_survey::{Need, Part, SetSurvey};
 
-/// What runs, and what it needs.
+/// Workloads and their dependencies.
 #[derive(Debug, Default)]
 pub struct DependencyGraph {
     /// The nodes, each once.
     pub parts: Vec<Part>,
-    /// The edges by where they begin, each once for a reason; the places in `parts` are those of the landscape.
+    /// The unique edges, sorted by their start. They hold indexes into `parts`.
     pub needs: Vec<Need>,
 }
 
 impl DependencyGraph {
-    /// The graphs of sets put together: what is called the same is the same.
+    /// Merges the graphs of sets. Parts with the same name become one.
     pub(super) fn of(sightings: Vec<SetSurvey>) -> Self {
         let mut landscape = Self::default();
         let mut known: BTreeMap<(String, String), usize> = BTreeMap::new();
@@ -44,7 +44,7 @@ impl DependencyGraph {
         landscape
     }
 
-    /// What a part needs.
+    /// Returns the dependencies of a part.
     pub fn needs_of(&self, part: usize) -> impl Iterator<Item = &Need> {
         let first = self.needs.partition_point(|need| need.from < part);
         self.needs[first..]

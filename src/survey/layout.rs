@@ -1,32 +1,30 @@
-//! Where the parts of a landscape stand in a drawing: in columns, each to the left of what it needs.
+//! Lays out the dependency graph in columns, with each part to the left of its dependencies.
 
 use super::landscape::DependencyGraph;
 use super::set_survey::Reason;
 
-/// How many parts are drawn: more nobody can follow.
+/// The maximum number of parts drawn, to keep the graph readable.
 const MOST: usize = 60;
 
-/// How many parts stand in one column; a fuller one becomes several.
+/// The maximum number of parts in a column. Longer columns are split.
 const COLUMN: usize = 24;
 
-/// How often the columns are sorted anew.
+/// The number of sorting passes over the columns.
 const SWEEPS: usize = 4;
 
 /// A drawing.
 #[derive(Debug, Default)]
 pub(super) struct Drawing {
-    /// What is drawn.
     pub(super) nodes: Vec<Node>,
-    /// The arrows between.
     pub(super) arrows: Vec<Arrow>,
-    /// How many columns there are, and how many rows the highest has.
+    /// The number of columns, and of rows in the longest column.
     pub(super) size: (usize, usize),
 }
 
 /// A part in the drawing.
 #[derive(Debug)]
 pub(super) struct Node {
-    /// Which part of the landscape.
+    /// The index of the part in the graph.
     pub(super) part: usize,
     pub(super) column: usize,
     pub(super) row: usize,
@@ -39,11 +37,11 @@ pub(super) struct Arrow {
     pub(super) to: usize,
     /// Every reason for it, in their order.
     pub(super) reasons: Vec<Reason>,
-    /// Whether what is needed needs, in the end, what needs it.
+    /// Whether the arrow is part of a dependency cycle.
     pub(super) is_in_cycle: bool,
 }
 
-/// Draws the parts that need something or are needed, those with a role and with many neighbours before others.
+/// Lays out the connected parts. Parts with a role or many neighbors have priority.
 pub(super) fn draw(landscape: &DependencyGraph) -> Drawing {
     let parts = chosen(landscape);
     let mut arrows = arrows(landscape, &parts);
@@ -66,7 +64,7 @@ pub(super) fn draw(landscape: &DependencyGraph) -> Drawing {
     for (column, members) in columns.iter().enumerate() {
         for (row, &member) in members.iter().enumerate() {
             nodes[member].column = column;
-            // Shorter columns stand in the middle.
+            // Shorter columns are centered.
             nodes[member].row = row + (rows - members.len()) / 2;
         }
     }
@@ -77,7 +75,7 @@ pub(super) fn draw(landscape: &DependencyGraph) -> Drawing {
     }
 }
 
-/// The parts that are drawn, in the order of the landscape; not the configuration, Secret or source that but one part reads.
+/// Selects the parts to draw, in graph order. Configuration, Secrets and sources with only one user are omitted.
 fn chosen(landscape: &DependencyGraph) -> Vec<usize> {
     let mut degree = vec![0_usize; landscape.parts.len()];
     let mut is_detail = vec![true; landscape.parts.len()];
@@ -111,7 +109,7 @@ fn chosen(landscape: &DependencyGraph) -> Vec<usize> {
     parts
 }
 
-/// One arrow for all needs between two nodes.
+/// Merges all edges between two nodes into one arrow.
 fn arrows(landscape: &DependencyGraph, parts: &[usize]) -> Vec<Arrow> {
     let mut arrows: Vec<Arrow> = Vec::new();
     for (from, &part) in parts.iter().enumerate() {
@@ -133,7 +131,7 @@ fn arrows(landscape: &DependencyGraph, parts: &[usize]) -> Vec<Arrow> {
     arrows
 }
 
-/// Which node is reached from which, after Warshall: there are few.
+/// Computes reachability with Warshall's algorithm, which is fast enough for so few nodes.
 fn reached(count: usize, arrows: &[Arrow]) -> Vec<Vec<bool>> {
     let mut reached = vec![vec![false; count]; count];
     for arrow in arrows {
@@ -150,11 +148,11 @@ fn reached(count: usize, arrows: &[Arrow]) -> Vec<Vec<bool>> {
     reached
 }
 
-/// The column of each node: right of all that need it. Of a cycle the arrows count that go on in the order of the nodes.
+/// Assigns each node a column to the right of its dependents. In a cycle, only arrows to later nodes count.
 fn layers(count: usize, arrows: &[Arrow]) -> Vec<usize> {
     let mut layers = vec![0; count];
     let onward = |arrow: &&Arrow| !arrow.is_in_cycle || arrow.from < arrow.to;
-    // No way is longer than there are nodes.
+    // No path is longer than the number of nodes.
     for _ in 0..count {
         let mut is_done = true;
         for arrow in arrows.iter().filter(onward) {
@@ -170,7 +168,7 @@ fn layers(count: usize, arrows: &[Arrow]) -> Vec<usize> {
     layers
 }
 
-/// The nodes of each column from above, near those that they are joined to.
+/// Orders each column so that nodes are close to their neighbors.
 fn columns(layers: &[usize], arrows: &[Arrow]) -> Vec<Vec<usize>> {
     let count = layers.iter().max().map_or(0, |last| last + 1);
     let mut columns: Vec<Vec<usize>> = vec![Vec::new(); count];
@@ -206,7 +204,7 @@ fn columns(layers: &[usize], arrows: &[Arrow]) -> Vec<Vec<usize>> {
     parts.map(<[usize]>::to_vec).collect()
 }
 
-/// The mean height of a node's neighbours on one side; its own where it has none.
+/// Returns the mean height of a node's neighbors on one side, or its own height if it has none.
 fn mean(node: usize, is_forth: bool, arrows: &[Arrow], heights: &[f64]) -> f64 {
     let neighbour = |arrow: &Arrow| match is_forth {
         true => (arrow.to == node).then_some(arrow.from),

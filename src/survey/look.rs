@@ -1,4 +1,4 @@
-//! What a set says to the questions of a survey.
+//! Answers the survey's questions for one set.
 
 mod backup;
 mod delivery;
@@ -20,7 +20,7 @@ use crate::span::Location;
 use crate::yaml::Node;
 use hosts::Hosts;
 
-/// Everything that a set says. `name` is what holds it together, `place` where its locations are.
+/// Surveys a set. `name` describes the set, and `place` resolves its locations.
 #[must_use]
 pub fn look(
     set: &ObjectSet<'_>,
@@ -51,7 +51,7 @@ pub fn look(
     notes.sighting
 }
 
-/// What is being written down of a set.
+/// The survey of a set while it is collected.
 struct Notes<'a, 's, 't> {
     set: &'s ObjectSet<'t>,
     graph: Graph<'s, 't>,
@@ -61,13 +61,13 @@ struct Notes<'a, 's, 't> {
 }
 
 impl<'t> Notes<'_, '_, 't> {
-    /// Writes down an answer that stands in an object.
+    /// Records an answer that is located in an object.
     fn add(&mut self, question: Question, text: impl Into<String>, object: usize, node: Node<'t>) {
         let spot = self.spot(object, Anchor::Value(node));
         self.add_at(question, text, vec![spot]);
     }
 
-    /// Writes down an answer with its spots.
+    /// Records an answer with its locations.
     fn add_at(&mut self, question: Question, text: impl Into<String>, spots: Vec<SourceLine>) {
         self.sighting.answers.push(Answer {
             question,
@@ -76,7 +76,7 @@ impl<'t> Notes<'_, '_, 't> {
         });
     }
 
-    /// Writes down every object that plays one of the roles, each with its role.
+    /// Records every object that has one of the roles.
     fn add_players(&mut self, question: Question, roles: &[WorkloadRole]) {
         for &(index, role) in self.graph.roles() {
             if roles.contains(&role) {
@@ -88,7 +88,7 @@ impl<'t> Notes<'_, '_, 't> {
         }
     }
 
-    /// The first role that an object plays.
+    /// Returns the first role of an object.
     fn role_of(&self, object: usize) -> Option<WorkloadRole> {
         let roles = self.graph.roles();
         let first = roles.partition_point(|(other, _)| *other < object);
@@ -109,7 +109,7 @@ impl<'t> Notes<'_, '_, 't> {
     }
 }
 
-/// What an object is called: Deployment `shop/web`; a release with its chart.
+/// Describes an object, as in Deployment `shop/web`. A release includes its chart.
 fn called(object: &Object<'_>) -> String {
     let mut called = format!("{} `{}`", object.kind, full_name(object));
     if let Some(chart) = chart_name(object) {
@@ -118,7 +118,7 @@ fn called(object: &Object<'_>) -> String {
     called
 }
 
-/// The name of an object, behind its namespace.
+/// Returns `namespace/name`.
 fn full_name(object: &Object<'_>) -> String {
     match &object.namespace {
         Some(namespace) => format!("{namespace}/{}", object.name),
@@ -126,7 +126,7 @@ fn full_name(object: &Object<'_>) -> String {
     }
 }
 
-/// Charts that somebody else renders: of what they bring nothing was seen.
+/// Records a gap for each chart that was not rendered.
 fn unrendered(notes: &mut Notes<'_, '_, '_>) {
     for (index, object) in notes.set.objects.iter().enumerate() {
         let Some(chart) = chart_of(object) else {
@@ -136,7 +136,7 @@ fn unrendered(notes: &mut Notes<'_, '_, '_>) {
         let gap = Gap {
             area: role.map_or(Area::Workloads, area_of),
             text: format!(
-                "what chart `{}` makes for {} `{}`: only its values were read",
+                "chart `{}` of {} `{}` was not rendered; only its values were read",
                 chart_name(object).unwrap_or_default(),
                 object.kind,
                 full_name(object)
@@ -147,7 +147,7 @@ fn unrendered(notes: &mut Notes<'_, '_, '_>) {
     }
 }
 
-/// The area that a role is of.
+/// Returns the area of a role.
 fn area_of(role: WorkloadRole) -> Area {
     match role {
         WorkloadRole::Registry | WorkloadRole::ImageMirror => Area::Registry,

@@ -10,7 +10,7 @@ use super::verdict::Verdict;
 use crate::report::markdown::cell;
 use crate::report::{markdown::link, rule_url, severity_word, title};
 
-/// Writes the verdict, a table of the areas, the chapters, what was not seen, and the graph as a table.
+/// Writes the verdict, the overview, the areas, the gaps, and the graph as a table.
 pub(super) fn write(survey: &Survey<'_>, out: &mut dyn io::Write) -> io::Result<()> {
     let judgement = &survey.judgement;
     let sentence = judgement.verdict.sentence();
@@ -26,7 +26,7 @@ pub(super) fn write(survey: &Survey<'_>, out: &mut dyn io::Write) -> io::Result<
         write_chapter(chapter, out)?;
     }
     if !survey.unseen.is_empty() {
-        writeln!(out, "\n## What could not be seen\n")?;
+        writeln!(out, "\n## Not checked\n")?;
         for unseen in &survey.unseen {
             writeln!(out, "- {}", cell(unseen))?;
         }
@@ -49,7 +49,7 @@ fn write_chapter(chapter: &AreaReport<'_>, out: &mut dyn io::Write) -> io::Resul
         write_concern(concern, out)?;
     }
     if !chapter.gaps.is_empty() {
-        writeln!(out, "\nNot seen:\n")?;
+        writeln!(out, "\nNot checked:\n")?;
         for gap in &chapter.gaps {
             writeln!(out, "- {} ({})", cell(&gap.text), cell(&place(&gap.spot)))?;
         }
@@ -104,7 +104,7 @@ fn write_landscape(survey: &Survey<'_>, out: &mut dyn io::Write) -> io::Result<(
     if landscape.needs.is_empty() {
         return Ok(());
     }
-    writeln!(out, "\n## What needs what\n")?;
+    writeln!(out, "\n## Dependencies\n")?;
     writeln!(out, "| what | needs | why | where |\n|---|---|---|---|")?;
     for need in &landscape.needs {
         let [from, to] = [need.from, need.to].map(|index| &landscape.parts[index]);

@@ -1,8 +1,7 @@
-//! One page for a person who decides whether a cluster can go to production: what the manifests say, what is wrong, and what
-//! could not be seen.
+//! A one-page production-readiness report: facts from the manifests, findings, and parts that could not be checked.
 //!
-//! [`look`] writes down what each set says while its texts are there, [`Survey::of`] puts that beside the findings, [`write()`]
-//! draws the page.
+//! [`look`] collects the facts of each set while it is in memory. [`Survey::of`] combines them with the findings, and [`write()`]
+//! formats the page.
 
 mod area;
 mod chapter;
@@ -31,26 +30,26 @@ pub use verdict::{Assessment, Verdict};
 /// The page.
 #[derive(Debug)]
 pub struct Survey<'r> {
-    /// Whether it can go to production, and why.
+    /// The overall verdict.
     pub judgement: Assessment,
-    /// One chapter an area, in their order.
+    /// One report per area, in page order.
     pub chapters: Vec<AreaReport<'r>>,
-    /// What could not be seen and is of no one area.
+    /// Gaps that do not belong to one area.
     pub unseen: Vec<String>,
-    /// What runs, and what it needs.
+    /// Workloads and their dependencies.
     pub landscape: DependencyGraph,
-    /// How much was read, in words.
+    /// A summary of the input.
     pub covered: String,
 }
 
 impl<'r> Survey<'r> {
-    /// Puts together what was found and what was seen, and what nobody looked for: the rules that are `off` although they would run.
+    /// Combines the findings with the facts of each set. `off` lists default rules that the configuration disables.
     #[must_use]
     pub fn of(report: &'r Report, sightings: Vec<SetSurvey>, off: &[&str]) -> Self {
         let mut unseen = unseen(report, &sightings);
         if !off.is_empty() {
             unseen.push(format!(
-                "what rules look for that the configuration switches off: {}",
+                "rules that the configuration disables: {}",
                 some(off)
             ));
         }
@@ -68,10 +67,10 @@ impl<'r> Survey<'r> {
     }
 }
 
-/// How many names of a list are said.
+/// The maximum number of names shown in a list.
 const MOST: usize = 5;
 
-/// The first of a list of names, and how many more there are.
+/// Lists the first names and counts the rest.
 fn some(names: &[&str]) -> String {
     let shown = names
         .iter()
@@ -85,13 +84,13 @@ fn some(names: &[&str]) -> String {
     }
 }
 
-/// How the ledger speaks of a kustomization that nobody has built.
+/// The prefix of a coverage entry for a kustomization that was not built.
 const UNBUILT: &str = "kustomization: ";
 
-/// So many of them are told of one by one.
+/// Up to this many are listed individually.
 const FEW: usize = 2;
 
-/// What was given and not read, and what is not known of the sets.
+/// Lists unchecked inputs and incomplete sets.
 fn unseen(report: &Report, sightings: &[SetSurvey]) -> Vec<String> {
     let entries = report.coverage.entries.iter();
     let not_understood = entries.filter(|entry| entry.outcome == Outcome::NotUnderstood);
@@ -104,7 +103,7 @@ fn unseen(report: &Report, sightings: &[SetSurvey]) -> Vec<String> {
         many => {
             let paths: Vec<_> = many.iter().map(|entry| &*entry.path).collect();
             unseen.push(format!(
-                "what {} kustomizations change in the files that they list ({}): build each, `kustomize build FOLDER | seaworthy survey -`",
+                "{} kustomizations were not built ({}); run `kustomize build DIRECTORY | seaworthy survey -` for each",
                 many.len(),
                 some(&paths)
             ));
@@ -120,8 +119,7 @@ fn unseen(report: &Report, sightings: &[SetSurvey]) -> Vec<String> {
     names.dedup();
     if !names.is_empty() {
         unseen.push(format!(
-            "what is not in the files ({}): nothing says that these hold all that their cluster holds (`clusters:` with \
-             `complete: true` in `seaworthy.yaml`), so that little is called missing, and nothing is known between one set and the next",
+            "objects outside the files ({}); if the files describe the whole cluster, set `complete: true` under `clusters:` in `seaworthy.yaml`",
             some(&names)
         ));
     }
@@ -135,7 +133,7 @@ fn covered(report: &Report, sets: usize) -> String {
         count => format!("{count} {one}s"),
     };
     format!(
-        "{} in {}, judged as {}; {} not understood",
+        "{} in {}, checked as {}; {} could not be checked",
         count(coverage.objects(), "object"),
         count(coverage.count(Outcome::Linted), "file"),
         count(sets, "set"),
@@ -143,33 +141,33 @@ fn covered(report: &Report, sets: usize) -> String {
     )
 }
 
-/// A form a survey can be written in.
+/// The output format of a survey.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Format {
     /// For a terminal.
     #[default]
     Text,
-    /// For a page among others.
+    /// For a wiki or a CI summary.
     Markdown,
-    /// For a browser: one file that needs nothing but itself.
+    /// One self-contained file for a browser.
     Html,
     /// For programs.
     Json,
 }
 
-/// What a terminal can show.
+/// The capabilities of the terminal.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Screen {
-    /// Whether colours may be used.
+    /// Whether to use color.
     pub color: bool,
-    /// Columns; 0 where there is no terminal.
+    /// The width in columns; 0 without a terminal.
     pub width: usize,
 }
 
 /// Writes a survey.
 ///
 /// # Errors
-/// Only those of `out`.
+/// If writing to `out` fails.
 pub fn write(
     format: Format,
     survey: &Survey<'_>,

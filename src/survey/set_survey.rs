@@ -1,4 +1,4 @@
-//! What was seen of one set: plain data that outlives its texts.
+//! The facts about one set, as owned data that outlives its source text.
 
 use std::sync::Arc;
 
@@ -11,45 +11,45 @@ use super::area::{Area, Question};
 pub struct SourceLine {
     /// As in [`crate::finding::ResolvedLocation::path`].
     pub path: Arc<str>,
-    /// From 1.
+    /// The 1-based line number.
     pub line: u32,
 }
 
-/// What the manifests say to a question.
+/// An answer from the manifests.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Answer {
     /// The question.
     pub question: Question,
     /// The answer, names in backticks.
     pub text: String,
-    /// Where they say so; empty where only the configuration does.
+    /// The locations of the evidence; empty if the answer is from the configuration.
     pub spots: Vec<SourceLine>,
 }
 
-/// What a set answers that needs no class of storage; nothing where another set has one.
-pub(super) const NO_CLASS: &str = "none is needed: no workload that was read keeps data in a claim";
+/// The answer of a set that needs no storage class. It is dropped if another set has one.
+pub(super) const NO_CLASS: &str = "none is needed: no checked workload uses a claim";
 
-/// Something that is named and was not seen.
+/// Something that the manifests refer to but that could not be checked.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Gap {
     /// The area it belongs to.
     pub area: Area,
-    /// What, and why, in words a person can act on.
+    /// The description and the reason.
     pub text: String,
-    /// Where it is named.
+    /// The location of the reference.
     pub spot: SourceLine,
 }
 
-/// Something that runs, or that others need: a node of the graph.
+/// A node of the dependency graph.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Part {
-    /// What it is: `Deployment`, `registry`.
+    /// The type, such as `Deployment` or `registry`.
     pub kind: String,
-    /// Its name, with the namespace where it has one: `shop/web`.
+    /// The name, with the namespace if it has one: `shop/web`.
     pub name: String,
-    /// What it is for, where that is known.
+    /// The role, if known.
     pub role: Option<&'static str>,
-    /// Where it is written, or first named.
+    /// The location of its definition or first reference.
     pub spot: SourceLine,
 }
 
@@ -57,26 +57,26 @@ pub struct Part {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Reason {
-    /// It runs images from there.
+    /// It pulls images from the target.
     Image,
-    /// Its data are there.
+    /// It stores data in the target.
     Storage,
     /// It reads this Secret.
     Secret,
     /// It reads this configuration.
     Config,
-    /// It is made or served by that.
+    /// The target creates or serves it.
     Operator,
-    /// Requests go on to that.
+    /// It forwards requests to the target.
     Route,
-    /// Its manifests come from there.
+    /// Its manifests come from the target.
     Source,
-    /// It is applied after that.
+    /// It is applied after the target.
     Order,
 }
 
 impl Reason {
-    /// In a word.
+    /// Returns a one-word label.
     #[must_use]
     pub const fn word(self) -> &'static str {
         match self {
@@ -92,31 +92,31 @@ impl Reason {
     }
 }
 
-/// That one part needs another.
+/// An edge of the dependency graph.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Need {
-    /// Which of the parts needs.
+    /// The index of the dependent part.
     pub from: usize,
-    /// Which is needed.
+    /// The index of the dependency.
     pub to: usize,
-    /// Why.
+    /// The type of dependency.
     pub reason: Reason,
-    /// Where it says so.
+    /// The location of the evidence.
     pub spot: SourceLine,
 }
 
-/// What was seen of one set.
+/// The facts about one set.
 #[derive(Clone, Debug, Default)]
 pub struct SetSurvey {
-    /// What holds the set together, in words.
+    /// The description of the set.
     pub set: String,
-    /// Whether the set is known to hold everything that its cluster holds.
+    /// Whether the set is known to contain every object of its cluster.
     pub is_complete: bool,
-    /// How many objects it has.
+    /// The number of objects.
     pub objects: usize,
-    /// What it says.
+    /// The answers to the survey's questions.
     pub answers: Vec<Answer>,
-    /// What it does not show.
+    /// The parts that could not be checked.
     pub gaps: Vec<Gap>,
     /// The nodes of its graph.
     pub parts: Vec<Part>,

@@ -1,7 +1,6 @@
-//! The drawing of a landscape: boxes in columns, and arrows from what needs to what is needed.
+//! Draws the dependency graph as SVG.
 //!
-//! Every box is a link to its row in the table below, so that the keyboard reaches it; its title and description say all that
-//! the picture shows.
+//! For accessibility, each box links to its table row and has a title and description with the same information as the picture.
 
 use std::io;
 
@@ -10,15 +9,15 @@ use super::layout::{Arrow, Drawing, Node};
 use super::set_survey::{Part, Reason};
 use crate::report::xml;
 
-/// Of a box.
+/// The size of a box.
 const WIDTH: usize = 216;
 const HEIGHT: usize = 42;
 
-/// From one box to the next.
+/// The distance between boxes.
 const COLUMN: usize = WIDTH + 96;
 const ROW: usize = HEIGHT + 14;
 
-/// Around all.
+/// The margin around the drawing.
 const MARGIN: usize = 16;
 
 /// How many characters fit into a box, in its first and its second line.
@@ -49,7 +48,7 @@ pub(super) fn write(
     writeln!(out, "</svg>")
 }
 
-/// The end of an arrow.
+/// Returns the marker for an arrowhead.
 fn tip(id: &str) -> String {
     format!(
         "<marker id=\"{id}\" viewBox=\"0 0 8 8\" refX=\"7\" refY=\"4\" markerUnits=\"userSpaceOnUse\" markerWidth=\"10\" markerHeight=\"10\" orient=\"auto\">\
@@ -97,13 +96,13 @@ const fn stroke(reason: Reason) -> &'static str {
     }
 }
 
-/// How each kind of arrow is drawn, with what it means.
+/// The line styles and their legend texts.
 pub(super) const STROKES: &[(&str, &str)] = &[
-    ("image", "takes images from"),
-    ("storage", "keeps data in"),
-    ("config", "reads configuration or a Secret of"),
-    ("route", "is served by, or hands requests on to"),
-    ("source", "comes from, or after"),
+    ("image", "pulls images from"),
+    ("storage", "stores data in"),
+    ("config", "reads configuration or a Secret from"),
+    ("route", "is served by, or forwards requests to"),
+    ("source", "is applied from or after"),
 ];
 
 /// A line of the legend.
@@ -138,7 +137,7 @@ fn write_node(node: &Node, landscape: &DependencyGraph, out: &mut dyn io::Write)
     )
 }
 
-/// What a part is: its role and its kind.
+/// Describes the role and kind of a part.
 pub(super) fn what(part: &Part) -> String {
     match part.role {
         Some(role) => format!("{role} · {}", part.kind),
@@ -146,7 +145,7 @@ pub(super) fn what(part: &Part) -> String {
     }
 }
 
-/// What a part needs, in words.
+/// Describes the dependencies of a part.
 fn described(part: usize, landscape: &DependencyGraph) -> String {
     let needs: Vec<_> = landscape
         .needs_of(part)
@@ -156,12 +155,12 @@ fn described(part: usize, landscape: &DependencyGraph) -> String {
         })
         .collect();
     match needs.is_empty() {
-        true => "needs nothing that was read".to_owned(),
+        true => "has no dependencies in the checked files".to_owned(),
         false => format!("needs {}", needs.join(", ")),
     }
 }
 
-/// The beginning of a text, and that there is more.
+/// Truncates a text with an ellipsis.
 fn short(text: &str, most: usize) -> String {
     if text.chars().count() <= most {
         return text.to_owned();

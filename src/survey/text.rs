@@ -12,13 +12,13 @@ use crate::report::paint::Paint;
 use crate::report::wrap::wrap;
 use crate::report::{severity_word, visible};
 
-/// How many findings of a rule, answers to a question, or spots of one are listed.
+/// The maximum number of findings per rule, answers per question, or locations per answer.
 const MOST: usize = 3;
 
-/// What is said to a question to which nothing was found.
-pub(super) const NOTHING: &str = "nothing was found";
+/// The label of an unanswered question.
+pub(super) const NOTHING: &str = "no answer found";
 
-/// Writes the verdict, the chapters, and what was not seen.
+/// Writes the verdict, the areas and the gaps.
 pub(super) fn write(
     survey: &Survey<'_>,
     screen: Screen,
@@ -37,7 +37,7 @@ pub(super) fn write(
         write_chapter(chapter, pen, out)?;
     }
     if !survey.unseen.is_empty() {
-        writeln!(out, "\nWhat could not be seen")?;
+        writeln!(out, "\nNot checked")?;
         for unseen in survey.unseen.iter().take(MOST_UNSEEN) {
             pen.line(&visible::line(unseen), 2, out)?;
         }
@@ -47,13 +47,13 @@ pub(super) fn write(
     if !landscape.needs.is_empty() {
         let (parts, needs) = (landscape.parts.len(), landscape.needs.len());
         let words =
-            format!("{parts} parts need each other in {needs} ways: `--format html` draws them");
+            format!("{parts} parts have {needs} dependencies; use `--format html` to see the graph");
         pen.line(&format!("\n{words}"), 0, out)?;
     }
     Ok(())
 }
 
-/// How many inputs that were not understood are listed.
+/// The maximum number of unchecked inputs listed.
 const MOST_UNSEEN: usize = 10;
 
 fn write_chapter(chapter: &AreaReport<'_>, pen: Pen, out: &mut dyn io::Write) -> io::Result<()> {
@@ -78,7 +78,7 @@ fn write_chapter(chapter: &AreaReport<'_>, pen: Pen, out: &mut dyn io::Write) ->
         write_concern(concern, pen, out)?;
     }
     for gap in chapter.gaps.iter().take(MOST) {
-        let text = format!("not seen: {}  {}", gap.text, place(&gap.spot));
+        let text = format!("not checked: {}  {}", gap.text, place(&gap.spot));
         pen.line(&visible::line(&text), 2, out)?;
     }
     write_more(chapter.gaps.len(), MOST, 2, out)?;
@@ -123,7 +123,7 @@ fn write_more(all: usize, shown: usize, indent: usize, out: &mut dyn io::Write) 
     }
 }
 
-/// `  a.yaml:3 and 2 more`; nothing where there is no spot.
+/// Formats `  a.yaml:3 and 2 more`; empty without locations.
 pub(super) fn spots(spots: &[SourceLine]) -> String {
     match spots {
         [] => String::new(),
@@ -137,7 +137,7 @@ pub(super) fn place(spot: &SourceLine) -> String {
     format!("{}:{}", spot.path, spot.line)
 }
 
-/// How words come on the screen.
+/// Styles and wraps terminal output.
 #[derive(Clone, Copy)]
 struct Pen {
     paint: Paint,

@@ -1,74 +1,74 @@
-//! Whether something can go to production, as honestly as files can say.
+//! Assesses production readiness, as far as the files show it.
 
 use super::area::Question;
 use super::chapter::AreaReport;
 
-/// What is to be thought of an area, or of all.
+/// The verdict on an area or on the whole cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Verdict {
     /// Something is broken or dangerous as written.
     NotFit,
-    /// Nothing of it was found, so that nothing can be said.
+    /// The files contain nothing about it.
     Unknown,
     /// A competent reviewer would not let it pass as it is.
     Reserved,
-    /// Nothing wrong was found, and not everything was seen or answered.
+    /// There are no findings, but there are gaps or unanswered questions.
     Open,
-    /// Nothing wrong was found, and everything was seen.
+    /// There are no findings and no gaps.
     Fit,
-    /// Nothing of it was found, and nothing of it is needed.
+    /// The area is optional and not used.
     Absent,
 }
 
 impl Verdict {
-    /// In words.
+    /// Returns the short label.
     #[must_use]
     pub const fn words(self) -> &'static str {
         match self {
             Self::NotFit => "not fit",
-            Self::Unknown => "cannot be said",
+            Self::Unknown => "unknown",
             Self::Reserved => "reservations",
             Self::Open => "open questions",
-            Self::Fit => "nothing wrong",
-            Self::Absent => "none here",
+            Self::Fit => "no findings",
+            Self::Absent => "not used",
         }
     }
 
-    /// As an answer to whether it can go to production.
+    /// Returns the headline of the survey.
     #[must_use]
     pub const fn sentence(self) -> &'static str {
         match self {
             Self::NotFit => "Not fit for production",
-            Self::Unknown | Self::Absent => "Whether it is fit for production cannot be said",
+            Self::Unknown | Self::Absent => "Production readiness is unknown",
             Self::Reserved => "Not yet fit for production",
-            Self::Open => "Nothing wrong was found, and questions are open",
-            Self::Fit => "Fit for production, as far as files can say",
+            Self::Open => "No findings, but open questions",
+            Self::Fit => "Fit for production, as far as the files show",
         }
     }
 }
 
-/// A verdict and why.
+/// A verdict with its reason.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Assessment {
     /// The verdict.
     pub verdict: Verdict,
-    /// Why, in one line.
+    /// The reason, in one line.
     pub reason: String,
 }
 
-/// What was found in one area.
+/// The counts for one area.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Tally {
     pub(super) errors: usize,
     pub(super) warnings: usize,
     pub(super) answers: usize,
-    /// Required questions to which nothing was found.
+    /// Required questions without an answer.
     pub(super) unanswered: Vec<Question>,
     pub(super) gaps: usize,
     pub(super) is_optional: bool,
 }
 
-/// What is to be thought of one area.
+/// Assesses one area.
 pub(super) fn of_area(tally: &Tally) -> Assessment {
     let verdict = match tally {
         Tally { errors: 1.., .. } => Verdict::NotFit,
@@ -96,9 +96,9 @@ fn reason(verdict: Verdict, tally: &Tally) -> String {
         parts.push(counts(tally.errors, tally.warnings));
     }
     match verdict {
-        Verdict::Unknown => parts.push("nothing of it was found in what was read".to_owned()),
+        Verdict::Unknown => parts.push("not found in the checked files".to_owned()),
         Verdict::Absent => {
-            parts.push("nothing of it was found, and a cluster can do without".to_owned())
+            parts.push("this area is optional".to_owned())
         }
         _ => {
             let open = tally.unanswered.len();
@@ -106,7 +106,7 @@ fn reason(verdict: Verdict, tally: &Tally) -> String {
                 .extend((open > 0).then(|| number(open, "question is", "questions are") + " open"));
             let gaps = tally.gaps;
             parts.extend(
-                (gaps > 0).then(|| number(gaps, "chart was", "charts were") + " not seen rendered"),
+                (gaps > 0).then(|| number(gaps, "chart was", "charts were") + " not rendered"),
             );
         }
     }
@@ -136,7 +136,7 @@ fn counts(errors: usize, warnings: usize) -> String {
     words.join(", ")
 }
 
-/// What is to be thought of all.
+/// Assesses the whole cluster.
 pub(super) fn of_all(chapters: &[AreaReport<'_>], objects: usize, is_all_seen: bool) -> Assessment {
     let titles = |verdict: Verdict| {
         let same = chapters
@@ -156,32 +156,32 @@ pub(super) fn of_all(chapters: &[AreaReport<'_>], objects: usize, is_all_seen: b
         }
         (Verdict::NotFit, reason)
     } else if objects == 0 {
-        let reason = "no Kubernetes object was found in what was read".to_owned();
+        let reason = "the checked files contain no Kubernetes objects".to_owned();
         (Verdict::Unknown, reason)
     } else if !unknown.is_empty() {
-        let mut reason = format!("nothing was found of: {}", unknown.join(", "));
+        let mut reason = format!("no information on {}", unknown.join(", "));
         if warnings > 0 {
             reason += &format!("; {}", counts(0, warnings));
         }
         (Verdict::Unknown, reason)
     } else if warnings > 0 {
         let areas = titles(Verdict::Reserved).join(", ");
-        let mut reason = format!("{} to settle ({areas})", counts(0, warnings));
+        let mut reason = format!("{} to resolve ({areas})", counts(0, warnings));
         if !open.is_empty() {
-            reason += &format!("; not all was answered or seen of: {}", open.join(", "));
+            reason += &format!("; incomplete information on {}", open.join(", "));
         }
         (Verdict::Reserved, reason)
     } else if !open.is_empty() {
         (
             Verdict::Open,
-            format!("not all was answered or seen of: {}", open.join(", ")),
+            format!("incomplete information on {}", open.join(", ")),
         )
     } else if !is_all_seen {
-        (Verdict::Open, "not all was seen".to_owned())
+        (Verdict::Open, "not everything could be checked".to_owned())
     } else {
         (
             Verdict::Fit,
-            "every area was seen, and nothing wrong was found".to_owned(),
+            "all areas were checked without findings".to_owned(),
         )
     };
     Assessment { verdict, reason }

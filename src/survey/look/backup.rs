@@ -1,4 +1,4 @@
-//! What is saved, and where to.
+//! Finds backups and their destinations.
 
 use rustc_hash::FxHashSet;
 
@@ -46,7 +46,7 @@ pub(super) fn look(notes: &mut Notes<'_, '_, '_>) {
         if let Some(maker) = backup::maker(object) {
             let name = notes.graph.name_of(index).node;
             let off = match maker {
-                Maker::Suspended => ", switched off",
+                Maker::Suspended => ", suspended",
                 Maker::Active => "",
             };
             let text = format!("{} ({}){off}", called(object), object.group());
@@ -88,7 +88,7 @@ pub(super) fn look(notes: &mut Notes<'_, '_, '_>) {
     }
 }
 
-/// Installers that save etcd unless they are told not to: <https://kops.sigs.k8s.io/operations/etcd_backup_restore_encryption/>,
+/// Records installers that back up etcd by default: <https://kops.sigs.k8s.io/operations/etcd_backup_restore_encryption/>,
 /// <https://docs.rke2.io/datastore/backup_restore>.
 fn of_installers(notes: &mut Notes<'_, '_, '_>) {
     for (index, object) in notes.set.objects.iter().enumerate() {
@@ -125,10 +125,10 @@ fn of_installers(notes: &mut Notes<'_, '_, '_>) {
     }
 }
 
-/// Keys with which k3s and RKE2 are told to copy etcd elsewhere: <https://docs.k3s.io/cli/etcd-snapshot>.
+/// The k3s and RKE2 options for remote etcd snapshots: <https://docs.k3s.io/cli/etcd-snapshot>.
 const SNAPSHOTS: &[&str] = &["etcd-s3-endpoint", "etcd-s3-bucket"];
 
-/// What the configurations of nodes say of snapshots of etcd.
+/// Records the etcd snapshot settings of node configurations.
 fn snapshots(notes: &mut Notes<'_, '_, '_>) {
     for (source, root) in notes.set.plain_documents() {
         if root.get("etcd-s3").and_then(Node::as_bool) != Some(true) {
@@ -148,7 +148,7 @@ fn snapshots(notes: &mut Notes<'_, '_, '_>) {
     }
 }
 
-/// Writes down the bucket that an object names; whether it does.
+/// Records the object's bucket, and returns whether it has one.
 fn bucket<'t>(notes: &mut Notes<'_, '_, 't>, index: usize, object: &Object<'t>) -> bool {
     let mut rows = BUCKETS.iter();
     let row = rows.find(|(group, kind, _)| object.is(group, kind));

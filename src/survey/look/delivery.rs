@@ -1,15 +1,14 @@
-//! What builds, and what applies what is built.
+//! Finds CI, Git servers and GitOps controllers.
 
 use super::Notes;
 use crate::manifest::{WorkloadRole, every};
 use crate::survey::area::Question;
 use crate::value::placeholder;
 
-/// Objects that say where manifests are read: group, kind, and the field with the address.
+/// Kinds that define a source of manifests: group, kind and URL field.
 ///
 /// <https://fluxcd.io/flux/components/source/>, <https://fluxoperator.dev/docs/crd/fluxinstance/>,
-/// <https://argo-cd.readthedocs.io/en/stable/operator-manual/application.yaml>,
-/// <https://fleet.rancher.io/ref-gitrepo>.
+/// <https://argo-cd.readthedocs.io/en/stable/operator-manual/application.yaml>, <https://fleet.rancher.io/ref-gitrepo>.
 const SOURCES: &[(&str, &str, &str)] = &[
     ("source.toolkit.fluxcd.io", "GitRepository", "/spec/url"),
     ("source.toolkit.fluxcd.io", "OCIRepository", "/spec/url"),

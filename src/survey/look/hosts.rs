@@ -1,4 +1,4 @@
-//! Which hosts are in the cluster of a set itself.
+//! Resolves host names to objects in the same cluster.
 
 use rustc_hash::FxHashMap;
 
@@ -6,18 +6,18 @@ use super::called;
 use crate::manifest::graph::Graph;
 use crate::manifest::{HopKind, ObjectSet, host_of};
 
-/// The hosts under which what has a role is reached.
+/// The host names of the objects that have a role.
 pub(super) struct Hosts<'s, 't> {
     graph: Graph<'s, 't>,
     by_host: FxHashMap<String, Reached>,
 }
 
-/// What answers at a host.
+/// The object that serves a host.
 #[derive(Clone, Copy)]
 pub(super) struct Reached {
-    /// The workload; a Service whose pods are not in the set.
+    /// The workload, or the Service if its pods are not in the set.
     pub(super) object: usize,
-    /// The route that leads there, where one does: without whoever serves it nobody arrives.
+    /// The route to it, if any. Requests then also depend on the route's controller.
     pub(super) route: Option<usize>,
 }
 
@@ -45,7 +45,7 @@ impl<'s, 't> Hosts<'s, 't> {
         Self { graph, by_host }
     }
 
-    /// What of the set is reached at a host, asked from a namespace.
+    /// Resolves a host name as seen from a namespace.
     pub(super) fn reached(&self, host: &str, namespace: Option<&str>) -> Option<Reached> {
         if let Some(&reached) = self.by_host.get(host) {
             return Some(reached);
@@ -65,7 +65,7 @@ impl<'s, 't> Hosts<'s, 't> {
         })
     }
 
-    /// A URL or host without who logs in there and with what, and whether it is in this cluster.
+    /// Describes a URL or host without credentials, and notes whether it is in this cluster.
     pub(super) fn described(&self, url: &str, namespace: Option<&str>) -> String {
         let shown = without_secrets(url);
         let host = host_of(url).unwrap_or_default();
@@ -80,14 +80,14 @@ impl<'s, 't> Hosts<'s, 't> {
     }
 }
 
-/// A URL without user, password and query: tokens stand there.
+/// Removes the user, password and query, which can contain tokens.
 pub(super) fn without_secrets(url: &str) -> String {
     let url = url.trim();
     let url = url.split(['?', '#']).next().unwrap_or_default();
     let Some((scheme, rest)) = url.split_once("://") else {
         return url.to_owned();
     };
-    // Longhorn writes bucket and region so: `s3://bucket@region/`.
+    // Longhorn uses the form `s3://bucket@region/`.
     if scheme == "s3" && !rest.contains(':') {
         return url.to_owned();
     }

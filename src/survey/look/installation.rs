@@ -1,4 +1,4 @@
-//! Which definition a cluster is built from, and how many nodes hold its control plane.
+//! Finds the cluster's installer and the size of its control plane.
 
 use super::{Notes, full_name};
 use crate::checks::control_plane::{Unit, control_planes, wanted};
@@ -13,9 +13,9 @@ struct Definition {
     group: &'static str,
     kind: &'static str,
     tool: &'static str,
-    /// Where it names the version of Kubernetes; empty where it does not.
+    /// The field with the Kubernetes version; empty if there is none.
     version: &'static str,
-    /// Who runs the control plane, where it is not the owner of the cluster.
+    /// The provider of a managed control plane.
     operator: Option<&'static str>,
 }
 
@@ -148,7 +148,7 @@ pub(super) fn look(notes: &mut Notes<'_, '_, '_>) {
         notes.add_at(Question::Definition, tool, vec![spot]);
     }
     if let Some(operator) = notes.set.cluster.managed.clone() {
-        let text = format!("`{operator}` runs it, as the configuration says");
+        let text = format!("managed by `{operator}` (from the configuration)");
         notes.add_at(Question::ControlPlaneNodes, text, Vec::new());
         let text = format!("`{operator}`, which runs the control plane");
         notes.add_at(Question::EtcdBackup, text, Vec::new());
@@ -157,9 +157,9 @@ pub(super) fn look(notes: &mut Notes<'_, '_, '_>) {
         let versions = (notes.set.cluster.oldest(), notes.set.cluster.newest());
         let text = match versions {
             (oldest, newest) if oldest == newest => {
-                format!("`{newest}`, as the configuration says")
+                format!("`{newest}` (from the configuration)")
             }
-            (oldest, newest) => format!("`{oldest}` to `{newest}`, as the configuration says"),
+            (oldest, newest) => format!("`{oldest}` to `{newest}` (from the configuration)"),
         };
         notes.add_at(Question::Version, text, Vec::new());
     }
@@ -168,7 +168,7 @@ pub(super) fn look(notes: &mut Notes<'_, '_, '_>) {
     settings(notes);
 }
 
-/// What documents that are no objects say of the version.
+/// Records the versions in documents that are not Kubernetes objects.
 fn versions(notes: &mut Notes<'_, '_, '_>) {
     let asked = wanted(notes.set).into_iter();
     for one in asked.filter(|one| one.spot.object.is_none()) {
@@ -200,14 +200,14 @@ fn of_object<'t>(notes: &mut Notes<'_, '_, 't>, index: usize, object: &Object<'t
         notes.add(Question::Version, text, index, version);
     }
     if let Some(operator) = row.operator {
-        let text = format!("{operator} runs it");
+        let text = format!("managed by {operator}");
         notes.add(Question::ControlPlaneNodes, text, index, name);
         let text = format!("{operator}, which runs the control plane");
         notes.add(Question::EtcdBackup, text, index, name);
     }
 }
 
-/// The tool that reads a document which is no object.
+/// Identifies the tool that reads a document that is not a Kubernetes object.
 fn tool_of(root: Node<'_>) -> Option<&'static str> {
     if Inventory::of(root).is_some() {
         return Some("kubespray: an inventory");
@@ -223,11 +223,11 @@ fn tool_of(root: Node<'_>) -> Option<&'static str> {
     }
     Some(
         if root.at("/machine/type").is_some() || root.at("/cluster/apiServer").is_some() {
-            "Talos: the configuration of a machine"
+            "Talos: a machine configuration"
         } else if root.get("services").is_some() && root.get("nodes").is_some() {
             "RKE: a cluster"
         } else {
-            "k3s or RKE2: the configuration of a node"
+            "k3s or RKE2: a node configuration"
         },
     )
 }
@@ -238,8 +238,8 @@ fn members(notes: &mut Notes<'_, '_, '_>) {
         let text = match members.unit {
             Unit::ControlPlane | Unit::ApiServer if count == 1 => "1 node".to_owned(),
             Unit::ControlPlane | Unit::ApiServer => format!("{count} nodes"),
-            Unit::Etcd if count == 1 => "1 member of etcd".to_owned(),
-            Unit::Etcd => format!("{count} members of etcd"),
+            Unit::Etcd if count == 1 => "1 etcd member".to_owned(),
+            Unit::Etcd => format!("{count} etcd members"),
         };
         let spot = notes.spot_at(Location {
             source: members.spot.source,

@@ -1,4 +1,4 @@
-//! The graph of a set: what runs, and what it needs.
+//! Builds the dependency graph of a set.
 
 mod edges;
 
@@ -28,19 +28,19 @@ pub(super) fn look(notes: &mut Notes<'_, '_, '_>) {
     notes.sighting.needs = map.needs;
 }
 
-/// The graph while it is drawn.
+/// The graph under construction.
 #[derive(Default)]
 struct Map {
     parts: Vec<Part>,
     needs: Vec<Need>,
-    /// By the place of the object.
+    /// Parts by object index.
     objects: FxHashMap<usize, usize>,
-    /// By the name of what is no object of the set: a host, a class.
+    /// Parts that are not objects of the set, such as hosts and classes, by name.
     others: FxHashMap<(&'static str, String), usize>,
 }
 
 impl Map {
-    /// The part that an object is.
+    /// Returns the part for an object.
     fn object(&mut self, notes: &Notes<'_, '_, '_>, index: usize) -> usize {
         if let Some(&part) = self.objects.get(&index) {
             return part;
@@ -57,7 +57,7 @@ impl Map {
         self.parts.len() - 1
     }
 
-    /// The part that is no object of the set.
+    /// Returns the part for something that is not an object of the set.
     fn other(&mut self, kind: &'static str, name: String, spot: &SourceLine) -> usize {
         let parts = &mut self.parts;
         let key = (kind, name.clone());
@@ -84,7 +84,7 @@ impl Map {
     }
 }
 
-/// The one object of the set that plays a role; `None` where there are several, so that nobody knows which is meant.
+/// Returns the only object with a role; `None` if there are several.
 fn only(notes: &Notes<'_, '_, '_>, role: WorkloadRole) -> Option<usize> {
     let mut players = notes.graph.playing(role);
     let first = players.next()?;

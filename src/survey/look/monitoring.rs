@@ -1,4 +1,4 @@
-//! Who watches, who is told, and what is left to look at.
+//! Finds metrics, alerting and logs.
 
 use super::Notes;
 use crate::checks::monitoring::{Alerting, configurations};
@@ -27,7 +27,7 @@ pub(super) fn look(notes: &mut Notes<'_, '_, '_>) {
     last_words(notes);
 }
 
-/// Who is told, by the name of the receiver. Of an address no more than the host is said: the rest of it may be a token.
+/// Records alert receivers. Only the host of a URL is shown, because the rest might contain a token.
 fn receivers<'t>(notes: &mut Notes<'_, '_, 't>, alerting: &Alerting<'t>) {
     let namespace = notes.set.objects[alerting.object].namespace.clone();
     for receiver in alerting.active() {
@@ -43,7 +43,7 @@ fn receivers<'t>(notes: &mut Notes<'_, '_, 't>, alerting: &Alerting<'t>) {
                 }
                 None => (
                     format!(
-                        "receiver `{}`, at an address that is kept elsewhere",
+                        "receiver `{}`, whose address is stored elsewhere",
                         receiver.name
                     ),
                     alerting.route.mark,
@@ -71,7 +71,7 @@ fn last_words(notes: &mut Notes<'_, '_, '_>) {
         }
     }
     if !spots.is_empty() {
-        let text = "they leave the end of their log (`FallbackToLogsOnError`)";
+        let text = "yes, the end of their log (`FallbackToLogsOnError`)";
         notes.add_at(Question::LastWords, text, spots);
     }
 }

@@ -39,7 +39,7 @@ pub(super) fn look(notes: &mut Notes<'_, '_, '_>) {
     );
 }
 
-/// The host, with its port, that an image is pulled from; `None` where it is not known.
+/// Returns the registry host and port of an image, if known.
 pub(super) fn host_of_image(image: &str) -> Option<String> {
     if crate::value::placeholder::is_unknown(image) {
         return None;

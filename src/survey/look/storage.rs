@@ -1,4 +1,4 @@
-//! Volumes and who provides them, Ceph among them.
+//! Finds volumes and their provisioners, including Ceph.
 
 use std::borrow::Cow;
 
@@ -49,7 +49,7 @@ pub(super) fn look(notes: &mut Notes<'_, '_, '_>) {
     }
 }
 
-/// Where the values of charts name the classes that they make:
+/// The chart values that name storage classes:
 /// <https://github.com/rook/rook/blob/master/deploy/charts/rook-ceph-cluster/values.yaml>,
 /// <https://github.com/kubernetes-sigs/aws-ebs-csi-driver/blob/master/charts/aws-ebs-csi-driver/values.yaml>,
 /// <https://github.com/kubernetes-csi/csi-driver-nfs/blob/master/charts/latest/csi-driver-nfs/values.yaml>.
@@ -61,7 +61,7 @@ const CLASSES: &[&str] = &[
     "/storageClass",
 ];
 
-/// The classes that charts make, by what their values say: each with its release and its name.
+/// Returns the storage classes that chart values define, as release index and name.
 fn classes_of_values<'t>(set: &ObjectSet<'t>) -> Vec<(usize, Node<'t>)> {
     let objects = set.objects.iter().enumerate();
     let releases =
@@ -94,7 +94,7 @@ fn classes_of_charts(notes: &mut Notes<'_, '_, '_>) {
     }
 }
 
-/// Claims that nothing in the set mounts, for a chart may; and then those that something does.
+/// Records unmounted claims, which a chart might mount, and then mounted claims.
 fn claims(notes: &mut Notes<'_, '_, '_>) {
     for (index, object) in notes.set.objects.iter().enumerate() {
         let is_claim = object.is("", "PersistentVolumeClaim");
@@ -110,7 +110,7 @@ fn claims(notes: &mut Notes<'_, '_, '_>) {
         let written = class.map(Node::text).unwrap_or_default();
         let named = placeholder::or_default(&written);
         if let Some(class) = class.filter(|_| !is_here(notes, &named)) {
-            let text = format!("`{named}`, named and not in the manifests");
+            let text = format!("`{named}`, used but not defined in the manifests");
             notes.add(Question::StorageClass, text, index, class);
         }
     }
@@ -134,10 +134,10 @@ fn claims(notes: &mut Notes<'_, '_, '_>) {
             continue;
         };
         let by = match &class.provisioner {
-            Some(provisioner) => format!(", usually of `{provisioner}`"),
+            Some(provisioner) => format!(", usually provided by `{provisioner}`"),
             None => String::new(),
         };
-        let text = format!("`{}`, named and not in the manifests{by}", class.name);
+        let text = format!("`{}`, used but not defined in the manifests{by}", class.name);
         notes.add(
             Question::StorageClass,
             text,
@@ -173,7 +173,7 @@ fn ceph<'t>(notes: &mut Notes<'_, '_, 't>, index: usize, resource: &Resource<'t>
     notes.add(question, text, index, *spec);
 }
 
-/// How often a pool keeps data, in words.
+/// Describes the replication of a pool.
 fn kept(spec: Node<'_>) -> String {
     let data = spec.get("dataPool").or_else(|| {
         let pools = spec.get("dataPools")?;
@@ -188,7 +188,7 @@ fn kept(spec: Node<'_>) -> String {
     match (size, chunks("data"), chunks("coding")) {
         (Some(size), ..) if size == "1" => "1 copy".to_owned(),
         (Some(size), ..) => format!("{size} copies"),
-        (None, Some(data), Some(coding)) => format!("{data} parts and {coding} to spare"),
-        _ => "it does not say how often".to_owned(),
+        (None, Some(data), Some(coding)) => format!("{data} data chunks and {coding} coding chunks"),
+        _ => "replication is not set".to_owned(),
     }
 }

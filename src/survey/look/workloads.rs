@@ -1,4 +1,4 @@
-//! What runs, and what of it is reached from outside.
+//! Finds workloads and exposed services.
 
 use std::collections::BTreeMap;
 
@@ -24,7 +24,7 @@ pub(super) fn look(notes: &mut Notes<'_, '_, '_>) {
     hostnames(notes);
 }
 
-/// Releases of charts, whatever these make: that something runs is known all the same.
+/// Records chart releases, which run something even if they are not rendered.
 fn releases(notes: &mut Notes<'_, '_, '_>) {
     let mut spots = Vec::new();
     for (index, object) in notes.set.objects.iter().enumerate() {
@@ -33,7 +33,7 @@ fn releases(notes: &mut Notes<'_, '_, '_>) {
         }
     }
     if !spots.is_empty() {
-        notes.add_at(Question::Running, "what charts bring", spots);
+        notes.add_at(Question::Running, "Helm releases", spots);
     }
 }
 

@@ -1,4 +1,4 @@
-//! Why what runs needs what.
+//! Finds the edges of the dependency graph.
 
 use super::{Map, Notes, host_of_image, only};
 use crate::manifest::WorkloadRole;
@@ -20,15 +20,15 @@ pub(super) fn images(notes: &Notes<'_, '_, '_>, map: &mut Map) {
         let spot = notes.spot(image.object, Anchor::Value(image.node));
         let to = match notes.hosts.reached(name, namespace) {
             Some(reached) => map.object(notes, reached.route.unwrap_or(reached.object)),
-            None if name.ends_with(".svc") => map.other("name in this cluster", host, &spot),
-            None => map.other("registry outside", host, &spot),
+            None if name.ends_with(".svc") => map.other("host in this cluster", host, &spot),
+            None => map.other("external registry", host, &spot),
         };
         let from = map.object(notes, image.object);
         map.need(from, to, Reason::Image, spot);
     }
 }
 
-/// From workloads and databases to the classes that their volumes are of.
+/// From workloads and databases to their storage classes.
 pub(super) fn storage(notes: &Notes<'_, '_, '_>, map: &mut Map) {
     for used in notes.graph.claim_uses() {
         let Some(class) = &used.class else { continue };
@@ -42,7 +42,7 @@ pub(super) fn storage(notes: &Notes<'_, '_, '_>, map: &mut Map) {
     }
 }
 
-/// From workloads to the Secrets and ConfigMaps that they read, or to what makes them; from there to the operator.
+/// From workloads to their Secrets and ConfigMaps, or to the objects that create them and their operators.
 pub(super) fn configuration(notes: &Notes<'_, '_, '_>, map: &mut Map) {
     let operators = [WorkloadRole::SecretOperator, WorkloadRole::CertManager];
     let operators = operators.map(|role| only(notes, role));
@@ -65,7 +65,7 @@ pub(super) fn configuration(notes: &Notes<'_, '_, '_>, map: &mut Map) {
     }
 }
 
-/// The object that a pod names, or the one that makes it.
+/// Returns the object that a pod refers to, or the object that creates it.
 fn meant<'t>(
     notes: &Notes<'_, '_, 't>,
     workload: Workload<'_, 't>,
@@ -85,7 +85,7 @@ fn meant<'t>(
     })
 }
 
-/// From what an operator reads to the operator, if there is but one.
+/// From a custom resource to its operator, if there is exactly one.
 fn operator(
     notes: &Notes<'_, '_, '_>,
     map: &mut Map,
@@ -104,11 +104,10 @@ fn operator(
     }
 }
 
-/// How many routes and workloads of one Service, and how many drivers, are looked at: more stand only in a set that was made to
-/// be slow.
+/// Upper limit for drivers, and for routes and workloads per Service, to bound the work on hostile input.
 const MOST: usize = 32;
 
-/// From routes to the workloads behind their Services, and to the controller, if there is but one.
+/// From routes to the workloads behind their Services, and to the controller if there is exactly one.
 pub(super) fn routes(notes: &Notes<'_, '_, '_>, map: &mut Map) {
     let controller = only(notes, WorkloadRole::IngressController);
     for (index, object) in notes.set.objects.iter().enumerate() {
@@ -137,7 +136,7 @@ const SOURCES: &[&str] = &[
     "/spec/chart/spec/sourceRef",
 ];
 
-/// From what Flux applies to where it comes from, and to what is applied before.
+/// From Flux objects to their sources and dependencies.
 pub(super) fn sources(notes: &Notes<'_, '_, '_>, map: &mut Map) {
     for (index, object) in notes.set.objects.iter().enumerate() {
         if !object.group().ends_with(".toolkit.fluxcd.io") {
@@ -180,8 +179,7 @@ fn connect<'t>(
     }
 }
 
-/// From classes of storage to what provides their volumes: the Ceph cluster that they name, or the driver that is told the
-/// name of the provisioner.
+/// From storage classes to their Ceph cluster, or to the driver that is configured with their provisioner name.
 pub(super) fn classes(notes: &Notes<'_, '_, '_>, map: &mut Map) {
     let drivers: Vec<_> = notes
         .graph
