@@ -1,5 +1,4 @@
-//! Who may do what: roles, what binds them to whom, and what they grant, as Kubernetes' own authorizer and its controller of
-//! aggregated roles have it.
+//! RBAC roles, bindings and permissions, as the Kubernetes authorizer and the role aggregation controller evaluate them.
 
 mod request;
 
@@ -23,11 +22,11 @@ pub type RoleName<'t> = (Cow<'t, str>, Cow<'t, str>, Cow<'t, str>);
 pub struct Access<'s, 't> {
     roles: FxHashMap<RoleName<'t>, &'s Object<'t>>,
     cluster_roles: Vec<&'s Object<'t>>,
-    /// By those to whom they give something.
+    /// Bindings by subject.
     bindings: FxHashMap<Holder<'t>, Vec<(&'s Object<'t>, Node<'t>)>>,
 }
 
-/// One to whom a binding gives its role.
+/// A subject of a binding.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 enum Holder<'t> {
     User(Cow<'t, str>),
@@ -67,8 +66,8 @@ impl<'s, 't> Access<'s, 't> {
         self.roles.get(&bound_name(binding)?).copied()
     }
 
-    /// Every rule of a role, with the role that it stands in. An aggregated ClusterRole has those of the ClusterRoles that it selects,
-    /// and none of its own: the controller writes over them.
+    /// Returns the effective rules of a role, each with the role that defines it. An aggregated ClusterRole has only the rules of
+    /// the roles that it selects, because the controller overwrites its own.
     #[must_use]
     pub fn rules(&self, role: &'s Object<'t>) -> Vec<(&'s Object<'t>, Node<'t>)> {
         let mut found = Vec::new();
@@ -92,7 +91,7 @@ impl<'s, 't> Access<'s, 't> {
         found
     }
 
-    /// Every binding that counts for a user of these groups, with the subject that stands for him. A ServiceAccount is the user
+    /// Returns the bindings that apply to a user with these groups, each with the matching subject. A ServiceAccount is the user
     /// `system:serviceaccount:NAMESPACE:NAME`.
     #[must_use]
     pub fn bindings(&self, user: &str, groups: &[&str]) -> Vec<(&'s Object<'t>, Node<'t>)> {
@@ -107,7 +106,7 @@ impl<'s, 't> Access<'s, 't> {
         found.flatten().copied().collect()
     }
 
-    /// Whether a user of these groups may do something in a namespace; without one, in the cluster as a whole.
+    /// Returns whether a user with these groups can make a request in a namespace, or cluster-wide if there is no namespace.
     #[must_use]
     pub fn allows(
         &self,
@@ -151,7 +150,7 @@ pub fn is_binding(object: &Object<'_>) -> bool {
     object.is(GROUP, "RoleBinding") || object.is(GROUP, "ClusterRoleBinding")
 }
 
-/// What names a role.
+/// Returns the identity of a role.
 #[must_use]
 pub fn name_of<'t>(role: &Object<'t>) -> RoleName<'t> {
     let namespace = match &*role.kind {
@@ -161,18 +160,18 @@ pub fn name_of<'t>(role: &Object<'t>) -> RoleName<'t> {
     (role.kind.clone(), namespace, role.name.clone())
 }
 
-/// How the names of roles and bindings begin that Kubernetes, its installers and clouds manage themselves
+/// The name prefixes of roles and bindings that Kubernetes, installers and clouds manage
 /// (<https://kubernetes.io/docs/reference/access-authn-authz/rbac/#default-roles-and-role-bindings>,
 /// <https://docs.aws.amazon.com/eks/latest/userguide/default-roles-users.html>).
 const MANAGED: [&str; 4] = ["system:", "kubeadm:", "eks:", "gce:"];
 
-/// Whether the name of a role or binding is kept for what Kubernetes, its installers and clouds manage.
+/// Returns whether a role or binding name has a reserved prefix.
 #[must_use]
 pub fn is_reserved(name: &str) -> bool {
     MANAGED.iter().any(|beginning| name.starts_with(beginning))
 }
 
-/// Whether a role or binding is managed by Kubernetes, an installer or a cloud: whoever changes it finds it written anew.
+/// Returns whether Kubernetes, an installer or a cloud manages the role or binding, and reverts changes to it.
 #[must_use]
 pub fn is_managed(object: &Object<'_>) -> bool {
     let labels = object.root.at("/metadata/labels");
@@ -186,7 +185,7 @@ pub fn is_managed(object: &Object<'_>) -> bool {
         || labels.is_some_and(|labels| labels.get("kubernetes.io/bootstrapping").is_some())
 }
 
-/// What names the role that a binding binds.
+/// Returns the identity of the role that a binding refers to.
 #[must_use]
 pub fn bound_name<'t>(binding: &Object<'t>) -> Option<RoleName<'t>> {
     let role = binding.root.get("roleRef")?;
@@ -198,20 +197,20 @@ pub fn bound_name<'t>(binding: &Object<'t>) -> Option<RoleName<'t>> {
     Some((kind, namespace, role.get("name")?.text()))
 }
 
-/// Those to whom a binding gives its role.
+/// Returns the subjects of a binding.
 pub fn subjects<'t>(binding: &Object<'t>) -> impl Iterator<Item = Node<'t>> {
     let subjects = binding.root.get("subjects");
     subjects.into_iter().flat_map(Node::items)
 }
 
-/// Kind and name of one of them.
+/// Returns the kind and name of a subject.
 #[must_use]
 pub fn who<'t>(subject: Node<'t>) -> (Cow<'t, str>, Cow<'t, str>) {
     let text = |key| subject.get(key).map(Node::text).unwrap_or_default();
     (text("kind"), text("name"))
 }
 
-/// Those to whom a binding gives its role, in words: ``ServiceAccount `ci/runner` and 2 more``.
+/// Describes the subjects of a binding: ``ServiceAccount `ci/runner` and 2 more``.
 #[must_use]
 pub fn holders(binding: &Object<'_>) -> String {
     let mut all = subjects(binding);
@@ -232,7 +231,7 @@ pub fn described(subject: Node<'_>) -> String {
     }
 }
 
-/// Namespace and name of a subject that is a ServiceAccount; in a RoleBinding, one without a namespace is of the binding's own.
+/// Returns the namespace and name of a ServiceAccount subject. In a RoleBinding, the namespace defaults to that of the binding.
 #[must_use]
 pub fn account<'t>(
     binding: &Object<'t>,
@@ -249,7 +248,7 @@ pub fn account<'t>(
     Some((namespace.filter(|_| kind == "ServiceAccount")?, name))
 }
 
-/// The rules that a role says itself.
+/// Returns the rules of a role, without aggregation.
 pub fn rules<'t>(role: &Object<'t>) -> impl Iterator<Item = Node<'t>> {
     role.root.get("rules").into_iter().flat_map(Node::items)
 }

@@ -1,4 +1,4 @@
-//! What is known of the cluster a set is applied to.
+//! Facts about the cluster that a set is applied to.
 
 use std::sync::Arc;
 
@@ -7,45 +7,45 @@ use crate::schema::{Locations, NEWEST, OLDEST};
 use crate::value::Version;
 use crate::value::glob::matches;
 
-/// What is known of a cluster besides its objects. The default knows nothing.
+/// Facts about a cluster other than its objects. By default, all are unknown.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Cluster {
-    /// What the configuration calls it; empty when no cluster was declared.
+    /// The name in the configuration; empty if no cluster is declared.
     pub name: Arc<str>,
-    /// Whether the set holds everything that runs there, so that what is not in it does not exist.
+    /// Whether the set contains every object of the cluster.
     pub complete: bool,
-    /// What it is for.
+    /// The purpose of the cluster.
     pub role: Option<ClusterRole>,
-    /// The Kubernetes versions it may have, oldest first; empty when unknown.
+    /// The target Kubernetes versions, oldest first; empty if unknown.
     pub versions: Vec<Version>,
-    /// The oldest version that the chart is for which wrote the objects; `None` when unknown.
+    /// The oldest version that the objects' chart supports, if known.
     pub supported_from: Option<Version>,
-    /// How many nodes it has.
+    /// The number of nodes.
     pub nodes: Option<u32>,
-    /// How many zones its nodes stand in.
+    /// The number of zones.
     pub zones: Option<u32>,
-    /// Who runs its control plane: `eks`, `gke`, `aks`.
+    /// The provider of a managed control plane: `eks`, `gke`, `aks`.
     pub managed: Option<Arc<str>>,
-    /// The namespace of objects that name none.
+    /// The namespace of objects that do not set one.
     pub namespace: Option<Arc<str>>,
-    /// Objects that exist there and are in no file.
+    /// Objects that exist in the cluster but not in the files.
     pub external: Vec<External>,
-    /// What the user says workloads are for.
+    /// Workload roles from the configuration.
     pub roles: Vec<OwnRole>,
-    /// Schemas of kinds that are not Kubernetes' own.
+    /// The schemas of `--schema-location`.
     pub schemas: Arc<Locations>,
 }
 
-/// What a cluster is for.
+/// The purpose of a cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ClusterRole {
     /// It serves users.
     Production,
-    /// It is where changes are tried.
+    /// It is used to test changes.
     Staging,
-    /// It holds what other clusters are built and repaired with.
+    /// It runs the tools that build and restore other clusters.
     Tools,
-    /// It watches other clusters.
+    /// It monitors other clusters.
     Monitoring,
 }
 
@@ -61,34 +61,33 @@ pub struct External {
 }
 
 impl Cluster {
-    /// The oldest version of Kubernetes that the objects are for; the newest one known where none is wanted.
+    /// Returns the oldest target version. The default is the latest supported version.
     #[must_use]
     pub fn oldest(&self) -> Version {
         let oldest = self.versions.first().copied();
         oldest.unwrap_or(Version::of_minor(NEWEST))
     }
 
-    /// The newest version of Kubernetes that the objects are for; the newest one known where none is wanted.
+    /// Returns the newest target version. The default is the latest supported version.
     #[must_use]
     pub fn newest(&self) -> Version {
         let newest = self.versions.last().copied();
         newest.unwrap_or(Version::of_minor(NEWEST))
     }
 
-    /// Whether all its nodes are known to stand in one zone.
+    /// Returns whether all nodes are known to be in one zone.
     #[must_use]
     pub fn is_in_one_zone(&self) -> bool {
         self.zones == Some(1) || self.nodes == Some(1)
     }
 
-    /// Whether somebody has said for which versions of Kubernetes the objects are.
+    /// Returns whether a target version is configured.
     #[must_use]
     pub fn is_pinned(&self) -> bool {
         !self.versions.is_empty()
     }
 
-    /// The minor version of 1.x that its objects are judged by: the newest that it may have, or else that there is; of those
-    /// that nobody knows the nearest.
+    /// Returns the minor version to validate against: the newest target version, clamped to the supported range.
     #[must_use]
     pub fn minor(&self) -> u8 {
         let newest = self.versions.last();
@@ -98,7 +97,7 @@ impl Cluster {
 }
 
 impl External {
-    /// Whether it stands for the object; for one of an unknown namespace, whatever its own.
+    /// Returns whether the entry matches an object. An unknown namespace always matches.
     #[must_use]
     pub fn is_of(&self, kind: &str, namespace: Option<&str>, name: &str) -> bool {
         (&*self.kind == "*" || &*self.kind == kind)

@@ -1,7 +1,7 @@
-//! The programs of a control plane and what they are told, wherever it is written.
+//! Control-plane components and their settings.
 //!
-//! A setting may be a flag of a container, an extra argument in the definition of a cluster (kubeadm, Cluster API, kops, k3s, RKE2,
-//! Talos, k0s, EKS Anywhere, Rancher), or a field of a configuration file. All of them are called as the flag is, and know where they are written.
+//! A setting can be a container flag, an extra argument in a cluster definition (kubeadm, Cluster API, kops, k3s, RKE2, Talos,
+//! k0s, EKS Anywhere, Rancher), or a field of a configuration file. Each is normalized to its flag name and keeps its location.
 
 mod command;
 mod definition;
@@ -21,7 +21,7 @@ pub use embedded::written;
 pub use setting::{Pair, Setting};
 pub use view::ComponentViews;
 
-/// A program of a control plane, or of every node.
+/// A control-plane or node component.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Program {
     /// `kube-apiserver`.
@@ -38,35 +38,35 @@ pub enum Program {
     KubeProxy,
 }
 
-/// How much of what a program is told is there to be seen.
+/// How completely a component's settings are known.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Form {
-    /// All its flags: what is absent is the flag's default.
+    /// All flags. An absent flag has its default.
     CommandLine,
-    /// Flags that are added to those that an installer writes itself: what is absent is unknown.
+    /// Flags in addition to those of an installer. An absent flag is unknown.
     Addition,
-    /// Its configuration file: what is absent is the file's default, which need not be the flag's.
+    /// A configuration file. An absent field has the file's default, which can differ from the flag's.
     File,
 }
 
-/// A program and what it is told in one place.
+/// The settings of a component in one location.
 #[derive(Clone, Debug)]
 pub struct Component<'t> {
-    /// Which program.
+    /// The component.
     pub program: Program,
-    /// How much is there to be seen.
+    /// How completely the settings are known.
     pub form: Form,
     /// The text it is written in.
     pub source: SourceId,
-    /// The object it is written in, by its place in the set; `None` for a document that is no object.
+    /// The index of its object; `None` if the document is not a Kubernetes object.
     pub object: Option<usize>,
     /// The name of its container.
     pub container: Option<Cow<'t, str>>,
-    /// What would hold a setting that is absent.
+    /// The node to report a missing setting at.
     pub place: Node<'t>,
-    /// What it is told, in the order written.
+    /// The settings, in source order.
     pub settings: Vec<Setting<'t>>,
-    /// Whether a part of it will be put in later, so that nothing can be called absent.
+    /// Whether a placeholder might add more settings.
     pub is_open: bool,
 }
 
@@ -99,7 +99,7 @@ impl Program {
 }
 
 impl<'t> Component<'t> {
-    /// What it is told last about something, by the name of the flag without dashes; the last one counts.
+    /// Returns the last setting with this flag name, given without leading dashes.
     #[must_use]
     pub fn setting(&self, name: &str) -> Option<&Setting<'t>> {
         self.settings
@@ -108,7 +108,7 @@ impl<'t> Component<'t> {
             .find(|setting| setting.name == name)
     }
 
-    /// Whether it is certainly not told of any of these: nothing is put in later, and all its flags are there.
+    /// Returns whether all of these flags are certainly unset.
     #[must_use]
     pub fn lacks(&self, names: &[&str]) -> bool {
         self.form == Form::CommandLine

@@ -1,7 +1,6 @@
-//! Which objects of a set name each other: Services and pods, routes and Services, pods and what they mount.
+//! The references between the objects of a set: Services to pods, routes to Services, pods to volumes.
 //!
-//! Everything is found by hash in an index that is built on first use, so that a set of a hundred thousand objects costs
-//! one pass and one sort.
+//! Lookups use hash indexes that are built on first use, at the cost of one pass and one sort.
 
 mod autoscalers;
 mod bootstrap;
@@ -39,25 +38,25 @@ use super::{Object, ObjectSet, Workload, WorkloadRole, roles};
 use crate::yaml::Node;
 use index::Hashed;
 
-/// A place in an object of the set.
+/// A node in an object of the set.
 #[derive(Clone, Copy, Debug)]
 pub struct End<'t> {
-    /// Where the object stands in the set.
+    /// The index of the object in the set.
     pub object: usize,
-    /// The place.
+    /// The node.
     pub node: Node<'t>,
 }
 
-/// That one object names another.
+/// A reference from one object to another.
 #[derive(Clone, Copy, Debug)]
 pub struct Edge<'t> {
-    /// Where the name is written: a selector, the name of a backend, `claimName`.
+    /// The reference: a selector, a backend name, `claimName`.
     pub from: End<'t>,
-    /// What it names: the labels of a pod, the name of an object.
+    /// The target: the labels of a pod, or the name of an object.
     pub to: End<'t>,
 }
 
-/// What has been found out about a set; empty until somebody asks.
+/// The indexes of a set, each built on first use.
 #[derive(Debug, Default)]
 pub struct Index<'t> {
     names: OnceLock<Hashed>,
@@ -83,12 +82,12 @@ pub struct Graph<'s, 't> {
 }
 
 impl<'s, 't> Graph<'s, 't> {
-    /// The edges of a set, of which `index` keeps what has been found out.
+    /// Creates the graph of a set, with `index` as its cache.
     pub(super) fn new(set: &'s ObjectSet<'t>, index: &'s Index<'t>) -> Self {
         Self { set, index }
     }
 
-    /// The objects with this group, kind and name that an object of the namespace can mean.
+    /// Returns the objects that a reference from this namespace can resolve to.
     pub fn named<'w>(
         self,
         (group, kind): (&'w str, &'w str),
@@ -105,19 +104,19 @@ impl<'s, 't> Graph<'s, 't> {
         })
     }
 
-    /// The first object with this group, kind and name, whatever its namespace: for kinds that have none.
+    /// Returns the first cluster-scoped object with this group, kind and name.
     #[must_use]
     pub fn cluster_wide(self, kind: (&str, &str), name: &str) -> Option<(usize, &'s Object<'t>)> {
         self.named(kind, None, name).next()
     }
 
-    /// The workload that the object at this place is.
+    /// Returns the object at `index` as a workload.
     #[must_use]
     pub fn workload(self, index: usize) -> Option<Workload<'s, 't>> {
         self.set.workload(index)
     }
 
-    /// The place of an object's name; its root where it has none.
+    /// Returns the node of an object's name, or its root if it has no name.
     #[must_use]
     pub fn name_of(self, object: usize) -> End<'t> {
         let root = self.set.objects[object].root;
@@ -127,13 +126,13 @@ impl<'s, 't> Graph<'s, 't> {
         }
     }
 
-    /// Every object that plays a role known by its images, its chart or its kind, in the order of the set.
+    /// Returns every object whose image, chart or kind identifies a role, in set order.
     #[must_use]
     pub fn roles(self) -> &'s [(usize, WorkloadRole)] {
         self.index.roles.get_or_init(|| roles::roles_of(self.set))
     }
 
-    /// Whether the object at this place plays one of these roles.
+    /// Returns whether the object has one of these roles.
     #[must_use]
     pub fn plays(self, object: usize, roles: &[WorkloadRole]) -> bool {
         let all = self.roles();
@@ -144,7 +143,7 @@ impl<'s, 't> Graph<'s, 't> {
         own.any(|(_, role)| roles.contains(role))
     }
 
-    /// The objects that play a role.
+    /// Returns the objects that have a role.
     pub fn playing(self, role: WorkloadRole) -> impl Iterator<Item = usize> {
         let all = self.roles().iter();
         all.filter(move |(_, other)| *other == role)
@@ -152,7 +151,7 @@ impl<'s, 't> Graph<'s, 't> {
     }
 }
 
-/// Whether two objects may share a namespace: an object that names none is in any.
+/// Returns whether two objects might be in the same namespace. An unset namespace matches any.
 #[must_use]
 pub fn shares(one: Option<&str>, other: Option<&str>) -> bool {
     one.is_none() || other.is_none() || one == other

@@ -1,27 +1,27 @@
-//! Every image that a set names.
+//! Finds the image references of a set.
 
 use std::borrow::Cow;
 
 use super::{Object, ObjectSet, Release, Workload, image_of_values};
 use crate::yaml::{Kind, Node};
 
-/// A place that names an image.
+/// An image reference.
 #[derive(Clone, Debug)]
 pub struct Image<'t> {
-    /// Where its object stands in the set.
+    /// The index of its object in the set.
     pub object: usize,
-    /// The name of its container; none for an image that is mounted, or one of a custom resource.
+    /// The container name; `None` for image volumes and custom resources.
     pub container: Option<Cow<'t, str>>,
     /// The scalar.
     pub node: Node<'t>,
-    /// What it says.
+    /// The text of the reference.
     pub text: Cow<'t, str>,
     /// Whether it must be on the node already (`imagePullPolicy: Never`).
     pub is_never_pulled: bool,
 }
 
-/// The images of a set, in the order of its objects: those of containers, of image volumes, strings of custom resources that
-/// say by their key that they are one, and what the values of a release name under `image`.
+/// Returns the images of a set in object order: from containers, image volumes, image fields of custom resources, and `image` in
+/// release values.
 #[must_use]
 pub fn images<'t>(set: &ObjectSet<'t>) -> Vec<Image<'t>> {
     let mut found = Vec::new();
@@ -72,10 +72,10 @@ fn of_workload<'t>(workload: Workload<'_, 't>, out: &mut Vec<Image<'t>>) {
     }
 }
 
-/// The keys under which operators take an image.
+/// The image fields of custom resources.
 const KEYS: &[&str] = &["image", "imageName", "imageRepository"];
 
-/// Every value is looked at once: what an alias leads to is found at its anchor.
+/// Aliases are skipped, because their targets are visited at the anchor.
 fn of_custom<'t>(index: usize, object: &Object<'t>, out: &mut Vec<Image<'t>>) {
     let release = Release::of(object);
     let has_values = release.is_some();

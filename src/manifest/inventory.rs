@@ -1,4 +1,4 @@
-//! Inventories of Ansible from which kubespray builds clusters, in YAML or INI:
+//! Reads kubespray's Ansible inventories in YAML or INI:
 //! <https://github.com/kubernetes-sigs/kubespray/blob/master/docs/ansible/inventory.md>.
 
 use std::borrow::Cow;
@@ -7,7 +7,7 @@ use rustc_hash::{FxHashMap, FxHashSet};
 
 use crate::yaml::{Kind, Node};
 
-/// The machines of a cluster, by what they are for.
+/// The machines of a cluster, by group.
 #[derive(Debug, Default)]
 pub struct Inventory<'t> {
     groups: FxHashMap<Cow<'t, str>, Group<'t>>,
@@ -15,7 +15,7 @@ pub struct Inventory<'t> {
 
 #[derive(Debug, Default)]
 struct Group<'t> {
-    /// Where its machines are listed, or the groups in it.
+    /// The list of its machines or child groups.
     list: Option<Node<'t>>,
     hosts: Vec<Cow<'t, str>>,
     groups: Vec<Cow<'t, str>>,
@@ -29,10 +29,10 @@ pub struct Machines<'t> {
     names: FxHashSet<Cow<'t, str>>,
 }
 
-/// The group of the control plane; the one without which there is no cluster.
+/// The control-plane group, which every cluster inventory has.
 const CONTROL_PLANE: &str = "kube_control_plane";
 
-/// Variables by which a document is known that tells kubespray what to build:
+/// Variables that identify a kubespray configuration:
 /// <https://github.com/kubernetes-sigs/kubespray/blob/master/docs/ansible/vars.md>.
 const VARIABLES: &[&str] = &["kube_version", "kube_pods_subnet", "kube_service_addresses"];
 
@@ -42,11 +42,11 @@ pub fn has_kubespray_variables(root: Node<'_>) -> bool {
     VARIABLES.iter().any(|name| root.get(name).is_some())
 }
 
-/// How deep groups may stand in each other.
+/// The maximum nesting depth of groups.
 const MOST_DEPTH: usize = 16;
 
 impl<'t> Inventory<'t> {
-    /// The inventory that a document is, if it is one of a cluster.
+    /// Parses a document if it is a cluster inventory.
     #[must_use]
     pub fn of(root: Node<'t>) -> Option<Self> {
         let mut inventory = Self::default();
@@ -79,7 +79,7 @@ impl<'t> Inventory<'t> {
         self.machines(CONTROL_PLANE)
     }
 
-    /// The machines that run etcd, where they are others than those of the control plane.
+    /// Returns the etcd machines, if they differ from the control plane.
     #[must_use]
     pub fn etcd(&self) -> Option<Machines<'t>> {
         let control_plane = self.control_plane()?;
@@ -87,7 +87,7 @@ impl<'t> Inventory<'t> {
         (etcd.names != control_plane.names).then_some(etcd)
     }
 
-    /// How many machines only work.
+    /// Returns the number of machines that are only workers.
     #[must_use]
     pub fn workers(&self) -> u64 {
         let control_plane = self.control_plane();
@@ -117,7 +117,7 @@ impl<'t> Inventory<'t> {
         self.groups.entry(current(name)).or_default()
     }
 
-    /// Adds a group in YAML: the same one may be told of in several places.
+    /// Adds a YAML group. A group can be defined in several places.
     fn add(&mut self, written: Node<'t>, depth: usize) {
         let Some(name) = written.key_text().filter(|_| depth < MOST_DEPTH) else {
             return;
@@ -160,7 +160,7 @@ impl<'t> Inventory<'t> {
     }
 }
 
-/// What kubespray calls a group since 2.17.
+/// Converts a group name to the form used since kubespray 2.17.
 fn current(name: Cow<'_, str>) -> Cow<'_, str> {
     match &*name {
         "kube-master" | "kube_master" => CONTROL_PLANE.into(),
@@ -170,14 +170,14 @@ fn current(name: Cow<'_, str>) -> Cow<'_, str> {
 }
 
 impl Machines<'_> {
-    /// How many there are.
+    /// Returns the number of machines.
     #[must_use]
     pub fn count(&self) -> u64 {
         self.names.iter().map(|name| count(name)).sum()
     }
 }
 
-/// How many machines a name stands for: `node[1:3]` are three, `node[a:c]` too.
+/// Returns the number of machines in a host pattern: three for `node[1:3]` or `node[a:c]`.
 fn count(name: &str) -> u64 {
     let range = |name: &str| {
         let (_, rest) = name.split_once('[')?;

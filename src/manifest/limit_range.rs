@@ -1,7 +1,7 @@
-//! What the LimitRanges of a namespace give to containers that say nothing of a resource.
+//! The default requests and limits that LimitRanges give to containers.
 //!
-//! The order is that of `SetDefaults_LimitRangeItem` in `k8s.io/kubernetes/pkg/apis/core/v1`: the greatest limit is also the
-//! default one, a default limit is also the default request, and the least request is the last to be taken.
+//! As in `SetDefaults_LimitRangeItem` of `k8s.io/kubernetes/pkg/apis/core/v1`, the default limit falls back to `max`. The default
+//! request falls back to the default limit, and then to `min`.
 
 use super::ObjectSet;
 use crate::yaml::Node;
@@ -12,19 +12,19 @@ const LIMIT: &[&str] = &["default", "max"];
 const REQUEST: &[&str] = &["defaultRequest", "default", "max", "min"];
 
 impl<'t> ObjectSet<'t> {
-    /// The limit of a resource (`cpu`, `memory`) that containers of the namespace get who have none.
+    /// Returns the default limit of a resource (`cpu`, `memory`) in a namespace.
     #[must_use]
     pub fn default_limit(&self, namespace: Option<&str>, resource: &str) -> Option<Node<'t>> {
         self.container_default(namespace, resource, LIMIT)
     }
 
-    /// The request of a resource that containers of the namespace get who have neither a request nor a limit.
+    /// Returns the default request of a resource, for containers with neither request nor limit.
     #[must_use]
     pub fn default_request(&self, namespace: Option<&str>, resource: &str) -> Option<Node<'t>> {
         self.container_default(namespace, resource, REQUEST)
     }
 
-    /// Whether containers of the namespace that say nothing request something all the same.
+    /// Returns whether containers in the namespace get any default request.
     #[must_use]
     pub fn gives_requests(&self, namespace: Option<&str>) -> bool {
         let mut resources = ["cpu", "memory"].iter();

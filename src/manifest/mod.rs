@@ -1,4 +1,4 @@
-//! What the YAML means to Kubernetes.
+//! The Kubernetes meaning of YAML: objects, workloads, containers, and the references between them.
 
 pub mod access;
 mod chart_values;

@@ -1,4 +1,4 @@
-//! Every address under which a workload is reached, and the way from the address to it.
+//! The addresses of a workload, and the path from each address to it.
 
 mod book;
 mod service;
@@ -17,24 +17,24 @@ use crate::yaml::Node;
 pub struct Address<'t> {
     /// The host as [`canonical_host`] writes it.
     pub host: Cow<'t, str>,
-    /// The port; `None` for those that a URL need not name, 80 and 443.
+    /// The port; `None` for the default ports 80 and 443.
     pub port: Option<u16>,
-    /// The places that lead from the address to the workload, in order; the workload itself is not among them.
+    /// The path from the address to the workload, excluding the workload.
     pub hops: Vec<Hop<'t>>,
-    /// Likely where the same address can mean something else on another machine.
+    /// `Likely` if the address can resolve differently on another machine.
     pub confidence: Confidence,
 }
 
-/// One place on the way from an address to a workload.
+/// One location on the path from an address to a workload.
 #[derive(Clone, Copy, Debug)]
 pub struct Hop<'t> {
-    /// The place.
+    /// The location.
     pub end: End<'t>,
-    /// What it says.
+    /// The type of hop.
     pub via: HopKind,
 }
 
-/// What a place says on the way from an address to a workload.
+/// The type of a hop from an address to a workload.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum HopKind {
     /// A hostname is routed.
@@ -49,13 +49,13 @@ pub enum HopKind {
     LoadBalancer,
     /// A Service has a port on every node.
     NodePort,
-    /// A container has a port of its node.
+    /// A container has a host port.
     HostPort,
-    /// The workload is told what it is called outside.
+    /// The workload's configuration contains its external address.
     Declared,
 }
 
-/// Variables that tell a registry its own address (Harbor, distribution).
+/// Variables that configure a registry's own address (Harbor, distribution).
 const DECLARING_VARIABLES: &[&str] = &["EXT_ENDPOINT", "REGISTRY_HTTP_HOST"];
 
 impl<'s, 't> Graph<'s, 't> {
@@ -71,7 +71,7 @@ impl<'s, 't> Graph<'s, 't> {
         found
     }
 
-    /// Ports that a container has of its node: `hostPort`, and every port of a pod in the node's network.
+    /// Adds each `hostPort`, and every port of a pod that uses the host network.
     fn of_host_ports(self, workload: Workload<'s, 't>, out: &mut Vec<Address<'t>>) {
         let network = workload.pod.spec.get("hostNetwork");
         let is_in_network = network.and_then(Node::as_bool) == Some(true);
@@ -102,7 +102,7 @@ impl<'s, 't> Graph<'s, 't> {
         }
     }
 
-    /// What the workload is told of its own address: in its variables, or in ConfigMaps that it takes variables from.
+    /// Adds the addresses in the workload's environment variables, including those from ConfigMaps.
     fn declared(self, workload: Workload<'s, 't>, out: &mut Vec<Address<'t>>) {
         let mut add = |object: usize, node: Node<'t>| {
             let Some((host, port)) = host_of_url(&node.text()) else {
@@ -167,18 +167,17 @@ impl<'t> Address<'t> {
         }
     }
 
-    /// Whether it is of a route, so that whoever routes must run first.
+    /// Returns whether the address belongs to a route, and so depends on its controller.
     #[must_use]
     pub fn is_routed(&self) -> bool {
         self.hops.iter().any(|hop| hop.via == HopKind::Host)
     }
 }
 
-/// The machine that asks.
+/// The canonical name of the local machine.
 const LOCALHOST: &str = "localhost";
 
-/// A host as it is compared: in lower case, the machine itself as `localhost`, names of the cluster's DNS without the
-/// cluster's domain.
+/// Normalizes a host: lowercase, `localhost` for loopback addresses, and without the cluster domain.
 #[must_use]
 pub fn canonical_host(host: &str) -> Cow<'_, str> {
     if matches!(host, "127.0.0.1" | "[::1]" | "::1") {
@@ -195,7 +194,7 @@ pub fn canonical_host(host: &str) -> Cow<'_, str> {
     }
 }
 
-/// The host of a URL, or of `host:port`, as hosts are compared; `None` where there is none.
+/// Returns the normalized host of a URL or `host:port`.
 #[must_use]
 pub fn host_of(target: &str) -> Option<String> {
     let target = target.trim();
@@ -209,7 +208,7 @@ pub fn host_of(target: &str) -> Option<String> {
     (!host.is_empty()).then(|| canonical_host(host).into_owned())
 }
 
-/// Host and port of a URL; a port that its scheme implies is none.
+/// Returns the host and port of a URL. The scheme's default port is `None`.
 fn host_of_url(url: &str) -> Option<(String, Option<u16>)> {
     let (scheme, rest) = url.trim().split_once("://")?;
     let authority = rest.split(['/', '?']).next()?;

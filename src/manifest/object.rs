@@ -9,10 +9,10 @@ use crate::schema::{OperatorKind, Scope, is_directive, may_hold_directive};
 use crate::span::SourceId;
 use crate::yaml::{Document, Kind, Node};
 
-/// A Kubernetes object: what it is called, and where it is written.
+/// A Kubernetes object with its identity and location.
 #[derive(Clone, Debug)]
 pub struct Object<'t> {
-    /// The text it stands in.
+    /// The text that contains it.
     pub source: SourceId,
     /// The mapping that holds it.
     pub root: Node<'t>,
@@ -20,27 +20,27 @@ pub struct Object<'t> {
     pub api_version: Cow<'t, str>,
     /// `Deployment`.
     pub kind: Cow<'t, str>,
-    /// `metadata.namespace`; `None` when the manifest names none.
+    /// `metadata.namespace`, if set.
     pub namespace: Option<Cow<'t, str>>,
     /// `metadata.name`, or `metadata.generateName`; empty when there is neither.
     pub name: Cow<'t, str>,
     /// Helm's `# Source: chart/templates/x.yaml`, if the document carries one.
     pub template: Option<&'t str>,
-    /// The address of the chart that it is a release of, where another object has it.
+    /// The chart URL of a release, if another object defines it.
     pub chart: Option<Cow<'t, str>>,
-    /// The values of the chart that it is a release of, where they are more than its own nodes.
+    /// The merged values of a release, if it has more than inline values.
     pub values: Option<&'t ChartValues>,
     /// The built-in schema of its API version and kind, even if a CRD takes precedence.
     pub operator_kind: Option<&'static OperatorKind>,
-    /// Half of the rules ask for one.
+    /// Cached, because half of the rules read an annotation.
     annotations: Option<Node<'t>>,
     /// How many bytes of `api_version` are the group.
     group_length: usize,
-    /// The group that is meant where it is not the one that is written.
+    /// The intended group, if it differs from the written one.
     meant: Option<&'static str>,
 }
 
-/// Kinds that people write with `apiVersion: v1`, and the group they mean: the core group has none of these names.
+/// Kinds that are often mistakenly given `apiVersion: v1`, with their real group.
 const NOT_OF_CORE: &[(&str, &str)] = &[
     ("ClusterRole", "rbac.authorization.k8s.io"),
     ("ClusterRoleBinding", "rbac.authorization.k8s.io"),
@@ -75,10 +75,10 @@ pub fn is_named_cluster_scoped(kind: &str) -> bool {
 /// API version and kind.
 type TypeName<'t> = (Cow<'t, str>, Cow<'t, str>);
 
-/// The objects of a document: itself, or the items of a list. None where it is not Kubernetes'.
+/// Returns the Kubernetes objects of a document: the document itself, or the items of a list.
 ///
-/// `List` and typed lists (`PodList`) are unfolded, nested ones too, as `kubectl` does; an item of a typed list may leave
-/// out `apiVersion` and `kind`, as the API server does when it answers.
+/// As in `kubectl`, `List` and typed lists such as `PodList` are flattened recursively. Items of a typed list can omit
+/// `apiVersion` and `kind`, as in API server responses.
 pub fn objects<'t>(
     source: SourceId,
     document: Document<'t>,
@@ -160,17 +160,17 @@ impl<'t> Object<'t> {
             .unwrap_or_default()
     }
 
-    /// The group that is meant: the one that is written, or that of a kind the core group does not have.
+    /// Returns the intended API group.
     ///
-    /// The server refuses a `Deployment` of `v1`, and what else is wrong with it is as wrong once that is mended.
+    /// A `Deployment` with `apiVersion: v1` counts as `apps`, so that its other problems are also reported.
     #[must_use]
     pub fn meant_group(&self) -> &str {
         self.meant.unwrap_or_else(|| self.group())
     }
 
-    /// Whether the group and the kind that are meant are these; the core group is `""`.
+    /// Returns whether the object has this intended group and kind. The core group is `""`.
     ///
-    /// The server refuses a `Rolebinding`, too, and what else is wrong with it stays.
+    /// Case is ignored, so that the other problems of a `Rolebinding` are also reported.
     #[must_use]
     pub fn is(&self, group: &str, kind: &str) -> bool {
         self.kind.eq_ignore_ascii_case(kind) && self.meant_group() == group
@@ -184,13 +184,13 @@ impl<'t> Object<'t> {
         !group.contains('.') && group != "skaffold" || group.ends_with(".k8s.io")
     }
 
-    /// Whether a cluster on one machine is made of it, to try things out: by kind or k3d.
+    /// Returns whether the object defines a local test cluster for kind or k3d.
     #[must_use]
     pub fn is_laptop(&self) -> bool {
         self.is("kind.x-k8s.io", "Cluster") || self.is("k3d.io", "Simple")
     }
 
-    /// Whether it is what OpenShift had before there were Deployments, and still runs: its pod template is taken as it is written.
+    /// Returns whether the object is an OpenShift DeploymentConfig, whose pod template is used unchanged.
     #[must_use]
     pub fn is_deployment_config(&self) -> bool {
         self.is("apps.openshift.io", "DeploymentConfig")
@@ -205,7 +205,7 @@ impl<'t> Object<'t> {
         }
     }
 
-    /// Whether it was read from a running cluster (`kubectl get -o yaml`): the server has given it an identity.
+    /// Returns whether the object was exported from a running cluster (`kubectl get -o yaml`).
     #[must_use]
     pub fn is_live(&self) -> bool {
         let metadata = self.root.get("metadata");
@@ -214,8 +214,7 @@ impl<'t> Object<'t> {
         })
     }
 
-    /// Whether it changes an object that stands elsewhere, since it says what only patches say, or lacks what no such object can do without:
-    /// a patch that no kustomization lists, or not any more.
+    /// Returns whether the object is a patch that no kustomization lists: it has a patch directive, or lacks an essential field.
     #[must_use]
     pub fn is_patch(&self) -> bool {
         if has_directive(self.root) {
@@ -239,8 +238,7 @@ impl<'t> Object<'t> {
         }
     }
 
-    /// Whether a controller made it, so that its manifest is another object's. A static pod is owned by its node, which has no
-    /// manifest of it.
+    /// Returns whether a controller created the object from another manifest. A static pod, which its Node owns, does not count.
     #[must_use]
     pub fn is_controlled(&self) -> bool {
         let owners = self.root.at("/metadata/ownerReferences");
@@ -251,7 +249,7 @@ impl<'t> Object<'t> {
         })
     }
 
-    /// Whether one template of a chart made both, in two renderings of the chart that nobody applies together.
+    /// Returns whether both objects come from the same template in two separate renderings of a chart.
     #[must_use]
     pub fn is_rendered_again(&self, other: &Self) -> bool {
         self.source != other.source && self.template.is_some() && self.template == other.template
@@ -275,7 +273,7 @@ impl<'t> Object<'t> {
     }
 }
 
-/// Whether `$patch` or another word of patches is one of its keys, at any depth.
+/// Returns whether any nested key is a patch directive such as `$patch`.
 fn has_directive(root: Node<'_>) -> bool {
     let mut pending = match may_hold_directive(root.raw()) {
         true => vec![root],
@@ -294,7 +292,7 @@ fn has_directive(root: Node<'_>) -> bool {
     false
 }
 
-/// `apiVersion` and `kind`, when both are strings that say something.
+/// Returns `apiVersion` and `kind` if both are non-empty strings.
 fn type_of(root: Node<'_>) -> Option<TypeName<'_>> {
     let api_version = root.get("apiVersion")?.as_str()?;
     let kind = root.get("kind")?.as_str()?;

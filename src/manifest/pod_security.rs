@@ -1,5 +1,6 @@
-//! What Pod Security Admission forbids a pod, by level and version of Kubernetes: the controls of
-//! <https://kubernetes.io/docs/concepts/security/pod-security-standards/> as `k8s.io/pod-security-admission/policy` has them.
+//! Pod Security Admission by level and Kubernetes version: the controls of
+//! <https://kubernetes.io/docs/concepts/security/pod-security-standards/> as implemented in
+//! `k8s.io/pod-security-admission/policy`.
 
 mod baseline;
 mod restricted;
@@ -11,12 +12,12 @@ use super::{Container, PodSpec};
 use crate::value::placeholder;
 use crate::yaml::{Kind, Node};
 
-/// A level of the standards that forbids anything at all; ordered, the stricter is the greater.
+/// A restrictive level of the standards. Stricter levels compare greater.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Level {
-    /// What is known to hand over the node.
+    /// Prevents known privilege escalations.
     Baseline,
-    /// That, and whatever a pod can do without.
+    /// Also enforces hardening.
     Restricted,
 }
 
@@ -32,7 +33,7 @@ impl fmt::Display for Level {
 impl FromStr for Level {
     type Err = ();
 
-    /// As the labels of a namespace name it.
+    /// Parses the value of a namespace label.
     fn from_str(name: &str) -> Result<Self, ()> {
         match name {
             "baseline" => Ok(Self::Baseline),
@@ -42,24 +43,24 @@ impl FromStr for Level {
     }
 }
 
-/// Something of a pod that a level forbids.
+/// A setting of a pod that a level forbids.
 #[derive(Debug)]
 pub struct PodSecurityViolation<'t> {
     /// The control that forbids it.
     pub control: &'static str,
     /// The value; for a missing field, the mapping that lacks it.
     pub node: Node<'t>,
-    /// The field that is not there.
+    /// The missing field.
     pub missing: Option<&'static str>,
     /// The container that it is about.
     pub container: Option<Container<'t>>,
-    /// What it is: ``container `app` is privileged``.
+    /// The message: ``container `app` is privileged``.
     pub what: String,
 }
 
 type Control = for<'t> fn(&mut Judged<'_, 't>);
 
-/// Every control: its name, the lowest level that has it, the minor version that brought it, and what it forbids.
+/// Every control: name, lowest level, first minor version, and check.
 const CONTROLS: &[(&str, Level, u8, Control)] = &[
     ("host-process", Level::Baseline, 0, baseline::host_process),
     ("host-namespaces", Level::Baseline, 0, baseline::namespaces),
@@ -94,18 +95,18 @@ const CONTROLS: &[(&str, Level, u8, Control)] = &[
     ),
 ];
 
-/// A pod as a level looks at it.
+/// The state of checking one pod against a level.
 struct Judged<'s, 't> {
     pod: &'s PodSpec<'t>,
     level: Level,
-    /// Of Kubernetes 1.x.
+    /// The Kubernetes minor version.
     minor: u8,
     control: &'static str,
     found: Vec<PodSecurityViolation<'t>>,
 }
 
 impl<'t> PodSpec<'t> {
-    /// Everything for which a level refuses the pod, as Kubernetes 1.`minor` has the level.
+    /// Returns the violations of a level in Kubernetes 1.`minor`.
     #[must_use]
     pub fn breaches(&self, level: Level, minor: u8) -> Vec<PodSecurityViolation<'t>> {
         let mut judged = Judged {
@@ -125,28 +126,28 @@ impl<'t> PodSpec<'t> {
     }
 }
 
-/// A field of a security context, and the container that says it; `None` where the pod does.
+/// A security context field and its container; `None` for the pod's own context.
 type Setting<'t> = (Option<Container<'t>>, Node<'t>);
 
 impl<'t> Judged<'_, 't> {
-    /// Whether the level is `restricted`, as it is since 1.`minor`.
+    /// Returns whether the level is `restricted` and the version is at least 1.`minor`.
     fn is_restricted_since(&self, minor: u8) -> bool {
         self.level == Level::Restricted && self.minor >= minor
     }
 
-    /// Whether it says that it is for Windows, which excuses it from what Windows does not know.
+    /// Returns whether the pod runs on Windows, which exempts it from Linux-only controls.
     fn is_for_windows(&self) -> bool {
         let name = self.pod.spec.at("/os/name").map(Node::text);
         self.minor >= 25 && name.as_deref() == Some("windows")
     }
 
-    /// Whether its users are nobody outside, which excuses it from some of what is said of root.
+    /// Returns whether the pod has a user namespace, which exempts it from some controls on root.
     fn has_own_users(&self) -> bool {
         let shares = self.pod.spec.get("hostUsers").and_then(Node::as_bool);
         self.minor >= 35 && shares == Some(false)
     }
 
-    /// A field of the security contexts, the pod's own first, wherever it is written.
+    /// Returns a field from every security context that sets it, starting with the pod's.
     fn settings(&self, pointer: &str) -> Vec<Setting<'t>> {
         let of = |holder: Node<'t>| holder.get("securityContext")?.at(pointer);
         let of_pod = of(self.pod.spec).map(|node| (None, node));
@@ -155,14 +156,14 @@ impl<'t> Judged<'_, 't> {
         of_pod.into_iter().chain(of_containers).collect()
     }
 
-    /// What is written and forbidden, unless something else will replace it before Kubernetes sees it.
+    /// Reports a forbidden value, unless it is a placeholder.
     fn forbid(&mut self, container: Option<Container<'t>>, node: Node<'t>, what: String) {
         if node.kind() != Kind::Scalar || !placeholder::is_unknown(&node.text()) {
             self.push(container, node, None, what);
         }
     }
 
-    /// A field that the level wants and a container has nowhere, unless a substitution may bring it.
+    /// Reports a missing field, unless a placeholder might add it.
     fn miss(&mut self, container: Container<'t>, pointer: &'static str, what: String) {
         let (mut parent, mut field) = (container.node, pointer);
         while let Some((first, rest)) = field.split_once('/') {
@@ -195,7 +196,7 @@ impl<'t> Judged<'_, 't> {
     }
 }
 
-/// Who says something: ``container `app` ``, or the pod.
+/// Describes the owner of a setting: ``container `app` ``, or the pod.
 fn speaker(container: Option<Container<'_>>) -> String {
     container.map_or_else(|| "the pod".to_owned(), |container| container.to_string())
 }

@@ -1,10 +1,10 @@
-//! From a pointer to nodes, and from a node back to the pointer that leads to it.
+//! Converts between JSON pointers and nodes.
 
 use std::fmt::Write as _;
 
 use crate::yaml::{Kind, Node};
 
-/// Every node that a JSON pointer leads to; `*` stands for every item and every entry.
+/// Returns all nodes that match a JSON pointer. `*` matches every item and entry.
 #[must_use]
 pub fn every<'t>(root: Node<'t>, pointer: &str) -> Vec<Node<'t>> {
     let Some((before, behind)) = pointer.split_once("/*") else {
@@ -41,7 +41,7 @@ pub fn push_field(pointer: &mut String, name: &str) {
     }
 }
 
-/// The entry or item of `parent` in which the node stands.
+/// Returns the child of `parent` that contains the node.
 fn child_towards<'t>(parent: Node<'t>, id: u32, pointer: &mut String) -> Option<Node<'t>> {
     match parent.kind() {
         Kind::Mapping => {

@@ -1,13 +1,13 @@
-//! Who makes volumes, and what is known of these.
+//! Volume provisioners and their known properties.
 
 use super::Object;
 use crate::value::glob::matches;
 use crate::yaml::Node;
 
-/// What is known of the volumes that somebody makes.
+/// A property of a provisioner's volumes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum VolumeTrait {
-    /// They are a part of one node.
+    /// They are local to one node.
     NodeLocal,
     /// A file system on them is mounted by one node at a time.
     OneNodeFileSystem,
@@ -15,23 +15,23 @@ pub enum VolumeTrait {
     FilesOnly,
     /// They are reached by NFS or SMB.
     NetworkFileSystem,
-    /// They can be made larger.
+    /// They can be expanded.
     Expandable,
-    /// Their snapshots stay where they are.
+    /// Their snapshots are in the same storage pool.
     SnapshotsInPool,
-    /// They are on none of the cluster's nodes.
+    /// They are outside the cluster's nodes.
     OffCluster,
 }
 
-/// Where the resource of an operator says what claims it makes, as JSON pointers.
+/// JSON pointers to the fields of a custom resource that determine its claims.
 #[derive(Debug)]
 pub(super) struct OperatorClaims {
     kind: (&'static str, &'static str),
-    /// How many members there are.
+    /// The number of members.
     pub(super) members: &'static str,
     /// The class of their claims.
     pub(super) class: &'static str,
-    /// How much each claims.
+    /// The size of each claim.
     pub(super) size: &'static str,
 }
 
@@ -41,14 +41,14 @@ mod table {
     include!(concat!(env!("OUT_DIR"), "/provisioners.rs"));
 }
 
-/// Whether a provisioner is known to make such volumes.
+/// Returns whether a provisioner's volumes are known to have this property.
 #[must_use]
 pub fn makes(provisioner: &str, volumes: VolumeTrait) -> bool {
     let mut rows = table::TRAITS.iter();
     rows.any(|(glob, other)| *other == volumes && matches(glob, provisioner))
 }
 
-/// Fields of a PersistentVolume for Kubernetes' own plugins, each with the name that its source has for the plugin:
+/// The PersistentVolume fields of in-tree plugins, with their plugin names:
 /// <https://github.com/kubernetes/kubernetes/tree/v1.27.0/pkg/volume>.
 const PLUGINS: &[(&str, &str)] = &[
     ("awsElasticBlockStore", "kubernetes.io/aws-ebs"),
@@ -61,7 +61,7 @@ const PLUGINS: &[(&str, &str)] = &[
     ("nfs", "kubernetes.io/nfs"),
 ];
 
-/// Where a PersistentVolume says that it is such: the name of its driver, or the field of a plugin.
+/// Returns the driver name or plugin field of a PersistentVolume, if it has this property.
 #[must_use]
 pub fn source_of<'t>(volume: &Object<'t>, volumes: VolumeTrait) -> Option<Node<'t>> {
     let spec = volume.root.get("spec")?;
@@ -72,7 +72,7 @@ pub fn source_of<'t>(volume: &Object<'t>, volumes: VolumeTrait) -> Option<Node<'
         .or_else(|| plugins.find_map(|(field, _)| spec.get(field)))
 }
 
-/// The parameter of a StorageClass that makes this provisioner encrypt, where it does so only when asked.
+/// Returns the StorageClass parameter that enables encryption, if the provisioner does not encrypt by default.
 #[must_use]
 pub fn encryption_parameter(provisioner: &str) -> Option<&'static str> {
     let mut rows = table::ENCRYPTION.iter();
@@ -80,13 +80,13 @@ pub fn encryption_parameter(provisioner: &str) -> Option<&'static str> {
         .map(|(_, parameter)| *parameter)
 }
 
-/// Whose a class of this name is by convention.
+/// Returns the conventional provisioner of a class name.
 pub(super) fn provisioner_of_class(name: &str) -> Option<&'static str> {
     let row = table::CLASSES.binary_search_by(|(class, _)| (*class).cmp(name));
     Some(table::CLASSES[row.ok()?].1)
 }
 
-/// What is known of the claims that an operator makes for the database which this object is.
+/// Returns the claim fields if the object is a known database kind.
 pub(super) fn operator_claims(object: &Object<'_>) -> Option<&'static OperatorClaims> {
     let mut rows = table::DATABASES.iter();
     rows.find(|row| object.is(row.kind.0, row.kind.1))

@@ -1,4 +1,4 @@
-//! Releases of Helm charts that somebody else renders: Flux, Argo CD, the Helm controller of k3s.
+//! Helm releases of Flux, Argo CD and the k3s Helm controller.
 
 use std::borrow::Cow;
 
@@ -9,14 +9,14 @@ use crate::finding::Confidence;
 use crate::value::placeholder;
 use crate::yaml::Node;
 
-/// A release of a chart, and what it is told.
+/// A release of a chart, with its values.
 #[derive(Clone, Debug)]
 pub struct Release<'t> {
-    /// The chart's name, without what stands before it: `harbor`.
+    /// The chart name without its repository: `harbor`.
     pub chart: Cow<'t, str>,
-    /// Its values, wherever they stand; `None` where it has none, or nobody could read them.
+    /// The merged values; `None` if there are none or they are unreadable.
     pub values: Option<Node<'t>>,
-    /// Whether all of them were read: some may stand in a Secret, or in another repository.
+    /// Whether all values were read. Some might be in a Secret or another repository.
     pub is_whole: bool,
 }
 
@@ -25,7 +25,7 @@ mod table {
     include!(concat!(env!("OUT_DIR"), "/charts.rs"));
 }
 
-/// Where values say whether a chart installs its definitions.
+/// The values that control whether a chart installs its CRDs.
 const DEFINITIONS: &[&str] = &[
     "/installCRDs",
     "/crds/enabled",
@@ -33,14 +33,14 @@ const DEFINITIONS: &[&str] = &[
     "/crds/install",
 ];
 
-/// What a table says of a chart.
+/// Looks up a chart in a table.
 fn row<'a>(table: &'a [(&str, &'a [&'a str])], chart: &str) -> &'a [&'a str] {
     let found = table.binary_search_by(|(name, _)| (*name).cmp(chart));
     found.map_or(&[], |found| table[found].1)
 }
 
 impl<'t> Release<'t> {
-    /// The release that the object is.
+    /// Returns the object as a release.
     #[must_use]
     pub fn of(object: &Object<'t>) -> Option<Self> {
         let chart = chart_name(object)?;
@@ -62,21 +62,22 @@ impl<'t> Release<'t> {
             let mut switches = DEFINITIONS.iter().filter_map(|pointer| self.value(pointer));
             switches.any(|switch| switch.as_bool() == Some(wanted))
         };
-        // Alone among them it wants to be asked: <https://cert-manager.io/docs/installation/helm/#crd-considerations>.
+        // Only cert-manager does not install its CRDs by default:
+        // <https://cert-manager.io/docs/installation/helm/#crd-considerations>.
         if is(false) || (self.chart == "cert-manager" && !is(true)) {
             return &[];
         }
         row(table::DEFINES, &self.chart)
     }
 
-    /// Where its values say that backups go.
+    /// Returns the backup destinations in the values.
     #[must_use]
     pub fn backup_targets(&self) -> Vec<Node<'t>> {
         self.said(table::BACKUPS)
     }
 
-    /// The controllers of a release that lists its containers itself, as those of
-    /// <https://bjw-s-labs.github.io/helm-charts/docs/app-template/> do: each with its containers, those that run before included.
+    /// Returns the containers and init containers of each controller, for charts such as
+    /// <https://bjw-s-labs.github.io/helm-charts/docs/app-template/> that list them in their values.
     #[must_use]
     pub fn controllers(&self) -> Vec<Vec<Node<'t>>> {
         let controllers = self.value("/controllers").into_iter();
@@ -91,7 +92,7 @@ impl<'t> Release<'t> {
             .collect()
     }
 
-    /// The nodes that the values of its chart have for something.
+    /// Returns the values at the pointers that a table lists for this chart.
     fn said(&self, table: &[(&str, &[&str])]) -> Vec<Node<'t>> {
         let values = self.values.into_iter();
         let pointers = row(table, &self.chart).iter();
@@ -111,7 +112,7 @@ impl<'t> Release<'t> {
     }
 }
 
-/// The values that a release holds as nodes.
+/// Returns the inline values of a release.
 pub(super) fn own_values<'t>(object: &Object<'t>) -> Option<Node<'t>> {
     match &*object.kind {
         "HelmRelease" => object.root.at("/spec/values"),
@@ -120,7 +121,7 @@ pub(super) fn own_values<'t>(object: &Object<'t>) -> Option<Node<'t>> {
     }
 }
 
-/// The image that values name by `repository`, and `registry` where it is apart; without its tag.
+/// Returns the image that values define with `repository` and optional `registry`, without its tag.
 #[must_use]
 pub fn image_of_values<'t>(image: Node<'t>) -> Option<(Node<'t>, Cow<'t, str>)> {
     let repository = image.get("repository")?;
@@ -134,7 +135,7 @@ pub fn image_of_values<'t>(image: Node<'t>) -> Option<(Node<'t>, Cow<'t, str>)> 
     }
 }
 
-/// The addresses that the values of a release say its pods are reached under; none of a chart that is not known.
+/// Returns the external addresses in the values of a known chart.
 #[must_use]
 pub fn addresses_of_release<'t>(object: &Object<'t>, index: usize) -> Vec<Address<'t>> {
     let Some(release) = Release::of(object) else {
@@ -148,7 +149,7 @@ pub fn addresses_of_release<'t>(object: &Object<'t>, index: usize) -> Vec<Addres
             let hosts = routed
                 .iter()
                 .flat_map(move |pointer| every(values, pointer));
-            // A template of the chart's own is another text in each place.
+            // The result of a template is unknown.
             hosts.filter(|host| !host.raw().contains("{{"))
         }));
     }

@@ -8,9 +8,9 @@ use serde::{Deserialize, Serialize};
 pub enum Role {
     /// With the pod.
     Regular,
-    /// Beside the others from the beginning: an init container with `restartPolicy: Always` (KEP-753).
+    /// An init container with `restartPolicy: Always`, which keeps running (KEP-753).
     Sidecar,
-    /// Before the others, to its end.
+    /// It runs to completion before the other containers start.
     Init,
     /// Added by hand to a running pod.
     Ephemeral,

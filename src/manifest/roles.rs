@@ -1,4 +1,4 @@
-//! What workloads are for, told by the images they run, the charts they come from, or their kind.
+//! Identifies the role of a workload by its images, chart or kind.
 
 use std::borrow::Cow;
 use std::sync::Arc;
@@ -10,69 +10,69 @@ use super::{Container, Object, ObjectSet, Release, Role, Workload, every, image_
 use crate::value::ImageReference;
 use crate::yaml::Node;
 
-/// What a workload is for.
+/// The purpose of a workload.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub enum WorkloadRole {
-    /// It keeps container images.
+    /// It stores container images.
     Registry,
-    /// It hands on images that are kept elsewhere.
+    /// It mirrors images from another registry.
     ImageMirror,
-    /// It keeps source code.
+    /// It hosts source code.
     Vcs,
-    /// It decides what is built.
+    /// It schedules builds.
     CiServer,
-    /// It takes jobs and runs them.
+    /// It runs CI jobs.
     CiRunner,
     /// It builds images.
     Builder,
-    /// It keeps objects as S3 does.
+    /// It provides S3-compatible storage.
     ObjectStore,
-    /// It keeps data, queues and caches included.
+    /// It is a database, queue or cache.
     Database,
-    /// It keeps metrics.
+    /// It stores metrics.
     Prometheus,
     /// It sends alerts.
     Alertmanager,
-    /// It collects metrics and sends them on.
+    /// It collects and forwards metrics.
     MetricsAgent,
     /// It collects logs.
     LogCollector,
     /// It collects metrics and logs.
     TelemetryAgent,
-    /// It answers how much CPU and memory pods use: the metrics API.
+    /// It serves the resource metrics API.
     MetricsServer,
     /// It resolves the cluster's names.
     ClusterDns,
     /// It connects pods: a CNI plugin.
     Network,
-    /// It is one end of a private network across others.
+    /// It is a VPN endpoint.
     Vpn,
     /// It connects Services.
     KubeProxy,
     /// It provides volumes.
     Storage,
-    /// It takes requests from outside.
+    /// It routes external requests.
     IngressController,
-    /// It gives Services an address outside.
+    /// It assigns external addresses to Services.
     LoadBalancer,
     /// It issues certificates.
     CertManager,
-    /// It makes Secrets of what is kept elsewhere.
+    /// It creates Secrets from an external source.
     SecretOperator,
-    /// It keeps secrets.
+    /// It stores secrets.
     Vault,
-    /// It knows users.
+    /// It authenticates users.
     IdentityProvider,
-    /// It applies what a repository says.
+    /// It applies manifests from a repository.
     Gitops,
 }
 
-/// What tells the role of a workload besides the tables.
+/// A role assignment from the configuration.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OwnRole {
     /// The end of an image's path, as in `tables/roles.yaml`; the name of a chart; or a kind, `example.com/Registry`.
     pub sign: Arc<str>,
-    /// What has it is this.
+    /// The role of matching workloads.
     pub role: WorkloadRole,
 }
 
@@ -89,7 +89,7 @@ impl WorkloadRole {
         table::NAMES.iter().map(|(name, _)| *name)
     }
 
-    /// What it is called in a sentence.
+    /// Returns the name for use in messages.
     #[must_use]
     pub const fn words(self) -> &'static str {
         match self {
@@ -130,7 +130,7 @@ mod table {
     include!(concat!(env!("OUT_DIR"), "/roles.rs"));
 }
 
-/// Every object that plays a role, with it, in the order of the set; with each of them, when it plays several.
+/// Returns a pair of object index and role for each role of each object, in set order.
 pub(super) fn roles_of(set: &ObjectSet<'_>) -> Vec<(usize, WorkloadRole)> {
     let mut found = Vec::new();
     let own = &set.cluster.roles[..];
@@ -171,10 +171,10 @@ fn of_workload(workload: Workload<'_, '_>, own: &[OwnRole]) -> impl Iterator<Ite
     })
 }
 
-/// Proxies that mostly stand beside a program and take its requests, as in a service mesh; alone they are a gateway.
+/// Proxies that are usually service mesh sidecars. Alone in a pod, they are a gateway.
 const SIDECARS: &[&str] = &["envoyproxy/envoy", "istio/proxyv2"];
 
-/// Whether the image is a proxy, and the pod has a program that it is there for.
+/// Returns whether the image is a proxy for another container in the pod.
 fn is_for_another(workload: Workload<'_, '_>, image: &str) -> bool {
     let path = ImageReference::parse(image).map(|image| image.path);
     let is_one = |proxy: &&str| path.is_some_and(|path| is_end(proxy, path));
@@ -186,11 +186,11 @@ fn is_for_another(workload: Workload<'_, '_>, image: &str) -> bool {
     SIDECARS.iter().any(is_one) && workload.pod.containers().any(|it| is_program(&it))
 }
 
-/// The role that an image plays.
+/// Returns the role of an image.
 #[must_use]
 pub fn role_of_image(image: &str) -> Option<WorkloadRole> {
     let image = ImageReference::parse(image)?;
-    // Docker Hub's official images may be written without `library/`.
+    // Official Docker Hub images can omit `library/`.
     let official = !image.path.contains('/') && image.host.is_none_or(|host| host == "docker.io");
     let last = image.path.rsplit('/').next()?;
     let exact = table::IMAGES.partition_point(|(other, ..)| *other < last);
@@ -208,7 +208,7 @@ pub fn role_of_image(image: &str) -> Option<WorkloadRole> {
     row.map(|(.., role)| *role)
 }
 
-/// The API groups of whose objects the program in an image makes something (`tables/operators.yaml`).
+/// Returns the API groups that the operator in an image reconciles (`tables/operators.yaml`).
 pub fn operated_groups(image: &str) -> impl Iterator<Item = &'static str> {
     let path = ImageReference::parse(image).map(|image| image.path);
     let rows = table::OPERATORS.iter();
@@ -216,7 +216,7 @@ pub fn operated_groups(image: &str) -> impl Iterator<Item = &'static str> {
     own.map(|(_, group)| *group)
 }
 
-/// The role of a release of a Helm chart that somebody else renders: Flux, Argo CD, k3s.
+/// Returns the role of a Flux, Argo CD or k3s release.
 fn of_release(object: &Object<'_>, own: &[OwnRole]) -> Option<WorkloadRole> {
     let chart = chart_name(object)?;
     let name = &*chart;
@@ -226,14 +226,14 @@ fn of_release(object: &Object<'_>, own: &[OwnRole]) -> Option<WorkloadRole> {
     own.map(|own| own.role).or_else(known)
 }
 
-/// The role that the user says an image plays.
+/// Returns the configured role of an image.
 fn own_image(image: &str, own: &[OwnRole]) -> Option<WorkloadRole> {
     let path = ImageReference::parse(image)?.path;
     let found = own.iter().find(|own| is_end(&own.sign, path));
     found.map(|own| own.role)
 }
 
-/// The role that the user says a custom resource makes its operator's pods play.
+/// Returns the configured role of a custom resource.
 fn own_kind(object: &Object<'_>, own: &[OwnRole]) -> Option<WorkloadRole> {
     let found = own.iter().find(|own| {
         let split = own.sign.split_once('/');
@@ -252,7 +252,7 @@ fn of_values(object: &Object<'_>, own: &[OwnRole]) -> Vec<WorkloadRole> {
         .collect()
 }
 
-/// The name of the chart that an object is a release of, without what stands before it: `harbor`.
+/// Returns the chart name of a release, without its repository: `harbor`.
 #[must_use]
 pub fn chart_name<'t>(object: &Object<'t>) -> Option<Cow<'t, str>> {
     let last = |name: &str| {
@@ -267,10 +267,10 @@ pub fn chart_name<'t>(object: &Object<'t>) -> Option<Cow<'t, str>> {
     }
 }
 
-/// A namespace, where one is named, and the address of a chart in it.
+/// An optional namespace and a chart URL.
 type Placed<'t> = (Option<Cow<'t, str>>, Cow<'t, str>);
 
-/// Tells the releases of Flux which chart is behind the `OCIRepository` that they name: people call these as they like.
+/// Resolves the `OCIRepository` of each Flux release to its chart URL, because the object name is arbitrary.
 pub fn name_charts(objects: &mut [Object<'_>]) {
     let mut charts: FxHashMap<Cow<'_, str>, Vec<Placed<'_>>> = FxHashMap::default();
     for object in objects.iter() {
@@ -297,10 +297,10 @@ pub fn name_charts(objects: &mut [Object<'_>]) {
     }
 }
 
-/// How many charts of one name are compared.
+/// Upper limit for repositories with the same name.
 const MOST_CHARTS: usize = 64;
 
-/// Where a release names its chart: one of Flux, Argo CD or k3s.
+/// Returns the node that names the chart of a Flux, Argo CD or k3s release.
 #[must_use]
 pub fn chart_of<'t>(object: &Object<'t>) -> Option<Node<'t>> {
     let pointer = match (object.group(), &*object.kind) {
@@ -313,14 +313,14 @@ pub fn chart_of<'t>(object: &Object<'t>) -> Option<Node<'t>> {
     object.root.at(pointer).or_else(by_reference)
 }
 
-/// The source of an Application of Argo CD that is a chart.
+/// Returns the chart source of an Argo CD Application.
 pub(super) fn source_of<'t>(object: &Object<'t>) -> Option<Node<'t>> {
     let one = object.root.at("/spec/source").into_iter();
     let mut sources = one.chain(every(object.root, "/spec/sources/*"));
     sources.find(|source| source.get("chart").is_some())
 }
 
-/// The role that a custom resource makes its operator's pods play.
+/// Returns the role of the pods that an operator runs for a custom resource.
 #[must_use]
 pub fn role_of_kind(object: &Object<'_>) -> Option<WorkloadRole> {
     let is_it = |(sign, _): &&(&str, WorkloadRole)| {
@@ -332,9 +332,9 @@ pub fn role_of_kind(object: &Object<'_>) -> Option<WorkloadRole> {
     rows.find(is_it).map(|(_, role)| *role)
 }
 
-/// Whether the last segments of a path are those of the pattern; `*` stands for the rest of a segment.
+/// Returns whether a path ends in the pattern's segments. `*` matches the rest of a segment.
 fn is_end(pattern: &str, path: &str) -> bool {
-    // Most patterns have no `*`, and most paths other last letters.
+    // Fast path for patterns without `*`.
     if !pattern.contains('*') {
         let before = path.strip_suffix(pattern);
         return before.is_some_and(|before| before.is_empty() || before.ends_with('/'));
@@ -354,7 +354,7 @@ fn is_segment(wanted: &str, segment: &str) -> bool {
     }
 }
 
-/// Whether a registry is told to hand on another one's images (distribution's `proxy.remoteurl`).
+/// Returns whether a registry is configured as a pull-through cache (distribution's `proxy.remoteurl`).
 fn is_proxy(container: Node<'_>) -> bool {
     let variables = container.get("env").into_iter().flat_map(Node::items);
     let mut names = variables.filter_map(|variable| variable.get("name"));

@@ -4,9 +4,9 @@ use std::borrow::Cow;
 
 use crate::yaml::{Kind, Node};
 
-/// A choice of objects by their labels. All requirements must hold; without any, every object is chosen.
+/// A label selector. All requirements must match, and an empty selector matches every object.
 ///
-/// Text that something else will replace (`${APP}`) is equal to itself alone.
+/// A placeholder such as `${APP}` equals only itself.
 #[derive(Clone, Debug, Default)]
 pub struct Selector<'t> {
     requirements: Vec<Requirement<'t>>,
@@ -28,8 +28,7 @@ enum Operator {
 }
 
 impl<'t> Selector<'t> {
-    /// A `LabelSelector` with `matchLabels` and `matchExpressions`. An empty one chooses everything; `None`, which chooses
-    /// nothing, for one that is absent or that the API server refuses.
+    /// Parses a `LabelSelector`. Returns `None`, which selects nothing, if it is absent or invalid.
     #[must_use]
     pub fn new(node: Option<Node<'t>>) -> Option<Self> {
         let node = node.filter(|node| node.kind() == Kind::Mapping)?;
@@ -42,7 +41,7 @@ impl<'t> Selector<'t> {
         Some(Self { requirements })
     }
 
-    /// As [`Self::new`], for one of Kyverno's, in which a value may be a pattern: that there is one is asked then, and no more.
+    /// Like [`Self::new`] for Kyverno, where a value can be a pattern. A pattern only requires the label to exist.
     /// <https://kyverno.io/docs/policy-types/cluster-policy/match-exclude/>
     #[must_use]
     pub fn of_kyverno(node: Node<'t>) -> Option<Self> {
@@ -59,22 +58,22 @@ impl<'t> Selector<'t> {
         Some(selector)
     }
 
-    /// The plain map of a Service or a ReplicationController. `None`, which chooses nothing, for one that is absent or
-    /// empty: the endpoints of such a Service are somebody else's.
+    /// Parses the plain map of a Service or ReplicationController. Returns `None`, which selects nothing, if it is absent or
+    /// empty.
     #[must_use]
     pub fn of_map(node: Option<Node<'t>>) -> Option<Self> {
         let requirements: Vec<_> = node.into_iter().flat_map(equalities).collect();
         (!requirements.is_empty()).then_some(Self { requirements })
     }
 
-    /// Whether an object with these labels is chosen.
+    /// Returns whether the labels match.
     #[must_use]
     pub fn matches<'l>(&self, label: impl Fn(&str) -> Option<Cow<'l, str>>) -> bool {
         let holds = |requirement: &Requirement<'_>| requirement.holds(label(&requirement.key));
         self.requirements.iter().all(holds)
     }
 
-    /// The key and the value of the one label that is asked for and has another value, where all else holds.
+    /// Returns the required key and value if exactly one label has another value and everything else matches.
     #[must_use]
     pub fn only_failing<'l>(
         &self,
@@ -91,14 +90,14 @@ impl<'t> Selector<'t> {
         }
     }
 
-    /// Every label that it looks at.
+    /// Returns the keys of all requirements.
     pub fn keys(&self) -> impl Iterator<Item = &str> {
         self.requirements
             .iter()
             .map(|requirement| &*requirement.key)
     }
 
-    /// Every value that it asks for, or does not want.
+    /// Returns all required and excluded values.
     pub fn values(&self) -> impl Iterator<Item = &str> {
         let values = self
             .requirements
@@ -107,13 +106,13 @@ impl<'t> Selector<'t> {
         values.map(|value| &**value)
     }
 
-    /// Whether it asks for nothing, and so chooses every object.
+    /// Returns whether it has no requirements, and so matches every object.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.requirements.is_empty()
     }
 
-    /// Whether it looks at no other label than this one.
+    /// Returns whether all requirements are on this key.
     #[must_use]
     pub fn asks_only(&self, key: &str) -> bool {
         self.requirements
@@ -121,7 +120,7 @@ impl<'t> Selector<'t> {
             .all(|requirement| requirement.key == key)
     }
 
-    /// The labels that every chosen object has: a key, and its one value.
+    /// Returns the labels that must have one exact value.
     pub fn equalities(&self) -> impl Iterator<Item = (&str, &str)> {
         self.requirements
             .iter()
@@ -165,7 +164,7 @@ impl<'t> Requirement<'t> {
         })
     }
 
-    /// A label that is absent is in no list: `NotIn` holds for it.
+    /// An absent label satisfies `NotIn`.
     fn holds(&self, value: Option<Cow<'_, str>>) -> bool {
         let is_listed = || {
             value
@@ -186,8 +185,8 @@ mod tests {
     use super::*;
     use crate::yaml::{Syntax, Tree};
 
-    /// Whether the selector `text` chooses an object with these labels, as `LabelSelectorAsSelector` does; `plain` for a
-    /// Service's map.
+    /// Returns whether the selector `text` matches these labels, as in `LabelSelectorAsSelector`. `plain` parses it as a Service's
+    /// map.
     fn chooses(text: &str, plain: bool, labels: &[(&str, &str)]) -> bool {
         let mut tree = Tree::default();
         tree.parse(text, Syntax::Yaml);

@@ -1,4 +1,4 @@
-//! What is applied together to one cluster.
+//! Sets of objects that are applied together.
 
 use std::borrow::Cow;
 use std::sync::{Arc, OnceLock};
@@ -13,38 +13,38 @@ use crate::schema::{self, CustomKinds, Fault, Located, OperatorKind, Problem, Ve
 use crate::span::SourceId;
 use crate::yaml::{Document, Node};
 
-/// What is applied together to one cluster: a rendered chart, a built overlay, a directory.
+/// The objects that are applied together to one cluster: a rendered chart, a built overlay, or a directory.
 #[derive(Debug, Default)]
 pub struct ObjectSet<'t> {
-    /// Every document that was read, with the text it stands in; broken ones too.
+    /// Every document with its source, including documents with syntax errors.
     pub documents: Vec<(SourceId, Document<'t>)>,
-    /// The objects, in the order of their sources and of their place in them.
+    /// The objects, in source order.
     pub objects: Vec<Object<'t>>,
-    /// What is known of the cluster.
+    /// Facts about the cluster.
     pub cluster: Cluster,
     /// Whether the objects are those of a kustomization that could not be built.
     pub is_unbuilt: bool,
-    /// Texts that hold no objects and change some.
+    /// The sources that are patches.
     pub patches: Vec<SourceId>,
     /// The texts that were rendered. Sorted.
     pub rendered: Vec<SourceId>,
     /// The texts whose objects can differ in the cluster, because of values or patches that are not known here.
     pub partial: Vec<SourceId>,
-    /// The object that has a text applied, by its place, where a GitOps controller applies it.
+    /// The index of the GitOps object that applies each source.
     pub bringers: FxHashMap<SourceId, usize>,
     /// Whether a part of the set could not be read or rendered, such as a remote base. Nothing is then provably absent.
     pub has_gap: bool,
-    /// The kinds that the whole run defines, other sets too.
+    /// The CRDs of the whole run, including other sets.
     pub custom: Arc<CustomKinds>,
-    /// What declared rules see of the components.
+    /// The components as declarative rules see them.
     pub component_views: Option<&'t ComponentViews>,
-    /// What each object starts, found when first asked for: most rules ask.
+    /// The pods of each object, computed on first use.
     pods: OnceLock<Vec<Vec<PodSpec<'t>>>>,
-    /// Places of the LimitRanges by namespace, empty for none, found when first asked for: every container asks.
+    /// LimitRange indexes by namespace (empty if unset), computed on first use.
     limit_ranges: OnceLock<FxHashMap<Cow<'t, str>, Vec<usize>>>,
-    /// What the API server says of each object, found when first asked for: several rules tell of it.
+    /// The API server's errors for each object, computed on first use.
     verdicts: OnceLock<Vec<Verdict<'t>>>,
-    /// The components of control planes, found when first asked for.
+    /// The control-plane components, computed on first use.
     components: OnceLock<Vec<Component<'t>>>,
     index: Index<'t>,
 }
@@ -59,7 +59,7 @@ impl<'t> ObjectSet<'t> {
         }
     }
 
-    /// The root of every document that could be read and has no kind, with its text: the configuration of a node, an inventory.
+    /// Returns the readable documents without a kind, such as node configurations and inventories.
     pub fn plain_documents(&self) -> impl Iterator<Item = (SourceId, Node<'t>)> {
         let documents = self.documents.iter();
         let read = documents.filter(|(_, document)| document.error().is_none());
@@ -67,7 +67,7 @@ impl<'t> ObjectSet<'t> {
         roots.filter(|(_, root)| root.get("kind").is_none())
     }
 
-    /// Whether something that nobody has built changes the object at this place before it is applied, or adds to it.
+    /// Returns whether a step that was not built modifies the object at `index` or adds to it.
     #[must_use]
     pub fn is_changed(&self, index: usize) -> bool {
         self.is_unbuilt
@@ -88,7 +88,7 @@ impl<'t> ObjectSet<'t> {
         (0..self.objects.len()).filter_map(|index| self.workload(index))
     }
 
-    /// What the object at this place starts, if it starts pods.
+    /// Returns the object at `index` as a workload, if it starts pods.
     #[must_use]
     pub fn workload(&self, index: usize) -> Option<Workload<'_, 't>> {
         self.workloads_at(index).next()
@@ -109,14 +109,14 @@ impl<'t> ObjectSet<'t> {
         })
     }
 
-    /// Where the object at this place is not what its kind says; nothing of a kind that is not known.
+    /// Returns the schema problems of the object at `index`; none for an unknown kind.
     #[must_use]
     pub fn faults(&self, index: usize) -> &[Fault<'t>] {
         let verdict = self.verdict(index);
         verdict.map_or(&[], |verdict| &verdict.faults)
     }
 
-    /// What the API server refuses of the object at this place although it can read it.
+    /// Returns the validation errors of the object at `index`.
     #[must_use]
     pub fn refusals(&self, index: usize) -> &[Invalid<'t>] {
         let verdict = self.verdict(index);
@@ -140,15 +140,14 @@ impl<'t> ObjectSet<'t> {
                 (None, _) => self.crds(object).faults(root, api_version, kind, minor),
             };
         }
-        // Whoever decrypts the file takes it out: <https://github.com/getsops/sops#encryption-protocol>.
+        // SOPS removes this field on decryption: <https://github.com/getsops/sops#encryption-protocol>.
         let sops = root.get("sops").filter(|sops| sops.get("mac").is_some());
         let is_sops = |fault: &Fault<'_>| sops.is_some_and(|sops| fault.node.id() == sops.id());
         verdict.faults.retain(|fault| !is_sops(fault));
         verdict
     }
 
-    /// The text of each object on which a rule of its definition could not be evaluated, once for each rule; none where nobody has asked for
-    /// faults.
+    /// Returns the object's source once for each CEL rule that could not be evaluated. Empty if validation did not run.
     pub fn not_judged(&self) -> impl Iterator<Item = SourceId> {
         let verdicts = self.verdicts.get().into_iter().flatten();
         let objects = self.objects.iter().zip(verdicts);
@@ -159,18 +158,18 @@ impl<'t> ObjectSet<'t> {
         })
     }
 
-    /// Every component of a control plane or node, with what it is told. Objects added after the first call are not seen.
+    /// Returns all control-plane and node components. Objects added after the first call are not seen.
     pub fn components(&self) -> &[Component<'t>] {
         self.components.get_or_init(|| component::of_set(self))
     }
 
-    /// Which objects name each other. Found on first use: the objects do not change afterwards.
+    /// Returns the graph of references. The objects must not change after the first call.
     #[must_use]
     pub fn graph(&self) -> Graph<'_, 't> {
         Graph::new(self, &self.index)
     }
 
-    /// Whether the objects at two places are meant to run side by side; files of one folder may be ways to do the same.
+    /// Returns whether two objects are certainly applied together. Files in one directory might be alternatives.
     #[must_use]
     pub fn are_together(&self, one: usize, other: usize) -> bool {
         let source = |index: usize| self.objects.get(index).map(|object| object.source);
@@ -245,28 +244,28 @@ impl<'t> ObjectSet<'t> {
         }
     }
 
-    /// The kind that is meant by the object's, where the run defines one so like it that this one is misspelled.
+    /// Returns the kind in a CRD that the object's kind is a typo of.
     #[must_use]
     pub fn nearly_defines(&self, object: &Object<'t>) -> Option<&str> {
         let mut all = [&*self.custom, &self.cluster.schemas.crds].into_iter();
         all.find_map(|crds| crds.nearly(&object.api_version, &object.kind))
     }
 
-    /// What the definition says of the object's own API version, where it is deprecated.
+    /// Returns the CRD's warning if the object's API version is deprecated.
     #[must_use]
     pub fn deprecation(&self, object: &Object<'t>) -> Option<&str> {
         self.crds(object)
             .deprecation(&object.api_version, &object.kind)
     }
 
-    /// Another API version in which the run defines the object's kind.
+    /// Returns another API version in which a CRD serves the object's kind.
     #[must_use]
     pub fn defines_in(&self, object: &Object<'t>) -> Option<&str> {
         self.crds(object)
             .served_in(&object.api_version, &object.kind)
     }
 
-    /// Whether a definition in the run serves the object's own API version and kind.
+    /// Returns whether a CRD serves the object's API version and kind.
     #[must_use]
     pub fn defines(&self, object: &Object<'t>) -> bool {
         self.crds(object).defines(&object.api_version, &object.kind)

@@ -1,10 +1,10 @@
-//! Text that another program makes YAML of.
+//! Detects templates that are not YAML yet.
 
 use crate::value::placeholder;
 use crate::yaml::Document;
 
-/// Whether a document cannot be read for an action of a template engine, which stands where its first error is, or in the line before:
-/// what begins as a text ends at the next colon.
+/// Returns whether template syntax causes the document's first error. It can be on the previous line, because a plain scalar
+/// continues to the next colon.
 #[must_use]
 pub fn is_template(document: &Document<'_>) -> bool {
     let text = document.source_text();
@@ -21,8 +21,8 @@ pub fn is_template(document: &Document<'_>) -> bool {
         .any(|line| placeholder::is_action(line) || has_quote_in_action(line))
 }
 
-/// Whether the first error of a document is a variable that Flux puts in before Helm reads the values: `[web.${DOMAIN}:80]`, where a mapping seems
-/// to begin. A manifest must be YAML before that:
+/// Returns whether the first error in a values file is a variable that Flux substitutes before Helm reads it, as in
+/// `[web.${DOMAIN}:80]`. Manifests must be valid YAML before substitution:
 /// <https://fluxcd.io/flux/components/kustomize/kustomizations/#post-build-variable-substitution>.
 #[must_use]
 pub fn is_for_substitution(document: &Document<'_>) -> bool {

@@ -1,4 +1,4 @@
-//! Whatever starts pods.
+//! Objects that start pods.
 
 use rustc_hash::FxHashSet;
 
@@ -7,14 +7,14 @@ use super::{Container, Object, Role};
 use crate::value::ImageReference;
 use crate::yaml::{Kind, Node};
 
-/// An object that starts pods, of any kind, custom ones included.
+/// An object that starts pods, including custom resources.
 #[derive(Clone, Copy, Debug)]
 pub struct Workload<'s, 't> {
     /// The object.
     pub object: &'s Object<'t>,
-    /// Where the object stands in its set.
+    /// The index of the object in its set.
     pub index: usize,
-    /// What it starts.
+    /// The pod that it starts.
     pub pod: &'s PodSpec<'t>,
 }
 
@@ -33,21 +33,21 @@ pub struct PodSpec<'t> {
 }
 
 impl Workload<'_, '_> {
-    /// Whether it is meant to run until somebody stops it: no Job, no CronJob, no pod that is not restarted, no hook of
-    /// Helm or Argo CD, no template that nobody runs.
+    /// Returns whether the workload runs until it is stopped. This excludes jobs, pods that do not restart, Helm and Argo CD
+    /// hooks, and templates.
     #[must_use]
     pub fn is_long_running(&self) -> bool {
         self.pod.is_long_running
     }
 
-    /// Whether it is for one task: a Job, or a bare pod that nobody starts again.
+    /// Returns whether the workload is a Job, or a bare pod that does not restart.
     #[must_use]
     pub fn runs_once(&self) -> bool {
         let is_task = self.object.is("", "Pod") || self.object.is("batch", "Job");
         is_task && !self.is_long_running()
     }
 
-    /// Whether Helm or Argo CD runs it at a certain moment of a release.
+    /// Returns whether the workload is a Helm or Argo CD hook.
     #[must_use]
     pub fn is_hook(&self) -> bool {
         is_hook(self.object)
@@ -83,7 +83,7 @@ fn is_long_running(object: &Object, spec: Node) -> bool {
     !finite && !is_hook(object) && !matches!(restart.as_deref(), Some("Never" | "OnFailure"))
 }
 
-/// The programs that stand beside every CSI driver and speak to Kubernetes for it.
+/// The standard sidecars of CSI drivers.
 const CSI_HELPERS: &[&str] = &[
     "csi-attacher",
     "csi-node-driver-registrar",
@@ -104,18 +104,18 @@ impl<'t> PodSpec<'t> {
         })
     }
 
-    /// The name of the ServiceAccount that it runs under; `default` where it names none.
+    /// Returns the node of the ServiceAccount name; `None` means `default`.
     #[must_use]
     pub fn account(&self) -> Option<Node<'t>> {
-        // The second is the name that the field had before; the server keeps both alike.
+        // `serviceAccount` is a deprecated alias.
         let names = ["serviceAccountName", "serviceAccount"];
         let mut accounts = names.iter().filter_map(|name| self.spec.get(name));
         accounts.next().filter(|account| !account.text().is_empty())
     }
 
-    /// The pod an object starts, if it starts any.
+    /// Returns the pod that an object starts.
     ///
-    /// A pod that a controller made is its controller's business and none of its own.
+    /// A live object that a controller created is skipped, because its owner is checked instead.
     pub(super) fn started_by(object: &Object<'t>) -> Vec<Self> {
         let mut pods = Self::of(object).map_or_else(|| custom_templates(object), |pod| vec![pod]);
         for pod in &mut pods {
@@ -149,15 +149,14 @@ impl<'t> PodSpec<'t> {
             .or_else(|| Self::unwritten(object, template))
     }
 
-    /// What the pods of an Argo workflow have in common: its `spec` has the fields of a pod's, such as `serviceAccountName` and `volumes`. One
-    /// without an entrypoint is not run by itself, and one that takes that of a template has it there.
+    /// Returns the pod settings of an Argo workflow, whose `spec` has fields such as `serviceAccountName` and `volumes`. A
+    /// workflow without an entrypoint does not run, or gets its settings from a template.
     fn of_workflow(spec: Node<'t>) -> Option<Self> {
         spec.get("entrypoint")
             .map(|_| Self::new(spec.get("podMetadata"), spec))
     }
 
-    /// The pod of an object that must have one and does not write it. The API server refuses it, and what there is can be judged all the
-    /// same: the labels of a template without a `spec`, a number of replicas. Its `spec` is a mapping that has no field of a pod.
+    /// Returns a stand-in for a missing pod spec, so that labels and replicas can still be checked. Its `spec` has no pod fields.
     fn unwritten(object: &Object<'t>, template: Option<Node<'t>>) -> Option<Self> {
         let starts_pods = matches!(
             (object.meant_group(), &*object.kind),
@@ -202,7 +201,7 @@ impl<'t> PodSpec<'t> {
         }
     }
 
-    /// Whether the object says what the pod consists of, as the API server wants it.
+    /// Returns whether the pod spec has `containers`.
     #[must_use]
     pub fn is_written(&self) -> bool {
         self.spec.get("containers").is_some()
@@ -247,8 +246,8 @@ impl<'t> PodSpec<'t> {
         self.metadata?.get("annotations")
     }
 
-    /// The annotations that gave seccomp profiles to the pod (`None`) and its containers before Kubernetes 1.19 had fields for them
-    /// (KEP-135). Nothing reads them since 1.27.
+    /// Returns the legacy seccomp annotations of the pod (`None`) and its containers. Fields replaced them in Kubernetes 1.19
+    /// (KEP-135), and they have no effect since 1.27.
     #[must_use]
     pub fn seccomp_annotations(&self) -> Vec<(Option<Container<'t>>, Node<'t>)> {
         let Some(annotations) = self.annotations() else {
@@ -276,7 +275,7 @@ impl<'t> PodSpec<'t> {
     }
 }
 
-/// What aliases stand for, each but once: a list of ten thousand aliases is one thing, written in one place.
+/// Deduplicates alias targets, so that many aliases to one node are checked once.
 #[derive(Default)]
 struct Once(FxHashSet<u32>);
 

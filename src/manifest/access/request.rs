@@ -1,11 +1,11 @@
-//! What is asked of the API server, and whether a rule grants it: `RuleAllows` of Kubernetes' authorizer.
+//! API requests and the rules that grant them: `RuleAllows` of the Kubernetes authorizer.
 
 use crate::yaml::Node;
 
-/// What somebody asks of the API server.
+/// A request to the API server.
 #[derive(Clone, Copy, Debug)]
 pub enum Request<'q> {
-    /// To do something with objects.
+    /// A resource request.
     Object {
         /// `get`, `create`, `impersonate`.
         verb: &'q str,
@@ -13,10 +13,10 @@ pub enum Request<'q> {
         group: &'q str,
         /// `deployments`, `pods/exec`.
         resource: &'q str,
-        /// The name of the one object; empty where none is named, as in `list` and `create`.
+        /// The object name; empty for requests such as `list` and `create`.
         name: &'q str,
     },
-    /// To read a page that is no object.
+    /// A non-resource request.
     Path {
         /// `get`.
         verb: &'q str,
@@ -41,7 +41,7 @@ impl Request<'_> {
                 resource,
                 name,
             } => {
-                // `*/scale` is the subresource of every resource; `pods/*` is nothing.
+                // `*/scale` matches that subresource of every resource; `pods/*` matches nothing.
                 let part = resource.split_once('/').map(|(_, part)| part);
                 let is_part = |item: &str| part.is_some() && item.strip_prefix("*/") == part;
                 let names = rule.get("resourceNames").filter(|names| !names.is_empty());

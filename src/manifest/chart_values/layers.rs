@@ -1,4 +1,4 @@
-//! Where a release says that its values stand, each place over the one before.
+//! Finds the sources of a release's values, in order of increasing precedence.
 
 use std::borrow::Cow;
 
@@ -15,33 +15,33 @@ use crate::yaml::{Kind, Node};
 /// The values files of a set, by the entries of `valueFiles` in Argo CD Applications that refer to them.
 pub type ValuesFiles = FxHashMap<String, SourceId>;
 
-/// One of the places.
+/// One source of values.
 #[derive(Clone, Debug)]
 pub(super) enum Layer<'t> {
     Nodes(SourceId, Node<'t>),
-    /// A scalar whose text holds them.
+    /// Values embedded in a string.
     Text(SourceId, Node<'t>),
     Setting(Setting<'t>),
-    /// What adds to the others, and changes nothing that they say: credentials in a Secret.
+    /// Unreadable values that are assumed to override nothing, such as credentials in a Secret.
     Hidden,
-    /// Anything at all.
+    /// Unreadable values that might override anything.
     Unread,
 }
 
-/// A single value, as `--set` has it.
+/// A single value, as in `--set`.
 #[derive(Clone, Debug)]
 pub(super) struct Setting<'t> {
     path: Cow<'t, str>,
     source: SourceId,
     /// Where it is set.
     node: Node<'t>,
-    /// The value; nothing where nobody knows it.
+    /// The value, if known.
     text: Option<Cow<'t, str>>,
     is_string: bool,
 }
 
 impl ChartValues {
-    /// What Helm makes of the layers. Under one that was not read nobody knows what holds.
+    /// Merges the layers. Values below an unread layer are unknown.
     pub(super) fn merged(layers: Vec<Layer<'_>>, budget: &mut Budget) -> Self {
         let mut is_whole = true;
         let mut all: Option<Value> = None;
@@ -85,16 +85,16 @@ impl Setting<'_> {
     }
 }
 
-/// How long a single value may be that is read.
+/// The maximum length of a single value, in bytes.
 const MOST_BYTES: usize = 4096;
 
-/// How many objects of one name and namespace are looked at.
+/// Upper limit for objects with the same name and namespace.
 const MOST_COMPARED: usize = 64;
 
-/// What releases may name, by its name.
+/// The objects and files that releases can refer to.
 pub(super) struct Index<'s, 't> {
     files: &'s ValuesFiles,
-    /// ConfigMaps, and the HelmChartConfigs of k3s, by kind, name and namespace; by an empty one where none is known.
+    /// ConfigMaps and k3s HelmChartConfigs, by kind, name and namespace. An unknown namespace is empty.
     objects: FxHashMap<(&'s str, &'s str, &'s str), Vec<&'s Object<'t>>>,
     plain: FxHashMap<SourceId, Node<'t>>,
 }
@@ -117,7 +117,7 @@ impl<'s, 't> Index<'s, 't> {
             }
         }
         if !files.is_empty() {
-            // Of several documents Helm reads the first.
+            // Helm reads only the first document.
             for (source, root) in set.plain_documents() {
                 index.plain.entry(source).or_insert(root);
             }
@@ -125,7 +125,7 @@ impl<'s, 't> Index<'s, 't> {
         index
     }
 
-    /// The layers of a release; nothing where all is said by its own nodes.
+    /// Returns the layers of a release; `None` if it has only inline values.
     pub(super) fn layers(&self, object: &Object<'t>) -> Option<Vec<Layer<'t>>> {
         chart_of(object)?;
         let layers = match &*object.kind {
@@ -137,12 +137,13 @@ impl<'s, 't> Index<'s, 't> {
         (!is_own).then_some(layers)
     }
 
-    /// <https://fluxcd.io/flux/components/helm/helmreleases/#values>: in the order given, and what stands in the release itself over all.
+    /// References apply in order, and inline values take precedence:
+    /// <https://fluxcd.io/flux/components/helm/helmreleases/#values>.
     fn of_flux(&self, object: &Object<'t>) -> Vec<Layer<'t>> {
         let spec = object.root.get("spec");
         let files = spec.and_then(|spec| spec.at("/chart/spec/valuesFiles"));
         let files = files.into_iter().flat_map(Node::items);
-        // Those of the chart itself; the usual one holds what it does unasked.
+        // These files are in the chart. `values.yaml` has only its defaults.
         let mut layers: Vec<_> = files
             .filter(|file| file.text() != "values.yaml")
             .map(|_| Layer::Unread)
@@ -187,7 +188,7 @@ impl<'s, 't> Index<'s, 't> {
         })
     }
 
-    /// What the only ConfigMap of a name holds under a key.
+    /// Returns the value of a key, if exactly one ConfigMap has the name.
     fn in_config_map(&self, object: &Object<'t>, name: &str, key: &str) -> Option<Layer<'t>> {
         let written =
             places(object).filter_map(|place| self.objects.get(&("ConfigMap", name, place)));
@@ -203,7 +204,7 @@ impl<'s, 't> Index<'s, 't> {
         (root.kind() == Kind::Mapping).then_some(Layer::Nodes(source, root))
     }
 
-    /// `valuesContent`, that of a HelmChartConfig of the same name, and `set` over both
+    /// In increasing precedence: `valuesContent`, a HelmChartConfig of the same name, and `set`
     /// (<https://github.com/k3s-io/helm-controller/blob/master/pkg/controllers/chart/chart.go>).
     fn of_k3s(&self, object: &Object<'t>) -> Vec<Layer<'t>> {
         let content = |object: &Object<'t>| {
@@ -234,7 +235,8 @@ impl<'s, 't> Index<'s, 't> {
             .collect()
     }
 
-    /// <https://argo-cd.readthedocs.io/en/stable/user-guide/helm/>: `parameters` over `valuesObject`, or else `values`, over `valueFiles`.
+    /// In increasing precedence: `valueFiles`, `valuesObject` or else `values`, and `parameters`
+    /// (<https://argo-cd.readthedocs.io/en/stable/user-guide/helm/>).
     fn of_argo(&self, object: &Object<'t>) -> Vec<Layer<'t>> {
         let helm = source_of(object).and_then(|source| source.get("helm"));
         let items = |key| {
@@ -270,7 +272,7 @@ impl<'s, 't> Index<'s, 't> {
     }
 }
 
-/// The namespaces in which stands what a release names: its own, and that of objects which name none.
+/// Returns the namespaces to search: that of the release, and the empty one.
 fn places<'o>(object: &'o Object<'_>) -> impl Iterator<Item = &'o str> {
     let own = object.namespace.as_deref().filter(|own| !own.is_empty());
     own.into_iter().chain([""])

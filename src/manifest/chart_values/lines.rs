@@ -1,23 +1,23 @@
-//! Where the lines of a string stand in the file that holds it.
+//! Maps the lines of a decoded string to offsets in its file.
 
 use crate::yaml::{Node, Style};
 
-/// The lines of the string that a scalar stands for.
+/// The lines of a decoded scalar.
 #[derive(Debug, Default)]
 pub(super) struct Lines {
-    /// Where each begins in the string and in the file; not in the file where it is written otherwise there.
+    /// The start of each line in the string, and in the file if it occurs there verbatim.
     starts: Vec<(u32, Option<u32>)>,
 }
 
 impl Lines {
-    /// Those of a scalar that reads `text`.
+    /// Maps a scalar whose decoded value is `text`.
     pub(super) fn of(scalar: Node<'_>, text: &str) -> Self {
         let raw = scalar.raw();
-        // `|2-` and the like are no line.
+        // The header of a block scalar is not a line.
         let is_block = matches!(scalar.style(), Style::Literal | Style::Folded);
         let header = raw.find('\n').filter(|_| is_block);
         let mut read = header.map_or(0, |end| end + 1);
-        // One line that is written otherwise is the end: in a text with escapes the next may be found where it is not.
+        // Stop at the first line that differs, because escapes might make later lines match at the wrong offset.
         let mut is_same = true;
         let mut start = 0;
         let starts = text.split('\n').map(|line| {
@@ -40,7 +40,7 @@ impl Lines {
         }
     }
 
-    /// Where a byte of the string stands in the file.
+    /// Converts an offset in the string to one in the file.
     pub(super) fn place(&self, byte: u32) -> Option<u32> {
         let after = self.starts.partition_point(|(own, _)| *own <= byte);
         let (own, written) = self.starts.get(after.checked_sub(1)?)?;

@@ -1,4 +1,4 @@
-//! Values as Helm merges them: mappings key by key, everything else whole (`MergeTables` in Helm's `pkg/chart/common/util`).
+//! Merges values as Helm does: mappings by key, and other values by replacement (`MergeTables` in `pkg/chart/common/util`).
 
 use rustc_hash::FxHashMap;
 
@@ -16,13 +16,13 @@ pub(super) struct Value {
 
 #[derive(Debug)]
 pub(super) enum Content {
-    /// No string: as it is written.
+    /// The source text of a scalar that is not a string.
     Plain(String),
-    /// The lines of a string, each with its first byte in the file where it stands there in the same letters.
+    /// The lines of a string, each with its file offset if it occurs there verbatim.
     Text(Vec<(String, Option<u32>)>),
     List(Vec<Value>),
     Map(Vec<Field>),
-    /// A mapping that nobody has written, for the setting in it.
+    /// An implicit mapping on the path to a single setting.
     Path(Box<Field>),
 }
 
@@ -33,7 +33,7 @@ pub(super) struct Field {
     pub(super) value: Value,
 }
 
-/// How much the values of a set may hold together, aliases followed: more is there only in a run that was made to be slow.
+/// Upper limit for the size of a set's values with aliases expanded, to bound the work on hostile input.
 #[derive(Debug)]
 pub(super) struct Budget(usize);
 
@@ -43,10 +43,10 @@ impl Default for Budget {
     }
 }
 
-/// What stands where nobody knows the value: every rule takes it for that.
+/// The placeholder for an unknown value.
 const UNKNOWN: &str = "${unknown}";
 
-/// How deep values are read.
+/// The maximum nesting depth of values.
 const MOST_DEPTH: usize = 64;
 
 impl Budget {
@@ -57,7 +57,7 @@ impl Budget {
 }
 
 impl Value {
-    /// Values that stand in a file as nodes; nothing where there are too many.
+    /// Reads values from nodes; `None` if they exceed the budget.
     pub(super) fn of_node(source: SourceId, node: Node<'_>, budget: &mut Budget) -> Option<Self> {
         let reader = Reader {
             source,
@@ -66,7 +66,7 @@ impl Value {
         reader.value(node, 0, budget)
     }
 
-    /// Values in the text that a scalar stands for; nothing where they cannot be read. Outside: `None` where it says nothing.
+    /// Reads values that are embedded in a string. The result distinguishes unreadable text from empty text.
     pub(super) fn of_text(
         source: SourceId,
         scalar: Node<'_>,
@@ -94,11 +94,11 @@ impl Value {
             .map(Some)
     }
 
-    /// One setting at a path, as `--set` has it; everything is written where `at` is. A value that nobody knows is `None`.
+    /// Creates a single setting at a path, as `--set` does. `value` is `None` if it is unknown.
     pub(super) fn of_setting(path: &str, value: Option<Content>, origin: Origin) -> Self {
         let (keys, is_of_list) = keys(path);
         let unknown = || Content::Text(vec![(UNKNOWN.to_owned(), None)]);
-        // Which of the items changes is not followed.
+        // Changes to single list items are not tracked.
         let content = value.filter(|_| !is_of_list).unwrap_or_else(unknown);
         let inmost = Self { origin, content };
         let above = keys.into_iter().rev().take(MOST_DEPTH);
@@ -108,7 +108,7 @@ impl Value {
         })
     }
 
-    /// What is left where this is said after something else.
+    /// Merges this value over `below`.
     pub(super) fn over(self, below: Self, budget: &mut Budget) -> Option<Self> {
         let below_fields = match below.content {
             Content::Map(fields) => fields,
@@ -127,7 +127,7 @@ impl Value {
     }
 }
 
-/// The fields of two mappings, the first of which holds.
+/// Merges two mappings; `own` takes precedence.
 fn merged(mut own: Vec<Field>, below: Vec<Field>, budget: &mut Budget) -> Option<Vec<Field>> {
     budget.pay(own.len() + below.len())?;
     let places = own.iter().enumerate();
@@ -143,7 +143,7 @@ fn merged(mut own: Vec<Field>, below: Vec<Field>, budget: &mut Budget) -> Option
     Some(own)
 }
 
-/// The fields of a mapping in which one is set.
+/// Sets one field in a mapping.
 fn set(mut own: Field, mut below: Vec<Field>, budget: &mut Budget) -> Option<Vec<Field>> {
     budget.pay(below.len())?;
     match below.iter_mut().find(|field| field.key == own.key) {
@@ -160,7 +160,7 @@ fn set(mut own: Field, mut below: Vec<Field>, budget: &mut Budget) -> Option<Vec
 }
 
 impl Field {
-    /// Puts its value over that of another one.
+    /// Merges this field's value over that of `below`.
     fn put_over(&mut self, below: Self, budget: &mut Budget) -> Option<()> {
         let null = Value {
             origin: self.value.origin,
@@ -193,7 +193,7 @@ pub(super) fn typed(text: &str, origin: Origin) -> Content {
     }
 }
 
-/// The keys of a path, and whether it goes on in a list: `a.b\.c[0].d` is `a`, `b.c`.
+/// Splits a path into keys, and returns whether it continues in a list: `a.b\.c[0].d` gives `a` and `b.c`.
 fn keys(path: &str) -> (Vec<String>, bool) {
     let (mut keys, mut key) = (Vec::new(), String::new());
     let mut letters = path.chars();
@@ -216,7 +216,7 @@ fn keys(path: &str) -> (Vec<String>, bool) {
 /// Reads nodes of one text.
 struct Reader<'n> {
     source: SourceId,
-    /// The scalar that stands for the text, where it is not the file itself.
+    /// The scalar that contains the text, if it is embedded.
     holder: Option<(Node<'n>, Lines)>,
 }
 
@@ -267,7 +267,7 @@ impl Reader<'_> {
         Some(Content::Text(lines.collect()))
     }
 
-    /// Where a byte of the text stands in the file.
+    /// Converts an offset in the text to one in the file.
     fn place(&self, byte: u32) -> Option<u32> {
         let Some((_, lines)) = &self.holder else {
             return Some(byte);

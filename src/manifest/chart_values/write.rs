@@ -1,4 +1,4 @@
-//! Writes merged values down as a text of one line, which remembers where its parts come from.
+//! Serializes merged values to a single line, and records the origin of each part.
 
 use super::merge::{Content, Field, Value};
 use super::{ChartValues, Origin, Part};
@@ -6,7 +6,7 @@ use crate::span::Span;
 use crate::yaml::{Syntax, Tree};
 
 impl ChartValues {
-    /// These values, read once more as one document.
+    /// Serializes the values and parses them as one document.
     pub(super) fn of(values: Option<&Value>, is_whole: bool) -> Self {
         let mut written = Self {
             is_whole,
@@ -61,7 +61,7 @@ impl ChartValues {
         self.text.push('}');
     }
 
-    /// A line of a string. Where nothing in it is escaped, each of its bytes has a place in the file.
+    /// Writes one line of a string. Without escapes, each byte maps to the file.
     fn line(&mut self, line: &str, start: Option<u32>, mut origin: Origin) {
         let escaped = quoted(line);
         let inner = &escaped[1..escaped.len() - 1];
@@ -78,7 +78,7 @@ impl ChartValues {
         }
     }
 
-    /// Begins a part; the place of its origin.
+    /// Starts a part and returns its index.
     fn begin(&mut self, origin: Origin) -> usize {
         let start = self.text.len();
         self.parts.push(Part {

@@ -1,4 +1,4 @@
-//! Programs that containers start: their flags, in a command, its arguments, or a line for a shell.
+//! Finds components and their flags in a container's command, arguments or shell script.
 
 use std::borrow::Cow;
 
@@ -13,11 +13,11 @@ struct Word<'t> {
     text: Cow<'t, str>,
     /// The item of the list that holds it.
     node: Node<'t>,
-    /// Where in the item, where that holds more.
+    /// The range in the item, if the item has several words.
     span: Option<Span>,
 }
 
-/// The component that a container starts; source and object are the caller's.
+/// Returns the component that a container starts. The caller sets its source and object.
 pub(super) fn of(container: Container<'_>) -> Option<Component<'_>> {
     if !may_start(container.node) {
         return None;
@@ -41,7 +41,7 @@ pub(super) fn of(container: Container<'_>) -> Option<Component<'_>> {
     })
 }
 
-/// Whether the first word, or the image, can be one of a component: most containers have neither.
+/// Fast check whether the first word or the image might belong to a component.
 fn may_start(container: Node<'_>) -> bool {
     let mut items = ["command", "args"]
         .into_iter()
@@ -76,7 +76,7 @@ const WRAPPERS: &[&str] = &[
     "ionice",
 ];
 
-/// Words of a shell after which a command begins.
+/// Shell tokens that precede a command.
 const SEPARATORS: &[&str] = &["&&", "||", ";", "|", "&", "then", "do", "else"];
 
 fn words_of(container: Node<'_>) -> Vec<Word<'_>> {
@@ -102,7 +102,7 @@ fn words_of(container: Node<'_>) -> Vec<Word<'_>> {
     words
 }
 
-/// The words of a line for a shell, without quotes around them.
+/// Splits a shell script into unquoted words.
 fn script_words<'t>(item: Node<'t>, text: &str) -> Vec<Word<'t>> {
     let mut words = Vec::new();
     let mut cursor = 0;
@@ -131,10 +131,10 @@ fn script_words<'t>(item: Node<'t>, text: &str) -> Vec<Word<'t>> {
     words
 }
 
-/// How far behind the last word the next one is looked for: indentation, escapes and line breaks stand between them.
+/// The search distance to the next word in bytes, which covers indentation, escapes and line breaks.
 const GAP: usize = 256;
 
-/// Where the next word of a scalar is written; `None` where it is written with escapes.
+/// Finds the next word in a scalar's source; `None` if it contains escapes.
 fn next_written(item: Node<'_>, word: &str, cursor: &mut usize) -> Option<Span> {
     let raw = item.raw().as_bytes();
     let end = raw.len().min(*cursor + word.len() + GAP);
@@ -158,7 +158,7 @@ fn started(words: &[Word<'_>]) -> Option<(Program, usize)> {
     })
 }
 
-/// Whether the word at this place can be a program.
+/// Returns whether the word at this index can be a program name.
 fn may_begin(words: &[Word<'_>], at: usize) -> bool {
     let (Some(first), Some(before)) = (
         words.first(),
@@ -174,7 +174,7 @@ fn may_begin(words: &[Word<'_>], at: usize) -> bool {
         || (SHELLS.contains(&first) && words[1..at].iter().all(is_option))
 }
 
-/// Names of `hyperkube` for what it holds.
+/// Parses a subcommand of `hyperkube`.
 fn short_name(name: &str) -> Option<Program> {
     match name {
         "apiserver" => Some(Program::ApiServer),
@@ -185,7 +185,7 @@ fn short_name(name: &str) -> Option<Program> {
     }
 }
 
-/// The program of an image that starts it by itself.
+/// Returns the component that is the image's entrypoint.
 fn of_image(container: Node<'_>) -> Option<Program> {
     if container.get("command").is_some() {
         return None;
@@ -201,7 +201,7 @@ fn base_name(word: &str) -> &str {
     word.rsplit('/').next().unwrap_or(word)
 }
 
-/// The flags among the words up to the end of the command, and whether others will be put in.
+/// Returns the flags up to the end of the command, and whether a placeholder might add more.
 fn flags<'t>(program: Program, words: &[Word<'t>]) -> (Vec<Setting<'t>>, bool) {
     let mut settings = Vec::new();
     let mut is_open = false;
@@ -233,7 +233,7 @@ fn flags<'t>(program: Program, words: &[Word<'t>]) -> (Vec<Setting<'t>>, bool) {
     (settings, is_open)
 }
 
-/// What follows the dashes of a flag. etcd reads its flags as Go does, with one dash or two.
+/// Strips the dashes from a flag. etcd accepts one or two.
 fn flag_of(program: Program, word: &str) -> Option<&str> {
     let bare = word.strip_prefix("--").or_else(|| {
         let single = word.strip_prefix('-')?;
@@ -242,7 +242,7 @@ fn flag_of(program: Program, word: &str) -> Option<&str> {
     (!bare.is_empty()).then_some(bare)
 }
 
-/// etcd reads `--auto-tls` from `ETCD_AUTO_TLS`, too; a flag counts more.
+/// etcd also reads `--auto-tls` from `ETCD_AUTO_TLS`. Flags take precedence.
 fn variables(container: Node<'_>) -> Vec<Setting<'_>> {
     let variables = container.get("env").into_iter().flat_map(Node::items);
     let settings = variables.filter_map(|variable| {
@@ -269,7 +269,7 @@ mod tests {
     /// Name, value, and how it is written.
     type Told = (String, String, String);
 
-    /// The program and settings of a container, and whether others are put in later.
+    /// Returns the component and settings of a container, and whether a placeholder might add more.
     fn told(text: &str) -> Option<(Program, Vec<Told>, bool)> {
         let mut tree = Tree::default();
         tree.parse(text, Syntax::Yaml);

@@ -1,11 +1,11 @@
-//! Where the definitions of clusters tell components something.
+//! Finds component settings in cluster definitions.
 
 use super::{Component, Form, Program, embedded, setting};
 use crate::manifest::{Object, every};
 use crate::span::SourceId;
 use crate::yaml::Node;
 
-/// How settings are written at a place.
+/// The format of settings.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Style {
     /// Extra arguments: a mapping, or a list.
@@ -14,7 +14,7 @@ enum Style {
     Fields,
 }
 
-/// Places below a node that tell a program something. `*` stands for every item of a list.
+/// JSON pointers to the settings of components. `*` matches every list item.
 type Places = &'static [(&'static str, Program, Style)];
 
 /// kubeadm's `ClusterConfiguration` (kubeadm.k8s.io; `extraArgs` is a mapping up to v1beta3 and a list since).
@@ -166,8 +166,7 @@ const TALOS: Places = &[
     ),
 ];
 
-/// Documents of Talos that are about one thing each: kind and what in it is read (docs.siderolabs.com, Talos 1.14, "Reference",
-/// "Configuration", "Kubernetes").
+/// The single-purpose documents of Talos, by kind (docs.siderolabs.com, Talos 1.14, "Reference", "Configuration", "Kubernetes").
 const TALOS_DOCUMENTS: &[(&str, Places)] = &[
     (
         "KubeAPIServerConfig",
@@ -214,7 +213,7 @@ const RKE1: Places = &[
     ),
 ];
 
-/// Group and kind of an object, what in it is read, and how.
+/// Group, kind, base pointer and setting locations.
 const OBJECTS: &[(&str, &str, &str, Places)] = &[
     ("kubeadm.k8s.io", "ClusterConfiguration", "", KUBEADM),
     ("kubeadm.k8s.io", "InitConfiguration", "", KUBEADM_NODE),
@@ -294,7 +293,7 @@ const KUBEADM_PARTS: &[(&str, Places)] = &[
     ("/joinConfiguration", KUBEADM_NODE),
 ];
 
-/// Adds what the object tells components.
+/// Adds the components that an object configures.
 pub(super) fn of_object<'t>(index: usize, object: &Object<'t>, found: &mut Vec<Component<'t>>) {
     let at = (object.source, Some(index));
     if object.api_version == "v1alpha1" {
@@ -341,7 +340,7 @@ pub(super) fn of_object<'t>(index: usize, object: &Object<'t>, found: &mut Vec<C
     }
 }
 
-/// Adds what a document that is no object tells components: a configuration of Talos, k3s, RKE2 or RKE1.
+/// Adds the components of a Talos, k3s, RKE2 or RKE1 configuration.
 pub(super) fn of_document<'t>(source: SourceId, root: Node<'t>, found: &mut Vec<Component<'t>>) {
     let at = (source, None);
     if root.get("machine").is_some() || root.get("cluster").is_some() {
@@ -353,14 +352,14 @@ pub(super) fn of_document<'t>(source: SourceId, root: Node<'t>, found: &mut Vec<
     add(at, root, K3S, found);
 }
 
-/// Options of k3s and RKE2 that tell a server or agent where it belongs.
+/// The k3s and RKE2 options that join a server or agent to a cluster.
 const NODE_OPTIONS: &[&str] = &[
     "cluster-init",
     "datastore-endpoint",
     "write-kubeconfig-mode",
 ];
 
-/// Whether a document that is no object tells nodes or a control plane something: a configuration of Talos, k3s, RKE2 or RKE1.
+/// Returns whether a document is a Talos, k3s, RKE2 or RKE1 configuration.
 #[must_use]
 pub fn is_node_configuration(root: Node<'_>) -> bool {
     let has = |key: &str| root.get(key).is_some();

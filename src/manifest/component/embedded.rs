@@ -1,4 +1,4 @@
-//! Configuration files inside a text: `config.conf` in kube-proxy's ConfigMap, a `KubeletConfiguration` in one of kubeadm.
+//! Configuration files embedded in strings, such as `config.conf` in the kube-proxy ConfigMap.
 
 use std::borrow::Cow;
 
@@ -6,7 +6,7 @@ use super::{Component, Form, Program, Setting, setting};
 use crate::span::{SourceId, Span};
 use crate::yaml::{Kind, Node, Syntax, Tree};
 
-/// The kinds of configuration files that are read.
+/// Returns the component for the kind of a configuration file.
 pub(super) fn program_of(kind: &str) -> Option<Program> {
     match kind {
         "KubeletConfiguration" => Some(Program::Kubelet),
@@ -17,7 +17,7 @@ pub(super) fn program_of(kind: &str) -> Option<Program> {
     }
 }
 
-/// The component whose configuration file a text is.
+/// Returns the component that an embedded file configures.
 pub(super) fn component<'t>(
     (source, object): (SourceId, Option<usize>),
     value: Node<'t>,
@@ -35,7 +35,7 @@ pub(super) fn component<'t>(
     })
 }
 
-/// How many fields of such a file are read: the longest has half as many.
+/// Upper limit for the fields of one file; twice the size of the largest real one.
 const MOST: usize = 256;
 
 /// Reads a text that is a configuration file.
@@ -60,7 +60,7 @@ fn read<'t>(value: Node<'t>) -> Option<(Program, Vec<Setting<'t>>)> {
     Some((program, settings.collect()))
 }
 
-/// Its value; of a mapping the entries as a flag has them, since the nodes do not outlive the text.
+/// Returns an owned value, because the nodes do not outlive the text. A mapping is converted to flag syntax.
 fn value_of(setting: &Setting<'_>) -> String {
     let pairs = setting.pairs().into_iter();
     match setting.node.kind() {
@@ -74,8 +74,7 @@ fn value_of(setting: &Setting<'_>) -> String {
     }
 }
 
-/// The bytes of the file that hold a part of the text that a scalar stands for: the same words, as often repeated. `None` where
-/// they are written otherwise.
+/// Maps a range of a decoded scalar to the file by finding the same occurrence of its text; `None` if the source differs.
 #[must_use]
 pub fn written(value: Node<'_>, text: &str, part: Span) -> Option<Span> {
     let words = text.get(part.range()).filter(|words| !words.is_empty())?;

@@ -1,4 +1,4 @@
-//! What a setting is called as a flag.
+//! Normalizes setting names to flag names.
 
 /// Fields whose flag is not the field's name with dashes.
 ///
@@ -56,7 +56,7 @@ pub(super) fn of_field(path: &str) -> String {
     known.map_or_else(|| with_dashes(path), |(_, flag)| (*flag).to_owned())
 }
 
-/// The programs read `_` in a flag as `-` (k8s.io/component-base/cli/flag, `WordSepNormalizeFunc`).
+/// Components treat `_` in a flag as `-` (k8s.io/component-base/cli/flag, `WordSepNormalizeFunc`).
 pub(super) fn of_flag(name: &str) -> String {
     name.replace('_', "-")
 }

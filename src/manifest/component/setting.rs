@@ -1,4 +1,4 @@
-//! One thing that a program is told.
+//! Reads the settings of a component.
 
 use std::borrow::Cow;
 
@@ -7,18 +7,18 @@ use crate::span::Span;
 use crate::value::placeholder;
 use crate::yaml::{Kind, Node};
 
-/// One thing that a program is told.
+/// One setting of a component.
 #[derive(Clone, Debug)]
 pub struct Setting<'t> {
-    /// The flag without dashes, whatever the place calls it: `anonymous-auth`.
+    /// The normalized flag name: `anonymous-auth`.
     pub name: Cow<'t, str>,
-    /// How it is called where it is written: `--anonymous-auth`, `anonymousAuth`.
+    /// The name in the source: `--anonymous-auth`, `anonymousAuth`.
     pub written: Cow<'t, str>,
-    /// Its value; of a list the items with commas between them, empty for a mapping.
+    /// The value. List items are joined with commas, and a mapping is empty.
     pub value: Cow<'t, str>,
     /// The value, or the text that holds it.
     pub node: Node<'t>,
-    /// Where in that text.
+    /// The range in that text.
     pub span: Option<Span>,
 }
 
@@ -32,13 +32,13 @@ pub struct Pair<'t> {
 }
 
 impl<'t> Setting<'t> {
-    /// Whether something else will replace the value.
+    /// Returns whether the value is a placeholder.
     #[must_use]
     pub fn is_unknown(&self) -> bool {
         placeholder::is_unknown(&self.value) || self.value.starts_with('$')
     }
 
-    /// Whether the value reads so, as the programs read booleans (Go's `strconv.ParseBool`).
+    /// Returns whether the value parses as this boolean (Go's `strconv.ParseBool`).
     #[must_use]
     pub fn is_bool(&self, wanted: bool) -> bool {
         let words: &[&str] = if wanted {
@@ -49,7 +49,7 @@ impl<'t> Setting<'t> {
         words.contains(&&*self.value)
     }
 
-    /// The items of a list with commas.
+    /// Returns the items of a comma-separated list.
     pub fn items(&self) -> impl Iterator<Item = &str> {
         let items = self.value.split(',').map(str::trim);
         items.filter(|item| !item.is_empty())
@@ -124,7 +124,7 @@ pub(super) fn of_fields(node: Node<'_>) -> Vec<Setting<'_>> {
     found
 }
 
-/// How deep fields that have names of their own stand: `authentication.x509.clientCAFile`.
+/// The maximum depth of named fields: `authentication.x509.clientCAFile`.
 const DEPTH: usize = 3;
 
 fn add_fields<'t>(node: Node<'t>, path: &str, found: &mut Vec<Setting<'t>>) {

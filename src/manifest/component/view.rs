@@ -1,4 +1,4 @@
-//! What declared rules see of a component: its flags by name, in a text that nobody wrote.
+//! Presents the flags of a component to declarative rules as a generated document.
 
 use rustc_hash::FxHashMap;
 use serde_json::{Map, Value, json};
@@ -8,14 +8,13 @@ use crate::manifest::ObjectSet;
 use crate::span::SourceId;
 use crate::yaml::{Node, Syntax, Tree};
 
-/// The views of the components of a set: `{program: etcd, complete: true, settings: {auto-tls: false}}`.
+/// The views of a set's components: `{program: etcd, complete: true, settings: {auto-tls: false}}`.
 ///
-/// A value that reads as a boolean or a whole number is one. What is put in later stands as a placeholder, so that nothing can be
-/// called missing.
+/// Booleans and integers are typed. Unknown settings become a placeholder, so that rules do not report them as missing.
 #[derive(Debug, Default)]
 pub struct ComponentViews(FxHashMap<Key, View>);
 
-/// Where it is written, and which it is.
+/// The source, node and type of a component.
 type Key = (SourceId, u32, Program);
 
 #[derive(Debug)]
@@ -24,11 +23,11 @@ struct View {
     tree: Tree,
 }
 
-/// What nobody knows yet.
+/// The placeholder for an unknown setting.
 const UNKNOWN: &str = "${…}";
 
 impl ComponentViews {
-    /// Those of every component of the set.
+    /// Builds the views of all components of a set.
     #[must_use]
     pub fn of(set: &ObjectSet<'_>) -> Self {
         let components = set.components().iter();
@@ -75,7 +74,7 @@ impl View {
     }
 }
 
-/// A word that every flag reads as a boolean is one; `1` and `t` are that to some flags only (`strconv.ParseBool` of Go).
+/// Converts only unambiguous booleans. `1` and `t` are booleans only for some flags (Go's `strconv.ParseBool`).
 fn value(text: &str) -> Value {
     match (text, text.parse::<i64>()) {
         ("true" | "True" | "TRUE", _) => true.into(),

@@ -12,41 +12,41 @@ use crate::yaml::Node;
 pub struct Autoscaler<'s, 't> {
     /// The object.
     pub object: &'s Object<'t>,
-    /// Where it stands in the set.
+    /// Its index in the set.
     pub index: usize,
-    /// What it changes.
+    /// The scaling dimension.
     pub axis: Axis,
-    /// What it scales.
+    /// The workload that it scales.
     pub target: ScaleTarget<'t>,
 }
 
-/// What an autoscaler changes.
+/// The dimension that an autoscaler changes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Axis {
     /// The number of pods: a HorizontalPodAutoscaler.
     Horizontal,
-    /// The number of pods, through a HorizontalPodAutoscaler that it makes: a ScaledObject of KEDA.
+    /// The number of pods: a KEDA ScaledObject, which creates a HorizontalPodAutoscaler.
     Keda,
-    /// What the pods request: a VerticalPodAutoscaler.
+    /// Resource requests: a VerticalPodAutoscaler.
     Vertical,
 }
 
-/// What an autoscaler names.
+/// The target reference of an autoscaler.
 #[derive(Clone, Debug)]
 pub struct ScaleTarget<'t> {
     /// `apps`.
     pub group: Cow<'t, str>,
     /// `Deployment`.
     pub kind: Cow<'t, str>,
-    /// Where the name is written.
+    /// The node of the name.
     pub name: Node<'t>,
 }
 
-/// How many autoscalers of one workload count: more stand only in a set that was made to be slow.
+/// Upper limit for autoscalers per workload, to bound the work on hostile input.
 const MOST: usize = 32;
 
 impl<'s, 't> Graph<'s, 't> {
-    /// The autoscaler that the object at this place is.
+    /// Returns the object at `index` as an autoscaler.
     #[must_use]
     pub fn autoscaler(self, index: usize) -> Option<Autoscaler<'s, 't>> {
         let object = self.set.objects.get(index)?;
@@ -69,7 +69,7 @@ impl<'s, 't> Graph<'s, 't> {
         self.scaling((group, kind), object.namespace.as_deref(), &object.name)
     }
 
-    /// The autoscalers of what another one scales, itself included, in the order of the set.
+    /// Returns all autoscalers with the same target, including this one, in set order.
     pub fn rivals_of(
         self,
         autoscaler: &Autoscaler<'s, 't>,
@@ -85,7 +85,7 @@ impl<'s, 't> Graph<'s, 't> {
         rivals.filter(move |rival| rival.object.namespace == object.namespace)
     }
 
-    /// The workloads that an autoscaler scales, each from where it is named to its own name.
+    /// Returns the workloads that an autoscaler scales, with the edge to each.
     pub fn scaled_by(
         self,
         autoscaler: &Autoscaler<'s, 't>,
@@ -138,8 +138,8 @@ impl<'s, 't> Graph<'s, 't> {
 }
 
 impl<'t> Autoscaler<'_, 't> {
-    /// How many pods it keeps at least, and where that is written; `None` for a number that is not known, and for one that
-    /// does not count pods. Without the field it is 1, and 0 for KEDA.
+    /// Returns the minimum number of replicas and its node; `None` if it is unknown or scaling is vertical. The default is 1, or 0
+    /// for KEDA.
     #[must_use]
     pub fn least(&self) -> Option<(i64, Option<Node<'t>>)> {
         let (field, default) = match self.axis {
@@ -152,7 +152,7 @@ impl<'t> Autoscaler<'_, 't> {
         Some((least, field))
     }
 
-    /// Where it is written how many pods it keeps at most; `None` for one that does not count pods, or leaves it out.
+    /// Returns the node of the maximum number of replicas, if it is set.
     #[must_use]
     pub fn most(&self) -> Option<Node<'t>> {
         let field = match self.axis {
@@ -164,7 +164,7 @@ impl<'t> Autoscaler<'_, 't> {
     }
 }
 
-/// Every autoscaler by what it scales.
+/// Indexes autoscalers by target.
 fn by_target(set: &ObjectSet<'_>) -> Hashed {
     let objects = set.objects.iter().enumerate();
     let targets = objects.filter_map(|(index, object)| {
@@ -188,7 +188,7 @@ fn target_of<'t>(object: &Object<'t>) -> Option<(Axis, ScaleTarget<'t>)> {
     };
     let reference = object.root.get("spec")?.get(field)?;
     let version = text(reference, "apiVersion");
-    // KEDA scales a Deployment unless it is told otherwise: <https://keda.sh/docs/latest/reference/scaledobject-spec/>.
+    // KEDA's default target is a Deployment: <https://keda.sh/docs/latest/reference/scaledobject-spec/>.
     let kind = text(reference, "kind").unwrap_or("Deployment".into());
     let target = ScaleTarget {
         group: match version {
@@ -204,7 +204,7 @@ fn target_of<'t>(object: &Object<'t>) -> Option<(Axis, ScaleTarget<'t>)> {
     Some((axis, target))
 }
 
-/// Before `apps/v1` the same objects stood in `extensions`.
+/// Before `apps/v1`, the same kinds were in `extensions`.
 fn group(group: &str) -> &str {
     if group == "extensions" { "apps" } else { group }
 }

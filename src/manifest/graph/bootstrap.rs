@@ -1,5 +1,5 @@
-//! What must run before what, when a cluster begins with nothing: images, volumes, Secrets, certificates, sources, operators,
-//! admission; and, softer, whom a pod is told to talk to.
+//! The start-up dependencies of an empty cluster. Hard dependencies are images, volumes, Secrets, certificates, sources, operators
+//! and admission. Addresses in a pod's configuration are soft dependencies.
 
 mod admission;
 mod images;
@@ -17,7 +17,7 @@ use crate::finding::Confidence;
 use crate::manifest::HopKind;
 pub use names::Reached;
 
-/// Why one object is nothing without another; in the order of what is easiest to do without.
+/// The type of a dependency, ordered from easiest to hardest to remove.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub enum Need {
     /// It is pulled from a registry.
@@ -30,67 +30,66 @@ pub enum Need {
     Store,
     /// It does not start without a certificate, or is one that an issuer signs.
     Certificate,
-    /// What it hands on is read from a server.
+    /// It reads its data from a server.
     Server,
     /// Its pods are refused until a webhook answers.
     Admission,
-    /// It is told to talk to it.
+    /// Its configuration contains the target's address.
     Name,
-    /// It is read from a source that is an object of its own.
+    /// It refers to a source object.
     Reads,
     /// It waits until another is applied.
     Order,
     /// It keeps its data on volumes of a driver.
     Storage,
-    /// An operator makes something of it.
+    /// An operator reconciles it.
     Operator,
 }
 
-/// That one object must run, or be there, before another.
+/// A start-up dependency between two objects.
 #[derive(Clone, Debug)]
 pub struct Dependency<'t> {
-    /// Where the object that waits stands in the set.
+    /// The index of the dependent object.
     pub from: usize,
-    /// Where the object that it waits for stands.
+    /// The index of the object that it waits for.
     pub to: usize,
-    /// Why.
+    /// The type of dependency.
     pub need: Need,
-    /// The places that say so, in order; at least one.
+    /// The evidence, in order; at least one step.
     pub steps: Vec<Step<'t>>,
-    /// How sure that is.
+    /// The confidence in the dependency.
     pub confidence: Confidence,
 }
 
-/// A place on the way from an object to what it waits for.
+/// One location on the path from an object to its dependency.
 #[derive(Clone, Copy, Debug)]
 pub struct Step<'t> {
-    /// The place.
+    /// The location.
     pub end: End<'t>,
-    /// What it says, for a place behind the first.
+    /// The meaning of the step, used for all but the first.
     pub says: StepKind,
 }
 
-/// What a place says.
+/// The meaning of a step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum StepKind {
-    /// That it needs what the dependency is for.
+    /// The reference that causes the dependency.
     Need,
-    /// That a claim is of a class.
+    /// The storage class of a claim.
     Class,
-    /// Something on the way from an address to who is reached there.
+    /// A hop from an address to its workload.
     Way(HopKind),
 }
 
-/// A circle of objects that wait for each other.
+/// A cycle of objects that wait for each other.
 #[derive(Debug)]
 pub struct DependencyCycle<'t> {
-    /// Each ends where the next begins, and the last where the first does; the first is the easiest to do without.
+    /// The edges in order, starting with the one that is easiest to remove.
     pub dependencies: Vec<Dependency<'t>>,
 }
 
 impl<'t> Graph<'_, 't> {
-    /// One circle of every group of objects of which each waits for the others, and at most one of them only because it is told to
-    /// talk to another.
+    /// Returns one cycle per group of mutually dependent objects. A cycle has at most one soft dependency.
     #[must_use]
     pub fn bootstrap_circles(self) -> Vec<DependencyCycle<'t>> {
         let nodes = self.set.objects.len();
@@ -121,11 +120,11 @@ fn link(dependency: &Dependency<'_>) -> Link {
     }
 }
 
-/// The dependencies of a set as far as they are found.
+/// The dependencies found so far.
 struct Bootstrap<'s, 't> {
     graph: Graph<'s, 't>,
     found: Vec<Dependency<'t>>,
-    /// What is reached where; of all that has an address, when first asked for.
+    /// The addresses of all objects, computed on first use.
     reached: OnceCell<Reached<'t>>,
 }
 
@@ -147,7 +146,7 @@ impl<'s, 't> Bootstrap<'s, 't> {
         admission::find(self);
     }
 
-    /// Only what somebody waits for, and what waits for somebody, can be in a circle.
+    /// Only an object with both incoming and outgoing dependencies can be in a cycle.
     fn find_soft(&mut self) {
         let nodes = self.graph.set.objects.len();
         let (mut waits, mut is_awaited) = (vec![false; nodes], vec![false; nodes]);
@@ -169,7 +168,7 @@ impl<'s, 't> Bootstrap<'s, 't> {
         }
     }
 
-    /// That an object needs another, as one place says.
+    /// Records a direct dependency.
     fn needs(&mut self, need: Need, from: End<'t>, to: usize) {
         self.add(Dependency {
             from: from.object,
@@ -183,7 +182,7 @@ impl<'s, 't> Bootstrap<'s, 't> {
         });
     }
 
-    /// That an object needs whatever is reached at the URL or `host:port` that stands at a place; in a pod's eyes.
+    /// Records a dependency on the object at a URL or `host:port`, resolved as a pod would.
     fn needs_server(&mut self, need: Need, from: End<'t>, namespace: Option<&str>) {
         let found = self.reached().at_text(namespace, &from.node.text());
         let dependency = found.map(|(to, address)| names::dependency(need, from, to, address));

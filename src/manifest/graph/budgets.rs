@@ -5,19 +5,18 @@ use super::pods::{label, labels};
 use super::{Edge, End, Graph, shares};
 use crate::manifest::{Object, ObjectSet, Selector, Workload};
 
-/// Which budgets protect the pods of which workloads.
+/// An index between budgets and workloads.
 #[derive(Debug)]
 pub(super) struct Budgets {
-    /// Places of a budget and of a workload, sorted.
+    /// Sorted pairs of budget index and workload index.
     by_budget: Vec<(u32, u32)>,
-    /// Places of a workload and of a budget, sorted.
+    /// Sorted pairs of workload index and budget index.
     by_workload: Vec<(u32, u32)>,
     /// Every budget, whatever it selects.
     by_namespace: Hashed,
 }
 
-/// How many budgets of one workload count, and how many are compared to find them: more select the same pods only in a set
-/// that was made to be slow.
+/// Upper limits for budgets kept and compared per workload, to bound the work on hostile input.
 const MOST: usize = 32;
 const MOST_COMPARED: usize = 1024;
 
@@ -35,7 +34,7 @@ impl<'s, 't> Graph<'s, 't> {
         workloads.map(move |workload| (workload, self.protection(budget, workload)))
     }
 
-    /// Whether the set holds a budget of the namespace: budgets are kept here.
+    /// Returns whether the set contains any budget in the namespace.
     #[must_use]
     pub fn has_budgets(self, namespace: Option<&str>) -> bool {
         let budgets = &self.budgets().by_namespace;
@@ -90,7 +89,7 @@ impl Budgets {
             let labels = selector.equalities();
             labels.map(move |label| (at, namespace(at), label))
         }));
-        // Each budget under the rarest of the labels that it asks for; those that ask for none apart.
+        // Index each budget by its rarest required label. Budgets without one are kept separately.
         let rarest = |at: usize, selector: &'_ Selector<'_>| {
             let counts = selector
                 .equalities()
@@ -127,7 +126,7 @@ impl Budgets {
     }
 }
 
-/// The budgets that may select a workload's pods.
+/// Returns the budgets that might select a workload's pods.
 fn candidates(workload: Workload<'_, '_>, by_label: &Hashed, open: &Hashed) -> Vec<usize> {
     let namespace = workload.object.namespace.as_deref();
     let mut found: Vec<usize> = open.find(namespace, ()).take(MOST).collect();

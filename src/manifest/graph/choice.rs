@@ -1,4 +1,4 @@
-//! Pods that a selector chooses, and those that it nearly does.
+//! Finds the pods that a selector matches or nearly matches.
 
 use super::index::Hashed;
 use super::pods::{self, label, stem};
@@ -7,20 +7,20 @@ use crate::manifest::{Object, Selector, Workload};
 use crate::value::near;
 use crate::yaml::Node;
 
-/// How many workloads are compared with one selector that leads to none: more come only from a set that was made to be slow.
+/// Upper limit for workloads compared with one selector, to bound the work on hostile input.
 const MOST_COMPARED: usize = 1024;
 
-/// A workload that a selector would choose if one label of its pods had another value.
+/// A workload that a selector would match if one label had another value.
 #[derive(Clone, Copy, Debug)]
 pub struct NearMiss<'s, 't> {
     /// The workload.
     pub workload: Workload<'s, 't>,
-    /// The value of the label that its pods have.
+    /// The actual value of that label.
     pub label: Node<'t>,
 }
 
 impl<'s, 't> Graph<'s, 't> {
-    /// The workloads of the namespace whose pods a selector chooses.
+    /// Returns the workloads in the namespace whose pods match a selector.
     pub fn chosen<'w>(
         self,
         selector: &'w Selector<'_>,
@@ -42,7 +42,7 @@ impl<'s, 't> Graph<'s, 't> {
         })
     }
 
-    /// Whether a selector chooses nothing in the namespace. It is not said where too many would have to be compared.
+    /// Returns whether a selector matches nothing in the namespace; `false` if there are too many candidates.
     #[must_use]
     pub fn chooses_none(self, selector: &Selector<'_>, namespace: Option<&str>) -> bool {
         let by_label = self.labelled();
@@ -55,7 +55,7 @@ impl<'s, 't> Graph<'s, 't> {
         candidates <= MOST_COMPARED && self.chosen(selector, namespace).next().is_none()
     }
 
-    /// The first label that a selector asks for and that no pods of the namespace have.
+    /// Returns the first required label that no pod in the namespace has.
     #[must_use]
     pub fn unknown_label<'l>(
         self,
@@ -67,8 +67,7 @@ impl<'s, 't> Graph<'s, 't> {
         labels.find(|&(key, value)| known.count(namespace, (key, stem(key, value))) == 0)
     }
 
-    /// The first workload of the namespace whose pods have all but one of the labels that a selector asks for, and that one
-    /// misspelled.
+    /// Returns the first workload in the namespace that matches a selector except for one misspelled label.
     #[must_use]
     pub fn nearly_chosen(
         self,
@@ -91,14 +90,14 @@ impl<'s, 't> Graph<'s, 't> {
         })
     }
 
-    /// The first workload that stands in the namespace and says what its pods are.
+    /// Returns the first workload in the namespace that has a pod template.
     #[must_use]
     pub fn inhabitant(self, namespace: Option<&str>) -> Option<Workload<'s, 't>> {
         let mut workloads = self.inhabitants_of(namespace);
         workloads.find(|workload| workload.pod.is_written())
     }
 
-    /// The workloads that stand in the namespace.
+    /// Returns the workloads in the namespace.
     pub(super) fn inhabitants_of(
         self,
         namespace: Option<&str>,
@@ -107,8 +106,7 @@ impl<'s, 't> Graph<'s, 't> {
         found.filter_map(move |index| self.workload(index))
     }
 
-    /// Whether something of the set makes pods at run time, with labels that no file has: an operator, whoever may create
-    /// workloads.
+    /// Returns whether an operator or another subject in the set might create pods at run time, with unknown labels.
     #[must_use]
     pub fn makes_pods(self) -> bool {
         *self.index.makes_pods.get_or_init(|| {
@@ -140,7 +138,7 @@ const POD_MAKERS: &[&str] = &[
     "statefulsets",
 ];
 
-/// Whether it is a role that lets its bearer create pods, or what starts them.
+/// Returns whether the object is a role that can create pods or workloads.
 fn may_create_pods(object: &Object<'_>) -> bool {
     let is_role = object.group() == "rbac.authorization.k8s.io"
         && matches!(&*object.kind, "Role" | "ClusterRole");

@@ -1,4 +1,4 @@
-//! Circles in a directed graph, found in time linear in its edges.
+//! Finds cycles in a directed graph in linear time.
 
 use std::collections::VecDeque;
 
@@ -7,16 +7,15 @@ use rustc_hash::FxHashMap;
 /// An edge between two nodes that are numbered from 0.
 #[derive(Clone, Copy, Debug)]
 pub struct Link {
-    /// Where it begins.
+    /// The start node.
     pub from: usize,
-    /// Where it ends.
+    /// The end node.
     pub to: usize,
-    /// How hard it is to do without; of equal ones the first counts.
+    /// The cost of removing the edge. The first edge wins a tie.
     pub cost: u8,
 }
 
-/// One circle of every strongly connected part, as indexes of its links: it begins with the cheapest link of the part, and is the
-/// shortest that this one is in.
+/// Returns one cycle per strongly connected component, as link indexes: the shortest cycle that starts with the cheapest link.
 #[must_use]
 pub fn circles(nodes: usize, links: &[Link]) -> Vec<Vec<usize>> {
     if links.is_empty() {
@@ -40,11 +39,11 @@ pub fn circles(nodes: usize, links: &[Link]) -> Vec<Vec<usize>> {
     first.into_iter().filter_map(close).collect()
 }
 
-/// How many soft links of one part are tried.
+/// Upper limit for soft links tried per component.
 const MOST_TRIED: usize = 16;
 
-/// One circle of every strongly connected part in which no circle is of hard links alone: of hard links, but for its first, which is
-/// a soft one. The indexes count the hard links before the soft ones.
+/// Returns one cycle per component that has no cycle of only hard links. Its first link is soft, and the rest are hard. Soft links
+/// are numbered after the hard links.
 #[must_use]
 pub(super) fn circles_with_one(nodes: usize, hard: &[Link], soft: &[Link]) -> Vec<Vec<usize>> {
     if hard.is_empty() || soft.is_empty() {
@@ -110,11 +109,11 @@ impl Ways {
     }
 }
 
-/// The part of a node that is not known yet.
+/// The marker for a node without a component yet.
 const NONE: u32 = u32::MAX;
 
-/// The strongly connected part that each node is in: R. Tarjan, "Depth-first search and linear graph algorithms", 1972, with a stack
-/// of its own instead of calls, because a chain may be as long as the set.
+/// Returns the strongly connected component of each node (R. Tarjan, "Depth-first search and linear graph algorithms", 1972). It
+/// uses an explicit stack, because a chain can be as long as the set.
 fn parts(nodes: usize, links: &[Link], ways: &Ways) -> Vec<u32> {
     let mut walk = Walk {
         order: vec![NONE; nodes],
@@ -154,7 +153,7 @@ fn parts(nodes: usize, links: &[Link], ways: &Ways) -> Vec<u32> {
     walk.part
 }
 
-/// How far Tarjan's walk is.
+/// The state of Tarjan's algorithm.
 struct Walk {
     order: Vec<u32>,
     low: Vec<u32>,
@@ -172,7 +171,7 @@ impl Walk {
         self.open.push(node);
     }
 
-    /// Closes the part that begins with the node, if one does.
+    /// Closes the component if this node is its root.
     fn leave(&mut self, node: usize) {
         if self.low[node] != self.order[node] {
             return;
@@ -187,7 +186,7 @@ impl Walk {
     }
 }
 
-/// The shortest circle that begins with a link and goes on along those ways that count.
+/// Returns the shortest cycle that starts with a link and uses only allowed links.
 fn circle(
     links: &[Link],
     ways: &Ways,
@@ -257,7 +256,7 @@ mod tests {
         assert_eq!(circles_with_one(4, &hard, &soft), [vec![2, 0]]);
         let soft = links(&[(1, 2), (3, 0)]);
         assert!(circles_with_one(4, &hard, &soft).is_empty());
-        // A part with a circle of hard links alone is told by that one.
+        // A component with a hard cycle is reported through that cycle.
         let hard = links(&[(0, 1), (1, 0), (1, 2)]);
         assert!(circles_with_one(3, &hard, &links(&[(2, 0)])).is_empty());
     }

@@ -10,7 +10,7 @@ use crate::yaml::Node;
 /// A claim for storage that a workload mounts.
 #[derive(Clone, Copy, Debug)]
 pub struct Claim<'t> {
-    /// Where its object stands in the set: a PersistentVolumeClaim, or the StatefulSet with the template.
+    /// The index of the PersistentVolumeClaim, or of the StatefulSet with the template.
     pub object: usize,
     /// The claim's `spec`.
     pub spec: Node<'t>,
@@ -23,30 +23,30 @@ pub struct Claim<'t> {
 pub struct StorageClass<'t> {
     /// Its name.
     pub name: Cow<'t, str>,
-    /// Where the claim names it, or, when it takes the default of the set, the claim itself.
+    /// The node of the class name, or the claim itself if it uses the default class.
     pub from: End<'t>,
     /// From the claim to the class, if the set holds it.
     pub edge: Option<Edge<'t>>,
-    /// Who provides its volumes: as the class in the set says, else as classes of this name do by convention.
+    /// The provisioner, from the StorageClass in the set or else from the naming convention.
     pub provisioner: Option<Cow<'t, str>>,
 }
 
-/// That somebody keeps data in a claim: a workload, or the database that an operator makes of an object.
+/// The use of a claim by a workload or by an operator's database.
 #[derive(Clone, Debug)]
 pub struct ClaimUse<'t> {
-    /// Where the workload, or the operator's resource, stands in the set.
+    /// The index of the workload or custom resource.
     pub user: usize,
-    /// The claim; `None` for one that an operator will make.
+    /// The claim; `None` if an operator creates it.
     pub claim: Option<Claim<'t>>,
     /// Its class.
     pub class: Option<StorageClass<'t>>,
-    /// How much is claimed.
+    /// The requested size.
     pub size: Option<Node<'t>>,
-    /// How many members the database of an operator has, if it says so; `None` for workloads.
+    /// The member count of an operator's database, if set; `None` for workloads.
     pub members: Option<Node<'t>>,
 }
 
-/// Every use of a claim, in the order of the users; and by the place of the claim's object.
+/// All uses of claims in user order, with an index by claim.
 #[derive(Debug)]
 pub(super) struct Uses<'t> {
     all: Vec<ClaimUse<'t>>,
@@ -87,7 +87,7 @@ impl<'s, 't> Graph<'s, 't> {
         })
     }
 
-    /// The class that a claim names, or the one class of the set that is the default; `None` where the cluster decides.
+    /// Returns the claim's class, or the set's only default class; `None` if it depends on the cluster.
     #[must_use]
     pub fn storage_class(self, claim: Claim<'t>) -> Option<StorageClass<'t>> {
         let named = claim.spec.get("storageClassName");
@@ -100,14 +100,14 @@ impl<'s, 't> Graph<'s, 't> {
         &self.uses().all
     }
 
-    /// The uses of the claim at this place.
+    /// Returns the uses of the claim at this index.
     pub fn uses_of(self, claim: usize) -> impl Iterator<Item = &'s ClaimUse<'t>> {
         let uses = self.uses();
         let found = uses.by_claim.find(None, claim).map(|at| &uses.all[at]);
         found.filter(move |one| one.claim.is_some_and(|other| other.object == claim))
     }
 
-    /// The classes of the set that are used where a claim names none.
+    /// Returns the default storage classes of the set.
     #[must_use]
     pub fn default_classes(self) -> &'s [usize] {
         let defaults = &self.index.default_classes;
@@ -208,7 +208,7 @@ fn of_operator<'t>(
     })
 }
 
-/// Whether a distribution, a cloud or a driver makes a StorageClass of this name.
+/// Returns whether a distribution, cloud or driver installs a StorageClass with this name.
 #[must_use]
 pub fn is_usual_class(name: &str) -> bool {
     provisioners::provisioner_of_class(name).is_some()
@@ -250,7 +250,7 @@ fn default_classes(set: &ObjectSet<'_>) -> Vec<usize> {
     defaults.map(|(index, _)| index).collect()
 }
 
-/// Whether a StorageClass is used where a claim names none.
+/// Returns whether a StorageClass is marked as the default.
 #[must_use]
 pub fn is_default_class(class: &Object<'_>) -> bool {
     let mut values = DEFAULT_CLASS.iter().filter_map(|key| class.annotation(key));

@@ -1,10 +1,10 @@
-//! Who drives the volumes of a class.
+//! Matches storage drivers to storage classes.
 
 use crate::finding::Confidence;
 use crate::manifest::Workload;
 use crate::yaml::Node;
 
-/// Words that say nothing of who a storage driver is.
+/// Words that do not identify a storage driver.
 const EMPTY_WORDS: &[&str] = &[
     "csi",
     "driver",
@@ -25,8 +25,8 @@ const EMPTY_WORDS: &[&str] = &[
     "standard",
 ];
 
-/// Whether a workload drives the volumes of a class, told by its provisioner or, without one, its name: certain where that stands in
-/// the workload's arguments, likely where a word of it is in an image.
+/// Returns whether a workload is the driver for a provisioner or class name. The match is certain if the name is in its arguments,
+/// and likely if a word of the name is in an image.
 #[must_use]
 pub fn drives(driver: Workload<'_, '_>, class: &str) -> Option<Confidence> {
     let words: Vec<_> = class

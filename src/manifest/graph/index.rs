@@ -1,25 +1,25 @@
-//! Objects by the hash of what they are called by.
+//! A hash index of objects.
 
 use std::hash::{BuildHasher, Hash};
 
 use rustc_hash::FxBuildHasher;
 
-/// Places of objects, sorted by the hash of a key and of their namespace. What is found is a candidate: the asker compares.
+/// Object indexes, sorted by the hash of key and namespace. Results are only candidates, which the caller must compare.
 #[derive(Debug, Default)]
 pub(super) struct Hashed {
     entries: Vec<Entry>,
 }
 
-/// A hash, and the place of an object.
+/// A hash and an object index.
 type Entry = (u64, u32);
 
-/// The places under one key.
+/// The object indexes for one key.
 pub(super) type Found<'i> = std::iter::Map<
     std::iter::Flatten<std::array::IntoIter<&'i [Entry], 2>>,
     fn(&'i Entry) -> usize,
 >;
 
-/// Under which namespace an entry is filed: its own, none, or, a second time, all.
+/// The namespace part of a hash. Each entry is stored under its own namespace or none, and again under all.
 #[derive(Hash)]
 enum Shelf<'n> {
     Own(&'n str),
@@ -28,7 +28,7 @@ enum Shelf<'n> {
 }
 
 impl Hashed {
-    /// Files every place under its namespace and key.
+    /// Indexes each entry by namespace and key.
     pub(super) fn new<'n, K: Hash>(
         entries: impl Iterator<Item = (usize, Option<&'n str>, K)>,
     ) -> Self {
@@ -44,13 +44,13 @@ impl Hashed {
         Self { entries: filed }
     }
 
-    /// The places under a key that an object of the namespace can mean.
+    /// Returns the candidates for a key that are visible from the namespace.
     pub(super) fn find(&self, namespace: Option<&str>, key: impl Hash) -> Found<'_> {
         let ranges = self.ranges(namespace, &key).into_iter();
         ranges.flatten().map(|(_, index)| *index as usize)
     }
 
-    /// How many places there are under a key.
+    /// Returns the number of candidates for a key.
     pub(super) fn count(&self, namespace: Option<&str>, key: impl Hash) -> usize {
         let ranges = self.ranges(namespace, &key).into_iter();
         ranges.map(<[Entry]>::len).sum()

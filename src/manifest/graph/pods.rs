@@ -10,17 +10,16 @@ use crate::yaml::Node;
 /// The label that the StatefulSet controller gives every pod: the name of the set, a dash, a number.
 const POD_NAME: &str = "statefulset.kubernetes.io/pod-name";
 
-/// What Services select.
+/// The selectors of all Services.
 #[derive(Debug)]
 pub(super) struct Selectors<'t> {
-    /// Each Service under the rarest of the labels that it asks for.
+    /// Each Service, indexed by its rarest required label.
     by_label: Hashed,
-    /// By the place of the Service.
+    /// Sorted by the index of the Service.
     all: Vec<(usize, Selector<'t>)>,
 }
 
-/// How many Services of one workload count, and how many are compared to find them: more select the same pods only in a set
-/// that was made to be slow.
+/// Upper limits for Services kept and compared per workload, to bound the work on hostile input.
 const MOST: usize = 32;
 const MOST_COMPARED: usize = 1024;
 
@@ -140,7 +139,7 @@ fn labelled(set: &ObjectSet<'_>) -> Hashed {
     }))
 }
 
-/// An `ExternalName` Service is another name, whatever it selects.
+/// An `ExternalName` Service ignores its selector.
 fn selector_of<'t>(service: &Object<'t>) -> Option<Selector<'t>> {
     let spec = service.root.get("spec")?;
     let is_alias = spec
@@ -159,7 +158,7 @@ pub(super) fn labels<'t>(
     written.chain(added)
 }
 
-/// The value of a label of a workload's pods; of a pod's name, the part that all pods share.
+/// Returns the value of a pod label. For the pod name label, returns the prefix that all pods share.
 pub(super) fn label<'t>(workload: Workload<'_, 't>, key: &str) -> Option<Cow<'t, str>> {
     if key == POD_NAME && workload.object.is("apps", "StatefulSet") {
         return Some(workload.object.name.clone());
@@ -167,14 +166,14 @@ pub(super) fn label<'t>(workload: Workload<'_, 't>, key: &str) -> Option<Cow<'t,
     written(workload)?.get(key).map(Node::text)
 }
 
-/// The labels of the template. Where there is none, its pods can only have those that the selector asks for.
+/// Returns the labels of the template, or those of the selector if there is no template.
 fn written<'t>(workload: Workload<'_, 't>) -> Option<Node<'t>> {
     let labels = workload.pod.metadata.and_then(|it| it.get("labels"));
     let asked = || workload.object.root.at("/spec/selector/matchLabels");
     labels.or_else(|| asked().filter(|_| !workload.pod.is_written()))
 }
 
-/// The value that a selector asks for; of a pod's name, the part that all pods share.
+/// Returns a selector value. For the pod name label, returns the prefix that all pods share.
 pub(super) fn stem<'v>(key: &str, value: &'v str) -> &'v str {
     match value.rsplit_once('-') {
         Some((stem, number)) if key == POD_NAME && number.parse::<u32>().is_ok() => stem,

@@ -1,4 +1,4 @@
-//! What is to be thought of an object that somebody names and the set does not hold.
+//! Decides whether a referenced object that is not in the set is really missing.
 
 use std::borrow::Cow;
 
@@ -10,7 +10,7 @@ use crate::value::near;
 /// The kind under which [`Graph::existing`] lists the hosts of object stores. A finding about such a host needs it to exist.
 pub const OBJECT_STORE_HOST: &str = "object store host";
 
-/// What names an object of a namespace.
+/// The identity of a referenced object.
 #[derive(Clone, Copy, Debug)]
 pub struct Wanted<'w> {
     /// Empty for the core group.
@@ -23,40 +23,40 @@ pub struct Wanted<'w> {
     pub name: &'w str,
 }
 
-/// Why an object that the set does not hold may, or may not, exist.
+/// The evidence that a referenced object is missing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MissingReason {
-    /// The object at this place has a name so like it that one of the two is misspelled.
+    /// The object at this index has almost the same name.
     Misspelled(usize),
-    /// The set holds everything that its cluster holds.
+    /// The set contains every object of its cluster.
     Complete,
-    /// The set holds this other object of the kind and namespace: such objects live here.
+    /// The set contains this other object of the same kind and namespace.
     Outlier(usize),
-    /// Nothing says that such objects stand in the set.
+    /// The object might be defined elsewhere.
     Unknown,
 }
 
-/// How many objects of one kind are compared to find a name that is alike: more stand only in a set that was made to be slow.
+/// Upper limit for objects compared to find a similar name, to bound the work on hostile input.
 const MOST_COMPARED: usize = 1024;
 
-/// Where objects are looked for that are not there.
+/// The indexes for missing objects.
 #[derive(Debug)]
 pub(super) struct ObjectLookup {
     by_kind: Hashed,
-    /// What objects of the set make at run time, by kind and name.
+    /// The objects created at run time, by kind and name.
     products: Hashed,
-    /// Custom objects by name: their controllers may make anything that is called like them.
+    /// Custom resources by name. Their controllers might create objects with that name as a prefix.
     makers: Hashed,
     /// Objects whose controllers create objects with unknown names, by the namespace in which they do.
     creators: Hashed,
     /// Whether a kustomization of the set changes its objects before they are applied.
     is_patched: bool,
-    /// Whether a document cannot be read: what is missing may stand there.
+    /// Whether a document is unreadable, so it might define the missing object.
     has_hole: bool,
 }
 
 impl<'s, 't> Graph<'s, 't> {
-    /// Why the object may be absent; `None` where it is there: in the set, made by an object of it, or declared to exist.
+    /// Returns the evidence that an object is missing; `None` if it is in the set, created at run time, or declared as external.
     #[must_use]
     pub fn absence(self, wanted: Wanted<'_>) -> Option<MissingReason> {
         let Wanted {
@@ -144,12 +144,12 @@ impl<'s, 't> Graph<'s, 't> {
         self.set.objects.iter().filter_map(products::open_namespace)
     }
 
-    /// The object of the set that makes the wanted one and says so.
+    /// Returns the object that is known to create the wanted object.
     #[must_use]
     pub fn maker(self, wanted: Wanted<'_>) -> Option<usize> {
         let products = &self.population().products;
         let mut makers = products.find(wanted.namespace, (wanted.kind, wanted.name));
-        // What a kustomization makes stands there under no object's place.
+        // The output of a kustomization's generators has no object index.
         makers.find(|&index| {
             let object = self.set.objects.get(index);
             object.is_some_and(|object| {
@@ -214,7 +214,7 @@ impl<'s, 't> Graph<'s, 't> {
         }
     }
 
-    /// The objects of the group and kind that stand in the namespace.
+    /// Returns the objects of a group and kind in the namespace.
     pub fn of_kind<'w>(
         self,
         (group, kind): (&'w str, &'w str),
@@ -228,19 +228,19 @@ impl<'s, 't> Graph<'s, 't> {
         })
     }
 
-    /// Whether any object is patched before it is applied, or others are added, so that what is named may be another one.
+    /// Returns whether any object is patched or added before the set is applied.
     #[must_use]
     pub fn is_patched(self) -> bool {
         self.set.is_unbuilt || self.population().is_patched
     }
 
-    /// Whether the object at this place is among those that are patched, or that others are added to.
+    /// Returns whether the object at `index` might be patched or gain siblings.
     #[must_use]
     pub fn is_patched_at(self, index: usize) -> bool {
         self.set.is_changed(index) || self.population().is_patched
     }
 
-    /// Whether a document of the set cannot be read, so that nobody knows what it holds.
+    /// Returns whether a document of the set is unreadable.
     #[must_use]
     pub fn has_hole(self) -> bool {
         self.set.has_gap || self.population().has_hole
@@ -270,7 +270,8 @@ impl<'s, 't> Graph<'s, 't> {
         all.any(|external| external.is_of(wanted.kind, wanted.namespace, wanted.name))
     }
 
-    /// Whether an object of the set makes it, or a custom one is called like it, up to a dash.
+    /// Returns whether an object of the set creates the wanted object, or a custom resource's name is a dash-separated prefix of
+    /// its name.
     #[must_use]
     pub fn is_made(self, wanted: Wanted<'_>) -> bool {
         let population = self.population();
@@ -284,7 +285,7 @@ impl<'s, 't> Graph<'s, 't> {
             || stems.any(|end| count(&wanted.name[..end]) > 0)
     }
 
-    /// The objects of the set that say they make the object of this kind and name.
+    /// Returns the objects that are known to create an object of this kind and name.
     pub fn makers_of<'w>(
         self,
         kind: &'static str,
@@ -309,7 +310,7 @@ impl<'s, 't> Graph<'s, 't> {
     }
 }
 
-/// What stands for the name of pods that are only known by a label, written as `kubectl` has it: `app=web`.
+/// Returns the name for pods that are identified by a label: `app=web`.
 #[must_use]
 pub fn pods_with(key: &str, value: &str) -> String {
     format!("{key}={value}")

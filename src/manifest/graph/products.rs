@@ -1,4 +1,4 @@
-//! Objects that come into being at run time, by what makes them.
+//! Objects that controllers create at run time.
 
 use std::borrow::Cow;
 
@@ -6,7 +6,7 @@ use super::{items, text};
 use crate::manifest::{Object, access, chart_name};
 use crate::yaml::{Document, Node};
 
-/// Kind and name of what is made.
+/// The kind and name of a created object.
 pub(super) type Product<'t> = (&'static str, Cow<'t, str>);
 
 /// The most common kinds that create exactly one Secret.
@@ -16,9 +16,9 @@ pub(super) const SECRET_CREATORS: &[(&str, &str)] = &[
     ("external-secrets.io", "ExternalSecret"),
 ];
 
-/// Whether every namespace, or every cluster, has it: Kubernetes (KEP-1205 for the certificate;
+/// Returns whether every namespace or cluster has the object. It is created by Kubernetes (KEP-1205 for the certificate;
 /// <https://kubernetes.io/docs/reference/access-authn-authz/rbac/#default-roles-and-role-bindings> for the roles), OpenShift
-/// (<https://docs.redhat.com/en/documentation/openshift_container_platform/>, service CA) and Istio put it there.
+/// (<https://docs.redhat.com/en/documentation/openshift_container_platform/>, service CA) or Istio.
 pub(super) fn is_given(kind: &str, name: &str) -> bool {
     let is_role = matches!(kind, "Role" | "ClusterRole");
     // <https://docs.goauthentik.io/add-secure-apps/outposts/integrations/kubernetes/>
@@ -42,7 +42,7 @@ pub(super) fn is_given(kind: &str, name: &str) -> bool {
         )
 }
 
-/// Kinds whose objects say what they make, or make nothing that a pod names.
+/// Kinds that create only known objects, or none that a pod refers to.
 const PLAIN_KINDS: &[&str] = &[
     "argoproj.io/Rollout",
     "bitnami.com/SealedSecret",
@@ -63,7 +63,7 @@ const PLAIN_KINDS: &[&str] = &[
     "traefik.io/Middleware",
 ];
 
-/// Whether the object's controller may make objects of other names than it says: operators do.
+/// Returns whether the object's controller might create objects with unknown names.
 pub(super) fn may_make_anything(object: &Object<'_>) -> bool {
     let is_named = || {
         let mut plain = PLAIN_KINDS.iter().filter_map(|name| name.split_once('/'));
@@ -101,9 +101,9 @@ pub(super) fn open_namespace<'t>(object: &Object<'t>) -> Option<Option<Cow<'t, s
     Some(target.map(Node::text).or_else(|| object.namespace.clone()))
 }
 
-/// What the object makes and says so.
+/// Returns the objects that this object is known to create.
 ///
-/// The fields are those of <https://external-secrets.io/latest/api/spec/>, <https://github.com/bitnami-labs/sealed-secrets>,
+/// Sources: <https://external-secrets.io/latest/api/spec/>, <https://github.com/bitnami-labs/sealed-secrets>,
 /// <https://cert-manager.io/docs/reference/api-docs/>,
 /// <https://developer.hashicorp.com/vault/docs/platform/k8s/vso/api-reference>,
 /// <https://infisical.com/docs/integrations/platforms/kubernetes/overview> and <https://github.com/bitwarden/sm-kubernetes>.
@@ -154,7 +154,7 @@ pub(super) fn of_object<'t>(object: &Object<'t>) -> Vec<Product<'t>> {
     made
 }
 
-/// What a job is told to make, as the certificate jobs of admission webhooks are: `--secret-name=x`.
+/// Returns the Secrets that a job creates with `--secret-name=x`, as webhook certificate jobs do.
 fn of_job<'t>(root: Node<'t>) -> impl Iterator<Item = Product<'t>> {
     let template = root
         .at("/spec/template")
@@ -169,7 +169,7 @@ fn of_job<'t>(root: Node<'t>) -> impl Iterator<Item = Product<'t>> {
     })
 }
 
-/// How many claims of one template are counted by name.
+/// Upper limit for claim names generated per template.
 const MOST_CLAIMS: i64 = 16;
 
 /// The claims of a StatefulSet: template, set and ordinal, with dashes between.
@@ -193,7 +193,7 @@ fn of_stateful_set<'t>(object: &Object<'t>) -> Vec<Product<'t>> {
         .collect()
 }
 
-/// What a kustomization generates; references to it are written without the hash that it appends.
+/// Returns the output of a kustomization's generators, without the hash suffix.
 pub(super) fn of_kustomization(document: Document<'_>) -> Vec<Product<'_>> {
     let lists = [
         ("configMapGenerator", "ConfigMap"),
@@ -207,7 +207,7 @@ pub(super) fn of_kustomization(document: Document<'_>) -> Vec<Product<'_>> {
     generated.collect()
 }
 
-/// Whether a document is a kustomization that changes what it lists.
+/// Returns whether a document is a kustomization that modifies its resources.
 pub(super) fn patches(root: Node<'_>) -> bool {
     let fields = [
         "patches",

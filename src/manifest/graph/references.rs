@@ -1,4 +1,4 @@
-//! What a pod names: configuration, secrets, claims, its account.
+//! A pod's references to ConfigMaps, Secrets, claims and its ServiceAccount.
 
 use rustc_hash::FxHashSet;
 
@@ -6,31 +6,31 @@ use super::{Edge, End, Graph, items};
 use crate::manifest::{PodSpec, Workload};
 use crate::yaml::Node;
 
-/// A place of a pod that names an object of its namespace.
+/// A reference from a pod to an object in its namespace.
 #[derive(Clone, Copy, Debug)]
 pub struct Reference<'t> {
-    /// What kind of object.
+    /// The kind of the target.
     pub to: Referent,
-    /// Where the name is written.
+    /// The node of the name.
     pub name: Node<'t>,
-    /// Where one key of it is named.
+    /// The node of a single referenced key.
     pub key: Option<Node<'t>>,
-    /// The list in which a volume names several.
+    /// The list of keys that a volume refers to.
     pub items: Option<Node<'t>>,
     /// Whether the pod starts without it.
     pub optional: bool,
 }
 
-/// What kind of object a pod can name.
+/// A kind that a pod can refer to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Referent {
-    /// Configuration.
+    /// A ConfigMap.
     ConfigMap,
-    /// Secret configuration, or the password of a registry.
+    /// A Secret, including image pull secrets.
     Secret,
-    /// A volume.
+    /// A PersistentVolumeClaim.
     Claim,
-    /// Who the pod is to the API server.
+    /// A ServiceAccount.
     ServiceAccount,
 }
 
@@ -47,7 +47,7 @@ impl Referent {
     }
 }
 
-/// Everything a pod names, in the order of its volumes, its containers, its secrets for pulling, its account.
+/// Returns a pod's references in this order: volumes, containers, image pull secrets, ServiceAccount.
 #[must_use]
 pub(in crate::manifest) fn references<'t>(root: Node<'t>, pod: &PodSpec<'t>) -> Vec<Reference<'t>> {
     let mut found = Vec::new();
@@ -63,7 +63,7 @@ pub(in crate::manifest) fn references<'t>(root: Node<'t>, pod: &PodSpec<'t>) -> 
             name,
             key: None,
             items: None,
-            // The kubelet pulls without a secret that is not there.
+            // The kubelet ignores a missing pull secret.
             optional: true,
         }));
     }
@@ -84,7 +84,7 @@ pub(in crate::manifest) fn references<'t>(root: Node<'t>, pod: &PodSpec<'t>) -> 
 }
 
 impl<'t> Reference<'t> {
-    /// Every place that names a key of the object.
+    /// Returns the nodes of all referenced keys.
     pub fn keys(&self) -> impl Iterator<Item = Node<'t>> + use<'t> {
         let items = self.items.into_iter().flat_map(Node::items);
         self.key
@@ -94,7 +94,7 @@ impl<'t> Reference<'t> {
 }
 
 impl<'s, 't> Graph<'s, 't> {
-    /// From where a pod names an object to the object, if the set holds it.
+    /// Resolves a pod's reference, if the set contains the target.
     #[must_use]
     pub fn resolve(
         self,

@@ -15,13 +15,13 @@ use crate::yaml::Node;
 /// Hostnames of one object, and where requests to them go.
 #[derive(Clone, Debug)]
 pub struct Route<'t> {
-    /// Where the object stands in the set.
+    /// The index of the object in the set.
     pub object: usize,
     /// The hostnames, wildcards included.
     pub hosts: Vec<Host<'t>>,
-    /// Where requests to any of them may be sent.
+    /// The Services that can receive the requests.
     pub backends: Vec<Backend<'t>>,
-    /// The mapping that says so; to look for what else it says.
+    /// The mapping that defines the route.
     pub node: Node<'t>,
 }
 
@@ -30,27 +30,27 @@ pub struct Route<'t> {
 pub struct Host<'t> {
     /// `registry.example.com`, in lower case.
     pub name: Cow<'t, str>,
-    /// Where it is written; of a route that takes its hostname from a gateway, in the gateway.
+    /// The location of the name, which is in the Gateway if the route inherits it.
     pub end: End<'t>,
-    /// Whether what is sent is encrypted up to where it is routed.
+    /// Whether traffic is encrypted up to the router.
     pub encryption: Encryption,
 }
 
 /// Whether requests to a hostname are encrypted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Encryption {
-    /// They are.
+    /// Requests use TLS.
     Tls,
-    /// They are not, as far as the set says.
+    /// The set configures no TLS.
     Plain,
-    /// It is decided elsewhere.
+    /// TLS is configured elsewhere.
     Unknown,
 }
 
 /// A Service that a route names.
 #[derive(Clone, Debug)]
 pub struct Backend<'t> {
-    /// Where its name is written.
+    /// The node of the name.
     pub node: Node<'t>,
     /// Its name.
     pub service: Cow<'t, str>,
@@ -130,7 +130,7 @@ impl<'t> Routes<'t> {
 }
 
 impl<'t> Backend<'t> {
-    /// The Service that `name` under `of` names, in the namespace it says, else in the object's.
+    /// Reads a Service reference from the field `name` of `of`. The namespace defaults to that of the object.
     fn new(object: &Object<'t>, of: Node<'t>, name: &str) -> Option<Self> {
         let node = of.get(name)?;
         Some(Self {

@@ -1,4 +1,4 @@
-//! Admission webhooks, who answers them, and about whose pods they are asked.
+//! Admission webhooks, their Services, and the pods that they intercept.
 
 use std::borrow::Cow;
 
@@ -9,7 +9,7 @@ use crate::yaml::Node;
 /// One webhook of a configuration.
 #[derive(Clone, Copy, Debug)]
 pub struct Webhook<'t> {
-    /// Where its configuration stands in the set.
+    /// The index of its configuration in the set.
     pub configuration: usize,
     /// The item of `webhooks`.
     pub node: Node<'t>,
@@ -33,20 +33,20 @@ pub fn webhooks<'s, 't>(set: &'s ObjectSet<'t>) -> impl Iterator<Item = Webhook<
 const NAMESPACE_NAME: &str = "kubernetes.io/metadata.name";
 
 impl<'t> Webhook<'t> {
-    /// Its name, or all of it where it has none.
+    /// Returns the node of its name, or the whole webhook if it has none.
     #[must_use]
     pub fn name(&self) -> Node<'t> {
         self.node.get("name").unwrap_or(self.node)
     }
 
-    /// Namespace and name of the Service that answers; `None` for one that is reached by a URL.
+    /// Returns the namespace and name of its Service; `None` if it uses a URL.
     #[must_use]
     pub fn service(&self) -> Option<(Option<Cow<'t, str>>, Cow<'t, str>)> {
         let service = self.node.at("/clientConfig/service")?;
         Some((text(service, "namespace"), text(service, "name")?))
     }
 
-    /// Whether the Service answers it.
+    /// Returns whether this Service serves the webhook.
     #[must_use]
     pub fn is_served_by(&self, service: &Object<'_>) -> bool {
         self.service().is_some_and(|(namespace, name)| {
@@ -54,14 +54,13 @@ impl<'t> Webhook<'t> {
         })
     }
 
-    /// Whether what it is asked about is refused while it does not answer: `Fail` is the default of
-    /// admissionregistration.k8s.io/v1.
+    /// Returns whether requests are rejected while the webhook is down. `Fail` is the default in admissionregistration.k8s.io/v1.
     #[must_use]
     pub fn fails_closed(&self) -> bool {
         text(self.node, "failurePolicy").is_none_or(|policy| policy == "Fail")
     }
 
-    /// Whether it is asked before pods are made.
+    /// Returns whether it intercepts pod creation.
     #[must_use]
     pub fn takes_pods(&self) -> bool {
         items(self.node, "rules").any(|rule| {
@@ -74,7 +73,7 @@ impl<'t> Webhook<'t> {
         })
     }
 
-    /// Whether it is asked about the pods of a workload, as far as the set says.
+    /// Returns whether it intercepts the pods of a workload, as far as the set shows.
     #[must_use]
     pub fn takes_pods_of(&self, graph: Graph<'_, '_>, workload: Workload<'_, '_>) -> bool {
         let namespace = workload.object.namespace.as_deref();
@@ -82,7 +81,7 @@ impl<'t> Webhook<'t> {
         namespace.is_some_and(chooses) && self.chooses_labels(workload)
     }
 
-    /// Whether it is asked about objects of a namespace; `None` where the namespace's labels decide and are not in the set.
+    /// Returns whether it applies to a namespace; `None` if that depends on labels that are not in the set.
     #[must_use]
     pub fn chooses_namespace(&self, graph: Graph<'_, '_>, namespace: &str) -> Option<bool> {
         let Some(selector) = self.node.get("namespaceSelector") else {
@@ -100,7 +99,7 @@ impl<'t> Webhook<'t> {
         })
     }
 
-    /// Whether its `objectSelector` chooses the pods of a workload.
+    /// Returns whether its `objectSelector` matches the pods of a workload.
     #[must_use]
     pub fn chooses_labels(&self, workload: Workload<'_, '_>) -> bool {
         let Some(selector) = self.node.get("objectSelector") else {

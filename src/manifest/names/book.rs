@@ -1,4 +1,4 @@
-//! What is reached at a host and port.
+//! Looks up objects by host and port.
 
 use std::borrow::Cow;
 
@@ -8,7 +8,7 @@ use super::{Address, LOCALHOST, canonical_host};
 use crate::manifest::ObjectSet;
 use crate::yaml::Node;
 
-/// Addresses, each with what is reached there.
+/// A map from addresses to their targets.
 #[derive(Debug)]
 pub struct AddressBook<'t, T> {
     by_address: FxHashMap<(String, Option<u16>), T>,
@@ -17,7 +17,7 @@ pub struct AddressBook<'t, T> {
 }
 
 impl<'t, T: Copy> AddressBook<'t, T> {
-    /// One without entries, that knows the nodes of the set.
+    /// Creates an empty map that knows the set's node addresses.
     #[must_use]
     pub fn of(set: &ObjectSet<'t>) -> Self {
         Self {
@@ -26,13 +26,13 @@ impl<'t, T: Copy> AddressBook<'t, T> {
         }
     }
 
-    /// Enters what is reached at an address; of several the first counts.
+    /// Adds the target of an address. The first target wins.
     pub fn enter(&mut self, address: &Address<'_>, reached: T) {
         let key = (address.host.clone().into_owned(), address.port);
         self.by_address.entry(key).or_insert(reached);
     }
 
-    /// What is reached at a host and port; one that is written without its namespace may be in any.
+    /// Resolves a host and port. A target without a namespace matches any namespace.
     #[must_use]
     pub fn at(&self, host: &str, port: Option<u16>) -> Option<T> {
         let host = match canonical_host(host) {
@@ -53,7 +53,7 @@ impl<'t, T: Copy> AddressBook<'t, T> {
         find(&host).or_else(|| find(&in_any_namespace(&host)?))
     }
 
-    /// What is reached from within a pod of the namespace, to whom a name without dots is a Service beside it.
+    /// Resolves a host as a pod would: a name without dots is a Service in the same namespace.
     #[must_use]
     pub fn at_from(&self, namespace: Option<&str>, host: &str, port: Option<u16>) -> Option<T> {
         match namespace {
@@ -64,7 +64,7 @@ impl<'t, T: Copy> AddressBook<'t, T> {
     }
 }
 
-/// `registry.*.svc` for `registry.infra.svc`: how a Service is filed whose namespace is not known.
+/// Converts `registry.infra.svc` to `registry.*.svc`, the key of a Service with an unknown namespace.
 fn in_any_namespace(host: &str) -> Option<String> {
     let (name, rest) = host.split_once('.')?;
     match rest.split_once('.') {

@@ -1,4 +1,4 @@
-//! The addresses of a Service, and of what routes to it.
+//! The addresses of a Service and of its routes.
 
 use std::borrow::Cow;
 
@@ -20,11 +20,11 @@ const ADDRESS_ANNOTATIONS: &[&str] = &[
 /// Annotations under which ExternalDNS publishes a Service.
 const DNS_ANNOTATIONS: &[&str] = &["external-dns.alpha.kubernetes.io/hostname"];
 
-/// How many ports and written addresses of one Service count.
+/// Upper limit for ports and explicit addresses per Service.
 const MOST: usize = 64;
 
 impl<'s, 't> Graph<'s, 't> {
-    /// The addresses of a Service, and of what routes to it.
+    /// Adds the addresses of a Service and of its routes.
     pub(super) fn of_service(self, selection: Edge<'t>, out: &mut Vec<Address<'t>>) {
         let index = selection.from.object;
         let service = &self.set.objects[index];
@@ -87,7 +87,7 @@ impl<'s, 't> Graph<'s, 't> {
     }
 }
 
-/// The names that the cluster's DNS has for a Service; `*` for a namespace that is not known.
+/// Returns the cluster DNS names of a Service, with `*` for an unknown namespace.
 fn dns_names<'t>(service: &Object<'t>) -> [Cow<'t, str>; 3] {
     let namespace = service.namespace.as_deref().unwrap_or("*");
     let in_full = format!("{}.{namespace}", service.name);
@@ -152,7 +152,7 @@ fn routed<'t>(
             via: HopKind::Host,
         }];
         if host.end.object != edge.from.object {
-            // A hostname of the gateway: the route that leads on is a place of its own.
+            // The host name is in the Gateway, so the route is a separate hop.
             hops.push(Hop {
                 end: edge.from,
                 via: HopKind::Backend,

@@ -1,4 +1,4 @@
-//! What the level `baseline` forbids, and `restricted` with it; some of it `restricted` forbids more strictly.
+//! The controls of the `baseline` level. `restricted` includes them, and tightens some.
 
 use super::{Judged, Level, restricted, speaker};
 use crate::yaml::Node;
@@ -35,7 +35,7 @@ pub(super) fn privileged(judged: &mut Judged) {
     }
 }
 
-/// What runtimes give by themselves, without `NET_RAW`.
+/// The default capabilities of container runtimes, without `NET_RAW`.
 const CAPABILITIES: &[&str] = &[
     "AUDIT_WRITE",
     "CHOWN",
@@ -101,7 +101,7 @@ pub(super) fn host_ports(judged: &mut Judged) {
     }
 }
 
-/// What asks a container something over the network.
+/// The probes and hooks that use the network.
 const HANDLERS: &[&str] = &[
     "/livenessProbe",
     "/readinessProbe",
@@ -125,7 +125,7 @@ pub(super) fn host_probes(judged: &mut Judged) {
     }
 }
 
-/// The annotation about a container, before its name.
+/// The annotation prefix before the container name.
 const APPARMOR: &str = "container.apparmor.security.beta.kubernetes.io/";
 
 pub(super) fn apparmor(judged: &mut Judged) {
@@ -150,7 +150,7 @@ fn is_profile_of_annotation(profile: &str) -> bool {
     profile == "runtime/default" || profile.starts_with("localhost/")
 }
 
-/// Profiles of a security context that hold nothing back.
+/// Reports unconfined profiles.
 pub(super) fn profiles(judged: &mut Judged, pointer: &str, name: &str) {
     for (container, profile) in judged.settings(pointer) {
         let node = profile.get("type").unwrap_or(profile);
@@ -166,7 +166,7 @@ pub(super) fn profiles(judged: &mut Judged, pointer: &str, name: &str) {
     }
 }
 
-/// Whether a profile is one that holds something back.
+/// Returns whether a profile confines the container.
 pub(super) fn is_profile(profile: Node<'_>) -> bool {
     let kind = profile.get("type").map(Node::text);
     matches!(kind.as_deref(), Some("RuntimeDefault" | "Localhost"))
@@ -222,7 +222,7 @@ pub(super) fn seccomp(judged: &mut Judged) {
     }
 }
 
-/// Kernel settings that count for the pod alone, and the minor version that knows so.
+/// The safe sysctls, with the first minor version that allows each.
 const SYSCTLS: &[(&str, u8)] = &[
     ("kernel.shm_rmid_forced", 0),
     ("net.ipv4.ip_local_port_range", 0),

@@ -1,10 +1,10 @@
-//! What the level `restricted` forbids besides.
+//! The additional controls of the `restricted` level.
 
 use super::{Judged, Setting, baseline, speaker};
 use crate::manifest::Container;
 use crate::yaml::Node;
 
-/// Sources of volumes that need no word of an administrator.
+/// The allowed volume types.
 const VOLUMES: &[&str] = &[
     "configMap",
     "csi",
@@ -77,7 +77,7 @@ pub(super) fn run_as_non_root(judged: &mut Judged) {
     }
 }
 
-/// Containers for which neither they nor the pod say anything.
+/// Returns the containers for which neither they nor the pod set the field.
 fn silent<'t>(judged: &Judged<'_, 't>, settings: &[Setting<'t>]) -> Vec<Container<'t>> {
     if settings.iter().any(|(container, _)| container.is_none()) {
         return Vec::new();

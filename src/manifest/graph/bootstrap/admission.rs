@@ -1,4 +1,4 @@
-//! Webhooks without whose answer pods are refused.
+//! Dependencies on admission webhooks that block pod creation.
 
 use rustc_hash::FxHashSet;
 
@@ -6,15 +6,15 @@ use super::{Bootstrap, Dependency, Need, Step, StepKind};
 use crate::finding::Confidence;
 use crate::manifest::graph::{End, Webhook, webhooks};
 
-/// How many webhooks of a set are asked.
+/// Upper limit for webhooks per set.
 const MOST: usize = 32;
 
-/// Only what somebody waits for can be in a circle, so that other pods are not looked at.
+/// Checks only pods that have dependents, because others cannot be in a cycle.
 pub(super) fn find(bootstrap: &mut Bootstrap<'_, '_>) {
     let graph = bootstrap.graph;
     let closing: Vec<(Webhook<'_>, Vec<usize>)> = webhooks(graph.set)
         .filter(|webhook| {
-            // Conditions look at more than labels.
+            // Match conditions can depend on more than labels.
             let is_conditional = webhook.node.get("matchConditions").is_some();
             webhook.fails_closed() && webhook.takes_pods() && !is_conditional
         })
@@ -50,7 +50,7 @@ pub(super) fn find(bootstrap: &mut Bootstrap<'_, '_>) {
                 object: webhook.configuration,
                 node: webhook.name(),
             };
-            // A webhook that is asked about its own pods is told by a rule of its own.
+            // A separate rule reports webhooks that block their own pods.
             for &server in servers.iter().filter(|server| **server != workload.index) {
                 bootstrap.add(Dependency {
                     from: workload.index,

@@ -1,4 +1,4 @@
-//! Hosts that objects are told, and who is reached there.
+//! Resolves the host names in an object's configuration to other objects.
 
 use rustc_hash::{FxHashMap, FxHashSet};
 
@@ -10,7 +10,7 @@ use crate::manifest::{
 };
 use crate::yaml::Node;
 
-/// What is reached at which address.
+/// An index of objects by address.
 #[derive(Debug)]
 pub struct Reached<'t> {
     places: Vec<(usize, Address<'t>)>,
@@ -18,13 +18,13 @@ pub struct Reached<'t> {
 }
 
 impl<'t> Reached<'t> {
-    /// Everything of the set that has an address.
+    /// Indexes all objects of the set.
     #[must_use]
     pub fn of_all(graph: Graph<'_, 't>) -> Self {
         Self::of(graph, 0..graph.set.objects.len())
     }
 
-    /// These objects.
+    /// Indexes the given objects.
     pub(super) fn of(graph: Graph<'_, 't>, objects: impl Iterator<Item = usize>) -> Self {
         let mut places = Vec::new();
         for index in objects {
@@ -45,19 +45,19 @@ impl<'t> Reached<'t> {
         Self { places, book }
     }
 
-    /// Who is reached by a node at a host and port.
+    /// Resolves a host and port as a node would.
     pub(super) fn at(&self, host: &str, port: Option<u16>) -> Option<(usize, &Address<'t>)> {
         self.place(self.book.at(host, port)?)
     }
 
-    /// Who is reached by a pod of the namespace at a URL or `host:port`.
+    /// Resolves a URL or `host:port` as a pod in the namespace would.
     #[must_use]
     pub fn at_text(&self, namespace: Option<&str>, text: &str) -> Option<(usize, &Address<'t>)> {
         let (host, port) = host_and_port(text)?;
         self.place(self.book.at_from(namespace, host, port)?)
     }
 
-    /// Places that a text names, each object once.
+    /// Returns the indexes of the objects whose address occurs in a text, each once.
     fn places_in(&self, namespace: Option<&str>, text: &str) -> Vec<usize> {
         let named = words(text).filter_map(|word| {
             let (host, port) = host_and_port(word)?;
@@ -75,7 +75,7 @@ impl<'t> Reached<'t> {
     }
 }
 
-/// Operators' resources whose Services are called like them: group, kind, suffixes, port.
+/// Custom resources whose Services are named after them: group, kind, suffixes, port.
 ///
 /// <https://cloudnative-pg.io/documentation/current/service_management/>,
 /// <https://postgres-operator.readthedocs.io/en/latest/user/>, <https://github.com/mariadb-operator/mariadb-operator>.
@@ -113,7 +113,7 @@ fn addresses_of_operator<'t>(
     hosts.map(address).collect()
 }
 
-/// That an object needs who is reached at the address that stands at a place.
+/// Builds the dependency of an object on the owner of an address.
 pub(super) fn dependency<'t>(
     need: Need,
     from: End<'t>,
@@ -137,7 +137,7 @@ pub(super) fn dependency<'t>(
     }
 }
 
-/// Roles to which pods send what they do not need an answer to.
+/// Roles that only receive data, so pods do not wait for them.
 const TOLD: &[WorkloadRole] = &[
     WorkloadRole::Alertmanager,
     WorkloadRole::LogCollector,
@@ -146,10 +146,10 @@ const TOLD: &[WorkloadRole] = &[
     WorkloadRole::TelemetryAgent,
 ];
 
-/// Whom pods that somebody waits for are told to talk to.
+/// Finds the soft dependencies of pods that have dependents.
 pub(super) fn find(bootstrap: &mut Bootstrap<'_, '_>, waits: &[bool], is_awaited: &[bool]) {
     let graph = bootstrap.graph;
-    // A ConfigMap may be that of many pods, all of its own namespace.
+    // Many pods can share a ConfigMap, but only within its namespace.
     let mut known: FxHashMap<(usize, u32), Vec<usize>> = FxHashMap::default();
     for workload in graph.set.workloads() {
         if !is_awaited[workload.index] || !workload.is_long_running() {
@@ -177,10 +177,10 @@ pub(super) fn find(bootstrap: &mut Bootstrap<'_, '_>, waits: &[bool], is_awaited
     }
 }
 
-/// Parts of names of variables that say where to send, not whom to ask.
+/// Parts of variable names that indicate a telemetry destination.
 const SENDING: &[&str] = &["OTEL", "TRACING", "JAEGER", "METRICS", "SENTRY", "NO_PROXY"];
 
-/// How much of a text is looked at, and how many of one workload.
+/// Upper limits for the bytes scanned per text, and for texts per workload.
 const MOST_BYTES: usize = 64 << 10;
 const MOST_TEXTS: usize = 256;
 
@@ -219,7 +219,7 @@ fn told<'s, 't>(graph: Graph<'s, 't>, workload: Workload<'s, 't>) -> Vec<End<'t>
     found
 }
 
-/// What of a text may be a URL or `host:port`.
+/// Returns the words that might be a URL or `host:port`.
 fn words(text: &str) -> impl Iterator<Item = &str> {
     let is_between = |letter: char| letter.is_whitespace() || "\"'`,;=()[]{}<>|".contains(letter);
     text.split(is_between).filter(|word| word.contains(':'))
@@ -230,7 +230,7 @@ fn host_and_port(text: &str) -> Option<(&str, Option<u16>)> {
     let text = text.trim();
     let (scheme, rest) = match text.split_once("://") {
         Some((scheme, rest)) => (Some(scheme), rest),
-        // As `git` writes the address of a repository: `git@host:path`.
+        // Git's short form: `git@host:path`.
         None => match text.split_once('@') {
             Some((user, rest)) if !user.contains(['/', ':']) => {
                 return rest.split_once(':').map(|(host, _)| (host, None));

@@ -1,11 +1,11 @@
-//! Custom resources, and the programs that make something of them.
+//! Dependencies of custom resources on their operators.
 
 use rustc_hash::FxHashMap;
 
 use super::{Bootstrap, Need};
 use crate::manifest::operated_groups;
 
-/// How many programs of one group count.
+/// Upper limit for operators per API group.
 const MOST: usize = 4;
 
 pub(super) fn find(bootstrap: &mut Bootstrap<'_, '_>) {

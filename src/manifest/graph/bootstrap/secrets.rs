@@ -1,4 +1,4 @@
-//! Secrets and certificates that something in the cluster makes, and what that needs in turn.
+//! Dependencies on Secrets and certificates that are created in the cluster.
 
 use super::{Bootstrap, Need};
 use crate::manifest::graph::{End, Referent, items};
@@ -17,7 +17,7 @@ pub(super) fn find<'t>(bootstrap: &mut Bootstrap<'_, 't>) {
     }
 }
 
-/// What a pod does not start without.
+/// Records the Secrets that a pod needs to start.
 fn of_workload<'s, 't>(bootstrap: &mut Bootstrap<'s, 't>, workload: Workload<'s, 't>) {
     let namespace = workload.object.namespace.as_deref();
     for reference in &workload.pod.references {
@@ -42,11 +42,11 @@ fn of_workload<'s, 't>(bootstrap: &mut Bootstrap<'s, 't>, workload: Workload<'s,
     }
 }
 
-/// Suffixes of the Secrets that CloudNativePG makes of a `Cluster`:
+/// The suffixes of the Secrets that CloudNativePG creates for a `Cluster`:
 /// <https://cloudnative-pg.io/documentation/current/applications/>.
 const CLUSTER_SECRETS: &[&str] = &["-app", "-superuser", "-ca", "-server", "-replication"];
 
-/// Whatever makes the Secret that is named at a place; nothing where the set holds it.
+/// Records a dependency on the creator of a Secret, unless the set contains the Secret.
 fn needs_secret<'t>(bootstrap: &mut Bootstrap<'_, 't>, from: End<'t>, namespace: Option<&str>) {
     let graph = bootstrap.graph;
     let name = from.node.text();
@@ -77,7 +77,7 @@ fn needs_secret<'t>(bootstrap: &mut Bootstrap<'_, 't>, from: End<'t>, namespace:
     }
 }
 
-/// The object whose name stands at a place, if the set holds it.
+/// Records a dependency on a referenced object, if the set contains it.
 fn needs_named<'t>(
     bootstrap: &mut Bootstrap<'_, 't>,
     need: Need,
@@ -92,7 +92,7 @@ fn needs_named<'t>(
     }
 }
 
-/// Where resources name the server that they read from: group, kinds, pointers.
+/// The fields with a server address: group, kinds, pointers.
 type Servers = (
     &'static str,
     &'static [&'static str],
@@ -120,10 +120,9 @@ const SERVERS: &[Servers] = &[
 /// The operator of HashiCorp's Vault.
 const VAULT: &str = "secrets.hashicorp.com";
 
-/// What an object that makes Secrets, or says where they are read from, needs itself. The fields are those of the products' own
-/// references: <https://external-secrets.io/latest/api/spec/>, <https://cert-manager.io/docs/reference/api-docs/>,
-/// <https://developer.hashicorp.com/vault/docs/platform/k8s/vso/api-reference>,
-/// <https://secrets-store-csi-driver.sigs.k8s.io/>.
+/// Records the dependencies of an object that creates Secrets or configures their source. See
+/// <https://external-secrets.io/latest/api/spec/>, <https://cert-manager.io/docs/reference/api-docs/>,
+/// <https://developer.hashicorp.com/vault/docs/platform/k8s/vso/api-reference>, <https://secrets-store-csi-driver.sigs.k8s.io/>.
 fn of_resource<'t>(bootstrap: &mut Bootstrap<'_, 't>, index: usize, object: &Object<'t>) {
     let (group, kind) = (object.group(), &*object.kind);
     let namespace = object.namespace.as_deref();
@@ -190,7 +189,7 @@ fn stores<'t>(object: &Object<'t>) -> impl Iterator<Item = Node<'t>> {
     own.chain(entries.filter_map(|entry| entry.at("/sourceRef/storeRef")))
 }
 
-/// Where the providers of a store name their server.
+/// The server fields of secret store providers.
 const PROVIDERS: &[&str] = &[
     "server",
     "url",

@@ -1,4 +1,4 @@
-//! Where GitOps controllers read from: Flux, Argo CD.
+//! Dependencies on the sources of Flux and Argo CD.
 
 use super::{Bootstrap, Need};
 use crate::manifest::graph::{End, items};
@@ -53,7 +53,7 @@ pub(super) fn find(bootstrap: &mut Bootstrap<'_, '_>) {
     }
 }
 
-/// The source that is named in an object of Flux.
+/// Records the source that a Flux object refers to.
 fn reads<'t>(
     bootstrap: &mut Bootstrap<'_, 't>,
     index: usize,
@@ -84,7 +84,7 @@ fn reads<'t>(
     }
 }
 
-/// What of the same kind must be applied before: `dependsOn`.
+/// Records `dependsOn`.
 fn waits<'t>(bootstrap: &mut Bootstrap<'_, 't>, index: usize, object: &Object<'t>) {
     let spec = object.root.get("spec").into_iter();
     for before in spec.flat_map(|spec| items(spec, "dependsOn")) {

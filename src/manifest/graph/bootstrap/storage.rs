@@ -9,7 +9,7 @@ use crate::finding::Confidence;
 use crate::manifest::WorkloadRole;
 use crate::manifest::graph::{ClaimUse, End, StorageClass, drives};
 
-/// How many drivers are compared with a class.
+/// Upper limit for drivers compared with a class.
 const MOST_DRIVERS: usize = 64;
 
 pub(super) fn find(bootstrap: &mut Bootstrap<'_, '_>) {

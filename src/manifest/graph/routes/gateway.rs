@@ -5,10 +5,10 @@ use crate::yaml::Node;
 
 const GROUP: &str = "gateway.networking.k8s.io";
 
-/// The API server takes no Gateway with more.
+/// The limit of the Gateway API.
 const MAX_LISTENERS: usize = 64;
 
-/// A listener of a Gateway, and where the Gateway stands in the set.
+/// A listener, and the index of its Gateway.
 struct Listener<'t> {
     gateway: usize,
     node: Node<'t>,
@@ -71,7 +71,7 @@ fn listeners<'t>(graph: Graph<'_, 't>, index: usize) -> Vec<Listener<'t>> {
     found
 }
 
-/// Whether a `parentRef` means this listener: without a `sectionName` and a `port` it means all.
+/// Returns whether a `parentRef` selects this listener. Without `sectionName` and `port`, it selects all.
 fn is_meant(parent: Node<'_>, listener: Node<'_>) -> bool {
     let agrees = |wanted: &str, own: &str| {
         text(parent, wanted).is_none_or(|wanted| text(listener, own) == Some(wanted))

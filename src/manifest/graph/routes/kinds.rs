@@ -5,7 +5,7 @@ use std::borrow::Cow;
 use super::{Backend, Encryption, Graph, Host, Object, Route, gateway, items, text};
 use crate::yaml::Node;
 
-/// Adds what the object at `index` routes.
+/// Adds the routes of the object at `index`.
 pub(super) fn routes<'t>(graph: Graph<'_, 't>, index: usize, out: &mut Vec<Route<'t>>) {
     let object = &graph.set.objects[index];
     let Some(spec) = object.root.get("spec") else {
@@ -39,7 +39,7 @@ struct Router<'s, 't> {
 }
 
 impl<'t> Router<'_, 't> {
-    /// One route a rule. An Ingress without a `tls` entry for the host serves it in plain text.
+    /// Adds one route per rule. A host without a `tls` entry is served in plain text.
     fn ingress(&self, out: &mut Vec<Route<'t>>) {
         for rule in items(self.spec, "rules") {
             let Some(host) = rule.get("host") else {
@@ -53,7 +53,7 @@ impl<'t> Router<'_, 't> {
                 let backend = path.get("backend")?;
                 match backend.get("service") {
                     Some(service) => self.backend(service, "name"),
-                    // As it was before networking.k8s.io/v1.
+                    // The field name before networking.k8s.io/v1.
                     None => self.backend(backend, "serviceName"),
                 }
             });
@@ -74,13 +74,13 @@ impl<'t> Router<'_, 't> {
             .collect()
     }
 
-    /// Traefik: hostnames stand in back quotes in ``Host(`a`) || Host(`b`)``, and in `HostSNI` for TCP.
+    /// Traefik has host names in backticks inside `Host(…)`, or `HostSNI(…)` for TCP.
     fn traefik(&self, graph: Graph<'_, 't>, out: &mut Vec<Route<'t>>) {
         let entries: Vec<_> = items(self.spec, "entryPoints").map(Node::text).collect();
         let encryption = match &*entries {
             _ if self.spec.get_written("tls").is_some() => Encryption::Tls,
             [entry] if entry == "web" => Encryption::Plain,
-            // An entry point may encrypt by itself.
+            // The entry point might enable TLS.
             _ => Encryption::Unknown,
         };
         for route in items(self.spec, "routes") {
@@ -121,7 +121,7 @@ impl<'t> Router<'_, 't> {
         )
     }
 
-    /// Istio: what is encrypted is said by the gateways. Without one it is about calls inside the mesh.
+    /// In Istio, gateways configure TLS. A route without a gateway applies only inside the mesh.
     fn istio(&self, out: &mut Vec<Route<'t>>) {
         if items(self.spec, "gateways").all(|gateway| gateway.text() == "mesh") {
             return;
