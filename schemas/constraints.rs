@@ -34,7 +34,9 @@ pub(crate) fn rust(files: &BTreeMap<String, String>) -> Result<String, String> {
                     let (name, _) = line.split_once(' ').ok_or_else(wrong)?;
                     let key = name.split_once('@').unwrap_or((name, ""));
                     if definitions.insert(key, Vec::new()).is_some() {
-                        return Err(format!("{file}, line {number}: duplicate definition `{name}`"));
+                        return Err(format!(
+                            "{file}, line {number}: duplicate definition `{name}`"
+                        ));
                     }
                     current = Some(key);
                 }

@@ -174,12 +174,16 @@ fn words(kind: &ValidationErrorKind) -> Option<String> {
         ValidationErrorKind::Maximum { limit } => number("at most", limit),
         ValidationErrorKind::ExclusiveMinimum { limit } => number("more than", limit),
         ValidationErrorKind::ExclusiveMaximum { limit } => number("less than", limit),
-        ValidationErrorKind::MinItems { limit } => Some(format!("must have at least {limit} items")),
+        ValidationErrorKind::MinItems { limit } => {
+            Some(format!("must have at least {limit} items"))
+        }
         ValidationErrorKind::MaxItems { limit } => Some(format!("must have at most {limit} items")),
         ValidationErrorKind::MinLength { limit } => {
             Some(format!("must have at least {limit} characters"))
         }
-        ValidationErrorKind::MaxLength { limit } => Some(format!("must have at most {limit} characters")),
+        ValidationErrorKind::MaxLength { limit } => {
+            Some(format!("must have at most {limit} characters"))
+        }
         ValidationErrorKind::Type { kind } => Some(format!("must be of type {}", types(kind))),
         _ => None,
     }

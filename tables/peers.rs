@@ -31,7 +31,10 @@ pub(crate) fn rust(text: &str) -> Result<String, String> {
     let mut rows = Vec::new();
     for (key, peer) in peers {
         if let Some(empty) = peer.without.iter().find(|without| without.ids.is_empty()) {
-            return Err(format!("peers.yaml: `{key}`: no checks for the reason `{}`", empty.because));
+            return Err(format!(
+                "peers.yaml: `{key}`: no checks for the reason `{}`",
+                empty.because
+            ));
         }
         rows.push(format!("({key:?}, {:?}, &{:?})", peer.name, peer.off));
     }

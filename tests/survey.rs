@@ -254,7 +254,7 @@ fn unchecked_input_is_never_called_fit() {
     let page = json("fixtures/chart");
     for area in page["areas"].as_array().unwrap() {
         let verdict = area["verdict"].as_str().unwrap();
-        assert!(["unknown", "none here"].contains(&verdict), "{area}");
+        assert!(["unknown", "not used"].contains(&verdict), "{area}");
     }
     let unseen = page["unseen"].to_string();
     assert!(unseen.contains("helm template"), "{unseen}");
@@ -277,14 +277,16 @@ fn one_unknown_area_makes_the_verdict_uncertain() {
         .args(["survey", "."])
         .run();
     assert_eq!(ran.code, Some(0), "{}", ran.stderr);
-    assert!(ran.stdout.starts_with("Production readiness is unknown: no information on Installation, Monitoring, Backup"), "{}", ran.stdout);
-    assert!(ran.stdout.contains("`eks` runs it"), "{}", ran.stdout);
-    // The one set is complete, and all of it was read.
     assert!(
-        !ran.stdout.contains("What could not be seen"),
+        ran.stdout.starts_with(
+            "Production readiness is unknown: no information on Installation, Monitoring, Backup"
+        ),
         "{}",
         ran.stdout
     );
+    assert!(ran.stdout.contains("managed by `eks`"), "{}", ran.stdout);
+    // The one set is complete, and all of it was read.
+    assert!(!ran.stdout.contains("Not checked"), "{}", ran.stdout);
 }
 
 /// A disabled rule cannot report anything.
@@ -302,7 +304,7 @@ fn a_rule_that_is_switched_off_is_named() {
     let unseen = page["unseen"].as_array().unwrap();
     let off = unseen
         .iter()
-        .find(|line| line.as_str().unwrap().contains("switches off"));
+        .find(|line| line.as_str().unwrap().contains("disables"));
     let off = off.unwrap().as_str().unwrap();
     assert!(
         off.contains("backup-key-in-cluster") && off.contains(" more"),

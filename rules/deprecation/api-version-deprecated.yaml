@@ -36,29 +36,29 @@ examples:
   bad:
     - |
       apiVersion: resource.k8s.io/v1beta1
-      #           ^^^^^^^^^^^^^^^^^^^^^^^ `resource.k8s.io/v1beta1` ResourceClaim is deprecated since Kubernetes 1.35 and goes in 1.38; use `resource.k8s.io/v1`, there since 1.34
+      #           ^^^^^^^^^^^^^^^^^^^^^^^ `resource.k8s.io/v1beta1` ResourceClaim will be removed in Kubernetes 1.38
       kind: ResourceClaim
       metadata: { name: gpu }
       ---
       apiVersion: v1
-      #           ^^ info: `v1` Endpoints is deprecated since Kubernetes 1.33; use `discovery.k8s.io/v1` EndpointSlice, there since 1.21
+      #           ^^ info: `v1` Endpoints is deprecated since Kubernetes 1.33
       kind: Endpoints
       metadata: { name: legacy-db }
       subsets: [{ addresses: [{ ip: 192.0.2.7 }], ports: [{ port: 5432 }] }]
     - kubernetes: 1.21..1.24
       text: |
         apiVersion: batch/v1beta1
-        #           ^^^^^^^^^^^^^ `batch/v1beta1` CronJob is deprecated since Kubernetes 1.21 and goes in 1.25; use `batch/v1`, there since 1.21
+        #           ^^^^^^^^^^^^^ `batch/v1beta1` CronJob will be removed in Kubernetes 1.25; use `batch/v1`
         kind: CronJob
         metadata: { name: report }
         ---
         apiVersion: policy/v1beta1
-        #           ^^^^^^^^^^^^^^ `policy/v1beta1` PodSecurityPolicy is deprecated since Kubernetes 1.21 and goes in 1.25, and nothing takes its place
+        #           ^^^^^^^^^^^^^^ `policy/v1beta1` PodSecurityPolicy will be removed in Kubernetes 1.25
         kind: PodSecurityPolicy
         metadata: { name: restricted }
     - |
       apiVersion: networking.k8s.io/v1beta1
-      #           ^^^^^^^^^^^^^^^^^^^^^^^^^ `networking.k8s.io/v1beta1` Ingress is deprecated since Kubernetes 1.19 and gone since 1.22; use `networking.k8s.io/v1`, there since 1.19
+      #           ^^^^^^^^^^^^^^^^^^^^^^^^^ `networking.k8s.io/v1beta1` Ingress was removed in Kubernetes 1.22; use version `v1`
       kind: Ingress
       metadata: { name: web }
     - |
@@ -80,12 +80,12 @@ examples:
             schema: { openAPIV3Schema: { type: object } }
       ---
       apiVersion: example.org/v1beta1
-      #           ^^^^^^^^^^^^^^^^^^^ info: `example.org/v1beta1` Widget is deprecated by its definition: use `example.org/v1`
+      #           ^^^^^^^^^^^^^^^^^^^ info: `example.org/v1beta1` Widget is deprecated by its CRD: use `example.org/v1`
       kind: Widget
       metadata: { name: a }
       ---
       apiVersion: example.org/v1alpha1
-      #           ^^^^^^^^^^^^^^^^^^^^ info: `example.org/v1alpha1` Widget is deprecated by its definition: example.org/v1alpha1 Widget goes with release 3
+      #           ^^^^^^^^^^^^^^^^^^^^ info: `example.org/v1alpha1` Widget is deprecated by its CRD: example.org/v1alpha1 Widget goes with release 3
       kind: Widget
       metadata: { name: b }
   good:

@@ -39,7 +39,7 @@ examples:
   bad:
     - |
       apiVersion: policy/v1beta1
-      #           ^^^^^^^^^^^^^^ `policy/v1beta1` PodDisruptionBudget was removed in Kubernetes 1.25; use `policy/v1`, there since 1.21
+      #           ^^^^^^^^^^^^^^ `policy/v1beta1` PodDisruptionBudget was removed in Kubernetes 1.25; use `policy/v1`
       kind: PodDisruptionBudget
       metadata: { name: web }
       spec:
@@ -47,7 +47,7 @@ examples:
         selector: { matchLabels: { app: web } }
       ---
       apiVersion: policy/v1beta1
-      #           ^^^^^^^^^^^^^^ `policy/v1beta1` PodSecurityPolicy was removed in Kubernetes 1.25, and nothing takes its place
+      #           ^^^^^^^^^^^^^^ `policy/v1beta1` PodSecurityPolicy was removed in Kubernetes 1.25
       kind: PodSecurityPolicy
       metadata: { name: restricted }
       spec: { privileged: false }
@@ -56,17 +56,17 @@ examples:
       kind: List
       items:
         - apiVersion: extensions/v1beta1
-          #           ^^^^^^^^^^^^^^^^^^ `extensions/v1beta1` Ingress was removed in Kubernetes 1.22; use `networking.k8s.io/v1`, there since 1.19
+          #           ^^^^^^^^^^^^^^^^^^ `extensions/v1beta1` Ingress was removed in Kubernetes 1.22; use `networking.k8s.io/v1`
           kind: Ingress
           metadata: { name: web }
           spec:
             backend: { serviceName: web, servicePort: 80 }
         - { apiVersion: "apps/v1beta2", kind: Deployment, metadata: { name: web } }
-        #               ^^^^^^^^^^^^^^ `apps/v1beta2` Deployment was removed in Kubernetes 1.16; use `apps/v1`, there since 1.9
+        #               ^^^^^^^^^^^^^^ `apps/v1beta2` Deployment was removed in Kubernetes 1.16; use `apps/v1`
     - kubernetes: 1.24..1.26
       text: |
         apiVersion: autoscaling/v2beta2
-        #           ^^^^^^^^^^^^^^^^^^^ `autoscaling/v2beta2` HorizontalPodAutoscaler was removed in Kubernetes 1.26; use `autoscaling/v2`, there since 1.23
+        #           ^^^^^^^^^^^^^^^^^^^ `autoscaling/v2beta2` HorizontalPodAutoscaler was removed in Kubernetes 1.26
         kind: HorizontalPodAutoscaler
         metadata: { name: web }
         spec:
@@ -75,30 +75,30 @@ examples:
     - kubernetes: 1.34..1.35
       text: |
         apiVersion: certificates.k8s.io/v1alpha1
-        #           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^ `certificates.k8s.io/v1alpha1` PodCertificateRequest was removed in Kubernetes 1.35; `certificates.k8s.io/v1beta1` takes its place, since 1.35
+        #           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^ `certificates.k8s.io/v1alpha1` PodCertificateRequest was removed in Kubernetes 1.35
         kind: PodCertificateRequest
         metadata: { name: web }
     - |
       # Source: web/templates/cronjob.yaml
       apiVersion: batch/v1beta1
-      #           ^^^^^^^^^^^^^ `batch/v1beta1` CronJob was removed in Kubernetes 1.25; use `batch/v1`, there since 1.21
+      #           ^^^^^^^^^^^^^ `batch/v1beta1` CronJob was removed in Kubernetes 1.25; use `batch/v1`
       kind: CronJob
       metadata: { name: web }
       ---
       # Source: web/templates/pdb.yaml
       apiVersion: policy/v1beta1
-      #           ^^^^^^^^^^^^^^ `policy/v1beta1` PodDisruptionBudget was removed in Kubernetes 1.25; use `policy/v1`, there since 1.21
+      #           ^^^^^^^^^^^^^^ `policy/v1beta1` PodDisruptionBudget was removed in Kubernetes 1.25; use `policy/v1`
       kind: PodDisruptionBudget
       metadata: { name: web }
     - |
       apiVersion: cert-manager.io/v1alpha2
-      #           ^^^^^^^^^^^^^^^^^^^^^^^^ warning: `cert-manager.io/v1alpha2` Certificate was removed in cert-manager 1.6; use `cert-manager.io/v1`, there since 1.0
+      #           ^^^^^^^^^^^^^^^^^^^^^^^^ warning: `cert-manager.io/v1alpha2` Certificate was removed in cert-manager 1.6; use version `v1`
       kind: Certificate
       metadata: { name: web }
       spec: { secretName: web-tls, dnsNames: [web.example], issuerRef: { name: ca } }
       ---
       apiVersion: storage.k8s.io/v1beta1
-      #           ^^^^^^^^^^^^^^^^^^^^^^ warning: `storage.k8s.io/v1beta1` VolumeAttributesClass was removed in Kubernetes 1.37; use `storage.k8s.io/v1`, there since 1.34
+      #           ^^^^^^^^^^^^^^^^^^^^^^ warning: `storage.k8s.io/v1beta1` VolumeAttributesClass was removed in Kubernetes 1.37
       kind: VolumeAttributesClass
       metadata: { name: fast }
       driverName: ebs.csi.aws.com

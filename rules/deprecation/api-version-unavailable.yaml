@@ -22,19 +22,19 @@ examples:
     - kubernetes: "1.31"
       text: |
         apiVersion: resource.k8s.io/v1
-        #           ^^^^^^^^^^^^^^^^^^ `resource.k8s.io/v1` ResourceClaim comes with Kubernetes 1.34, and this is for 1.31
+        #           ^^^^^^^^^^^^^^^^^^ `resource.k8s.io/v1` ResourceClaim needs Kubernetes 1.34, but the target is 1.31
         kind: ResourceClaim
         metadata: { name: gpu }
     - kubernetes: 1.24..1.28
       text: |
         apiVersion: admissionregistration.k8s.io/v1beta1
-        #           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ `admissionregistration.k8s.io/v1beta1` ValidatingAdmissionPolicy comes with Kubernetes 1.28, and this is for 1.24
+        #           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ `admissionregistration.k8s.io/v1beta1` ValidatingAdmissionPolicy needs Kubernetes 1.28, but the target is 1.24
         kind: ValidatingAdmissionPolicy
         metadata: { name: owners }
     - kubernetes: "1.35"
       text: |
         apiVersion: storage.k8s.io/v1beta1
-        #           ^^^^^^^^^^^^^^^^^^^^^^ info: `storage.k8s.io/v1beta1` VolumeAttributesClass is off unless the API server is told to serve it
+        #           ^^^^^^^^^^^^^^^^^^^^^^ info: `storage.k8s.io/v1beta1` VolumeAttributesClass is disabled by default
         kind: VolumeAttributesClass
         metadata: { name: fast }
         driverName: ebs.csi.aws.com

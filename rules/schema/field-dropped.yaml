@@ -29,7 +29,7 @@ examples:
           - name: web
             image: registry.example/web:1.4.2
             lifecycle: { stopSignal: SIGUSR1 }
-            #            ^^^^^^^^^^ `spec.containers[0].lifecycle.stopSignal` is thrown away: the feature gate `ContainerStopSignals` is off in every version of Kubernetes
+            #            ^^^^^^^^^^ `spec.containers[0].lifecycle.stopSignal` is dropped: feature gate `ContainerStopSignals` is disabled by default
     - |
       apiVersion: apiextensions.k8s.io/v1
       kind: CustomResourceDefinition
@@ -52,7 +52,7 @@ examples:
                       ports:
                         type: array
                         items: { type: integer, minimun: 1 }
-                        #                       ^^^^^^^ `spec.versions[0].schema.openAPIV3Schema.properties.spec.properties.ports.items.minimun` is thrown away: there is no such field, and nobody is told here
+                        #                       ^^^^^^^ `spec.versions[0].schema.openAPIV3Schema.properties.spec.properties.ports.items.minimun` is unknown, and the API server drops it without a warning
     - |
       apiVersion: v1
       kind: PersistentVolumeClaim
@@ -61,7 +61,7 @@ examples:
         accessModes: [ReadWriteOnce]
         resources: { requests: { storage: 1Gi } }
         dataSource: { apiGroup: example.org, kind: Backup, name: nightly }
-      # ^^^^^^^^^^ `spec.dataSource` is thrown away: only a PersistentVolumeClaim or a VolumeSnapshot may stand here, anything else in `dataSourceRef`
+      # ^^^^^^^^^^ `spec.dataSource` is dropped: use `dataSourceRef` for anything but a claim or a VolumeSnapshot
   good:
     - |
       apiVersion: v1

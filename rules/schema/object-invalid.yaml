@@ -249,9 +249,9 @@ examples:
                     type: object
                     properties:
                       color: { type: string, pattern: "^[a-z]+$", default: Blue }
-                      #                                                    ^^^^ `spec.versions[0].schema.openAPIV3Schema.properties.spec.properties.color.default`: by its schema it matches `^[a-z]+$`, and this does not
+                      #                                                    ^^^^ `spec.versions[0].schema.openAPIV3Schema.properties.spec.properties.color.default`: the default must match `^[a-z]+$`
                       limits: { type: object, required: [size], properties: { size: { type: integer, default: 3 } }, default: {} }
-                      #                                                                                              ^^^^^^^ `spec.versions[0].schema.openAPIV3Schema.properties.spec.properties.limits.default`: by its schema it needs the field `size`
+                      #                                                                                              ^^^^^^^ `spec.versions[0].schema.openAPIV3Schema.properties.spec.properties.limits.default`: the default needs the field `size`
                       template: { type: object, x-kubernetes-embedded-resource: true }
                     # ^^^^^^^^ `spec.versions[0].schema.openAPIV3Schema.properties.spec.properties.template` needs the field `properties`: must not be empty if x-kubernetes-embedded-resource is true without x-kubernetes-preserve-unknown-fields
   good:

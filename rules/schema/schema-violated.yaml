@@ -38,13 +38,13 @@ examples:
           - name: web
             image: registry.example/web:1.4.2
             imagePullPolicy: always
-            #                ^^^^^^ `spec.containers[0].imagePullPolicy` is one of `Always`, `IfNotPresent`, `Never`
+            #                ^^^^^^ `spec.containers[0].imagePullPolicy` must be one of `Always`, `IfNotPresent`, `Never`
             env: [{ name: DEBUG, value: true }]
-            #                           ^^^^ `spec.containers[0].env[0].value` is a string, and this is a boolean
+            #                           ^^^^ `spec.containers[0].env[0].value` must be a string, not a boolean
             ports: [{ containerPort: "8080" }]
-            #                        ^^^^^^ `spec.containers[0].ports[0].containerPort` is an integer, and this is a string
+            #                        ^^^^^^ `spec.containers[0].ports[0].containerPort` must be an integer, not a string
             resources: { limits: { memory: 128MB } }
-            #                              ^^^^^ `spec.containers[0].resources.limits.memory` is a quantity such as `500m` or `1Gi`, and this is not
+            #                              ^^^^^ `spec.containers[0].resources.limits.memory` must be a quantity such as `500m` or `1Gi`
     - |
       # A CRD applies to every checked object of its kind.
       apiVersion: apiextensions.k8s.io/v1
@@ -101,8 +101,8 @@ examples:
       kind: Ferry
       metadata: { name: tern }
       spec: { cars: 30, days: [mon, sun] }
-      #^^^ `spec` breaks a rule of its definition: room for 12 cars
-      #                 ^^^^ `spec.days` breaks a rule of its definition: it sails on two days
+      #^^^ `spec` violates a CRD rule: room for 12 cars
+      #                 ^^^^ `spec.days` violates a CRD rule: it sails on two days
     - |
       apiVersion: cert-manager.io/v1
       kind: Certificate

@@ -30,7 +30,7 @@ examples:
             args: [
               --port=8080
             ]
-      #     ^ the line continues a value, and is not indented deeper than its key or `-`
+      #     ^ this continuation line is not indented deeper than its key or `-`
     - |
       apiVersion: v1
       kind: ConfigMap
@@ -38,7 +38,7 @@ examples:
       data:
         greeting: "good
         morning"
-      # ^^^^^^^^ the line continues a value, and is not indented deeper than its key or `-`
+      # ^^^^^^^^ this continuation line is not indented deeper than its key or `-`
         name: 'it
         is'
       # --- also here
@@ -48,9 +48,9 @@ examples:
       metadata: { name: web }
       data:
         color: "blue"# the default
-        #            ^ no space separates the comment from what is before it
+        #            ^ the comment has no space before it
         quote: "it\'s"
-        #         ^^ `\'` is no escape sequence in YAML 1.2
+        #         ^^ `\'` is not an escape sequence in YAML 1.2
   good:
     - |
       apiVersion: v1

@@ -33,7 +33,8 @@ impl Run {
     /// Reads the configurations, makes the rules, and finds the files.
     pub(super) fn of(options: &Options) -> Result<Self, Error> {
         let schemas = Arc::new(Locations::new(options.schemas.clone()));
-        let with_flags = |configuration: Configuration| with_flags(configuration, options, &schemas);
+        let with_flags =
+            |configuration: Configuration| with_flags(configuration, options, &schemas);
         let configuration = with_flags(Configuration::for_options(options)?);
         let past = since::past(options)?;
         let projects = configuration.projects(options);

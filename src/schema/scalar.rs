@@ -24,9 +24,9 @@ pub(super) fn fault(node: Node<'_>, of: Type) -> Option<Cow<'static, str>> {
         }
         (Type::Int64, Scalar::Int(_)) => return None,
         (Type::Int32 | Type::IntOrString, Scalar::Int(value)) => {
-            return i32::try_from(*value).is_err().then_some(Cow::Borrowed(
-                "must fit in a 32-bit integer",
-            ));
+            return i32::try_from(*value)
+                .is_err()
+                .then_some(Cow::Borrowed("must fit in a 32-bit integer"));
         }
         (Type::Enum(words), Scalar::Str(text)) => return not_a_word(words, text),
         (Type::Quantity, Scalar::Str(text)) => return not_a_quantity(text),
@@ -116,7 +116,5 @@ fn one_of(words: &[&str]) -> Cow<'static, str> {
 /// `Quantity.UnmarshalJSON` of `k8s.io/apimachinery` trims spaces.
 fn not_a_quantity(text: &str) -> Option<Cow<'static, str>> {
     let is_one = Quantity::parse(text.trim()).is_some();
-    (!is_one).then_some(Cow::Borrowed(
-        "must be a quantity such as `500m` or `1Gi`",
-    ))
+    (!is_one).then_some(Cow::Borrowed("must be a quantity such as `500m` or `1Gi`"))
 }

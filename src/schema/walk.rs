@@ -286,7 +286,7 @@ impl<'t> Walk<'_, 't> {
         };
         let until = match gate.on_since {
             minor if minor <= NEWEST => format!("before Kubernetes 1.{minor}"),
-            _ => "in every version of Kubernetes".to_owned(),
+            _ => "by default".to_owned(),
         };
         let words = format!(
             "is dropped: feature gate `{}` is disabled {until}",
@@ -302,7 +302,8 @@ impl<'t> Walk<'_, 't> {
             && self.root.name == "PersistentVolumeClaim"
             && !is_source_kept(spec, value);
         if is_lost {
-            let words = "is dropped: use `dataSourceRef` for anything but a claim or a VolumeSnapshot";
+            let words =
+                "is dropped: use `dataSourceRef` for anything but a claim or a VolumeSnapshot";
             self.fault(value, Problem::Dropped(words.into()));
         }
         is_lost
@@ -311,7 +312,8 @@ impl<'t> Walk<'_, 't> {
     /// Suggests the intended field for an unknown name.
     fn hint(&self, name: &str, value: Node<'t>, definition: &Definition) -> Option<String> {
         if is_directive(name) {
-            let words = "this is a patch directive; list the file under `patches` in a kustomization";
+            let words =
+                "this is a patch directive; list the file under `patches` in a kustomization";
             return Some(words.to_owned());
         }
         if let Some((from, to)) = definition.life_of(name) {

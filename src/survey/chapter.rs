@@ -89,7 +89,7 @@ impl Hidden {
     #[must_use]
     pub fn words(self) -> String {
         let parts = [
-            (self.advice, "advice"),
+            (self.advice, "info"),
             (self.possible, "with low confidence"),
             (self.silenced, "suppressed"),
         ];

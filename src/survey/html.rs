@@ -227,19 +227,13 @@ fn write_landscape(survey: &Survey<'_>, out: &mut dyn io::Write) -> io::Result<(
 }
 
 fn write_legend(drawing: &layout::Drawing, out: &mut dyn io::Write) -> io::Result<()> {
-    writeln!(
-        out,
-        "<ul class=\"legend\" aria-label=\"Legend\">"
-    )?;
+    writeln!(out, "<ul class=\"legend\" aria-label=\"Legend\">")?;
     for (stroke, meaning) in svg::STROKES {
         writeln!(out, "<li>{} {meaning}</li>", svg::sample(stroke))?;
     }
     if drawing.arrows.iter().any(|arrow| arrow.is_in_cycle) {
         let cycle = svg::sample("cycle");
-        writeln!(
-            out,
-            "<li>{cycle} is part of a dependency cycle</li>"
-        )?;
+        writeln!(out, "<li>{cycle} is part of a dependency cycle</li>")?;
     }
     writeln!(out, "</ul>")
 }

@@ -46,8 +46,9 @@ pub(super) fn write(
     let landscape = &survey.landscape;
     if !landscape.needs.is_empty() {
         let (parts, needs) = (landscape.parts.len(), landscape.needs.len());
-        let words =
-            format!("{parts} parts have {needs} dependencies; use `--format html` to see the graph");
+        let words = format!(
+            "{parts} parts have {needs} dependencies; use `--format html` to see the graph"
+        );
         pen.line(&format!("\n{words}"), 0, out)?;
     }
     Ok(())

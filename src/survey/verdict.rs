@@ -97,9 +97,7 @@ fn reason(verdict: Verdict, tally: &Tally) -> String {
     }
     match verdict {
         Verdict::Unknown => parts.push("not found in the checked files".to_owned()),
-        Verdict::Absent => {
-            parts.push("this area is optional".to_owned())
-        }
+        Verdict::Absent => parts.push("this area is optional".to_owned()),
         _ => {
             let open = tally.unanswered.len();
             parts

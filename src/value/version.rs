@@ -94,7 +94,11 @@ impl FromStr for Bounds {
             let (bound, version) = match (word.strip_prefix(">="), word.strip_prefix('<')) {
                 (Some(version), _) => (&mut bounds.from, version),
                 (None, Some(version)) => (&mut bounds.until, version),
-                (None, None) => return Err(format!("invalid version bound `{word}`; expected a form such as `>=1.30` or `<1.30`")),
+                (None, None) => {
+                    return Err(format!(
+                        "invalid version bound `{word}`; expected a form such as `>=1.30` or `<1.30`"
+                    ));
+                }
             };
             if bound.replace(version.parse()?).is_some() {
                 return Err(format!("`{text}` has two lower or two upper bounds"));

@@ -19,7 +19,7 @@ pub struct Lenience {
 /// Upper limit per text, because every second byte can add one.
 const MOST: usize = 100_000;
 
-pub(super) const APOSTROPHE: &str = r"`\\'` is not an escape sequence in YAML 1.2";
+pub(super) const APOSTROPHE: &str = r"`\'` is not an escape sequence in YAML 1.2";
 pub(super) const DASH: &str = "`-` alone is not a value in YAML 1.2";
 pub(super) const DIRECTIVE: &str = "the document before this directive does not end with `...`";
 pub(super) const EMPTY_LINES: &str =

@@ -150,9 +150,7 @@ impl Parser<'_> {
     #[cold]
     pub(super) fn indicator_in_value(&self, p: usize) -> Box<Error> {
         match self.at(p) {
-            b'-' => self
-                .at_sign(p, ENTRY)
-                .hint("start the list on a new line"),
+            b'-' => self.at_sign(p, ENTRY).hint("start the list on a new line"),
             b'?' => self
                 .at_sign(p, KEY)
                 .hint("quote a value that begins with `? `"),

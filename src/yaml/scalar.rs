@@ -198,13 +198,13 @@ impl Parser<'_> {
         if let Some(stop) = (p + 2..end).find(|&digit| !self.at(digit).is_ascii_hexdigit()) {
             let error = self.problem(p, stop, "did not find expected hexdecimal number");
             return Err(
-                error.hint(r"`\\x` needs 2 hexadecimal digits, `\\u` needs 4, and `\\U` needs 8")
+                error.hint(r"`\x` needs 2 hexadecimal digits, `\u` needs 4, and `\U` needs 8")
             );
         }
         let value = u32::from_str_radix(&self.text[p + 2..end], 16);
         if value.is_ok_and(|value| char::from_u32(value).is_none()) {
             let error = self.problem(p, end, "found invalid Unicode character escape code");
-            let hint = r"YAML does not allow surrogate pairs; use the character itself, or `\\U` and 8 digits";
+            let hint = r"YAML does not allow surrogate pairs; use the character itself, or `\U` and 8 digits";
             return Err(error.hint(hint));
         }
         Ok(end)

@@ -24,9 +24,9 @@ const SCHEMA: &str = r#"{
 }"#;
 
 const FOUND: [&str; 4] = [
-    "widget.yaml:4:15: error schema-violated `spec.size` is one of `small`, `large`",
+    "widget.yaml:4:15: error schema-violated `spec.size` must be one of `small`, `large`",
     "widget.yaml:4:21: error field-unknown `Widget` has no field `spec.colour`",
-    "widget.yaml:4:42: error schema-violated `spec.weight` is more than 0",
+    "widget.yaml:4:42: error schema-violated `spec.weight` must be more than 0",
     "widget.yaml:4:1: error schema-violated `spec` needs the field `owner`",
 ];
 
@@ -92,7 +92,7 @@ fn a_schema_converted_from_a_crd_behaves_like_the_crd() {
     check(&widget("weight: 1")).exits(0);
     check(&widget("size: 1"))
         .exits(1)
-        .says("`spec.size` is of type string");
+        .says("`spec.size` must be of type string");
 }
 
 #[test]
@@ -131,9 +131,9 @@ fn an_invalid_schema_is_reported() {
 #[test]
 fn an_invalid_location_exits_2() {
     for (location, why) in [
-        ("https://example.org/schemas", "nothing is fetched"),
+        ("https://example.org/schemas", "URLs are not supported"),
         ("no/such/folder", "`no/such/folder` does not exist"),
-        ("fixtures/{{.Knd}}.json", "`Knd` is no variable"),
+        ("fixtures/{{.Knd}}.json", "unknown variable `Knd`"),
     ] {
         let ran = seaworthy()
             .check(["--schema-location", location, "fixtures/shop"])

@@ -20,7 +20,7 @@ fn the_command_line_sets_the_version() {
         .says("was removed in Kubernetes 1.25");
     check(&["--kubernetes-version", "v1.24.3"])
         .exits(0)
-        .says("is deprecated since Kubernetes 1.21 and goes in 1.25");
+        .says("will be removed in Kubernetes 1.25");
     check(&["--kubernetes-version", "1.20"]).exits(0);
     check(&["--kubernetes-version", "1.20,1.24..1.26"])
         .exits(1)

@@ -84,7 +84,7 @@ impl<'s, 't> Ending<'s, 't> {
         let Some(other) = self.replacement().map(|other| self.name_of(other)) else {
             return message;
         };
-        let short = other.replace(&format!("`{}/", self.object.group()), "`");
+        let short = other.replace(&format!("`{}/", self.object.group()), "version `");
         let mut longer = [other, short]
             .into_iter()
             .map(|other| format!("{message}; use {other}"));

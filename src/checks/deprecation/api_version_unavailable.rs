@@ -1,4 +1,4 @@
-//! Objects of APIs that the oldest version does not serve yet, or not unless told to.
+//! Objects of APIs that the oldest version does not serve yet, or not by default.
 
 use super::api::{mark, name};
 use crate::manifest::Object;
@@ -21,13 +21,13 @@ pub(crate) fn check(context: &ObjectContext) {
         introduced(&object.api_version, &object.kind).filter(|first| *first > oldest)
     {
         let what = name(object);
-        let message = format!("{what} comes with Kubernetes {first}, and this is for {oldest}");
+        let message = format!("{what} needs Kubernetes {first}, but the target is {oldest}");
         context
             .report(mark(object), message)
             .help(older(object, oldest));
     } else if is_off(object) {
         let (what, api) = (name(object), &object.api_version);
-        let message = format!("{what} is off unless the API server is told to serve it");
+        let message = format!("{what} is disabled by default");
         context
             .report(mark(object), message)
             .case("off-by-default")
@@ -37,7 +37,7 @@ pub(crate) fn check(context: &ObjectContext) {
     }
 }
 
-/// What the version serves in its place.
+/// Suggests an API that the target version serves.
 fn older(object: &Object<'_>, version: Version) -> Option<String> {
     let leads_here = |end: &&'static crate::schema::Lifecycle| {
         let mut replacements = end.replacements.iter();
@@ -53,8 +53,8 @@ fn older(object: &Object<'_>, version: Version) -> Option<String> {
     Some(format!("{version} serves it as `{api}`"))
 }
 
-/// Alpha APIs are off, and so are the beta APIs that came with 1.24 or later (KEP-3136), but for new versions of groups that were
-/// on before.
+/// Alpha APIs are disabled by default. So are beta APIs introduced in 1.24 or later (KEP-3136), unless their group was already
+/// enabled.
 fn is_off(object: &Object<'_>) -> bool {
     let Some((group, version)) = object.api_version.split_once('/') else {
         return false;

@@ -53,7 +53,7 @@ fn judge<'t>(context: &ObjectContext<'_, 't>, named: &Named<'t>) -> Option<()> {
     if named.kind == "StorageClass" && is_given && !context.cluster.complete {
         return None;
     }
-    if named.case == CUSTOM_RESOURCE
+    if context.object.operator_kind.is_some()
         && let Some((index, other)) = context.graph().similar_name(wanted)
     {
         let message = format!(
@@ -64,7 +64,10 @@ fn judge<'t>(context: &ObjectContext<'_, 't>, named: &Named<'t>) -> Option<()> {
             .report(named.node, message)
             .case("near-miss")
             .absent(name_of(wanted))
-            .label(context.name_of(index), format!("`{other}` defined here"))
+            .label(
+                context.name_of(index),
+                format!("{} `{other}` defined here", named.kind),
+            )
             .help(format!("change the name to `{other}`"));
         return Some(());
     }

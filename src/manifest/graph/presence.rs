@@ -94,6 +94,7 @@ impl<'s, 't> Graph<'s, 't> {
         } = wanted;
         if self.named((group, kind), namespace, name).next().is_some()
             || self.population().products.count(namespace, (kind, name)) > 0
+            || products::is_given(kind, name)
             || self.is_external(wanted)
         {
             return None;

@@ -196,9 +196,7 @@ impl<'s, 't: 's> Walk<'s, 't> {
         self.faults.push(Fault {
             node: place,
             correction: None,
-            problem: Problem::Unreadable(
-                format!("violates a CRD rule: {message}").into(),
-            ),
+            problem: Problem::Unreadable(format!("violates a CRD rule: {message}").into()),
         });
     }
 

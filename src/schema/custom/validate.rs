@@ -343,9 +343,11 @@ impl<'s, 't> Judge<'s, 't> {
             ListType::Set => self.doubles(node, "duplicates an earlier item", |item| {
                 Some(vec![word_key(item)?])
             }),
-            ListType::Map(keys) => self.doubles(node, "has the same keys as an earlier item", |item| {
-                keys.iter().map(|key| word_key(item.get(key)?)).collect()
-            }),
+            ListType::Map(keys) => {
+                self.doubles(node, "has the same keys as an earlier item", |item| {
+                    keys.iter().map(|key| word_key(item.get(key)?)).collect()
+                })
+            }
         }
     }
 

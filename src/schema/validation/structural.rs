@@ -235,7 +235,7 @@ fn one<'t>(judge: &mut Judge<'t>, schema: Node<'t>, level: Level, parts: &Parts<
         } else if !parts.plainly_fit(default)
             && let Some((place, why)) = fault_of_default(schema, default, judge.minor)
         {
-            judge.invalid(place, format!("by its schema it {why}"));
+            judge.invalid(place, format!("the default {why}"));
         }
     }
 }

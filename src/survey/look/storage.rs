@@ -137,7 +137,10 @@ fn claims(notes: &mut Notes<'_, '_, '_>) {
             Some(provisioner) => format!(", usually provided by `{provisioner}`"),
             None => String::new(),
         };
-        let text = format!("`{}`, used but not defined in the manifests{by}", class.name);
+        let text = format!(
+            "`{}`, used but not defined in the manifests{by}",
+            class.name
+        );
         notes.add(
             Question::StorageClass,
             text,
@@ -188,7 +191,9 @@ fn kept(spec: Node<'_>) -> String {
     match (size, chunks("data"), chunks("coding")) {
         (Some(size), ..) if size == "1" => "1 copy".to_owned(),
         (Some(size), ..) => format!("{size} copies"),
-        (None, Some(data), Some(coding)) => format!("{data} data chunks and {coding} coding chunks"),
+        (None, Some(data), Some(coding)) => {
+            format!("{data} data chunks and {coding} coding chunks")
+        }
         _ => "replication is not set".to_owned(),
     }
 }
