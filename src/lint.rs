@@ -1,6 +1,7 @@
 //! The pipeline, on one screen: sources to sets, sets to findings, findings to one sorted report.
 
 mod accepted;
+mod cache;
 mod charts;
 mod coverage;
 mod diagnostics;
@@ -51,6 +52,7 @@ use report_builder::ReportBuilder;
 use requested::RequestedPaths;
 use set::TreePool;
 
+pub use cache::ResultCache;
 pub use example::run_example;
 pub use file_policy::Variant;
 
@@ -71,6 +73,7 @@ pub struct Linter<'r> {
     hashes_lines: bool,
     charts_in: Option<PathBuf>,
     cache: Option<&'r RenderCache>,
+    results: Option<&'r ResultCache>,
 }
 
 /// One text of a set, or why there is none.
@@ -98,7 +101,7 @@ pub type PlaceOf<'p> = dyn Fn(Location) -> ResolvedLocation + 'p;
 const AT_ONCE: usize = 256;
 
 /// What one set leaves behind.
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 struct SetResult {
     findings: Vec<Finding>,
     /// Findings that are wrong where another set holds the object that they miss.
@@ -154,6 +157,7 @@ impl<'r> Linter<'r> {
             hashes_lines: false,
             charts_in: None,
             cache: None,
+            results: None,
         }
     }
 
@@ -192,6 +196,13 @@ impl<'r> Linter<'r> {
         self
     }
 
+    /// Reuses the results of unchanged files and sets. An observer does not see those sets.
+    #[must_use]
+    pub fn reusing(mut self, results: &'r ResultCache) -> Self {
+        self.results = Some(results);
+        self
+    }
+
     /// Without the marks by which other linters are told to keep quiet.
     #[must_use]
     pub fn without_compat(mut self) -> Self {
@@ -226,17 +237,24 @@ impl<'r> Linter<'r> {
             let mut sources = file_set.sources.iter().map(|&id| &discovery[id]);
             let is_apart = sources.any(kinds::defines_for_itself)
                 || file_set.parts.iter().any(|part| part.purpose.is_kept);
-            let trees = arena.parse(&inputs, parsed);
             let mut seen = Vec::new();
             let mut show = |set: &ObjectSet<'_>, name: &str, place: &PlaceOf<'_>| {
                 seen.push(observer(set, name, place));
             };
-            let own = if is_apart { inputs.as_slice() } else { &[] };
-            let custom = kinds::and_those_of(own, &trees, &first.kinds);
-            let outcome = set::lint(
-                self, file_set, &inputs, &trees, custom, &rendered, &mut show,
-            );
-            arena.take_back(trees);
+            let check = || {
+                let trees = arena.parse(&inputs, parsed);
+                let own = if is_apart { inputs.as_slice() } else { &[] };
+                let custom = kinds::and_those_of(own, &trees, &first.kinds);
+                let outcome = set::lint(
+                    self, file_set, &inputs, &trees, custom, &rendered, &mut show,
+                );
+                arena.take_back(trees);
+                outcome
+            };
+            let outcome = match self.results {
+                Some(results) => results.set(file_set, &inputs, &first.kinds, self.today, check),
+                None => check(),
+            };
             progress(asked.count_new(file_set));
             (asked.filter(file_set, outcome), seen)
         };
@@ -282,7 +300,7 @@ impl<'r> Linter<'r> {
         let mut readings: Vec<_> = discovery
             .sources
             .par_iter()
-            .map(|source| kinds::reading(source, &bytes))
+            .map(|source| kinds::reading(source, &bytes, self.results))
             .collect();
         let files = discovery
             .sources
@@ -303,7 +321,7 @@ impl<'r> Linter<'r> {
                 ))
             });
         let rendered = Rendered::new(self, &discovery.project, files);
-        let scan = DefinitionScan::of(readings, &rendered);
+        let scan = DefinitionScan::of(readings, &rendered, self.results);
         (rendered, scan)
     }
 

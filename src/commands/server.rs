@@ -7,6 +7,7 @@ use super::run::Run;
 use super::{CLEAN, Error, FOUND, fail};
 use crate::config::{ConfigError, Options};
 use crate::finding::Report;
+use crate::lint::ResultCache;
 use crate::render::RenderCache;
 use crate::server::{self, Check, Failure};
 
@@ -27,8 +28,12 @@ pub fn server() -> Result<u8, Error> {
 
 fn new_check() -> Box<Check> {
     let cache = RenderCache::default();
-    Box::new(move |options| {
-        check(options, &cache).map_err(|error| Failure {
+    let mut results = ResultCache::default();
+    Box::new(move |options, has_disk_changed| {
+        if has_disk_changed {
+            results = ResultCache::default();
+        }
+        check(options, &cache, &results).map_err(|error| Failure {
             message: error.to_string(),
             problems: match error {
                 Error::Config(ConfigError::Wrong(problems)) => problems,
@@ -38,11 +43,12 @@ fn new_check() -> Box<Check> {
     })
 }
 
-/// Reads the configuration and the rules each time, so they are current even if the editor does not watch files.
-fn check(options: &Options, cache: &RenderCache) -> Result<Report, Error> {
+/// Reads the configuration and the rules each time, which is cheap.
+fn check(options: &Options, cache: &RenderCache, results: &ResultCache) -> Result<Report, Error> {
     let run = Run::of(options)?;
-    let linter = run.linter(options).caching(cache);
+    let linter = run.linter(options).caching(cache).reusing(results);
     let mut report = linter.lint(&run.discovery, &|_| ());
+    results.evict_unused();
     cache.evict_unused();
     if let Some(baseline) = baseline(options, &run.configuration)? {
         drop(baseline.apply(&mut report));

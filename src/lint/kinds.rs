@@ -8,6 +8,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 use rayon::prelude::*;
 
 use super::Input;
+use super::cache::{ResultCache, definitions};
 use super::rendered::Rendered;
 use crate::render::Resource;
 use crate::schema::CustomKinds;
@@ -44,7 +45,11 @@ pub(super) struct CachedFile {
 
 impl DefinitionScan {
     /// Of the sources, in their order.
-    pub(super) fn of(readings: Vec<Reading>, rendered: &Rendered<'_>) -> Self {
+    pub(super) fn of(
+        readings: Vec<Reading>,
+        rendered: &Rendered<'_>,
+        cache: Option<&ResultCache>,
+    ) -> Self {
         let mut kinds = CustomKinds::default();
         let mut texts = Vec::with_capacity(readings.len());
         let parts: Vec<_> = rendered
@@ -57,10 +62,13 @@ impl DefinitionScan {
         let defined = outputs
             .filter(|text| CustomKinds::may_be_in(text))
             .map(|text| {
-                let (mut tree, mut defined) = (Tree::default(), CustomKinds::default());
-                tree.parse(text, Syntax::Yaml);
-                defined.add(text, &tree);
-                defined
+                definitions(cache, text, || {
+                    let (mut tree, mut defined) = (Tree::default(), CustomKinds::default());
+                    tree.parse(text, Syntax::Yaml);
+                    defined.add(text, &tree);
+                    (defined, Vec::new())
+                })
+                .0
             });
         defined
             .collect::<Vec<_>>()
@@ -74,7 +82,10 @@ impl DefinitionScan {
             texts.push(Mutex::new(reading.kept));
         }
         Self {
-            kinds: Arc::new(kinds),
+            kinds: match cache {
+                Some(cache) => cache.kinds(kinds),
+                None => Arc::new(kinds),
+            },
             texts,
         }
     }
@@ -89,25 +100,34 @@ impl DefinitionScan {
 
 /// Reads a file whose definitions count everywhere; `bytes` counts what was read by all. What standard input defines counts where it is: see
 /// [`and_those_of`].
-pub(super) fn reading(source: &Source, bytes: &AtomicUsize) -> Reading {
+pub(super) fn reading(
+    source: &Source,
+    bytes: &AtomicUsize,
+    cache: Option<&ResultCache>,
+) -> Reading {
     let is_read = source.kind == SourceKind::Manifest;
     let Some(text) = is_read.then(|| source.read().ok()).flatten() else {
         return Reading::default();
     };
     let mut reading = Reading::default();
-    if let Some(path) = source
-        .project_path
-        .as_ref()
-        .filter(|_| Resource::may_be_in(&text))
-    {
-        reading.resources = Resource::in_file(path, text.clone());
-    }
     let text = Arc::<str>::from(text);
-    if !defines_for_itself(source) && CustomKinds::may_be_in(&text) {
-        let tree = reading.kept.tree.insert(Box::default());
-        tree.parse_shared(&text, source.syntax());
-        reading.kinds.add(&text, tree);
-    }
+    let key = (&source.project_path, defines_for_itself(source), &text);
+    (reading.kinds, reading.resources) = definitions(cache, key, || {
+        let (mut kinds, mut resources) = (CustomKinds::default(), Vec::new());
+        if let Some(path) = source
+            .project_path
+            .as_ref()
+            .filter(|_| Resource::may_be_in(&text))
+        {
+            resources = Resource::in_file(path, text.to_string());
+        }
+        if !defines_for_itself(source) && CustomKinds::may_be_in(&text) {
+            let tree = reading.kept.tree.insert(Box::default());
+            tree.parse_shared(&text, source.syntax());
+            kinds.add(&text, tree);
+        }
+        (kinds, resources)
+    });
     if bytes.fetch_add(text.len(), Ordering::Relaxed) + text.len() > MOST_KEPT {
         reading.kept.tree = None;
     } else {

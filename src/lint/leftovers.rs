@@ -14,7 +14,7 @@ use crate::source::SourceKind;
 type Identity = (String, String);
 
 /// The objects that are built, and the files that might be old patches of them.
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub(super) struct Leftovers {
     built: FxHashSet<Identity>,
     /// The objects of each file that no kustomization lists.

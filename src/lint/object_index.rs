@@ -12,7 +12,7 @@ use crate::value::near;
 const MAX_COMPARED: usize = 1024;
 
 /// The objects of all sets, and what else can create objects.
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub(super) struct ObjectIndex {
     /// Group, kind, namespace and name of each object, each followed by NUL. Most runs never look anything up.
     objects: String,

@@ -26,7 +26,7 @@ impl RenderCache {
 
 /// Results by the hash of their arguments.
 #[derive(Debug)]
-pub(super) struct Memo<T>(Mutex<BTreeMap<u64, Entry<T>>>);
+pub(crate) struct Memo<T>(Mutex<BTreeMap<u64, Entry<T>>>);
 
 #[derive(Debug)]
 struct Entry<T> {
@@ -50,7 +50,7 @@ impl<T> Default for Memo<T> {
 
 impl<T> Memo<T> {
     /// Returns the result for `key`. It is computed again if anything that it read has changed.
-    pub(super) fn get(
+    pub(crate) fn get(
         &self,
         key: impl Hash,
         files: &dyn ProjectFiles,
@@ -83,7 +83,7 @@ impl<T> Memo<T> {
         value
     }
 
-    fn evict_unused(&self) {
+    pub(crate) fn evict_unused(&self) {
         lock(&self.0).retain(|_, entry| mem::take(&mut entry.is_used));
     }
 }
@@ -101,7 +101,7 @@ impl Accesses {
 }
 
 /// Files that remember what was read.
-pub(super) struct Recorder<'f> {
+pub(crate) struct Recorder<'f> {
     files: &'f dyn ProjectFiles,
     accesses: Mutex<Accesses>,
 }

@@ -28,6 +28,7 @@ use crate::source::ProjectFiles;
 use crate::span::{Location, RenderedText};
 use job::{Inputs, Job};
 
+pub(crate) use cache::Memo;
 pub use cache::RenderCache;
 pub use repositories::Repositories;
 pub use resource::{Resource, Resources};

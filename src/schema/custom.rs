@@ -29,7 +29,7 @@ const WEBHOOK: &str = "MutatingWebhookConfiguration";
 const MOST_OF_A_KIND: usize = 4;
 
 /// The kinds that the CRDs of a run define.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct CustomKinds {
     /// By API version and kind.
     kinds: FxHashMap<(String, String), Vec<Arc<CustomKind>>>,
@@ -59,6 +59,12 @@ struct Name {
     group: String,
     kind: String,
     version: String,
+}
+
+impl PartialEq for CustomKind {
+    fn eq(&self, other: &Self) -> bool {
+        self.name == other.name && self.text == other.text
+    }
 }
 
 impl CustomKinds {

@@ -12,7 +12,9 @@ use crate::finding::{Finding, Outcome, Problem, Report};
 use crate::source::{Buffers, repository, resolved};
 
 /// Checks one project in the current directory, as `seaworthy check` does. It can keep caches between calls.
-pub type Check = dyn FnMut(&Options) -> Result<Report, Failure>;
+///
+/// The flag is false if only buffers have changed since the last call.
+pub type Check = dyn FnMut(&Options, bool) -> Result<Report, Failure>;
 
 /// Why a project cannot be checked.
 #[derive(Debug, Default)]
@@ -47,6 +49,7 @@ pub(super) struct Project {
     target: PathBuf,
     check: Box<Check>,
     is_stale: bool,
+    has_disk_changed: bool,
     pub(super) report: Report,
     failure: String,
     files: BTreeMap<PathBuf, FileResult>,
@@ -110,7 +113,7 @@ impl Workspace {
     pub(super) fn invalidate(&mut self) {
         self.projects
             .values_mut()
-            .for_each(|project| project.is_stale = true);
+            .for_each(|project| (project.is_stale, project.has_disk_changed) = (true, true));
     }
 
     /// Checks the projects that are stale, and drops those that are no longer open.
@@ -194,6 +197,7 @@ impl Project {
             target: Path::new(".").join(name).components().collect(),
             check,
             is_stale: true,
+            has_disk_changed: false,
             report: Report::default(),
             failure: String::new(),
             files: BTreeMap::new(),
@@ -231,7 +235,9 @@ impl Project {
             ..Options::default()
         };
         // A bug that one half-typed text triggers must not end the session.
-        let result = catch_unwind(AssertUnwindSafe(|| (self.check)(&options)));
+        let result = catch_unwind(AssertUnwindSafe(|| {
+            (self.check)(&options, std::mem::take(&mut self.has_disk_changed))
+        }));
         result.unwrap_or_else(|_| {
             Err(failure(
                 "internal error; please report it with the server's log".to_owned(),

@@ -7,6 +7,9 @@ use std::sync::Arc;
 use super::read::{ReadError, read_file};
 use super::upwards::resolved;
 
+/// Up to this many names are compared one by one.
+const FEW: usize = 64;
+
 /// Unsaved texts, by the absolute paths of their files with links resolved. Cheap to clone.
 #[derive(Clone, Debug, Default)]
 pub struct Buffers(Arc<BTreeMap<PathBuf, Arc<str>>>);
@@ -28,7 +31,16 @@ impl Buffers {
     }
 
     pub(super) fn get(&self, path: &Path) -> Option<&str> {
-        if self.0.is_empty() {
+        // Resolving a path takes one system call for each of its segments.
+        let has_name = || {
+            self.0
+                .keys()
+                .any(|known| known.file_name() == path.file_name())
+        };
+        if let Some(text) = self.0.get(path) {
+            return Some(text);
+        }
+        if self.0.is_empty() || self.0.len() < FEW && !has_name() && !path.is_symlink() {
             return None;
         }
         self.0.get(&resolved(path)).map(|text| &**text)

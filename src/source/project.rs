@@ -29,6 +29,8 @@ pub struct Project {
     contents: Cache<Result<Arc<[u8]>, ReadError>>,
     listings: Cache<Option<Vec<(String, bool)>>>,
     excluded: Cache<bool>,
+    /// Directories on disk, with links resolved.
+    directories: Cache<Option<PathBuf>>,
 }
 
 #[derive(Debug)]
@@ -189,8 +191,24 @@ impl Project {
             .any(|boundary| is_inside(resolved, boundary))
     }
 
+    /// Resolves a file that is not a link with one system call, instead of one for each segment of its path.
+    fn regular_file(&self, path: &str) -> Option<PathBuf> {
+        let (directory, name) = (
+            Path::new(path).parent()?.to_str()?,
+            Path::new(path).file_name()?,
+        );
+        let file = self
+            .directories
+            .get(directory, || self.root.join(directory).canonicalize().ok())?
+            .join(name);
+        file.symlink_metadata().ok()?.is_file().then_some(file)
+    }
+
     fn resolve(&self, files: &Files, path: &str) -> Result<PathBuf, ReadError> {
-        match files.canonicalize(&self.root.join(path)) {
+        let regular = matches!(files, Files::Disk(_))
+            .then(|| self.regular_file(path))
+            .flatten();
+        match regular.map_or_else(|| files.canonicalize(&self.root.join(path)), Ok) {
             Ok(target) if self.untracked.contains(&target) => {
                 Err(ReadError::input("is not added to Git"))
             }

@@ -5,7 +5,7 @@ use std::path::{Component, Path};
 use crate::finding::{ProblemKind, Severity};
 
 /// What becomes of what a file holds. Several may be true; by default somebody applies it to a cluster that others rely on.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct FilePurpose {
     /// Data of tests, code of others, what was put away: nobody applies it.
     pub is_kept: bool,

@@ -173,6 +173,20 @@ fn an_unsaved_label_marks_the_service_in_another_file() {
 }
 
 #[test]
+fn an_unsaved_crd_applies_to_other_directories() {
+    let crd = "apiVersion: apiextensions.k8s.io/v1\nkind: CustomResourceDefinition\nmetadata: {name: boxes.shop.io}\nspec:
+  group: shop.io\n  scope: Namespaced\n  names: {kind: Box, plural: boxes}\n  versions:
+  - {name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, properties: {size: {type: integer}}}}}\n";
+    let object = "apiVersion: shop.io/v1\nkind: Box\nmetadata: {name: a}\nsize: 1\n";
+    let project = project(&[("a/crd.yaml", crd), ("b/box.yaml", object)]);
+    let mut editor = Editor::start(project.path(), &pulling());
+    editor.open("a/crd.yaml", crd);
+    assert!(editor.pull("b/box.yaml").is_empty());
+    editor.change("a/crd.yaml", &crd.replace("integer", "string"));
+    editor.expect("b/box.yaml", UNQUOTED, true);
+}
+
+#[test]
 fn diagnostics_follow_renamed_and_deleted_files() {
     let project = project(&[("old/a.yaml", SETTINGS)]);
     let mut editor = Editor::start(project.path(), &utf8());

@@ -76,7 +76,7 @@ fn random_edits_give_the_findings_of_a_fresh_run() {
                 "step {step}"
             );
         }
-        if random.below(3) == 0 {
+        if open.len() > 8 && random.below(3) == 0 {
             open.remove(file);
             editor.close(file);
             write(&saved.path().join(file), original);

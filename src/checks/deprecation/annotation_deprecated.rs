@@ -42,7 +42,7 @@ fn of_annotation<'t>(context: &ObjectContext<'_, 't>, annotation: Node<'t>) -> O
         .report(Anchor::Key(annotation), message)
         .case(case)
         .help(format!("use {}", row.instead))
-        .fix(move_to_field(context, &key));
+        .fix(move_to_field(context, &key, &annotation.text()));
     Some(())
 }
 
@@ -190,8 +190,14 @@ fn rename(context: &ObjectContext, label: &Label<'_>, row: &Retired) -> Fix {
 }
 
 /// It is unsafe: an IngressClass of that name must exist, and old clusters refuse the change of an existing claim.
-fn move_to_field(context: &ObjectContext, key: &str) -> Option<Fix> {
+fn move_to_field(context: &ObjectContext, key: &str, class: &str) -> Option<Fix> {
     let field = match (key, &*context.object.kind) {
+        // Unlike the annotation, the field must be the name of an object.
+        _ if class.is_empty()
+            || class.contains(|c| !matches!(c, 'a'..='z' | '0'..='9' | '-' | '.')) =>
+        {
+            return None;
+        }
         ("kubernetes.io/ingress.class", "Ingress") => "ingressClassName",
         (
             "volume.beta.kubernetes.io/storage-class",
