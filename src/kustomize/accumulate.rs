@@ -158,7 +158,6 @@ impl Builder<'_> {
             );
             return Err(error.help("add one, or list the files of the directory"));
         };
-        self.included.insert(directory.to_owned());
         let file = self.check_kustomization(file)?;
         let layer = Layer {
             directory,

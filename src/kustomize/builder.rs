@@ -1,12 +1,12 @@
 //! The state of one build: the files that were read, the origins, the notes and the work that is left.
 
-use std::collections::BTreeSet;
 use std::rc::Rc;
 use std::sync::Arc;
 
 use rustc_hash::{FxHashMap, FxHashSet};
 
 use super::accumulate::{Accumulation, Layer, absent_submodules};
+use super::charts::Charts;
 use super::resource::Resource;
 use super::{Build, Error, Note, Options, Result, Value, emit};
 use crate::source::ProjectFiles;
@@ -27,7 +27,7 @@ pub struct Builder<'f> {
     sources: FxHashMap<Arc<str>, SourceId>,
     notes: Vec<Note>,
     noted: FxHashSet<Location>,
-    pub(super) included: BTreeSet<String>,
+
     /// For the origin of a mapping, the keys that patches removed from it.
     pub(super) removed: emit::RemovedKeys,
     /// Keys and scalars that JSON cannot hold, with the reason. They fail the build only if they reach the output.
@@ -37,6 +37,7 @@ pub struct Builder<'f> {
     /// The lists that have a schema in a comment.
     pub(super) commented_merge_keys: FxHashMap<OriginId, Rc<str>>,
     pub(super) absent_submodules: Vec<String>,
+    pub(super) charts: Charts,
     work: usize,
 }
 
@@ -51,12 +52,13 @@ impl<'f> Builder<'f> {
             sources: FxHashMap::default(),
             notes: Vec::new(),
             noted: FxHashSet::default(),
-            included: BTreeSet::new(),
+
             removed: FxHashMap::default(),
             unwritable: FxHashMap::default(),
             openapi: None,
             commented_merge_keys: FxHashMap::default(),
             absent_submodules: Vec::new(),
+            charts: Charts::default(),
             work: 0,
         }
     }
@@ -95,6 +97,7 @@ impl<'f> Builder<'f> {
     /// Writes the objects as `kustomize build` does.
     #[must_use]
     pub fn finish(mut self, objects: Result<Vec<Value>>) -> Build {
+        self.add_chart_gaps();
         let written = objects.as_deref().unwrap_or_default();
         let removals = emit::documents(written, &self.removed, &mut self.output);
         Build {
@@ -102,7 +105,6 @@ impl<'f> Builder<'f> {
             error: objects.err(),
             notes: self.notes,
             removals,
-            included: self.included,
         }
     }
 

@@ -50,24 +50,6 @@ impl Builder<'_> {
         self.run_generator_plugins(layer, set)
     }
 
-    pub(super) fn inflate_chart(
-        &mut self,
-        _layer: &Layer<'_>,
-        entry: &Value,
-        set: &mut Accumulation,
-    ) -> Result {
-        let name = entry
-            .get("name")
-            .or(entry.get("chartName"))
-            .unwrap_or(entry);
-        self.add_gap(
-            name.origin,
-            format!("chart `{}` is not rendered", name.text()),
-        );
-        set.has_gap = true;
-        Ok(())
-    }
-
     /// The ConfigMap or Secret of one entry. `generator` is `ConfigMapGenerator` or `SecretGenerator`.
     pub(super) fn generate(
         &mut self,

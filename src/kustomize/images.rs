@@ -1,5 +1,7 @@
 //! The entries of `images`.
 
+use rustc_hash::FxHashSet;
+
 use super::accumulate::{Accumulation, Layer};
 use super::field_spec::{FieldSpec, Visitor};
 use super::load::base_name;
@@ -18,30 +20,30 @@ impl<'f> Builder<'f> {
     ) -> Result {
         let name = entry.get("name").unwrap_or(entry);
         let matcher = self.matcher(name.text(), ["^", TAG_AND_DIGEST], name)?;
-        let (mut is_matched, mut others) = (false, Vec::new());
+        let (mut rewritten, mut others) = (FxHashSet::default(), Vec::new());
         let mut write = |builder: &mut Self, image: &mut Value| {
             builder.expect(image.is_scalar(), image, "a string")?;
             if !matches(&matcher, image.text()) {
                 others.push(image.clone());
                 return Ok(());
             }
-            is_matched = true;
-            let cause = ["newTag", "digest", "tagSuffix", "newName"]
+            let tag = ["newTag", "digest", "tagSuffix"]
                 .iter()
                 .find_map(|key| entry.non_empty(key));
-            if let Some(cause) = cause {
-                let text = rewrite(image.text(), entry);
+            let mut origin = image.origin;
+            if !rewritten.contains(&origin) {
                 // Most findings about an image are about its tag, so the place that wrote the tag comes first.
-                let origin = match entry.non_empty("newName") {
-                    Some(name)
-                        if name.origin == cause.origin && !split(image.text()).1.is_empty() =>
-                    {
-                        builder.chain(image.origin, name.origin)
+                origin = match entry.non_empty("newName") {
+                    Some(name) if split(image.text()).0 == image.text() => {
+                        builder.chain(name.origin, origin)
                     }
-                    _ => builder.chain(cause.origin, image.origin),
+                    Some(name) => builder.chain(origin, name.origin),
+                    None => origin,
                 };
-                image.respell(&text, origin);
+                origin = tag.map_or(origin, |tag| builder.chain(tag.origin, origin));
+                rewritten.insert(origin);
             }
+            image.respell(&rewrite(image.text(), entry), origin);
             builder.spend(image.text().len(), entry.origin)
         };
         for resource in &mut set.resources {
@@ -51,7 +53,7 @@ impl<'f> Builder<'f> {
                 self.visit_specs(&mut resource.value, specs, None, &mut write)?;
             }
         }
-        if !is_matched && !set.has_gap && !layer.is_component() {
+        if rewritten.is_empty() && !set.has_gap && !layer.is_component() {
             let names = others.iter().map(|image| split(image.text()).0);
             let mut mistake = self.error(
                 name.origin,

@@ -7,6 +7,7 @@
 
 mod accumulate;
 mod builder;
+mod charts;
 mod emit;
 mod field_path;
 mod field_spec;
@@ -30,12 +31,11 @@ mod transform;
 mod value;
 mod vars;
 
-use std::collections::BTreeSet;
-
 use crate::source::ProjectFiles;
 use crate::span::{Location, RenderedText, Span};
 
 pub use builder::Builder;
+pub use charts::ChartRequest;
 pub use emit::is_plain;
 pub use fields::is_field;
 pub use value::{Data, Entry, Scalar, ScalarKind, Value};
@@ -55,27 +55,6 @@ pub fn build(files: &dyn ProjectFiles, directory: &str, options: Options) -> Bui
         builder.build(directory, &file.ok_or_else(missing)?, Vec::new())
     });
     builder.finish(objects)
-}
-
-/// The local directories that a kustomization includes, without building it.
-#[must_use]
-pub fn includes(files: &dyn ProjectFiles, directory: &str) -> Vec<String> {
-    let mut builder = Builder::new(files, Options::default());
-    let Ok(Some(file)) = builder.read_kustomization(directory) else {
-        return Vec::new();
-    };
-    [
-        "resources",
-        "bases",
-        "components",
-        "generators",
-        "transformers",
-    ]
-    .iter()
-    .flat_map(|field| file.items_of(field))
-    .filter_map(|entry| load::join(directory, entry.text()))
-    .filter(|path| path != directory && files.list(path).is_some())
-    .collect()
 }
 
 /// The flags of a build. The default is `kustomize build` without flags.
@@ -100,8 +79,6 @@ pub struct Build {
     pub notes: Vec<Note>,
     /// The fields that patches removed.
     pub removals: Vec<Removal>,
-    /// The directories of the bases and components that were included.
-    pub included: BTreeSet<String>,
 }
 
 /// Why a build failed.

@@ -254,7 +254,14 @@ impl Builder<'_> {
         let mut entries = Vec::with_capacity(node.entries_written().count());
         let mut merged = Vec::new();
         for value in node.entries_written() {
-            let entry = self.convert_entry(value, reading, depth)?;
+            let mut entry = self.convert_entry(value, reading, depth)?;
+            // `{key: }` is written as `{key: ''}` on the way to the output.
+            if node.style() == Style::Flow
+                && value.span().is_empty()
+                && reading.role != OriginRole::Patch
+            {
+                entry.value = Value::string("", entry.origin);
+            }
             if &*entry.key == "<<" && !entry.value.is_scalar() {
                 let listed = entry.value.items().iter().flat_map(Value::entries);
                 merged.extend(listed.chain(entry.value.entries()).cloned());

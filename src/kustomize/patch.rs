@@ -119,7 +119,11 @@ impl Builder<'_> {
             .filter(|text| !text.text().trim().is_empty());
         match (entry.non_empty("path"), inline) {
             (Some(path), None) => self.load(layer.directory, path, OriginRole::Patch, dialect),
-            (None, Some(text)) => self.parse_inline(text, OriginRole::Patch, dialect),
+            (None, Some(text)) => {
+                // A block scalar at the end of the patch loses its last line break.
+                let trimmed = Value::string(text.text().trim_end(), text.origin);
+                self.parse_inline(&trimmed, OriginRole::Patch, dialect)
+            }
             _ => self.fail(
                 entry,
                 format!("entry must have exactly one of `path` and `{inline_key}`"),

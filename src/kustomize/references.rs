@@ -133,7 +133,11 @@ impl Builder<'_> {
             .and_then(|metadata| metadata.non_empty("namespace"))
             && let Some(old) = field.get_or_insert("namespace", namespace.clone())
         {
-            self.overwrite(old, namespace.clone())?;
+            if old.text() == namespace.text() {
+                old.origin = self.chain(old.origin, namespace.origin);
+            } else {
+                self.overwrite(old, namespace.clone())?;
+            }
         }
         if let Some(name) = if is_map {
             field.get_mut("name")

@@ -154,7 +154,7 @@ impl<'a> Job<'a> {
         {
             return Ok(Vec::new());
         }
-        Ok(self.builder.build(directory, &kustomization, Vec::new())?)
+        self.build_with_charts(directory, &kustomization)
     }
 
     fn begin(&mut self, anchor: OriginId) -> Result<()> {

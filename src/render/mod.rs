@@ -7,6 +7,7 @@ mod argo;
 mod cache;
 mod chart;
 mod flux;
+mod helm_charts;
 mod job;
 mod paths;
 mod repositories;

@@ -70,7 +70,7 @@ pub(super) fn render(
         }
     }
     job.amend(&mut kustomization, directory, options);
-    Ok(job.builder.build(directory, &kustomization, Vec::new())?)
+    job.build_with_charts(directory, &kustomization)
 }
 
 /// `kustomize edit set image [old=]name[:tag][@digest]`; `*` keeps a part of the existing entry.
