@@ -412,6 +412,58 @@ pub struct Report {
     pub rules: Vec<RuleInfo>,
     /// The file sets, sorted by name.
     pub sets: Vec<FileSetInfo>,
+    /// What the change does to the cluster, with `--since` or `--diff-base`.
+    pub changes: Option<Changes>,
     /// GitHub's line hashes, by path and line. They are filled in only for SARIF, and omit lines near secrets.
     pub line_hashes: BTreeMap<Arc<str>, BTreeMap<u32, String>>,
+}
+
+/// What a change does to the cluster.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Changes {
+    /// The affected objects, by the directory or cluster that names their file set.
+    pub sets: BTreeMap<Arc<str>, Vec<ObjectChange>>,
+    /// Whether a part of a changed set could not be read or built.
+    pub is_incomplete: bool,
+}
+
+/// What a change does to one object.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ObjectChange {
+    /// What happens to it.
+    pub action: Action,
+    /// The object.
+    pub object: ObjectName,
+    /// The fields that differ, those with values first.
+    pub fields: Vec<FieldChange>,
+    /// Whether it deploys objects that could not be rendered.
+    pub has_unknown_output: bool,
+}
+
+/// What happens to an object, the most dangerous first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Action {
+    /// The API server refuses its update.
+    Refused,
+    /// It is no longer in the output.
+    Deleted,
+    /// It is deleted and created again.
+    Replaced,
+    /// It is no longer in the output, but Flux or Argo CD leaves it in the cluster.
+    Orphaned,
+    /// It is updated in place.
+    Changed,
+    /// It is new.
+    Created,
+}
+
+/// A field that differs. A value is `None` if it is absent or might be secret.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct FieldChange {
+    /// Its path with dots, or `image` for the image of a container.
+    pub path: String,
+    /// Its value before the change.
+    pub old: Option<String>,
+    /// Its value after the change.
+    pub new: Option<String>,
 }

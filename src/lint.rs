@@ -12,6 +12,7 @@ mod file_policy;
 mod file_set;
 mod finding_builder;
 mod fixes;
+mod history;
 mod kinds;
 mod leftovers;
 mod mask;
@@ -21,6 +22,7 @@ mod rendered;
 mod report_builder;
 mod requested;
 mod set;
+mod snapshot;
 mod source_map;
 
 use std::collections::BTreeMap;
@@ -38,13 +40,16 @@ use crate::manifest::{Cluster, ObjectSet};
 use crate::render::RenderCache;
 use crate::rule::Rule;
 use crate::rule::engine::Engine;
-use crate::source::{Discovery, FilePurpose, Project, ReadError, SourceKind, absolute};
+use crate::source::{
+    Discovery, FilePurpose, Project, ProjectFiles, ReadError, SourceKind, absolute, resolved,
+};
 use crate::span::{Location, SourceId};
 use crate::value::Date;
 use crate::yaml::{Syntax, Tree};
 use charts::Charts;
 use file_policy::VariantEngine;
 use file_set::{FileSet, GroupedBy};
+use history::History;
 use kinds::DefinitionScan;
 use object_index::ObjectIndex;
 use rendered::{KnownFile, Rendered};
@@ -71,6 +76,7 @@ pub struct Linter<'r> {
     as_written: Engine<'r>,
 
     hashes_lines: bool,
+    history: History,
     charts_in: Option<PathBuf>,
     cache: Option<&'r RenderCache>,
     results: Option<&'r ResultCache>,
@@ -155,6 +161,7 @@ impl<'r> Linter<'r> {
             engine: Engine::new(rules, wanted),
 
             hashes_lines: false,
+            history: History::None,
             charts_in: None,
             cache: None,
             results: None,
@@ -285,6 +292,19 @@ impl<'r> Linter<'r> {
         let mut report = gathered.report(self);
         self.enforce(&mut report);
         (report, seen)
+    }
+
+    /// Checks an earlier commit. The next run compares its sets with those of this one.
+    pub fn lint_past(&mut self, past: &Discovery, today: &Project) -> Report {
+        self.history = History::Recording(Default::default());
+        let report = self.lint(past, &|_| ());
+        self.history.start_comparing(&|path| {
+            let bytes = today
+                .read(&today.path_of(&resolved(Path::new(path)))?)
+                .ok()?;
+            Some(String::from_utf8_lossy(&bytes).into_owned())
+        });
+        report
     }
 
     /// Reads the files for the first time, and renders what they deploy.

@@ -130,7 +130,11 @@ fn as_in_the_catalogue(rules: &[Rule]) -> Result<(), Failed> {
     };
     let index = index(&path)?;
     let mut wrong = Vec::new();
-    for rule in rules {
+    // Other linters neither compare commits nor build kustomizations.
+    for rule in rules
+        .iter()
+        .filter(|rule| !["changes", "kustomize"].contains(&&*rule.group))
+    {
         let entry = index.iter().find(|entry| entry["id"] == *rule.id);
         if let Some((_, why)) = OWN.iter().find(|(id, _)| *id == &*rule.id) {
             if entry.is_some() {

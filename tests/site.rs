@@ -28,6 +28,7 @@ const CHAPTERS: &[(&str, &[(&str, &str)])] = &[
             ("Suppress a finding", "suppress"),
             ("Check changes", "changed-files"),
             ("Fix findings", "fixes"),
+            ("Effects on the cluster", "cluster-changes"),
             ("Editors", "editors"),
             ("Write a custom rule", "own-rules"),
             ("Share a configuration", "central-configuration"),

@@ -172,6 +172,13 @@ impl<'v> Bindings<'v> {
         self.add(name, value);
     }
 
+    /// Wraps the variable that was added last in an optional value.
+    pub fn make_last_optional(&mut self) {
+        if let Some((_, Ok(value))) = self.values.last_mut() {
+            *value = Value::Optional(Some(value.clone().into()));
+        }
+    }
+
     fn add(&mut self, name: &str, value: Outcome<'v>) {
         self.values.push((name.to_owned(), value));
     }

@@ -3,6 +3,7 @@
 pub(crate) mod backup;
 mod bootstrap;
 pub(crate) mod ceph;
+mod changes;
 pub(crate) mod control_plane;
 mod debugging;
 mod deprecation;
@@ -10,6 +11,7 @@ mod ecosystem;
 mod helm;
 mod hygiene;
 mod images;
+mod kustomize;
 pub(crate) mod monitoring;
 mod network;
 mod rbac;

@@ -19,13 +19,16 @@ pub fn check(options: &Options) -> Result<u8, Error> {
     let is_sarif = |output: &Output| output.format == Format::Sarif;
     let cache = crate::render::RenderCache::default();
     let linter = run.linter(options).caching(&cache);
-    let linter = linter.hashing_lines(options.outputs.iter().any(is_sarif));
+    let mut linter = linter.hashing_lines(options.outputs.iter().any(is_sarif));
     let threshold = configuration.threshold(options);
     let view = view(options, threshold);
     let changed = run.past.as_ref().filter(|past| past.differs(discovery));
     if options.since.is_some() && changed.is_none() {
         return since::unchanged(options, &linter, &view);
     }
+    let before = changed
+        .map(|past| since::lint_past(options, &mut linter, &run, past))
+        .transpose()?;
     let asked = discovery.sources.iter().filter(|source| source.is_asked);
     let progress = Progress::new(options.progress && !options.quiet, asked.count());
     let mut report = linter.lint(discovery, &|sources| progress.advance(sources));
@@ -38,12 +41,12 @@ pub fn check(options: &Options) -> Result<u8, Error> {
             .as_ref()
             .map_or_else(Vec::new, |baseline| baseline.apply(report));
         linter.enforce(report);
-        let kept = changed.map_or(Ok(()), |past| {
-            since::keep_new(report, options, &linter, &run, past)
-        });
-        kept.map(|()| gone)
+        if let Some((past, before)) = changed.zip(before.as_ref()) {
+            since::keep_new(report, before, options, &linter, past);
+        }
+        gone
     };
-    let gone = drop_existing(&mut report, options)?;
+    let gone = drop_existing(&mut report, options);
     if let Some(applicability) = options.fix {
         let result = fix::compute(options, applicability, &report, &view, &mut |buffers| {
             let options = Options {
@@ -54,7 +57,7 @@ pub fn check(options: &Options) -> Result<u8, Error> {
             let discovery =
                 since::discover(&options, &run.projects, &run.excludes, run.past.as_deref())?;
             let mut report = linter.lint(&discovery, &|_| ());
-            drop_existing(&mut report, &options)?;
+            drop_existing(&mut report, &options);
             Ok(report)
         })?;
         if options.diff {

@@ -9,7 +9,7 @@ use super::check::write;
 use super::run::Run;
 use super::{CLEAN, Error, fail, terminal};
 use crate::config::{self, Options};
-use crate::finding::{Confidence, Finding, Report, RuleInfo, Severity};
+use crate::finding::{Changes, Confidence, Finding, Report, RuleInfo, Severity};
 use crate::lint::Linter;
 use crate::report::View;
 use crate::source::{self, Discovery, Excludes, GitSnapshot, Since};
@@ -58,8 +58,12 @@ pub(super) fn unchanged(options: &Options, linter: &Linter<'_>, view: &View) -> 
         quiet: true,
         ..view.clone()
     };
+    let report = Report {
+        changes: Some(Changes::default()),
+        ..linter.nothing()
+    };
     for output in &options.outputs {
-        write(output, &linter.nothing(), &quiet).map_err(fail)?;
+        write(output, &report, &quiet).map_err(fail)?;
     }
     if !options.quiet {
         terminal::say(format_args!(
@@ -70,25 +74,30 @@ pub(super) fn unchanged(options: &Options, linter: &Linter<'_>, view: &View) -> 
     Ok(CLEAN)
 }
 
-/// Removes the findings that the earlier commit already had.
-pub(super) fn keep_new(
-    report: &mut Report,
+/// Checks the earlier commit, which the linter then compares the work tree with.
+pub(super) fn lint_past(
     options: &Options,
-    linter: &Linter<'_>,
+    linter: &mut Linter<'_>,
     run: &Run,
     past: &Arc<GitSnapshot>,
-) -> Result<(), Error> {
-    let Run {
-        projects, excludes, ..
-    } = run;
-    let discovery = source::discover_past(projects, &options.paths, excludes, past);
-    let discovery = discovery.map_err(fail)?;
-    let before = linter.lint(&discovery, &|_| ());
-    if let Some(trouble) = past.trouble() {
-        return Err(fail(trouble));
-    }
-    let count = config::keep_new(report, &before);
-    confirm_broken(report, &before, past, linter);
+) -> Result<Report, Error> {
+    let discovery = source::discover_past(&run.projects, &options.paths, &run.excludes, past);
+    let report = linter.lint_past(&discovery.map_err(fail)?, &run.discovery.project);
+    past.trouble()
+        .map_or(Ok(report), |trouble| Err(fail(trouble)))
+}
+
+/// Removes the findings that the earlier commit also had.
+pub(super) fn keep_new(
+    report: &mut Report,
+    before: &Report,
+    options: &Options,
+    linter: &Linter<'_>,
+    past: &GitSnapshot,
+) {
+    let count = config::keep_new(report, before);
+    confirm_broken(report, before, past, linter);
+    drop_repeated_selectors(report);
     if count > 0 && !options.quiet {
         let findings = if count == 1 { "finding" } else { "findings" };
         terminal::say(format_args!(
@@ -96,7 +105,20 @@ pub(super) fn keep_new(
             name(options)
         ));
     }
-    Ok(())
+}
+
+/// A selector that now matches nothing at all is already reported by the rule for its kind.
+fn drop_repeated_selectors(report: &mut Report) {
+    let key = |finding: &Finding| (finding.place.path.clone(), finding.object.clone());
+    let unmatched = report.findings.iter().filter(|finding| {
+        finding.rule.ends_with("-unmatched")
+            && finding.severity > Severity::Info
+            && finding.confidence != Confidence::Possible
+    });
+    let unmatched: HashSet<_> = unmatched.map(key).collect();
+    report.findings.retain(|finding| {
+        &*finding.rule != "selector-match-lost" || !unmatched.contains(&key(finding))
+    });
 }
 
 /// Raises new findings in unchanged documents to `Certain`: a reference that resolved before the change was broken by it.

@@ -5,6 +5,7 @@ use std::fmt::Write as _;
 use std::path::Path;
 use std::sync::Arc;
 
+use super::history::History;
 use super::{Input, Linter};
 use crate::checks;
 use crate::config::{Configuration, Policy, Selection};
@@ -41,7 +42,8 @@ pub fn run_example(rule: &Rule, is_bad: bool, example: &Example) -> Result<(), S
     let rules = std::slice::from_ref(&set);
     let selection = Selection::new(rules, &[rule.id.to_string()], &[]);
     let selection = selection.map_err(|error| error.to_string())?;
-    let linter = Linter::new(rules, Policy::from(&selection).on(cluster(example)?));
+    let mut linter = Linter::new(rules, Policy::from(&selection).on(cluster(example)?));
+    record_past(&mut linter, example, &files);
     let mut troubles = BTreeSet::new();
     let report = linter.show_texts(files.iter().map(input).collect(), &mut |shown| {
         for_each_subject(shown, |subject| troubles.extend(set.trouble(subject)));
@@ -65,6 +67,26 @@ pub fn run_example(rule: &Rule, is_bad: bool, example: &Example) -> Result<(), S
 struct File {
     path: Arc<str>,
     text: String,
+}
+
+/// Checks the earlier version of an example that is a change.
+fn record_past(linter: &mut Linter<'_>, example: &Example, files: &[File]) {
+    let was = match example {
+        Example::Folder(folder) if !folder.was.is_empty() => &folder.was,
+        _ => return,
+    };
+    let earlier = |file: &File| Input {
+        text: Ok(was
+            .iter()
+            .fold(file.text.clone(), |text, (new, old)| text.replace(new, old))
+            .into()),
+        ..input(file)
+    };
+    linter.history = History::Recording(Default::default());
+    linter.show_texts(files.iter().map(earlier).collect(), &mut |_| ());
+    linter
+        .history
+        .start_comparing(&|path| Some(files.iter().find(|file| *file.path == *path)?.text.clone()));
 }
 
 fn files_of(example: &Example) -> Vec<File> {

@@ -17,7 +17,7 @@ use crate::span::SourceId;
 pub(super) struct FileSet {
     pub(super) grouped_by: GroupedBy,
     /// A directory, or the name of a cluster.
-    name: Arc<str>,
+    pub(super) name: Arc<str>,
     /// The files that are checked as they are written. Sorted.
     pub(super) sources: Vec<SourceId>,
     pub(super) parts: Vec<Part>,

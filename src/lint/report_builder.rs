@@ -53,6 +53,7 @@ impl ReportBuilder {
     /// One sort by path, place and id, so that the output never depends on threads.
     pub(super) fn report(self, linter: &Linter<'_>) -> Report {
         let (mut report, mut entries) = (self.report, self.entries);
+        report.changes = linter.history.take_changes();
         report.rules = linter.rules_that_ran();
         let findings = &mut report.findings;
         findings.extend(self.existing.still_missing(self.missing));

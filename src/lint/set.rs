@@ -148,8 +148,14 @@ pub(super) fn lint(
         not_judged.extend(set.not_judged());
         show(set, &name, &|location| builder.place(location));
     };
+    let alternatives = duplicate.as_ref().map_or_else(Vec::new, |_| split(&set));
+    linter
+        .history
+        .visit(file_set, inputs, &set, &alternatives, &|location| {
+            builder.place(location)
+        });
     match duplicate {
-        Some(_) => split(&set).iter().for_each(&mut judge_all),
+        Some(_) => alternatives.iter().for_each(&mut judge_all),
         None => judge_all(&set),
     }
     let of_marks = directives::violations(linter, &governed, builder.marks()).into_iter();
@@ -276,6 +282,12 @@ fn object_set<'t>(file_set: &FileSet, inputs: &'t [Input], trees: &'t [Tree]) ->
         let templates = Templates::new(text, tree);
         for document in tree.documents(text) {
             set.documents.push((source, document));
+            if input.kind == SourceKind::Manifest && document.error().is_some() {
+                set.incomplete
+                    .entry(None)
+                    .or_default()
+                    .push_str(&input.path);
+            }
             if input.kind == SourceKind::Manifest && document.error().is_none() {
                 let objects = objects(source, document, templates.of(document)).into_iter();
                 let is_patch = |object: &Object<'_>| {
@@ -376,6 +388,13 @@ fn describe_renderings(set: &mut ObjectSet<'_>, map: &SourceMap<'_>) {
             !is_release && (rendering.error.is_some() || !rendering.output.gaps.is_empty());
         let bringer =
             owner.and_then(|owner| by_name.get(&(&*owner.kind, &*owner.namespace, &*owner.name)));
+        let gaps = rendering.output.gaps.iter().map(|gap| &gap.reason);
+        for reason in gaps.chain(rendering.error.iter().map(|error| &error.message)) {
+            set.incomplete
+                .entry(bringer.copied())
+                .or_default()
+                .push_str(reason);
+        }
         set.bringers
             .extend(bringer.map(|&index| (text.source, index)));
     }

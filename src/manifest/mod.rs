@@ -1,6 +1,7 @@
 //! The Kubernetes meaning of YAML: objects, workloads, containers, and the references between them.
 
 pub mod access;
+pub mod change;
 mod chart_values;
 mod cluster;
 mod component;

@@ -5,6 +5,7 @@ use std::sync::{Arc, OnceLock};
 
 use rustc_hash::FxHashMap;
 
+use super::change::Comparison;
 use super::component::{self, Component, ComponentViews};
 use super::graph::{Graph, Index};
 use super::{Cluster, Object, PodSpec, Workload};
@@ -34,6 +35,9 @@ pub struct ObjectSet<'t> {
     pub bringers: FxHashMap<SourceId, usize>,
     /// Whether a part of the set could not be read or rendered, such as a remote base. Nothing is then provably absent.
     pub has_gap: bool,
+    /// Why objects might be missing, by the index of the object that deploys them; `None` for the files of the set itself.
+    pub incomplete: FxHashMap<Option<usize>, String>,
+    pub(super) comparison: OnceLock<Box<Comparison<'t>>>,
     /// The CRDs of the whole run, including other sets.
     pub custom: Arc<CustomKinds>,
     /// The components as declarative rules see them.
@@ -233,7 +237,7 @@ impl<'t> ObjectSet<'t> {
     }
 
     /// Returns the CRDs that apply to the object: those of the checked files take precedence over those of `--schema-location`.
-    fn crds(&self, object: &Object<'t>) -> &CustomKinds {
+    pub(super) fn crds(&self, object: &Object<'t>) -> &CustomKinds {
         let named = &self.cluster.schemas.crds;
         if named.declares(object.group(), &object.kind)
             && !self.custom.defines(&object.api_version, &object.kind)

@@ -2,7 +2,7 @@
 
 use std::{cmp::Reverse, io};
 
-use super::{View, ending, message_with_template, severity_word, shown, title, visible};
+use super::{View, changes, ending, message_with_template, severity_word, shown, title, visible};
 use crate::finding::{Finding, Report};
 
 /// GitHub takes 1 MiB for the summary of a step:
@@ -14,8 +14,13 @@ pub(super) fn write(report: &Report, view: &View, out: &mut dyn io::Write) -> io
     let mut findings: Vec<_> = shown(report, view).collect();
     findings.sort_by_key(|finding| Reverse(finding.severity));
     writeln!(out, "## seaworthy\n")?;
+    let mut limit = MAX_BYTES;
+    if let Some(changes) = &report.changes {
+        writeln!(out, "{}### Findings\n", changes::markdown(changes))?;
+        limit = changes::MAX_BYTES;
+    }
     if !findings.is_empty() {
-        write_table(&findings, out)?;
+        write_table(&findings, limit, out)?;
     }
     let plain = View {
         color: false,
@@ -30,13 +35,13 @@ pub(super) fn write(report: &Report, view: &View, out: &mut dyn io::Write) -> io
     Ok(())
 }
 
-fn write_table(findings: &[&Finding], out: &mut dyn io::Write) -> io::Result<()> {
+fn write_table(findings: &[&Finding], limit: usize, out: &mut dyn io::Write) -> io::Result<()> {
     writeln!(out, "| severity | where | rule | what |\n|---|---|---|---|")?;
     let mut written = 0;
     for (index, finding) in findings.iter().enumerate() {
         let row = row(finding);
         written += row.len();
-        if written > MAX_BYTES {
+        if written > limit {
             writeln!(out, "\n{} more are left out.", findings.len() - index)?;
             break;
         }

@@ -2,6 +2,7 @@
 //!
 //! [`View::hides`] decides which findings are shown, for all formats.
 
+mod changes;
 mod checkstyle;
 mod concise;
 mod draw;

@@ -68,7 +68,7 @@ pub(super) fn sort(topics: &mut [Topic<'_>]) {
 /// Exposure to attackers comes first, then what is broken or loses data, then tuning.
 fn urgency(group: &str) -> u8 {
     match group {
-        "network" | "secrets" => 0,
+        "changes" | "network" | "secrets" => 0,
         "control-plane" | "rbac" | "security" => 1,
         "debugging" | "hygiene" | "images" | "reliability" | "resources" => 3,
         _ => 2,

@@ -390,6 +390,9 @@ pub struct Folder {
     /// Other files of the folder, by name.
     #[serde(default)]
     pub files: BTreeMap<String, String>,
+    /// Makes the example a change. In the earlier version of its files, each key is replaced by its value.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub was: BTreeMap<String, String>,
     /// What the user has set of the rule.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub params: BTreeMap<String, Value>,

@@ -7,6 +7,7 @@ mod lower;
 mod operators;
 mod rules;
 mod shapes;
+mod transitions;
 mod validate;
 mod value;
 
@@ -14,6 +15,7 @@ use std::sync::{Arc, OnceLock};
 
 use rustc_hash::{FxHashMap, FxHashSet};
 
+use super::update::Refusal;
 use super::{Fault, Problem};
 use crate::value::{Version, near};
 use crate::yaml::{Document, Kind, Node, Syntax, Tree};
@@ -211,6 +213,35 @@ impl CustomKinds {
             faults.retain(|fault| !matches!(fault.problem, Problem::Missing(_)));
         }
         faults
+    }
+
+    /// Returns the transition rules that an update fails. Of several CRDs, the one that refuses least is used.
+    #[must_use]
+    pub fn failed_transitions<'t>(
+        &self,
+        old: Node<'t>,
+        new: Node<'t>,
+        api_version: &str,
+        kind: &str,
+    ) -> Vec<Refusal<'t>> {
+        let known = self
+            .kinds
+            .get(&(api_version.to_owned(), kind.to_owned()))
+            .into_iter()
+            .flatten();
+        let schemas = known.filter_map(|kind| kind.schemas.get_or_init(|| kind.lowered()).as_ref());
+        let refusals = schemas.map(|schemas| {
+            Some(transitions::refusals(
+                old,
+                new,
+                schemas,
+                schemas.rules.as_ref()?,
+            ))
+        });
+        refusals
+            .map(Option::unwrap_or_default)
+            .min_by_key(Vec::len)
+            .unwrap_or_default()
     }
 }
 

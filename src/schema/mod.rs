@@ -12,6 +12,7 @@ mod resources;
 mod scalar;
 mod table;
 mod time;
+pub mod update;
 pub mod validation;
 mod variables;
 mod verdict;

@@ -5,5 +5,5 @@ pub(super) mod config_change_not_rolled_out;
 pub(super) mod exec_probe_expensive;
 pub(super) mod exit_code_swallowed;
 pub(super) mod log_file_written;
-mod rollout;
+pub(super) mod rollout;
 pub(super) mod sub_path_config_stale;

@@ -8,35 +8,35 @@ use crate::yaml::Node;
 
 /// Whether a configuration change updates the pod template or triggers a reloader.
 pub(super) fn is_rolled_out(workload: Workload<'_, '_>) -> bool {
-    let of_object = workload.object.root.at("/metadata/annotations");
-    let of_pod = workload.pod.metadata.and_then(|it| it.get("annotations"));
-    let keys = |annotations: Option<Node<'_>>| -> Vec<String> {
-        let entries = annotations.into_iter().flat_map(Node::entries);
-        entries
-            .filter_map(|value| value.key_text().map(Cow::into_owned))
-            .collect()
+    let words = [
+        "checksum",
+        "hash",
+        "sha",
+        "digest",
+        "revision",
+        "timestamp",
+        "rollme",
+    ];
+    let is_digest = |key: Cow<'_, str>| {
+        words
+            .iter()
+            .any(|word| key.to_ascii_lowercase().contains(word))
     };
-    let is_watched = |key: &String| {
-        // <https://github.com/stakater/Reloader>, <https://github.com/wave-k8s/wave>
-        key.contains("reloader") || key.starts_with("wave.pusher.com/")
-    };
-    let is_digest = |key: &String| {
-        let key = key.to_ascii_lowercase();
-        [
-            "checksum",
-            "hash",
-            "sha",
-            "digest",
-            "revision",
-            "timestamp",
-            "rollme",
-        ]
-        .iter()
-        .any(|word| key.contains(word))
-    };
-    let of_pod = keys(of_pod);
-    keys(of_object).iter().any(is_watched)
-        || of_pod.iter().any(|key| is_watched(key) || is_digest(key))
+    has_reloader(workload) || annotation_keys(workload.pod.metadata).any(is_digest)
+}
+
+/// Whether a controller restarts the pods: <https://github.com/stakater/Reloader>, <https://github.com/wave-k8s/wave>.
+pub(crate) fn has_reloader(workload: Workload<'_, '_>) -> bool {
+    let mut keys = annotation_keys(workload.object.root.get("metadata"))
+        .chain(annotation_keys(workload.pod.metadata));
+    keys.any(|key| key.contains("reloader") || key.starts_with("wave.pusher.com/"))
+}
+
+fn annotation_keys(metadata: Option<Node<'_>>) -> impl Iterator<Item = Cow<'_, str>> {
+    metadata
+        .into_iter()
+        .flat_map(|metadata| metadata.entries_at("annotations"))
+        .filter_map(Node::key_text)
 }
 
 /// Whether the named object is immutable or has a content hash in its name.

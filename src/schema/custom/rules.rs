@@ -31,15 +31,15 @@ pub(super) struct Rule {
 
 /// A compiled rule.
 #[derive(Debug)]
-struct Program {
-    rule: Expression,
+pub(super) struct Program {
+    pub(super) rule: Expression,
     message: Option<Expression>,
 }
 
 /// The data for evaluating the rules of a kind.
 #[derive(Debug)]
 pub(super) struct Rules {
-    shapes: Shapes,
+    pub(super) shapes: Shapes,
     /// Whether each schema or one of its descendants has a rule.
     is_ruled: Vec<bool>,
 }
@@ -62,7 +62,7 @@ impl Rules {
         })
     }
 
-    fn is_ruled(&self, id: Id) -> bool {
+    pub(super) fn is_ruled(&self, id: Id) -> bool {
         self.is_ruled.get(id) == Some(&true)
     }
 }
@@ -151,9 +151,9 @@ impl<'s, 't: 's> Walk<'s, 't> {
         if node.kind() == Kind::Scalar && node.is_null() {
             return;
         }
-        let Some(of) = self.rules.shapes.type_of(id) else {
+        if self.rules.shapes.type_of(id).is_none() {
             return;
-        };
+        }
         let also = schema
             .checks
             .all_of
@@ -164,10 +164,7 @@ impl<'s, 't: 's> Walk<'s, 't> {
             .iter()
             .chain(also.flat_map(|schema| &schema.rules))
         {
-            let program = rule
-                .program
-                .get_or_init(|| rule.compiled(&self.rules.shapes, &of));
-            match program {
+            match rule.program(self.rules, id) {
                 Some(program) => self.rule(node, id, rule, program),
                 None => self.not_judged(node),
             }
@@ -185,13 +182,10 @@ impl<'s, 't: 's> Walk<'s, 't> {
             Verdict::Holds => return,
             Verdict::Unknown => return self.not_judged(node),
             Verdict::Errs(why) => (node, format!("{why}, in the rule: {}", rule.short())),
-            Verdict::Fails => {
-                let own = program.message.as_ref();
-                let own = own.and_then(|message| message.text(&bindings, &mut self.budget));
-                let own = own.filter(|text| !text.trim().is_empty() && !text.trim().contains('\n'));
-                let message = own.map(|text| text.trim().to_owned());
-                (rule.place(node), message.unwrap_or_else(|| rule.short()))
-            }
+            Verdict::Fails => (
+                rule.place(node),
+                rule.message(program, &bindings, &mut self.budget),
+            ),
         };
         self.faults.push(Fault {
             node: place,
@@ -210,6 +204,31 @@ impl<'s, 't: 's> Walk<'s, 't> {
 }
 
 impl Rule {
+    /// The compiled rule, for the schema `id` that has it.
+    pub(super) fn program(&self, rules: &Rules, id: Id) -> Option<&Program> {
+        self.program
+            .get_or_init(|| self.compiled(&rules.shapes, &rules.shapes.type_of(id)?))
+            .as_ref()
+    }
+
+    /// The message for a failure.
+    pub(super) fn message(
+        &self,
+        program: &Program,
+        bindings: &Bindings<'_>,
+        budget: &mut Budget,
+    ) -> String {
+        let own = program
+            .message
+            .as_ref()
+            .and_then(|message| message.text(bindings, budget));
+        let own = own
+            .as_deref()
+            .map(str::trim)
+            .filter(|text| !text.is_empty() && !text.contains('\n'));
+        own.map_or_else(|| self.short(), str::to_owned)
+    }
+
     pub(super) fn lowered(node: Node<'_>) -> Option<Self> {
         let text = |name: &str| {
             let text = node.get(name).and_then(Node::as_str)?;

@@ -1,0 +1,97 @@
+summary: Change will not be applied automatically
+severity: warning
+default: on
+since: 0.1.0
+docs: |
+  The change is under a suspended Flux object, or under an Argo CD Application without automated sync. Merging it does
+  nothing. It is applied later, together with all other changes that have waited.
+
+  Resume or sync after the merge. If you always sync by hand, ignore the case `manual-sync`.
+
+  The case `ignored` is an object that Flux skips because of its `reconcile` or `ssa` annotation.
+
+  This rule needs `--since` or `--diff-base`.
+links:
+  - https://argo-cd.readthedocs.io/en/stable/user-guide/auto_sync/
+
+help: remove `suspend` when the change can be applied
+cases:
+  suspended: {}
+  manual-sync: { help: run `argocd app sync` after the merge }
+  ignored: { help: "remove the annotation, or apply the change by hand" }
+
+examples:
+  bad:
+    - text: |
+        apiVersion: kustomize.toolkit.fluxcd.io/v1
+        kind: Kustomization
+        metadata: { name: shop, namespace: flux-system }
+        spec:
+          interval: 10m
+          sourceRef: { kind: GitRepository, name: flux-system }
+          path: ./shop
+          prune: true
+          suspend: true
+          #        ^^^^ Kustomization `shop` is suspended and will not apply the change to ConfigMap `env`
+      path: cluster/shop.yaml
+      files:
+        shop/env.yaml: |
+          apiVersion: v1
+          kind: ConfigMap
+          metadata: { name: env }
+          data: { LEVEL: debug }
+      was: { "debug": "info" }
+    - text: |
+        apiVersion: argoproj.io/v1alpha1
+        kind: Application
+        metadata: { name: shop, namespace: argocd }
+        spec:
+          project: default
+          source: { repoURL: "https://git.example/platform.git", path: shop }
+          destination: { name: in-cluster, namespace: shop }
+          syncPolicy: { automated: { enabled: false } }
+          #                                   ^^^^^ Application `shop` needs a manual sync to apply the change to ConfigMap `env`
+      path: cluster/shop.yaml
+      files:
+        shop/env.yaml: |
+          apiVersion: v1
+          kind: ConfigMap
+          metadata: { name: env }
+          data: { LEVEL: debug }
+      was: { "debug": "info" }
+  good:
+    - text: |
+        apiVersion: kustomize.toolkit.fluxcd.io/v1
+        kind: Kustomization
+        metadata: { name: shop, namespace: flux-system }
+        spec:
+          interval: 10m
+          sourceRef: { kind: GitRepository, name: flux-system }
+          path: ./shop
+          prune: true
+      path: cluster/shop.yaml
+      files:
+        shop/env.yaml: |
+          apiVersion: v1
+          kind: ConfigMap
+          metadata: { name: env }
+          data: { LEVEL: debug }
+      was: { "debug": "info" }
+    - text: |
+        apiVersion: kustomize.toolkit.fluxcd.io/v1
+        kind: Kustomization
+        metadata: { name: shop, namespace: flux-system }
+        spec:
+          interval: 10m
+          sourceRef: { kind: GitRepository, name: flux-system }
+          path: ./shop
+          prune: true
+          suspend: true
+      path: cluster/shop.yaml
+      files:
+        shop/env.yaml: |
+          apiVersion: v1
+          kind: ConfigMap
+          metadata: { name: env }
+          data: { LEVEL: debug }
+      was: { "suspend: true": "suspend: false" }

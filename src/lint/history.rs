@@ -1,0 +1,226 @@
+//! For `--since` and `--diff-base`: keeps the sets of the earlier commit, and compares each set of today with its own.
+
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Arc, Mutex, PoisonError};
+
+use rustc_hash::{FxHashMap, FxHashSet};
+
+use super::file_set::{FileSet, GroupedBy};
+use super::snapshot::{ReadToday, Snapshot, first_file, identity_hashes};
+use super::{Input, PlaceOf};
+use crate::finding::{Changes, ObjectChange};
+use crate::manifest::ObjectSet;
+use crate::manifest::change::Previous;
+use crate::source::SourceKind;
+
+/// What a run does about the earlier commit.
+#[derive(Debug, Default)]
+pub(super) enum History {
+    #[default]
+    None,
+    /// This run checks the earlier commit.
+    Recording(Mutex<Vec<Snapshot>>),
+    Comparing(Box<Past>),
+}
+
+/// The sets of the earlier commit.
+#[derive(Debug, Default)]
+pub(super) struct Past {
+    sets: Vec<Snapshot>,
+    by_name: FxHashMap<Arc<str>, Vec<usize>>,
+    /// The sets whose first file no longer exists, each with whether a set of today continues it.
+    gone: FxHashMap<usize, AtomicBool>,
+    /// The files that renderings used.
+    consumed: FxHashSet<Arc<str>>,
+    fixed_size_classes: Arc<FxHashSet<String>>,
+    changes: Mutex<Changes>,
+}
+
+impl History {
+    /// Ends the recording.
+    pub(super) fn start_comparing(&mut self, read: &ReadToday<'_>) {
+        let Self::Recording(sets) = std::mem::take(self) else {
+            return;
+        };
+        let mut past = Past {
+            sets: sets.into_inner().unwrap_or_else(PoisonError::into_inner),
+            ..Past::default()
+        };
+        past.sets.sort_by(|one, other| {
+            (&one.name, &one.first_file).cmp(&(&other.name, &other.first_file))
+        });
+        let mut classes: FxHashMap<String, bool> = FxHashMap::default();
+        for (index, set) in past.sets.iter_mut().enumerate() {
+            past.by_name
+                .entry(set.name.clone())
+                .or_default()
+                .push(index);
+            past.consumed.extend(set.consumed.drain(..));
+            if read(&set.first_file).is_none() {
+                past.gone.insert(index, AtomicBool::new(false));
+            }
+            for (name, is_fixed) in set.look_up_manifests(read) {
+                *classes.entry(name).or_insert(true) &= is_fixed;
+            }
+        }
+        classes.retain(|_, is_fixed| *is_fixed);
+        past.fixed_size_classes = Arc::new(classes.into_keys().collect());
+        *self = Self::Comparing(Box::new(past));
+    }
+
+    /// Records a set, or compares it with its previous version. `alternatives` are its files, if each is applied alone.
+    pub(super) fn visit<'t>(
+        &'t self,
+        file_set: &FileSet,
+        inputs: &[Input],
+        set: &ObjectSet<'t>,
+        alternatives: &[ObjectSet<'t>],
+        place: &PlaceOf<'_>,
+    ) {
+        match self {
+            Self::None => {}
+            Self::Recording(sets) => {
+                let snapshot = Snapshot::new(file_set, inputs, set, place);
+                sets.lock()
+                    .unwrap_or_else(PoisonError::into_inner)
+                    .push(snapshot);
+            }
+            Self::Comparing(past) => past.compare(file_set, inputs, set, alternatives),
+        }
+    }
+
+    /// What changed in all sets, after they were visited.
+    pub(super) fn take_changes(&self) -> Option<Changes> {
+        let Self::Comparing(past) = self else {
+            return None;
+        };
+        let ended = past
+            .gone
+            .iter()
+            .filter(|(_, is_continued)| !is_continued.load(Ordering::Relaxed));
+        for snapshot in ended
+            .map(|(&index, _)| &past.sets[index])
+            .filter(|set| set.grouped_by != GroupedBy::Unbuilt)
+        {
+            let empty = ObjectSet::default();
+            empty.compare_with(snapshot.restore(&empty, |_| true));
+            past.add(
+                &snapshot.name,
+                empty.change().map(|change| change.summary(|_| true)),
+                false,
+            );
+        }
+        Some(std::mem::take(
+            &mut *past.changes.lock().unwrap_or_else(PoisonError::into_inner),
+        ))
+    }
+}
+
+impl Past {
+    fn compare<'t>(
+        &'t self,
+        file_set: &FileSet,
+        inputs: &[Input],
+        set: &ObjectSet<'t>,
+        alternatives: &[ObjectSet<'t>],
+    ) {
+        let snapshot = self.counterpart(file_set, set);
+        // A base that loses its last overlay becomes a set of its own, but is not deployed.
+        let is_unchanged = snapshot.map_or_else(
+            || self.consumed.contains(&first_file(file_set, inputs)),
+            |old| old.is_same(inputs, set),
+        );
+        if is_unchanged {
+            return;
+        }
+        if set.is_unbuilt || snapshot.is_some_and(|old| old.grouped_by == GroupedBy::Unbuilt) {
+            return self.add(&file_set.name, None, !file_set.parts.is_empty());
+        }
+        let previous = |keeps: &dyn Fn(&str) -> bool| Previous {
+            fixed_size_classes: self.fixed_size_classes.clone(),
+            ..snapshot
+                .map(|old| old.restore(set, keeps))
+                .unwrap_or_default()
+        };
+        // A file that a rendering starts or stops to use is listed with that rendering, not with its directory.
+        let written = &inputs[..file_set.sources.len()];
+        let consumed = written
+            .iter()
+            .filter(|input| input.kind != SourceKind::Manifest && file_set.parts.is_empty());
+        let consumed: FxHashSet<&str> = consumed.map(|input| &*input.path).collect();
+        set.compare_with(previous(&|path| !consumed.contains(path)));
+        let is_new = |index: usize| {
+            written
+                .get(set.objects[index].source.0 as usize)
+                .is_none_or(|input| !self.consumed.contains(&input.path))
+        };
+        let has_failed = file_set
+            .parts
+            .iter()
+            .any(|part| part.unit.rendering.error.is_some());
+        self.add(
+            &file_set.name,
+            set.change().map(|change| change.summary(is_new)),
+            has_failed || set.incomplete.contains_key(&None),
+        );
+        for alternative in alternatives {
+            if let Some(first) = alternative.objects.first() {
+                alternative.compare_with(previous(&|path| {
+                    *path == *inputs[first.source.0 as usize].path
+                }));
+            }
+        }
+    }
+
+    /// The set of the same directory, or else one that was moved here.
+    fn counterpart(&self, file_set: &FileSet, set: &ObjectSet<'_>) -> Option<&Snapshot> {
+        let named = self
+            .by_name
+            .get(&file_set.name)
+            .into_iter()
+            .flatten()
+            .copied();
+        let is_folder = |grouped_by| grouped_by == GroupedBy::Folder;
+        let same = named.clone().find(|&index| {
+            is_folder(self.sets[index].grouped_by) == is_folder(file_set.grouped_by)
+        });
+        let index = same.or_else(|| {
+            let own = identity_hashes(set);
+            let moved = self.gone.keys().copied().filter(|&index| {
+                is_folder(self.sets[index].grouped_by) == is_folder(file_set.grouped_by)
+            });
+            let likeness = |index: usize| {
+                let old = &self.sets[index];
+                // Of several moved overlays of one base, the one with the most similar name.
+                let same_end = old
+                    .name
+                    .bytes()
+                    .rev()
+                    .zip(file_set.name.bytes().rev())
+                    .take_while(|(a, b)| a == b)
+                    .count();
+                (old.identities.intersection(&own).count(), same_end, index)
+            };
+            let (shared, _, index) = named
+                .filter(|_| !set.rendered.is_empty())
+                .chain(moved)
+                .map(likeness)
+                .max()?;
+            (shared > 0).then_some(index)
+        })?;
+        if let Some(is_continued) = self.gone.get(&index) {
+            is_continued.store(true, Ordering::Relaxed);
+        }
+        self.sets.get(index)
+    }
+
+    fn add(&self, name: &Arc<str>, objects: Option<Vec<ObjectChange>>, is_incomplete: bool) {
+        let mut changes = self.changes.lock().unwrap_or_else(PoisonError::into_inner);
+        changes
+            .sets
+            .entry(name.clone())
+            .or_default()
+            .extend(objects.unwrap_or_default());
+        changes.is_incomplete |= is_incomplete;
+    }
+}
