@@ -24,6 +24,7 @@ pub struct Chart {
     pub(super) root: Package,
     /// Whether a missing dependency is a gap instead of an error.
     pub(super) allows_gaps: bool,
+pub(super) reads: OnceLock<super::usage::Reads>,
 }
 
 /// A dependency that was not found.
@@ -104,9 +105,7 @@ impl Chart {
         let root = loader.package(path, contents, 0)?;
         Ok(Self {
             files: loader.files,
-            root,
-            allows_gaps,
-        })
+            root, allows_gaps, reads: OnceLock::new() })
     }
 }
 

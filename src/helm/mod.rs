@@ -17,6 +17,7 @@ mod remote;
 mod render;
 mod set;
 mod template;
+mod usage;
 mod values;
 
 use std::sync::Arc;
@@ -28,6 +29,7 @@ pub use error::{Error, ErrorKind};
 pub use remote::{CHART_CACHE, RemoteChart};
 pub use render::expand;
 pub use set::SetKind;
+pub use usage::UnmatchedKey;
 pub use values::ValuesLayer;
 
 /// The major version of Helm whose behavior applies.
