@@ -1,6 +1,7 @@
 //! Parses the command line into plain options. This is the only module that uses clap.
 
 mod check;
+mod helm;
 mod render;
 
 use std::collections::BTreeSet;
@@ -23,6 +24,8 @@ use check::{AFTER_CHECK, Check, Color, versions};
 pub enum Request {
     /// Check manifests.
     Check(Box<config::Options>),
+    /// Print the commands that download charts.
+    Charts(Box<config::Options>),
     /// Print rendered objects.
     Render(Box<config::RenderOptions>),
     /// Write one page about a platform.
@@ -88,6 +91,11 @@ pub fn parse(arguments: impl IntoIterator<Item = OsString>) -> Result<Request, F
         }),
         Command::Render(render) => Request::Render(Box::new(render.into_options())),
         Command::Server => Request::Server,
+        Command::Charts { paths, rules } => Request::Charts(Box::new(config::Options {
+            paths,
+            rules: rules.into(),
+            ..config::Options::default()
+        })),
         Command::Init => Request::Init,
         Command::Completions { shell } => {
             let mut script = Vec::new();
@@ -199,9 +207,17 @@ enum Command {
     /// Check manifests and report problems.
     #[command(after_help = AFTER_CHECK)]
     Check(Box<Check>),
-    /// Print the objects of a kustomization, or those that a Flux or Argo CD object deploys
+    /// Print the objects of a chart or kustomization, or those that a Flux or Argo CD object deploys
     #[command(after_help = render::AFTER_RENDER)]
     Render(Box<render::Render>),
+    /// Print the `helm` commands that download missing charts; run them with `seaworthy charts | sh`
+    Charts {
+        /// Files or directories whose charts are needed
+        #[arg(default_value = ".")]
+        paths: Vec<PathBuf>,
+        #[command(flatten)]
+        rules: RuleSource,
+    },
     /// Write a one-page production-readiness report for a cluster.
     ///
     /// The report covers installation, control plane, monitoring, backup, registry, CI and Git, storage, Ceph, debugging and

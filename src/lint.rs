@@ -2,6 +2,7 @@
 
 mod accepted;
 mod cache;
+mod chart_view;
 mod charts;
 mod coverage;
 mod diagnostics;
@@ -36,8 +37,9 @@ use rayon::prelude::*;
 use crate::config::{DeclaredCluster, Policy};
 use crate::explain;
 use crate::finding::{Entry, FileSetInfo, Finding, ObjectName, Report, ResolvedLocation, RuleInfo};
+use crate::helm::HelmVersion;
 use crate::manifest::{Cluster, ObjectSet};
-use crate::render::RenderCache;
+use crate::render::{RenderCache, Rendering};
 use crate::rule::Rule;
 use crate::rule::engine::Engine;
 use crate::source::{
@@ -78,6 +80,8 @@ pub struct Linter<'r> {
     hashes_lines: bool,
     history: History,
     charts_in: Option<PathBuf>,
+    helm_version: HelmVersion,
+    values: &'r [(PathBuf, String)],
     cache: Option<&'r RenderCache>,
     results: Option<&'r ResultCache>,
 }
@@ -95,6 +99,15 @@ pub struct Input {
     pub syntax: Syntax,
     /// The text.
     pub text: Result<Arc<str>, ReadError>,
+}
+
+impl Input {
+    /// Whether it is a template of a rendered chart, and so not YAML.
+    fn is_template(&self) -> bool {
+        self.kind == SourceKind::Origin
+            && self.path.contains("templates/")
+            && self.text.as_ref().is_ok_and(|text| text.contains("{{"))
+    }
 }
 
 /// Who looks at each set while its texts are there: the set, what holds it together in words, and where its locations are.
@@ -163,6 +176,8 @@ impl<'r> Linter<'r> {
             hashes_lines: false,
             history: History::None,
             charts_in: None,
+            helm_version: HelmVersion::default(),
+            values: &[],
             cache: None,
             results: None,
         }
@@ -194,6 +209,27 @@ impl<'r> Linter<'r> {
     pub fn finding_charts_in(mut self, folder: &Path) -> Self {
         self.charts_in = Some(folder.to_owned());
         self
+    }
+
+    /// Sets how charts are rendered. `values` are the resolved paths and the texts of `--values`.
+    #[must_use]
+    pub fn with_helm(self, helm_version: HelmVersion, values: &'r [(PathBuf, String)]) -> Self {
+        Self {
+            helm_version,
+            values,
+            ..self
+        }
+    }
+
+    /// Renders what the requested files deploy, without checking it.
+    #[must_use]
+    pub fn renderings(&self, discovery: &Discovery) -> Vec<Arc<Rendering>> {
+        let (rendered, _) = self.render(discovery);
+        rendered
+            .parts()
+            .filter(|part| part.is_requested)
+            .map(|part| part.unit.rendering.clone())
+            .collect()
     }
 
     /// Reuses the renderings of earlier runs whose files have not changed.
@@ -340,7 +376,7 @@ impl<'r> Linter<'r> {
                     mem::take(&mut reading.resources),
                 ))
             });
-        let rendered = Rendered::new(self, &discovery.project, files);
+        let rendered = Rendered::new(self, &discovery.project, &discovery.charts, files);
         let scan = DefinitionScan::of(readings, &rendered, self.results);
         (rendered, scan)
     }

@@ -21,6 +21,7 @@ fn main() -> ExitCode {
         Ok(Request::Import(importing)) => commands::import(&importing),
         Ok(Request::Render(options)) => commands::render(&options),
         Ok(Request::Server) => commands::server(),
+        Ok(Request::Charts(options)) => commands::charts(&options),
         Ok(Request::Init) => commands::init(),
         Ok(Request::Print(text)) => commands::print(&text),
         Err(failure) => Ok(failure.print()),

@@ -242,7 +242,11 @@ fn unchecked_input_is_never_called_fit() {
     let empty = tempfile::tempdir().unwrap();
     let notes = tempfile::tempdir().unwrap();
     fs::write(notes.path().join("notes.yaml"), "just: words\n").unwrap();
-    for path in [empty.path(), notes.path(), Path::new("fixtures/chart")] {
+    for path in [
+        empty.path(),
+        notes.path(),
+        Path::new("fixtures/helm/needs-values"),
+    ] {
         let ran = survey(&[path.to_str().unwrap()]);
         assert_eq!(ran.code, Some(1), "{}", ran.stdout);
         let first = ran.stdout.lines().next().unwrap();
@@ -251,13 +255,13 @@ fn unchecked_input_is_never_called_fit() {
             "{first}"
         );
     }
-    let page = json("fixtures/chart");
+    let page = json("fixtures/helm/needs-values");
     for area in page["areas"].as_array().unwrap() {
         let verdict = area["verdict"].as_str().unwrap();
         assert!(["unknown", "not used"].contains(&verdict), "{area}");
     }
     let unseen = page["unseen"].to_string();
-    assert!(unseen.contains("helm template"), "{unseen}");
+    assert!(unseen.contains("--values"), "{unseen}");
 }
 
 /// Evidence for every area except one.

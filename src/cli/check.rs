@@ -118,6 +118,14 @@ pub(super) struct Check {
     #[arg(long)]
     isolated: bool,
 
+    /// Render charts with this values file (repeatable); a file inside a chart applies only to that chart.
+    #[arg(long, value_name = "FILE")]
+    values: Vec<PathBuf>,
+
+    /// Render charts as this major version of Helm does.
+    #[arg(long, value_name = "MAJOR", default_value = "4", value_parser = super::helm::version_parser())]
+    helm_version: crate::helm::HelmVersion,
+
     /// Suppress the findings listed in this baseline file [default: `baseline` in the configuration, or
     /// `seaworthy-baseline.json`].
     #[arg(long, value_name = "FILE")]
@@ -232,6 +240,8 @@ impl Check {
             stdin_filename: self.stdin_filename,
             rules: self.rules.into(),
             isolated: self.isolated,
+            values: self.values,
+            helm_version: self.helm_version,
             baseline: self.baseline,
             write_baseline: self.write_baseline,
             locked: self.locked,

@@ -12,8 +12,12 @@ pub(super) const AFTER_RENDER: &str =
 
 #[derive(Debug, Args)]
 pub(super) struct Render {
-    /// A directory with a kustomization, or a file with Flux or Argo CD objects
-    path: PathBuf,
+    /// A chart, a directory with a kustomization, or a file with Flux or Argo CD objects; before CHART, the name of the release
+    #[arg(value_name = "PATH|NAME")]
+    first: PathBuf,
+
+    /// The directory or `.tgz` of a chart
+    chart: Option<PathBuf>,
 
     /// Root of the repository; nothing outside it is read [default: the Git work tree]
     #[arg(long, value_name = "DIR")]
@@ -38,6 +42,9 @@ pub(super) struct Render {
     /// Settings of the controller, such as '{"strict": true}' or '{"tracking": "label"}'
     #[arg(long, value_name = "JSON", help_heading = "Flux and Argo CD", value_parser = |text: &str| serde_json::from_str::<Settings>(text))]
     controller: Option<Settings>,
+
+    #[command(flatten)]
+    helm: super::helm::HelmFlags,
 }
 
 impl Render {
@@ -52,8 +59,17 @@ impl Render {
         if self.enable_helm {
             settings.kustomize_build_options += " --enable-helm";
         }
+        let has_name = self.chart.is_some();
+        let (release, values) = self
+            .helm
+            .into_release(has_name.then(|| self.first.to_string_lossy().into_owned()));
+        settings.helm_version = release.helm_version;
+        settings.kube_version = release.kube_version.clone().or(settings.kube_version);
         RenderOptions {
-            path: self.path,
+            path: self.chart.unwrap_or(self.first),
+            has_name,
+            release,
+            values,
             root: self.root,
             cluster: self.cluster,
             repositories: self.repository,

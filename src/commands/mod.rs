@@ -1,5 +1,6 @@
 //! The commands, one per file. Each takes plain options and returns an exit code.
 
+mod charts;
 mod check;
 mod error;
 mod explain;
@@ -8,6 +9,7 @@ mod import;
 mod init;
 mod new_rule;
 mod render;
+mod render_chart;
 mod resolved_rules;
 mod rulebook;
 mod rules;
@@ -23,6 +25,7 @@ use std::path::Path;
 
 use crate::report::{Format, LogSafe, visible};
 
+pub use charts::charts;
 pub use check::check;
 pub use error::Error;
 use error::fail;

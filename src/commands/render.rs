@@ -23,6 +23,15 @@ pub fn render(options: &RenderOptions) -> Result<u8, Error> {
         }
         None => Project::around(&options.path),
     };
+    // As in Argo CD, a kustomization next to `Chart.yaml` takes precedence.
+    let is_chart = path.join("Chart.yaml").is_file()
+        && !FILE_NAMES.iter().any(|file| path.join(file).is_file());
+    if is_chart || options.has_name || path.extension().is_some_and(|end| end == "tgz") {
+        let chart = project
+            .path_of(&path)
+            .ok_or_else(|| fail("the chart is outside the root of the repository"))?;
+        return super::render_chart::render_chart(options, &project, &chart);
+    }
     let renderings = renderings(options, &project, &path).map_err(fail)?;
     let mut code = CLEAN;
     for rendering in &renderings {
@@ -72,7 +81,9 @@ fn renderings(
     let renderer = Renderer::new(project, &options.settings, &cache);
     if path.is_dir() {
         if !FILE_NAMES.iter().any(|file| path.join(file).is_file()) {
-            return Err(format!("`{name}` has no `kustomization.yaml`"));
+            return Err(format!(
+                "`{name}` has no `kustomization.yaml` or `Chart.yaml`"
+            ));
         }
         return Ok(vec![renderer.kustomization(&inside(path)?)]);
     }

@@ -27,6 +27,8 @@ pub(super) struct Run {
     /// The commit to compare with.
     pub(super) past: Option<Arc<GitSnapshot>>,
     resolved: ResolvedRules,
+    /// The files of `--values`, with their texts.
+    values: Vec<(PathBuf, String)>,
 }
 
 impl Run {
@@ -50,7 +52,19 @@ impl Run {
         }
         let own = OwnRules::read(&configuration, &nested, &options.rules.folders)?;
         let resolved = ResolvedRules::new(&configuration, &nested, &own, options)?;
+        if !options.values.is_empty() && discovery.charts.is_empty() {
+            return Err(fail(
+                "`--values` needs a chart, but no `Chart.yaml` was found",
+            ));
+        }
+        let values = options.values.iter().map(|file| {
+            Ok((
+                crate::source::resolved(file),
+                super::render_chart::read_values(file)?,
+            ))
+        });
         Ok(Self {
+            values: values.collect::<Result<_, Error>>()?,
             configuration,
             discovery,
             projects,
@@ -85,6 +99,7 @@ impl Run {
         } = &self.resolved;
         let linter = Linter::governed(rules, policies.clone())
             .with(&self.configuration.clusters)
+            .with_helm(options.helm_version, &self.values)
             .varied(variants);
         let linter = if options.isolated {
             linter

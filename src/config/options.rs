@@ -56,6 +56,10 @@ pub struct Options {
     pub preview: bool,
     /// Whether to ignore the project around the paths.
     pub isolated: bool,
+    /// Values files for the charts, instead of their defaults alone and their `ci/` files.
+    pub values: Vec<PathBuf>,
+    /// The version of Helm to imitate.
+    pub helm_version: crate::helm::HelmVersion,
     /// The number of threads; 0 uses one per core.
     pub jobs: usize,
     /// When to use color.
@@ -199,4 +203,21 @@ pub struct RenderOptions {
     pub repositories: Vec<(String, String)>,
     /// How the tools are configured.
     pub settings: crate::render::Settings,
+    /// Whether a release is named, which makes `path` a chart.
+    pub has_name: bool,
+    /// For a chart: the flags of `helm template`, without the values.
+    pub release: crate::helm::Release,
+    /// For a chart: the values. Later ones take precedence.
+    pub values: Vec<ValuesArgument>,
+}
+
+/// A flag that sets values of a chart.
+#[derive(Clone, Debug)]
+pub enum ValuesArgument {
+    /// `--values FILE`.
+    File(PathBuf),
+    /// `--set` or one of its variants.
+    Set(crate::helm::SetKind, String),
+    /// `--set-file KEY=FILE`.
+    SetFile(String),
 }

@@ -10,7 +10,7 @@ use super::{Error, ErrorKind, FileSpan, RemoteChart, ValuesLayer};
 use crate::json_schema::ValuesSchema;
 use crate::source::ProjectFiles;
 use crate::span::Span;
-use crate::value::{Constraint, SemVer};
+use crate::value::{Constraint, SemVer, Version};
 use crate::yaml::Syntax;
 
 /// Upper limit for subcharts of subcharts. Dependencies with `file://` can form a cycle.
@@ -24,7 +24,7 @@ pub struct Chart {
     pub(super) root: Package,
     /// Whether a missing dependency is a gap instead of an error.
     pub(super) allows_gaps: bool,
-pub(super) reads: OnceLock<super::usage::Reads>,
+    pub(super) reads: OnceLock<super::usage::Reads>,
 }
 
 /// A dependency that was not found.
@@ -37,7 +37,7 @@ pub struct MissingDependency {
 }
 
 impl Chart {
-    /// Loads a directory or `.tgz` as Helm does.
+    /// Loads a directory or `.tgz` as Helm does, with the dependencies that are in [`CHART_CACHE`](super::CHART_CACHE).
     ///
     /// # Errors
     /// If a file cannot be read, the chart is too large, or `Chart.yaml` is missing or invalid.
@@ -45,7 +45,7 @@ impl Chart {
         Self::read(files, path, false)
     }
 
-    /// Like [`Chart::load`], but also finds dependencies at their `file://` path and in [`CHART_CACHE`](super::CHART_CACHE).
+    /// Like [`Chart::load`], but also finds dependencies at their `file://` path, and accepts a placeholder as the version.
     /// Those that are still missing become gaps of the rendering.
     ///
     /// # Errors
@@ -64,6 +64,47 @@ impl Chart {
     #[must_use]
     pub fn version(&self) -> &str {
         &self.root.version
+    }
+
+    /// Where the name is written.
+    #[must_use]
+    pub fn name_place(&self) -> FileSpan {
+        self.files[self.root.metadata_file].at(self.root.metadata.span_at("name"))
+    }
+
+    /// A release of this minor version of Kubernetes that `kubeVersion` allows.
+    #[must_use]
+    pub fn supported_release(&self, version: Version) -> Option<SemVer> {
+        let wanted = self.root.metadata.text_at("kubeVersion");
+        Constraint::parse(if wanted.is_empty() { "*" } else { &wanted })?.patch_release(version)
+    }
+
+    /// The subcharts that come from a repository: the path of each, and the entry of `dependencies` that asks for it.
+    #[must_use]
+    pub fn vendored(&self) -> Vec<(String, FileSpan)> {
+        let vendored = self.root.dependencies.iter().filter_map(
+            |Dependency {
+                 remote,
+                 entry,
+                 file,
+                 ..
+             }| {
+                let child = self
+                    .root
+                    .children
+                    .iter()
+                    .find(|child| child.name == remote.name)?;
+                let is_local =
+                    remote.repository.is_empty() || remote.repository.starts_with("file://");
+                (!is_local).then(|| {
+                    (
+                        child.path.clone(),
+                        self.files[*file].at(entry.span_at("name")),
+                    )
+                })
+            },
+        );
+        vendored.collect()
     }
 
     /// Whether it only provides helpers for other charts.
@@ -99,13 +140,16 @@ impl Chart {
         let mut loader = Loader {
             reader: Reader::new(files),
             files: Vec::new(),
-            finds_dependencies: allows_gaps,
+            is_lenient: allows_gaps,
         };
         let contents = loader.reader.read(path)?;
         let root = loader.package(path, contents, 0)?;
         Ok(Self {
             files: loader.files,
-            root, allows_gaps, reads: OnceLock::new() })
+            root,
+            allows_gaps,
+            reads: OnceLock::new(),
+        })
     }
 }
 
@@ -167,7 +211,7 @@ impl Package {
 struct Loader<'f> {
     reader: Reader<'f>,
     files: Vec<File>,
-    finds_dependencies: bool,
+    is_lenient: bool,
 }
 
 impl Loader<'_> {
@@ -232,17 +276,16 @@ impl Loader<'_> {
             });
             package.children.push(child?);
         }
-        if self.finds_dependencies {
-            let found: BTreeSet<_> = package
-                .missing()
-                .filter_map(|dependency| self.find(path, &dependency.remote))
-                .collect();
-            for path in found {
-                let contents = self.reader.read(&path)?;
-                package
-                    .children
-                    .push(self.package(&path, contents, depth + 1)?);
-            }
+
+        let found: BTreeSet<_> = package
+            .missing()
+            .filter_map(|dependency| self.find(path, &dependency.remote))
+            .collect();
+        for path in found {
+            let contents = self.reader.read(&path)?;
+            package
+                .children
+                .push(self.package(&path, contents, depth + 1)?);
         }
         Ok(package)
     }
@@ -255,7 +298,10 @@ impl Loader<'_> {
             .filter(|path| path != ".")
             .unwrap_or_default();
         let is_inside = !relative.starts_with('/') && !path.starts_with("..");
-        (is_inside && self.reader.project.read(&join(&path, "Chart.yaml")).is_ok()).then_some(path)
+        (self.is_lenient
+            && is_inside
+            && self.reader.project.read(&join(&path, "Chart.yaml")).is_ok())
+        .then_some(path)
     }
 
     fn yaml(&self, index: usize) -> Result<Written, Error> {
@@ -274,7 +320,7 @@ impl Loader<'_> {
             .remove("Chart.yaml")
             .ok_or_else(|| Error::new(ErrorKind::Chart, "Chart.yaml file is missing", None))?;
         let metadata = self.yaml(own)?;
-        validate(&metadata)
+        validate(&metadata, self.is_lenient)
             .map_err(|(span, message)| invalid(self.files[own].at(span), message))?;
         let lock = files
             .remove("Chart.lock")
@@ -356,7 +402,7 @@ fn invalid(place: FileSpan, message: String) -> Error {
     Error::new(ErrorKind::Chart, message, Some(place))
 }
 
-fn validate(metadata: &Written) -> Result<(), (Span, String)> {
+fn validate(metadata: &Written, accepts_any_version: bool) -> Result<(), (Span, String)> {
     for entry in metadata.entries() {
         let wanted = match (&*entry.key, &entry.value.content) {
             (_, Content::Null)
@@ -384,6 +430,8 @@ fn validate(metadata: &Written) -> Result<(), (Span, String)> {
         let problem = match (key, metadata.text_at(key).as_str()) {
             ("type", "" | "application" | "library") => continue,
             ("type", _) => "must be application or library".to_owned(),
+            // Release scripts often fill it in.
+            ("version", _) if accepts_any_version => continue,
             (_, "") => "is required".to_owned(),
             ("name", name) if !name.contains('/') && name.len() <= 250 => continue,
             ("version", version) if SemVer::parse(version).is_some() => continue,

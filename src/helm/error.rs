@@ -39,6 +39,8 @@ pub enum ErrorKind {
     Execution,
     /// A template stops on purpose, with `required` or `fail`.
     Required,
+    /// A template fails after it asked for an object or a CRD that only a cluster can have.
+    NeedsCluster,
     /// The output is not a YAML object.
     Output,
     /// Rendering takes too much time or memory. Helm itself might succeed.
@@ -46,6 +48,18 @@ pub enum ErrorKind {
 }
 
 impl Error {
+    /// Whether a value that is not set can be the cause.
+    #[must_use]
+    pub fn may_need_values(&self) -> bool {
+        match self.kind {
+            ErrorKind::Execution => {
+                !self.message.contains("no template") && !self.message.ends_with("not defined")
+            }
+            ErrorKind::Output => !self.message.contains("indented"),
+            _ => false,
+        }
+    }
+
     pub(super) fn new(
         kind: ErrorKind,
         message: impl Into<String>,

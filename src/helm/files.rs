@@ -28,7 +28,7 @@ pub(super) struct File {
 
 impl File {
     pub(super) fn new(path: &str, bytes: &[u8]) -> Self {
-        let text = template::from_bytes(bytes.strip_prefix("\u{feff}".as_bytes()).unwrap_or(bytes));
+        let text = template::from_bytes(bytes);
         Self {
             path: path.into(),
             text,

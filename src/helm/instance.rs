@@ -1,7 +1,7 @@
 //! The charts of one release and their values: aliases, conditions, tags, `import-values` and globals.
 
 use super::chart::{Dependency, Package};
-use super::render::Context;
+use super::context::Context;
 use super::template::{Content, Data, Entry, Map, MapKind, Value};
 use super::values::{merge_layers, underlay};
 use super::{Error, ErrorKind, HelmVersion};

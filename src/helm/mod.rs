@@ -7,6 +7,7 @@
 //! `app/charts/db-1.0.0.tgz/templates/service.yaml`.
 
 mod chart;
+mod context;
 mod error;
 mod files;
 mod glob;
@@ -26,7 +27,7 @@ use crate::span::{RenderedText, Span};
 
 pub use chart::{Chart, MissingDependency};
 pub use error::{Error, ErrorKind};
-pub use remote::{CHART_CACHE, RemoteChart};
+pub use remote::{CHART_CACHE, RemoteChart, shell_quoted};
 pub use render::expand;
 pub use set::SetKind;
 pub use usage::UnmatchedKey;
@@ -61,6 +62,8 @@ pub struct Release {
     pub kube_version: Option<String>,
     /// `--api-versions`, in addition to Helm's built-in list.
     pub api_versions: Vec<String>,
+    /// Whether `api_versions` is the whole list, as when Helm asks a cluster.
+    pub replaces_api_versions: bool,
     /// `--is-upgrade`.
     pub is_upgrade: bool,
     /// `--include-crds`.
@@ -86,6 +89,7 @@ impl Default for Release {
             helm_version: HelmVersion::default(),
             kube_version: None,
             api_versions: Vec::new(),
+            replaces_api_versions: false,
             is_upgrade: false,
             include_crds: false,
             no_hooks: false,
@@ -103,10 +107,10 @@ pub struct Rendering {
     pub output: RenderedText,
     /// Helm stops at the first of these. Here, the other templates are still rendered.
     pub errors: Vec<Error>,
-    /// The documents of the output that lack something, because a dependency or a required value is missing.
-    pub incomplete: Vec<Span>,
-    /// The ranges of the output in which Helm would print something else: unknown or random text.
-    pub placeholders: Vec<Span>,
+    /// The templates whose output lacks something, because a dependency or a required value is missing.
+    pub incomplete: Vec<Arc<str>>,
+    /// The work that it took. A step is about one evaluated operand.
+    pub steps: usize,
     /// The calls whose random or dated result is in the output.
     pub random: Vec<RandomValue>,
 }

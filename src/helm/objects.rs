@@ -1,7 +1,7 @@
 //! The built-in objects: `.Release`, `.Capabilities`, `.Chart` and `.Files`.
 
+use super::context::Context;
 use super::instance::Instance;
-use super::render::Context;
 use super::template::{Data, Entry, ListKind, MapKind, Role, Source, StructType, Value, Written};
 use super::{Error, ErrorKind, HelmVersion};
 use crate::value::{Constraint, SemVer};
@@ -172,6 +172,7 @@ impl<'a> Context<'a> {
         ];
         let apis = API_VERSIONS
             .split(' ')
+            .filter(|_| !self.release.replaces_api_versions)
             .chain(self.release.api_versions.iter().map(String::as_str));
         let fields = [
             (
@@ -202,7 +203,7 @@ impl<'a> Context<'a> {
 
     pub(super) fn files_object(&self, instance: &Instance<'a>) -> Value<'a> {
         let files = instance.package.other_files.iter().map(|(name, &index)| {
-            let text = self.text(index);
+            let text = self.content(index);
             (name.as_str(), self.heap.bytes(text.text, text.source))
         });
         self.heap.object(MapKind::Files, files)

@@ -2,8 +2,9 @@
 
 use std::ops::Range;
 
+use super::context::Context;
 use super::glob::Glob;
-use super::render::{Context, MAX_ERRORS};
+use super::render::MAX_ERRORS;
 use super::template::{Frame, Role, Source, TextBuilder, yaml_error};
 use super::{Error, ErrorKind, RandomValue, Rendering};
 use crate::span::{Location, Origin, OriginId, OriginRole, Origins, SourceId, Span};
@@ -72,7 +73,7 @@ pub(super) fn write(
     let release = context.release;
     let crds = crds.iter().map(|(name, file)| {
         let mut text = TextBuilder::default();
-        text.push(&context.text(*file));
+        text.push(&context.content(*file));
         context
             .spend(text.text.len() / 2)
             .map(|()| RenderedFile::new(name, text, false, false))
@@ -122,7 +123,7 @@ pub(super) fn write(
         if last_manifest.is_some_and(|last| std::ptr::eq(last, document)) {
             range.end = range.start + file.text.text[range.clone()].trim_end().len();
         }
-        let (start, first_segment) = (out.text.len(), out.segments.len());
+        let first_segment = out.segments.len();
         out.push_str(&format!("---\n# Source: {}\n", file.name));
         out.push_range(&file.text.as_text(), range);
         out.push_str(if release.show_only.is_empty() || context.is_v3() {
@@ -130,9 +131,7 @@ pub(super) fn write(
         } else {
             "\n\n"
         });
-        rendering
-            .incomplete
-            .extend(file.is_incomplete.then(|| Span::new(start, out.text.len())));
+
         // Hooks are created again on every run anyway.
         let random = out.segments[first_segment..]
             .iter()
@@ -374,7 +373,7 @@ fn frame(frames: &[Frame], number: u32) -> Option<&Frame> {
 }
 
 fn record_origins(out: &TextBuilder, frames: &[Frame], rendering: &mut Rendering) {
-    let (origins, mut start) = (&mut rendering.output.origins, 0);
+    let origins = &mut rendering.output.origins;
     let mut known = vec![None; frames.len() + 1];
     for segment in &out.segments {
         let printed_by = frame_origin(origins, frames, &mut known, segment.frame);
@@ -384,13 +383,6 @@ fn record_origins(out: &TextBuilder, frames: &[Frame], rendering: &mut Rendering
             add_origin(origins, segment.source, printed_by)
         };
         origins.extend_to(segment.end as usize, origin);
-        rendering
-            .placeholders
-            .extend((segment.source.role >= Role::Random).then_some(Span {
-                start,
-                end: segment.end,
-            }));
-        start = segment.end;
     }
 }
 
@@ -416,6 +408,7 @@ fn add_origin(
     let role = match source.role {
         Role::None => return previous,
         Role::Value => OriginRole::Value,
+        Role::Random | Role::Gap => OriginRole::Placeholder,
         _ => OriginRole::Template,
     };
     Some(origins.add(Origin {

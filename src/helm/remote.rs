@@ -127,7 +127,9 @@ impl super::MissingDependency {
     }
 }
 
-fn shell_quoted(word: &str) -> String {
+/// Quotes a word for a POSIX shell, if it needs that.
+#[must_use]
+pub fn shell_quoted(word: &str) -> String {
     if word
         .bytes()
         .all(|byte| byte.is_ascii_alphanumeric() || b"-_./:+".contains(&byte))

@@ -5,13 +5,13 @@ use std::cmp::Reverse;
 use std::hash::BuildHasher;
 use std::sync::Arc;
 
-use super::error::OVER_LIMIT;
+use super::context::Context;
 use super::instance::{Instance, section};
 use super::output::{self, RenderedFile};
 use super::template::{
-    self, Dialect, Engine, Entry, Heap, Map, MapKind, Role, Source, Text, Unit, Value, Written,
+    self, Dialect, Engine, Entry, Heap, Map, MapKind, Source, Text, Unit, Value, Written,
 };
-use super::{Chart, Error, ErrorKind, FileSpan, Release, Rendering};
+use super::{Chart, Error, ErrorKind, Release, Rendering};
 use crate::json_schema::ValuesSchema;
 use crate::span::{Gap, Location, SourceId, Span};
 use crate::yaml::Syntax;
@@ -43,6 +43,7 @@ impl Chart {
             if let Err(error) = run.render() {
                 run.rendering.errors.push(error);
             }
+            run.rendering.steps = heap.steps();
             run.rendering.output.files = context.paths.take();
             run.rendering
         })
@@ -96,61 +97,6 @@ pub(super) fn with_large_stack<T: Send>(work: impl Fn() -> T + Sync) -> T {
     })
 }
 
-/// The inputs of one rendering.
-pub(super) struct Context<'a> {
-    pub chart: &'a Chart,
-    pub release: &'a Release,
-    pub heap: &'a Heap,
-    /// The files of the chart, followed by those of the user's values.
-    paths: RefCell<Vec<Arc<str>>>,
-}
-
-impl<'a> Context<'a> {
-    pub(super) fn file_index(&self, path: &Arc<str>) -> u32 {
-        let mut paths = self.paths.borrow_mut();
-        let index = paths
-            .iter()
-            .position(|known| known == path)
-            .unwrap_or(paths.len());
-        if index == paths.len() {
-            paths.push(path.clone());
-        }
-        index as u32
-    }
-
-    pub(super) fn locate(&self, source: Source) -> Option<FileSpan> {
-        let path = self
-            .paths
-            .borrow()
-            .get(source.file as usize)
-            .filter(|_| source.role != Role::None)?
-            .clone();
-        Some(FileSpan {
-            path,
-            span: source.span,
-        })
-    }
-
-    pub(super) fn text(&self, file: usize) -> Text<'a> {
-        let text = &self.chart.files[file].text;
-        Text::new(
-            text,
-            Source {
-                span: Span::new(0, text.len()),
-                ..Source::file(file as u32, Role::Template)
-            },
-        )
-    }
-
-    pub(super) fn spend(&self, steps: usize) -> Result<(), Error> {
-        if self.heap.spend(steps) {
-            Ok(())
-        } else {
-            Err(Error::new(ErrorKind::Limit, OVER_LIMIT, None))
-        }
-    }
-}
-
 /// A file under `templates/` of an enabled chart.
 struct TemplateFile<'a> {
     /// Such as `app/charts/db/templates/service.yaml`, with the names of the charts, not of their directories.
@@ -171,7 +117,7 @@ struct Run<'r, 'a> {
 impl<'a> Run<'_, 'a> {
     fn render(&mut self) -> Result<(), Error> {
         let (context, chart) = (self.context, self.context.chart);
-        if chart.is_library() {
+        if chart.is_library() && !chart.allows_gaps {
             return Err(Error::new(
                 ErrorKind::Chart,
                 "library charts are not installable",
@@ -431,18 +377,23 @@ impl<'a> Run<'_, 'a> {
             .effects
             .seed
             .set(rustc_hash::FxBuildHasher.hash_one(name));
-        engine.effects.lookups.set(0);
+        engine.effects.has_lookup.set(false);
+        engine.effects.lacks_api.set(false);
         engine.unknowns = 0;
         // After a missing required value, a second run with a placeholder renders the rest of the file.
         for skips_required in [false, true] {
             engine.skips_required = skips_required;
-            let error = match engine.execute(name, template.root.into()) {
+            let mut error = match engine.execute(name, template.root.into()) {
                 Ok(text) => {
+                    self.rendering.incomplete.extend(
+                        (engine.unknowns > 0)
+                            .then(|| context.chart.files[template.file].path.clone()),
+                    );
                     return Ok(Some(RenderedFile::new(
                         name,
                         text,
                         engine.unknowns > 0,
-                        engine.effects.lookups.get() > 0,
+                        engine.effects.has_lookup.get(),
                     )));
                 }
                 Err(failure) => Error::of_failure(&failure, |source| context.locate(source)),
@@ -450,6 +401,11 @@ impl<'a> Run<'_, 'a> {
             let kind = error.kind;
             if kind == ErrorKind::Limit {
                 return Err(error);
+            }
+            if engine.effects.has_lookup.get()
+                || kind == ErrorKind::Required && engine.effects.lacks_api.get()
+            {
+                error.kind = ErrorKind::NeedsCluster;
             }
             // A placeholder can cause errors that the real text would not.
             if engine.unknowns == 0

@@ -1,7 +1,7 @@
 //! The grammar of `--set` and its variants: `a.b[0].c=x,list={1,2}`.
 
 use super::HelmVersion;
-use super::render::Context;
+use super::context::Context;
 use super::template::{Data, Entry, Heap, ListKind, Map, Source, Text, Value, Written};
 use crate::yaml::Syntax;
 

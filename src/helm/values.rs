@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use super::render::Context;
+use super::context::Context;
 use super::template::{Content, Map, Role, Source, SyntaxError, Text, Written};
 use super::{Error, ErrorKind, FileSpan, HelmVersion, SetKind, set};
 use crate::span::Span;

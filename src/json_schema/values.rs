@@ -20,7 +20,8 @@ impl ValuesSchema {
     /// # Errors
     /// If the text is not JSON or not a schema.
     pub fn parse(text: &str) -> Result<Self, String> {
-        let mut schema: Value = serde_json::from_str(text).map_err(|error| error.to_string())?;
+        let mut schema: Value = serde_json::from_str(text.trim_start_matches('\u{feff}'))
+            .map_err(|error| error.to_string())?;
         keep_local_references(&mut schema, true);
         let options = jsonschema::options()
             .offline()

@@ -95,7 +95,10 @@ fn asked(text: &str) -> Option<(String, Option<Constraint>)> {
 /// The chart that has written all of the texts.
 fn chart_of(inputs: &[Input]) -> Option<&str> {
     let mut only = None;
-    for input in inputs {
+    for input in inputs
+        .iter()
+        .filter(|input| input.kind != SourceKind::Origin)
+    {
         let text = input.text.as_deref().ok()?;
         let mut marks = memchr::memmem::find_iter(text.as_bytes(), SOURCE).peekable();
         marks.peek()?;

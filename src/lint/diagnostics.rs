@@ -14,7 +14,10 @@ use crate::value::placeholder;
 pub(super) fn violations(linter: &Linter<'_>, map: &SourceMap<'_>) -> Vec<RuleViolation> {
     let of_text = |text: &MappedText<'_>| {
         let rendering = text.rendering;
-        let error = rendering.error.iter().filter(|error| !is_gap(text, error));
+        let error = rendering
+            .error
+            .iter()
+            .filter(|error| error.rule == crate::render::RENDER_FAILED || !is_gap(text, error));
         error
             .chain(&rendering.warnings)
             .filter_map(|diagnostic| violation(linter, text, diagnostic))

@@ -26,12 +26,26 @@ pub(super) type Used = (Arc<str>, u32);
 pub(super) struct TrackedDirective {
     pub(super) mark: Directive,
     used: Vec<bool>,
+    is_in_template: bool,
 }
 
 impl TrackedDirective {
     pub(super) fn new(mark: Directive) -> Self {
         let used = vec![false; mark.words.len()];
-        Self { mark, used }
+        Self {
+            mark,
+            used,
+            is_in_template: false,
+        }
+    }
+
+    /// It never counts as unused: it might be needed with other values.
+    pub(super) fn in_template(mark: Directive) -> Self {
+        Self {
+            used: vec![true; mark.words.len()],
+            mark,
+            is_in_template: true,
+        }
     }
 
     /// Whether it silences the violation today; remembers by which words.
@@ -82,7 +96,7 @@ pub(super) fn violations(
             .owner(at.source)
             .is_some_and(|text| text.source != at.source)
     };
-    let own = own.filter(|judged| !is_in_origin(judged.mark.location));
+    let own = own.filter(|judged| judged.is_in_template || !is_in_origin(judged.mark.location));
     let found = own.flat_map(|judged| {
         let policy = governed.at(judged.mark.location).policy;
         of_mark(linter, policy, judged)

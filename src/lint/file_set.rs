@@ -36,6 +36,8 @@ pub(super) enum GroupedBy {
     /// Two files of the directory define the same object, so each file is checked alone.
     Alternative,
     Kustomization,
+    /// One rendering of a chart.
+    Chart,
     /// A kustomization lists them, but it cannot be built.
     Unbuilt,
     /// Flux or Argo CD deploys them to one cluster.
@@ -97,6 +99,13 @@ impl FileSet {
                         .find(|found| !found.is_empty()),
                     &part.unit.destination,
                 ) {
+                    // The renderings of a chart are alternatives, so they only take the settings of the cluster.
+                    (Some(declared), _)
+                        if root.start == Start::Chart && part.unit.owner.is_none() =>
+                    {
+                        own.cluster = sets[declared[0]].cluster.clone();
+                        own.parts.push(part.clone());
+                    }
                     (Some(declared), _) => declared
                         .into_iter()
                         .for_each(|index| sets[index].parts.push(part.clone())),
@@ -234,6 +243,7 @@ impl FileSet {
                 GroupedBy::Unbuilt,
                 root.listed.iter().filter_map(id).collect(),
             ),
+            Start::Chart => (GroupedBy::Chart, Vec::new()),
             Start::Manifests => {
                 let first = id(&root.files[0]).unwrap_or_default();
                 let folder = discovery
@@ -278,6 +288,7 @@ impl FileSet {
             }
             GroupedBy::Kustomization | GroupedBy::Unbuilt => format!("kustomization {name}").into(),
             GroupedBy::GitOps => format!("what GitOps applies from {name}").into(),
+            GroupedBy::Chart => format!("chart {name}").into(),
             GroupedBy::Cluster => format!("cluster {name}").into(),
         }
     }
@@ -305,6 +316,7 @@ impl FileSet {
                 "the kustomization lists them; it is not built, so they are checked as written"
             }
             GroupedBy::GitOps => "Flux or Argo CD deploys them to one cluster",
+            GroupedBy::Chart => "Helm installs them as one release",
             GroupedBy::Cluster => "`paths` of the cluster in `clusters` match them",
         };
         reason.to_owned()

@@ -82,14 +82,30 @@ impl<'a, 'r> FindingBuilder<'a, 'r> {
                 let texts: Vec<_> = texts.map(Option::unwrap_or_default).zip(trees).collect();
                 suppress::marks(set, &texts, linter.compat)
             });
-        let marks: Vec<_> = marks.collect();
+        let mut marks: Vec<_> = marks.collect();
+        let in_yaml = marks.len();
+        let templates = (0..)
+            .map(SourceId)
+            .zip(inputs)
+            .filter(|(_, input)| input.is_template());
+        let in_templates = templates.flat_map(|(source, input)| {
+            suppress::in_template(source, input.text.as_deref().unwrap_or_default())
+        });
+        marks.extend(in_templates);
+        let track = |(index, mark)| {
+            if index < in_yaml {
+                TrackedDirective::new(mark)
+            } else {
+                TrackedDirective::in_template(mark)
+            }
+        };
         Self {
             linter,
             directive_index: suppress::DirectiveIndex::new(&marks),
             governed,
             fixes: FixResolver::new(inputs, set, governed.map),
             texts: inputs.iter().map(text).collect(),
-            marks: RefCell::new(marks.into_iter().map(TrackedDirective::new).collect()),
+            marks: RefCell::new(marks.into_iter().enumerate().map(track).collect()),
             accepting: RefCell::default(),
             names: RefCell::default(),
             common: RefCell::default(),
@@ -134,7 +150,10 @@ impl<'a, 'r> FindingBuilder<'a, 'r> {
             related: related.collect(),
             pointer,
             object: object.map(|object| self.name_of(object)),
-            template: object.and_then(|object| object.template).map(Arc::from),
+            template: object
+                .filter(|object| map.owner(object.source).is_none())
+                .and_then(|object| object.template)
+                .map(Arc::from),
             fix,
             suppressed: self
                 .suppression(set, index, &violation, &covered)

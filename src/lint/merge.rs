@@ -7,7 +7,7 @@ use std::sync::Arc;
 use rustc_hash::{FxHashMap, FxHashSet};
 
 use crate::finding::{Edit, Finding, Fix, Severity};
-use crate::render::BUILD_FAILED;
+use crate::render::{BUILD_FAILED, RENDER_FAILED};
 
 /// The names of the renderings that use each file.
 pub(super) type Users = FxHashMap<Arc<str>, BTreeSet<Arc<str>>>;
@@ -103,7 +103,8 @@ fn drop_repeated(rendered: &mut Vec<Finding>, written: &[Finding]) {
     rendered.retain(|finding| {
         let (path, start) = (&*finding.place.path, finding.place.start);
         !(places.contains(&(path, start.byte, &*finding.rule))
-            || *finding.rule == *BUILD_FAILED && lines.contains(&(path, start.line)))
+            || [BUILD_FAILED, RENDER_FAILED].contains(&&*finding.rule)
+                && lines.contains(&(path, start.line)))
     });
 }
 

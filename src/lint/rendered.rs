@@ -1,5 +1,6 @@
 //! The render step: builds what the project deploys, and relates the results to the files that were discovered.
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use rustc_hash::{FxHashMap, FxHashSet};
@@ -8,7 +9,7 @@ use super::file_set::FileSet;
 use super::{Input, Linter};
 use crate::render::{
     Candidate, RenderCache, Renderer, Rendering, Repositories, Resource, Root, Settings, Start,
-    Unit,
+    Unit, ValuesFile,
 };
 use crate::source::{FilePurpose, Project, ProjectFiles, SourceKind, is_kustomization, syntax_of};
 use crate::span::SourceId;
@@ -51,6 +52,7 @@ impl<'p> Rendered<'p> {
     pub(super) fn new(
         linter: &Linter<'_>,
         project: &'p Project,
+        charts: &BTreeSet<Arc<str>>,
         found: impl Iterator<Item = (Arc<str>, KnownFile, Vec<Resource>)>,
     ) -> Self {
         let mut rendered = Self {
@@ -59,7 +61,14 @@ impl<'p> Rendered<'p> {
             files: FxHashMap::default(),
             consumed: FxHashMap::default(),
         };
-        let mut candidates = Vec::new();
+        let mut candidates: Vec<_> = charts
+            .iter()
+            .map(|path| Candidate {
+                path: path.clone(),
+                start: Some(Start::Chart),
+                resources: Vec::new(),
+            })
+            .collect();
         for (path, file, resources) in found {
             let start = match file.kind {
                 SourceKind::Kustomization => Some(Start::Kustomization),
@@ -77,7 +86,15 @@ impl<'p> Rendered<'p> {
         }
         candidates.sort_by(|left, right| left.path.cmp(&right.path));
         let version = linter.policies[0].cluster.versions.last();
+        let values = linter.values.iter().map(|(file, text)| ValuesFile {
+            path: project
+                .path_of(file)
+                .unwrap_or_else(|| crate::source::shown(file)),
+            text: text.clone(),
+        });
         let settings = Settings {
+            helm_version: linter.helm_version,
+            values: values.collect(),
             kube_version: version.map(ToString::to_string),
             ..Settings::default()
         };
@@ -119,7 +136,18 @@ impl<'p> Rendered<'p> {
                 Resource::may_be_in(text).then(|| Resource::in_file(&input.path, text.to_string()));
             Some((input.path.clone(), file, resources.unwrap_or_default()))
         });
-        Self::new(linter, project, files)
+        let charts = inputs
+            .iter()
+            .filter(|_| inputs.len() > 1)
+            .filter_map(|input| input.path.strip_suffix("Chart.yaml"));
+        Self::new(
+            linter,
+            project,
+            &charts
+                .map(|chart| chart.trim_end_matches('/').into())
+                .collect(),
+            files,
+        )
     }
 
     fn add(&mut self, mut root: Root) {
@@ -180,7 +208,32 @@ impl<'p> Rendered<'p> {
                 .as_ref()
                 .map(|directory| project.shown(directory));
             let Some(owner) = &part.unit.owner else {
-                return vec![format!("`{start}`")];
+                let values = part
+                    .unit
+                    .rendering
+                    .chart
+                    .as_ref()
+                    .and_then(|chart| chart.values_file.as_ref());
+                let with = |file: &String| {
+                    [
+                        format!("`{}`", project.shown(file)),
+                        format!("`{start}` with `{}`", project.shown(file)),
+                    ]
+                    .into()
+                };
+                return values.map_or_else(
+                    || {
+                        vec![format!(
+                            "`{start}`{}",
+                            if root.start == Start::Chart {
+                                " with its defaults"
+                            } else {
+                                ""
+                            }
+                        )]
+                    },
+                    with,
+                );
             };
             let (kind, name) = (&owner.kind, &owner.name);
             let by_owner = [

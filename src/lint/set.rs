@@ -13,7 +13,7 @@ use super::leftovers::Leftovers;
 use super::object_index::ObjectIndex;
 use super::rendered::Rendered;
 use super::source_map::SourceMap;
-use super::{Input, Linter, PlaceOf, SetResult, coverage, diagnostics, directives};
+use super::{Input, Linter, PlaceOf, SetResult, chart_view, coverage, diagnostics, directives};
 use crate::finding::{Confidence, FileSetInfo, Outcome};
 use crate::manifest::{
     ChartValues, ComponentViews, Object, ObjectSet, ValuesFiles, is_named_cluster_scoped,
@@ -43,7 +43,8 @@ impl TreePool {
             parsed.unwrap_or_else(|| {
                 let mut tree = self.trees.pop().unwrap_or_default();
                 let text = input.text.as_ref().ok().filter(|text| {
-                    input.kind != SourceKind::Origin || has_secrets_or_directives(text)
+                    input.kind != SourceKind::Origin
+                        || !input.is_template() && has_secrets_or_directives(text)
                 });
                 tree.parse_shared(&text.cloned().unwrap_or_default(), input.syntax);
                 tree
@@ -115,6 +116,8 @@ pub(super) fn lint(
     };
     let mut not_judged = Vec::new();
     let mut revealed = diagnostics::violations(linter, &map);
+    chart_view::adjust(linter, &map, &set, &mut revealed);
+    revealed.extend(chart_view::hardcoded_namespaces(linter, &map, &set));
     revealed.retain(|(rule, found)| linter.wants(&governed, &set, *rule, found));
     conclude(&builder, &set, revealed, &mut outcome);
     if inputs
@@ -144,6 +147,7 @@ pub(super) fn lint(
             });
             of_objects.for_each(|(_, found)| found.confidence = Confidence::Possible);
         }
+        chart_view::adjust(linter, &map, set, &mut found);
         conclude(&builder, set, found, &mut outcome);
         not_judged.extend(set.not_judged());
         show(set, &name, &|location| builder.place(location));
@@ -363,9 +367,30 @@ pub(super) fn is_ytt_template(text: &str, tree: &Tree) -> bool {
 }
 
 /// Tells the rules which texts were rendered, for which object, and how completely.
-fn describe_renderings(set: &mut ObjectSet<'_>, map: &SourceMap<'_>) {
+fn describe_renderings<'t>(set: &mut ObjectSet<'t>, map: &SourceMap<'t>) {
     if map.texts.is_empty() {
         return;
+    }
+    // The objects of a release have lost Helm's `# Source` comments.
+    for object in set
+        .objects
+        .iter_mut()
+        .filter(|object| object.template.is_none())
+    {
+        let rendering = map
+            .owner(object.source)
+            .map(|text| text.rendering)
+            .filter(|rendering| rendering.chart.is_some());
+        let file = rendering.and_then(|rendering| {
+            Some(
+                &**rendering.path_of(
+                    rendering
+                        .output
+                        .first_written(object.root.get("kind")?.span())?,
+                ),
+            )
+        });
+        object.template = file.filter(|file| file.contains("templates/") || file.contains("crds/"));
     }
     let mut by_name = FxHashMap::default();
     for (index, object) in set.objects.iter().enumerate() {

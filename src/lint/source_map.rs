@@ -88,7 +88,16 @@ impl<'a> SourceMap<'a> {
         let ranges = text.rendering.output.origins.overlapping(location.span);
         let links = ranges.flat_map(|range| text.chain(range, location.span));
         let is_action = |link: &Link| {
-            link.role == OriginRole::Template && text.written(link.location).contains("{{")
+            let before = text.written(Location {
+                span: Span {
+                    start: 0,
+                    end: link.location.span.start,
+                },
+                ..link.location
+            });
+            link.role == OriginRole::Placeholder
+                || link.role == OriginRole::Template
+                    && before.trim_end_matches([' ', '-']).ends_with("{{")
         };
         links
             .filter(|link| !is_action(link))
@@ -151,7 +160,14 @@ impl<'a> SourceMap<'a> {
             }
         }
         let editable = links.iter().find(|link| !text.is_downloaded(link.location));
-        violation.location = editable.map_or_else(|| text.anchor(), |link| link.location);
+        let dependency = || {
+            text.dependency_entry(links.last()?.location)
+                .filter(|entry| !text.is_downloaded(*entry))
+        };
+        violation.location = editable
+            .map(|link| link.location)
+            .or_else(dependency)
+            .unwrap_or_else(|| text.anchor());
         if let Some(other) = links
             .iter()
             .find(|link| link.location.source != violation.location.source)
@@ -225,9 +241,36 @@ impl MappedText<'_> {
         )
     }
 
+    pub(super) fn file_text(&self, location: Location) -> &str {
+        self.inputs[location.source.0 as usize]
+            .text
+            .as_deref()
+            .unwrap_or_default()
+    }
+
+    /// Whether a location is in a chart that others maintain. An archive that is checked by itself does not count.
     pub(super) fn is_downloaded(&self, location: Location) -> bool {
-        self.path(location)
-            .is_some_and(|path| path.contains(".tgz/") || path.starts_with(".seaworthy/"))
+        let depth = |location| {
+            self.path(location).map(|path| {
+                path.matches(".tgz/").count() + usize::from(path.starts_with(".seaworthy/"))
+            })
+        };
+        let own = if self.part.unit.owner.is_none() {
+            depth(self.anchor())
+        } else {
+            None
+        };
+        depth(location) > own.or(Some(0)) || self.dependency_entry(location).is_some()
+    }
+
+    /// The entry in `Chart.yaml` of the dependency that contains a location.
+    fn dependency_entry(&self, location: Location) -> Option<Location> {
+        let (path, chart) = (self.path(location)?, self.rendering.chart.as_ref()?);
+        chart
+            .vendored
+            .iter()
+            .find(|(prefix, _)| path.starts_with(prefix))
+            .map(|(_, entry)| self.locate(*entry))
     }
 
     fn output(&self, span: Span) -> &str {
@@ -249,13 +292,25 @@ impl MappedText<'_> {
             .origins
             .overlapping(span)
             .map(|range| self.chain(range, span));
-        let is_own_value = |chain: &[Link]| {
-            chain.first().is_some_and(|link| {
-                link.role == OriginRole::Value && !self.is_downloaded(link.location)
-            })
+        // The user's values count before the defaults of the chart, and those before a downloaded chart.
+        let rank = |chain: &[Link]| {
+            let value = chain
+                .first()
+                .filter(|link| link.role == OriginRole::Value)?
+                .location;
+            let is_default = self.path(value).is_some_and(|path| {
+                matches!(path.rsplit('/').next(), Some("values.yaml" | "Chart.yaml"))
+            });
+            Some((!self.is_downloaded(value), !is_default))
         };
         chains
-            .reduce(|best, next| if is_own_value(&next) { next } else { best })
+            .reduce(|best, next| {
+                if rank(&next).is_some() && rank(&next) >= rank(&best) {
+                    next
+                } else {
+                    best
+                }
+            })
             .unwrap_or_default()
     }
 
@@ -356,7 +411,7 @@ impl MappedText<'_> {
 
 fn label(role: OriginRole) -> &'static str {
     match role {
-        OriginRole::Template => "rendered here",
+        OriginRole::Template | OriginRole::Placeholder => "rendered here",
         OriginRole::Value => "value set here",
         OriginRole::Manifest | OriginRole::Generator => "first written here",
         OriginRole::Patch | OriginRole::Option => "changed here before",

@@ -3,9 +3,9 @@
 use std::sync::Arc;
 
 use super::job::{Job, Result, Stop};
-use super::{BUILD_FAILED, Diagnostic, values};
+use super::{RENDER_FAILED, chart_findings, values};
 use crate::helm::{self, Chart, ErrorKind, FileSpan, Release, RemoteChart, SetKind, ValuesLayer};
-use crate::kustomize::{Data, Value};
+use crate::kustomize::{Builder, Data, Value};
 use crate::span::{Location, OriginId, Span, narrow};
 
 /// Begins the name of an [`InlineValues`], which is followed by its index. No file has such a name.
@@ -19,6 +19,8 @@ pub(super) struct Install {
     pub(super) release: Release,
     /// Replaces the part of the chart's version after `+`.
     pub(super) build_metadata: Option<&'static str>,
+    /// Whether `lookup` works when it is deployed.
+    pub(super) has_cluster: bool,
     /// What to blame if the chart has no better location.
     origin: OriginId,
     inline: Vec<InlineValues>,
@@ -39,6 +41,7 @@ impl Install {
         Self {
             release,
             build_metadata: None,
+            has_cluster: true,
             origin,
             inline: Vec::new(),
         }
@@ -73,6 +76,14 @@ impl Install {
             assignments,
             Some(job.file_span(origin)),
         ));
+    }
+
+    fn locate(&self, builder: &mut Builder<'_>, place: &FileSpan) -> Location {
+        let place = self.resolve(&place.path, place.span);
+        Location {
+            source: builder.source(&place.path),
+            span: place.span,
+        }
     }
 
     /// Translates a location that Helm reports into one in a file.
@@ -179,44 +190,84 @@ impl Job<'_> {
 
     /// Renders the chart at `path`.
     pub(super) fn install(&mut self, path: &str, mut install: Install) -> Result<Vec<Value>> {
+        self.rendering
+            .chart
+            .get_or_insert_default()
+            .installed
+            .push(path.to_owned());
         let chart = self.load_chart(path);
         let chart = chart
             .as_ref()
             .as_ref()
             .map_err(|error| self.chart_error(error, &install))?;
+        if chart.is_library() {
+            let message = format!("library chart `{}` cannot be installed", chart.name());
+            return Err(Stop::Error(Box::new(self.diagnostic(
+                RENDER_FAILED,
+                install.origin,
+                message,
+            ))));
+        }
         let release = &mut install.release;
-        release.kube_version = release
+        self.settings.describe_cluster(chart, release);
+        release
             .kube_version
-            .take()
-            .or_else(|| self.settings.kube_version.clone())
-            .or_else(|| Some(DEFAULT_KUBE_VERSION.to_owned()));
+            .get_or_insert_with(|| DEFAULT_KUBE_VERSION.to_owned());
         let version = chart.version().split('+').next().unwrap_or_default();
         release.chart_version = install
             .build_metadata
             .map(|metadata| format!("{version}+{metadata}"));
         let helm::Rendering {
-            mut output, errors, ..
-        } = chart.render(release);
-        let places = errors
-            .iter()
-            .filter_map(|error| error.place.as_ref())
-            .map(|place| &place.path);
-        for file in output
-            .files
-            .iter()
-            .chain(places)
-            .filter(|file| file.contains(".tgz/"))
-        {
+            mut output,
+            errors,
+            incomplete,
+            random,
+            ..
+        } = self.renderer.render_chart(chart, release);
+        for file in output.files.iter().filter(|file| file.contains(".tgz/")) {
             self.rendering.archived.insert(
                 file.clone(),
                 chart.text_of(file).unwrap_or_default().to_owned(),
             );
         }
+        let (rendering, locate) = (&mut self.rendering, &mut |place: &FileSpan| {
+            install.locate(&mut self.builder, place)
+        });
+        rendering
+            .chart
+            .get_or_insert_default()
+            .add(chart, incomplete, locate);
+        if !self.settings.is_exact {
+            let unused = chart.unused_values(&install.release.values);
+            rendering.warnings.extend(
+                unused
+                    .iter()
+                    .map(|key| chart_findings::of_unused(chart, key, locate)),
+            );
+            // The values that only the cluster has are mostly the passwords.
+            let random = if rendering.is_partial {
+                &[]
+            } else {
+                &random[..]
+            };
+            rendering.warnings.extend(chart_findings::of_random(
+                chart,
+                random,
+                install.has_cluster,
+                locate,
+            ));
+        }
         if let Some(error) = errors
             .iter()
-            .find(|error| !matches!(error.kind, ErrorKind::MissingDependency))
+            .min_by_key(|error| chart_findings::is_gap(error))
         {
-            return Err(self.chart_error(error, &install));
+            match self.chart_error(error, &install) {
+                // The other templates are not affected.
+                Stop::Gap(at, reason) if error.kind == ErrorKind::NeedsCluster => {
+                    self.builder.add_gap(at, reason)
+                }
+                stop => return Err(stop),
+            }
         }
         output.relocate(|path, span| {
             let place = install.resolve(path, span);
@@ -240,34 +291,31 @@ impl Job<'_> {
         let is_uncertain = self.rendering.is_partial
             || self.inputs.is_detached
             || has_variables
-            || matches!(error.kind, ErrorKind::KubeVersion | ErrorKind::Limit);
+            || chart_findings::is_gap(error);
         if is_uncertain && !self.settings.is_exact {
             return Stop::Gap(
                 install.origin,
                 format!(
                     "the chart cannot be rendered without the cluster: {}",
-                    error.message
+                    chart_findings::summary(error)
                 ),
             );
         }
         let anchor = self.builder.location(install.origin);
-        let mut locate = |place: &FileSpan| {
-            let place = install.resolve(&place.path, place.span);
-            Location {
-                source: self.builder.source(&place.path),
-                span: place.span,
-            }
-        };
-        let location = error.place.as_ref().map_or(anchor, &mut locate);
-        let related = error
-            .related
-            .iter()
-            .map(|(place, label)| (locate(place), label.clone()))
-            .collect();
-        Stop::Error(Box::new(Diagnostic {
-            related,
-            ..Diagnostic::new(BUILD_FAILED, location, error.message.clone(), None)
-        }))
+        let mut diagnostic = chart_findings::of_error(error, anchor, &mut |place| {
+            install.locate(&mut self.builder, place)
+        });
+        if error.kind == ErrorKind::Required {
+            // The chart works as intended; the release has to change.
+            diagnostic.related.insert(
+                0,
+                (
+                    std::mem::replace(&mut diagnostic.location, anchor),
+                    "required here".to_owned(),
+                ),
+            );
+        }
+        Stop::Error(Box::new(diagnostic))
     }
 
     fn file_span(&self, origin: OriginId) -> FileSpan {

@@ -6,9 +6,11 @@
 mod argo;
 mod cache;
 mod chart;
+mod chart_findings;
 mod flux;
 mod helm_charts;
 mod job;
+mod local_chart;
 mod paths;
 mod repositories;
 mod resource;
@@ -31,6 +33,8 @@ use job::{Inputs, Job};
 
 pub(crate) use cache::Memo;
 pub use cache::RenderCache;
+pub use chart_findings::{ChartInfo, RENDER_FAILED};
+pub use local_chart::ValuesFile;
 pub use repositories::Repositories;
 pub use resource::{Resource, Resources};
 pub use roots::{Candidate, Root, Start};
@@ -68,6 +72,8 @@ pub struct Rendering {
     pub inputs: Vec<Arc<str>>,
     /// The charts from elsewhere that it needs, downloaded or not.
     pub remote_charts: Vec<RemoteChart>,
+    /// Set if all or a part of it comes from a chart.
+    pub chart: Option<ChartInfo>,
     /// The values files of an Application: the entry of `valueFiles`, and the file.
     pub values_files: Vec<(String, String)>,
     /// The texts of those of `output.files` that are inside archives.
@@ -115,6 +121,12 @@ pub struct Settings {
     pub new_git_file_globbing: bool,
     /// The version of Kubernetes that charts see.
     pub kube_version: Option<String>,
+    /// The version of Helm to imitate.
+    #[serde(skip)]
+    pub helm_version: crate::helm::HelmVersion,
+    /// The values for charts that are rendered without a release.
+    #[serde(skip)]
+    pub values: Vec<ValuesFile>,
 }
 
 /// The values of Argo CD's `application.resourceTrackingMethod`.
@@ -219,6 +231,20 @@ impl<'a> Renderer<'a> {
             });
         self.output
             .fetch_add(rendering.output.text.len(), Ordering::Relaxed);
+        rendering
+    }
+
+    /// Work far beyond that of a large chart counts against the limit of the run, as output does.
+    fn render_chart(
+        &self,
+        chart: &crate::helm::Chart,
+        release: &crate::helm::Release,
+    ) -> crate::helm::Rendering {
+        let rendering = chart.render(release);
+        self.output.fetch_add(
+            4 * rendering.steps.saturating_sub(5_000_000),
+            Ordering::Relaxed,
+        );
         rendering
     }
 

@@ -27,6 +27,8 @@ pub enum Start {
     Kustomization,
     /// Plain manifests of one directory.
     Manifests,
+    /// A chart without a release. The path of its candidate is its directory or archive.
+    Chart,
 }
 
 /// A starting point, and everything that is deployed from it.
@@ -129,6 +131,28 @@ impl Renderer<'_> {
                 roots.push(root);
             }
         }
+        let releases = roots
+            .iter()
+            .flat_map(|root| &root.units)
+            .flat_map(|unit| &unit.rendering.chart);
+        let deployed = releases
+            .flat_map(|chart| &chart.installed)
+            .map(String::as_str)
+            .collect();
+        for root in self.chart_roots(candidates, &repositories, &requested, &deployed) {
+            for file in root
+                .units
+                .iter()
+                .skip(1)
+                .flat_map(|unit| unit.rendering.consumed())
+            {
+                consumers
+                    .entry(file.clone())
+                    .or_default()
+                    .insert(roots.len());
+            }
+            roots.push(root);
+        }
         // Of roots that deploy each other, the first one stays.
         let mut is_root = vec![true; roots.len()];
         for (index, root) in roots.iter().enumerate().rev() {
@@ -139,7 +163,7 @@ impl Renderer<'_> {
                     .flatten()
                     .any(|&other| other != index && is_root[other])
             };
-            is_root[index] = !root.files.iter().all(is_consumed);
+            is_root[index] = root.start == Start::Chart || !root.files.iter().all(is_consumed);
         }
         roots
             .into_iter()
@@ -157,6 +181,7 @@ impl Renderer<'_> {
         let directory = root.directory();
         root.units = match root.start {
             _ if !is_wanted => Vec::new(),
+            Start::Chart => Vec::new(),
             Start::Kustomization => {
                 let rendering = self.kustomization(directory);
                 let resources = if Resource::may_be_in(&rendering.output.text) {

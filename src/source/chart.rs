@@ -1,18 +1,12 @@
-//! Helm charts that nobody has rendered. Their templates are text from which YAML is made, not YAML.
+//! Finds Helm charts. Their templates are not read as YAML; the charts are rendered instead.
 
 use std::{
-    collections::{BTreeMap, HashMap},
+    collections::{BTreeSet, HashMap},
     path::{Path, PathBuf},
     sync::Arc,
 };
 
-use super::{
-    Skipped, SourceKind,
-    files::Files,
-    path::{folder_of, has_extension, quoted, shown},
-    walk::Found,
-};
-use crate::finding::Outcome;
+use super::{SourceKind, files::Files, path::has_extension, walk::Found};
 
 /// The charts that a run meets.
 #[derive(Debug, Default)]
@@ -22,8 +16,8 @@ pub(super) struct Charts {
     known: HashMap<PathBuf, bool>,
     /// What part of a chart a folder is.
     parts: HashMap<Arc<Path>, Option<Part>>,
-    /// Charts with templates, by folder.
-    unrendered: BTreeMap<PathBuf, Unrendered>,
+    /// The charts to render. A subchart is rendered with its parent.
+    pub(super) found: BTreeSet<PathBuf>,
 }
 
 /// What part of a chart a folder is; the chart is the one that Helm renders, with those under its `charts/`.
@@ -33,13 +27,6 @@ enum Part {
     Templates(PathBuf),
     /// Any other but `crds/`: data, which templates may read and render.
     Files(PathBuf),
-}
-
-/// A chart with templates.
-#[derive(Debug)]
-struct Unrendered {
-    shown: String,
-    templates: usize,
 }
 
 impl Charts {
@@ -63,8 +50,8 @@ impl Charts {
         self.is_chart(folder);
     }
 
-    /// Whether a file is a template; counts it.
-    pub(super) fn takes(&mut self, found: &Found, shown: &str) -> bool {
+    /// Whether only Helm can read a file. Records the chart that the file belongs to.
+    pub(super) fn takes(&mut self, found: &Found) -> bool {
         let folder = &found.folder;
         let part = match self.parts.get(folder) {
             Some(part) => part.clone(),
@@ -74,22 +61,18 @@ impl Charts {
                 part
             }
         };
-        let chart = match part {
-            Some(Part::Templates(chart)) => chart,
-            Some(Part::Files(chart))
-                if self.kind_of(found).is_none() && self.is_template(found) =>
-            {
-                chart
-            }
-            _ => return false,
+        let is_archive = found.path.extension().is_some_and(|end| end == "tgz");
+        let (chart, is_template) = match part {
+            Some(Part::Templates(chart)) => (chart, true),
+            Some(Part::Files(chart)) => (
+                chart,
+                is_archive || self.kind_of(found).is_none() && self.is_template(found),
+            ),
+            None if is_archive => (found.identity.clone(), true),
+            None => return false,
         };
-        let unrendered = self.unrendered.entry(chart);
-        let unrendered = unrendered.or_insert_with_key(|chart| Unrendered {
-            shown: shown_above(chart, folder, shown),
-            templates: 0,
-        });
-        unrendered.templates += 1;
-        true
+        self.found.insert(chart);
+        is_template
     }
 
     /// What a file beside a `Chart.yaml` is by its name, if the chart gives it a meaning.
@@ -103,22 +86,6 @@ impl Charts {
             _ => return None,
         };
         self.is_chart(&found.folder).then_some(kind)
-    }
-
-    /// One entry a chart, however many templates it has.
-    pub(super) fn into_skipped(self) -> impl Iterator<Item = Skipped> {
-        self.unrendered.into_values().map(|chart| {
-            let plural = if chart.templates == 1 { "" } else { "s" };
-            Skipped {
-                outcome: Outcome::NotUnderstood,
-                reason: format!(
-                    "Helm chart with {} template{plural}; render it first: `helm template {} | seaworthy check -`",
-                    chart.templates,
-                    quoted(&chart.shown),
-                ),
-                path: chart.shown.into(),
-            }
-        })
     }
 
     /// Whether a folder is the `crds/` of a chart, or below it.
@@ -178,29 +145,4 @@ impl Charts {
         self.known.insert(folder.to_owned(), is_chart);
         is_chart
     }
-}
-
-/// How to write a folder that is, or is above, the one in which a file is shown; absolute when links are in the way.
-fn shown_above(above: &Path, folder: &Path, file: &str) -> String {
-    let steps = folder.components().count() - above.components().count();
-    let mut written = folder_of(file);
-    for step in 0..steps {
-        if written == "." {
-            let up = vec![".."; steps - step].join("/");
-            return if is(&up, above) { up } else { shown(above) };
-        }
-        written = folder_of(written);
-    }
-    if is(written, above) {
-        written.to_owned()
-    } else {
-        shown(above)
-    }
-}
-
-/// Whether a path as written leads to a folder.
-fn is(written: &str, folder: &Path) -> bool {
-    Path::new(written)
-        .canonicalize()
-        .is_ok_and(|path| path == folder)
 }

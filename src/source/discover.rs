@@ -181,6 +181,7 @@ impl<'a> SearchContext<'a> {
             scripts: whole.scripts,
             sources: whole.sources,
             folders: whole.folders,
+            charts: whole.charts,
             project: whole.project,
             referenced: whole.referenced,
             ..asked.sorted(self, stdin, &folder)
@@ -344,8 +345,8 @@ impl ProjectContext {
     }
 
     /// What a file is; when it is not read, the entry that says so, unless one for its whole chart will.
-    fn kind_of(&mut self, found: &Found, shown: &str) -> Result<SourceKind, Option<Skipped>> {
-        if self.charts.takes(found, shown) {
+    fn kind_of(&mut self, found: &Found) -> Result<SourceKind, Option<Skipped>> {
+        if self.charts.takes(found) {
             return Err(None);
         }
         let name = found.path.file_name().and_then(|name| name.to_str());
@@ -376,7 +377,7 @@ struct ClassifiedFile {
 impl Sorting {
     fn add(&mut self, found: Found, medium: impl FnOnce(PathBuf) -> Medium) {
         let path = shown(&found.path);
-        match self.around.kind_of(&found, &path) {
+        match self.around.kind_of(&found) {
             Ok(kind) => {
                 let is_chart_crd = self.around.charts.is_crds(&found.folder);
                 let medium = medium(found.path);
@@ -406,12 +407,17 @@ impl Sorting {
             mut skipped,
         } = self;
         met.sort_by(|a, b| a.source.path.cmp(&b.source.path));
-        skipped.extend(around.charts.into_skipped());
+        let charts = around
+            .charts
+            .found
+            .iter()
+            .filter_map(|path| project.path_of(path).map(Arc::from));
         skipped.sort_by(|a, b| (&a.path, &a.reason).cmp(&(&b.path, &b.reason)));
         let folders = folders(&met);
         let mut sources: Vec<_> = met.into_iter().map(|met| met.source).collect();
         superseded::mark(&mut sources);
         Discovery {
+            charts: charts.collect(),
             folders,
             project: Arc::new(project),
             referenced: around.kustomizations.into_referenced(),

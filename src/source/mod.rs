@@ -66,6 +66,8 @@ pub struct Discovery {
     pub sources: Vec<Source>,
     /// The sources by folder, sorted by path. Standard input is a folder of its own.
     pub folders: Vec<Folder>,
+    /// The Helm charts, by their paths in [`Self::project`], without subcharts.
+    pub charts: std::collections::BTreeSet<Arc<str>>,
     /// All files that rendering can read.
     pub project: Arc<Project>,
     /// Inputs that are not read, sorted by path: each an entry of the ledger.

@@ -261,7 +261,7 @@ impl<'a> Walk<'a> {
             return Step::In;
         };
         let over = if is_folder { Step::Over } else { Step::In };
-        if entry.name() == GIT {
+        if entry.name() == GIT || entry.path.ends_with(".seaworthy/charts") {
             // What git keeps for itself, no folder of the user's.
             return over;
         }

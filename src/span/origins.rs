@@ -18,6 +18,8 @@ pub enum OriginRole {
     Template,
     /// A key in a values file, or in the values of a release.
     Value,
+    /// A call in a template whose real result is random or unknown.
+    Placeholder,
     /// A patch.
     Patch,
     /// An option of a kustomization, such as `namePrefix` or an entry of `images`.

@@ -42,6 +42,48 @@ pub(super) fn marks(
     }
 }
 
+/// The directives in a Helm template: `{{/* seaworthy: ignore[id] reason */}}`, or a YAML comment.
+#[must_use]
+pub fn in_template(source: SourceId, text: &str) -> Vec<Directive> {
+    if !text.contains("seaworthy") {
+        return Vec::new();
+    }
+    let offset = |part: &str| part.as_ptr().addr() - text.as_ptr().addr();
+    let separators: Vec<_> = text.match_indices("\n---").map(|(at, _)| at).collect();
+    let directives = text.lines().filter_map(|line| {
+        let (before, rest) = line.split_at(line.find("seaworthy")?);
+        let (before, words) = match before.trim_end().strip_suffix("/*") {
+            Some(before) => (
+                before.trim_end_matches([' ', '-']).strip_suffix("{{")?,
+                rest.split("*/").next()?,
+            ),
+            None => (before.trim_end().strip_suffix('#')?, rest),
+        };
+        let span = Span::new(offset(line) + before.len(), offset(line) + line.len());
+        let comment = Comment {
+            text: words.trim_end(),
+            start: offset(rest),
+            location: Location { source, span },
+        };
+        let (reach, directive) = comment.own()?;
+        let (above, below) =
+            separators.split_at(separators.partition_point(|at| *at < offset(line)));
+        let scope = match reach {
+            CommentScope::Line => DirectiveScope::Bytes(target_line(text, span)),
+            CommentScope::Object => DirectiveScope::Bytes(Span::new(
+                *above.last().unwrap_or(&0),
+                *below.first().unwrap_or(&text.len()),
+            )),
+            CommentScope::File => DirectiveScope::File,
+        };
+        Some(Directive { scope, ..directive })
+    });
+    directives.take(MAX_IN_TEMPLATE).collect()
+}
+
+/// Upper limit for one template. Finding the line of each comment can read all comments below it.
+const MAX_IN_TEMPLATE: usize = 1000;
+
 /// The scope that a comment asks for.
 #[derive(Clone, Copy)]
 enum CommentScope {
@@ -185,7 +227,10 @@ fn target_line(text: &str, comment: Span) -> Span {
     loop {
         let next = next_line(text, line);
         let words = text[next.range()].trim();
-        if next == line || !(words.is_empty() || words.starts_with('#')) {
+        let is_comment = ["#", "{{/*", "{{- /*"]
+            .iter()
+            .any(|start| words.starts_with(start));
+        if next == line || !(words.is_empty() || is_comment) {
             return next;
         }
         line = next;

@@ -12,6 +12,7 @@ use crate::span::{Location, SourceId, Span};
 use crate::value::Date;
 use crate::yaml::Tree;
 
+pub use comment::in_template;
 pub use index::DirectiveIndex;
 
 /// A comment or annotation that suppresses findings.

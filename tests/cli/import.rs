@@ -412,7 +412,7 @@ fn a_first_configuration() {
         .complains("created `seaworthy.yaml`")
         .complains("found 2 objects in 2 files")
         .complains("found overlays/prod: kustomization: ")
-        .complains("found chart: Helm chart with 1 template")
+        .complains("found chart/Chart.yaml: not fully rendered")
         .complains("`seaworthy import .kube-linter.yaml`");
     let file = disk.path().join("seaworthy.yaml");
     let written = fs::read_to_string(&file).unwrap();

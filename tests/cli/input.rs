@@ -246,7 +246,7 @@ fn every_file_is_accounted_for() {
         "a kustomization\n  fixtures/overlay/base/kustomization.yaml",
         "a patch: only its syntax is checked\n  fixtures/overlay/production/limits.yaml",
         "values of a chart\n  fixtures/chart/values.yaml",
-        "Helm chart with 2 templates; render it first: `helm template fixtures/chart | seaworthy check -`\n  fixtures/chart\n",
+        "fixtures/chart/templates/service.yaml  1 object",
         "build it: `kustomize build fixtures/overlay/production | seaworthy check -`",
     ] {
         ran.says(entry);

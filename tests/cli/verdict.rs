@@ -142,12 +142,12 @@ fn an_empty_stream_is_1() {
 }
 
 #[test]
-fn an_unrendered_chart_is_1_and_says_what_to_type() {
-    let ran = seaworthy()
-        .check(["--show", "coverage", "fixtures/chart"])
-        .run();
-    ran.exits(1)
-        .says("helm template fixtures/chart | seaworthy check -");
+fn a_chart_that_needs_values_is_1_and_says_what_to_type() {
+    seaworthy()
+        .check(["fixtures/helm/needs-values"])
+        .run()
+        .exits(1)
+        .says("use `--values`");
 }
 
 #[test]

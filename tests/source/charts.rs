@@ -1,12 +1,10 @@
-//! Unrendered charts.
-
-use std::fs;
+//! Which files belong to a chart.
 
 use crate::Disk;
-use seaworthy::{finding::Outcome, source::SourceKind};
+use seaworthy::source::SourceKind;
 
 #[test]
-fn one_entry_for_all_templates_with_the_command_that_renders_them() {
+fn a_chart_is_found_once_and_its_templates_are_not_read() {
     let disk = Disk::new(&[
         "web/Chart.yaml",
         "web/values.yaml",
@@ -42,12 +40,7 @@ fn one_entry_for_all_templates_with_the_command_that_renders_them() {
         matches!(&brought[..], [path] if path.ends_with("web/crds/crd.yaml")),
         "{brought:?}"
     );
-    let reason =
-        "Helm chart with 3 templates; render it first: `helm template @/web | seaworthy check -`";
-    assert_eq!(
-        disk.skipped(&found),
-        [("web".to_owned(), Outcome::NotUnderstood, reason.to_owned())]
-    );
+    assert_one_chart(&found, "web");
 }
 
 #[test]
@@ -57,22 +50,15 @@ fn a_template_that_is_named_is_recognised_by_its_place() {
         "my web/values.yaml",
         "my web/templates/a/b.yaml",
     ]);
+    disk.write(".git/HEAD", "");
     let found = disk.discover_at(&["my web/templates/a/b.yaml", "my web/values.yaml"], &[]);
     assert_eq!(
         disk.kinds(&found),
         [("my web/values.yaml".to_owned(), SourceKind::Values)].into()
     );
-    let reason = "Helm chart with 1 template; render it first: `helm template '@/my web' | seaworthy check -`";
-    assert_eq!(
-        disk.skipped(&found),
-        [(
-            "my web".to_owned(),
-            Outcome::NotUnderstood,
-            reason.to_owned()
-        )]
-    );
+    assert_one_chart(&found, "my web");
     let found = disk.discover_at(&["my web/templates"], &[]);
-    assert_eq!(disk.skipped(&found)[0].2, reason);
+    assert_one_chart(&found, "my web");
 }
 
 #[test]
@@ -87,8 +73,7 @@ fn behind_a_link_the_chart_is_called_by_its_real_name() {
     disk.link("deploy/web", "../charts/web/templates");
     let found = disk.discover_at(&["deploy"], &[]);
     assert_eq!(disk.names(&found), ["deploy/b.yaml"]);
-    let real = fs::canonicalize(disk.path("charts/web")).unwrap();
-    assert_eq!(*found.skipped[0].path, *real.to_str().unwrap());
+    assert_one_chart(&found, "charts/web");
 }
 
 #[test]
@@ -110,11 +95,14 @@ fn files_that_templates_render_are_also_templates() {
         "web/values.yaml",
     ];
     assert_eq!(disk.names(&found), names);
-    let skipped = disk.skipped(&found);
-    assert_eq!(skipped.len(), 1);
-    assert!(skipped[0].2.starts_with("Helm chart with 2 templates; "));
+    assert_one_chart(&found, "web");
     disk.write(".git/HEAD", "");
     let found = disk.discover_at(&["web/files/rule.yaml", "web/deploy"], &[]);
     assert_eq!(disk.names(&found), ["web/deploy/pod.yaml"]);
-    assert_eq!(disk.skipped(&found)[0].0, "web");
+    assert_one_chart(&found, "web");
+}
+
+fn assert_one_chart(found: &seaworthy::source::Discovery, path: &str) {
+    assert_eq!(found.charts, [path.into()].into());
+    assert!(found.skipped.is_empty());
 }

@@ -1,7 +1,8 @@
 //! Evaluates pipelines: operands, fields, and calls with Go's checks of their arguments.
 
-use super::exec::{Engine, Executed, Scope};
+use super::exec::Engine;
 use super::functions::{Call, Dialect, Function, method};
+use super::scope::{Executed, Scope};
 use super::syntax::{Base, Operand, Pipeline};
 use super::value::{Data, ListKind, MapKind, Value};
 use crate::helm::ErrorKind;

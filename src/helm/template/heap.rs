@@ -56,6 +56,14 @@ impl Heap {
             }
     }
 
+    pub(crate) fn steps(&self) -> usize {
+        if self.is_exhausted() {
+            MAX_STEPS
+        } else {
+            self.steps.get()
+        }
+    }
+
     pub(crate) fn is_exhausted(&self) -> bool {
         self.steps.get() > MAX_STEPS || self.bump.allocated_bytes() > MAX_BYTES
     }

@@ -37,6 +37,7 @@ type Parsed<T> = Result<T, SyntaxError>;
 pub(crate) fn parse(text: &str) -> Parsed<Template> {
     let mut parser = Parser {
         text,
+        at: text.len() - text.trim_start_matches('\u{feff}').len(),
         ..Parser::default()
     };
     match parser.list()? {

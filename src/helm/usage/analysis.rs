@@ -21,18 +21,37 @@ const MAX_CALL_DEPTH: usize = 30;
 const MAX_TERMS: usize = 64;
 
 pub(super) fn analyze(chart: &Chart) -> Reads {
-    let mut analysis = Analysis { chart, reads: Reads::new(), state: State::default() };
+    let mut analysis = Analysis {
+        chart,
+        reads: Reads::new(),
+        state: State::default(),
+    };
     let mut charts = Vec::new();
     analysis.add_chart(&chart.root, ROOT, &mut charts);
     let embedded = std::mem::take(&mut analysis.state.embedded);
-    embedded.iter().for_each(|text| analysis.reads.add_mentions(text));
-    let quoted: FxHashSet<_> = embedded.iter().flat_map(|text| text.split(['"', '`', '\\'])).collect();
-    for (package, values) in charts.into_iter().filter(|(package, _)| !package.is_library()) {
+    embedded
+        .iter()
+        .for_each(|text| analysis.reads.add_mentions(text));
+    let quoted: FxHashSet<_> = embedded
+        .iter()
+        .flat_map(|text| text.split(['"', '`', '\\']))
+        .collect();
+    for (package, values) in charts
+        .into_iter()
+        .filter(|(package, _)| !package.is_library())
+    {
         analysis.run_chart(package, values, &quoted);
     }
-    let Analysis { mut reads, state, .. } = analysis;
+    let Analysis {
+        mut reads, state, ..
+    } = analysis;
     if state.looks_up_paths {
-        reads.path_words = state.strings.iter().flat_map(|text| text.split('.')).map(Into::into).collect();
+        reads.path_words = state
+            .strings
+            .iter()
+            .flat_map(|text| text.split('.'))
+            .map(Into::into)
+            .collect();
     }
     reads[ROOT].is_whole |= state.steps > MAX_STEPS || state.steps == 0 || chart.is_library();
     reads
@@ -87,17 +106,28 @@ struct Scope<'c> {
 
 impl<'c> Scope<'c> {
     fn variable(&mut self, name: &str) -> Option<&mut Terms<'c>> {
-        self.variables.iter_mut().rfind(|(known, _)| *known == name).map(|(_, terms)| terms)
+        self.variables
+            .iter_mut()
+            .rfind(|(known, _)| *known == name)
+            .map(|(_, terms)| terms)
     }
 }
 
 impl<'c> Analysis<'c> {
-    fn add_chart(&mut self, package: &'c Package, values: KeyId, charts: &mut Vec<(&'c Package, KeyId)>) {
+    fn add_chart(
+        &mut self,
+        package: &'c Package,
+        values: KeyId,
+        charts: &mut Vec<(&'c Package, KeyId)>,
+    ) {
         if charts.len() == MAX_CHARTS {
             self.state.steps = MAX_STEPS + 1;
             return;
         }
-        if !charts.iter().any(|(known, _)| std::ptr::eq(*known, package)) {
+        if !charts
+            .iter()
+            .any(|(known, _)| std::ptr::eq(*known, package))
+        {
             self.add_files(package);
         }
         charts.push((package, values));
@@ -105,9 +135,16 @@ impl<'c> Analysis<'c> {
         self.reads[values].children.insert("global".into(), GLOBAL);
         self.reads.add_whole(values, "exports");
         for child in &package.children {
-            let aliases = package.dependencies.iter().filter(|dependency| dependency.accepts(child));
+            let aliases = package
+                .dependencies
+                .iter()
+                .filter(|dependency| dependency.accepts(child));
             let names: Vec<_> = aliases.map(|dependency| &dependency.key).collect();
-            for name in if names.is_empty() { vec![&child.name] } else { names } {
+            for name in if names.is_empty() {
+                vec![&child.name]
+            } else {
+                names
+            } {
                 let section = self.reads.child(values, name);
                 self.add_chart(child, section, charts);
             }
@@ -115,13 +152,26 @@ impl<'c> Analysis<'c> {
         for dependency in &package.dependencies {
             let (reads, entry) = (&mut self.reads, &dependency.entry);
             let section = reads.child(values, &dependency.key);
-            entry.text_at("condition").split(',').filter(|path| !path.is_empty()).for_each(|path| reads.add_whole(values, path.trim()));
-            entry.items_at("import-values").iter().for_each(|import| reads.add_whole(section, &import.text_at("child")));
+            entry
+                .text_at("condition")
+                .split(',')
+                .filter(|path| !path.is_empty())
+                .for_each(|path| reads.add_whole(values, path.trim()));
+            entry
+                .items_at("import-values")
+                .iter()
+                .for_each(|import| reads.add_whole(section, &import.text_at("child")));
             reads.has_other_defaults |= entry.get("import-values").is_some();
-            reads.add_whole(ROOT, "tags");
+            if entry.get("tags").is_some() {
+                reads.add_whole(ROOT, "tags");
+            }
             if package.lacks(dependency) {
                 reads.charts.push(section);
-                (reads[section].is_whole, reads[GLOBAL].is_whole, self.state.has_missing_chart) = (true, true, true);
+                (
+                    reads[section].is_whole,
+                    reads[GLOBAL].is_whole,
+                    self.state.has_missing_chart,
+                ) = (true, true, true);
             }
         }
     }
@@ -140,8 +190,15 @@ impl<'c> Analysis<'c> {
                 }
             }
         }
-        let others = package.other_files.iter().filter(|(name, _)| !name.contains(".md") && !name.starts_with("tests/"));
-        state.embedded.extend(others.map(|(_, &index)| files[index].text.as_str()).filter(|text| text.contains("{{")));
+        let others = package
+            .other_files
+            .iter()
+            .filter(|(name, _)| !name.contains(".md") && !name.starts_with("tests/"));
+        state.embedded.extend(
+            others
+                .map(|(_, &index)| files[index].text.as_str())
+                .filter(|text| text.contains("{{")),
+        );
         for document in package.values.iter().flat_map(|layer| layer.documents()) {
             super::each_template(document, &mut |text| state.embedded.push(text));
         }
@@ -152,34 +209,70 @@ impl<'c> Analysis<'c> {
         let mut own = FxHashSet::default();
         for (name, &index) in &package.templates {
             let file = &self.chart.files[index];
-            let Ok(template) = file.template() else { return };
-            own.extend(template.definitions.iter().map(|definition| &*definition.name));
-            if !is_partial(name) || template.body.iter().any(|node| !matches!(node, Node::Text(_))) {
+            let Ok(template) = file.template() else {
+                return;
+            };
+            own.extend(
+                template
+                    .definitions
+                    .iter()
+                    .map(|definition| &*definition.name),
+            );
+            if !is_partial(name)
+                || template
+                    .body
+                    .iter()
+                    .any(|node| !matches!(node, Node::Text(_)))
+            {
                 self.run(file, &template.body, &[Term::Other]);
             }
         }
         // A parent chart or a user's value can call any of the chart's own helpers.
         for name in self.state.definitions.keys().copied().collect::<Vec<_>>() {
-            if !self.state.calls.contains_key(name) && (self.state.has_computed_include || own.contains(name) || quoted.contains(name)) {
+            if !self.state.calls.contains_key(name)
+                && (self.state.has_computed_include || own.contains(name) || quoted.contains(name))
+            {
                 self.include(name, vec![Term::Other]);
             }
         }
     }
 
     fn run(&mut self, file: &'c File, body: &'c [Node], dot: &[Term<'c>]) {
-        self.nodes(&mut Scope { file, variables: vec![("$", dot.to_vec())] }, body, dot);
+        self.nodes(
+            &mut Scope {
+                file,
+                variables: vec![("$", dot.to_vec())],
+            },
+            body,
+            dot,
+        );
     }
 
     fn include(&mut self, name: &'c str, mut dot: Terms<'c>) {
-        let definitions = self.state.definitions.get(name).cloned().unwrap_or_default();
+        let definitions = self
+            .state
+            .definitions
+            .get(name)
+            .cloned()
+            .unwrap_or_default();
         if definitions.is_empty() || self.state.stack.contains(&name) {
             dot = self.use_whole(&dot);
         }
-        if definitions.is_empty() && self.state.has_missing_chart || self.state.stack.len() == MAX_CALL_DEPTH {
+        if definitions.is_empty() && self.state.has_missing_chart
+            || self.state.stack.len() == MAX_CALL_DEPTH
+        {
             self.reads[self.state.values].is_whole = true;
-        } else if self.state.calls.entry(name).or_default().insert(dot.clone()) {
+        } else if self
+            .state
+            .calls
+            .entry(name)
+            .or_default()
+            .insert(dot.clone())
+        {
             self.state.stack.push(name);
-            definitions.into_iter().for_each(|(file, body)| self.run(file, body, &dot));
+            definitions
+                .into_iter()
+                .for_each(|(file, body)| self.run(file, body, &dot));
             self.state.stack.pop();
         }
     }
@@ -208,7 +301,9 @@ impl<'c> Analysis<'c> {
                     scope.variables.truncate(before);
                 }
                 Node::Template { name, argument, .. } => {
-                    let argument = argument.as_ref().map(|argument| self.pipeline(scope, argument, dot));
+                    let argument = argument
+                        .as_ref()
+                        .map(|argument| self.pipeline(scope, argument, dot));
                     self.include(name, argument.unwrap_or_default());
                 }
                 Node::Text(_) | Node::Break | Node::Continue => self.state.steps += 1,
@@ -221,14 +316,26 @@ impl<'c> Analysis<'c> {
     fn range(&mut self, scope: &mut Scope<'c>, branch: &'c Branch, over: &[Term<'c>]) {
         // A loop with `$x = index $x .` follows a path such as "auth.password", which is written in some string.
         let text = &scope.file.text;
-        if let Some(cursor) = branch.body.iter().find_map(|node| descending_variable(node, text)).and_then(|name| scope.variable(name))
+        if let Some(cursor) = branch
+            .body
+            .iter()
+            .find_map(|node| descending_variable(node, text))
+            .and_then(|name| scope.variable(name))
             && cursor[..] == [Term::Key(self.state.values)]
         {
             (*cursor, self.state.looks_up_paths) = (Vec::new(), true);
         }
         let item = self.field(over, ANY);
-        for (variable, terms) in branch.pipeline.variables.iter().rev().zip([item.clone(), vec![Term::Other]]) {
-            scope.variables.push((&scope.file.text[variable.range()], terms));
+        for (variable, terms) in branch
+            .pipeline
+            .variables
+            .iter()
+            .rev()
+            .zip([item.clone(), vec![Term::Other]])
+        {
+            scope
+                .variables
+                .push((&scope.file.text[variable.range()], terms));
         }
         for is_last in [false, true] {
             let before = scope.variables.clone();
@@ -237,17 +344,30 @@ impl<'c> Analysis<'c> {
             if before == scope.variables {
                 break;
             }
-            for (new, _) in scope.variables.iter().zip(&before).filter(|(new, old)| is_last && new != old) {
+            for (new, _) in scope
+                .variables
+                .iter()
+                .zip(&before)
+                .filter(|(new, old)| is_last && new != old)
+            {
                 self.use_whole(&new.1);
             }
         }
     }
 
-    fn pipeline(&mut self, scope: &mut Scope<'c>, pipeline: &'c Pipeline, dot: &[Term<'c>]) -> Terms<'c> {
+    fn pipeline(
+        &mut self,
+        scope: &mut Scope<'c>,
+        pipeline: &'c Pipeline,
+        dot: &[Term<'c>],
+    ) -> Terms<'c> {
         let text = &scope.file.text;
         let mut piped = None;
         for command in &pipeline.commands {
-            let mut args: Vec<_> = command[1..].iter().map(|operand| self.operand(scope, operand, dot)).collect();
+            let mut args: Vec<_> = command[1..]
+                .iter()
+                .map(|operand| self.operand(scope, operand, dot))
+                .collect();
             args.extend(piped);
             piped = Some(match command[0].base {
                 Base::Function(function) => self.call(scope, function.name, &command[1..], &args),
@@ -256,7 +376,11 @@ impl<'c> Analysis<'c> {
             });
         }
         let terms = self.normalized(piped.unwrap_or_default());
-        for name in pipeline.variables.iter().map(|variable| &text[variable.range()]) {
+        for name in pipeline
+            .variables
+            .iter()
+            .map(|variable| &text[variable.range()])
+        {
             match scope.variable(name).filter(|_| pipeline.is_assignment) {
                 Some(known) => *known = self.normalized([&known[..], &terms].concat()),
                 None => scope.variables.push((name, terms.clone())),
@@ -265,11 +389,19 @@ impl<'c> Analysis<'c> {
         terms
     }
 
-    fn operand(&mut self, scope: &mut Scope<'c>, operand: &'c Operand, dot: &[Term<'c>]) -> Terms<'c> {
+    fn operand(
+        &mut self,
+        scope: &mut Scope<'c>,
+        operand: &'c Operand,
+        dot: &[Term<'c>],
+    ) -> Terms<'c> {
         let text = &scope.file.text;
         let base = match &operand.base {
             Base::Dot => dot.to_vec(),
-            Base::Variable => scope.variable(operand.base_text(text)).cloned().unwrap_or_default(),
+            Base::Variable => scope
+                .variable(operand.base_text(text))
+                .cloned()
+                .unwrap_or_default(),
             Base::Pipeline(pipeline) => self.pipeline(scope, pipeline, dot),
             Base::Str(decoded) => {
                 let string = decoded.as_deref().unwrap_or(&text[operand.inner().range()]);
@@ -281,9 +413,14 @@ impl<'c> Analysis<'c> {
             _ => vec![Term::Other],
         };
         self.state.steps += 1 + base.len();
-        let terms = operand.fields(text).filter(|name| *name != "AsMap").fold(base, |terms, name| self.field(&terms, name));
+        let terms = operand
+            .fields(text)
+            .filter(|name| *name != "AsMap")
+            .fold(base, |terms, name| self.field(&terms, name));
         if let [Term::Key(key)] = terms[..] {
-            self.reads[key].first_use.get_or_insert_with(|| scope.file.at(operand.span));
+            self.reads[key]
+                .first_use
+                .get_or_insert_with(|| scope.file.at(operand.span));
         }
         terms
     }
@@ -291,10 +428,21 @@ impl<'c> Analysis<'c> {
 
 /// The `$x` of `index $x .` in an assignment.
 fn descending_variable<'c>(node: &Node, text: &'c str) -> Option<&'c str> {
-    let Node::Action(pipeline) = node else { return None };
-    let mut words = text[pipeline.span.range()].split([' ', '(', ')']).filter(|word| !word.is_empty());
+    let Node::Action(pipeline) = node else {
+        return None;
+    };
+    let mut words = text[pipeline.span.range()]
+        .split([' ', '(', ')'])
+        .filter(|word| !word.is_empty());
     match std::array::from_fn(|_| words.next()) {
-        [_, Some("="), Some("index" | "get"), variable, Some("."), None] => variable,
+        [
+            _,
+            Some("="),
+            Some("index" | "get"),
+            variable,
+            Some("."),
+            None,
+        ] => variable,
         _ => None,
     }
 }

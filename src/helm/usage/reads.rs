@@ -41,7 +41,12 @@ pub(crate) struct Key {
 
 impl Reads {
     pub(super) fn new() -> Self {
-        Self { keys: vec![Key::default(); 2], charts: Vec::new(), path_words: FxHashSet::default(), has_other_defaults: false }
+        Self {
+            keys: vec![Key::default(); 2],
+            charts: Vec::new(),
+            path_words: FxHashSet::default(),
+            has_other_defaults: false,
+        }
     }
 
     pub(super) fn child(&mut self, parent: KeyId, name: &str) -> KeyId {
@@ -60,14 +65,20 @@ impl Reads {
 
     /// Marks everything at and below a dotted path as read.
     pub(super) fn add_whole(&mut self, parent: KeyId, path: &str) {
-        let key = path.split('.').filter(|name| !name.is_empty()).fold(parent, |key, name| self.child(key, name));
+        let key = path
+            .split('.')
+            .filter(|name| !name.is_empty())
+            .fold(parent, |key, name| self.child(key, name));
         self[key].is_whole = true;
     }
 
     /// Marks each `.Values.a.b` in a text that any of the charts might pass to `tpl`.
     pub(super) fn add_mentions(&mut self, text: &str) {
         for rest in text.split(".Values").skip(1) {
-            let path = rest.split(|letter: char| !letter.is_alphanumeric() && !"._".contains(letter)).next().unwrap_or_default();
+            let path = rest
+                .split(|letter: char| !letter.is_alphanumeric() && !"._".contains(letter))
+                .next()
+                .unwrap_or_default();
             for index in 0..self.charts.len() {
                 self.add_whole(self.charts[index], path);
             }

@@ -88,6 +88,7 @@ pub(super) fn render(
         ..Release::default()
     };
     let mut install = Install::new(release, app.name.origin);
+    install.has_cluster = false;
     let files = Files {
         app,
         source,

@@ -69,7 +69,7 @@ pub(super) const ALL: &[Function] = &[
     }),
     // Like `helm template`, these two see no cluster and no network.
     function("lookup", "ssss", |c| {
-        c.effects.lookups.update(|count| count + 1);
+        c.effects.has_lookup.set(true);
         c.ok_map(MapKind::Any, [])
     }),
     function("getHostByName", "s", |c| c.ok_str("")),

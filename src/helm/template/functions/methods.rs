@@ -25,7 +25,11 @@ pub(crate) fn method(receiver: &Value<'_>, name: &str) -> Option<&'static Functi
 }
 
 const API_VERSIONS: &[Function] = &[function("Has", "s", |c| {
-    c.ok_bool(c.items(0)?.iter().any(|known| known.equals(&c.args[1])))
+    let is_served = c.heap.spend(16) && c.items(0)?.iter().any(|known| known.equals(&c.args[1]));
+    c.effects.lacks_api.update(|lacks| {
+        lacks || !is_served && c.str(1).contains('.') && !c.str(1).contains("openshift")
+    });
+    c.ok_bool(is_served)
 })];
 
 const VALUES: &[Function] = &[

@@ -139,8 +139,10 @@ impl Function {
 /// What functions remember between calls.
 #[derive(Default)]
 pub(crate) struct Effects {
-    /// How often `lookup` was called.
-    pub lookups: Cell<usize>,
+    /// Whether `lookup` was called.
+    pub has_lookup: Cell<bool>,
+    /// Whether a template asked for an API that a CRD might provide.
+    pub lacks_api: Cell<bool>,
     /// The seed of the next random placeholder. Reset it for each file, so that one file's placeholders do not depend on another's.
     pub seed: Cell<u64>,
     regexes: RefCell<FxHashMap<String, Result<Rc<Regex>, String>>>,

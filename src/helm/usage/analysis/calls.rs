@@ -4,8 +4,16 @@ use super::{ANY, Analysis, Base, Dict, MAX_STEPS, MAX_TERMS, Operand, ROOT, Scop
 
 impl<'c> Analysis<'c> {
     /// `args` are the values of `operands`, followed by the piped value.
-    pub(super) fn call(&mut self, scope: &mut Scope<'c>, name: &str, operands: &[Operand], args: &[Terms<'c>]) -> Terms<'c> {
-        let first_operand = operands.first().map_or("", |operand| &scope.file.text[operand.span.range()]);
+    pub(super) fn call(
+        &mut self,
+        scope: &mut Scope<'c>,
+        name: &str,
+        operands: &[Operand],
+        args: &[Terms<'c>],
+    ) -> Terms<'c> {
+        let first_operand = operands
+            .first()
+            .map_or("", |operand| &scope.file.text[operand.span.range()]);
         match (name, args) {
             ("include", [names, dot]) => {
                 for name in names {
@@ -38,20 +46,36 @@ impl<'c> Analysis<'c> {
                 self.test(&args.concat());
                 args.concat()
             }
-            ("deepCopy" | "mustDeepCopy" | "omit" | "unset" | "compact" | "rest" | "reverse", [value, ..]) => value.clone(),
+            (
+                "deepCopy" | "mustDeepCopy" | "omit" | "unset" | "compact" | "rest" | "reverse",
+                [value, ..],
+            ) => value.clone(),
             ("concat", _) => args.concat(),
             ("first" | "last", [list]) => self.field(list, ANY),
-            ("list" | "tuple", _) => vec![self.dict(args.iter().flatten().map(|item| (ANY, *item)).collect())],
+            ("list" | "tuple", _) => {
+                vec![self.dict(args.iter().flatten().map(|item| (ANY, *item)).collect())]
+            }
             ("dict", _) => {
                 let entries = args.chunks_exact(2).flat_map(|pair| {
-                    let key = if let [Term::Str(key)] = pair[0][..] { key } else { ANY };
+                    let key = if let [Term::Str(key)] = pair[0][..] {
+                        key
+                    } else {
+                        ANY
+                    };
                     pair[1].iter().map(move |value| (key, *value))
                 });
                 vec![self.dict(entries.collect())]
             }
-            ("set" | "merge" | "mustMerge" | "mergeOverwrite" | "mustMergeOverwrite", [target, rest @ ..]) => {
-                let is_temporary = operands.first().is_some_and(|first| matches!(first.base, Base::Pipeline(_) | Base::Function(_)))
-                    && (first_operand.contains("eepCopy") || first_operand.trim_start_matches(['(', ' ']).starts_with("dict"));
+            (
+                "set" | "merge" | "mustMerge" | "mergeOverwrite" | "mustMergeOverwrite",
+                [target, rest @ ..],
+            ) => {
+                let is_temporary = operands.first().is_some_and(|first| {
+                    matches!(first.base, Base::Pipeline(_) | Base::Function(_))
+                }) && (first_operand.contains("eepCopy")
+                    || first_operand
+                        .trim_start_matches(['(', ' '])
+                        .starts_with("dict"));
                 if name != "set" && is_temporary {
                     return args.concat();
                 }
@@ -73,7 +97,19 @@ impl<'c> Analysis<'c> {
 
     fn lookup(&mut self, value: &[Term<'c>], keys: &[Terms<'c>]) -> Terms<'c> {
         keys.iter().fold(value.to_vec(), |value, key| {
-            let found = key.iter().flat_map(|name| self.field(&value, if let Term::Str(name) = name { name } else { ANY })).collect();
+            let found = key
+                .iter()
+                .flat_map(|name| {
+                    self.field(
+                        &value,
+                        if let Term::Str(name) = name {
+                            name
+                        } else {
+                            ANY
+                        },
+                    )
+                })
+                .collect();
             self.normalized(found)
         })
     }
@@ -95,7 +131,11 @@ impl<'c> Analysis<'c> {
                 Term::Dict(id) => {
                     let (dict, before) = (&self.state.dicts[id], found.len());
                     self.state.steps += dict.len() / 4;
-                    found.extend(dict.iter().filter(|(key, _)| *key == name || *key == ANY || name == ANY).map(|(_, value)| *value));
+                    found.extend(
+                        dict.iter()
+                            .filter(|(key, _)| *key == name || *key == ANY || name == ANY)
+                            .map(|(_, value)| *value),
+                    );
                     if found.len() == before {
                         found.extend(self.field(&[Term::Other], name));
                     }
@@ -115,7 +155,9 @@ impl<'c> Analysis<'c> {
         while let Some(term) = pending.pop() {
             match term {
                 Term::Key(key) => self.reads[key].is_whole = true,
-                Term::Dict(id) if self.state.used_dicts.insert(id) => pending.extend(self.state.dicts[id].iter().map(|(_, value)| *value)),
+                Term::Dict(id) if self.state.used_dicts.insert(id) => {
+                    pending.extend(self.state.dicts[id].iter().map(|(_, value)| *value))
+                }
                 _ => {}
             }
         }
@@ -134,7 +176,11 @@ impl<'c> Analysis<'c> {
         self.state.steps += terms.len();
         terms.sort_unstable();
         terms.dedup();
-        if terms.len() > MAX_TERMS { self.use_whole(&terms) } else { terms }
+        if terms.len() > MAX_TERMS {
+            self.use_whole(&terms)
+        } else {
+            terms
+        }
     }
 
     fn dict(&mut self, dict: Dict<'c>) -> Term<'c> {

@@ -1,0 +1,68 @@
+summary: Key in the values of a chart has no effect
+severity: warning
+default: on
+since: 0.1.0
+docs: |
+  Helm accepts any key in a values file. If no template reads the key, the setting silently does nothing and the default stays in
+  effect. This happens after a typo, after wrong indentation, and when a new version of the chart renames a key.
+
+  Rename or remove the key. If it is your chart, the mistake can also be in the template.
+
+  The rule follows every branch of every template, including those that the current values disable. It does not report keys below
+  a value that is passed on whole, as with `toYaml`, keys that hold a YAML anchor, or the values of a missing dependency.
+links:
+  - https://github.com/helm/helm/issues/6422
+cases:
+  misspelled:
+    help: use the same key in the values and in the template
+  unread:
+    severity: info
+    help: remove the key, or read it in a template
+
+examples:
+  bad:
+    - path: values.yaml
+      text: |
+        image:
+          tga: v2
+        # ^^^ `image.tga` has no effect; did you mean `image.tag`?
+          mirror: registry.example
+        # ^^^^^^ info: no template of chart `web` reads `image.mirror`
+      files:
+        Chart.yaml: |
+          {apiVersion: v2, name: web, version: 1.0.0}
+        templates/web.yaml: |
+          apiVersion: v1
+          kind: ConfigMap
+          metadata: {name: web}
+          data:
+            tag: {{ .Values.image.tag | default "v1" }}
+  good:
+    - path: values.yaml
+      text: |
+        debug: false
+        settings: {level: trace}
+      files:
+        Chart.yaml: |
+          {apiVersion: v2, name: web, version: 1.0.0}
+        templates/web.yaml: |
+          apiVersion: v1
+          kind: ConfigMap
+          metadata: {name: web}
+          data:
+            {{- if .Values.debug }}
+            {{- toYaml .Values.settings | nindent 2 }}
+            {{- end }}
+    - path: values.yaml
+      text: |
+        version: &version v2
+        image: {tag: *version}
+      files:
+        Chart.yaml: |
+          {apiVersion: v2, name: web, version: 1.0.0}
+        templates/web.yaml: |
+          apiVersion: v1
+          kind: ConfigMap
+          metadata: {name: web}
+          data:
+            tag: {{ .Values.image.tag | default "v1" }}

@@ -1,0 +1,242 @@
+//! Decides which violations in a rendered chart concern its author, and which its user.
+
+use super::Linter;
+use super::source_map::{MappedText, SourceMap};
+use crate::finding::{Label, Severity, Violation};
+use crate::manifest::{ObjectSet, pointer_to};
+use crate::render::ChartInfo;
+use crate::rule::{Rule, RuleViolation, violation_at};
+use crate::span::{Location, OriginRole, Span};
+use crate::yaml::{Kind, Node};
+
+/// The rules that an empty `resources` violates. The first one that does reports it for the whole chart.
+const RESOURCES: [&str; 4] = [
+    "memory-request-missing",
+    "cpu-request-missing",
+    "memory-limit-missing",
+    "platform-pod-best-effort",
+];
+/// The groups and rules that do not matter for `ci/*-values.yaml`: a test cluster keeps no data and no real secrets.
+const NOT_FOR_TESTS: [&str; 6] = [
+    "secrets",
+    "backup",
+    "chart-default-credential",
+    "database-storage-ephemeral",
+    "monitoring-storage-ephemeral",
+    "image-pull-policy-never",
+];
+const NAMESPACE_HARDCODED: &str = "chart-namespace-hardcoded";
+
+/// Drops what rests on placeholders, and lowers what the reader cannot or should not change.
+pub(super) fn adjust(
+    linter: &Linter<'_>,
+    map: &SourceMap<'_>,
+    set: &ObjectSet<'_>,
+    found: &mut Vec<RuleViolation>,
+) {
+    let mut unfilled = Vec::new();
+    found.retain_mut(|(index, violation)| {
+        let Some((text, chart)) = map
+            .owner(violation.location.source)
+            .and_then(|text| Some((text, text.rendering.chart.as_ref()?)))
+        else {
+            return true;
+        };
+        let rule = &linter.rules[*index];
+        if violation.location.source != text.source {
+            prefer_editable(text, chart, rule, violation);
+            return true;
+        }
+        let object = violation
+            .object
+            .map(|index| &set.objects[index])
+            .filter(|object| object.source == text.source);
+        let node = object
+            .zip(violation.node)
+            .and_then(|(object, node)| object.root.at(&pointer_to(object.root, node)));
+        if rests_on_unknown(text, chart, rule, violation, node) {
+            return false;
+        }
+        let links = text.links(violation.location.span);
+        let offers_resources = || {
+            links
+                .iter()
+                .any(|link| text.file_text(link.location).contains(".resources"))
+        };
+        if let Some(rank) = RESOURCES.iter().position(|id| **id == *rule.id)
+            && violation.case.as_deref() != Some("priority")
+            && chart.is_authors
+            && !chart.empty_resources.is_empty()
+            && offers_resources()
+        {
+            unfilled.push((rank, *index, text, chart));
+            return false;
+        }
+        let is_own = links.iter().any(|link| !text.is_downloaded(link.location));
+        let is_settable =
+            violation.missing.is_some() || links.iter().any(|link| link.role == OriginRole::Value);
+        let is_fine_in_test = chart.is_authors
+            && chart.values_file.is_some()
+            && NOT_FOR_TESTS
+                .iter()
+                .any(|name| [&*rule.id, &*rule.group].contains(name));
+        if is_fine_in_test
+            || !is_own && (chart.is_authors || !is_settable) && !is_error(rule, violation)
+        {
+            violation.severity = Some(Severity::Info);
+        }
+        true
+    });
+    if let Some((_, rule, text, chart)) = unfilled.into_iter().min_by_key(|(rank, ..)| *rank) {
+        found.push((rule, empty_resources(text, chart)));
+    }
+}
+
+/// The namespaces that the templates of a chart spell out.
+pub(super) fn hardcoded_namespaces(
+    linter: &Linter<'_>,
+    map: &SourceMap<'_>,
+    set: &ObjectSet<'_>,
+) -> Vec<RuleViolation> {
+    let rules = linter
+        .rules
+        .iter()
+        .take(if map.texts.is_empty() { 0 } else { usize::MAX });
+    let Some((index, rule)) = rules
+        .enumerate()
+        .find(|(index, rule)| *rule.id == *NAMESPACE_HARDCODED && linter.runs(*index))
+    else {
+        return Vec::new();
+    };
+    let mut found = Vec::new();
+    for (position, object) in set.objects.iter().enumerate() {
+        let Some(text) = map
+            .owner(object.source)
+            .filter(|text| text.rendering.chart.is_some())
+        else {
+            continue;
+        };
+        let holders = object
+            .root
+            .get("metadata")
+            .into_iter()
+            .chain(object.root.items_at("subjects"));
+        for node in holders
+            .filter_map(|holder| holder.get("namespace"))
+            .filter(|node| !node.text().starts_with("kube-"))
+        {
+            let link = text.links(node.span()).first().copied();
+            if link.is_some_and(|link| {
+                link.role == OriginRole::Template
+                    && text.written(link.location) == node.raw()
+                    && !text.is_downloaded(link.location)
+            }) {
+                let at = Location {
+                    source: object.source,
+                    span: node.span(),
+                };
+                let violation = Violation {
+                    object: Some(position),
+                    node: Some(node.id()),
+                    ..violation_at(
+                        at,
+                        format!("{object} has the fixed namespace `{}`", node.text()),
+                    )
+                };
+                found.push((index, rule.with_help(violation, None)));
+            }
+        }
+    }
+    found
+}
+
+fn is_error(rule: &Rule, violation: &Violation) -> bool {
+    let of_case = rule
+        .file
+        .cases
+        .0
+        .iter()
+        .find(|(name, _)| violation.case.as_deref() == Some(name))
+        .and_then(|(_, case)| case.severity);
+    violation.severity.or(of_case).unwrap_or(rule.file.severity) == Severity::Error
+}
+
+/// Moves a problem in a dependency's template to the value or the include that leads there.
+fn prefer_editable(
+    text: &MappedText<'_>,
+    chart: &ChartInfo,
+    rule: &Rule,
+    violation: &mut Violation,
+) {
+    if !text.is_downloaded(violation.location) {
+        return;
+    }
+    if let Some(label) = violation
+        .labels
+        .iter_mut()
+        .find(|label| !text.is_downloaded(label.location))
+    {
+        std::mem::swap(&mut label.location, &mut violation.location);
+        "fails here".clone_into(&mut label.message);
+    } else if chart.is_authors && !is_error(rule, violation) {
+        violation.severity = Some(Severity::Info);
+    }
+}
+
+/// In an incomplete document, only a value that is there can be wrong, and only by itself.
+fn rests_on_unknown(
+    text: &MappedText<'_>,
+    chart: &ChartInfo,
+    rule: &Rule,
+    violation: &Violation,
+    node: Option<Node<'_>>,
+) -> bool {
+    let output = &text.rendering.output;
+    let is_incomplete = |span: Span| {
+        output
+            .first_written(span)
+            .is_some_and(|at| chart.incomplete.contains(text.rendering.path_of(at)))
+    };
+    let scalar = node.filter(|node| node.kind() == Kind::Scalar && violation.missing.is_none());
+    let origins = &output.origins;
+    let is_placeholder = |span| {
+        origins.within(span).any(|(_, id)| {
+            origins
+                .chain(id)
+                .any(|origin| origin.role == OriginRole::Placeholder)
+        })
+    };
+    if scalar.is_some_and(|scalar| is_placeholder(scalar.span())) {
+        return true;
+    }
+    let compares_objects = rule.file.target.is_none() && !chart.incomplete.is_empty();
+    let is_own_value = scalar.is_some_and(|scalar| {
+        !scalar.text().is_empty() && !matches!(scalar.key_text().as_deref(), Some("name" | "kind"))
+    });
+    let looks_elsewhere = rule.id.ends_with("-not-found")
+        || rule.id.contains("selector")
+        || !violation.labels.is_empty();
+    compares_objects || is_incomplete(violation.location.span) && (!is_own_value || looks_elsewhere)
+}
+
+fn empty_resources(text: &MappedText<'_>, chart: &ChartInfo) -> Violation {
+    let (path, location) = &chart.empty_resources[0];
+    let others = chart
+        .empty_resources
+        .iter()
+        .skip(1)
+        .take(5)
+        .map(|(path, location)| Label {
+            location: text.locate(*location),
+            message: format!("`{path}` is also empty"),
+        });
+    Violation {
+        severity: Some(Severity::Info),
+        help: Some("set default requests, or document that users must set them".to_owned()),
+        labels: others.collect(),
+        ..violation_at(
+            text.locate(*location),
+            format!("`{path}` is empty, so users must set requests and limits"),
+        )
+    }
+}

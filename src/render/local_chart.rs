@@ -1,0 +1,365 @@
+//! Renders a chart of the project without a release: with its defaults, with `ci/*-values.yaml`, or with `--values`.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use rayon::prelude::*;
+
+use super::chart_findings::{self, ChartInfo};
+use super::walk::Walk;
+use super::{Candidate, Renderer, Rendering, Repositories, Resource, Root, Start, paths};
+use crate::helm::{self, Chart, ErrorKind, FileSpan, Release, ValuesLayer};
+use crate::source::ProjectFiles;
+use crate::span::{Gap, Location, RenderedText, Span};
+
+/// Upper limit for the files in `ci/` that are rendered. Each has a budget of its own.
+const MAX_CI_FILES: usize = 100;
+
+/// A file given with `--values`.
+#[derive(Clone, Debug, Hash)]
+pub struct ValuesFile {
+    /// Its path in the project, or its absolute path.
+    pub path: String,
+    /// Its text, for when the project does not have it.
+    pub text: String,
+}
+
+/// A chart and the values to render it with.
+#[derive(Clone, Copy, Hash)]
+struct Variant<'v> {
+    directory: &'v str,
+    values: &'v [ValuesFile],
+    is_authors: bool,
+    /// Whether the project has other values for the chart, so that its defaults might be incomplete on purpose.
+    has_other_values: bool,
+}
+
+impl Renderer<'_> {
+    /// One root for each rendering of each requested chart. `deployed` are the charts that releases use.
+    pub(super) fn chart_roots(
+        &self,
+        candidates: &[Candidate],
+        repositories: &Repositories,
+        requested: &BTreeSet<String>,
+        deployed: &BTreeSet<&str>,
+    ) -> Vec<Root> {
+        let charts: Vec<_> = candidates
+            .iter()
+            .filter(|one| one.start == Some(Start::Chart))
+            .map(|one| one.path.clone())
+            .collect();
+        let is_requested = |chart: &str| {
+            requested.iter().any(|path| {
+                paths::relative(path, chart)
+                    .or(paths::relative(chart, path))
+                    .is_some()
+            })
+        };
+        let is_any_requested = charts.iter().any(|chart| is_requested(chart));
+        let roots = charts.par_iter().flat_map_iter(|chart| {
+            let file: Arc<str> = paths::below(chart, "Chart.yaml").into();
+            let might_use_requested = || {
+                is_any_requested
+                    && self
+                        .files
+                        .read(&file)
+                        .is_ok_and(|bytes| memchr::memmem::find(&bytes, b"file://").is_some())
+            };
+            let is_deployed = deployed.contains(&**chart);
+            let renderings = if is_requested(chart) || might_use_requested() {
+                self.local_chart(chart, &charts, is_deployed)
+            } else {
+                Vec::new()
+            };
+            renderings
+                .into_iter()
+                .enumerate()
+                .map(move |(index, rendering)| {
+                    // A chart of Applications that is installed by hand starts a cluster.
+                    let is_start =
+                        index == 0 && !is_deployed && Resource::may_be_in(&rendering.output.text);
+                    let resources = if is_start {
+                        Resource::in_rendering(&rendering)
+                    } else {
+                        Vec::new()
+                    };
+                    let units = Walk::new(self, repositories, true).run(Some(rendering), resources);
+                    Root {
+                        start: Start::Chart,
+                        files: vec![file.clone()],
+                        listed: BTreeSet::new(),
+                        units,
+                    }
+                })
+        });
+        roots.collect()
+    }
+
+    /// All renderings of the chart in a directory. `charts` are all charts of the project; `is_deployed` says whether a release uses this one.
+    fn local_chart(
+        &self,
+        directory: &str,
+        charts: &[Arc<str>],
+        is_deployed: bool,
+    ) -> Vec<Arc<Rendering>> {
+        // A values file inside a chart belongs to that chart.
+        let contains =
+            |chart: &str, file: &ValuesFile| paths::relative(chart, &file.path).is_some();
+        let given = self.settings.values.iter().filter(|file| {
+            contains(directory, file) || !charts.iter().any(|chart| contains(chart, file))
+        });
+        let given: Vec<_> = given.cloned().collect();
+        let variant = Variant {
+            directory,
+            values: &given,
+            is_authors: given.is_empty(),
+            has_other_values: false,
+        };
+        if !given.is_empty() {
+            return vec![self.variant(variant)];
+        }
+        let names = |directory: &str| {
+            self.files
+                .list(directory)
+                .into_iter()
+                .flatten()
+                .map(|(name, _)| name)
+        };
+        let ci = paths::below(directory, "ci");
+        let tests = names(&ci)
+            .filter(|name| name.ends_with("-values.yaml"))
+            .take(MAX_CI_FILES);
+        let tests: Vec<_> = tests
+            .map(|name| ValuesFile {
+                path: paths::below(&ci, &name),
+                text: String::new(),
+            })
+            .collect();
+        let is_layer = |name: String| {
+            name.contains("values") && !name.starts_with("values.schema") && name != "values.yaml"
+        };
+        let has_other_values = is_deployed || !tests.is_empty() || names(directory).any(is_layer);
+        let mut all = vec![self.variant(Variant {
+            has_other_values,
+            ..variant
+        })];
+        all.par_extend(
+            tests
+                .par_chunks(1)
+                .map(|values| self.variant(Variant { values, ..variant })),
+        );
+        let needs_values = |rendering: &Arc<Rendering>| {
+            rendering
+                .chart
+                .as_ref()
+                .is_some_and(|chart| chart.needs_values)
+        };
+        let is_covered = is_deployed || !all.iter().all(needs_values);
+        for index in 0..all.len() {
+            let own = &all[index].output;
+            let is_repeated = all[..index].iter().any(|other| {
+                other.output.text == own.text && other.output.gaps.len() == own.gaps.len()
+            });
+            if is_repeated || index == 0 && is_covered && needs_values(&all[0]) {
+                all[index] = Arc::new(without_objects(&all[index]));
+            }
+        }
+        all
+    }
+
+    fn variant(&self, variant: Variant<'_>) -> Arc<Rendering> {
+        self.cached(variant, |files| {
+            let chart = self.cache.charts.get(variant.directory, files, |files| {
+                Chart::load_with_dependencies(files, variant.directory)
+            });
+            let mut rendering = Rendering {
+                directory: Some(variant.directory.to_owned()),
+                ..Rendering::default()
+            };
+            match &*chart {
+                Ok(chart) if !self.is_exhausted() => {
+                    self.render_variant(chart, variant, files, &mut rendering)
+                }
+                other => {
+                    let start = FileSpan {
+                        path: paths::below(variant.directory, "Chart.yaml").into(),
+                        span: Span::default(),
+                    };
+                    let location = *rendering
+                        .anchor
+                        .insert(locate(&mut rendering.output, &start));
+                    match other {
+                        Err(error) => {
+                            add_errors(&mut rendering, std::slice::from_ref(error), variant);
+                        }
+                        Ok(_) => rendering.output.gaps.push(Gap {
+                            location,
+                            reason: "not rendered: the project produces too many objects"
+                                .to_owned(),
+                        }),
+                    }
+                }
+            }
+            rendering
+        })
+    }
+
+    fn render_variant(
+        &self,
+        chart: &Chart,
+        variant: Variant<'_>,
+        files: &dyn ProjectFiles,
+        rendering: &mut Rendering,
+    ) {
+        // A short name, so that names derived from it are not too long only because of it.
+        let mut release = Release {
+            name: "release".to_owned(),
+            ..Release::default()
+        };
+        for file in variant.values {
+            let text = files.read(&file.path).map_or_else(
+                |_| file.text.clone(),
+                |bytes| String::from_utf8_lossy(&bytes).into_owned(),
+            );
+            release.values.push(ValuesLayer::file(&file.path, &text));
+            rendering.archived.insert(file.path.as_str().into(), text);
+        }
+        self.settings.describe_cluster(chart, &mut release);
+        let helm::Rendering {
+            mut output,
+            errors,
+            incomplete,
+            random,
+            ..
+        } = self.render_chart(chart, &release);
+        // Only files that play a part are kept. Others, such as those in `crds/`, are checked as they are written.
+        let templates = paths::below(variant.directory, "templates") + "/";
+        let own: Vec<_> = output
+            .files
+            .iter()
+            .filter(|path| {
+                path.starts_with(&templates)
+                    || path.ends_with("values.yaml") && paths::split(path).0 == variant.directory
+            })
+            .cloned()
+            .collect();
+        output.relocate(|path, span| (path.clone(), span));
+        for path in own
+            .iter()
+            .map(|path| &**path)
+            .chain(variant.values.iter().map(|file| &*file.path))
+        {
+            output.add_file(path);
+        }
+        rendering.anchor = Some(locate(&mut output, &chart.name_place()));
+        rendering.output = output;
+        let needs_values = add_errors(rendering, &errors, variant);
+
+        let (warnings, locate) = (&mut rendering.warnings, &mut |place: &FileSpan| {
+            locate(&mut rendering.output, place)
+        });
+        let mut unused = chart.unused_values(&release.values);
+        if variant.values.is_empty() || !variant.is_authors {
+            unused.extend(chart.unused_defaults());
+            warnings.extend(
+                chart
+                    .undefined_values()
+                    .iter()
+                    .map(|key| chart_findings::of_undefined(key, locate)),
+            );
+        }
+        warnings.extend(
+            unused
+                .iter()
+                .map(|key| chart_findings::of_unused(chart, key, locate)),
+        );
+        warnings.extend(chart_findings::of_random(chart, &random, true, locate));
+        let info = rendering.chart.insert(ChartInfo {
+            is_authors: variant.is_authors,
+            values_file: variant.values.last().map(|file| file.path.clone()),
+            needs_values,
+            empty_resources: chart
+                .empty_defaults("resources")
+                .into_iter()
+                .map(|(path, place)| (path, locate(&place)))
+                .collect(),
+            ..ChartInfo::default()
+        });
+        info.add(chart, incomplete, locate);
+        let archived = rendering
+            .output
+            .files
+            .iter()
+            .filter(|path| path.contains(".tgz/"));
+        rendering.archived.extend(archived.map(|path| {
+            (
+                path.clone(),
+                chart.text_of(path).unwrap_or_default().to_owned(),
+            )
+        }));
+    }
+}
+
+/// Turns errors into findings and one gap. Returns whether the chart only lacks values.
+fn add_errors(rendering: &mut Rendering, errors: &[helm::Error], variant: Variant<'_>) -> bool {
+    let anchor = rendering.anchor.unwrap_or_default();
+    let asks_for_values = |error: &helm::Error| {
+        variant.is_authors && matches!(error.kind, ErrorKind::Required | ErrorKind::Schema)
+    };
+    // Templates can rely on the values that another template or the schema demands.
+    let expects_values = variant.has_other_values || errors.iter().any(asks_for_values);
+    let needs_values =
+        |error: &&helm::Error| asks_for_values(error) || expects_values && error.may_need_values();
+    for error in errors
+        .iter()
+        .filter(|error| !needs_values(error) && !chart_findings::is_gap(error))
+    {
+        rendering
+            .warnings
+            .push(chart_findings::of_error(error, anchor, &mut |place| {
+                locate(&mut rendering.output, place)
+            }));
+    }
+    let lacking = errors
+        .iter()
+        .find(|error| asks_for_values(error))
+        .or_else(|| errors.iter().find(needs_values));
+    let reason = match (lacking, errors.first()) {
+        (Some(error), _) => format!(
+            "the chart needs values; use `--values` ({})",
+            chart_findings::summary(error)
+        ),
+        (None, Some(error)) => format!("not fully rendered: {}", chart_findings::summary(error)),
+        (None, None) => return false,
+    };
+    let values = variant.values.last().filter(|_| lacking.is_some());
+    let location = values.map_or(anchor, |file| Location {
+        source: rendering.output.add_file(&file.path),
+        span: Span::default(),
+    });
+    rendering.output.gaps.push(Gap { location, reason });
+    lacking.is_some()
+}
+
+fn locate(output: &mut RenderedText, place: &FileSpan) -> Location {
+    Location {
+        source: output.add_file(&place.path),
+        span: place.span,
+    }
+}
+
+/// Only the findings about templates and values, for a rendering whose objects are checked elsewhere.
+fn without_objects(rendering: &Rendering) -> Rendering {
+    Rendering {
+        output: RenderedText {
+            files: rendering.output.files.clone(),
+            ..RenderedText::default()
+        },
+        directory: rendering.directory.clone(),
+        anchor: rendering.anchor,
+        warnings: rendering.warnings.clone(),
+        archived: rendering.archived.clone(),
+        chart: rendering.chart.clone(),
+        ..Rendering::default()
+    }
+}
