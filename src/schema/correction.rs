@@ -1,4 +1,4 @@
-//! What the author of a refused field meant, where there is only one reading.
+//! Unambiguous corrections for rejected fields.
 
 use serde_json::Value;
 

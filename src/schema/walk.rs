@@ -18,7 +18,7 @@ pub struct Fault<'t> {
     pub node: Node<'t>,
     /// The kind of problem.
     pub problem: Problem,
-    /// What was meant, if that is certain.
+    /// The correction, if it is unambiguous.
     pub correction: Option<Correction>,
 }
 

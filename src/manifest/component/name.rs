@@ -2,7 +2,7 @@
 
 /// Fields whose flag is not the field's name with dashes.
 ///
-/// Of `KubeletConfiguration` (k8s.io/kubelet/config/v1beta1 beside cmd/kubelet/app/options/options.go), of the other programs'
+/// The fields of `KubeletConfiguration` (k8s.io/kubelet/config/v1beta1 beside cmd/kubelet/app/options/options.go), of the other programs'
 /// files, and of kops (pkg/apis/kops/componentconfig.go: the `flag` tags).
 const FIELDS: &[(&str, &str)] = &[
     ("auditLogMaxAge", "audit-log-maxage"),

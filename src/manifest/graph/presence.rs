@@ -162,8 +162,8 @@ impl<'s, 't> Graph<'s, 't> {
         })
     }
 
-    /// Every object that exists with this set: those it holds, and those that they say they make. Pods are told by each of their labels
-    /// ([`pods_with`]), because that is how others look for them.
+    /// Visits every object that the set contains or creates. Pods are visited once per label
+    /// ([`pods_with`]), because other sets look them up that way.
     pub fn existing(self, mut tell: impl FnMut(Wanted<'_>)) {
         for workload in self.set.workloads() {
             for label in pods::labels(workload) {
