@@ -283,6 +283,14 @@ fn every_pod_template_is_checked() {
 }
 
 #[test]
+fn an_override_of_the_operators_pod_is_not_a_workload() {
+    let containers = "[{name: elasticsearch}, {name: exporter, image: 'exporter:1'}]";
+    let spec = format!("nodeSets: [{{podTemplate: {{spec: {{containers: {containers}}}}}}}]");
+    let text = object("elasticsearch.k8s.elastic.co/v1 Elasticsearch logs", &spec);
+    assert!(check(&text, "probe-missing,memory-limit-missing").is_empty());
+}
+
+#[test]
 fn tables_are_small_documented_and_consistent() {
     let files = fs::read_dir("schemas/operators").unwrap();
     let bytes: u64 = files.map(|it| it.unwrap().metadata().unwrap().len()).sum();

@@ -299,6 +299,8 @@ fn role_of(container: Node<'_>, list: &str) -> Role {
 /// Upper limits for the search for pod templates in one custom resource.
 const MAX_DEPTH: usize = 10;
 const MAX_NODES: usize = 2000;
+const MAX_PODS: usize = 32;
+const MAX_CONTAINERS: usize = 64;
 
 /// API groups whose objects contain policies, patches or chart values, which can resemble pods. Subgroups are included.
 const WITHOUT_PODS: &[&str] = &[
@@ -321,9 +323,9 @@ const FRAGMENTS: &[&str] = &[
     "valuesObject",
 ];
 
-/// Returns the pod templates of a custom resource, shallowest first: mappings whose `spec` has a container with an image.
+/// Returns the pod templates of a custom resource, shallowest first: mappings whose `spec` has containers with images.
 ///
-/// A template without any image only overrides parts of the operator's pod, so nothing can be called missing in it.
+/// A template with a container that has no image only overrides parts of the operator's pod, so nothing can be called missing in it.
 fn custom_templates<'t>(object: &Object<'t>) -> Vec<PodSpec<'t>> {
     let mut pods = Vec::new();
     if object.is_builtin()
@@ -334,21 +336,21 @@ fn custom_templates<'t>(object: &Object<'t>) -> Vec<PodSpec<'t>> {
         return pods;
     }
     let mut queue = Vec::from_iter(object.root.get("spec").map(|spec| (spec, 0)));
-    let mut next = 0;
-    while let Some(&(node, depth)) = queue.get(next).filter(|_| queue.len() < MAX_NODES) {
+    let (mut next, mut visited) = (0, 0);
+    while let Some(&(node, depth)) = queue.get(next) {
         next += 1;
-        for child in node
-            .entries()
-            .chain(node.items())
-            .filter(|it| it.kind() != Kind::Scalar)
-        {
+        for child in node.entries().chain(node.items()) {
+            visited += 1;
+            if visited > MAX_NODES || pods.len() == MAX_PODS {
+                return pods;
+            }
             let key = child.key_text().unwrap_or_default();
-            if FRAGMENTS.contains(&&*key) {
+            if child.kind() == Kind::Scalar || FRAGMENTS.contains(&&*key) {
                 continue;
             }
-            if child.get("spec").is_some_and(has_image) {
+            if child.get("spec").is_some_and(has_images) {
                 pods.extend(PodSpec::at(child));
-            } else if (key == "podSpec" || key.ends_with("PodSpec")) && has_image(child) {
+            } else if (key == "podSpec" || key.ends_with("PodSpec")) && has_images(child) {
                 pods.push(PodSpec::new(None, child));
             } else if depth < MAX_DEPTH {
                 queue.push((child, depth + 1));
@@ -358,7 +360,7 @@ fn custom_templates<'t>(object: &Object<'t>) -> Vec<PodSpec<'t>> {
     pods
 }
 
-fn has_image(spec: Node<'_>) -> bool {
-    spec.items_at("containers")
-        .any(|container| container.get("image").is_some())
+fn has_images(spec: Node<'_>) -> bool {
+    let mut containers = spec.items_at("containers").take(MAX_CONTAINERS).peekable();
+    containers.peek().is_some() && containers.all(|container| container.get("image").is_some())
 }
