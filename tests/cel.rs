@@ -1,7 +1,7 @@
 //! Compares CEL evaluation with Kubernetes. `oracle/cel/main.go` recorded the expected results in `results.tsv`.
 
 use seaworthy::cel::{
-    Bindings, Budget, Expression, Of, Refusal, Scope, Shape, Shapes, Type, Verdict,
+    Bindings, Budget, Expression, ShapeKind, CompileError, Scope, Shape, Shapes, Type, Truth,
 };
 use seaworthy::schema::{CustomKinds, verdict};
 use seaworthy::yaml::{Syntax, Tree};
@@ -34,7 +34,7 @@ fn expressions() {
     let object = tree.documents(OBJECT).next().unwrap().root().unwrap();
     let mut shapes = Shapes::default();
     let anything = shapes.add(Shape {
-        of: Of::Anything,
+        of: ShapeKind::Anything,
         is_nullable: true,
         ..Shape::default()
     });
@@ -49,25 +49,25 @@ fn expressions() {
             .and_then(|expression| Ok((expression.type_in(scope)?, expression)));
         let (of, expression) = match found {
             Ok(found) => found,
-            Err(Refusal::Refused(_)) => return Answer::Refused,
-            Err(Refusal::NotJudged) => return Answer::Unknown,
+            Err(CompileError::Refused(_)) => return Answer::Refused,
+            Err(CompileError::Unsupported) => return Answer::Unknown,
         };
         let mut bindings = Bindings::new(&shapes);
         bindings.node("object", object, anything);
         let budget = || Budget::of_steps(100_000);
         let value = |value: &str| Answer::Value(of.to_string(), value.to_owned());
-        match (&of, expression.judge(&bindings, &mut budget())) {
-            (_, Verdict::Errs(_)) => Answer::Errs,
-            (_, Verdict::Holds) => value("true"),
-            (_, Verdict::Fails) => value("false"),
-            (Type::String | Type::Dyn, Verdict::Unknown) => {
+        match (&of, expression.evaluate(&bindings, &mut budget())) {
+            (_, Truth::Error(_)) => Answer::Errs,
+            (_, Truth::True) => value("true"),
+            (_, Truth::False) => value("false"),
+            (Type::String | Type::Dyn, Truth::Unknown) => {
                 match expression.text(&bindings, &mut budget()) {
                     Some(text) => value(&format!("{text:?}")),
                     None => Answer::Unknown,
                 }
             }
-            (Type::Bool, Verdict::Unknown) => Answer::Unknown,
-            (_, Verdict::Unknown) => value("-"),
+            (Type::Bool, Truth::Unknown) => Answer::Unknown,
+            (_, Truth::Unknown) => value("-"),
         }
     };
     agree("expression", answer);
@@ -76,7 +76,7 @@ fn expressions() {
 #[test]
 fn rules_of_definitions() {
     agree("rule", |text| {
-        if Expression::parse(text).err() == Some(Refusal::NotJudged) {
+        if Expression::parse(text).err() == Some(CompileError::Unsupported) {
             return Answer::Unknown;
         }
         let rule = serde_json::to_string(text).unwrap();
@@ -182,15 +182,15 @@ fn deep_values_are_not_known() {
     let object = tree.documents(&text).next().unwrap().root().unwrap();
     let mut shapes = Shapes::default();
     let anything = shapes.add(Shape {
-        of: Of::Anything,
+        of: ShapeKind::Anything,
         ..Shape::default()
     });
     let mut bindings = Bindings::new(&shapes);
     bindings.node("object", object, anything);
     for text in ["object == object", "'%s'.format([object]) == ''"] {
         let expression = Expression::parse(text).unwrap();
-        let verdict = expression.judge(&bindings, &mut Budget::of_steps(100_000));
-        assert_eq!(verdict, Verdict::Unknown, "{text}");
+        let verdict = expression.evaluate(&bindings, &mut Budget::of_steps(100_000));
+        assert_eq!(verdict, Truth::Unknown, "{text}");
     }
 }
 
@@ -207,7 +207,7 @@ fn judge(text: &str) {
     let _ = expression.type_in(scope);
     let mut bindings = Bindings::new(&shapes);
     bindings.unknown("a");
-    let _ = expression.judge(&bindings, &mut Budget::of_steps(100_000));
+    let _ = expression.evaluate(&bindings, &mut Budget::of_steps(100_000));
 }
 
 /// Compares with every answer of a kind.

@@ -24,7 +24,7 @@ pub(super) enum Mismatch {
     /// The API server rejects the expression with this message.
     Refused(String),
     /// The types exceed the size limit.
-    NotRead,
+    TooLarge,
 }
 
 /// Returns the result type of the expression.
@@ -40,7 +40,7 @@ pub(super) fn check(expr: &Expr, scope: Scope<'_>) -> Result<Type, Mismatch> {
     let of = checker.expr(expr);
     let of = checker.types.resolved(&of, true);
     if checker.is_unsure || checker.types.is_spent() {
-        return Err(Mismatch::NotRead);
+        return Err(Mismatch::TooLarge);
     }
     match checker.faults.into_iter().next() {
         Some(fault) => Err(Mismatch::Refused(fault)),
@@ -196,7 +196,7 @@ impl Checker<'_> {
         }
         // The API server converts constants at compile time.
         if let (Some(_), [Expr::Literal(literal)]) = (&result, arguments)
-            && let Some(words) = functions::misconverted(function, literal)
+            && let Some(words) = functions::conversion_error(function, literal)
         {
             return self.refuse(words);
         }

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use super::eval::Evaluation;
 use super::expression::{Expr, Loop};
 use super::read;
-use super::value::{Fail, Outcome, Value, error, no_such_overload};
+use super::value::{EvalError, Outcome, Value, error, no_such_overload};
 
 impl<'e, 'v> Evaluation<'e, 'v> {
     pub(super) fn comprehension(
@@ -58,7 +58,7 @@ impl<'e, 'v> Evaluation<'e, 'v> {
         &mut self,
         range: Value<'v>,
         is_two: bool,
-    ) -> Result<Vec<(Value<'v>, Value<'v>)>, Fail> {
+    ) -> Result<Vec<(Value<'v>, Value<'v>)>, EvalError> {
         match range {
             Value::List(_) | Value::Items(..) => {
                 let items = self.items(&range)?;
@@ -80,7 +80,7 @@ impl<'e, 'v> Evaluation<'e, 'v> {
     }
 
     /// The items of a list.
-    pub(super) fn items(&mut self, list: &Value<'v>) -> Result<Vec<Value<'v>>, Fail> {
+    pub(super) fn items(&mut self, list: &Value<'v>) -> Result<Vec<Value<'v>>, EvalError> {
         let items = match list {
             Value::List(items) => items.to_vec(),
             Value::Items(data, shape) => read::items(self.shapes, *data, *shape)?,
@@ -91,7 +91,7 @@ impl<'e, 'v> Evaluation<'e, 'v> {
     }
 
     /// The keys and values of a map.
-    pub(super) fn entries(&mut self, map: &Value<'v>) -> Result<Vec<(Value<'v>, Value<'v>)>, Fail> {
+    pub(super) fn entries(&mut self, map: &Value<'v>) -> Result<Vec<(Value<'v>, Value<'v>)>, EvalError> {
         let entries = match map {
             Value::Map(entries) => entries.to_vec(),
             Value::Object(data, shape) => {
@@ -132,7 +132,7 @@ impl<'e, 'v> Evaluation<'e, 'v> {
         body: &'e Expr,
         decides: bool,
     ) -> Outcome<'v> {
-        let mut failed: Option<Fail> = None;
+        let mut failed: Option<EvalError> = None;
         for pair in pairs {
             match self
                 .with(names, pair, body)
@@ -140,7 +140,7 @@ impl<'e, 'v> Evaluation<'e, 'v> {
             {
                 Ok(value) if value == decides => return Ok(Value::Bool(decides)),
                 Ok(_) => {}
-                Err(Fail::Unknown) => failed = Some(Fail::Unknown),
+                Err(EvalError::Unknown) => failed = Some(EvalError::Unknown),
                 Err(fail) => failed = failed.or(Some(fail)),
             }
         }
@@ -157,7 +157,7 @@ impl<'e, 'v> Evaluation<'e, 'v> {
         names: &'e (Box<str>, Option<Box<str>>),
         filter: Option<&'e Expr>,
         body: &'e Expr,
-    ) -> Result<Vec<(Value<'v>, Value<'v>)>, Fail> {
+    ) -> Result<Vec<(Value<'v>, Value<'v>)>, EvalError> {
         let mut kept = Vec::new();
         for pair in pairs {
             let passes = match filter {

@@ -134,7 +134,7 @@ mod tests {
     use super::levels;
 
     #[test]
-    fn counts_what_nests_and_what_stands_in_a_row() {
+    fn counts_nesting_and_chains() {
         assert_eq!(levels("a"), 0);
         assert_eq!(levels("a.b.c"), 2);
         assert_eq!(levels("f(a.b, c.d.e)"), 5);

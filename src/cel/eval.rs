@@ -9,7 +9,7 @@ use super::operators;
 use super::read;
 use super::shape::Shapes;
 use super::types::Type;
-use super::value::{Fail, Outcome, Value, error, no_such_overload};
+use super::value::{EvalError, Outcome, Value, error, no_such_overload};
 
 /// The remaining steps. A step is about one expression node or 16 scanned bytes.
 #[derive(Debug)]
@@ -24,7 +24,7 @@ impl Budget {
         Self { left: steps }
     }
 
-    pub(super) fn spend(&mut self, steps: usize) -> Result<(), Fail> {
+    pub(super) fn spend(&mut self, steps: usize) -> Result<(), EvalError> {
         match self.left.checked_sub(steps as u64) {
             Some(left) => {
                 self.left = left;
@@ -32,13 +32,13 @@ impl Budget {
             }
             None => {
                 self.left = 0;
-                Err(Fail::Unknown)
+                Err(EvalError::Unknown)
             }
         }
     }
 
     /// Charges the cost of scanning `bytes` bytes.
-    pub(super) fn spend_bytes(&mut self, bytes: usize) -> Result<(), Fail> {
+    pub(super) fn spend_bytes(&mut self, bytes: usize) -> Result<(), EvalError> {
         self.spend(1 + bytes / 16)
     }
 }
@@ -54,16 +54,16 @@ pub(super) struct Evaluation<'e, 'v> {
 }
 
 /// Upper limit for nested values, to bound stack use.
-const DEEPEST_VALUE: u8 = 64;
+const MAX_VALUE_DEPTH: u8 = 64;
 
 impl<'e, 'v> Evaluation<'e, 'v> {
     /// Runs a function one nesting level deeper.
     pub(super) fn deeper<T>(
         &mut self,
-        look: impl FnOnce(&mut Self) -> Result<T, Fail>,
-    ) -> Result<T, Fail> {
-        if self.depth >= DEEPEST_VALUE {
-            return Err(Fail::Unknown);
+        look: impl FnOnce(&mut Self) -> Result<T, EvalError>,
+    ) -> Result<T, EvalError> {
+        if self.depth >= MAX_VALUE_DEPTH {
+            return Err(EvalError::Unknown);
         }
         self.depth += 1;
         let found = look(self);
@@ -137,7 +137,7 @@ impl<'e, 'v> Evaluation<'e, 'v> {
                     Value::some(value?)
                 })
             }
-            Expr::Struct => Err(Fail::Unknown),
+            Expr::Struct => Err(EvalError::Unknown),
         }
     }
 
@@ -151,7 +151,7 @@ impl<'e, 'v> Evaluation<'e, 'v> {
         }
         match type_named(name) {
             Some(name) => Ok(Value::Type(name)),
-            None => Err(Fail::Unknown),
+            None => Err(EvalError::Unknown),
         }
     }
 
@@ -165,7 +165,7 @@ impl<'e, 'v> Evaluation<'e, 'v> {
         match (one, other) {
             (_, Ok(value)) if value == decides => Ok(Value::Bool(decides)),
             (Ok(_), Ok(_)) => Ok(Value::Bool(!decides)),
-            (Err(Fail::Unknown), _) | (_, Err(Fail::Unknown)) => Err(Fail::Unknown),
+            (Err(EvalError::Unknown), _) | (_, Err(EvalError::Unknown)) => Err(EvalError::Unknown),
             (Err(fail), _) | (_, Err(fail)) => Err(fail),
         }
     }
@@ -193,7 +193,7 @@ impl<'e, 'v> Evaluation<'e, 'v> {
         };
         let found = match self.field(&operand, field) {
             // The operand has no fields, so this field is absent.
-            Err(Fail::Error(_)) if is_optional || was_optional => None,
+            Err(EvalError::Error(_)) if is_optional || was_optional => None,
             found => found?,
         };
         match (found, is_optional || was_optional) {
@@ -220,7 +220,7 @@ impl<'e, 'v> Evaluation<'e, 'v> {
                 found => found.is_some(),
             })),
             // The field is present, although its value is unknown.
-            Err(Fail::Unknown) if operators::is_written(&operand, self.shapes, field) => {
+            Err(EvalError::Unknown) if operators::is_written(&operand, self.shapes, field) => {
                 Ok(Value::Bool(true))
             }
             Err(fail) => Err(fail),
@@ -232,7 +232,7 @@ impl<'e, 'v> Evaluation<'e, 'v> {
         &mut self,
         operand: &Value<'v>,
         field: &str,
-    ) -> Result<Option<Value<'v>>, Fail> {
+    ) -> Result<Option<Value<'v>>, EvalError> {
         match operand {
             Value::Object(data, shape) => {
                 self.budget.spend(data.len() / 8)?;

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use super::types::Type;
 
 /// Upper limit for one expression, because hostile input can make types grow without bound.
-const MOST_STEPS: u32 = 50_000;
+const MAX_STEPS: u32 = 50_000;
 
 /// The type parameters of one expression.
 #[derive(Default)]
@@ -55,7 +55,7 @@ impl Inference {
 
     /// Returns whether the step limit was exceeded, which makes the results unreliable.
     pub(super) fn is_spent(&self) -> bool {
-        self.steps >= MOST_STEPS
+        self.steps >= MAX_STEPS
     }
 
     fn step(&mut self) -> bool {

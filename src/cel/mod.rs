@@ -24,7 +24,7 @@ mod value;
 
 pub use check::Scope;
 pub use eval::Budget;
-pub use shape::{Absence, Field, ListOrder, Of, Shape, ShapeId, Shapes, escaped};
+pub use shape::{Absence, Field, ListOrder, ShapeKind, Shape, ShapeId, Shapes, escaped};
 pub use types::Type;
 
 use check::Mismatch;
@@ -32,7 +32,7 @@ use data::Data;
 use eval::Evaluation;
 use expression::Expr;
 use syntax::Failure;
-use value::{Fail, Outcome, Value};
+use value::{EvalError, Outcome, Value};
 
 use crate::yaml::Node;
 
@@ -42,22 +42,22 @@ pub struct Expression(Expr);
 
 /// The reason why an expression does not parse or type-check.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Refusal {
+pub enum CompileError {
     /// The API server rejects the expression with this message.
     Refused(String),
     /// The expression is too long, too deep, or uses an unsupported feature.
-    NotJudged,
+    Unsupported,
 }
 
 /// The result of a boolean expression.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Verdict {
+pub enum Truth {
     /// The expression is true.
-    Holds,
+    True,
     /// The expression is false.
-    Fails,
+    False,
     /// Evaluation fails with this message from the API server.
-    Errs(String),
+    Error(String),
     /// The result cannot be determined from the files.
     Unknown,
 }
@@ -67,11 +67,11 @@ impl Expression {
     ///
     /// # Errors
     /// If the syntax is invalid or the expression exceeds a limit.
-    pub fn parse(text: &str) -> Result<Self, Refusal> {
+    pub fn parse(text: &str) -> Result<Self, CompileError> {
         match syntax::parse(text) {
             Ok(expr) => Ok(Self(expr)),
-            Err(Failure::Refused(words)) => Err(Refusal::Refused(words)),
-            Err(Failure::NotRead) => Err(Refusal::NotJudged),
+            Err(Failure::Refused(words)) => Err(CompileError::Refused(words)),
+            Err(Failure::TooLarge) => Err(CompileError::Unsupported),
         }
     }
 
@@ -79,10 +79,10 @@ impl Expression {
     ///
     /// # Errors
     /// If a name is undeclared or a call has no matching overload.
-    pub fn type_in(&self, scope: Scope<'_>) -> Result<Type, Refusal> {
+    pub fn type_in(&self, scope: Scope<'_>) -> Result<Type, CompileError> {
         check::check(&self.0, scope).map_err(|mismatch| match mismatch {
-            Mismatch::Refused(words) => Refusal::Refused(words),
-            Mismatch::NotRead => Refusal::NotJudged,
+            Mismatch::Refused(words) => CompileError::Refused(words),
+            Mismatch::TooLarge => CompileError::Unsupported,
         })
     }
 
@@ -94,12 +94,12 @@ impl Expression {
 
     /// Evaluates the expression as a condition.
     #[must_use]
-    pub fn judge(&self, bindings: &Bindings<'_>, budget: &mut Budget) -> Verdict {
+    pub fn evaluate(&self, bindings: &Bindings<'_>, budget: &mut Budget) -> Truth {
         match self.value(bindings, budget) {
-            Ok(Value::Bool(true)) => Verdict::Holds,
-            Ok(Value::Bool(false)) => Verdict::Fails,
-            Ok(_) | Err(Fail::Unknown) => Verdict::Unknown,
-            Err(Fail::Error(words)) => Verdict::Errs(words),
+            Ok(Value::Bool(true)) => Truth::True,
+            Ok(Value::Bool(false)) => Truth::False,
+            Ok(_) | Err(EvalError::Unknown) => Truth::Unknown,
+            Err(EvalError::Error(words)) => Truth::Error(words),
         }
     }
 
@@ -163,7 +163,7 @@ impl<'v> Bindings<'v> {
 
     /// Declares a variable whose value is unknown.
     pub fn unknown(&mut self, name: &str) {
-        self.add(name, Err(Fail::Unknown));
+        self.add(name, Err(EvalError::Unknown));
     }
 
     /// Binds a variable to the result of an expression, which can use earlier variables.

@@ -5,8 +5,8 @@ use std::sync::Arc;
 
 use super::eval::Evaluation;
 use super::read;
-use super::shape::{ListOrder, Of, Shapes, field_named};
-use super::value::{Fail, Outcome, Value, error, no_such_overload};
+use super::shape::{ListOrder, ShapeKind, Shapes, field_named};
+use super::value::{EvalError, Outcome, Value, error, no_such_overload};
 
 /// Returns whether the second argument is evaluated only if the first is empty.
 pub(super) fn is_lazy(function: &str) -> bool {
@@ -19,7 +19,7 @@ pub(super) fn is_dynamic(operand: &Value<'_>, shapes: &Shapes) -> bool {
         return true;
     };
     let of = shapes.get(*shape).map(|shape| &shape.of);
-    matches!(of, Some(Of::Anything | Of::Served(_)))
+    matches!(of, Some(ShapeKind::Anything | ShapeKind::Served(_)))
 }
 
 /// Returns whether the field is present, with any value.
@@ -28,7 +28,7 @@ pub(super) fn is_written(operand: &Value<'_>, shapes: &Shapes, field: &str) -> b
         return false;
     };
     let key = match shapes.get(*shape).map(|shape| &shape.of) {
-        Some(Of::Object(fields)) => field_named(fields, field).map(|field| &*field.key),
+        Some(ShapeKind::Object(fields)) => field_named(fields, field).map(|field| &*field.key),
         _ => Some(field),
     };
     key.and_then(|key| data.get(key))
@@ -60,7 +60,7 @@ impl<'v> Evaluation<'_, 'v> {
         })
     }
 
-    pub(super) fn is_equal(&mut self, one: &Value<'v>, other: &Value<'v>) -> Result<bool, Fail> {
+    pub(super) fn is_equal(&mut self, one: &Value<'v>, other: &Value<'v>) -> Result<bool, EvalError> {
         self.budget.spend(1)?;
         if let (Value::Text(one), Value::Text(other)) = (one, other) {
             self.budget.spend_bytes(one.len().min(other.len()))?;
@@ -83,7 +83,7 @@ impl<'v> Evaluation<'_, 'v> {
         }
     }
 
-    fn is_equal_list(&mut self, one: &Value<'v>, other: &Value<'v>) -> Result<bool, Fail> {
+    fn is_equal_list(&mut self, one: &Value<'v>, other: &Value<'v>) -> Result<bool, EvalError> {
         let order = self.order(one);
         let (one, other) = (self.items(one)?, self.items(other)?);
         if one.len() != other.len() {
@@ -108,7 +108,7 @@ impl<'v> Evaluation<'_, 'v> {
     fn order(&self, list: &Value<'v>) -> ListOrder {
         match list {
             Value::Items(_, shape) => match self.shapes.get(*shape).map(|shape| &shape.of) {
-                Some(Of::List(_, order)) => order.clone(),
+                Some(ShapeKind::List(_, order)) => order.clone(),
                 _ => ListOrder::Atomic,
             },
             _ => ListOrder::Atomic,
@@ -121,7 +121,7 @@ impl<'v> Evaluation<'_, 'v> {
         items: &[Value<'v>],
         wanted: &Value<'v>,
         _: &ListOrder,
-    ) -> Result<Option<usize>, Fail> {
+    ) -> Result<Option<usize>, EvalError> {
         for (at, item) in items.iter().enumerate() {
             if self.is_equal(item, wanted)? {
                 return Ok(Some(at));
@@ -130,7 +130,7 @@ impl<'v> Evaluation<'_, 'v> {
         Ok(None)
     }
 
-    fn is_equal_map(&mut self, one: &Value<'v>, other: &Value<'v>) -> Result<bool, Fail> {
+    fn is_equal_map(&mut self, one: &Value<'v>, other: &Value<'v>) -> Result<bool, EvalError> {
         let (one, other) = (self.entries(one)?, self.entries(other)?);
         if one.len() != other.len() {
             return Ok(false);
@@ -179,12 +179,12 @@ impl<'v> Evaluation<'_, 'v> {
                 }
             }
             // The result would still be compared by keys, which a plain list cannot represent.
-            ListOrder::Keys(_) => return Err(Fail::Unknown),
+            ListOrder::Keys(_) => return Err(EvalError::Unknown),
         }
         Ok(Value::list(joined))
     }
 
-    fn is_in(&mut self, item: &Value<'v>, range: &Value<'v>) -> Result<bool, Fail> {
+    fn is_in(&mut self, item: &Value<'v>, range: &Value<'v>) -> Result<bool, EvalError> {
         match range {
             Value::List(_) | Value::Items(..) => {
                 for other in self.items(range)? {
@@ -200,11 +200,11 @@ impl<'v> Evaluation<'_, 'v> {
     }
 
     /// Looks up a key in a map.
-    fn under(&mut self, map: &Value<'v>, key: &Value<'v>) -> Result<Option<Value<'v>>, Fail> {
+    fn under(&mut self, map: &Value<'v>, key: &Value<'v>) -> Result<Option<Value<'v>>, EvalError> {
         match (map, key) {
             (Value::Object(data, shape), Value::Text(key)) => {
                 let shape_of = self.shapes.get(*shape).map(|shape| &shape.of);
-                if matches!(shape_of, Some(Of::Object(_))) {
+                if matches!(shape_of, Some(ShapeKind::Object(_))) {
                     return no_such_overload();
                 }
                 self.budget.spend(data.len() / 8)?;
@@ -254,7 +254,7 @@ impl<'v> Evaluation<'_, 'v> {
     }
 }
 
-fn whole(index: &Value<'_>) -> Result<i64, Fail> {
+fn whole(index: &Value<'_>) -> Result<i64, EvalError> {
     match index {
         Value::Int(value) => Ok(*value),
         Value::Uint(value) => i64::try_from(*value).or_else(|_| no_such_overload()),

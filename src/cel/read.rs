@@ -3,50 +3,50 @@
 use std::sync::LazyLock;
 
 use super::data::Data;
-use super::shape::{Absence, Of, ShapeId, Shapes, field_named};
+use super::shape::{Absence, ShapeKind, ShapeId, Shapes, field_named};
 use super::time::Time;
-use super::value::{Fail, Outcome, Value, error};
+use super::value::{EvalError, Outcome, Value, error};
 use crate::value::{duration, placeholder};
 use crate::yaml::{Kind, Node, Scalar, base64};
 
 /// Converts data to a value. Data of the wrong type is unknown, because schema validation reports it.
 pub(super) fn read<'v>(shapes: &'v Shapes, data: Data<'v>, id: ShapeId) -> Outcome<'v> {
-    let shape = shapes.get(id).ok_or(Fail::Unknown)?;
+    let shape = shapes.get(id).ok_or(EvalError::Unknown)?;
     if data.is_null() {
-        return if shape.is_nullable || matches!(shape.of, Of::Anything | Of::Served(_)) {
+        return if shape.is_nullable || matches!(shape.of, ShapeKind::Anything | ShapeKind::Served(_)) {
             Ok(Value::Null)
         } else {
-            Err(Fail::Unknown)
+            Err(EvalError::Unknown)
         };
     }
     match (data.kind(), &shape.of) {
-        (Kind::Mapping, Of::Object(_) | Of::Map(_) | Of::Anything | Of::Served(_)) => {
+        (Kind::Mapping, ShapeKind::Object(_) | ShapeKind::Map(_) | ShapeKind::Anything | ShapeKind::Served(_)) => {
             Ok(Value::Object(data, id))
         }
-        (Kind::Sequence, Of::List(..) | Of::Anything | Of::Served(_)) => Ok(Value::Items(data, id)),
+        (Kind::Sequence, ShapeKind::List(..) | ShapeKind::Anything | ShapeKind::Served(_)) => Ok(Value::Items(data, id)),
         // The API server serializes every quantity as a string.
-        (Kind::Scalar, Of::Served(_)) if is_amount(data) => {
-            Ok(Value::text(&data.written().ok_or(Fail::Unknown)?))
+        (Kind::Scalar, ShapeKind::Served(_)) if is_amount(data) => {
+            Ok(Value::text(&data.written().ok_or(EvalError::Unknown)?))
         }
-        (Kind::Scalar, Of::Served(_)) => {
-            scalar(data.scalar().ok_or(Fail::Unknown)?, &Of::Anything).ok_or(Fail::Unknown)
+        (Kind::Scalar, ShapeKind::Served(_)) => {
+            scalar(data.scalar().ok_or(EvalError::Unknown)?, &ShapeKind::Anything).ok_or(EvalError::Unknown)
         }
-        (Kind::Scalar, of) => scalar(data.scalar().ok_or(Fail::Unknown)?, of).ok_or(Fail::Unknown),
-        _ => Err(Fail::Unknown),
+        (Kind::Scalar, of) => scalar(data.scalar().ok_or(EvalError::Unknown)?, of).ok_or(EvalError::Unknown),
+        _ => Err(EvalError::Unknown),
     }
 }
 
-fn scalar<'v>(scalar: Scalar<'_>, of: &Of) -> Option<Value<'v>> {
+fn scalar<'v>(scalar: Scalar<'_>, of: &ShapeKind) -> Option<Value<'v>> {
     Some(match (of, scalar) {
-        (Of::Anything | Of::Bool, Scalar::Bool(value)) => Value::Bool(value),
-        (Of::Anything | Of::Int, Scalar::Int(value)) => Value::Int(value),
-        (Of::Double, Scalar::Int(value)) => Value::Double(value as f64),
-        (Of::Double | Of::Anything, Scalar::UInt(value)) => Value::Double(value as f64),
-        (Of::Double | Of::Anything, Scalar::Float(value)) => Value::Double(value),
-        (Of::String | Of::Anything, Scalar::Str(text)) => Value::text(&text),
-        (Of::Bytes, Scalar::Str(text)) => Value::Bytes(base64(&text)?.into()),
-        (Of::Timestamp, Scalar::Str(text)) => Value::Timestamp(Time::parse_day_or_time(&text)?),
-        (Of::Duration, Scalar::Str(text)) => Value::Duration(nanoseconds(&text)?),
+        (ShapeKind::Anything | ShapeKind::Bool, Scalar::Bool(value)) => Value::Bool(value),
+        (ShapeKind::Anything | ShapeKind::Int, Scalar::Int(value)) => Value::Int(value),
+        (ShapeKind::Double, Scalar::Int(value)) => Value::Double(value as f64),
+        (ShapeKind::Double | ShapeKind::Anything, Scalar::UInt(value)) => Value::Double(value as f64),
+        (ShapeKind::Double | ShapeKind::Anything, Scalar::Float(value)) => Value::Double(value),
+        (ShapeKind::String | ShapeKind::Anything, Scalar::Str(text)) => Value::text(&text),
+        (ShapeKind::Bytes, Scalar::Str(text)) => Value::Bytes(base64(&text)?.into()),
+        (ShapeKind::Timestamp, Scalar::Str(text)) => Value::Timestamp(Time::parse_day_or_time(&text)?),
+        (ShapeKind::Duration, Scalar::Str(text)) => Value::Duration(nanoseconds(&text)?),
         _ => return None,
     })
 }
@@ -63,14 +63,14 @@ pub(super) fn field<'v>(
     data: Data<'v>,
     id: ShapeId,
     name: &str,
-) -> Result<Option<Value<'v>>, Fail> {
-    let (key, below) = match &shapes.get(id).ok_or(Fail::Unknown)?.of {
-        Of::Object(fields) => match field_named(fields, name) {
+) -> Result<Option<Value<'v>>, EvalError> {
+    let (key, below) = match &shapes.get(id).ok_or(EvalError::Unknown)?.of {
+        ShapeKind::Object(fields) => match field_named(fields, name) {
             Some(field) => (&*field.key, field.shape),
             None => return Ok(None),
         },
-        Of::Map(below) => (name, *below),
-        Of::Served(absence) => return served(shapes, data, id, name, *absence),
+        ShapeKind::Map(below) => (name, *below),
+        ShapeKind::Served(absence) => return served(shapes, data, id, name, *absence),
         _ => (name, id),
     };
     written(shapes, data.get(key), below)
@@ -83,7 +83,7 @@ fn served<'v>(
     id: ShapeId,
     name: &str,
     absence: fn(Node<'_>, &str) -> Absence,
-) -> Result<Option<Value<'v>>, Fail> {
+) -> Result<Option<Value<'v>>, EvalError> {
     static EMPTY: LazyLock<serde_json::Value> = LazyLock::new(|| serde_json::json!({}));
     let found = data.get(name).filter(|data| !data.is_null());
     match (found, data) {
@@ -91,7 +91,7 @@ fn served<'v>(
         (None, Data::Node(node)) => match absence(node, name) {
             Absence::Nothing => Ok(None),
             Absence::Empty => Ok(Some(Value::Object(Data::Json(&EMPTY), id))),
-            Absence::Unknown => Err(Fail::Unknown),
+            Absence::Unknown => Err(EvalError::Unknown),
         },
         (None, Data::Json(_)) => Ok(None),
     }
@@ -107,8 +107,8 @@ fn written<'v>(
     shapes: &'v Shapes,
     data: Option<Data<'v>>,
     id: ShapeId,
-) -> Result<Option<Value<'v>>, Fail> {
-    let shape = shapes.get(id).ok_or(Fail::Unknown)?;
+) -> Result<Option<Value<'v>>, EvalError> {
+    let shape = shapes.get(id).ok_or(EvalError::Unknown)?;
     let keeps_null = shape.is_nullable;
     match data.filter(|data| keeps_null || !data.is_null()) {
         Some(data) => read(shapes, data, id).map(Some),
@@ -124,14 +124,14 @@ pub(super) fn entries<'v>(
     shapes: &'v Shapes,
     data: Data<'v>,
     id: ShapeId,
-) -> Result<Vec<(Value<'v>, Value<'v>)>, Fail> {
+) -> Result<Vec<(Value<'v>, Value<'v>)>, EvalError> {
     let mut found = Vec::new();
-    match &shapes.get(id).ok_or(Fail::Unknown)?.of {
-        Of::Object(fields) => {
+    match &shapes.get(id).ok_or(EvalError::Unknown)?.of {
+        ShapeKind::Object(fields) => {
             for (name, field) in fields {
                 if matches!(
                     shapes.get(field.shape).map(|shape| &shape.of),
-                    Some(Of::Hidden)
+                    Some(ShapeKind::Hidden)
                 ) {
                     continue;
                 }
@@ -141,10 +141,10 @@ pub(super) fn entries<'v>(
             }
         }
         of => {
-            let below = if let Of::Map(below) = of { *below } else { id };
+            let below = if let ShapeKind::Map(below) = of { *below } else { id };
             for (key, value) in data.entries() {
                 if placeholder::is_unknown(&key) {
-                    return Err(Fail::Unknown);
+                    return Err(EvalError::Unknown);
                 }
                 if let Some(value) = written(shapes, Some(value), below)? {
                     found.push((Value::text(&key), value));
@@ -160,9 +160,9 @@ pub(super) fn items<'v>(
     shapes: &'v Shapes,
     data: Data<'v>,
     id: ShapeId,
-) -> Result<Vec<Value<'v>>, Fail> {
-    let below = match &shapes.get(id).ok_or(Fail::Unknown)?.of {
-        Of::List(below, _) => *below,
+) -> Result<Vec<Value<'v>>, EvalError> {
+    let below = match &shapes.get(id).ok_or(EvalError::Unknown)?.of {
+        ShapeKind::List(below, _) => *below,
         _ => id,
     };
     let items = data.items().into_iter();

@@ -18,7 +18,7 @@ pub struct Shapes {
 #[derive(Debug, Default)]
 pub struct Shape {
     /// Its type.
-    pub of: Of,
+    pub of: ShapeKind,
     /// Whether null is allowed.
     pub is_nullable: bool,
     /// The value of the field if it is not set.
@@ -27,7 +27,7 @@ pub struct Shape {
 
 /// The type of a value, which determines how manifest data is converted.
 #[derive(Debug, Default)]
-pub enum Of {
+pub enum ShapeKind {
     /// Any value.
     #[default]
     Anything,
@@ -112,7 +112,7 @@ impl Shapes {
     /// How many fields are declared.
     pub(super) fn fields(&self, object: ShapeId) -> usize {
         match self.get(object).map(|shape| &shape.of) {
-            Some(Of::Object(fields)) => fields.len(),
+            Some(ShapeKind::Object(fields)) => fields.len(),
             _ => 0,
         }
     }
@@ -120,7 +120,7 @@ impl Shapes {
     /// The field of an object by the name that expressions use.
     pub(super) fn field(&self, object: ShapeId, name: &str) -> Option<&Field> {
         match &self.get(object)?.of {
-            Of::Object(fields) => field_named(fields, name),
+            ShapeKind::Object(fields) => field_named(fields, name),
             _ => None,
         }
     }
@@ -129,19 +129,19 @@ impl Shapes {
     #[must_use]
     pub fn type_of(&self, id: ShapeId) -> Option<Type> {
         Some(match &self.get(id)?.of {
-            Of::Anything | Of::Served(_) => Type::Dyn,
-            Of::Hidden => return None,
-            Of::Bool => Type::Bool,
-            Of::Int => Type::Int,
-            Of::Double => Type::Double,
-            Of::String => Type::String,
-            Of::Bytes => Type::Bytes,
-            Of::Timestamp => Type::Timestamp,
-            Of::Duration => Type::Duration,
-            Of::List(of, _) => Type::list(self.type_of(*of)?),
-            Of::Map(of) => Type::map(Type::String, self.type_of(*of)?),
-            Of::Object(_) => Type::Object(id),
-            Of::Opaque(name) => Type::Opaque(name),
+            ShapeKind::Anything | ShapeKind::Served(_) => Type::Dyn,
+            ShapeKind::Hidden => return None,
+            ShapeKind::Bool => Type::Bool,
+            ShapeKind::Int => Type::Int,
+            ShapeKind::Double => Type::Double,
+            ShapeKind::String => Type::String,
+            ShapeKind::Bytes => Type::Bytes,
+            ShapeKind::Timestamp => Type::Timestamp,
+            ShapeKind::Duration => Type::Duration,
+            ShapeKind::List(of, _) => Type::list(self.type_of(*of)?),
+            ShapeKind::Map(of) => Type::map(Type::String, self.type_of(*of)?),
+            ShapeKind::Object(_) => Type::Object(id),
+            ShapeKind::Opaque(name) => Type::Opaque(name),
         })
     }
 }

@@ -9,13 +9,13 @@ use ::cel::Env;
 use ::cel::common::ast::{EntryExpr, Expr as Parsed, IdedExpr, LiteralValue, operators};
 
 /// Longer expressions are skipped; in bytes.
-const LONGEST: usize = 16 * 1024;
+const MAX_LENGTH: usize = 16 * 1024;
 
 /// The recursion limit of the parser.
-const DEEPEST: usize = 120;
+const MAX_DEPTH: usize = 120;
 
 /// The maximum depth of a syntax tree. The API server's parser allows 250.
-const DEEPEST_TREE: u16 = 96;
+const MAX_TREE_DEPTH: u16 = 96;
 
 /// The reason why parsing failed.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -23,16 +23,16 @@ pub(super) enum Failure {
     /// The API server rejects the expression with this message.
     Refused(String),
     /// The expression exceeds the length or depth limit.
-    NotRead,
+    TooLarge,
 }
 
 /// Parses an expression.
 pub(super) fn parse(text: &str) -> Result<Expr, Failure> {
-    if text.len() > LONGEST || levels(text) > DEEPEST {
-        return Err(Failure::NotRead);
+    if text.len() > MAX_LENGTH || levels(text) > MAX_DEPTH {
+        return Err(Failure::TooLarge);
     }
     // Macros are not expanded, so they remain calls.
-    let parser = Env::default().parser().max_recursion_depth(DEEPEST_TREE);
+    let parser = Env::default().parser().max_recursion_depth(MAX_TREE_DEPTH);
     match parser.parse(text) {
         Ok(parsed) => expr(parsed),
         Err(errors) => {
@@ -45,7 +45,7 @@ pub(super) fn parse(text: &str) -> Result<Expr, Failure> {
             if is_sure {
                 Err(Failure::Refused(message))
             } else {
-                Err(Failure::NotRead)
+                Err(Failure::TooLarge)
             }
         }
     }
@@ -81,12 +81,12 @@ fn expr(parsed: IdedExpr) -> Result<Expr, Failure> {
                     value: expr(entry.value)?,
                     is_optional: entry.optional,
                 }),
-                EntryExpr::StructField(_) => Err(Failure::NotRead),
+                EntryExpr::StructField(_) => Err(Failure::TooLarge),
             });
             Expr::Map(entries.collect::<Result<_, _>>()?)
         }
         Parsed::Struct(_) => Expr::Struct,
-        Parsed::Unspecified | Parsed::Comprehension(_) => return Err(Failure::NotRead),
+        Parsed::Unspecified | Parsed::Comprehension(_) => return Err(Failure::TooLarge),
     })
 }
 
@@ -128,7 +128,7 @@ fn call(
     if matches!(function.as_str(), "optMap" | "optFlatMap") && arguments.len() == 2 {
         let body = arguments.pop();
         let (Some(body), Some(name)) = (body, arguments.pop()) else {
-            return Err(Failure::NotRead);
+            return Err(Failure::TooLarge);
         };
         return Ok(Expr::OptMap {
             operand: Box::new(target),
@@ -159,7 +159,7 @@ fn optional_select(mut arguments: Vec<IdedExpr>) -> Result<Expr, Failure> {
             field: field.inner().into(),
             is_optional: true,
         }),
-        _ => Err(Failure::NotRead),
+        _ => Err(Failure::TooLarge),
     }
 }
 
@@ -211,7 +211,7 @@ fn comprehension(
     arguments: Vec<IdedExpr>,
 ) -> Result<Expr, Failure> {
     let mut arguments = arguments.into_iter();
-    let mut next = || arguments.next().ok_or(Failure::NotRead);
+    let mut next = || arguments.next().ok_or(Failure::TooLarge);
     let first = name_of(next()?)?;
     let second = if has_two_names {
         Some(name_of(next()?)?)

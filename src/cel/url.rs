@@ -12,7 +12,7 @@ pub(super) struct Url {
 }
 
 /// The result of parsing a URL.
-pub(super) enum Reading {
+pub(super) enum ParsedUrl {
     Url(Url),
     /// `url.ParseRequestURI` refuses it.
     None,
@@ -21,28 +21,28 @@ pub(super) enum Reading {
 }
 
 /// Reads an absolute URL or an absolute path (`url.ParseRequestURI`).
-pub(super) fn read(text: &str) -> Reading {
+pub(super) fn read(text: &str) -> ParsedUrl {
     if text.is_empty() || text.bytes().any(|byte| byte < b' ' || byte == 0x7f) {
-        return Reading::None;
+        return ParsedUrl::None;
     }
     if text.contains([
         '%', '[', ']', ' ', '"', '<', '>', '^', '`', '{', '}', '|', '\\', '@', '#',
     ]) || !text.is_ascii()
     {
-        return Reading::Unsure;
+        return ParsedUrl::Unsure;
     }
     let (scheme, rest) = match scheme(text) {
         Some(split) => split,
-        None if text.starts_with(':') => return Reading::None,
+        None if text.starts_with(':') => return ParsedUrl::None,
         None => ("", text),
     };
     let (rest, query) = rest.split_once('?').unwrap_or((rest, ""));
     if !rest.starts_with('/') {
         // `mailto:a` is a URL without a path; `a/b` is invalid.
         return if scheme.is_empty() {
-            Reading::None
+            ParsedUrl::None
         } else {
-            Reading::Unsure
+            ParsedUrl::Unsure
         };
     }
     let has_host = rest.starts_with("//") && (!scheme.is_empty() || !rest.starts_with("///"));
@@ -54,17 +54,17 @@ pub(super) fn read(text: &str) -> Reading {
             Some(at) => rest.split_at(at),
             None => (rest, ""),
         },
-        None if rest.starts_with("//") => return Reading::Unsure,
+        None if rest.starts_with("//") => return ParsedUrl::Unsure,
         None => ("", rest),
     };
     let port = host.rsplit_once(':').map(|(_, port)| port);
     if port.is_some_and(|port| !port.bytes().all(|byte| byte.is_ascii_digit())) {
-        return Reading::None;
+        return ParsedUrl::None;
     }
     if host.matches(':').count() > 1 {
-        return Reading::Unsure;
+        return ParsedUrl::Unsure;
     }
-    Reading::Url(Url {
+    ParsedUrl::Url(Url {
         text: text.to_owned(),
         scheme: scheme.to_ascii_lowercase(),
         host: host.to_owned(),

@@ -45,7 +45,7 @@ pub(super) enum Value<'v> {
 
 /// The reason why evaluation has no result.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Fail {
+pub(super) enum EvalError {
     /// The API server fails with this message.
     Error(String),
     /// A value is unknown, a feature is unsupported, or the budget is exhausted.
@@ -53,15 +53,15 @@ pub(super) enum Fail {
 }
 
 /// The result of an evaluation.
-pub(super) type Outcome<'v> = Result<Value<'v>, Fail>;
+pub(super) type Outcome<'v> = Result<Value<'v>, EvalError>;
 
 /// Fails with a message of the API server.
-pub(super) fn error<T>(words: impl Into<String>) -> Result<T, Fail> {
-    Err(Fail::Error(words.into()))
+pub(super) fn error<T>(words: impl Into<String>) -> Result<T, EvalError> {
+    Err(EvalError::Error(words.into()))
 }
 
 /// Fails as the API server does if no overload accepts the arguments.
-pub(super) fn no_such_overload<T>() -> Result<T, Fail> {
+pub(super) fn no_such_overload<T>() -> Result<T, EvalError> {
     error("no such overload")
 }
 
@@ -87,7 +87,7 @@ impl<'v> Value<'v> {
     }
 
     /// The boolean that an operator needs.
-    pub(super) fn as_bool(&self) -> Result<bool, Fail> {
+    pub(super) fn as_bool(&self) -> Result<bool, EvalError> {
         match self {
             Self::Bool(value) => Ok(*value),
             _ => no_such_overload(),

@@ -3,7 +3,7 @@
 use serde_json::Value;
 
 use super::{RuleFile, Subject};
-use crate::cel::{Bindings, Budget, Expression, Refusal, Scope, Type, Verdict};
+use crate::cel::{Bindings, Budget, Expression, CompileError, Scope, Type, Truth};
 use crate::schema::{NEWEST, variables};
 
 /// Steps that an expression may take for one target.
@@ -42,18 +42,18 @@ impl Condition {
 
     /// Whether it is false of the target. Where a field is not there that it compares, or nobody knows its value yet, it is not.
     pub(super) fn fails(&self, subject: &Subject<'_, '_>) -> bool {
-        self.judge(subject) == Verdict::Fails
+        self.judge(subject) == Truth::False
     }
 
     /// Why it is neither true nor false of the target, such as a field that is not there.
     pub(super) fn trouble(&self, subject: &Subject<'_, '_>) -> Option<String> {
         match self.judge(subject) {
-            Verdict::Errs(why) => Some(why),
+            Truth::Error(why) => Some(why),
             _ => None,
         }
     }
 
-    fn judge(&self, subject: &Subject<'_, '_>) -> Verdict {
+    fn judge(&self, subject: &Subject<'_, '_>) -> Truth {
         let known = variables();
         let as_written = known.named("dyn");
         let mut bindings = Bindings::new(&known.shapes);
@@ -72,13 +72,13 @@ impl Condition {
             bindings.json(name, value, as_written);
         }
         let mut budget = Budget::of_steps(STEPS);
-        self.expression.judge(&bindings, &mut budget)
+        self.expression.evaluate(&bindings, &mut budget)
     }
 }
 
-fn why(refusal: Refusal) -> String {
+fn why(refusal: CompileError) -> String {
     match refusal {
-        Refusal::Refused(words) => format!("that is no expression: {words}"),
-        Refusal::NotJudged => "this expression is longer or deeper than what is read".to_owned(),
+        CompileError::Refused(words) => format!("that is no expression: {words}"),
+        CompileError::Unsupported => "this expression is longer or deeper than what is read".to_owned(),
     }
 }

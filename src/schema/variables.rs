@@ -6,7 +6,7 @@ use std::sync::OnceLock;
 use rustc_hash::FxHashMap;
 
 use super::filled;
-use crate::cel::{Field, ListOrder, Of, Shape, ShapeId, Shapes, Type};
+use crate::cel::{Field, ListOrder, ShapeKind, Shape, ShapeId, Shapes, Type};
 
 /// Each object and its fields.
 const OBJECTS: &[(&str, &[(&str, &str)])] = &[
@@ -136,7 +136,7 @@ pub fn variables() -> &'static Variables {
                 };
                 (Box::from(*key), field)
             });
-            let of = Of::Object(fields.collect());
+            let of = ShapeKind::Object(fields.collect());
             let id = all.add(of);
             all.named.insert(name, id);
         }
@@ -158,7 +158,7 @@ impl Variables {
         self.shapes.type_of(self.named(name)).unwrap_or(Type::Dyn)
     }
 
-    fn add(&mut self, of: Of) -> ShapeId {
+    fn add(&mut self, of: ShapeKind) -> ShapeId {
         self.shapes.add(Shape {
             of,
             ..Shape::default()
@@ -168,19 +168,19 @@ impl Variables {
     /// `list string`, `map dyn`, or a name.
     fn shape(&mut self, text: &'static str) -> ShapeId {
         let of = match text.split_once(' ') {
-            Some(("list", of)) => Of::List(self.shape(of), ListOrder::Atomic),
-            Some((_, of)) => Of::Map(self.shape(of)),
+            Some(("list", of)) => ShapeKind::List(self.shape(of), ListOrder::Atomic),
+            Some((_, of)) => ShapeKind::Map(self.shape(of)),
             None => match text {
-                "string" => Of::String,
-                "bool" => Of::Bool,
-                "int" => Of::Int,
-                "timestamp" => Of::Timestamp,
-                "dyn" => Of::Anything,
-                "builtin" => Of::Served(filled::in_builtin),
-                "custom" => Of::Served(filled::in_custom),
+                "string" => ShapeKind::String,
+                "bool" => ShapeKind::Bool,
+                "int" => ShapeKind::Int,
+                "timestamp" => ShapeKind::Timestamp,
+                "dyn" => ShapeKind::Anything,
+                "builtin" => ShapeKind::Served(filled::in_builtin),
+                "custom" => ShapeKind::Served(filled::in_custom),
                 name => match self.named.get(name) {
                     Some(id) => return *id,
-                    None => Of::Opaque(name),
+                    None => ShapeKind::Opaque(name),
                 },
             },
         };

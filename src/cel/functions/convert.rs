@@ -2,7 +2,7 @@
 
 use crate::cel::read::nanoseconds;
 use crate::cel::time::Time;
-use crate::cel::value::{Fail, Outcome, Value, error};
+use crate::cel::value::{EvalError, Outcome, Value, error};
 
 /// Evaluates a call, or returns `None` for other functions.
 pub(super) fn call<'v>(function: &str, arguments: &[Value<'v>]) -> Option<Outcome<'v>> {
@@ -32,7 +32,7 @@ pub(super) fn call<'v>(function: &str, arguments: &[Value<'v>]) -> Option<Outcom
         }
         ("timestamp", Value::Text(text)) => Time::parse(text)
             .map(Value::Timestamp)
-            .map_or_else(|| no_time(text), Ok),
+            .map_or_else(|| invalid_time(text), Ok),
         ("duration", Value::Text(text)) => nanoseconds(text)
             .map(Value::Duration)
             .map_or_else(|| error(format!("time: invalid duration \"{text}\"")), Ok),
@@ -42,9 +42,9 @@ pub(super) fn call<'v>(function: &str, arguments: &[Value<'v>]) -> Option<Outcom
 }
 
 /// Go accepts more formats than this parser, so text that resembles a timestamp has an unknown result.
-fn no_time<'v>(text: &str) -> Outcome<'v> {
+fn invalid_time<'v>(text: &str) -> Outcome<'v> {
     if text.len() >= 10 && text.contains('T') && text.contains(':') {
-        return Err(Fail::Unknown);
+        return Err(EvalError::Unknown);
     }
     error(format!(
         "parsing time \"{text}\" as \"2006-01-02T15:04:05Z07:00\": cannot parse"
@@ -96,7 +96,7 @@ fn uint<'v>(value: &Value<'v>) -> Option<Outcome<'v>> {
             Ok(Value::Uint(*value as u64))
         }
         Value::Double(_) => overflow(),
-        Value::Text(text) if text.starts_with('+') => Err(Fail::Unknown),
+        Value::Text(text) if text.starts_with('+') => Err(EvalError::Unknown),
         Value::Text(text) => text.parse().map_or_else(
             |_| {
                 error(format!(
@@ -123,7 +123,7 @@ fn double<'v>(value: &Value<'v>) -> Option<Outcome<'v>> {
                     format!("strconv.ParseFloat: parsing \"{text}\": invalid syntax"),
                 ),
                 // Hexadecimal, infinite and similar values are not supported.
-                _ => Err(Fail::Unknown),
+                _ => Err(EvalError::Unknown),
             }
         }
         _ => return None,

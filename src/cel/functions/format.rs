@@ -3,7 +3,7 @@
 use super::convert::{double_text, duration_text};
 use super::strings::quoted;
 use crate::cel::eval::Evaluation;
-use crate::cel::value::{Fail, Outcome, Value, error};
+use crate::cel::value::{EvalError, Outcome, Value, error};
 use crate::value::{Date, Grammar};
 use crate::yaml::base64;
 
@@ -77,7 +77,7 @@ fn validate<'v>(name: &str, text: &str) -> Outcome<'v> {
         "byte" if text.is_empty() => Some("invalid base64".into()),
         "byte" => base64(text).is_none().then(|| "invalid base64".into()),
         "date" => Date::parse(text).is_none().then(|| "invalid date".into()),
-        _ => return Err(Fail::Unknown),
+        _ => return Err(EvalError::Unknown),
     };
     Ok(match fault {
         None => Value::Optional(None),
@@ -134,7 +134,7 @@ fn clause<'v>(
     verb: char,
     precision: Option<usize>,
     item: &Value<'v>,
-) -> Result<(), Fail> {
+) -> Result<(), EvalError> {
     match (verb, item) {
         ('s', Value::Text(text)) => written.push_str(text),
         ('s', item) => written.push_str(&shown(evaluation, item)?),
@@ -147,12 +147,12 @@ fn clause<'v>(
         ('X', Value::Int(value)) if *value >= 0 => written.push_str(&format!("{value:X}")),
         ('o', Value::Int(value)) if *value >= 0 => written.push_str(&format!("{value:o}")),
         ('b', Value::Int(value)) if *value >= 0 => written.push_str(&format!("{value:b}")),
-        _ => return Err(Fail::Unknown),
+        _ => return Err(EvalError::Unknown),
     }
     Ok(())
 }
 
-fn shown<'v>(evaluation: &mut Evaluation<'_, 'v>, item: &Value<'v>) -> Result<String, Fail> {
+fn shown<'v>(evaluation: &mut Evaluation<'_, 'v>, item: &Value<'v>) -> Result<String, EvalError> {
     Ok(match item {
         Value::Text(text) => quoted(text),
         Value::Bool(value) => value.to_string(),
@@ -180,6 +180,6 @@ fn shown<'v>(evaluation: &mut Evaluation<'_, 'v>, item: &Value<'v>) -> Result<St
             parts.sort();
             format!("{{{}}}", parts.join(", "))
         }
-        _ => return Err(Fail::Unknown),
+        _ => return Err(EvalError::Unknown),
     })
 }

@@ -3,10 +3,10 @@
 use std::cmp::Ordering;
 
 use crate::cel::eval::Evaluation;
-use crate::cel::value::{Fail, Outcome, Value, error, no_such_overload};
+use crate::cel::value::{EvalError, Outcome, Value, error, no_such_overload};
 
 /// Upper limit for the length of a generated range.
-const LONGEST_RANGE: i64 = 10_000;
+const MAX_RANGE: i64 = 10_000;
 
 /// Evaluates a call, or returns `None` for other functions.
 pub(super) fn call<'v>(
@@ -52,8 +52,8 @@ pub(super) fn call<'v>(
 }
 
 fn range<'v>(evaluation: &mut Evaluation<'_, 'v>, end: i64) -> Outcome<'v> {
-    if end > LONGEST_RANGE {
-        return Err(Fail::Unknown);
+    if end > MAX_RANGE {
+        return Err(EvalError::Unknown);
     }
     evaluation.budget.spend(usize::try_from(end).unwrap_or(0))?;
     Ok(Value::list((0..end).map(Value::Int).collect()))
@@ -78,7 +78,7 @@ fn sum<'v>(evaluation: &mut Evaluation<'_, 'v>, list: &Value<'v>) -> Outcome<'v>
     let items = evaluation.items(list)?;
     let mut items = items.into_iter();
     // The item type of an empty list is unknown, and so is its zero value.
-    let mut total = items.next().ok_or(Fail::Unknown)?;
+    let mut total = items.next().ok_or(EvalError::Unknown)?;
     for item in items {
         total = evaluation
             .operator("_+_", &[total, item])
@@ -205,7 +205,7 @@ fn holds<'v>(
     evaluation: &mut Evaluation<'_, 'v>,
     items: &[Value<'v>],
     wanted: &Value<'v>,
-) -> Result<bool, Fail> {
+) -> Result<bool, EvalError> {
     for item in items {
         if evaluation.is_equal(item, wanted)? {
             return Ok(true);
@@ -218,7 +218,7 @@ fn is_subset<'v>(
     evaluation: &mut Evaluation<'_, 'v>,
     part: &Value<'v>,
     list: &Value<'v>,
-) -> Result<bool, Fail> {
+) -> Result<bool, EvalError> {
     let items = evaluation.items(list)?;
     for item in evaluation.items(part)? {
         if !holds(evaluation, &items, &item)? {

@@ -12,7 +12,7 @@ use super::declarations::declarations;
 use super::eval::{Evaluation, value_of};
 use super::expression::Literal;
 use super::types::Type;
-use super::value::{Fail, Outcome, Value, error, no_such_overload};
+use super::value::{EvalError, Outcome, Value, error, no_such_overload};
 use crate::value::pattern::Pattern;
 use std::sync::Arc;
 
@@ -39,7 +39,7 @@ pub(super) fn call<'v>(
     found.unwrap_or_else(|| {
         // The result is unknown if the API server has this overload but it is not implemented here.
         if takes(function, &arguments) {
-            Err(Fail::Unknown)
+            Err(EvalError::Unknown)
         } else {
             no_such_overload()
         }
@@ -47,9 +47,9 @@ pub(super) fn call<'v>(
 }
 
 /// Returns the error if the function is a conversion that fails for this literal.
-pub(super) fn misconverted(function: &str, literal: &Literal) -> Option<String> {
+pub(super) fn conversion_error(function: &str, literal: &Literal) -> Option<String> {
     match convert::call(function, &[value_of(literal)])? {
-        Err(Fail::Error(words)) => Some(words),
+        Err(EvalError::Error(words)) => Some(words),
         _ => None,
     }
 }

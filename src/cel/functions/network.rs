@@ -3,18 +3,18 @@
 use std::net::IpAddr;
 use std::sync::Arc;
 
-use crate::cel::url::{self, Reading};
-use crate::cel::value::{Fail, Outcome, Value, error};
+use crate::cel::url::{self, ParsedUrl};
+use crate::cel::value::{EvalError, Outcome, Value, error};
 use crate::value::ip;
 
 /// Evaluates a call, or returns `None` for other functions.
 pub(super) fn call<'v>(function: &str, arguments: &[Value<'v>]) -> Option<Outcome<'v>> {
     Some(match (function, arguments) {
         ("url" | "isURL", [Value::Text(text)]) => match (url::read(text), function) {
-            (Reading::Unsure, _) => Err(Fail::Unknown),
-            (reading, "isURL") => Ok(Value::Bool(matches!(reading, Reading::Url(_)))),
-            (Reading::Url(url), _) => Ok(Value::Url(Arc::new(url))),
-            (Reading::None, _) => error("URL parse error during conversion from string"),
+            (ParsedUrl::Unsure, _) => Err(EvalError::Unknown),
+            (reading, "isURL") => Ok(Value::Bool(matches!(reading, ParsedUrl::Url(_)))),
+            (ParsedUrl::Url(url), _) => Ok(Value::Url(Arc::new(url))),
+            (ParsedUrl::None, _) => error("URL parse error during conversion from string"),
         },
         (function, [Value::Url(url)]) => match function {
             "getScheme" => Ok(Value::text(&url.scheme)),
@@ -133,7 +133,7 @@ fn of_range<'v>(function: &str, range: (IpAddr, u8), rest: &[Value<'v>]) -> Opti
 fn query<'v>(text: &str) -> Outcome<'v> {
     let mut found: Vec<(&str, Vec<&str>)> = Vec::new();
     if text.contains(['+', ';']) {
-        return Err(Fail::Unknown);
+        return Err(EvalError::Unknown);
     }
     for pair in text.split('&').filter(|pair| !pair.is_empty()) {
         let (key, value) = pair.split_once('=').unwrap_or((pair, ""));

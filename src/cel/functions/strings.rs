@@ -1,7 +1,7 @@
 //! Functions of strings: the standard ones, the strings extension of `cel-go`, and Kubernetes' regex library.
 
 use crate::cel::eval::Budget;
-use crate::cel::value::{Fail, Outcome, Value, error};
+use crate::cel::value::{EvalError, Outcome, Value, error};
 use crate::value::pattern::Pattern;
 
 /// Evaluates a call, or returns `None` for other functions.
@@ -161,7 +161,7 @@ fn split<'v>(budget: &mut Budget, text: &str, by: &str, most: i64) -> Outcome<'v
         return if letters.len() <= count {
             Ok(Value::list(letters))
         } else {
-            Err(Fail::Unknown)
+            Err(EvalError::Unknown)
         };
     }
     Ok(match usize::try_from(most) {
@@ -196,11 +196,11 @@ fn by_pattern<'v>(
                 own = pattern;
                 &own
             }
-            None => return Some(Err(Fail::Unknown)),
+            None => return Some(Err(EvalError::Unknown)),
         },
     };
     if budget.spend_bytes(text.len() * 4).is_err() {
-        return Some(Err(Fail::Unknown));
+        return Some(Err(EvalError::Unknown));
     }
     // Each search can read the rest of the text, so finding all matches is quadratic at worst.
     if function == "findAll"
@@ -208,7 +208,7 @@ fn by_pattern<'v>(
             .spend_bytes(text.len().saturating_mul(text.len()) / 256)
             .is_err()
     {
-        return Some(Err(Fail::Unknown));
+        return Some(Err(EvalError::Unknown));
     }
     let found = match function {
         "matches" => pattern.matches(text).map(Value::Bool),
@@ -222,7 +222,7 @@ fn by_pattern<'v>(
             pattern.find_all(text, most).map(Value::texts)
         }
     };
-    Some(found.ok_or(Fail::Unknown))
+    Some(found.ok_or(EvalError::Unknown))
 }
 
 pub(super) fn quoted(text: &str) -> String {

@@ -3,7 +3,7 @@
 use serde_json::json;
 
 use super::admission_match::{Created, Gathered, chooses};
-use crate::cel::{Bindings, Budget, Expression, Verdict};
+use crate::cel::{Bindings, Budget, Expression, Truth};
 use crate::manifest::{Object, ObjectSet};
 use crate::rule::{Diagnostic, SetContext};
 use crate::schema::variables;
@@ -194,20 +194,20 @@ impl<'t> Policy<'t> {
         bind(&mut bindings, created, &request, params);
         let mut budget = Budget::of_steps(STEPS);
         for condition in &self.conditions {
-            match condition.judge(&bindings, &mut budget) {
-                Verdict::Holds => {}
-                Verdict::Fails | Verdict::Errs(_) | Verdict::Unknown => return None,
+            match condition.evaluate(&bindings, &mut budget) {
+                Truth::True => {}
+                Truth::False | Truth::Error(_) | Truth::Unknown => return None,
             }
         }
         for (name, expression) in &self.variables {
             bindings.expression(name, expression, &mut budget);
         }
         self.validations.iter().find_map(|validation| {
-            let said = match validation.expression.judge(&bindings, &mut budget) {
-                Verdict::Holds | Verdict::Unknown => return None,
-                Verdict::Errs(_) if self.ignores_failures => return None,
-                Verdict::Errs(why) => why,
-                Verdict::Fails => validation.words(&bindings, &mut budget),
+            let said = match validation.expression.evaluate(&bindings, &mut budget) {
+                Truth::True | Truth::Unknown => return None,
+                Truth::Error(_) if self.ignores_failures => return None,
+                Truth::Error(why) => why,
+                Truth::False => validation.words(&bindings, &mut budget),
             };
             Some((validation.written, said))
         })

@@ -2,7 +2,7 @@
 
 use super::lower::{Additional, ListType, Schema, ruled};
 use super::shapes;
-use crate::cel::{Expression, Refusal, Scope, Type};
+use crate::cel::{Expression, CompileError, Scope, Type};
 use crate::schema::plain::Other;
 use crate::yaml::Node;
 
@@ -49,10 +49,10 @@ fn fault<'t>(rule: Node<'t>, scope: Scope<'_>, is_apart: bool) -> Option<(Node<'
     let expression = match compiled(written, scope) {
         Ok((expression, Type::Bool)) => expression,
         Ok(_) => return Some((written, "cel expression must evaluate to a bool".into())),
-        Err(Refusal::Refused(words)) => {
+        Err(CompileError::Refused(words)) => {
             return Some((written, format!("compilation failed: {words}")));
         }
-        Err(Refusal::NotJudged) => return None,
+        Err(CompileError::Unsupported) => return None,
     };
     let has_old_self = expression.mentions("oldSelf");
     if has_old_self && is_apart {
@@ -71,20 +71,20 @@ fn fault<'t>(rule: Node<'t>, scope: Scope<'_>, is_apart: bool) -> Option<(Node<'
         .get("messageExpression")
         .filter(|text| !text.text().trim().is_empty())?;
     match compiled(message, scope) {
-        Ok((_, Type::String)) | Err(Refusal::NotJudged) => None,
+        Ok((_, Type::String)) | Err(CompileError::Unsupported) => None,
         Ok(_) => Some((
             message,
             "messageExpression must evaluate to a string".into(),
         )),
-        Err(Refusal::Refused(words)) => Some((
+        Err(CompileError::Refused(words)) => Some((
             message,
             format!("messageExpression compilation failed: {words}"),
         )),
     }
 }
 
-fn compiled(written: Node<'_>, scope: Scope<'_>) -> Result<(Expression, Type), Refusal> {
-    let text = written.as_str().ok_or(Refusal::NotJudged)?;
+fn compiled(written: Node<'_>, scope: Scope<'_>) -> Result<(Expression, Type), CompileError> {
+    let text = written.as_str().ok_or(CompileError::Unsupported)?;
     let expression = Expression::parse(&text)?;
     let of = expression.type_in(scope)?;
     Ok((expression, of))

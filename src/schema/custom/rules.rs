@@ -6,7 +6,7 @@ use rustc_hash::FxHashSet;
 
 use super::lower::{Additional, Id, Schema, Schemas};
 use super::shapes;
-use crate::cel::{Bindings, Budget, Expression, Scope, ShapeId, Shapes, Type, Verdict};
+use crate::cel::{Bindings, Budget, Expression, Scope, ShapeId, Shapes, Type, Truth};
 use crate::schema::walk::{Fault, Problem};
 use crate::yaml::{Kind, Node};
 
@@ -178,11 +178,11 @@ impl<'s, 't: 's> Walk<'s, 't> {
         let mut bindings = Bindings::new(&self.rules.shapes);
         bindings.node("self", node, id);
         bindings.nothing("oldSelf");
-        let (place, message) = match program.rule.judge(&bindings, &mut self.budget) {
-            Verdict::Holds => return,
-            Verdict::Unknown => return self.not_judged(node),
-            Verdict::Errs(why) => (node, format!("{why}, in the rule: {}", rule.short())),
-            Verdict::Fails => (
+        let (place, message) = match program.rule.evaluate(&bindings, &mut self.budget) {
+            Truth::True => return,
+            Truth::Unknown => return self.not_judged(node),
+            Truth::Error(why) => (node, format!("{why}, in the rule: {}", rule.short())),
+            Truth::False => (
                 rule.place(node),
                 rule.message(program, &bindings, &mut self.budget),
             ),

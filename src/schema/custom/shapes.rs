@@ -2,7 +2,7 @@
 
 use super::format::Format;
 use super::lower::{Additional, JsonType, ListType, Schema};
-use crate::cel::{Field, ListOrder, Of, Shape, ShapeId, Shapes, escaped};
+use crate::cel::{Field, ListOrder, ShapeKind, Shape, ShapeId, Shapes, escaped};
 
 /// Returns the shapes of all schemas, followed by implicit shapes.
 pub(super) fn of(schemas: &[Schema]) -> Shapes {
@@ -31,27 +31,27 @@ pub(super) fn of(schemas: &[Schema]) -> Shapes {
     shapes
 }
 
-fn shape(schema: &Schema, id: ShapeId) -> Of {
+fn shape(schema: &Schema, id: ShapeId) -> ShapeKind {
     match schema.of {
-        Some(JsonType::IntOrString) => Of::Anything,
+        Some(JsonType::IntOrString) => ShapeKind::Anything,
         Some(JsonType::Array) => match schema.items {
-            Some(items) if items > id => Of::List(items, order(&schema.list)),
-            _ => Of::Hidden,
+            Some(items) if items > id => ShapeKind::List(items, order(&schema.list)),
+            _ => ShapeKind::Hidden,
         },
         Some(JsonType::Object) => match schema.additional {
-            Additional::Each(below) if below > id => Of::Map(below),
-            _ => Of::Object(fields(schema).collect()),
+            Additional::Each(below) if below > id => ShapeKind::Map(below),
+            _ => ShapeKind::Object(fields(schema).collect()),
         },
         Some(JsonType::String) => match schema.checks.format {
-            Some(Format::Byte) => Of::Bytes,
-            Some(Format::Duration) => Of::Duration,
-            Some(Format::Date | Format::DateTime) => Of::Timestamp,
-            _ => Of::String,
+            Some(Format::Byte) => ShapeKind::Bytes,
+            Some(Format::Duration) => ShapeKind::Duration,
+            Some(Format::Date | Format::DateTime) => ShapeKind::Timestamp,
+            _ => ShapeKind::String,
         },
-        Some(JsonType::Integer) => Of::Int,
-        Some(JsonType::Number) => Of::Double,
-        Some(JsonType::Boolean) => Of::Bool,
-        None => Of::Hidden,
+        Some(JsonType::Integer) => ShapeKind::Int,
+        Some(JsonType::Number) => ShapeKind::Double,
+        Some(JsonType::Boolean) => ShapeKind::Bool,
+        None => ShapeKind::Hidden,
     }
 }
 
@@ -66,9 +66,9 @@ fn fields(schema: &Schema) -> impl Iterator<Item = (Box<str>, Field)> {
 }
 
 /// Adds the fields that every object has, regardless of its schema.
-fn whole(shapes: &mut Shapes, schema: &Schema) -> Of {
+fn whole(shapes: &mut Shapes, schema: &Schema) -> ShapeKind {
     let text = shapes.add(Shape {
-        of: Of::String,
+        of: ShapeKind::String,
         ..Shape::default()
     });
     let texts = |names: &[&str]| {
@@ -82,7 +82,7 @@ fn whole(shapes: &mut Shapes, schema: &Schema) -> Of {
         named.collect::<Vec<_>>()
     };
     let metadata = shapes.add(Shape {
-        of: Of::Object(texts(&["name", "generateName"]).into_iter().collect()),
+        of: ShapeKind::Object(texts(&["name", "generateName"]).into_iter().collect()),
         ..Shape::default()
     });
     let metadata = Field {
@@ -90,7 +90,7 @@ fn whole(shapes: &mut Shapes, schema: &Schema) -> Of {
         shape: metadata,
     };
     let all = fields(schema).chain(texts(&["apiVersion", "kind"]));
-    Of::Object(all.chain([("metadata".into(), metadata)]).collect())
+    ShapeKind::Object(all.chain([("metadata".into(), metadata)]).collect())
 }
 
 fn order(list: &ListType) -> ListOrder {

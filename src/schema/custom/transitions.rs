@@ -6,7 +6,7 @@ use rustc_hash::FxHashMap;
 
 use super::lower::{Additional, Id, ListType, Schema, Schemas};
 use super::rules::{Rule, Rules};
-use crate::cel::{Bindings, Budget, Verdict};
+use crate::cel::{Bindings, Budget, Truth};
 use crate::schema::update::{Reason, Refusal, Stored};
 use crate::yaml::Node;
 
@@ -96,8 +96,8 @@ fn failure(
         bindings.make_last_optional();
     }
     matches!(
-        program.rule.judge(&bindings, budget),
-        Verdict::Fails | Verdict::Errs(_)
+        program.rule.evaluate(&bindings, budget),
+        Truth::False | Truth::Error(_)
     )
     .then(|| rule.message(program, &bindings, budget))
 }

@@ -2,7 +2,7 @@
 
 use super::judge::Judge;
 use super::read::{has, list, text};
-use crate::cel::{Expression, Refusal, Scope, Shapes, Type};
+use crate::cel::{Expression, CompileError, Scope, Shapes, Type};
 use crate::schema::variables::variables;
 use crate::value::placeholder;
 use crate::yaml::Node;
@@ -185,7 +185,7 @@ fn compiled(
     let found = Expression::parse(&text).and_then(|expression| expression.type_in(scope));
     match found {
         Ok(of) => Some(Ok(of)),
-        Err(Refusal::Refused(words)) => Some(Err(format!("compilation failed: {words}"))),
-        Err(Refusal::NotJudged) => None,
+        Err(CompileError::Refused(words)) => Some(Err(format!("compilation failed: {words}"))),
+        Err(CompileError::Unsupported) => None,
     }
 }
