@@ -3,9 +3,9 @@
 use super::bytes::{
     after_line_end, blank, blanks, line_ends, marker, newline, spaces, starts_plain, trimmed,
 };
-use super::parser::{Held, Holder, Parser, Scalar, State, Step};
-use super::place::{KEY_LENGTH, Place};
-use super::scalar::Reach;
+use super::parser::{PendingProperties, FrameKind, Parser, Scalar, State, Step};
+use super::place::{KEY_LENGTH, NodeStart};
+use super::scalar::ScalarEnd;
 use crate::span::Span;
 
 impl Parser<'_> {
@@ -51,7 +51,7 @@ impl Parser<'_> {
                 b'?' if blank(next) => self.question(p, column)?,
                 b':' if blank(next) => self.colon(p, column)?,
                 _ => {
-                    return self.node(Place {
+                    return self.node(NodeStart {
                         start: p,
                         column,
                         key: true,
@@ -75,14 +75,14 @@ impl Parser<'_> {
     fn dash(&mut self, p: usize, column: i32) -> Step<()> {
         let top = self.top();
         match top.holder {
-            Holder::Sequence | Holder::Indentless if top.indent == column => self.close_entry(),
-            Holder::Mapping if top.indent == column => {
+            FrameKind::Sequence | FrameKind::Indentless if top.indent == column => self.close_entry(),
+            FrameKind::Mapping if top.indent == column => {
                 if !matches!(top.state, State::Value | State::Key) {
                     return Err(self.unexpected(p));
                 }
-                self.open_block(Holder::Indentless, column, p)?;
+                self.open_block(FrameKind::Indentless, column, p)?;
             }
-            _ => self.open_block(Holder::Sequence, column, p)?,
+            _ => self.open_block(FrameKind::Sequence, column, p)?,
         }
         self.count();
         self.set(State::Value, p + 1);
@@ -102,11 +102,11 @@ impl Parser<'_> {
     #[cold]
     fn colon(&mut self, p: usize, column: i32) -> Step<()> {
         let mut top = self.top();
-        if top.holder == Holder::Indentless && top.indent == column {
+        if top.holder == FrameKind::Indentless && top.indent == column {
             self.close();
             top = self.top();
         }
-        if top.holder != Holder::Mapping || top.indent != column {
+        if top.holder != FrameKind::Mapping || top.indent != column {
             return Err(self.keyless(p));
         }
         match top.state {
@@ -136,7 +136,7 @@ impl Parser<'_> {
         if byte == b'#' {
             return Ok(self.comment(p));
         }
-        self.node(Place {
+        self.node(NodeStart {
             start: p,
             column: i32::MAX,
             key: false,
@@ -145,18 +145,18 @@ impl Parser<'_> {
 
     /// Reads a node and, if it is a key, its value. Returns the next line.
     #[inline(always)]
-    fn node(&mut self, place: Place) -> Step {
+    fn node(&mut self, place: NodeStart) -> Step {
         let p = place.start;
         if starts_plain(self.at(p), self.at(p + 1)) {
-            return self.plain(p, place, Held::default());
+            return self.plain(p, place, PendingProperties::default());
         }
         self.special(place)
     }
 
     /// Reads a node that has properties or is not a plain scalar.
-    fn special(&mut self, place: Place) -> Step {
+    fn special(&mut self, place: NodeStart) -> Step {
         let mut p = place.start;
-        let mut own = Held::default();
+        let mut own = PendingProperties::default();
         loop {
             match self.at(p) {
                 b'"' | b'\'' => {
@@ -168,7 +168,7 @@ impl Parser<'_> {
                     let (scalar, next) = self.block_scalar(p, self.top().indent)?;
                     // It cannot be a key, so any column is allowed.
                     let key = place.key && !own.is_none();
-                    let key = self.settle(Place { key, ..place }, own)?;
+                    let key = self.settle(NodeStart { key, ..place }, own)?;
                     self.push_settled(key, scalar);
                     return Ok(next);
                 }
@@ -202,7 +202,7 @@ impl Parser<'_> {
 
     /// Reads a plain scalar at `start`, its properties read before.
     #[inline(always)]
-    fn plain(&mut self, start: usize, place: Place, own: Held) -> Step {
+    fn plain(&mut self, start: usize, place: NodeStart, own: PendingProperties) -> Step {
         let stop = self.plain_stop(start);
         match self.at(stop) {
             b':' => {
@@ -225,22 +225,22 @@ impl Parser<'_> {
                 let key = self.settle(place, own)?;
                 let indent = self.top().indent;
                 match self.more_plain(start, stop, indent)? {
-                    Reach::Line(scalar, next) => {
+                    ScalarEnd::Line(scalar, next) => {
                         self.push_settled(key, scalar);
                         Ok(next)
                     }
-                    Reach::Comment(scalar, next) => {
+                    ScalarEnd::Comment(scalar, next) => {
                         self.push_settled(key, scalar);
                         Ok(self.comment(next))
                     }
-                    Reach::Colon(p) => Err(self.value_not_allowed(start, p, place.key)),
+                    ScalarEnd::Colon(p) => Err(self.value_not_allowed(start, p, place.key)),
                 }
             }
         }
     }
 
     /// A quoted scalar: a key if `:` follows, else a value.
-    fn one_line(&mut self, scalar: Scalar, place: Place, own: Held) -> Step {
+    fn one_line(&mut self, scalar: Scalar, place: NodeStart, own: PendingProperties) -> Step {
         let after = blanks(self.bytes, scalar.span.1);
         if self.at(after) == b':' && blank(self.at(after + 1)) {
             self.check_implicit_key(place, after)?;
@@ -253,7 +253,7 @@ impl Parser<'_> {
         self.rest(scalar.span.1)
     }
 
-    fn flow_in_block(&mut self, p: usize, place: Place, own: Held) -> Step {
+    fn flow_in_block(&mut self, p: usize, place: NodeStart, own: PendingProperties) -> Step {
         self.settle_collection(p, place, own)?;
         self.fill();
         let end = self.flow(p)?;
@@ -265,7 +265,7 @@ impl Parser<'_> {
         self.rest(end)
     }
 
-    fn alias_in_block(&mut self, p: usize, place: Place, own: Held) -> Step {
+    fn alias_in_block(&mut self, p: usize, place: NodeStart, own: PendingProperties) -> Step {
         if !own.is_none() {
             return Err(self.unexpected(p));
         }

@@ -7,7 +7,7 @@ use super::parser::{Parser, Step};
 use crate::span::Span;
 
 /// Upper limit for `%TAG` directives per document, because each tag is looked up linearly.
-const MOST: usize = 100;
+const MAX_COUNT: usize = 100;
 
 const UNKNOWN: &str =
     "a line that starts with `%` is a directive; only `%YAML 1.1` and `%TAG` are supported";
@@ -70,7 +70,7 @@ impl Parser<'_> {
             |other: &TagDirective| self.text[other.handle.range()] == self.text[handle.range()];
         let problem = match others {
             _ if others.iter().any(same) => "found duplicate %TAG directive",
-            _ if others.len() == MOST => "found too many %TAG directives",
+            _ if others.len() == MAX_COUNT => "found too many %TAG directives",
             _ => {
                 self.tree.handles.push(TagDirective {
                     document,

@@ -5,7 +5,7 @@ use std::borrow::Cow;
 use crate::span::Span;
 
 /// An error text, which is usually static.
-pub(super) type Words = Cow<'static, str>;
+pub(super) type Message = Cow<'static, str>;
 
 /// A syntax error, with the message that `kubectl` prints.
 #[derive(Clone, Debug)]
@@ -13,9 +13,9 @@ pub struct Error {
     /// The location, within one line.
     pub span: Span,
     /// The message.
-    pub message: Words,
+    pub message: Message,
     /// The likely cause.
-    pub hint: Option<Words>,
+    pub hint: Option<Message>,
     /// The location of the unclosed quote or bracket.
     pub opened: Option<Span>,
 }
@@ -27,7 +27,7 @@ impl Error {
         text: &str,
         start: usize,
         end: usize,
-        message: impl Into<Words>,
+        message: impl Into<Message>,
     ) -> Box<Self> {
         Box::new(Self {
             span: on_one_line(text, start, end),
@@ -38,13 +38,13 @@ impl Error {
     }
 
     /// Adds a cause, unless a better one is known already.
-    pub(super) fn because(mut self: Box<Self>, cause: Option<Words>) -> Box<Self> {
+    pub(super) fn because(mut self: Box<Self>, cause: Option<Message>) -> Box<Self> {
         self.hint = self.hint.take().or(cause);
         self
     }
 
     /// Like `because`, for a cause that is not optional.
-    pub(super) fn hint(self: Box<Self>, cause: impl Into<Words>) -> Box<Self> {
+    pub(super) fn hint(self: Box<Self>, cause: impl Into<Message>) -> Box<Self> {
         self.because(Some(cause.into()))
     }
 

@@ -3,7 +3,7 @@
 use super::arena::Form;
 use super::bytes::{after_line_end, blanks, marker, starts_flow_plain, trimmed};
 use super::lenience;
-use super::parser::{Held, Holder, Parser, Scalar, State, Step};
+use super::parser::{PendingProperties, FrameKind, Parser, Scalar, State, Step};
 use super::place::KEY_LENGTH;
 
 impl Parser<'_> {
@@ -26,9 +26,9 @@ impl Parser<'_> {
 
     fn open_flow(&mut self, p: usize) -> Step {
         let holder = if self.at(p) == b'{' {
-            Holder::FlowMapping
+            FrameKind::FlowMapping
         } else {
-            Holder::FlowSequence
+            FrameKind::FlowSequence
         };
         let indent = self.top().indent;
         self.open(holder, indent, p)?;
@@ -36,10 +36,10 @@ impl Parser<'_> {
     }
 
     fn close_flow(&mut self, p: usize) -> Step {
-        if self.top().holder == Holder::FlowPair {
+        if self.top().holder == FrameKind::FlowPair {
             self.close();
         }
-        let closer = if self.top().holder == Holder::FlowMapping {
+        let closer = if self.top().holder == FrameKind::FlowMapping {
             b'}'
         } else {
             b']'
@@ -57,7 +57,7 @@ impl Parser<'_> {
     }
 
     fn comma(&mut self, p: usize) -> Step {
-        if self.top().holder == Holder::FlowPair {
+        if self.top().holder == FrameKind::FlowPair {
             self.close();
         }
         match self.top().state {
@@ -110,7 +110,7 @@ impl Parser<'_> {
             State::Comma | State::Colon => return Err(self.unclosed_flow(p)),
             _ => return Err(self.no_content(p)),
         }
-        if self.top().holder == Holder::FlowSequence {
+        if self.top().holder == FrameKind::FlowSequence {
             self.open_pair(p)?;
         }
         self.count();
@@ -123,7 +123,7 @@ impl Parser<'_> {
         self.count();
         self.set(State::Comma, p);
         let indent = self.top().indent;
-        self.open(Holder::FlowPair, indent, p)
+        self.open(FrameKind::FlowPair, indent, p)
     }
 
     /// Reads one node, and the `:` after it if it is a key.
@@ -159,8 +159,8 @@ impl Parser<'_> {
         }
     }
 
-    fn flow_properties(&mut self, mut p: usize) -> Step<(usize, Held)> {
-        let mut own = Held::default();
+    fn flow_properties(&mut self, mut p: usize) -> Step<(usize, PendingProperties)> {
+        let mut own = PendingProperties::default();
         while matches!(self.at(p), b'&' | b'!') {
             let taken = if self.at(p) == b'&' {
                 own.anchor
@@ -181,7 +181,7 @@ impl Parser<'_> {
     fn flow_alias(&mut self, start: usize) -> Step {
         let end = self.alias_end(start)?;
         let colon = self.flow_key_colon(start, end);
-        if self.flow_begins_key(colon.is_some(), start, Held::default())? {
+        if self.flow_begins_key(colon.is_some(), start, PendingProperties::default())? {
             self.push_alias_key(start, end);
             return self.after_flow_key(end, colon);
         }
@@ -191,7 +191,7 @@ impl Parser<'_> {
     }
 
     /// Adds a scalar as the expected key or value.
-    fn flow_scalar(&mut self, start: usize, scalar: Scalar, own: Held) -> Step {
+    fn flow_scalar(&mut self, start: usize, scalar: Scalar, own: PendingProperties) -> Step {
         let end = scalar.span.1;
         let colon = self.flow_key_colon(start, end);
         if self.flow_begins_key(colon.is_some(), start, own)? {
@@ -214,11 +214,11 @@ impl Parser<'_> {
     }
 
     /// Returns whether the next node is a key, and starts the entry if so. Its properties stay pending.
-    fn flow_begins_key(&mut self, colon: bool, start: usize, own: Held) -> Step<bool> {
+    fn flow_begins_key(&mut self, colon: bool, start: usize, own: PendingProperties) -> Step<bool> {
         let top = self.top();
         let key = match (top.state, top.holder) {
             (State::Key, _) => true,
-            (State::Entry, Holder::FlowMapping) => {
+            (State::Entry, FrameKind::FlowMapping) => {
                 self.count();
                 true
             }
@@ -256,10 +256,10 @@ impl Parser<'_> {
     }
 
     /// Uses the next node as the expected key or value.
-    fn fill_flow(&mut self, p: usize, own: Held, collection: bool) -> Step<()> {
+    fn fill_flow(&mut self, p: usize, own: PendingProperties, collection: bool) -> Step<()> {
         let top = self.top();
         let key = top.state == State::Key
-            || top.state == State::Entry && top.holder == Holder::FlowMapping;
+            || top.state == State::Entry && top.holder == FrameKind::FlowMapping;
         if collection && key {
             return Err(self.collection_as_key(p));
         }

@@ -1,12 +1,12 @@
 //! Heuristics for the likely cause of a syntax error.
 
-use super::error::Words;
+use super::error::Message;
 
 /// The hint for a tab in indentation.
 pub(super) const TAB: &str = "a tab cannot indent YAML; use spaces";
 
 /// Returns a cause that explains almost any error on the line of `p`.
-pub(super) fn line(text: &str, p: usize) -> Option<Words> {
+pub(super) fn line(text: &str, p: usize) -> Option<Message> {
     let line = line_of(text, p);
     let content = line.trim_start();
     let conflict = ["<<<<<<<", "|||||||", "=======", ">>>>>>>"]
@@ -35,7 +35,7 @@ pub(super) fn line(text: &str, p: usize) -> Option<Words> {
 }
 
 /// `key:value` at `p`.
-pub(super) fn missing_space(text: &str, p: usize) -> Option<Words> {
+pub(super) fn missing_space(text: &str, p: usize) -> Option<Message> {
     let line = text.get(p..)?.lines().next()?;
     let (key, value) = line.split_once(':')?;
     let word = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'_' | b'-' | b'.');
@@ -44,7 +44,7 @@ pub(super) fn missing_space(text: &str, p: usize) -> Option<Words> {
 }
 
 /// Returns the hint for a value that starts with an indicator character.
-pub(super) fn quote(first: u8) -> Option<Words> {
+pub(super) fn quote(first: u8) -> Option<Message> {
     let hint = match first {
         b'`' => "quote a value that begins with a backtick",
         b'@' => "quote a value that begins with `@`",

@@ -2,7 +2,7 @@
 
 use super::Tree;
 use super::arena::{JSON, Style};
-use super::parser::{Frame, Holder, Parser, Scalar, State};
+use super::parser::{Frame, FrameKind, Parser, Scalar, State};
 use crate::span::Span;
 
 /// Parses `text` into the empty tree. This never fails; text before the first section is skipped.
@@ -54,20 +54,20 @@ impl Parser<'_> {
 
     fn ini_section(&mut self, start: usize, name: &str) {
         if self.frames.len() == 1 {
-            self.ini_open(Holder::Sequence, start);
+            self.ini_open(FrameKind::Sequence, start);
         }
         while self.frames.len() > 2 {
             self.close();
         }
         self.count();
-        self.ini_open(Holder::Mapping, start);
+        self.ini_open(FrameKind::Mapping, start);
         self.count();
         self.push_key(string(start, name));
-        self.ini_open(Holder::Sequence, start);
+        self.ini_open(FrameKind::Sequence, start);
     }
 
     /// Opens a collection. INI nesting never reaches the depth limit.
-    fn ini_open(&mut self, holder: Holder, start: usize) {
+    fn ini_open(&mut self, holder: FrameKind, start: usize) {
         self.set(State::Entry, start);
         let opened = self.open(holder, 0, start);
         debug_assert!(opened.is_ok(), "INI nests at most three collections");
@@ -117,7 +117,7 @@ mod tests {
     }
 
     #[test]
-    fn a_text_without_sections_says_nothing() {
+    fn text_without_sections_is_empty() {
         for text in ["", "\n", "node1\n", "[\n]\n"] {
             let mut tree = Tree::default();
             tree.parse(text, Syntax::Ini);

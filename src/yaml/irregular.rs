@@ -16,10 +16,10 @@ pub(super) fn find(text: &str) -> Option<Irregular> {
     let (chunks, rest) = bytes.as_chunks::<64>();
     for (i, chunk) in chunks.iter().enumerate() {
         if !regular(chunk) {
-            look(bytes, i * 64, i * 64 + 64, &mut found);
+            scan(bytes, i * 64, i * 64 + 64, &mut found);
         }
     }
-    look(bytes, bytes.len() - rest.len(), bytes.len(), &mut found);
+    scan(bytes, bytes.len() - rest.len(), bytes.len(), &mut found);
     (found.scanned.is_some() || !found.forbidden.is_empty()).then_some(found)
 }
 
@@ -30,7 +30,7 @@ fn regular(chunk: &[u8; 64]) -> bool {
 }
 
 /// The characters libyaml's reader refuses, and its line breaks: `\n`, `\r`, U+0085, U+2028 and U+2029.
-fn look(bytes: &[u8], start: usize, end: usize, found: &mut Irregular) {
+fn scan(bytes: &[u8], start: usize, end: usize, found: &mut Irregular) {
     for p in start..end {
         match bytes[p..] {
             [b'\t' | b'\n', ..] | [b'\r', b'\n', ..] => {}

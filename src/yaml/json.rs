@@ -4,7 +4,7 @@ use super::Tree;
 use super::arena::{JSON, LAZY, QUOTED, Style};
 use super::bytes::{newline, spaces};
 use super::error::Error;
-use super::parser::{Frame, Holder, Parser, Scalar, State, Step};
+use super::parser::{Frame, FrameKind, Parser, Scalar, State, Step};
 use crate::span::Span;
 
 /// Parses each value of `text` as one document of the empty tree.
@@ -44,7 +44,7 @@ impl Parser<'_> {
         let top = self.top();
         let start = self.json_space(p);
         if self.at(start) != b'{'
-            || top.holder != Holder::Root
+            || top.holder != FrameKind::Root
             || top.state != State::Value
             || self.held.is_some()
         {
@@ -68,7 +68,7 @@ impl Parser<'_> {
     /// Drops the pending node, unless it is the value of a key.
     fn json_abandon(&mut self) {
         for frame in &mut self.frames {
-            if frame.state == State::Key || frame.holder == Holder::FlowSequence {
+            if frame.state == State::Key || frame.holder == FrameKind::FlowSequence {
                 frame.state = State::Comma;
             }
         }
@@ -98,7 +98,7 @@ impl Parser<'_> {
                     self.json_close(p)
                 }
                 (State::Comma, _) => return Err(self.json_error(p, self.json_after())),
-                (_, b']') if self.top().holder == Holder::FlowSequence && self.top().count == 0 => {
+                (_, b']') if self.top().holder == FrameKind::FlowSequence && self.top().count == 0 => {
                     self.json_close(p)
                 }
                 _ => self.json_node(p)?,
@@ -110,18 +110,18 @@ impl Parser<'_> {
     }
 
     fn json_closes(&self, byte: u8) -> bool {
-        (byte == b'}') == (self.top().holder == Holder::FlowMapping)
+        (byte == b'}') == (self.top().holder == FrameKind::FlowMapping)
     }
 
     fn json_after(&self) -> &'static str {
         match self.top().holder {
-            Holder::FlowMapping => "after object key:value pair",
+            FrameKind::FlowMapping => "after object key:value pair",
             _ => "after array element",
         }
     }
 
     fn json_comma(&mut self, p: usize) -> usize {
-        let state = if self.top().holder == Holder::FlowMapping {
+        let state = if self.top().holder == FrameKind::FlowMapping {
             State::Key
         } else {
             State::Value
@@ -161,9 +161,9 @@ impl Parser<'_> {
                 let mapping = self.at(p) == b'{';
                 self.open(
                     if mapping {
-                        Holder::FlowMapping
+                        FrameKind::FlowMapping
                     } else {
-                        Holder::FlowSequence
+                        FrameKind::FlowSequence
                     },
                     -1,
                     p,
@@ -185,7 +185,7 @@ impl Parser<'_> {
 
     /// Records that the expected value was read.
     fn json_settled(&mut self) {
-        if self.top().holder == Holder::FlowSequence {
+        if self.top().holder == FrameKind::FlowSequence {
             self.count();
         }
         self.set(State::Comma, 0);
@@ -287,7 +287,7 @@ impl Parser<'_> {
             .frames
             .iter()
             .rev()
-            .find(|frame| frame.holder != Holder::Root);
+            .find(|frame| frame.holder != FrameKind::Root);
         match opened.and_then(|frame| self.tree.nodes.get(frame.node as usize)) {
             Some(slot) if character.is_none() => {
                 let start = slot.start as usize;

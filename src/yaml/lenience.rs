@@ -17,7 +17,7 @@ pub struct Lenience {
 }
 
 /// Upper limit per text, because every second byte can add one.
-const MOST: usize = 100_000;
+const MAX_COUNT: usize = 100_000;
 
 pub(super) const APOSTROPHE: &str = r"`\'` is not an escape sequence in YAML 1.2";
 pub(super) const DASH: &str = "`-` alone is not a value in YAML 1.2";
@@ -32,7 +32,7 @@ impl Parser<'_> {
     /// Records a lenience at `start..end`.
     #[cold]
     pub(super) fn lenient(&mut self, start: usize, end: usize, what: &'static str) {
-        if self.tree.leniences.len() == MOST {
+        if self.tree.leniences.len() == MAX_COUNT {
             return;
         }
         self.tree.leniences.push(Lenience {

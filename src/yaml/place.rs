@@ -1,13 +1,13 @@
 //! Uses the column of a block node to decide which collection it continues or opens.
 
-use super::parser::{Held, Holder, Parser, Scalar, State, Step};
+use super::parser::{PendingProperties, FrameKind, Parser, Scalar, State, Step};
 
 /// The maximum length of an implicit key, in characters.
 pub(super) const KEY_LENGTH: usize = 1024;
 
 /// The start of a node.
 #[derive(Clone, Copy)]
-pub(super) struct Place {
+pub(super) struct NodeStart {
     /// Its first byte, properties included.
     pub(super) start: usize,
     pub(super) column: i32,
@@ -20,7 +20,7 @@ impl Parser<'_> {
     #[inline(always)]
     pub(super) fn entry_of_mapping(&mut self, p: usize, column: i32) -> Step<()> {
         let top = self.top();
-        if top.holder == Holder::Mapping && top.indent == column {
+        if top.holder == FrameKind::Mapping && top.indent == column {
             if top.state != State::Entry {
                 self.close_entry();
             }
@@ -33,9 +33,9 @@ impl Parser<'_> {
     fn new_mapping(&mut self, p: usize, column: i32) -> Step<()> {
         let top = self.top();
         if top.indent < column {
-            return self.open_block(Holder::Mapping, column, p);
+            return self.open_block(FrameKind::Mapping, column, p);
         }
-        if top.holder == Holder::Indentless {
+        if top.holder == FrameKind::Indentless {
             self.close();
             return self.entry_of_mapping(p, column);
         }
@@ -47,7 +47,7 @@ impl Parser<'_> {
 
     /// Opens a block collection as the expected node.
     #[inline]
-    pub(super) fn open_block(&mut self, holder: Holder, column: i32, p: usize) -> Step<()> {
+    pub(super) fn open_block(&mut self, holder: FrameKind, column: i32, p: usize) -> Step<()> {
         match self.top().state {
             State::Value => {}
             State::Key => return Err(self.collection_as_key(p)),
@@ -59,7 +59,7 @@ impl Parser<'_> {
 
     /// Closes the previous entry or opens a mapping for a key. `own` has the key's properties.
     #[inline(always)]
-    pub(super) fn begin_key(&mut self, place: Place, own: Held) -> Step<()> {
+    pub(super) fn begin_key(&mut self, place: NodeStart, own: PendingProperties) -> Step<()> {
         self.entry_of_mapping(place.start, place.column)?;
         self.count();
         if !own.is_none() {
@@ -70,7 +70,7 @@ impl Parser<'_> {
 
     /// Checks that a node other than an implicit key is allowed here. Returns whether it is the key after `?`.
     #[inline(always)]
-    pub(super) fn settle(&mut self, place: Place, own: Held) -> Step<bool> {
+    pub(super) fn settle(&mut self, place: NodeStart, own: PendingProperties) -> Step<bool> {
         let top = self.top();
         if place.key && place.column == top.indent {
             return Err(self.not_a_key(place.start));
@@ -96,7 +96,7 @@ impl Parser<'_> {
     }
 
     /// Like `settle`, for a flow collection.
-    pub(super) fn settle_collection(&mut self, p: usize, place: Place, own: Held) -> Step<()> {
+    pub(super) fn settle_collection(&mut self, p: usize, place: NodeStart, own: PendingProperties) -> Step<()> {
         if self.top().state == State::Key {
             return Err(self.collection_as_key(p));
         }
@@ -105,7 +105,7 @@ impl Parser<'_> {
     }
 
     /// Keeps the properties at the end of a line for the node that comes next.
-    pub(super) fn wait(&mut self, place: Place, own: Held) -> Step<()> {
+    pub(super) fn wait(&mut self, place: NodeStart, own: PendingProperties) -> Step<()> {
         let top = self.top();
         if place.key && place.column == top.indent {
             return Err(self.not_a_key(place.start));
@@ -117,7 +117,7 @@ impl Parser<'_> {
     }
 
     /// Adds to the properties of the node that comes next.
-    fn hold(&mut self, p: usize, own: Held) -> Step<()> {
+    fn hold(&mut self, p: usize, own: PendingProperties) -> Step<()> {
         let mut held = self.held.unwrap_or_default();
         if !own.anchor.is_empty() && !held.anchor.is_empty()
             || !own.tag.is_empty() && !held.tag.is_empty()
@@ -135,7 +135,7 @@ impl Parser<'_> {
     }
 
     /// Checks that an implicit key is on one line and within the length limit.
-    pub(super) fn check_implicit_key(&self, place: Place, colon: usize) -> Step<()> {
+    pub(super) fn check_implicit_key(&self, place: NodeStart, colon: usize) -> Step<()> {
         if !place.key {
             return Err(self.value_not_allowed(place.start, colon, place.key));
         }
@@ -149,7 +149,7 @@ impl Parser<'_> {
         self.check_key_length(place, colon)
     }
 
-    pub(super) fn check_key_length(&self, place: Place, colon: usize) -> Step<()> {
+    pub(super) fn check_key_length(&self, place: NodeStart, colon: usize) -> Step<()> {
         let characters = self.text[place.start..colon].chars().count();
         if characters <= KEY_LENGTH {
             return Ok(());

@@ -1,9 +1,9 @@
 //! Parser errors with the messages of go-yaml, each with its likely cause.
 
 use super::bytes::{blank, blanks, line_ends, newline, spaces};
-use super::error::{Error, Words};
+use super::error::{Error, Message};
 use super::hint;
-use super::parser::{Holder, Parser, State};
+use super::parser::{FrameKind, Parser, State};
 
 const VALUE: &str = "mapping values are not allowed in this context";
 const ENTRY: &str = "block sequence entries are not allowed in this context";
@@ -18,13 +18,13 @@ impl Parser<'_> {
         &self,
         start: usize,
         end: usize,
-        message: impl Into<Words>,
+        message: impl Into<Message>,
     ) -> Box<Error> {
         Error::new(self.text, start, end, message)
     }
 
     /// An error at the word that starts at `p`.
-    fn at_word(&self, p: usize, message: impl Into<Words>) -> Box<Error> {
+    fn at_word(&self, p: usize, message: impl Into<Message>) -> Box<Error> {
         let mut end = p + 1;
         while !blank(self.at(end)) && !matches!(self.at(end), b',' | b']' | b'}') {
             end += 1;
@@ -34,7 +34,7 @@ impl Parser<'_> {
     }
 
     /// An error at an indicator character.
-    pub(super) fn at_sign(&self, p: usize, message: impl Into<Words>) -> Box<Error> {
+    pub(super) fn at_sign(&self, p: usize, message: impl Into<Message>) -> Box<Error> {
         self.problem(p, p + 1, message)
     }
 
@@ -43,13 +43,13 @@ impl Parser<'_> {
     pub(super) fn unexpected(&self, p: usize) -> Box<Error> {
         let top = self.top();
         let message = match top.holder {
-            Holder::FlowMapping | Holder::FlowSequence | Holder::FlowPair => {
+            FrameKind::FlowMapping | FrameKind::FlowSequence | FrameKind::FlowPair => {
                 return self.unclosed_flow(p);
             }
-            Holder::Root if top.state == State::Value => CONTENT,
-            Holder::Root => "did not find expected <document start>",
-            Holder::Sequence => "did not find expected '-' indicator",
-            Holder::Indentless | Holder::Mapping => "did not find expected key",
+            FrameKind::Root if top.state == State::Value => CONTENT,
+            FrameKind::Root => "did not find expected <document start>",
+            FrameKind::Sequence => "did not find expected '-' indicator",
+            FrameKind::Indentless | FrameKind::Mapping => "did not find expected key",
         };
         self.at_word(p, message)
             .because(self.misplaced(p))
@@ -57,7 +57,7 @@ impl Parser<'_> {
     }
 
     /// Describes how the column of `p` differs from the surrounding lines.
-    fn misplaced(&self, p: usize) -> Option<Words> {
+    fn misplaced(&self, p: usize) -> Option<Message> {
         let column = hint::column(self.text, p)?;
         let mut columns = hint::columns_before(self.text, p);
         columns.extend(
@@ -79,11 +79,11 @@ impl Parser<'_> {
     }
 
     /// Describes a node whose column belongs to another kind of collection.
-    fn mismatched(&self, p: usize) -> Option<Words> {
+    fn mismatched(&self, p: usize) -> Option<Message> {
         hint::column(self.text, p)?;
         let hint = match self.top().holder {
-            Holder::Sequence => "lines at this indentation must start with `- `",
-            Holder::Mapping if self.at(p) == b'-' => {
+            FrameKind::Sequence => "lines at this indentation must start with `- `",
+            FrameKind::Mapping if self.at(p) == b'-' => {
                 "the previous key already has a value, so a list cannot follow"
             }
             _ => return None,
@@ -114,7 +114,7 @@ impl Parser<'_> {
         error.because(hint::missing_space(self.text, start)).hint(if key {
             "the previous line has no `: `, so this line continues it".into()
         } else {
-            Words::from(format!("this line is indented too far, so it continues the previous value; indent it by {indent}"))
+            Message::from(format!("this line is indented too far, so it continues the previous value; indent it by {indent}"))
         })
     }
 
@@ -205,14 +205,14 @@ impl Parser<'_> {
             .frames
             .iter()
             .rev()
-            .find(|frame| frame.holder != Holder::FlowPair);
-        let mapping = frame.is_some_and(|frame| frame.holder == Holder::FlowMapping);
+            .find(|frame| frame.holder != FrameKind::FlowPair);
+        let mapping = frame.is_some_and(|frame| frame.holder == FrameKind::FlowMapping);
         let (opener, closer) = if mapping { ('{', '}') } else { ('[', ']') };
         let opened = frame.and_then(|frame| self.tree.nodes.get(frame.node as usize));
         let opened = opened.map_or(p, |slot| slot.start as usize);
         let message = match self.top().state {
             State::Comma | State::Colon => {
-                Words::from(format!("did not find expected ',' or '{closer}'"))
+                Message::from(format!("did not find expected ',' or '{closer}'"))
             }
             _ => CONTENT.into(),
         };

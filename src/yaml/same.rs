@@ -7,7 +7,7 @@ impl Node<'_> {
     ///
     /// To bound the work, a value whose aliases expand to more nodes than it has bytes is treated as different.
     #[must_use]
-    pub fn says_the_same_as(self, other: Node<'_>) -> bool {
+    pub fn is_equivalent(self, other: Node<'_>) -> bool {
         let most = other.raw().len() + 1;
         let mut pending = vec![(self, other)];
         let mut compared = 0;
@@ -51,7 +51,7 @@ mod tests {
     use crate::yaml::{Document, Syntax, Tree};
 
     #[test]
-    fn what_is_written_otherwise_is_the_same() {
+    fn formatting_is_ignored() {
         // Two million lists of a thousand items, in 40 kB.
         let wide = "x,".repeat(1000);
         let level = |at: usize| format!("&l{at} [{wide} *l{}, *l{}]", at - 1, at - 1);
@@ -80,7 +80,7 @@ mod tests {
             let second = second.documents(other).next().and_then(Document::root);
             let is_same = first
                 .zip(second)
-                .map(|(one, other)| one.says_the_same_as(other));
+                .map(|(one, other)| one.is_equivalent(other));
             assert_eq!(is_same, Some(expected), "{one} {other}");
         }
     }

@@ -13,25 +13,25 @@ impl Parser<'_> {
     /// Finds the end of a plain scalar in a block, whose first line ends at `p`.
     ///
     /// Continuation lines must be indented deeper than `indent`, the column of the enclosing block.
-    pub(super) fn more_plain(&mut self, start: usize, p: usize, indent: i32) -> Step<Reach> {
+    pub(super) fn more_plain(&mut self, start: usize, p: usize, indent: i32) -> Step<ScalarEnd> {
         let mut scalar = Scalar::plain(start, trimmed(self.bytes, start, p));
         let mut next = after_line_end(self.bytes, p);
         loop {
             let (line, text) = self.next_text(next, indent)?;
             let byte = self.at(text);
             if byte == 0 || byte == b'#' {
-                return Ok(Reach::Line(scalar, text));
+                return Ok(ScalarEnd::Line(scalar, text));
             }
             let deeper = (text - line) as i32 > indent;
             if !deeper || (text == line && marker(self.bytes, text)) {
-                return Ok(Reach::Line(scalar, line));
+                return Ok(ScalarEnd::Line(scalar, line));
             }
             let stop = self.plain_stop(text);
             scalar = Scalar::plain(start, trimmed(self.bytes, text, stop));
             scalar.flags = LAZY;
             match self.at(stop) {
-                b':' => return Ok(Reach::Colon(stop)),
-                b'#' => return Ok(Reach::Comment(scalar, stop)),
+                b':' => return Ok(ScalarEnd::Colon(stop)),
+                b'#' => return Ok(ScalarEnd::Comment(scalar, stop)),
                 _ => next = after_line_end(self.bytes, stop),
             }
         }
@@ -311,7 +311,7 @@ impl Parser<'_> {
 }
 
 /// The token that ends a plain scalar, with its offset.
-pub(super) enum Reach {
+pub(super) enum ScalarEnd {
     /// A line that is not part of it.
     Line(Scalar, usize),
     /// A comment after it.

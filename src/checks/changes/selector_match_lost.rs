@@ -25,7 +25,7 @@ pub(crate) fn check(context: &SetContext) -> Option<()> {
             new_selectors.len()
         };
         for (old, new) in old_selectors.into_iter().zip(new_selectors).take(count) {
-            let is_edited = !old.says_the_same_as(new);
+            let is_edited = !old.is_equivalent(new);
             let candidates = if is_edited { &all } else { &updated };
             left = left.checked_sub(candidates.len())?;
             let matches = |&target: &usize| selects(context.set, owner, new, target);

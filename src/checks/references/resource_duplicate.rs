@@ -64,7 +64,7 @@ fn violation(context: &SetContext, earlier: usize, index: usize) {
     let (one, other) = (&context.objects[earlier], &context.objects[index]);
     // Aliases can expand to huge trees.
     let is_same = one.root.raw().trim_end() == other.root.raw().trim_end()
-        || other.root.alias().is_none() && one.root.says_the_same_as(other.root);
+        || other.root.alias().is_none() && one.root.is_equivalent(other.root);
     let what = format!("{} `{}`", other.kind, other.name);
     let message = if is_same {
         format!("{what} is defined twice")
