@@ -25,16 +25,16 @@ pub struct Failure<'t> {
     /// The node that fails; for a missing property, the mapping that lacks it.
     pub node: Node<'t>,
     /// The kind of violation.
-    pub why: Why,
+    pub why: FailureKind,
 }
 
 /// The kind of a schema violation.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Why {
+pub enum FailureKind {
     /// A required property is missing.
     Missing(String),
     /// The property is not allowed.
-    Unwanted,
+    Forbidden,
     /// The value is invalid.
     Value,
 }
@@ -66,7 +66,7 @@ impl Schema {
 
     /// Returns all failures, each with an optional message that follows the field name.
     #[must_use]
-    pub fn complaints<'t>(&self, node: Node<'t>) -> Vec<(Failure<'t>, Option<String>)> {
+    pub fn failures_with_messages<'t>(&self, node: Node<'t>) -> Vec<(Failure<'t>, Option<String>)> {
         if self.holds(node) {
             return Vec::new();
         }
@@ -219,7 +219,7 @@ fn failures_of<'t>(root: Node<'t>, error: &jsonschema::ValidationError<'_>) -> V
     let unwanted = |name: &str| {
         node.get(name).map(|node| Failure {
             node,
-            why: Why::Unwanted,
+            why: FailureKind::Forbidden,
         })
     };
     match error.kind() {
@@ -227,7 +227,7 @@ fn failures_of<'t>(root: Node<'t>, error: &jsonschema::ValidationError<'_>) -> V
             let property = property.as_str().unwrap_or_default().to_owned();
             vec![Failure {
                 node,
-                why: Why::Missing(property),
+                why: FailureKind::Missing(property),
             }]
         }
         ValidationErrorKind::AdditionalProperties { unexpected } => unexpected
@@ -248,17 +248,17 @@ fn failures_of<'t>(root: Node<'t>, error: &jsonschema::ValidationError<'_>) -> V
             node.entries()
                 .map(|node| Failure {
                     node,
-                    why: Why::Unwanted,
+                    why: FailureKind::Forbidden,
                 })
                 .collect()
         }
         ValidationErrorKind::FalseSchema => vec![Failure {
             node,
-            why: Why::Unwanted,
+            why: FailureKind::Forbidden,
         }],
         _ => vec![Failure {
             node,
-            why: Why::Value,
+            why: FailureKind::Value,
         }],
     }
 }

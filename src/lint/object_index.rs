@@ -140,7 +140,7 @@ impl<'i> Lookup<'i> {
             .get(&[group(object), &object.kind, &object.namespace])?;
         let mut names = names.iter().take(MAX_COMPARED);
         names
-            .find(|name| near::is_slip(&object.name, name))
+            .find(|name| near::is_typo(&object.name, name))
             .map(|name| (*name).to_owned())
     }
 }

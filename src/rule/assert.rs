@@ -10,7 +10,7 @@ use super::plan::Plan;
 use super::scope::Scope;
 use super::{Anchor, Case, Fault, RuleFile, Subject, When, message};
 use crate::finding::Violation;
-use crate::json_schema::{Failure, Schema, Why};
+use crate::json_schema::{Failure, Schema, FailureKind};
 use crate::value::pattern::Pattern;
 use crate::value::placeholder;
 use crate::yaml::{Kind, Node};
@@ -50,7 +50,7 @@ impl BeyondPlan {
             Self::Schema(schema) => schema.failures(subject.node),
             Self::Condition(condition) if condition.fails(subject) => vec![Failure {
                 node: subject.node,
-                why: Why::Value,
+                why: FailureKind::Value,
             }],
             Self::Condition(_) => Vec::new(),
         }
@@ -244,7 +244,7 @@ fn is_unknown(failure: &Failure<'_>) -> bool {
         Kind::Scalar => placeholder::is_unknown(&failure.node.text()),
         // A mapping that a substitution will fill may get the field from it.
         Kind::Mapping => {
-            matches!(failure.why, Why::Missing(_)) && failure.node.entries().any(names_unknown)
+            matches!(failure.why, FailureKind::Missing(_)) && failure.node.entries().any(names_unknown)
         }
         Kind::Sequence => false,
     }
@@ -264,12 +264,12 @@ fn worded<'t>(
     let path = pick(|case| case.mark.as_ref(), file.mark.as_ref());
     let node = path.map_or(failure.node, |path| longest(failure.node, &path));
     let mark = match &failure.why {
-        Why::Missing(field) => Anchor::Missing {
+        FailureKind::Missing(field) => Anchor::Missing {
             parent: node,
             field,
         },
-        Why::Unwanted => Anchor::Key(node),
-        Why::Value => Anchor::Value(node),
+        FailureKind::Forbidden => Anchor::Key(node),
+        FailureKind::Value => Anchor::Value(node),
     };
     let words = pick(|case| case.message.as_ref(), file.message.as_ref()).unwrap_or_default();
     let help = pick(|case| case.help.as_ref(), file.help.as_ref());

@@ -19,7 +19,7 @@ pub enum Correction {
 impl Correction {
     /// The only field that differs from `name` by a typing error.
     pub(super) fn key<'n>(name: &str, fields: impl Iterator<Item = &'n str>) -> Option<Self> {
-        let near: Vec<_> = fields.filter(|field| near::is_slip(name, field)).collect();
+        let near: Vec<_> = fields.filter(|field| near::is_typo(name, field)).collect();
         let [field] = near[..] else { return None };
         Some(Self::Key(field.to_owned()))
     }

@@ -278,7 +278,7 @@ fn is_misspelled_kind(kind: &str, known: &str) -> bool {
     let mut differences = kind.bytes().zip(known.bytes()).filter(|(a, b)| a != b);
     let is_acronym = |(a, b): (u8, u8)| a.is_ascii_uppercase() && b.is_ascii_uppercase();
     let is_sibling = differences.next().is_some_and(is_acronym) && differences.next().is_none();
-    near::is_slip(kind, known) && !is_sibling
+    near::is_typo(kind, known) && !is_sibling
 }
 
 /// Returns the group and kind that the object defines, if it is a CRD of any API version.

@@ -7,7 +7,7 @@ use std::sync::{Arc, Mutex};
 use rustc_hash::FxHashMap;
 
 use super::{CustomKinds, Fault, Problem};
-use crate::json_schema::{Schema, Why};
+use crate::json_schema::{Schema, FailureKind};
 use crate::source::{read_file, shown, syntax_of, yaml_files};
 use crate::value::{Version, near, placeholder};
 use crate::yaml::{Node, Tree};
@@ -267,14 +267,14 @@ impl Locations {
 /// Validates an object against a JSON Schema. Placeholders are always valid.
 #[must_use]
 pub fn json_schema_faults<'t>(schema: &Schema, root: Node<'t>) -> Vec<Fault<'t>> {
-    let failures = schema.complaints(root).into_iter();
+    let failures = schema.failures_with_messages(root).into_iter();
     let faults = failures.filter_map(|(failure, message)| {
         let node = failure.node;
         let problem = match failure.why {
-            Why::Unwanted => Problem::Unknown(None),
-            Why::Missing(field) => Problem::Missing(field.into()),
-            Why::Value if placeholder::is_unknown(&node.text()) => return None,
-            Why::Value => {
+            FailureKind::Forbidden => Problem::Unknown(None),
+            FailureKind::Missing(field) => Problem::Missing(field.into()),
+            FailureKind::Value if placeholder::is_unknown(&node.text()) => return None,
+            FailureKind::Value => {
                 Problem::Unreadable(message.map_or("does not match its schema".into(), Into::into))
             }
         };

@@ -126,7 +126,7 @@ impl Comment<'_> {
                 .next()?
                 .to_ascii_lowercase();
             let is_attempt =
-                VERBS.contains(&&*verb) || verb != "ignores" && near::is_slip(&verb, "ignore");
+                VERBS.contains(&&*verb) || verb != "ignores" && near::is_typo(&verb, "ignore");
             return is_attempt.then(|| (CommentScope::Line, self.directive(Vec::new(), "", None)));
         };
         let at = self.text.len() - rest.len() - 1 - list.len();

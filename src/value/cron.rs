@@ -67,11 +67,11 @@ fn range_fault(range: &str, least: u32, most: u32, names: &[&str]) -> Option<Str
         (false, high) => {
             let start = match number(low) {
                 Ok(start) => start,
-                Err(said) => return Some(said),
+                Err(message) => return Some(message),
             };
             match high.map(number).transpose() {
                 Ok(end) => (start, end.unwrap_or(start)),
-                Err(said) => return Some(said),
+                Err(message) => return Some(message),
             }
         }
     };

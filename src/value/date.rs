@@ -62,7 +62,7 @@ mod tests {
     }
 
     #[test]
-    fn refuses_what_is_no_day() {
+    fn rejects_invalid_dates() {
         for text in [
             "2023-02-29",
             "1900-02-29",

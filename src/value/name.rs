@@ -53,7 +53,7 @@ impl Grammar {
     /// Returns the API server's message if the text is invalid.
     #[must_use]
     pub fn fault(self, text: &str) -> Option<Cow<'static, str>> {
-        let said = match self {
+        let message = match self {
             Self::Label => return label(text).map(Into::into),
             Self::ServiceLabel => return service_label(text).map(Into::into),
             Self::Subdomain => return subdomain(text).map(Into::into),
@@ -77,7 +77,7 @@ impl Grammar {
             Self::Identifier => identifier(text),
             Self::Anything => None,
         };
-        said.map(Cow::Borrowed)
+        message.map(Cow::Borrowed)
     }
 }
 
@@ -191,8 +191,8 @@ fn qualified(text: &str) -> Option<Cow<'static, str>> {
     match prefix {
         Some("") => return Some("prefix part must be non-empty".into()),
         Some(prefix) => {
-            if let Some(said) = subdomain(prefix) {
-                return Some(format!("prefix part {said}").into());
+            if let Some(message) = subdomain(prefix) {
+                return Some(format!("prefix part {message}").into());
             }
         }
         None => {}
@@ -282,8 +282,8 @@ fn fully_qualified(text: &str) -> Option<&'static str> {
 
 fn domain_name(text: &str) -> Option<&'static str> {
     let text = text.strip_suffix('.').unwrap_or(text);
-    if let Some(said) = subdomain(text) {
-        return Some(said);
+    if let Some(message) = subdomain(text) {
+        return Some(message);
     }
     if !text.contains('.') {
         return Some("should be a domain with at least two segments separated by dots");

@@ -31,7 +31,7 @@ pub fn within<'w>(
 ///
 /// Names that differ in a digit or in a short word (`db-a`, `db-b`) are distinct.
 #[must_use]
-pub fn is_slip(one: &str, other: &str) -> bool {
+pub fn is_typo(one: &str, other: &str) -> bool {
     if one == other || one.len().abs_diff(other.len()) > 2 {
         return false;
     }
@@ -81,10 +81,10 @@ fn letters(text: &str) -> impl Iterator<Item = char> {
 
 #[cfg(test)]
 mod tests {
-    use super::{is_slip, nearest, within};
+    use super::{is_typo, nearest, within};
 
     #[test]
-    fn slips_and_brothers() {
+    fn typos_and_distinct_names() {
         for (one, other) in [
             ("api-config", "api-confg"),
             ("settings", "setting"),
@@ -93,7 +93,7 @@ mod tests {
             ("apiConfig", "apiconfig"),
             ("gateway", "gatewey"),
         ] {
-            assert!(is_slip(one, other) && is_slip(other, one), "{one} {other}");
+            assert!(is_typo(one, other) && is_typo(other, one), "{one} {other}");
         }
         for (one, other) in [
             ("web", "web"),
@@ -106,7 +106,7 @@ mod tests {
             ("v1", "v2"),
         ] {
             assert!(
-                !is_slip(one, other) && !is_slip(other, one),
+                !is_typo(one, other) && !is_typo(other, one),
                 "{one} {other}"
             );
         }

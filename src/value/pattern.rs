@@ -28,7 +28,7 @@ fn built(text: &str) -> Option<Regex> {
     let lock = || BUILT.lock().unwrap_or_else(PoisonError::into_inner);
     let known = lock().get(text).cloned();
     known.unwrap_or_else(|| {
-        let regex = RegexBuilder::new(&as_go_reads_it(text))
+        let regex = RegexBuilder::new(&from_go_syntax(text))
             .size_limit(MAX_BYTES)
             .build()
             .ok();
@@ -48,7 +48,7 @@ pub fn is_broken(text: &str) -> bool {
     use regex_syntax::ast::ErrorKind::{
         ClassUnclosed, GroupUnclosed, GroupUnopened, RepetitionMissing,
     };
-    let parsed = regex_syntax::ast::parse::Parser::new().parse(&as_go_reads_it(text));
+    let parsed = regex_syntax::ast::parse::Parser::new().parse(&from_go_syntax(text));
     parsed.is_err_and(|error| {
         matches!(
             error.kind(),
@@ -58,7 +58,7 @@ pub fn is_broken(text: &str) -> bool {
 }
 
 /// Escapes characters that are literals in Go, but nested classes or set operations in `regex`: `[^()[=]`.
-fn as_go_reads_it(text: &str) -> Cow<'_, str> {
+fn from_go_syntax(text: &str) -> Cow<'_, str> {
     // A nested class needs a second bracket.
     if text.matches('[').count() < 2
         && !text.contains('\\')
@@ -116,7 +116,7 @@ fn as_go_reads_it(text: &str) -> Cow<'_, str> {
 /// # Errors
 /// If the pattern is invalid or too large.
 pub fn compile_go(text: &str) -> Result<Regex, String> {
-    let escaped = as_go_reads_it(text);
+    let escaped = from_go_syntax(text);
     let (mut rest, mut pattern) = (escaped.chars(), String::new());
     while let Some(sign) = rest.next() {
         let is_count = |after: &str| {
@@ -185,7 +185,7 @@ impl Pattern {
     /// # Errors
     /// A message that describes the syntax error.
     pub fn check(text: &str) -> Result<(), String> {
-        let parsed = regex_syntax::parse(&as_go_reads_it(text));
+        let parsed = regex_syntax::parse(&from_go_syntax(text));
         parsed
             .map(|_| ())
             .map_err(|error| format!("invalid regular expression `{text}`: {error}"))
@@ -219,7 +219,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn brackets_in_a_class_are_signs() {
+    fn brackets_in_a_class_are_literals() {
         let cookie = r#"^[^()<>@,;:\\"\/[\]?={} \t]+$"#;
         assert!(!is_broken(cookie));
         assert_eq!(Pattern::new(cookie).matches("session"), Some(true));

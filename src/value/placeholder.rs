@@ -17,7 +17,7 @@ pub fn is_unknown(text: &str) -> bool {
             let reference = ["ENC[", "op://", "ref+", "ko://"];
             reference.iter().any(|start| text.starts_with(start))
         }
-        Some(b'_' | b'@' | b'%') => is_shouted(text),
+        Some(b'_' | b'@' | b'%') => is_marker(text),
         Some(b'$') => is_variable(text),
         _ => false,
     }
@@ -76,7 +76,7 @@ pub fn is_action(line: &str) -> bool {
     let actions = ["{{", "{%", "<%", "<#", "</#"];
     let starts = |text: &str| {
         let text = text.trim_start();
-        let is_marked = || text.starts_with('@') && is_shouted(text.trim_end());
+        let is_marked = || text.starts_with('@') && is_marker(text.trim_end());
         actions.iter().any(|action| text.starts_with(action)) || is_marked()
     };
     let line = line.trim_start_matches([' ', '\t', '-']);
@@ -122,7 +122,7 @@ fn is_angle_placeholder(text: &str) -> bool {
 }
 
 /// Matches the markers of ad hoc substitution: `__IMAGE__`, `@@TAG@@`, `@TAG@`.
-fn is_shouted(text: &str) -> bool {
+fn is_marker(text: &str) -> bool {
     ["__", "@@", "%%", "@"].iter().any(|mark| {
         text.strip_prefix(mark)
             .and_then(|rest| rest.strip_suffix(mark))

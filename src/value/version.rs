@@ -47,7 +47,7 @@ impl fmt::Display for Version {
 }
 
 /// Upper limit for the width of a range.
-const MOST_MINORS: u16 = 100;
+const MAX_MINORS: u16 = 100;
 
 /// Parses a version or an inclusive range such as `1.31..1.34`, oldest first.
 ///
@@ -61,7 +61,7 @@ pub fn range(text: &str) -> Result<Vec<Version>, String> {
     if first > last {
         return Err(format!("version range `{text}` starts after its end"));
     }
-    if first.major != last.major || last.minor - first.minor > MOST_MINORS {
+    if first.major != last.major || last.minor - first.minor > MAX_MINORS {
         return Err(format!("version range `{text}` is too wide"));
     }
     let version = |minor| Version { minor, ..first };
@@ -116,7 +116,7 @@ mod tests {
     use super::{Bounds, Version};
 
     #[test]
-    fn bounds_take_their_first_and_not_their_last() {
+    fn upper_bound_is_exclusive() {
         let hold = |bounds: &str, minor| {
             let bounds: Bounds = bounds.parse().expect(bounds);
             bounds.hold(Version::of_minor(minor))
@@ -127,7 +127,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_bound_says_so() {
+    fn rejects_invalid_bounds() {
         for text in ["", "1.30", ">1.30", ">=1", ">=1.30 >=1.31", "<=1.30"] {
             assert!(text.parse::<Bounds>().is_err(), "{text}");
         }

@@ -126,7 +126,7 @@ fn nearly_selected<'t>(
         let (key, value) = wrong.next()?;
         let own = labels
             .get(key)
-            .filter(|own| near::is_slip(value, &own.text()))?;
+            .filter(|own| near::is_typo(value, &own.text()))?;
         wrong.next().is_none().then(|| (index, key.to_owned(), own))
     })
 }

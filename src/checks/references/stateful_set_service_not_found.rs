@@ -62,8 +62,8 @@ pub(crate) fn check(context: &WorkloadContext) {
 
 /// Lowers the severity to `info` if the pods' DNS names are unused and the name is not a typo.
 fn milder<'t>(context: &WorkloadContext<'_, 't>, service: &str, found: Diagnostic) {
-    let is_slip = found.is_case("near-miss");
-    if is_slip || is_named(context, service) {
+    let is_typo = found.is_case("near-miss");
+    if is_typo || is_named(context, service) {
         return;
     }
     found.severity(Severity::Info);

@@ -327,7 +327,7 @@ fn is_misspelling(written: &str, known: &str) -> bool {
         (written, known),
         ("replicas", "replicaCount") | ("replicaCount", "replicas")
     );
-    near::is_slip(written, known)
+    near::is_typo(written, known)
         || written.eq_ignore_ascii_case(known)
         || is_swapped
         || is_synonym

@@ -86,7 +86,7 @@ impl<'s, 't> Graph<'s, 't> {
                 workload,
                 label: node,
             };
-            (is_there && near::is_slip(wanted, &node.text())).then_some(found)
+            (is_there && near::is_typo(wanted, &node.text())).then_some(found)
         })
     }
 

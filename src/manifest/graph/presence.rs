@@ -73,7 +73,7 @@ impl<'s, 't> Graph<'s, 't> {
             return None;
         }
         let mut like = self.of_kind((group, kind), namespace).take(MOST_COMPARED);
-        let near = like.find(|(_, other)| near::is_slip(name, &other.name));
+        let near = like.find(|(_, other)| near::is_typo(name, &other.name));
         Some(match near {
             Some((index, _)) => MissingReason::Misspelled(index),
             None if self.is_patched() => MissingReason::Unknown,
@@ -111,7 +111,7 @@ impl<'s, 't> Graph<'s, 't> {
         defined
             .chain(created)
             .take(MOST_COMPARED)
-            .find(|(_, other)| near::is_slip(name, other))
+            .find(|(_, other)| near::is_typo(name, other))
     }
 
     /// Decides for all rules whether something that is not in the set can be reported as not found.

@@ -7,7 +7,7 @@ use std::{env, fs};
 use serde_json::{Value, json};
 
 use super::{Plan, Run};
-use crate::json_schema::{Failure, Schema, Why};
+use crate::json_schema::{Failure, Schema, FailureKind};
 use crate::rule::{Rule, embedded};
 use crate::yaml::{Node, Syntax, Tree};
 
@@ -83,9 +83,9 @@ fn compare(plan: &Plan, oracles: &[Schema], target: Node<'_>, text: &str) -> usi
 
 fn place(schema: u32, failure: &Failure<'_>) -> (u32, u32, String) {
     let why = match &failure.why {
-        Why::Missing(field) => format!("missing {field}"),
-        Why::Unwanted => "unwanted".to_owned(),
-        Why::Value => "value".to_owned(),
+        FailureKind::Missing(field) => format!("missing {field}"),
+        FailureKind::Forbidden => "unwanted".to_owned(),
+        FailureKind::Value => "value".to_owned(),
     };
     (schema, failure.node.id(), why)
 }

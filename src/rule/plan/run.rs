@@ -3,7 +3,7 @@
 use std::borrow::Cow;
 
 use super::{Bound, Check, Literal, Op, Plan, SchemaId, SlotId, TARGET, Types};
-use crate::json_schema::{Failure, Why};
+use crate::json_schema::{Failure, FailureKind};
 use crate::yaml::{Kind, Node, Scalar};
 
 /// What is used again from target to target.
@@ -168,28 +168,28 @@ impl<'t> Run<'t> {
             Op::Keys(plan) => {
                 for entry in entries(place.node) {
                     if !self.key_fits(plan, entry) {
-                        self.fail(check, entry, Why::Unwanted);
+                        self.fail(check, entry, FailureKind::Forbidden);
                     }
                 }
             }
             Op::Required(_) if place.is_stand_in && !self.test(&check.op, base, place) => {
-                let missing = Why::Missing("securityContext".to_owned());
+                let missing = FailureKind::Missing("securityContext".to_owned());
                 self.fail(check, place.node, missing);
             }
             Op::Required(required) if place.node.kind() == Kind::Mapping => {
                 for (slot, name) in required {
                     if self.values[base + *slot as usize].is_none() {
-                        self.fail(check, place.node, Why::Missing(name.to_string()));
+                        self.fail(check, place.node, FailureKind::Missing(name.to_string()));
                     }
                 }
             }
-            Op::Never => self.fail(check, place.node, Why::Unwanted),
-            op if !self.test(op, base, place) => self.fail(check, place.node, Why::Value),
+            Op::Never => self.fail(check, place.node, FailureKind::Forbidden),
+            op if !self.test(op, base, place) => self.fail(check, place.node, FailureKind::Value),
             _ => {}
         }
     }
 
-    fn fail(&mut self, check: &Check, node: Node<'t>, why: Why) {
+    fn fail(&mut self, check: &Check, node: Node<'t>, why: FailureKind) {
         self.failures.push((check.schema, Failure { node, why }));
     }
 
@@ -362,7 +362,7 @@ mod tests {
     use serde_json::json;
 
     use super::Run;
-    use crate::json_schema::Why;
+    use crate::json_schema::FailureKind;
     use crate::rule::plan::Plan;
     use crate::yaml::{Node, Syntax, Tree};
 
@@ -420,7 +420,7 @@ mod tests {
             let mut run = Run::default();
             run.judge(&plan, container, pod.get("securityContext"));
             let found = run.failures.first().map(|(_, failure)| match &failure.why {
-                Why::Missing(field) => {
+                FailureKind::Missing(field) => {
                     let name = failure.node.get("name").map(Node::text).unwrap_or_default();
                     format!("missing {field} in {name}")
                 }

@@ -129,7 +129,7 @@ impl OperatorKind {
         if known.peek().is_some() {
             return known.find(|known| is_misspelled_kind(kind, known.kind));
         }
-        let mut similar = GROUPS.iter().filter(|(it, _)| near::is_slip(group, it));
+        let mut similar = GROUPS.iter().filter(|(it, _)| near::is_typo(group, it));
         similar.find_map(|(group, _)| Self::preferred(group, kind))
     }
 

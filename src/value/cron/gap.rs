@@ -153,7 +153,7 @@ mod tests {
     use super::{longest_gap, never_runs};
 
     #[test]
-    fn days_that_there_are_not() {
+    fn impossible_days() {
         for never in ["0 0 30 2 *", "0 0 31 2,4,6,9,11 *", "0 0 30-31 feb ?"] {
             assert!(never_runs(never), "{never}");
         }
