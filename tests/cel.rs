@@ -108,7 +108,7 @@ fn rules_of_definitions() {
             .collect();
         match said.as_slice() {
             [] => Answer::Value("holds".into(), String::new()),
-            [said] if said == "NotJudged" => Answer::Unknown,
+            [said] if said == "NotEvaluated" => Answer::Unknown,
             [said] if said.contains("in the rule: ") => Answer::Errs,
             [said] if said.contains(": broken") => Answer::Value("fails".into(), String::new()),
             said => panic!("{said:?}"),

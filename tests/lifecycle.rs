@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use seaworthy::schema::{
-    Definition, Lifecycle, NEWEST, OLDEST, Scope, Type, introduced, kinds, life_of, lifecycle,
+    Definition, Lifecycle, NEWEST, OLDEST, Scope, Type, introduced, kinds, version_range, lifecycle,
     lifecycles, served,
 };
 use seaworthy::value::Version;
@@ -26,7 +26,7 @@ fn is_published_too_long(api_version: &str) -> bool {
 }
 
 fn of_kubernetes() -> impl Iterator<Item = &'static Lifecycle> {
-    let published = |row: &&Lifecycle| life_of(row.api_version, row.kind).is_some();
+    let published = |row: &&Lifecycle| version_range(row.api_version, row.kind).is_some();
     lifecycles()
         .iter()
         .filter(|row| row.server == "Kubernetes")
@@ -40,7 +40,7 @@ fn unpublished_apis_have_a_removal_version() {
         let (api, name) = (kind.api_version, kind.kind);
         let is_written =
             kind.scope != Scope::None && !PARTS.contains(&name) && !name.ends_with("List");
-        let last = life_of(api, name).map_or(NEWEST, |(_, last)| last);
+        let last = version_range(api, name).map_or(NEWEST, |(_, last)| last);
         if last >= NEWEST || !is_written {
             continue;
         }
@@ -64,7 +64,7 @@ fn apis_are_published_until_their_removal() {
         let Some(removed) = row.removed.filter(|removed| removed.minor <= NEWEST.into()) else {
             continue;
         };
-        let last = life_of(row.api_version, row.kind).map(|(_, last)| u16::from(last) + 1);
+        let last = version_range(row.api_version, row.kind).map(|(_, last)| u16::from(last) + 1);
         if last != Some(removed.minor) && !is_published_too_long(row.api_version) {
             wrong.push(format!("{} {}: {last:?}", row.api_version, row.kind));
         }
@@ -94,7 +94,7 @@ fn replacements_exist_in_their_stated_version() {
     for row in of_kubernetes() {
         for other in row.replacements {
             let first = introduced(other.api_version, other.kind);
-            let is_published = life_of(other.api_version, other.kind).is_some();
+            let is_published = version_range(other.api_version, other.kind).is_some();
             let said = other.since.filter(|since| since.minor > OLDEST.into());
             // The tables begin too late, or the documentation counts from the release that recommends it.
             let agrees = first == said || other.kind == "CSIDriver";
@@ -120,7 +120,7 @@ fn replacements_exist_in_their_stated_version() {
 fn same_fields_replacements_have_all_fields() {
     let mut lost = Vec::new();
     for row in of_kubernetes().filter(|row| row.same_fields) {
-        let last = life_of(row.api_version, row.kind).map_or(NEWEST, |(_, last)| last);
+        let last = version_range(row.api_version, row.kind).map_or(NEWEST, |(_, last)| last);
         let old = served(row.api_version, row.kind, last);
         let new = row
             .replacements

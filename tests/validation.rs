@@ -6,7 +6,7 @@
     reason = "a helper that fails is a test that fails"
 )]
 
-use seaworthy::schema::{Verdict, verdict};
+use seaworthy::schema::{Validation, verdict};
 use seaworthy::yaml::{Syntax, Tree};
 use serde_json::Value;
 
@@ -73,6 +73,6 @@ fn is_refused(object: &Value) -> bool {
         object["apiVersion"].as_str().unwrap(),
         object["kind"].as_str().unwrap(),
     );
-    let Verdict { faults, refusals } = verdict(root, api, kind, MINOR);
+    let Validation { faults, refusals } = verdict(root, api, kind, MINOR);
     faults.iter().any(|fault| fault.problem.is_refused()) || !refusals.is_empty()
 }

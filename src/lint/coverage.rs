@@ -15,18 +15,18 @@ use crate::source::{Discovery, SourceKind};
 use crate::span::SourceId;
 use crate::yaml::Tree;
 
-/// One entry for each text of a set; `not_judged` has a text once for each rule of a definition that could not be evaluated in it.
+/// One entry for each text of a set; `not_evaluated` has a text once for each rule of a definition that could not be evaluated in it.
 pub(super) fn of_set(
     inputs: &[Input],
     trees: &[Tree],
     set: &ObjectSet<'_>,
-    not_judged: &[SourceId],
+    not_evaluated: &[SourceId],
     why: &Arc<str>,
     map: &SourceMap<'_>,
 ) -> Vec<Entry> {
     let mut tallies = vec![FileStats::default(); inputs.len()];
-    for source in not_judged {
-        tallies[source.0 as usize].not_judged += 1;
+    for source in not_evaluated {
+        tallies[source.0 as usize].not_evaluated += 1;
     }
     for (source, document) in &set.documents {
         tallies[source.0 as usize].broken += usize::from(document.error().is_some());
@@ -125,7 +125,7 @@ struct FileStats {
     /// Objects whose fields nobody knows.
     undescribed: usize,
     /// Rules of definitions that could not be evaluated, once for each object.
-    not_judged: usize,
+    not_evaluated: usize,
     /// Releases of charts that somebody else renders.
     releases: usize,
 }
@@ -235,7 +235,7 @@ fn remarks(tally: &FileStats) -> String {
         1 => remarks.push("1 without a schema".to_owned()),
         some => remarks.push(format!("{some} without a schema")),
     }
-    match tally.not_judged {
+    match tally.not_evaluated {
         0 => {}
         1 => remarks.push("1 rule of a definition could not be evaluated".to_owned()),
         some => remarks.push(format!(

@@ -114,7 +114,7 @@ pub(super) fn lint(
         findings: unread.collect(),
         ..SetResult::default()
     };
-    let mut not_judged = Vec::new();
+    let mut not_evaluated = Vec::new();
     let mut revealed = diagnostics::violations(linter, &map);
     chart_view::adjust(linter, &map, &set, &mut revealed);
     revealed.extend(chart_view::hardcoded_namespaces(linter, &map, &set));
@@ -149,7 +149,7 @@ pub(super) fn lint(
         }
         chart_view::adjust(linter, &map, set, &mut found);
         conclude(&builder, set, found, &mut outcome);
-        not_judged.extend(set.not_judged());
+        not_evaluated.extend(set.not_evaluated());
         show(set, &name, &|location| builder.place(location));
     };
     let alternatives = duplicate.as_ref().map_or_else(Vec::new, |_| split(&set));
@@ -176,7 +176,7 @@ pub(super) fn lint(
     outcome.used = builder.used();
     outcome.leftovers = Leftovers::of(file_set, inputs, &set);
     outcome.existing = ObjectIndex::of(&set);
-    outcome.entries = coverage::of_set(inputs, trees, &set, &not_judged, &name, &map);
+    outcome.entries = coverage::of_set(inputs, trees, &set, &not_evaluated, &name, &map);
     outcome.entries.extend(diagnostics::gaps(&map, inputs));
     for part in &file_set.parts {
         let files = part.unit.rendering.consumed().iter();

@@ -10,7 +10,7 @@ use super::component::{self, Component, ComponentViews};
 use super::graph::{Graph, Index};
 use super::{Cluster, Object, PodSpec, Workload};
 use crate::schema::validation::Invalid;
-use crate::schema::{self, CustomKinds, Fault, Located, OperatorKind, Problem, Verdict};
+use crate::schema::{self, CustomKinds, Fault, SchemaLookup, OperatorKind, Problem, Validation};
 use crate::span::SourceId;
 use crate::yaml::{Document, Node};
 
@@ -47,7 +47,7 @@ pub struct ObjectSet<'t> {
     /// LimitRange indexes by namespace (empty if unset), computed on first use.
     limit_ranges: OnceLock<FxHashMap<Cow<'t, str>, Vec<usize>>>,
     /// The API server's errors for each object, computed on first use.
-    verdicts: OnceLock<Vec<Verdict<'t>>>,
+    verdicts: OnceLock<Vec<Validation<'t>>>,
     /// The control-plane components, computed on first use.
     components: OnceLock<Vec<Component<'t>>>,
     index: Index<'t>,
@@ -128,19 +128,19 @@ impl<'t> ObjectSet<'t> {
     }
 
     /// Objects added after the first call are not seen.
-    fn verdict(&self, index: usize) -> Option<&Verdict<'t>> {
+    fn verdict(&self, index: usize) -> Option<&Validation<'t>> {
         let all = self.objects.iter().map(|object| self.judged(object));
         self.verdicts.get_or_init(|| all.collect()).get(index)
     }
 
-    fn judged(&self, object: &Object<'t>) -> Verdict<'t> {
+    fn judged(&self, object: &Object<'t>) -> Validation<'t> {
         let minor = self.cluster.minor();
         let (root, api_version, kind) = (object.root, &object.api_version, &object.kind);
         let mut verdict = schema::verdict(root, api_version, kind, minor);
         if schema::served(api_version, kind, minor).is_none() {
             verdict.faults = match (self.operator_kind(object), &*self.json_schema(object)) {
                 (Some(known), _) => known.faults(root, minor),
-                (None, Located::Schema(_, schema)) => schema::json_schema_faults(schema, root),
+                (None, SchemaLookup::Schema(_, schema)) => schema::json_schema_faults(schema, root),
                 (None, _) => self.crds(object).faults(root, api_version, kind, minor),
             };
         }
@@ -152,12 +152,12 @@ impl<'t> ObjectSet<'t> {
     }
 
     /// Returns the object's source once for each CEL rule that could not be evaluated. Empty if validation did not run.
-    pub fn not_judged(&self) -> impl Iterator<Item = SourceId> {
+    pub fn not_evaluated(&self) -> impl Iterator<Item = SourceId> {
         let verdicts = self.verdicts.get().into_iter().flatten();
         let objects = self.objects.iter().zip(verdicts);
         objects.flat_map(|(object, verdict)| {
             let unknown = verdict.faults.iter().map(|fault| &fault.problem);
-            let unknown = unknown.filter(|problem| matches!(problem, Problem::NotJudged));
+            let unknown = unknown.filter(|problem| matches!(problem, Problem::NotEvaluated));
             unknown.map(|_| object.source)
         })
     }
@@ -205,26 +205,26 @@ impl<'t> ObjectSet<'t> {
     /// Returns whether any schema describes the object's kind.
     #[must_use]
     pub fn is_described(&self, object: &Object<'t>) -> bool {
-        schema::life_of(&object.api_version, &object.kind).is_some()
+        schema::version_range(&object.api_version, &object.kind).is_some()
             || self.defines(object)
             || self.operator_kind(object).is_some()
-            || matches!(*self.json_schema(object), Located::Schema(..))
+            || matches!(*self.json_schema(object), SchemaLookup::Schema(..))
     }
 
     /// Returns the built-in operator schema that applies to the object. Any CRD or JSON Schema for its kind takes precedence.
     #[must_use]
     pub fn operator_kind(&self, object: &Object<'t>) -> Option<&'static OperatorKind> {
         object.operator_kind.filter(|_| {
-            !self.has_crd(object) && matches!(*self.json_schema(object), Located::Nowhere)
+            !self.has_crd(object) && matches!(*self.json_schema(object), SchemaLookup::Nowhere)
         })
     }
 
     /// Looks up the JSON Schema of the object in `--schema-location`, unless Kubernetes or a CRD defines its kind.
     #[must_use]
-    pub fn json_schema(&self, object: &Object<'t>) -> Arc<Located> {
+    pub fn json_schema(&self, object: &Object<'t>) -> Arc<SchemaLookup> {
         let (api_version, kind) = (&object.api_version, &object.kind);
-        if schema::life_of(api_version, kind).is_some() || self.defines(object) {
-            return Arc::new(Located::Nowhere);
+        if schema::version_range(api_version, kind).is_some() || self.defines(object) {
+            return Arc::new(SchemaLookup::Nowhere);
         }
         let version = self.cluster.is_pinned().then(|| self.cluster.newest());
         self.cluster.schemas.find(api_version, kind, version)

@@ -93,7 +93,7 @@ impl Settings {
                     && (!kind.api_version.contains("beta") || since < 24)
             };
             schema::served(kind.api_version, kind.kind, minor).is_some()
-                && schema::life_of(kind.api_version, kind.kind).is_some_and(is_enabled)
+                && schema::version_range(kind.api_version, kind.kind).is_some_and(is_enabled)
         });
         let apis: BTreeSet<_> = served
             .flat_map(|kind| {

@@ -28,7 +28,7 @@ pub(super) use validate::fault_of_default;
 const WEBHOOK: &str = "MutatingWebhookConfiguration";
 
 /// Upper limit for different CRDs of one kind, which several charts might contain.
-const MOST_OF_A_KIND: usize = 4;
+const MAX_CRDS_PER_KIND: usize = 4;
 
 /// The kinds that the CRDs of a run define.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -181,7 +181,7 @@ impl CustomKinds {
         let key = (format!("{group}/{version}"), name.clone());
         let known = self.kinds.entry(key).or_default();
         let is_new = known.iter().all(|other| other.text != kind.text);
-        if is_new && known.len() < MOST_OF_A_KIND {
+        if is_new && known.len() < MAX_CRDS_PER_KIND {
             known.push(kind);
         }
     }

@@ -6,7 +6,7 @@ use super::{Definition, Type};
 use crate::yaml;
 
 /// The search depth: one level more than `spec.jobTemplate.spec.template.spec.containers[]`.
-const DEEPEST: usize = 7;
+const MAX_DEPTH: usize = 7;
 
 /// Returns the path of the shallowest mapping that accepts this field, such as `spec.template.spec`, if it is unique.
 pub(super) fn belongs_under(
@@ -19,7 +19,7 @@ pub(super) fn belongs_under(
     let mut seen = vec![root.name];
     let mut found: Option<(String, usize)> = None;
     while let Some((definition, path, depth)) = queue.pop_front() {
-        if depth > DEEPEST || found.as_ref().is_some_and(|(_, level)| depth > *level) {
+        if depth > MAX_DEPTH || found.as_ref().is_some_and(|(_, level)| depth > *level) {
             break;
         }
         if !path.is_empty()

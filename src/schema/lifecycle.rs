@@ -95,7 +95,7 @@ impl Lifecycle {
 /// Returns the first Kubernetes version that serves the kind; `None` if the kind is unknown or older than the tables.
 #[must_use]
 pub fn introduced(api_version: &str, kind: &str) -> Option<Version> {
-    let (first, _) = table::life_of(api_version, kind)?;
+    let (first, _) = table::version_range(api_version, kind)?;
     (first > table::OLDEST).then_some(Version::of_minor(first))
 }
 
@@ -105,7 +105,7 @@ pub fn current_kind(name: &str) -> Option<&'static ServedKind> {
     let is_current = |kind: &&ServedKind| {
         kind.scope != Scope::None
             && kind.kind.eq_ignore_ascii_case(name)
-            && table::life_of(kind.api_version, kind.kind)
+            && table::version_range(kind.api_version, kind.kind)
                 .is_some_and(|(_, last)| last >= table::NEWEST)
     };
     let stability = |kind: &&ServedKind| {

@@ -194,7 +194,7 @@ fn normal(text: &str) -> Result<String, String> {
 }
 
 /// API version, kind, and the version of Kubernetes.
-type Wanted = (String, String, Option<Version>);
+type LookupKey = (String, String, Option<Version>);
 
 /// The schemas of all locations. A JSON Schema is read when its kind first occurs.
 #[derive(Debug, Default)]
@@ -204,12 +204,12 @@ pub struct Locations {
     /// Messages about locations without schemas and about unreadable files.
     pub warnings: Vec<String>,
     locations: Vec<Location>,
-    read: Mutex<FxHashMap<Wanted, Arc<Located>>>,
+    read: Mutex<FxHashMap<LookupKey, Arc<SchemaLookup>>>,
 }
 
 /// The result of a JSON Schema lookup.
 #[derive(Debug)]
-pub enum Located {
+pub enum SchemaLookup {
     /// No location has the kind.
     Nowhere,
     /// The path of an invalid schema, and the error.
@@ -239,28 +239,28 @@ impl Locations {
 
     /// Returns the first JSON Schema for the kind and Kubernetes version. Without a version, it uses `master`.
     #[must_use]
-    pub fn find(&self, api_version: &str, kind: &str, version: Option<Version>) -> Arc<Located> {
+    pub fn find(&self, api_version: &str, kind: &str, version: Option<Version>) -> Arc<SchemaLookup> {
         if self.locations.is_empty() || !is_inside(api_version, kind) {
-            return Arc::new(Located::Nowhere);
+            return Arc::new(SchemaLookup::Nowhere);
         }
         let key = (api_version.to_owned(), kind.to_owned(), version);
         // If the lock is poisoned, another thread already reports a panic.
         let Ok(mut read) = self.read.lock() else {
-            return Arc::new(Located::Nowhere);
+            return Arc::new(SchemaLookup::Nowhere);
         };
         read.entry(key)
             .or_insert_with(|| Arc::new(self.locate(api_version, kind, version)))
             .clone()
     }
 
-    fn locate(&self, api_version: &str, kind: &str, version: Option<Version>) -> Located {
+    fn locate(&self, api_version: &str, kind: &str, version: Option<Version>) -> SchemaLookup {
         let templates = self
             .locations
             .iter()
             .flat_map(|location| &location.templates);
         let paths = templates.flat_map(|template| paths(template, api_version, kind, version));
         let mut files = paths.map(PathBuf::from).filter(|path| path.is_file());
-        files.next().map_or(Located::Nowhere, read)
+        files.next().map_or(SchemaLookup::Nowhere, read)
     }
 }
 
@@ -333,17 +333,17 @@ fn is_called(file: &Path, kind: &str) -> bool {
     rest.is_some_and(|rest| rest.starts_with(['.', '_', '-']))
 }
 
-fn read(path: PathBuf) -> Located {
+fn read(path: PathBuf) -> SchemaLookup {
     let text = match read_file(&path) {
         Ok(text) => text,
-        Err(error) => return Located::Broken(path, error.message),
+        Err(error) => return SchemaLookup::Broken(path, error.message),
     };
     let schema = serde_json::from_str(&text)
         .map_err(|error| error.to_string())
         .and_then(|schema| Schema::of_user(&schema));
     match schema {
-        Ok(schema) => Located::Schema(path, schema),
-        Err(error) => Located::Broken(path, error),
+        Ok(schema) => SchemaLookup::Schema(path, schema),
+        Err(error) => SchemaLookup::Broken(path, error),
     }
 }
 
@@ -367,7 +367,7 @@ mod tests {
     }
 
     #[test]
-    fn a_manifest_does_not_lead_out_of_the_folder() {
+    fn a_manifest_cannot_escape_the_directory() {
         assert!(is_inside("cert-manager.io/v1", "Certificate"));
         assert!(is_inside("v1", "Pod"));
         for (api_version, kind) in [
@@ -382,7 +382,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_location_is_named() {
+    fn rejects_invalid_locations() {
         for (text, why) in [
             ("https://example.org/schemas", "URLs are not supported"),
             ("src/{{.Kind}}.json", "unknown variable `Kind`"),

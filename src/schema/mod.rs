@@ -23,12 +23,12 @@ pub use custom::{CustomKinds, Operator, OperatorKind, ReferenceField};
 pub use lifecycle::{
     Lifecycle, OLDEST_SUPPORTED, Replacement, current_kind, introduced, lifecycle, lifecycles,
 };
-pub use locations::{Located, Location, Locations, json_schema_faults};
+pub use locations::{SchemaLookup, Location, Locations, json_schema_faults};
 pub use resources::{Resource, resources};
 pub use table::{
     Definition, Field, Gate, NEWEST, OLDEST, Scope, ServedKind, Type, is_cluster_scoped, kinds,
-    life_of, served,
+    version_range, served,
 };
 pub use variables::{Variables, variables};
-pub use verdict::{Verdict, verdict};
+pub use verdict::{Validation, verdict};
 pub use walk::{Fault, Problem, is_directive, may_hold_directive};

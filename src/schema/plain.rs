@@ -9,7 +9,7 @@ use crate::yaml::{Kind, Node};
 
 /// A schema that has more keywords or is malformed.
 #[derive(Clone, Copy)]
-pub(super) struct Other<'t> {
+pub(super) struct ComplexSchema<'t> {
     pub(super) schema: Node<'t>,
     pub(super) level: Level,
     /// Whether it is inside `items` or `additionalProperties`, where the API server ignores unknown keywords.
@@ -33,7 +33,7 @@ pub(super) fn is_schema(definition: &Definition) -> bool {
     definition.name == "JSONSchemaProps"
 }
 
-/// Returns whether the value of this keyword contains schemas, which [`Others`] finds.
+/// Returns whether the value of this keyword contains schemas, which [`ComplexSchemas`] finds.
 #[inline]
 pub(super) fn holds_schemas(word: &str, value: Kind) -> bool {
     match word {
@@ -45,18 +45,18 @@ pub(super) fn holds_schemas(word: &str, value: Kind) -> bool {
 
 /// A cache of non-trivial schemas, which decoding and validation share.
 #[derive(Default)]
-pub(super) struct Others<'t>(FxHashMap<u32, Rc<Vec<Other<'t>>>>);
+pub(super) struct ComplexSchemas<'t>(FxHashMap<u32, Rc<Vec<ComplexSchema<'t>>>>);
 
-impl<'t> Others<'t> {
+impl<'t> ComplexSchemas<'t> {
     /// Returns the schema and its non-trivial descendants. An alias target occurs once.
-    pub(super) fn of(&mut self, schema: Node<'t>) -> Rc<Vec<Other<'t>>> {
+    pub(super) fn of(&mut self, schema: Node<'t>) -> Rc<Vec<ComplexSchema<'t>>> {
         let found = self.0.entry(schema.id());
         found.or_insert_with(|| Rc::new(others(schema))).clone()
     }
 }
 
-fn others(root: Node<'_>) -> Vec<Other<'_>> {
-    let root = Other {
+fn others(root: Node<'_>) -> Vec<ComplexSchema<'_>> {
+    let root = ComplexSchema {
         schema: root,
         level: Level::Root,
         is_overlooked: false,
@@ -76,7 +76,7 @@ fn others(root: Node<'_>) -> Vec<Other<'_>> {
 }
 
 /// Returns whether the schema itself is trivial, and adds its children to `pending`.
-fn is_plain<'t>(of: Other<'t>, pending: &mut Vec<Other<'t>>) -> bool {
+fn is_plain<'t>(of: ComplexSchema<'t>, pending: &mut Vec<ComplexSchema<'t>>) -> bool {
     let (mut is_plain, mut has_items, mut kind) = (true, false, None);
     for value in of.schema.entries_and_nulls() {
         let word = value.key_text().unwrap_or_default();
@@ -112,7 +112,7 @@ fn is_plain<'t>(of: Other<'t>, pending: &mut Vec<Other<'t>>) -> bool {
     is_plain && kind.is_some_and(|kind| has_items == (kind == JsonType::Array))
 }
 
-impl<'t> Other<'t> {
+impl<'t> ComplexSchema<'t> {
     fn below(self, schema: Node<'t>, level: Level, is_overlooked: bool) -> Self {
         Self {
             schema,

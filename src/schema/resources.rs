@@ -34,7 +34,7 @@ static RESOURCES: LazyLock<Vec<Resource>> = LazyLock::new(|| {
         row.scope != Scope::None
             && stands_alone(row.kind)
             // Discovery responses have no metadata.
-            && row.definition.life_of("metadata").is_some()
+            && row.definition.version_range("metadata").is_some()
     });
     let mut found: Vec<Resource> = Vec::new();
     for row in objects {

@@ -144,7 +144,7 @@ pub fn kinds() -> &'static [ServedKind] {
 
 /// Returns the first and last minor version that serve the kind.
 #[must_use]
-pub fn life_of(api_version: &str, kind: &str) -> Option<(u8, u8)> {
+pub fn version_range(api_version: &str, kind: &str) -> Option<(u8, u8)> {
     let mut rows = rows(api_version, kind);
     let first = rows.next()?;
     let ends = (first.from, first.to);
@@ -176,7 +176,7 @@ impl Definition {
 
     /// The first and the last minor version that have a field of this name.
     #[must_use]
-    pub fn life_of(&self, name: &str) -> Option<(u8, u8)> {
+    pub fn version_range(&self, name: &str) -> Option<(u8, u8)> {
         let from = self.named(name).map(|field| field.from).min()?;
         let to = self.named(name).map(|field| field.to).max()?;
         Some((from, to))

@@ -1,13 +1,13 @@
 //! Runs all of the API server's stages on one object. The server itself stops at the first stage that fails.
 
-use super::plain::Others;
+use super::plain::ComplexSchemas;
 use super::validation::{self, Invalid};
 use super::{Fault, served, walk};
 use crate::yaml::Node;
 
 /// The API server's errors for an object.
 #[derive(Debug, Default)]
-pub struct Verdict<'t> {
+pub struct Validation<'t> {
     /// Decoding problems, in traversal order.
     pub faults: Vec<Fault<'t>>,
     /// Validation errors, in traversal order.
@@ -16,16 +16,16 @@ pub struct Verdict<'t> {
 
 /// Checks an object for a minor version. For a custom resource, this checks only the metadata.
 #[must_use]
-pub fn verdict<'t>(root: Node<'t>, api_version: &str, kind: &str, minor: u8) -> Verdict<'t> {
+pub fn verdict<'t>(root: Node<'t>, api_version: &str, kind: &str, minor: u8) -> Validation<'t> {
     let Some(kind) = served(api_version, kind, minor) else {
-        return Verdict {
+        return Validation {
             faults: Vec::new(),
             refusals: validation::of_custom(root, api_version),
         };
     };
-    let mut others = Others::default();
+    let mut others = ComplexSchemas::default();
     let faults = walk::faults(root, kind.definition, minor, &mut others);
-    Verdict {
+    Validation {
         faults,
         refusals: validation::refusals(root, kind, minor, others),
     }

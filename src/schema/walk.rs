@@ -5,7 +5,7 @@ use std::borrow::Cow;
 use rustc_hash::FxHashSet;
 
 use super::elsewhere::{belongs_under, holds};
-use super::plain::{self, Others, holds_schemas};
+use super::plain::{self, ComplexSchemas, holds_schemas};
 use super::{Correction, Definition, Field, NEWEST, Type, scalar, served};
 use crate::value::near;
 use crate::value::placeholder;
@@ -45,14 +45,14 @@ pub enum Problem {
     /// A key without a value. In a map it gets the zero value; a declared field is absent.
     Blank(Type),
     /// A CEL rule of the CRD could not be evaluated.
-    NotJudged,
+    NotEvaluated,
 }
 
 impl Problem {
     /// Whether the server refuses the object for it.
     #[must_use]
     pub fn is_refused(&self) -> bool {
-        !matches!(self, Self::Dropped(_) | Self::Blank(_) | Self::NotJudged)
+        !matches!(self, Self::Dropped(_) | Self::Blank(_) | Self::NotEvaluated)
     }
 }
 
@@ -74,7 +74,7 @@ pub(super) fn faults<'t>(
     root: Node<'t>,
     definition: &'static Definition,
     minor: u8,
-    others: &mut Others<'t>,
+    others: &mut ComplexSchemas<'t>,
 ) -> Vec<Fault<'t>> {
     let mut walk = Walk {
         root: definition,
@@ -86,7 +86,7 @@ pub(super) fn faults<'t>(
     };
     while let Some((node, of, usage)) = walk.pending.pop() {
         if !(node.alias().is_some() && walk.is_known(node, of)) {
-            walk.judge(node, of, usage);
+            walk.validate(node, of, usage);
         }
     }
     walk.faults
@@ -99,7 +99,7 @@ pub(super) fn metadata_faults(metadata: Node<'_>, minor: u8) -> Vec<Fault<'_>> {
         .map(|field| field.of);
     match of {
         Some(Type::Object(definition)) => {
-            faults(metadata, definition, minor, &mut Others::default())
+            faults(metadata, definition, minor, &mut ComplexSchemas::default())
         }
         _ => Vec::new(),
     }
@@ -112,7 +112,7 @@ struct Walk<'o, 't> {
     pending: Vec<(Node<'t>, Type, Use)>,
     /// Alias targets with the address of their type, so that each is checked once.
     shared: FxHashSet<(u32, usize)>,
-    others: &'o mut Others<'t>,
+    others: &'o mut ComplexSchemas<'t>,
     faults: Vec<Fault<'t>>,
 }
 
@@ -126,7 +126,7 @@ impl<'t> Walk<'_, 't> {
         !self.shared.insert((node.id(), holds))
     }
 
-    fn judge(&mut self, node: Node<'t>, of: Type, usage: Use) {
+    fn validate(&mut self, node: Node<'t>, of: Type, usage: Use) {
         match (node.kind(), of) {
             (_, Type::Any) => {}
             (Kind::Mapping, Type::Either(mapping, _)) => {
@@ -221,7 +221,7 @@ impl<'t> Walk<'_, 't> {
                 _ if schema.is_null() && usage == Use::All => {
                     self.fault(schema, Problem::Blank(of));
                 }
-                _ => self.judge(schema, of, usage),
+                _ => self.validate(schema, of, usage),
             }
         }
     }
@@ -316,7 +316,7 @@ impl<'t> Walk<'_, 't> {
                 "this is a patch directive; list the file under `patches` in a kustomization";
             return Some(words.to_owned());
         }
-        if let Some((from, to)) = definition.life_of(name) {
+        if let Some((from, to)) = definition.version_range(name) {
             let minor = self.minor;
             return Some(if from > minor {
                 format!("`{name}` needs Kubernetes 1.{from}, but the target version is 1.{minor}")
@@ -348,7 +348,7 @@ impl<'t> Walk<'_, 't> {
         let key = Correction::key(name, fields.map(|field| field.name));
         let parent = belongs_under(self.root, name, value.kind(), self.minor);
         key.xor(parent.map(Correction::Parent))
-            .filter(|_| definition.life_of(name).is_none())
+            .filter(|_| definition.version_range(name).is_none())
     }
 
     fn fault(&mut self, node: Node<'t>, problem: Problem) {

@@ -3,7 +3,7 @@
 use super::api::{mark, name};
 use crate::manifest::Object;
 use crate::rule::ObjectContext;
-use crate::schema::{introduced, life_of, lifecycle, lifecycles};
+use crate::schema::{introduced, version_range, lifecycle, lifecycles};
 use crate::value::Version;
 
 pub(crate) fn check(context: &ObjectContext) {
@@ -44,7 +44,7 @@ fn older(object: &Object<'_>, version: Version) -> Option<String> {
         end.kind == object.kind && replacements.any(|other| other.api_version == object.api_version)
     };
     let is_served = |end: &&'static crate::schema::Lifecycle| {
-        let is_there = life_of(end.api_version, end.kind).is_some()
+        let is_there = version_range(end.api_version, end.kind).is_some()
             && introduced(end.api_version, end.kind).is_none_or(|first| first <= version);
         is_there && !end.is_removed(version)
     };
@@ -59,7 +59,7 @@ fn is_off(object: &Object<'_>) -> bool {
     let Some((group, version)) = object.api_version.split_once('/') else {
         return false;
     };
-    if life_of(&object.api_version, &object.kind).is_none() {
+    if version_range(&object.api_version, &object.kind).is_none() {
         return false;
     }
     let first = introduced(&object.api_version, &object.kind);

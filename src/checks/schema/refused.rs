@@ -24,7 +24,7 @@ pub(super) fn say(context: &ObjectContext, topic: Topic) {
 /// Whether a kustomization might fix the error with `namespace`, `namePrefix`, `nameSuffix`, `commonLabels` or a patch.
 fn is_given(refusal: &Invalid<'_>) -> bool {
     let is_selector =
-        matches!(&refusal.said, FieldErrorKind::Invalid(why) if why.starts_with("empty selector"));
+        matches!(&refusal.error, FieldErrorKind::Invalid(why) if why.starts_with("empty selector"));
     refusal.topic == Topic::Name || is_selector || matches!(refusal.place, Place::Missing(..))
 }
 
@@ -65,7 +65,7 @@ fn violation<'t>(
 ) {
     let path = api::path(root, refusal.place.node());
     let path = if path.is_empty() { kind } else { &path };
-    let message = match (&refusal.said, &refusal.place) {
+    let message = match (&refusal.error, &refusal.place) {
         (FieldErrorKind::Required(why), Place::Missing(_, field)) => {
             with(format!("`{path}` needs the field `{field}`"), why)
         }
@@ -108,10 +108,10 @@ fn place<'c, 't>(
     }
 }
 
-fn with(said: String, why: &str) -> String {
+fn with(error: String, why: &str) -> String {
     if why.is_empty() {
-        said
+        error
     } else {
-        format!("{said}: {why}")
+        format!("{error}: {why}")
     }
 }

@@ -2,7 +2,7 @@
 
 use crate::manifest::Object;
 use crate::rule::{Anchor, Diagnostic, ObjectContext};
-use crate::schema::{self, Located, OperatorKind, Scope, ServedKind};
+use crate::schema::{self, SchemaLookup, OperatorKind, Scope, ServedKind};
 use crate::source::shown;
 use crate::value::{near, placeholder};
 
@@ -33,13 +33,13 @@ pub(crate) fn check(context: &ObjectContext) {
         return;
     }
     match &*context.json_schema(object) {
-        Located::Schema(..) => return,
-        Located::Broken(path, why) => {
+        SchemaLookup::Schema(..) => return,
+        SchemaLookup::Broken(path, why) => {
             let message = format!("the schema in `{}` cannot be used: {why}", shown(path));
             context.report(mark(object, "kind"), message).case("broken");
             return;
         }
-        Located::Nowhere => {}
+        SchemaLookup::Nowhere => {}
     }
     let mistake = mistake(context)
         .or_else(|| undefined(context).map(|found| lower_if_outdated(context, found)))

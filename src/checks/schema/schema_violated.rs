@@ -27,7 +27,7 @@ pub(crate) fn check(context: &ObjectContext) {
                 let message = format!("`{owner}` needs the field `{field}`");
                 (Anchor::missing(parent, field), message)
             }
-            Problem::Unknown(_) | Problem::Dropped(_) | Problem::Blank(_) | Problem::NotJudged => {
+            Problem::Unknown(_) | Problem::Dropped(_) | Problem::Blank(_) | Problem::NotEvaluated => {
                 continue;
             }
         };

@@ -3,14 +3,14 @@
 use super::lower::{Additional, ListType, Schema, ruled};
 use super::shapes;
 use crate::cel::{Expression, CompileError, Scope, Type};
-use crate::schema::plain::Other;
+use crate::schema::plain::ComplexSchema;
 use crate::yaml::Node;
 
 /// Returns the rules and messages that do not compile, with their errors. Unsupported expressions are skipped. `others` are the
 /// non-trivial schemas of `root`.
 pub(in crate::schema) fn uncompiled<'t>(
     root: Node<'t>,
-    others: &[Other<'t>],
+    others: &[ComplexSchema<'t>],
     minor: u8,
 ) -> Vec<(Node<'t>, String)> {
     let Some(table) = ruled(root, others) else {

@@ -2,7 +2,7 @@
 
 use rustc_hash::FxHashSet;
 
-use crate::schema::plain::Other;
+use crate::schema::plain::ComplexSchema;
 use crate::value::pattern::Pattern;
 use crate::yaml::{Kind, Node, Scalar, Syntax, Tree};
 
@@ -11,11 +11,11 @@ use super::operators::Operator;
 use super::rules::{Rule, Rules};
 
 /// Larger schemas are skipped, because aliases can expand a short text without bound.
-const MOST_NODES: usize = 200_000;
+const MAX_NODES: usize = 200_000;
 
 /// Larger or deeper defaults are treated as unknown.
-const MOST_DEFAULTS: usize = 10_000;
-const DEEPEST_DEFAULT: u8 = 32;
+const MAX_DEFAULT_NODES: usize = 10_000;
+const MAX_DEFAULT_DEPTH: u8 = 32;
 
 /// The index of a schema in its table.
 pub(super) type Id = usize;
@@ -93,7 +93,7 @@ pub(super) enum ListType {
 #[derive(Debug, Default)]
 pub(super) struct Checks {
     pub(super) required: Vec<Box<str>>,
-    pub(super) words: Vec<Word>,
+    pub(super) words: Vec<EnumValue>,
     pub(super) pattern: Option<Pattern>,
     pub(super) format: Option<Format>,
     pub(super) least: Option<Bound>,
@@ -119,7 +119,7 @@ pub(super) struct Bound {
 
 /// A value of an `enum`.
 #[derive(Debug, PartialEq)]
-pub(super) enum Word {
+pub(super) enum EnumValue {
     Text(Box<str>),
     Number(f64),
     Bool(bool),
@@ -165,7 +165,7 @@ fn table(root: Node<'_>) -> Option<Vec<(Schema, Node<'_>)>> {
 
 /// Like [`table`], limited to schemas with CEL rules, their ancestors, and the descendants that rules mention. Returns `None` if
 /// there are no rules. `others` are the non-trivial schemas of `root`.
-pub(super) fn ruled<'t>(root: Node<'t>, others: &[Other<'t>]) -> Option<Vec<(Schema, Node<'t>)>> {
+pub(super) fn ruled<'t>(root: Node<'t>, others: &[ComplexSchema<'t>]) -> Option<Vec<(Schema, Node<'t>)>> {
     let rules = others.iter().filter_map(|other| other.schema.get(RULES));
     let mut places: Vec<_> = rules.map(|rules| rules.span().start as usize).collect();
     places.sort_unstable();
@@ -210,7 +210,7 @@ struct Lowering<'t> {
     /// Whether to lower all descendants of the current schema, not only those that lead to rules.
     wants_all: bool,
     /// The names that rules mention, if only schemas for rules are lowered.
-    said: Option<FxHashSet<Box<str>>>,
+    mentioned: Option<FxHashSet<Box<str>>>,
 }
 
 impl<'t> Lowering<'t> {
@@ -219,7 +219,7 @@ impl<'t> Lowering<'t> {
             is_row: false,
             schemas: vec![(Schema::default(), root)],
             pending: vec![(0, wants_all)],
-            said: (!wants_all).then(FxHashSet::default),
+            mentioned: (!wants_all).then(FxHashSet::default),
             rules,
             wants_all,
         };
@@ -227,10 +227,10 @@ impl<'t> Lowering<'t> {
             let node = lowering.schemas.get(id)?.1;
             let rules = node.get(RULES);
             lowering.wants_all = wants_all || rules.is_some();
-            lowering.hear(rules.into_iter().flat_map(Node::items));
+            lowering.record_names(rules.into_iter().flat_map(Node::items));
             let schema = lowering.schema(node);
             lowering.schemas.get_mut(id)?.0 = schema;
-            if lowering.schemas.len() > MOST_NODES {
+            if lowering.schemas.len() > MAX_NODES {
                 return None;
             }
         }
@@ -238,20 +238,20 @@ impl<'t> Lowering<'t> {
     }
 
     /// Records every word of the rules, which includes all field names that they use.
-    fn hear(&mut self, rules: impl Iterator<Item = Node<'t>>) {
-        let Some(said) = &mut self.said else { return };
+    fn record_names(&mut self, rules: impl Iterator<Item = Node<'t>>) {
+        let Some(mentioned) = &mut self.mentioned else { return };
         let texts = rules.flat_map(|rule| [rule.get("rule"), rule.get("messageExpression")]);
         for text in texts.flatten().map(Node::text) {
             let words = text.split(|c: char| !c.is_ascii_alphanumeric());
-            said.extend(words.map(Into::into));
+            mentioned.extend(words.map(Into::into));
         }
     }
 
     /// Returns whether a rule might mention the name. Names that need escaping always match.
-    fn is_said(&self, name: &str) -> bool {
+    fn is_mentioned(&self, name: &str) -> bool {
         let is_word = name.bytes().all(|byte| byte.is_ascii_alphanumeric());
-        let said = self.said.as_ref().filter(|_| is_word);
-        said.is_none_or(|said| said.contains(name))
+        let mentioned = self.mentioned.as_ref().filter(|_| is_word);
+        mentioned.is_none_or(|mentioned| mentioned.contains(name))
     }
 
     /// Iterates over the keywords that are set, because most schemas have only two.
@@ -271,11 +271,11 @@ impl<'t> Lowering<'t> {
             "nullable" => schema.is_nullable = is_on(),
             "x-kubernetes-preserve-unknown-fields" => schema.preserves = is_on(),
             "x-kubernetes-embedded-resource" => schema.is_embedded = is_on(),
-            "default" => schema.default = Some(json(value, DEEPEST_DEFAULT, &mut 0)),
+            "default" => schema.default = Some(json(value, MAX_DEFAULT_DEPTH, &mut 0)),
             "properties" => {
                 let named = value.entries().filter_map(|child| {
                     let name = child.key_text()?;
-                    let is_wanted = self.is_said(&name) || self.leads_to_rule(child);
+                    let is_wanted = self.is_mentioned(&name) || self.leads_to_rule(child);
                     let id = is_wanted.then(|| self.id_of(child))??;
                     Some((name.into(), id))
                 });
@@ -339,7 +339,7 @@ impl<'t> Lowering<'t> {
             return None;
         }
         let id = self.schemas.len();
-        if id <= MOST_NODES {
+        if id <= MAX_NODES {
             self.schemas.push((Schema::default(), node));
             self.pending.push((id, self.wants_all));
         }
@@ -377,7 +377,7 @@ fn json_type(node: Node<'_>) -> Option<JsonType> {
 fn json(node: Node<'_>, deepest: u8, count: &mut usize) -> serde_json::Value {
     use serde_json::Value;
     *count += 1;
-    if deepest == 0 || *count > MOST_DEFAULTS {
+    if deepest == 0 || *count > MAX_DEFAULT_NODES {
         return Value::Null;
     }
     match node.kind() {
@@ -422,16 +422,16 @@ fn list_type(node: Node<'_>) -> ListType {
 }
 
 /// Converts a scalar for comparison with `enum` values.
-pub(super) fn word(node: Node<'_>) -> Word {
+pub(super) fn word(node: Node<'_>) -> EnumValue {
     if node.kind() != Kind::Scalar {
-        return Word::Other;
+        return EnumValue::Other;
     }
     match node.scalar() {
-        Scalar::Null => Word::Null,
-        Scalar::Bool(value) => Word::Bool(value),
-        Scalar::Int(value) => Word::Number(value as f64),
-        Scalar::UInt(value) => Word::Number(value as f64),
-        Scalar::Float(value) => Word::Number(value),
-        Scalar::Str(text) => Word::Text(text.into()),
+        Scalar::Null => EnumValue::Null,
+        Scalar::Bool(value) => EnumValue::Bool(value),
+        Scalar::Int(value) => EnumValue::Number(value as f64),
+        Scalar::UInt(value) => EnumValue::Number(value as f64),
+        Scalar::Float(value) => EnumValue::Number(value),
+        Scalar::Str(text) => EnumValue::Text(text.into()),
     }
 }

@@ -12,7 +12,7 @@ use crate::yaml::{Kind, Node};
 
 /// The step budget per object, plus a budget per node.
 const STEPS: u64 = 20_000;
-const STEPS_A_NODE: u64 = 500;
+const STEPS_PER_NODE: u64 = 500;
 
 /// The number of characters shown of a rule without a message.
 const SHOWN: usize = 200;
@@ -85,7 +85,7 @@ pub(super) fn faults<'t>(root: Node<'t>, schemas: &Schemas, rules: &Rules) -> Ve
     let mut walk = Walk {
         schemas,
         rules,
-        budget: Budget::of_steps(STEPS + STEPS_A_NODE * size(root)),
+        budget: Budget::of_steps(STEPS + STEPS_PER_NODE * size(root)),
         seen: FxHashSet::default(),
         faults: Vec::new(),
     };
@@ -166,7 +166,7 @@ impl<'s, 't: 's> Walk<'s, 't> {
         {
             match rule.program(self.rules, id) {
                 Some(program) => self.rule(node, id, rule, program),
-                None => self.not_judged(node),
+                None => self.not_evaluated(node),
             }
         }
     }
@@ -180,7 +180,7 @@ impl<'s, 't: 's> Walk<'s, 't> {
         bindings.nothing("oldSelf");
         let (place, message) = match program.rule.evaluate(&bindings, &mut self.budget) {
             Truth::True => return,
-            Truth::Unknown => return self.not_judged(node),
+            Truth::Unknown => return self.not_evaluated(node),
             Truth::Error(why) => (node, format!("{why}, in the rule: {}", rule.short())),
             Truth::False => (
                 rule.place(node),
@@ -194,11 +194,11 @@ impl<'s, 't: 's> Walk<'s, 't> {
         });
     }
 
-    fn not_judged(&mut self, node: Node<'t>) {
+    fn not_evaluated(&mut self, node: Node<'t>) {
         self.faults.push(Fault {
             node,
             correction: None,
-            problem: Problem::NotJudged,
+            problem: Problem::NotEvaluated,
         });
     }
 }

@@ -4,10 +4,10 @@ use std::borrow::Cow;
 
 use rustc_hash::FxHashSet;
 
-use super::lower::{Additional, Checks, Id, JsonType, ListType, Schema, Schemas, Word, word};
+use super::lower::{Additional, Checks, Id, JsonType, ListType, Schema, Schemas, EnumValue, word};
 use super::rules;
 use super::value::{
-    describe_choice, miscounted, near_match, one_of, wrong_number, wrong_text, wrong_type,
+    describe_choice, wrong_count, near_match, one_of, wrong_number, wrong_text, wrong_type,
 };
 use crate::schema::Correction;
 use crate::schema::scalar::unquoted;
@@ -16,27 +16,27 @@ use crate::value::placeholder;
 use crate::yaml::{Kind, Node, Scalar, Syntax, Tree};
 
 /// The nesting limit for `anyOf`, `oneOf` and `not`.
-const DEEPEST: u8 = 8;
+const MAX_DEPTH: u8 = 8;
 
 /// Every fault of the object, in the order of the walk.
 pub(super) fn faults<'t>(root: Node<'t>, schemas: &Schemas, minor: u8) -> Vec<Fault<'t>> {
-    let mut judge = Judge::new(schemas, minor, 0);
-    judge.all(Place {
+    let mut validator = Validator::new(schemas, minor, 0);
+    validator.all(Place {
         node: root,
         schema: schemas.root,
-        part: Part::Root,
+        part: Mode::Root,
     });
     let is_as_wanted = |fault: &Fault<'_>| {
         matches!(fault.problem, Problem::Unknown(_)) || !fault.problem.is_refused()
     };
     // The API server evaluates CEL rules only if the schema accepts the object.
     if let Some(rules) = &schemas.rules
-        && judge.faults.iter().all(is_as_wanted)
+        && validator.faults.iter().all(is_as_wanted)
     {
-        judge.faults.extend(rules::faults(root, schemas, rules));
+        validator.faults.extend(rules::faults(root, schemas, rules));
     }
-    judge.faults.extend(nameless(root));
-    judge.faults
+    validator.faults.extend(nameless(root));
+    validator.faults
 }
 
 /// Returns the first invalid node of a default, with the message.
@@ -46,23 +46,23 @@ pub(in crate::schema) fn fault_of_default<'t>(
     minor: u8,
 ) -> Option<(Node<'t>, Cow<'static, str>)> {
     let schemas = Schemas::lowered(schema, false)?;
-    let mut judge = Judge {
+    let mut validator = Validator {
         fills_in: false,
-        ..Judge::new(&schemas, minor, 0)
+        ..Validator::new(&schemas, minor, 0)
     };
-    judge.all(Place {
+    validator.all(Place {
         node: default,
         schema: 0,
-        part: Part::Structure,
+        part: Mode::Structure,
     });
-    let fault = judge.faults.into_iter().next()?;
+    let fault = validator.faults.into_iter().next()?;
     let words = match fault.problem {
         Problem::Unreadable(words)
         | Problem::Dropped(words)
         | Problem::NotInEnum { message: words, .. } => words,
         Problem::Unquoted(what) => format!("must be a string, not {what}").into(),
         Problem::Missing(field) => format!("needs the field `{field}`").into(),
-        Problem::Unknown(_) | Problem::Blank(_) | Problem::NotJudged => {
+        Problem::Unknown(_) | Problem::Blank(_) | Problem::NotEvaluated => {
             "must not have unknown fields".into()
         }
     };
@@ -89,12 +89,12 @@ fn nameless(root: Node<'_>) -> Option<Fault<'_>> {
 struct Place<'t> {
     node: Node<'t>,
     schema: Id,
-    part: Part,
+    part: Mode,
 }
 
 /// The validation mode for a value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Part {
+enum Mode {
     /// Full validation of the object's root.
     Root,
     /// Full validation.
@@ -105,7 +105,7 @@ enum Part {
     Values(Option<Id>),
 }
 
-struct Judge<'s, 't> {
+struct Validator<'s, 't> {
     schemas: &'s Schemas,
     minor: u8,
     depth: u8,
@@ -117,7 +117,7 @@ struct Judge<'s, 't> {
     faults: Vec<Fault<'t>>,
 }
 
-impl<'s, 't> Judge<'s, 't> {
+impl<'s, 't> Validator<'s, 't> {
     fn new(schemas: &'s Schemas, minor: u8, depth: u8) -> Self {
         Self {
             schemas,
@@ -168,7 +168,7 @@ impl<'s, 't> Judge<'s, 't> {
             Kind::Scalar => self.scalar(node, &schema.checks),
         }
         let allowed = &schema.checks.words;
-        if node.kind() != Kind::Scalar && !allowed.is_empty() && !allowed.contains(&Word::Other) {
+        if node.kind() != Kind::Scalar && !allowed.is_empty() && !allowed.contains(&EnumValue::Other) {
             self.refuse(node, one_of(allowed));
         }
         self.junctors(place, &schema.checks);
@@ -176,8 +176,8 @@ impl<'s, 't> Judge<'s, 't> {
 
     fn object(&mut self, place: Place<'t>, schema: &'s Schema) {
         let node = place.node;
-        let is_whole = place.part == Part::Root
-            || schema.is_embedded && !matches!(place.part, Part::Values(_));
+        let is_whole = place.part == Mode::Root
+            || schema.is_embedded && !matches!(place.part, Mode::Values(_));
         let mut count = 0;
         for value in node.entries_and_nulls() {
             let Some(name) = value.key_text() else {
@@ -190,7 +190,7 @@ impl<'s, 't> Judge<'s, 't> {
                 count += 1;
             }
         }
-        if is_whole && place.part != Part::Root {
+        if is_whole && place.part != Mode::Root {
             self.missing(node, ["apiVersion", "kind"].into_iter());
         }
         let structure = self.structure(place.part);
@@ -210,7 +210,7 @@ impl<'s, 't> Judge<'s, 't> {
                 .filter(|name| self.is_filled_in(structure, node, name))
                 .count();
         }
-        if let Some(words) = miscounted(count, schema.checks.fields, "fields") {
+        if let Some(words) = wrong_count(count, schema.checks.fields, "fields") {
             self.refuse(node, words);
         }
     }
@@ -227,7 +227,7 @@ impl<'s, 't> Judge<'s, 't> {
                 self.pending.push(Place {
                     node: value,
                     schema,
-                    part: Part::Values(None),
+                    part: Mode::Values(None),
                 });
             }
         }
@@ -247,7 +247,7 @@ impl<'s, 't> Judge<'s, 't> {
             (None, Additional::Anything) => return true,
             (None, Additional::Unknown) => {
                 let is_known = schema.preserves
-                    || matches!(part, Part::Kept | Part::Values(_))
+                    || matches!(part, Mode::Kept | Mode::Values(_))
                     || placeholder::is_unknown(name);
                 if !is_known {
                     let names = schema.properties.iter().map(|(name, _)| &**name);
@@ -262,15 +262,15 @@ impl<'s, 't> Judge<'s, 't> {
             }
         };
         // The API server drops `status` if it is a subresource.
-        if part == Part::Root && name == "status" && self.schemas.has_status {
+        if part == Mode::Root && name == "status" && self.schemas.has_status {
             return true;
         }
         if !value.is_null() {
             let part = match part {
-                Part::Values(_) => {
-                    Part::Values(self.structure(part).and_then(|it| it.property(name)))
+                Mode::Values(_) => {
+                    Mode::Values(self.structure(part).and_then(|it| it.property(name)))
                 }
-                _ => Part::Structure,
+                _ => Mode::Structure,
             };
             self.pending.push(Place {
                 node: value,
@@ -287,7 +287,7 @@ impl<'s, 't> Judge<'s, 't> {
     fn hint(&self, name: &str, parent: Place<'t>, schema: &Schema) -> Option<String> {
         let spec = schema
             .property("spec")
-            .filter(|_| parent.part == Part::Root);
+            .filter(|_| parent.part == Mode::Root);
         if spec
             .and_then(|id| self.schemas.get(id)?.property(name))
             .is_some()
@@ -321,14 +321,14 @@ impl<'s, 't> Judge<'s, 't> {
 
     fn list(&mut self, place: Place<'t>, schema: &'s Schema) {
         let node = place.node;
-        if let Some(words) = miscounted(node.len(), schema.checks.items, "items") {
+        if let Some(words) = wrong_count(node.len(), schema.checks.items, "items") {
             self.refuse(node, words);
         }
         let part = match place.part {
-            Part::Values(_) => Part::Values(self.structure(place.part).and_then(|it| it.items)),
-            Part::Kept => Part::Kept,
-            Part::Root | Part::Structure if schema.preserves => Part::Kept,
-            Part::Root | Part::Structure => Part::Structure,
+            Mode::Values(_) => Mode::Values(self.structure(place.part).and_then(|it| it.items)),
+            Mode::Kept => Mode::Kept,
+            Mode::Root | Mode::Structure if schema.preserves => Mode::Kept,
+            Mode::Root | Mode::Structure => Mode::Structure,
         };
         if let Some(items) = schema.items {
             let places = node.items().map(|node| Place {
@@ -340,18 +340,18 @@ impl<'s, 't> Judge<'s, 't> {
         }
         match &schema.list {
             ListType::Atomic => {}
-            ListType::Set => self.doubles(node, "duplicates an earlier item", |item| {
+            ListType::Set => self.duplicates(node, "duplicates an earlier item", |item| {
                 Some(vec![word_key(item)?])
             }),
             ListType::Map(keys) => {
-                self.doubles(node, "has the same keys as an earlier item", |item| {
+                self.duplicates(node, "has the same keys as an earlier item", |item| {
                     keys.iter().map(|key| word_key(item.get(key)?)).collect()
                 })
             }
         }
     }
 
-    fn doubles(
+    fn duplicates(
         &mut self,
         list: Node<'t>,
         words: &'static str,
@@ -368,7 +368,7 @@ impl<'s, 't> Judge<'s, 't> {
     fn scalar(&mut self, node: Node<'t>, checks: &'s Checks) {
         if !checks.words.is_empty() && !checks.words.contains(&word(node)) {
             let allowed = checks.words.iter().filter_map(|word| match word {
-                Word::Text(text) => Some(&**text),
+                EnumValue::Text(text) => Some(&**text),
                 _ => None,
             });
             let near = near_match(&node.text(), allowed).map(String::from);
@@ -395,9 +395,9 @@ impl<'s, 't> Judge<'s, 't> {
         }
     }
 
-    fn structure(&self, part: Part) -> Option<&'s Schema> {
+    fn structure(&self, part: Mode) -> Option<&'s Schema> {
         match part {
-            Part::Values(structure) => self.schemas.get(structure?),
+            Mode::Values(structure) => self.schemas.get(structure?),
             _ => None,
         }
     }
@@ -414,7 +414,7 @@ impl<'s, 't> Judge<'s, 't> {
             let (text, mut tree) = (default.to_string(), Tree::default());
             tree.parse(&text, Syntax::Yaml);
             let value = tree.documents(&text).find_map(|document| document.root());
-            if value.is_some_and(|value| !self.matches(value, *schema, Part::Values(field))) {
+            if value.is_some_and(|value| !self.matches(value, *schema, Mode::Values(field))) {
                 self.refuse(
                     node,
                     format!("must set `{name}`: its default is not allowed here").into(),
@@ -435,13 +435,13 @@ impl<'s, 't> Judge<'s, 't> {
     fn junctors(&mut self, place: Place<'t>, checks: &Checks) {
         let node = place.node;
         let part = match place.part {
-            Part::Values(_) => place.part,
-            _ => Part::Values(Some(place.schema)),
+            Mode::Values(_) => place.part,
+            _ => Mode::Values(Some(place.schema)),
         };
         let all = checks.all_of.iter();
         self.pending
             .extend(all.map(|&schema| Place { node, schema, part }));
-        if self.depth >= DEEPEST {
+        if self.depth >= MAX_DEPTH {
             return;
         }
         let matches = |schema: &&Id| self.matches(node, **schema, part);
@@ -462,16 +462,16 @@ impl<'s, 't> Judge<'s, 't> {
     }
 
     /// Returns whether the value matches the schema; `true` beyond the depth limit.
-    fn matches(&self, node: Node<'_>, schema: Id, part: Part) -> bool {
-        if self.depth >= DEEPEST {
+    fn matches(&self, node: Node<'_>, schema: Id, part: Mode) -> bool {
+        if self.depth >= MAX_DEPTH {
             return true;
         }
-        let mut judge = Judge {
+        let mut validator = Validator {
             fills_in: self.fills_in,
-            ..Judge::new(self.schemas, self.minor, self.depth + 1)
+            ..Validator::new(self.schemas, self.minor, self.depth + 1)
         };
-        judge.all(Place { node, schema, part });
-        judge.faults.is_empty()
+        validator.all(Place { node, schema, part });
+        validator.faults.is_empty()
     }
 
     fn refuse(&mut self, node: Node<'t>, words: Cow<'static, str>) {

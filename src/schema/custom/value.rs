@@ -4,7 +4,7 @@ use std::borrow::Cow;
 use std::cmp::Ordering;
 
 use super::format::Format;
-use super::lower::{Bound, Checks, Id, JsonType, Schema, Schemas, Word};
+use super::lower::{Bound, Checks, Id, JsonType, Schema, Schemas, EnumValue};
 use crate::schema::scalar;
 use crate::value::near;
 use crate::yaml::{Kind, Node, Scalar};
@@ -55,7 +55,7 @@ pub(super) fn wrong_type(
 }
 
 pub(super) fn wrong_text(text: &str, checks: &Checks) -> Option<Cow<'static, str>> {
-    if let Some(words) = miscounted(text.chars().count(), checks.letters, "characters") {
+    if let Some(words) = wrong_count(text.chars().count(), checks.letters, "characters") {
         return Some(words);
     }
     if let Some(pattern) = checks
@@ -100,7 +100,7 @@ pub(super) fn wrong_number(value: f64, checks: &Checks) -> Option<Cow<'static, s
     Some(format!("must be a multiple of {of}").into())
 }
 
-pub(super) fn miscounted(
+pub(super) fn wrong_count(
     count: usize,
     (least, most): (Option<usize>, Option<usize>),
     what: &str,
@@ -112,12 +112,12 @@ pub(super) fn miscounted(
     Some(format!("must have {most} or fewer {what}, but has {count}").into())
 }
 
-pub(super) fn one_of(words: &[Word]) -> Cow<'static, str> {
+pub(super) fn one_of(words: &[EnumValue]) -> Cow<'static, str> {
     let shown = words.iter().filter_map(|word| match word {
-        Word::Text(text) => Some(format!("`{text}`")),
-        Word::Number(value) => Some(format!("`{value}`")),
-        Word::Bool(value) => Some(format!("`{value}`")),
-        Word::Null | Word::Other => None,
+        EnumValue::Text(text) => Some(format!("`{text}`")),
+        EnumValue::Number(value) => Some(format!("`{value}`")),
+        EnumValue::Bool(value) => Some(format!("`{value}`")),
+        EnumValue::Null | EnumValue::Other => None,
     });
     format!("must be one of {}", shown.collect::<Vec<_>>().join(", ")).into()
 }

@@ -1,7 +1,7 @@
 //! Webhooks, admission policies and aggregated APIs: `pkg/apis/admissionregistration/validation`.
 
 use super::expressions;
-use super::judge::{Hook, Judge, Topic};
+use super::validator::{Hook, Validator, Topic};
 use super::read::{flag, has, int, is_blank, is_filled, list, text};
 use crate::value::Grammar;
 use crate::yaml::{Node, base64};
@@ -21,42 +21,42 @@ pub(super) fn hook(definition: &str) -> Option<Hook> {
     })
 }
 
-fn webhook<'t>(judge: &mut Judge<'t>, hook: Node<'t>) {
-    expressions::conditions(judge, hook, false);
+fn webhook<'t>(validator: &mut Validator<'t>, hook: Node<'t>) {
+    expressions::conditions(validator, hook, false);
     let versions = || list(hook, "admissionReviewVersions");
     if versions().next().is_some()
         && !versions().any(|version| matches!(&*version.text(), "v1" | "v1beta1"))
         && let Some(listed) = hook.get("admissionReviewVersions")
     {
-        judge.invalid(listed, "must include at least one of v1, v1beta1");
+        validator.invalid(listed, "must include at least one of v1, v1beta1");
     }
     if let Some(effects) = hook
         .get("sideEffects")
         .filter(|effects| effects.text().is_empty())
     {
-        judge.unsupported(effects, &["None", "NoneOnDryRun"]);
+        validator.unsupported(effects, &["None", "NoneOnDryRun"]);
     }
     let Some(client) = hook.get("clientConfig") else {
         return;
     };
     match (client.get("url"), client.get("service")) {
         (Some(_), Some(_)) | (None, None) => {
-            judge.invalid(client, "exactly one of url or service is required")
+            validator.invalid(client, "exactly one of url or service is required")
         }
-        (Some(url), None) => self::url(judge, url),
+        (Some(url), None) => self::url(validator, url),
         (None, Some(service)) => {
             if let Some(path) = service.get("path") {
-                url_path(judge, path);
+                url_path(validator, path);
             }
         }
     }
 }
 
 /// `ValidateWebhookURL`.
-pub(super) fn url<'t>(judge: &mut Judge<'t>, url: Node<'t>) {
+pub(super) fn url<'t>(validator: &mut Validator<'t>, url: Node<'t>) {
     let text = url.text();
     let Some(rest) = text.strip_prefix("https://") else {
-        judge.invalid(
+        validator.invalid(
             url,
             "'https' is the only allowed URL scheme; desired format: https://host[/path]",
         );
@@ -80,37 +80,37 @@ pub(super) fn url<'t>(judge: &mut Judge<'t>, url: Node<'t>) {
     } else {
         return;
     };
-    judge.invalid(url, why);
+    validator.invalid(url, why);
 }
 
 /// `ValidateWebhookService`: the path.
-pub(super) fn url_path<'t>(judge: &mut Judge<'t>, path: Node<'t>) {
+pub(super) fn url_path<'t>(validator: &mut Validator<'t>, path: Node<'t>) {
     let text = path.text();
     if matches!(&*text, "" | "/") {
         return;
     }
     let Some(rest) = text.strip_prefix('/') else {
-        judge.invalid(path, "must start with a '/'");
+        validator.invalid(path, "must start with a '/'");
         return;
     };
     for step in rest.strip_suffix('/').unwrap_or(rest).split('/') {
         if step.is_empty() {
-            judge.invalid(path, "a segment may not be empty");
+            validator.invalid(path, "a segment may not be empty");
         } else if let Some(why) = Grammar::Subdomain.fault(step) {
-            judge.invalid(path, why);
+            validator.invalid(path, why);
         }
     }
 }
 
 /// `validateRuleWithOperations`: `*` must be the only item.
-fn rule<'t>(judge: &mut Judge<'t>, rule: Node<'t>) {
+fn rule<'t>(validator: &mut Validator<'t>, rule: Node<'t>) {
     for field in ["operations", "apiGroups", "apiVersions"] {
         let several = list(rule, field).count() > 1;
         if several
             && list(rule, field).any(|item| item.text() == "*")
             && let Some(listed) = rule.get(field)
         {
-            judge.invalid(
+            validator.invalid(
                 listed,
                 format!("if '*' is present, must not specify other {field}"),
             );
@@ -121,30 +121,30 @@ fn rule<'t>(judge: &mut Judge<'t>, rule: Node<'t>) {
         .flat_map(|field| list(rule, field))
     {
         if is_blank(item) {
-            judge.invalid(item, "must not be empty");
+            validator.invalid(item, "must not be empty");
         }
     }
     for operation in list(rule, "operations").filter(|operation| is_blank(*operation)) {
-        judge.unsupported(operation, &["*", "CONNECT", "CREATE", "DELETE", "UPDATE"]);
+        validator.unsupported(operation, &["*", "CONNECT", "CREATE", "DELETE", "UPDATE"]);
     }
-    resources(judge, rule);
+    resources(validator, rule);
 }
 
 /// `validateResources`.
-fn resources<'t>(judge: &mut Judge<'t>, rule: Node<'t>) {
+fn resources<'t>(validator: &mut Validator<'t>, rule: Node<'t>) {
     let Some(listed) = rule.get("resources") else {
         return;
     };
     let names: Vec<_> = listed.items().map(Node::text).collect();
     let has_name = |wanted: &str| names.iter().any(|name| name == wanted);
     if names.len() > 1 && has_name("*/*") {
-        judge.invalid(
+        validator.invalid(
             listed,
             "if '*/*' is present, must not specify other resources",
         );
     }
     if has_name("*") && names.iter().any(|name| name != "*" && !name.contains('/')) {
-        judge.invalid(
+        validator.invalid(
             listed,
             "if '*' is present, must not specify other resources without subresources",
         );
@@ -156,12 +156,12 @@ fn resources<'t>(judge: &mut Judge<'t>, rule: Node<'t>) {
             continue;
         };
         if open.iter().any(|other| other == resource) {
-            judge.invalid(
+            validator.invalid(
                 item,
                 format!("if '{resource}/*' is present, must not specify {text}"),
             );
         } else if shared.iter().any(|other| other == sub) {
-            judge.invalid(
+            validator.invalid(
                 item,
                 format!("if '*/{sub}' is present, must not specify {text}"),
             );
@@ -175,28 +175,28 @@ fn resources<'t>(judge: &mut Judge<'t>, rule: Node<'t>) {
     }
 }
 
-fn policy<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
-    expressions::policy(judge, spec);
+fn policy<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
+    expressions::policy(validator, spec);
     if !is_filled(spec, "validations") && !is_filled(spec, "auditAnnotations") {
-        judge.required(
+        validator.required(
             spec,
             "validations",
             "validations or auditAnnotations must contain at least one item",
         );
     }
-    let name = judge
+    let name = validator
         .root
         .get("metadata")
         .map(|metadata| text(metadata, "name"))
         .unwrap_or_default();
     for key in list(spec, "auditAnnotations").filter_map(|annotation| annotation.get("key")) {
         if let Some(why) = Grammar::Qualified.fault(&format!("{name}/{}", key.text())) {
-            judge.invalid(key, why);
+            validator.invalid(key, why);
         }
     }
 }
 
-fn param_kind<'t>(judge: &mut Judge<'t>, kind: Node<'t>) {
+fn param_kind<'t>(validator: &mut Validator<'t>, kind: Node<'t>) {
     if let Some(version) = kind
         .get("apiVersion")
         .filter(|version| !version.text().is_empty())
@@ -211,61 +211,61 @@ fn param_kind<'t>(judge: &mut Judge<'t>, kind: Node<'t>) {
             Grammar::Subdomain.fault(group)
         };
         if let Some(why) = why.or_else(|| Grammar::ServiceLabel.fault(name)) {
-            judge.invalid(version, why);
+            validator.invalid(version, why);
         }
     }
     if let Some(name) = kind.get("kind").filter(|name| !name.text().is_empty())
         && let Some(why) = Grammar::ServiceLabel.fault(&name.text().to_lowercase())
     {
-        judge.invalid(
+        validator.invalid(
             name,
             format!("may have mixed case, but should otherwise match: {why}"),
         );
     }
 }
 
-fn validation<'t>(judge: &mut Judge<'t>, validation: Node<'t>) {
+fn validation<'t>(validator: &mut Validator<'t>, validation: Node<'t>) {
     for field in ["expression", "message", "messageExpression"] {
         if let Some(value) = validation
             .get(field)
             .filter(|value| !value.text().is_empty() && value.text().trim().is_empty())
         {
-            judge.invalid(value, "must be non-empty if specified");
+            validator.invalid(value, "must be non-empty if specified");
         }
     }
     if let Some(message) = validation
         .get("message")
         .filter(|message| message.text().trim().contains(['\n', '\r']))
     {
-        judge.invalid(message, "must not contain line breaks");
+        validator.invalid(message, "must not contain line breaks");
     }
 }
 
-fn param_ref<'t>(judge: &mut Judge<'t>, reference: Node<'t>) {
+fn param_ref<'t>(validator: &mut Validator<'t>, reference: Node<'t>) {
     match (is_filled(reference, "name"), has(reference, "selector")) {
-        (true, true) => judge.forbid(
+        (true, true) => validator.forbid(
             reference,
             "selector",
             "name and selector are mutually exclusive",
         ),
-        (false, false) => judge.invalid(reference, "one of name or selector must be specified"),
+        (false, false) => validator.invalid(reference, "one of name or selector must be specified"),
         _ => {}
     }
 }
 
-fn binding<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
+fn binding<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
     let has_action =
         |wanted: &str| list(spec, "validationActions").any(|action| action.text() == wanted);
     if has_action("Deny")
         && has_action("Warn")
         && let Some(actions) = spec.get("validationActions")
     {
-        judge.invalid(actions, "must not contain both Deny and Warn");
+        validator.invalid(actions, "must not contain both Deny and Warn");
     }
 }
 
 /// `ValidateAPIService`.
-pub(super) fn api_service<'t>(judge: &mut Judge<'t>, root: Node<'t>) {
+pub(super) fn api_service<'t>(validator: &mut Validator<'t>, root: Node<'t>) {
     let Some(spec) = root.get("spec") else {
         return;
     };
@@ -275,15 +275,15 @@ pub(super) fn api_service<'t>(judge: &mut Judge<'t>, root: Node<'t>) {
         .and_then(|metadata| metadata.get("name"))
         && name.text() != format!("{version}.{group}")
     {
-        judge.topic = Topic::Name;
-        judge.invalid(
+        validator.topic = Topic::Name;
+        validator.invalid(
             name,
             format!("must be `spec.version+\".\"+spec.group`: \"{version}.{group}\""),
         );
-        judge.topic = Topic::Field;
+        validator.topic = Topic::Field;
     }
     if group.is_empty() && version != "v1" {
-        judge.required(
+        validator.required(
             spec,
             "group",
             "only v1 may have an empty group and it better be legacy kube",
@@ -292,21 +292,21 @@ pub(super) fn api_service<'t>(judge: &mut Judge<'t>, root: Node<'t>) {
     let is_insecure = flag(spec, "insecureSkipTLSVerify");
     if !has(spec, "service") {
         if is_insecure {
-            judge.forbid(
+            validator.forbid(
                 spec,
                 "insecureSkipTLSVerify",
                 "local APIServices may not have insecureSkipTLSVerify",
             );
         }
         if is_filled(spec, "caBundle") {
-            judge.forbid(
+            validator.forbid(
                 spec,
                 "caBundle",
                 "local APIServices may not have a caBundle",
             );
         }
     } else if is_insecure && is_filled(spec, "caBundle") {
-        judge.forbid(
+        validator.forbid(
             spec,
             "insecureSkipTLSVerify",
             "may not be true if caBundle is present",
@@ -315,48 +315,48 @@ pub(super) fn api_service<'t>(judge: &mut Judge<'t>, root: Node<'t>) {
 }
 
 /// `ValidateSubjectAccessReviewSpec` and related functions.
-pub(super) fn review<'t>(judge: &mut Judge<'t>, root: Node<'t>) {
+pub(super) fn review<'t>(validator: &mut Validator<'t>, root: Node<'t>) {
     let Some(spec) = root.get("spec") else {
-        judge.required(root, "spec", "");
+        validator.required(root, "spec", "");
         return;
     };
     match (
         has(spec, "resourceAttributes"),
         has(spec, "nonResourceAttributes"),
     ) {
-        (true, true) => judge.forbid(
+        (true, true) => validator.forbid(
             spec,
             "nonResourceAttributes",
             "cannot be specified in combination with resourceAttributes",
         ),
-        (false, false) => judge.required(
+        (false, false) => validator.required(
             spec,
             "resourceAttributes",
             "exactly one of nonResourceAttributes or resourceAttributes must be specified",
         ),
         _ => {}
     }
-    if judge.kind != "SelfSubjectAccessReview"
+    if validator.kind != "SelfSubjectAccessReview"
         && !is_filled(spec, "user")
         && !is_filled(spec, "groups")
     {
-        judge.required(
+        validator.required(
             spec,
             "user",
             "at least one of user or group must be specified",
         );
     }
-    let is_local = judge.kind == "LocalSubjectAccessReview";
+    let is_local = validator.kind == "LocalSubjectAccessReview";
     let metadata = root.get("metadata");
     let named = metadata.into_iter().flat_map(Node::entries);
     for value in named.filter(|value| !super::read::is_zero(*value)) {
         let is_namespace = value.key_text().is_some_and(|key| key == "namespace");
         if !(is_local && is_namespace) {
-            judge.forbidden(value, "must be empty");
+            validator.forbidden(value, "must be empty");
         }
     }
     if is_local {
-        judge.forbid(
+        validator.forbid(
             spec,
             "nonResourceAttributes",
             "disallowed on this kind of request",
@@ -365,14 +365,14 @@ pub(super) fn review<'t>(judge: &mut Judge<'t>, root: Node<'t>) {
 }
 
 /// `validateCertificateSigningRequest`. Only the format of the request itself is checked.
-pub(super) fn signing_request<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
+pub(super) fn signing_request<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
     if let Some(request) = spec
         .get("request")
         .filter(|request| !request.text().is_empty())
         && let Some(bytes) = base64(&request.text())
         && memchr::memmem::find(&bytes, b"-----BEGIN CERTIFICATE REQUEST-----").is_none()
     {
-        judge.invalid(request, "PEM block type must be CERTIFICATE REQUEST");
+        validator.invalid(request, "PEM block type must be CERTIFICATE REQUEST");
     }
     let Some(signer) = spec
         .get("signerName")
@@ -382,7 +382,7 @@ pub(super) fn signing_request<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
     };
     let text = signer.text();
     let Some((domain, path)) = text.split_once('/').filter(|(_, path)| !path.contains('/')) else {
-        judge.invalid(
+        validator.invalid(
             signer,
             "must be a fully qualified domain and path of the form 'example.com/signer-name'",
         );
@@ -393,14 +393,14 @@ pub(super) fn signing_request<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
         .chain(path.split('.'))
         .find_map(|label| Grammar::Label.fault(label));
     if let Some(why) = fault {
-        judge.invalid(signer, why);
+        validator.invalid(signer, why);
     } else if !domain.contains('.') {
-        judge.invalid(
+        validator.invalid(
             signer,
             "should be a domain with at least two segments separated by dots",
         );
     } else if text == "kubernetes.io/legacy-unknown" {
-        judge.invalid(
+        validator.invalid(
             signer,
             "the legacy signerName is not allowed via this API version",
         );
@@ -408,8 +408,8 @@ pub(super) fn signing_request<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
 }
 
 /// `ValidateEventCreate`: an event with `eventTime` uses the new API.
-pub(super) fn event<'t>(judge: &mut Judge<'t>, root: Node<'t>) {
-    let is_new = judge.group == "events.k8s.io";
+pub(super) fn event<'t>(validator: &mut Validator<'t>, root: Node<'t>) {
+    let is_new = validator.group == "events.k8s.io";
     let (object, component, message) = match is_new {
         true => ("regarding", "reportingController", "note"),
         false => ("involvedObject", "reportingComponent", "message"),
@@ -429,16 +429,16 @@ pub(super) fn event<'t>(judge: &mut Judge<'t>, root: Node<'t>) {
     };
     if !fits {
         let place = about.or_else(|| root.get(object)).unwrap_or(root);
-        judge.invalid(place, "does not match event.namespace");
+        validator.invalid(place, "does not match event.namespace");
     }
     if has_time {
         for field in [component, "reportingInstance", "action", "reason"] {
             if !is_filled(root, field) {
-                judge.required(root, field, "");
+                validator.required(root, field, "");
             }
         }
         if is_filled(root, component) {
-            judge.grammar(root, component, Grammar::Qualified);
+            validator.grammar(root, component, Grammar::Qualified);
         }
         for (field, most) in [
             ("reportingInstance", 128),
@@ -447,27 +447,27 @@ pub(super) fn event<'t>(judge: &mut Judge<'t>, root: Node<'t>) {
             (message, 1024),
         ] {
             if let Some(value) = root.get(field).filter(|value| value.text().len() > most) {
-                judge.invalid(value, format!("can have at most {most} characters"));
+                validator.invalid(value, format!("can have at most {most} characters"));
             }
         }
     }
     if is_new {
-        new_event(judge, root);
+        new_event(validator, root);
     }
 }
 
-fn new_event<'t>(judge: &mut Judge<'t>, root: Node<'t>) {
+fn new_event<'t>(validator: &mut Validator<'t>, root: Node<'t>) {
     if !has(root, "eventTime") {
-        judge.required(root, "eventTime", "");
+        validator.required(root, "eventTime", "");
     }
-    judge.one_of(root, "type", &["Normal", "Warning"]);
+    validator.one_of(root, "type", &["Normal", "Warning"]);
     if let Some(series) = root.get("series") {
         if int(series, "count").unwrap_or(0) < 2 {
             let place = series.get("count").unwrap_or(series);
-            judge.invalid(place, "should be at least 2");
+            validator.invalid(place, "should be at least 2");
         }
         if !has(series, "lastObservedTime") {
-            judge.required(series, "lastObservedTime", "");
+            validator.required(series, "lastObservedTime", "");
         }
     }
     for field in [
@@ -476,13 +476,13 @@ fn new_event<'t>(judge: &mut Judge<'t>, root: Node<'t>) {
         "deprecatedCount",
     ] {
         if is_filled(root, field) {
-            judge.forbid(root, field, "needs to be unset");
+            validator.forbid(root, field, "needs to be unset");
         }
     }
     if let Some(source) = root
         .get("deprecatedSource")
         .filter(|source| is_filled(*source, "component") || is_filled(*source, "host"))
     {
-        judge.forbidden(source, "needs to be unset");
+        validator.forbidden(source, "needs to be unset");
     }
 }

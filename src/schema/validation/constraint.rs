@@ -1,6 +1,6 @@
 //! Table-driven field constraints. Generated from `schemas/constraints/*.txt` at build time.
 
-use super::judge::{Judge, words};
+use super::validator::{Validator, words};
 use super::read::{is_blank, is_zero};
 use crate::schema::places;
 use crate::value::{Grammar, Quantity, ip};
@@ -114,10 +114,10 @@ pub(super) fn grammar_of_names(kind: &str, group: &str) -> Grammar {
 }
 
 /// Validates a value against a row.
-pub(super) fn judge<'t>(judge: &mut Judge<'t>, node: Node<'t>, row: &Row) {
+pub(super) fn validate<'t>(validator: &mut Validator<'t>, node: Node<'t>, row: &Row) {
     let Some((field, above)) = row.path.split_last() else {
         for constraint in row.constraints {
-            together(judge, node, *constraint);
+            together(validator, node, *constraint);
         }
         return;
     };
@@ -129,32 +129,32 @@ pub(super) fn judge<'t>(judge: &mut Judge<'t>, node: Node<'t>, row: &Row) {
         match (constraint, value) {
             (Constraint::Required, Some(value)) if !is_zero(value) => {}
             (Constraint::Required, _) | (Constraint::Present, None) => {
-                judge.required(parent, *field, "")
+                validator.required(parent, *field, "")
             }
             (Constraint::Filled, Some(value)) if is_zero(value) => {
-                judge.invalid(value, "must not be empty")
+                validator.invalid(value, "must not be empty")
             }
-            (Constraint::Unique(by), Some(value)) => unique(judge, value, by),
+            (Constraint::Unique(by), Some(value)) => unique(validator, value, by),
             (Constraint::MaxItems(most), Some(value)) if value.len() as i64 > *most => {
-                judge.invalid(value, format!("must have at most {most} items"));
+                validator.invalid(value, format!("must have at most {most} items"));
             }
-            (Constraint::Labels, Some(value)) => judge.labels(value),
+            (Constraint::Labels, Some(value)) => validator.labels(value),
             (constraint, Some(value)) if value.kind() == Kind::Sequence => {
                 for item in value.items() {
                     match is_blank(item) {
-                        true => text(judge, item, "", *constraint),
-                        false => one(judge, item, *constraint),
+                        true => text(validator, item, "", *constraint),
+                        false => one(validator, item, *constraint),
                     }
                 }
             }
-            (constraint, Some(value)) => one(judge, value, *constraint),
+            (constraint, Some(value)) => one(validator, value, *constraint),
             (_, None) => {}
         }
     }
 }
 
 /// Checks a constraint across several fields.
-fn together<'t>(judge: &mut Judge<'t>, node: Node<'t>, constraint: Constraint) {
+fn together<'t>(validator: &mut Validator<'t>, node: Node<'t>, constraint: Constraint) {
     let there = |fields: &'static [&'static str]| {
         fields
             .iter()
@@ -164,11 +164,11 @@ fn together<'t>(judge: &mut Judge<'t>, node: Node<'t>, constraint: Constraint) {
     };
     match constraint {
         Constraint::Exactly(fields) | Constraint::Any(fields) if there(fields).is_empty() => {
-            judge.invalid(node, format!("one of {} is required", words(fields)));
+            validator.invalid(node, format!("one of {} is required", words(fields)));
         }
         Constraint::Exactly(fields) => {
             for other in there(fields).into_iter().skip(1) {
-                judge.forbidden(other, format!("only one of {} may be set", words(fields)));
+                validator.forbidden(other, format!("only one of {} may be set", words(fields)));
             }
         }
         _ => {}
@@ -176,62 +176,62 @@ fn together<'t>(judge: &mut Judge<'t>, node: Node<'t>, constraint: Constraint) {
 }
 
 /// Checks a constraint on one value.
-fn one<'t>(judge: &mut Judge<'t>, node: Node<'t>, constraint: Constraint) {
+fn one<'t>(validator: &mut Validator<'t>, node: Node<'t>, constraint: Constraint) {
     match constraint {
         Constraint::Range(..) | Constraint::Min(_) => {
             if let Some(value) = node.as_i64() {
-                integer(judge, node, value, constraint);
+                integer(validator, node, value, constraint);
             }
         }
-        Constraint::NotNegative => quantity(judge, node, Ordering::Equal),
-        Constraint::Positive => quantity(judge, node, Ordering::Greater),
-        Constraint::IntOrPercent | Constraint::AtMostAll => int_or_percent(judge, node, constraint),
+        Constraint::NotNegative => quantity(validator, node, Ordering::Equal),
+        Constraint::Positive => quantity(validator, node, Ordering::Greater),
+        Constraint::IntOrPercent | Constraint::AtMostAll => int_or_percent(validator, node, constraint),
         _ => {
             if let Some(text) = node.as_str().filter(|text| !text.is_empty()) {
-                self::text(judge, node, &text, constraint);
+                self::text(validator, node, &text, constraint);
             }
         }
     }
 }
 
-fn integer<'t>(judge: &mut Judge<'t>, node: Node<'t>, value: i64, constraint: Constraint) {
+fn integer<'t>(validator: &mut Validator<'t>, node: Node<'t>, value: i64, constraint: Constraint) {
     match constraint {
         Constraint::Range(low, high) if !(low..=high).contains(&value) => {
-            judge.invalid(node, format!("must be between {low} and {high}, inclusive"));
+            validator.invalid(node, format!("must be between {low} and {high}, inclusive"));
         }
         Constraint::Min(low) if value < low => {
-            judge.invalid(node, format!("must be greater than or equal to {low}"))
+            validator.invalid(node, format!("must be greater than or equal to {low}"))
         }
         _ => {}
     }
 }
 
-fn quantity<'t>(judge: &mut Judge<'t>, node: Node<'t>, least: Ordering) {
+fn quantity<'t>(validator: &mut Validator<'t>, node: Node<'t>, least: Ordering) {
     let Some(amount) = super::read::quantity(node) else {
         return;
     };
     if amount.sign() < least {
-        let said = if least == Ordering::Equal {
+        let error = if least == Ordering::Equal {
             "must be greater than or equal to 0"
         } else {
             "must be greater than zero"
         };
-        judge.invalid(node, said);
+        validator.invalid(node, error);
     }
 }
 
-fn int_or_percent<'t>(judge: &mut Judge<'t>, node: Node<'t>, constraint: Constraint) {
+fn int_or_percent<'t>(validator: &mut Validator<'t>, node: Node<'t>, constraint: Constraint) {
     match (node.scalar(), constraint) {
         (Scalar::Int(value), Constraint::IntOrPercent) if value < 0 => {
-            judge.invalid(node, "must be greater than or equal to 0")
+            validator.invalid(node, "must be greater than or equal to 0")
         }
         (Scalar::Str(text), _) => match (percent(&text), constraint) {
-            (None, Constraint::IntOrPercent) => judge.invalid(
+            (None, Constraint::IntOrPercent) => validator.invalid(
                 node,
                 "a valid percent string must be a numeric string followed by an ending '%'",
             ),
             (Some(value), Constraint::AtMostAll) if value > 100 => {
-                judge.invalid(node, "must not be greater than 100%")
+                validator.invalid(node, "must not be greater than 100%")
             }
             _ => {}
         },
@@ -246,20 +246,20 @@ pub(super) fn percent(text: &str) -> Option<i64> {
     is_number.then(|| digits.parse().unwrap_or(i64::MAX))
 }
 
-fn text<'t>(judge: &mut Judge<'t>, node: Node<'t>, text: &str, constraint: Constraint) {
+fn text<'t>(validator: &mut Validator<'t>, node: Node<'t>, text: &str, constraint: Constraint) {
     let goes_up = || text.split('/').any(|part| part == "..");
-    let said = match constraint {
+    let error = match constraint {
         Constraint::Is(grammar) => {
-            if let Some(said) = grammar.fault(text) {
-                judge.invalid(node, said);
+            if let Some(error) = grammar.fault(text) {
+                validator.invalid(node, error);
             }
             return;
         }
         Constraint::OneOf(words) if !words.contains(&text) => {
-            return judge.unsupported(node, words);
+            return validator.unsupported(node, words);
         }
         Constraint::MaxLength(most) if text.len() as i64 > most => {
-            return judge.invalid(node, format!("may not be more than {most} bytes"));
+            return validator.invalid(node, format!("may not be more than {most} bytes"));
         }
         Constraint::Relative | Constraint::NonReserved if text.starts_with('/') => {
             "must be a relative path"
@@ -277,11 +277,11 @@ fn text<'t>(judge: &mut Judge<'t>, node: Node<'t>, text: &str, constraint: Const
         }
         _ => return,
     };
-    judge.invalid(node, said);
+    validator.invalid(node, error);
 }
 
 /// Reports duplicate items.
-fn unique<'t>(judge: &mut Judge<'t>, node: Node<'t>, by: &[&str]) {
+fn unique<'t>(validator: &mut Validator<'t>, node: Node<'t>, by: &[&str]) {
     let mut seen = rustc_hash::FxHashSet::default();
     for item in node.items() {
         let (place, key) = match by {
@@ -299,7 +299,7 @@ fn unique<'t>(judge: &mut Judge<'t>, node: Node<'t>, by: &[&str]) {
             ),
         };
         if !key.is_empty() && !seen.insert(key) {
-            judge.duplicate(place);
+            validator.duplicate(place);
         }
     }
 }

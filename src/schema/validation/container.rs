@@ -4,7 +4,7 @@ use std::borrow::Cow;
 
 use rustc_hash::FxHashSet;
 
-use super::judge::Judge;
+use super::validator::Validator;
 use super::read::{flag, has, int, is_filled, known, list, text};
 use super::resources;
 use super::volume::Volumes;
@@ -33,45 +33,45 @@ pub(super) enum Role {
 const INIT: &str = "may not be set for init containers without restartPolicy=Always";
 
 /// Validates a container of any type.
-pub(super) fn container<'t>(judge: &mut Judge<'t>, container: Node<'t>) {
+pub(super) fn container<'t>(validator: &mut Validator<'t>, container: Node<'t>) {
     let mut names = FxHashSet::default();
     for name in list(container, "ports").filter_map(|port| port.get("name")) {
         if !name.text().is_empty() && !names.insert(name.text()) {
-            judge.duplicate(name);
+            validator.duplicate(name);
         }
     }
     for variable in list(container, "env") {
         if is_filled(variable, "value")
             && let Some(from) = variable.get("valueFrom")
         {
-            judge.forbidden(from, "may not be specified when `value` is not empty");
+            validator.forbidden(from, "may not be specified when `value` is not empty");
         }
     }
     let mut policies = FxHashSet::default();
     for policy in list(container, "resizePolicy").filter_map(|policy| policy.get("resourceName")) {
         if !policies.insert(policy.text()) {
-            judge.duplicate(policy);
+            validator.duplicate(policy);
         }
     }
 }
 
 /// Checks the restrictions of the container's type and pod.
-pub(super) fn in_pod<'t>(judge: &mut Judge<'t>, container: Node<'t>, role: Role, pod: &Pod<'t>) {
-    mounts(judge, container, pod);
-    devices(judge, container, pod);
+pub(super) fn in_pod<'t>(validator: &mut Validator<'t>, container: Node<'t>, role: Role, pod: &Pod<'t>) {
+    mounts(validator, container, pod);
+    devices(validator, container, pod);
     if let Some(required) = container.get("resources") {
-        resources::requirements(judge, required, resources::container_name);
-        resources::claims(judge, required, &pod.claims);
+        resources::requirements(validator, required, resources::container_name);
+        resources::claims(validator, required, &pod.claims);
     }
     if text(container, "restartPolicy").is_empty()
         && let Some(policy) = container.get("restartPolicy")
         && role == Role::Init
     {
-        judge.unsupported(policy, &["Always"]);
+        validator.unsupported(policy, &["Always"]);
     }
     let is_sidecar = known(container, "restartPolicy").is_none_or(|policy| policy == "Always");
     if role == Role::Ephemeral {
-        ephemeral(judge, container, pod);
+        ephemeral(validator, container, pod);
     } else if role == Role::Init && !is_sidecar {
         for field in [
             "lifecycle",
@@ -79,17 +79,17 @@ pub(super) fn in_pod<'t>(judge: &mut Judge<'t>, container: Node<'t>, role: Role,
             "readinessProbe",
             "startupProbe",
         ] {
-            judge.forbid(container, field, INIT);
+            validator.forbid(container, field, INIT);
         }
     } else {
-        life(judge, container, pod);
+        life(validator, container, pod);
     }
     if &*pod.restart_policy == "Never" {
         for policy in
             list(container, "resizePolicy").filter_map(|policy| policy.get("restartPolicy"))
         {
             if policy.text() != "NotRequired" {
-                judge.invalid(
+                validator.invalid(
                     policy,
                     "must be 'NotRequired' when `restartPolicy` is 'Never'",
                 );
@@ -102,12 +102,12 @@ pub(super) fn in_pod<'t>(judge: &mut Judge<'t>, container: Node<'t>, role: Role,
             .and_then(|context| context.get("procMount"))
         && mount.text() == "Unmasked"
     {
-        judge.invalid(mount, "`hostUsers` must be false to use `Unmasked`");
+        validator.invalid(mount, "`hostUsers` must be false to use `Unmasked`");
     }
 }
 
 /// `validateEphemeralContainers`.
-fn ephemeral<'t>(judge: &mut Judge<'t>, container: Node<'t>, pod: &Pod<'t>) {
+fn ephemeral<'t>(validator: &mut Validator<'t>, container: Node<'t>, pod: &Pod<'t>) {
     const WHY: &str = "cannot be set for an Ephemeral Container";
     for field in [
         "lifecycle",
@@ -120,13 +120,13 @@ fn ephemeral<'t>(judge: &mut Judge<'t>, container: Node<'t>, pod: &Pod<'t>) {
         "resizePolicy",
     ] {
         if is_filled(container, field) {
-            judge.forbid(container, field, WHY);
+            validator.forbid(container, field, WHY);
         }
     }
     for mount in list(container, "volumeMounts") {
         for field in ["subPath", "subPathExpr"] {
             if is_filled(mount, field) {
-                judge.forbid(mount, field, WHY);
+                validator.forbid(mount, field, WHY);
             }
         }
     }
@@ -138,17 +138,17 @@ fn ephemeral<'t>(judge: &mut Judge<'t>, container: Node<'t>, pod: &Pod<'t>) {
         .filter(|target| !target.text().is_empty())
         && !others.any(|other| text(other, "name") == target.text())
     {
-        judge.not_found(target, "no container of the pod has this name");
+        validator.not_found(target, "no container of the pod has this name");
     }
 }
 
 /// Reports duplicate host ports.
 pub(super) fn host_ports<'t>(
-    judge: &mut Judge<'t>,
+    validator: &mut Validator<'t>,
     container: Node<'t>,
     seen: &mut FxHashSet<(Cow<'t, str>, Cow<'t, str>, i64)>,
 ) {
-    let is_host = flag_of_host(judge, container);
+    let is_host = flag_of_host(validator, container);
     for port in list(container, "ports") {
         let own = if is_host {
             int(port, "containerPort")
@@ -163,7 +163,7 @@ pub(super) fn host_ports<'t>(
             protocol => protocol,
         };
         if !seen.insert((protocol, text(port, "hostIP"), number)) {
-            judge.duplicate(
+            validator.duplicate(
                 port.get("hostPort")
                     .or_else(|| port.get("containerPort"))
                     .unwrap_or(port),
@@ -173,7 +173,7 @@ pub(super) fn host_ports<'t>(
 }
 
 /// Returns whether the pod uses the host network, in which `hostPort` equals `containerPort`.
-fn flag_of_host<'t>(judge: &Judge<'t>, container: Node<'t>) -> bool {
+fn flag_of_host<'t>(validator: &Validator<'t>, container: Node<'t>) -> bool {
     let specs = [
         "/spec",
         "/spec/template/spec",
@@ -182,12 +182,12 @@ fn flag_of_host<'t>(judge: &Judge<'t>, container: Node<'t>) -> bool {
     ];
     let spec = specs
         .iter()
-        .filter_map(|pointer| judge.root.at(pointer))
+        .filter_map(|pointer| validator.root.at(pointer))
         .find(|spec| spec.holds(container.id()) && has(*spec, "containers"));
     spec.is_some_and(|spec| flag(spec, "hostNetwork"))
 }
 
-fn mounts<'t>(judge: &mut Judge<'t>, container: Node<'t>, pod: &Pod<'t>) {
+fn mounts<'t>(validator: &mut Validator<'t>, container: Node<'t>, pod: &Pod<'t>) {
     let is_privileged = container
         .get("securityContext")
         .is_some_and(|context| flag(context, "privileged"));
@@ -196,17 +196,17 @@ fn mounts<'t>(judge: &mut Judge<'t>, container: Node<'t>, pod: &Pod<'t>) {
         if let Some(name) = mount.get("name").filter(|name| !name.text().is_empty())
             && pod.volumes.source(&name.text()).is_none()
         {
-            judge.not_found(name, "no volume of the pod has this name");
+            validator.not_found(name, "no volume of the pod has this name");
         }
         if let Some(path) = mount
             .get("mountPath")
             .filter(|path| !path.text().is_empty())
             && !paths.insert(path.text())
         {
-            judge.invalid(path, "must be unique");
+            validator.invalid(path, "must be unique");
         }
         if is_filled(mount, "subPath") && is_filled(mount, "subPathExpr") {
-            judge.forbid(
+            validator.forbid(
                 mount,
                 "subPathExpr",
                 "subPathExpr and subPath are mutually exclusive",
@@ -214,7 +214,7 @@ fn mounts<'t>(judge: &mut Judge<'t>, container: Node<'t>, pod: &Pod<'t>) {
         }
         let propagation = text(mount, "mountPropagation");
         if propagation == "Bidirectional" && !is_privileged {
-            judge.forbid(
+            validator.forbid(
                 mount,
                 "mountPropagation",
                 "Bidirectional mount propagation is available only to privileged containers",
@@ -222,14 +222,14 @@ fn mounts<'t>(judge: &mut Judge<'t>, container: Node<'t>, pod: &Pod<'t>) {
         }
         if matches!(&*text(mount, "recursiveReadOnly"), "Enabled" | "IfPossible") {
             if !flag(mount, "readOnly") {
-                judge.forbid(
+                validator.forbid(
                     mount,
                     "recursiveReadOnly",
                     "may only be specified when readOnly is true",
                 );
             }
             if !matches!(&*propagation, "" | "None") {
-                judge.forbid(
+                validator.forbid(
                     mount,
                     "recursiveReadOnly",
                     "may only be specified when mountPropagation is None or not specified",
@@ -239,7 +239,7 @@ fn mounts<'t>(judge: &mut Judge<'t>, container: Node<'t>, pod: &Pod<'t>) {
     }
 }
 
-fn devices<'t>(judge: &mut Judge<'t>, container: Node<'t>, pod: &Pod<'t>) {
+fn devices<'t>(validator: &mut Validator<'t>, container: Node<'t>, pod: &Pod<'t>) {
     let mounted = |field: &str, wanted: &str| {
         list(container, "volumeMounts")
             .any(|mount| !wanted.is_empty() && text(mount, field) == wanted)
@@ -249,17 +249,17 @@ fn devices<'t>(judge: &mut Judge<'t>, container: Node<'t>, pod: &Pod<'t>) {
         if let Some(name) = device.get("name").filter(|name| !name.text().is_empty()) {
             let text = name.text();
             match pod.volumes.source(&text) {
-                None => judge.not_found(name, "no volume of the pod has this name"),
+                None => validator.not_found(name, "no volume of the pod has this name"),
                 Some(is_claim) if !is_claim => {
-                    judge.invalid(name, "can only use volume source type of PersistentVolumeClaim or Ephemeral for block mode");
+                    validator.invalid(name, "can only use volume source type of PersistentVolumeClaim or Ephemeral for block mode");
                 }
                 Some(_) if mounted("name", &text) => {
-                    judge.invalid(name, "must not already exist in volumeMounts")
+                    validator.invalid(name, "must not already exist in volumeMounts")
                 }
                 Some(_) => {}
             }
             if !names.insert(text) {
-                judge.invalid(name, "must be unique");
+                validator.invalid(name, "must be unique");
             }
         }
         if let Some(path) = device
@@ -267,32 +267,32 @@ fn devices<'t>(judge: &mut Judge<'t>, container: Node<'t>, pod: &Pod<'t>) {
             .filter(|path| !path.text().is_empty())
         {
             if mounted("mountPath", &path.text()) {
-                judge.invalid(path, "must not already exist as a path in volumeMounts");
+                validator.invalid(path, "must not already exist as a path in volumeMounts");
             }
             if !paths.insert(path.text()) {
-                judge.invalid(path, "must be unique");
+                validator.invalid(path, "must be unique");
             }
         }
     }
 }
 
 /// Probes and hooks.
-fn life<'t>(judge: &mut Judge<'t>, container: Node<'t>, pod: &Pod<'t>) {
+fn life<'t>(validator: &mut Validator<'t>, container: Node<'t>, pod: &Pod<'t>) {
     for field in ["livenessProbe", "readinessProbe", "startupProbe"] {
         let Some(probe) = container.get(field) else {
             continue;
         };
-        handler(judge, probe, &["exec", "httpGet", "tcpSocket", "grpc"], pod);
+        handler(validator, probe, &["exec", "httpGet", "tcpSocket", "grpc"], pod);
         match (field, probe.get("successThreshold")) {
             ("livenessProbe" | "startupProbe", Some(threshold))
                 if !matches!(threshold.as_i64(), Some(0 | 1)) =>
             {
-                judge.invalid(threshold, "must be 1");
+                validator.invalid(threshold, "must be 1");
             }
             _ => {}
         }
         if field == "readinessProbe" {
-            judge.forbid(
+            validator.forbid(
                 probe,
                 "terminationGracePeriodSeconds",
                 "must not be set for readinessProbes",
@@ -304,14 +304,14 @@ fn life<'t>(judge: &mut Judge<'t>, container: Node<'t>, pod: &Pod<'t>) {
             .get("lifecycle")
             .and_then(|lifecycle| lifecycle.get(field))
         {
-            handler(judge, hook, &["exec", "httpGet", "tcpSocket", "sleep"], pod);
+            handler(validator, hook, &["exec", "httpGet", "tcpSocket", "sleep"], pod);
         }
     }
 }
 
 /// A probe or hook must have exactly one handler.
 fn handler<'t>(
-    judge: &mut Judge<'t>,
+    validator: &mut Validator<'t>,
     node: Node<'t>,
     kinds: &'static [&'static str],
     pod: &Pod<'t>,
@@ -320,20 +320,20 @@ fn handler<'t>(
         .iter()
         .filter_map(|kind| Some((*kind, node.get(kind)?)));
     let Some((kind, action)) = actions.next() else {
-        judge.invalid(node, "must specify a handler type");
+        validator.invalid(node, "must specify a handler type");
         return;
     };
     for (_, other) in actions {
-        judge.forbidden(other, "may not specify more than 1 handler type");
+        validator.forbidden(other, "may not specify more than 1 handler type");
     }
     match kind {
-        "httpGet" | "tcpSocket" => port(judge, action),
+        "httpGet" | "tcpSocket" => port(validator, action),
         "sleep" => {
             let seconds = int(action, "seconds").unwrap_or(0);
             if seconds < 0 || seconds > pod.grace_period {
                 let limit = pod.grace_period;
                 let place = action.get("seconds").unwrap_or(action);
-                judge.invalid(
+                validator.invalid(
                     place,
                     format!(
                         "must be non-negative and less than terminationGracePeriodSeconds ({limit})"
@@ -346,22 +346,22 @@ fn handler<'t>(
 }
 
 /// Validates a probe's port number or name.
-fn port<'t>(judge: &mut Judge<'t>, action: Node<'t>) {
+fn port<'t>(validator: &mut Validator<'t>, action: Node<'t>) {
     match action.get("port") {
-        None => judge.required(action, "port", "must be between 1 and 65535, inclusive"),
-        Some(port) => number_or_name(judge, port),
+        None => validator.required(action, "port", "must be between 1 and 65535, inclusive"),
+        Some(port) => number_or_name(validator, port),
     }
 }
 
 /// `ValidatePortNumOrName`.
-pub(super) fn number_or_name<'t>(judge: &mut Judge<'t>, port: Node<'t>) {
+pub(super) fn number_or_name<'t>(validator: &mut Validator<'t>, port: Node<'t>) {
     match port.scalar() {
         Scalar::Int(number) if !(1..=65535).contains(&number) => {
-            judge.invalid(port, "must be between 1 and 65535, inclusive")
+            validator.invalid(port, "must be between 1 and 65535, inclusive")
         }
         Scalar::Str(name) => {
             if let Some(why) = Grammar::PortName.fault(&name) {
-                judge.invalid(port, why);
+                validator.invalid(port, why);
             }
         }
         _ => {}

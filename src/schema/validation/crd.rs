@@ -3,7 +3,7 @@
 use rustc_hash::FxHashSet;
 
 use super::admission::{url, url_path};
-use super::judge::{Hook, Judge, Topic};
+use super::validator::{Hook, Validator, Topic};
 use super::read::{flag, has, list, text};
 use super::structural;
 use crate::schema::custom::uncompiled;
@@ -24,7 +24,7 @@ pub(super) fn hook(definition: &str) -> Option<Hook> {
     })
 }
 
-fn resource<'t>(judge: &mut Judge<'t>, root: Node<'t>) {
+fn resource<'t>(validator: &mut Validator<'t>, root: Node<'t>) {
     let (Some(metadata), Some(spec)) = (root.get("metadata"), root.get("spec")) else {
         return;
     };
@@ -35,30 +35,30 @@ fn resource<'t>(judge: &mut Judge<'t>, root: Node<'t>) {
         .unwrap_or_default();
     let wanted = format!("{plural}.{group}");
     if let Some(name) = metadata.get("name").filter(|name| name.text() != wanted) {
-        judge.topic = Topic::Name;
-        judge.invalid(
+        validator.topic = Topic::Name;
+        validator.invalid(
             name,
             format!("must be spec.names.plural+\".\"+spec.group: `{wanted}`"),
         );
-        judge.topic = Topic::Field;
+        validator.topic = Topic::Field;
     }
     if ["k8s.io", "kubernetes.io"].iter().any(|own| {
         group
             .strip_suffix(own)
             .is_some_and(|rest| rest.is_empty() || rest.ends_with('.'))
     }) {
-        approval(judge, metadata);
+        approval(validator, metadata);
     }
 }
 
 /// `validateAPIApproval`: Kubernetes community groups need an approval annotation.
-fn approval<'t>(judge: &mut Judge<'t>, metadata: Node<'t>) {
+fn approval<'t>(validator: &mut Validator<'t>, metadata: Node<'t>) {
     const NAME: &str = "api-approved.kubernetes.io";
     let annotation = metadata
         .get("annotations")
         .and_then(|annotations| annotations.get(NAME));
     match annotation.filter(|value| !value.text().is_empty()) {
-        None => judge.required(
+        None => validator.required(
             metadata.get("annotations").unwrap_or(metadata),
             NAME,
             "protected groups must have approval annotation",
@@ -69,24 +69,24 @@ fn approval<'t>(judge: &mut Judge<'t>, metadata: Node<'t>) {
                 !scheme.is_empty() && !rest.starts_with('/') && !rest.is_empty()
             });
             if !text.starts_with("unapproved") && !is_url {
-                judge.invalid(value, "protected groups must have approval annotation: a URL, or a reason that starts with \"unapproved\"");
+                validator.invalid(value, "protected groups must have approval annotation: a URL, or a reason that starts with \"unapproved\"");
             }
         }
     }
 }
 
-fn spec<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
+fn spec<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
     if let Some(group) = spec
         .get("group")
         .filter(|group| !group.text().is_empty() && !group.text().contains('.'))
     {
-        judge.invalid(group, "should be a domain with at least one dot");
+        validator.invalid(group, "should be a domain with at least one dot");
     }
     let versions: Vec<_> = list(spec, "versions").collect();
     let mut seen = FxHashSet::default();
     for name in versions.iter().filter_map(|version| version.get("name")) {
         if !seen.insert(name.text()) {
-            judge.invalid(name, "must contain unique version names");
+            validator.invalid(name, "must contain unique version names");
         }
     }
     let storage = versions
@@ -95,11 +95,11 @@ fn spec<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
         .count();
     if storage != 1 {
         match spec.get("versions") {
-            Some(listed) => judge.invalid(
+            Some(listed) => validator.invalid(
                 listed,
                 "must have exactly one version marked as storage version",
             ),
-            None => judge.required(
+            None => validator.required(
                 spec,
                 "versions",
                 "must have exactly one version marked as storage version",
@@ -109,16 +109,16 @@ fn spec<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
     if flag(spec, "preserveUnknownFields")
         && let Some(preserve) = spec.get("preserveUnknownFields")
     {
-        judge.invalid(preserve, "must be false");
+        validator.invalid(preserve, "must be false");
     }
 }
 
-fn names<'t>(judge: &mut Judge<'t>, names: Node<'t>) {
+fn names<'t>(validator: &mut Validator<'t>, names: Node<'t>) {
     for field in ["kind", "listKind"] {
         if let Some(name) = names.get(field).filter(|name| !name.text().is_empty())
             && let Some(why) = Grammar::ServiceLabel.fault(&name.text().to_lowercase())
         {
-            judge.invalid(
+            validator.invalid(
                 name,
                 format!("may have mixed case, but should otherwise match: {why}"),
             );
@@ -128,21 +128,21 @@ fn names<'t>(judge: &mut Judge<'t>, names: Node<'t>) {
         .get("listKind")
         .filter(|name| !name.text().is_empty() && name.text() == text(names, "kind"))
     {
-        judge.invalid(name, "kind and listKind may not be the same");
+        validator.invalid(name, "kind and listKind may not be the same");
     }
 }
 
-fn version<'t>(judge: &mut Judge<'t>, version: Node<'t>) {
+fn version<'t>(validator: &mut Validator<'t>, version: Node<'t>) {
     if let Some(warning) = version.get("deprecationWarning") {
         let text = warning.text();
         if !flag(version, "deprecated") {
-            judge.forbidden(warning, "can only be set for deprecated versions");
+            validator.forbidden(warning, "can only be set for deprecated versions");
         } else if text.is_empty() || text.len() > 256 || text.chars().any(char::is_control) {
-            judge.invalid(warning, "must be 1 to 256 printable characters");
+            validator.invalid(warning, "must be 1 to 256 printable characters");
         }
     }
     // Before `v1`, all versions could share one schema.
-    let is_shared = judge
+    let is_shared = validator
         .root
         .get("spec")
         .is_some_and(|spec| has(spec, "validation"));
@@ -154,7 +154,7 @@ fn version<'t>(judge: &mut Judge<'t>, version: Node<'t>) {
             return;
         }
         let parent = version.get("schema").unwrap_or(version);
-        judge.required(
+        validator.required(
             parent,
             if has(version, "schema") {
                 "openAPIV3Schema"
@@ -168,33 +168,33 @@ fn version<'t>(judge: &mut Judge<'t>, version: Node<'t>) {
     let has_status = version
         .get("subresources")
         .is_some_and(|subresources| has(subresources, "status"));
-    let before = judge.found.len();
-    structural::root(judge, schema, has_status);
+    let before = validator.found.len();
+    structural::root(validator, schema, has_status);
     // The API server compiles rules only if the schema is otherwise valid.
-    if judge.found.len() == before {
-        let others = judge.others.of(schema);
-        for (place, words) in uncompiled(schema, &others, judge.minor) {
-            judge.invalid(place, words);
+    if validator.found.len() == before {
+        let others = validator.others.of(schema);
+        for (place, words) in uncompiled(schema, &others, validator.minor) {
+            validator.invalid(place, words);
         }
     }
     let mut seen = FxHashSet::default();
     for field in list(version, "selectableFields") {
         let Some(path) = field.get("jsonPath").filter(|path| !path.text().is_empty()) else {
-            judge.required(field, "jsonPath", "");
+            validator.required(field, "jsonPath", "");
             continue;
         };
-        selectable(judge, schema, path);
+        selectable(validator, schema, path);
         if !seen.insert(path.text()) {
-            judge.duplicate(path);
+            validator.duplicate(path);
         }
     }
 }
 
 /// The path must lead to a declared scalar outside the metadata.
-fn selectable<'t>(judge: &mut Judge<'t>, schema: Node<'t>, path: Node<'t>) {
+fn selectable<'t>(validator: &mut Validator<'t>, schema: Node<'t>, path: Node<'t>) {
     let text = path.text();
     let Some(names) = text.strip_prefix('.').filter(|names| !names.contains('[')) else {
-        judge.invalid(
+        validator.invalid(
             path,
             "is an invalid path: fields follow each other as in `.spec.color`",
         );
@@ -205,25 +205,25 @@ fn selectable<'t>(judge: &mut Judge<'t>, schema: Node<'t>, path: Node<'t>) {
         .try_fold(schema, |schema, name| schema.get("properties")?.get(name));
     let kind = found.map(|schema| self::text(schema, "type"));
     if names.starts_with("metadata") {
-        judge.invalid(path, "must not point to fields in metadata");
+        validator.invalid(path, "must not point to fields in metadata");
     } else if !matches!(kind.as_deref(), Some("string" | "boolean" | "integer")) {
-        judge.invalid(
+        validator.invalid(
             path,
             "must point to a field of type string, boolean or integer",
         );
     }
 }
 
-fn column<'t>(judge: &mut Judge<'t>, column: Node<'t>) {
+fn column<'t>(validator: &mut Validator<'t>, column: Node<'t>) {
     if let Some(path) = column
         .get("jsonPath")
         .filter(|path| !path.text().is_empty() && !path.text().starts_with('.'))
     {
-        judge.invalid(path, "must be a simple json path starting with .");
+        validator.invalid(path, "must be a simple json path starting with .");
     }
 }
 
-fn scale<'t>(judge: &mut Judge<'t>, scale: Node<'t>) {
+fn scale<'t>(validator: &mut Validator<'t>, scale: Node<'t>) {
     let places: [(&str, &[&str]); 3] = [
         ("specReplicasPath", &[".spec."]),
         ("statusReplicasPath", &[".status."]),
@@ -235,7 +235,7 @@ fn scale<'t>(judge: &mut Judge<'t>, scale: Node<'t>) {
         };
         let text = path.text();
         if !starts.iter().any(|start| text.starts_with(start)) {
-            judge.invalid(
+            validator.invalid(
                 path,
                 format!(
                     "must be a simple json path under {}",
@@ -246,9 +246,9 @@ fn scale<'t>(judge: &mut Judge<'t>, scale: Node<'t>) {
     }
 }
 
-fn conversion<'t>(judge: &mut Judge<'t>, conversion: Node<'t>) {
+fn conversion<'t>(validator: &mut Validator<'t>, conversion: Node<'t>) {
     if text(conversion, "strategy") != "Webhook" {
-        judge.forbid(
+        validator.forbid(
             conversion,
             "webhook",
             "should not be set when strategy is not set to Webhook",
@@ -256,7 +256,7 @@ fn conversion<'t>(judge: &mut Judge<'t>, conversion: Node<'t>) {
         return;
     }
     let Some(webhook) = conversion.get("webhook") else {
-        judge.required(
+        validator.required(
             conversion,
             "webhook",
             "required when strategy is set to Webhook",
@@ -267,14 +267,14 @@ fn conversion<'t>(judge: &mut Judge<'t>, conversion: Node<'t>) {
     if versions().next().is_some()
         && !versions().any(|version| matches!(&*version.text(), "v1" | "v1beta1"))
     {
-        judge.forbid(
+        validator.forbid(
             webhook,
             "conversionReviewVersions",
             "must include at least one of v1, v1beta1",
         );
     }
     let Some(client) = webhook.get("clientConfig") else {
-        judge.required(
+        validator.required(
             webhook,
             "clientConfig",
             "required when strategy is set to Webhook",
@@ -282,12 +282,12 @@ fn conversion<'t>(judge: &mut Judge<'t>, conversion: Node<'t>) {
         return;
     };
     match (client.get("url"), client.get("service")) {
-        (Some(address), None) => url(judge, address),
+        (Some(address), None) => url(validator, address),
         (None, Some(service)) => {
             if let Some(path) = service.get("path") {
-                url_path(judge, path);
+                url_path(validator, path);
             }
         }
-        _ => judge.invalid(client, "exactly one of url or service is required"),
+        _ => validator.invalid(client, "exactly one of url or service is required"),
     }
 }

@@ -2,7 +2,7 @@
 
 use rustc_hash::FxHashMap;
 
-use super::judge::{Hook, Judge};
+use super::validator::{Hook, Validator};
 use super::read::{flag, has, int, is_filled, list, map, text};
 use super::volume::driver_name;
 use crate::schema::table::is_gate_enabled;
@@ -27,7 +27,7 @@ pub(super) fn hook(definition: &str) -> Option<Hook> {
     })
 }
 
-fn claim<'t>(judge: &mut Judge<'t>, claim: Node<'t>) {
+fn claim<'t>(validator: &mut Validator<'t>, claim: Node<'t>) {
     let mut names: FxHashMap<String, Vec<String>> = FxHashMap::default();
     for request in list(claim, "requests") {
         let below =
@@ -46,29 +46,29 @@ fn claim<'t>(judge: &mut Judge<'t>, claim: Node<'t>) {
             .get(name)
             .is_some_and(|known| below.is_none_or(|below| known.iter().any(|name| name == below)));
         if let Some(why) = text.split('/').find_map(|part| Grammar::Label.fault(part)) {
-            judge.invalid(reference, why);
+            validator.invalid(reference, why);
         } else if !is_known {
-            judge.invalid(reference, "must be the name of a request in the claim or the name of a request and a subrequest separated by '/'");
+            validator.invalid(reference, "must be the name of a request in the claim or the name of a request and a subrequest separated by '/'");
         }
     }
 }
 
-fn request<'t>(judge: &mut Judge<'t>, request: Node<'t>) {
+fn request<'t>(validator: &mut Validator<'t>, request: Node<'t>) {
     if has(request, "deviceClassName") {
         // Before `v1beta2`, the fields of `exactly` were directly in the request.
-        wanted(judge, request);
+        wanted(validator, request);
         return;
     }
     match (
         has(request, "exactly"),
         is_filled(request, "firstAvailable"),
     ) {
-        (true, true) => judge.forbid(
+        (true, true) => validator.forbid(
             request,
             "firstAvailable",
             "exactly one of `exactly` or `firstAvailable` is required, but multiple fields are set",
         ),
-        (false, false) => judge.invalid(
+        (false, false) => validator.invalid(
             request,
             "exactly one of `exactly` or `firstAvailable` is required",
         ),
@@ -77,41 +77,41 @@ fn request<'t>(judge: &mut Judge<'t>, request: Node<'t>) {
     let mut names = rustc_hash::FxHashSet::default();
     for name in list(request, "firstAvailable").filter_map(|request| request.get("name")) {
         if !names.insert(name.text()) {
-            judge.duplicate(name);
+            validator.duplicate(name);
         }
     }
 }
 
 /// `validateDeviceAllocationMode`.
-fn wanted<'t>(judge: &mut Judge<'t>, request: Node<'t>) {
+fn wanted<'t>(validator: &mut Validator<'t>, request: Node<'t>) {
     let count = int(request, "count").unwrap_or(0);
     match &*text(request, "allocationMode") {
-        "All" if count != 0 => judge.forbid(
+        "All" if count != 0 => validator.forbid(
             request,
             "count",
             "must not be specified when allocationMode is 'All'",
         ),
         "" | "ExactCount" if count < 0 => {
-            judge.forbid(request, "count", "must be greater than zero")
+            validator.forbid(request, "count", "must be greater than zero")
         }
         _ => {}
     }
 }
 
-fn constraint<'t>(judge: &mut Judge<'t>, constraint: Node<'t>) {
+fn constraint<'t>(validator: &mut Validator<'t>, constraint: Node<'t>) {
     let Some(attribute) = constraint
         .get("matchAttribute")
         .or_else(|| constraint.get("distinctAttribute"))
     else {
-        judge.required(constraint, "matchAttribute", "");
+        validator.required(constraint, "matchAttribute", "");
         return;
     };
     let text = attribute.text();
     match text.split_once('/') {
-        _ if text.is_empty() => judge.required(constraint, "matchAttribute", "name required"),
+        _ if text.is_empty() => validator.required(constraint, "matchAttribute", "name required"),
         None => {
             let why = identifier(&text).unwrap_or_else(|| "must include a domain".into());
-            judge.invalid(attribute, why);
+            validator.invalid(attribute, why);
         }
         // The API server does not validate names with more slashes.
         Some((_, name)) if name.contains('/') => {}
@@ -120,9 +120,9 @@ fn constraint<'t>(judge: &mut Judge<'t>, constraint: Node<'t>) {
                 .fault(&domain.to_lowercase())
                 .or_else(|| identifier(name))
             {
-                judge.invalid(attribute, why);
+                validator.invalid(attribute, why);
             } else if domain.len() > 63 {
-                judge.invalid(attribute, "may not be more than 63 bytes");
+                validator.invalid(attribute, "may not be more than 63 bytes");
             }
         }
     }
@@ -134,39 +134,39 @@ fn identifier(text: &str) -> Option<std::borrow::Cow<'static, str>> {
     Grammar::Identifier.fault(text).or(long)
 }
 
-fn toleration<'t>(judge: &mut Judge<'t>, toleration: Node<'t>) {
+fn toleration<'t>(validator: &mut Validator<'t>, toleration: Node<'t>) {
     match &*text(toleration, "operator") {
         "Exists" if is_filled(toleration, "value") => {
-            judge.forbid(toleration, "value", "must be empty for operator `Exists`")
+            validator.forbid(toleration, "value", "must be empty for operator `Exists`")
         }
         "" | "Equal" if is_filled(toleration, "value") => {
-            judge.grammar(toleration, "value", Grammar::LabelValue)
+            validator.grammar(toleration, "value", Grammar::LabelValue)
         }
         _ => {}
     }
 }
 
-fn opaque<'t>(judge: &mut Judge<'t>, config: Node<'t>) {
+fn opaque<'t>(validator: &mut Validator<'t>, config: Node<'t>) {
     if let Some(driver) = config
         .get("driver")
         .filter(|driver| !driver.text().is_empty())
     {
-        driver_name(judge, driver);
+        driver_name(validator, driver);
     }
     if let Some(parameters) = config
         .get("parameters")
         .filter(|parameters| parameters.kind() != Kind::Mapping)
     {
-        judge.invalid(parameters, "must be a valid JSON object");
+        validator.invalid(parameters, "must be a valid JSON object");
     }
 }
 
-fn slice<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
+fn slice<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
     if let Some(driver) = spec
         .get("driver")
         .filter(|driver| !driver.text().is_empty())
     {
-        driver_name(judge, driver);
+        driver_name(validator, driver);
     }
     const PLACES: [&str; 4] = [
         "nodeName",
@@ -180,7 +180,7 @@ fn slice<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
         .filter_map(|field| spec.get(field))
     {
         if place.as_bool() == Some(false) {
-            judge.invalid(place, "must be either unset or set to true");
+            validator.invalid(place, "must be either unset or set to true");
         }
     }
     let there: Vec<_> = PLACES
@@ -189,18 +189,18 @@ fn slice<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
         .filter_map(|field| spec.get(field))
         .collect();
     match there.as_slice() {
-        [] => judge.invalid(spec, "exactly one of `nodeName`, `nodeSelector`, `allNodes`, `perDeviceNodeSelection` is required"),
+        [] => validator.invalid(spec, "exactly one of `nodeName`, `nodeSelector`, `allNodes`, `perDeviceNodeSelection` is required"),
         [_, others @ ..] => {
             for other in others {
-                judge.forbidden(*other, "exactly one of `nodeName`, `nodeSelector`, `allNodes`, `perDeviceNodeSelection` is required, but multiple fields are set");
+                validator.forbidden(*other, "exactly one of `nodeName`, `nodeSelector`, `allNodes`, `perDeviceNodeSelection` is required, but multiple fields are set");
             }
         }
     }
-    counters(judge, spec);
+    counters(validator, spec);
 }
 
 /// The shared counters that devices consume must exist.
-fn counters<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
+fn counters<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
     let sets: FxHashMap<_, Vec<_>> = list(spec, "sharedCounters")
         .map(|set| {
             (
@@ -212,7 +212,7 @@ fn counters<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
     for used in list(spec, "devices").flat_map(|device| list(device, "consumesCounters")) {
         let Some(names) = sets.get(&text(used, "counterSet")) else {
             if let Some(set) = used.get("counterSet") {
-                judge.invalid(
+                validator.invalid(
                     set,
                     "must reference a counterSet defined in the ResourceSlice sharedCounters",
                 );
@@ -220,7 +220,7 @@ fn counters<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
             continue;
         };
         for (_, value) in map(used, "counters").filter(|(name, _)| !names.contains(name)) {
-            judge.invalid_key(
+            validator.invalid_key(
                 value,
                 "must reference a counter defined in the ResourceSlice sharedCounters",
             );
@@ -230,26 +230,26 @@ fn counters<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
         .chain(list(spec, "devices").flat_map(|device| list(device, "consumesCounters")));
     for (name, value) in sets.flat_map(|set| map(set, "counters")) {
         if let Some(why) = Grammar::Label.fault(&name) {
-            judge.invalid_key(value, why);
+            validator.invalid_key(value, why);
         }
     }
 }
 
-fn pool<'t>(judge: &mut Judge<'t>, pool: Node<'t>) {
+fn pool<'t>(validator: &mut Validator<'t>, pool: Node<'t>) {
     if let Some(name) = pool.get("name").filter(|name| !name.text().is_empty())
         && let Some(why) = name
             .text()
             .split('/')
             .find_map(|part| Grammar::Subdomain.fault(part))
     {
-        judge.invalid(name, why);
+        validator.invalid(name, why);
     }
 }
 
-fn device<'t>(judge: &mut Judge<'t>, device: Node<'t>) {
+fn device<'t>(validator: &mut Validator<'t>, device: Node<'t>) {
     let inner = device.get("basic").unwrap_or(device);
     if map(inner, "attributes").count() + map(inner, "capacity").count() > 32 {
-        judge.invalid(
+        validator.invalid(
             device,
             "the total number of attributes and capacities must not exceed 32",
         );
@@ -260,7 +260,7 @@ fn device<'t>(judge: &mut Judge<'t>, device: Node<'t>) {
             .map_or((None, &*name), |(domain, id)| (Some(domain), id));
         let of_domain = domain.and_then(|domain| Grammar::Subdomain.fault(&domain.to_lowercase()));
         if let Some(why) = of_domain.or_else(|| identifier(id)) {
-            judge.invalid_key(value, why);
+            validator.invalid_key(value, why);
         }
     }
     for (_, value) in map(inner, "attributes") {
@@ -268,13 +268,13 @@ fn device<'t>(judge: &mut Judge<'t>, device: Node<'t>) {
             .get("version")
             .filter(|version| !is_semver(&version.text()))
         {
-            judge.invalid(
+            validator.invalid(
                 version,
                 "must be a string compatible with semver.org spec 2.0.0",
             );
         }
         if value.is_null() {
-            judge.invalid(value, "exactly one value must be specified");
+            validator.invalid(value, "exactly one value must be specified");
         }
     }
     // The two fields require each other. Both are dropped while their gate is disabled.
@@ -282,12 +282,12 @@ fn device<'t>(judge: &mut Judge<'t>, device: Node<'t>) {
         ("bindingConditions", "bindingFailureConditions"),
         ("bindingFailureConditions", "bindingConditions"),
     ] {
-        let is_kept = is_gate_enabled("DRADeviceBindingConditions", judge.minor);
+        let is_kept = is_gate_enabled("DRADeviceBindingConditions", validator.minor);
         if is_kept && is_filled(inner, one) && !is_filled(inner, other) {
-            judge.required(inner, other, format!("it is required to use {one}"));
+            validator.required(inner, other, format!("it is required to use {one}"));
         }
     }
-    let is_own = judge
+    let is_own = validator
         .root
         .get("spec")
         .is_some_and(|spec| flag(spec, "perDeviceNodeSelection"));
@@ -295,7 +295,7 @@ fn device<'t>(judge: &mut Judge<'t>, device: Node<'t>) {
         .into_iter()
         .filter_map(|field| inner.get(field));
     for place in places.filter(|_| !is_own) {
-        judge.forbidden(
+        validator.forbidden(
             place,
             "can only be set if `perDeviceNodeSelection` is set to true in the ResourceSlice spec",
         );

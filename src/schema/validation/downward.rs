@@ -1,13 +1,13 @@
 //! The sources of environment variables and downward API files: `validateEnvVarValueFrom`, `validateObjectFieldSelector` and
 //! `validateContainerResourceFieldSelector` of `pkg/apis/core/validation`.
 
-use super::judge::Judge;
+use super::validator::Validator;
 use super::read::{is_filled, quantity, text};
 use crate::value::{Grammar, Quantity};
 use crate::yaml::Node;
 
 /// Validates `valueFrom`.
-pub(super) fn env_var_source<'t>(judge: &mut Judge<'t>, from: Node<'t>) {
+pub(super) fn env_var_source<'t>(validator: &mut Validator<'t>, from: Node<'t>) {
     let mut sources = [
         "fieldRef",
         "resourceFieldRef",
@@ -17,19 +17,19 @@ pub(super) fn env_var_source<'t>(judge: &mut Judge<'t>, from: Node<'t>) {
     .iter()
     .filter_map(|kind| from.get(kind));
     if sources.next().is_none() {
-        judge.invalid(from, "must specify one of: `fieldRef`, `resourceFieldRef`, `configMapKeyRef` or `secretKeyRef`");
+        validator.invalid(from, "must specify one of: `fieldRef`, `resourceFieldRef`, `configMapKeyRef` or `secretKeyRef`");
     }
     for other in sources {
-        judge.forbidden(
+        validator.forbidden(
             other,
             "may not have more than one field specified at a time",
         );
     }
     if let Some(reference) = from.get("fieldRef") {
-        field_of_pod(judge, reference, OF_ENV);
+        field_of_pod(validator, reference, OF_ENV);
     }
     if let Some(reference) = from.get("resourceFieldRef") {
-        resource_field(judge, reference, false);
+        resource_field(validator, reference, false);
     }
 }
 
@@ -75,19 +75,19 @@ const CONVERTIBLE: &[&str] = &[
 ];
 
 /// A reference to a field of the pod.
-pub(super) fn field_ref<'t>(judge: &mut Judge<'t>, reference: Node<'t>) {
+pub(super) fn field_ref<'t>(validator: &mut Validator<'t>, reference: Node<'t>) {
     let Some(path) = reference
         .get("fieldPath")
         .filter(|path| !path.text().is_empty())
     else {
-        judge.required(reference, "fieldPath", "");
+        validator.required(reference, "fieldPath", "");
         return;
     };
     let version = text(reference, "apiVersion");
     if !matches!(&*version, "" | "v1")
         && let Some(version) = reference.get("apiVersion")
     {
-        judge.invalid(version, "unsupported pod version");
+        validator.invalid(version, "unsupported pod version");
     }
     let text = path.text();
     let Some((field, key)) = text
@@ -95,7 +95,7 @@ pub(super) fn field_ref<'t>(judge: &mut Judge<'t>, reference: Node<'t>) {
         .and_then(|text| text.split_once("['"))
     else {
         if !CONVERTIBLE.contains(&&*text) {
-            judge.invalid(
+            validator.invalid(
                 path,
                 "error converting fieldPath: field label not supported",
             );
@@ -108,13 +108,13 @@ pub(super) fn field_ref<'t>(judge: &mut Judge<'t>, reference: Node<'t>) {
         _ => Some("error converting fieldPath: field label does not support subscript".into()),
     };
     if let Some(why) = why {
-        judge.invalid(path, why);
+        validator.invalid(path, why);
     }
 }
 
 /// Checks that a field path without a subscript is supported here.
 pub(super) fn field_of_pod<'t>(
-    judge: &mut Judge<'t>,
+    validator: &mut Validator<'t>,
     reference: Node<'t>,
     supported: &'static [&'static str],
 ) {
@@ -122,7 +122,7 @@ pub(super) fn field_of_pod<'t>(
         let text = path.text();
         let has_key = text.ends_with("']") && text.contains("['");
         if !has_key && !text.is_empty() && !supported.contains(&&*text) && text != "spec.host" {
-            judge.unsupported(path, supported);
+            validator.unsupported(path, supported);
         }
     }
 }
@@ -137,22 +137,22 @@ const RESOURCES: &[&str] = &[
 ];
 
 /// A reference to a resource of a container; in a volume it names the container.
-pub(super) fn resource_field<'t>(judge: &mut Judge<'t>, reference: Node<'t>, is_volume: bool) {
+pub(super) fn resource_field<'t>(validator: &mut Validator<'t>, reference: Node<'t>, is_volume: bool) {
     if is_volume && !is_filled(reference, "containerName") {
-        judge.required(reference, "containerName", "");
+        validator.required(reference, "containerName", "");
         return;
     }
     let Some(resource) = reference
         .get("resource")
         .filter(|resource| !resource.text().is_empty())
     else {
-        judge.required(reference, "resource", "");
+        validator.required(reference, "resource", "");
         return;
     };
     let name = resource.text();
     let is_huge = name.starts_with("requests.hugepages-") || name.starts_with("limits.hugepages-");
     if !RESOURCES.contains(&&*name) && !is_huge {
-        judge.unsupported(resource, RESOURCES);
+        validator.unsupported(resource, RESOURCES);
     }
     let Some(divisor) = reference.get("divisor") else {
         return;
@@ -170,7 +170,7 @@ pub(super) fn resource_field<'t>(judge: &mut Judge<'t>, reference: Node<'t>, is_
         .iter()
         .any(|unit| Quantity::parse(unit) == Some(amount))
     {
-        judge.invalid(
+        validator.invalid(
             divisor,
             format!(
                 "only divisor's values {} are supported with this resource",

@@ -1,6 +1,6 @@
 //! Expressions that the API server must be able to compile: those of admission policies, of webhooks and of device selectors.
 
-use super::judge::Judge;
+use super::validator::Validator;
 use super::read::{has, list, text};
 use crate::cel::{Expression, CompileError, Scope, Shapes, Type};
 use crate::schema::variables::variables;
@@ -8,24 +8,24 @@ use crate::value::placeholder;
 use crate::yaml::Node;
 
 /// Compiles the conditions, validations and variables of a policy.
-pub(super) fn policy<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
+pub(super) fn policy<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
     let has_params = has(spec, "paramKind");
-    conditions(judge, spec, has_params);
+    conditions(validator, spec, has_params);
     let mut scope = Admission::new(has_params);
     for variable in list(spec, "variables") {
-        scope.variable(judge, variable);
+        scope.variable(validator, variable);
     }
     for validation in list(spec, "validations") {
-        scope.expression(judge, validation, "expression", &[Type::Bool]);
+        scope.expression(validator, validation, "expression", &[Type::Bool]);
         let without_authorizer = Admission {
             has_authorizer: false,
             ..scope.clone()
         };
-        without_authorizer.expression(judge, validation, "messageExpression", &[Type::String]);
+        without_authorizer.expression(validator, validation, "messageExpression", &[Type::String]);
     }
     for annotation in list(spec, "auditAnnotations") {
         scope.expression(
-            judge,
+            validator,
             annotation,
             "valueExpression",
             &[Type::String, Type::Null],
@@ -34,27 +34,27 @@ pub(super) fn policy<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
 }
 
 /// `matchConditions` of a policy or a webhook.
-pub(super) fn conditions<'t>(judge: &mut Judge<'t>, owner: Node<'t>, has_params: bool) {
+pub(super) fn conditions<'t>(validator: &mut Validator<'t>, owner: Node<'t>, has_params: bool) {
     let scope = Admission::new(has_params);
     for condition in list(owner, "matchConditions") {
-        scope.expression(judge, condition, "expression", &[Type::Bool]);
+        scope.expression(validator, condition, "expression", &[Type::Bool]);
     }
 }
 
 /// The selector of a device.
-pub(super) fn selector<'t>(judge: &mut Judge<'t>, selector: Node<'t>) {
+pub(super) fn selector<'t>(validator: &mut Validator<'t>, selector: Node<'t>) {
     let known = variables();
     let device = [("device", known.type_of("kubernetes.DRADevice"))];
     let Some(written) = selector.get("expression") else {
         return;
     };
-    match compiled(&known.shapes, &device, judge.minor, written) {
+    match compiled(&known.shapes, &device, validator.minor, written) {
         Some(Ok(Type::Bool | Type::Dyn)) | None => {}
-        Some(Ok(of)) => judge.invalid(
+        Some(Ok(of)) => validator.invalid(
             written,
             format!("must evaluate to bool or the unknown type, not {of}"),
         ),
-        Some(Err(words)) => judge.invalid(written, words),
+        Some(Err(words)) => validator.invalid(written, words),
     }
 }
 
@@ -83,33 +83,33 @@ impl Admission {
     }
 
     /// Compiles a policy variable and makes it visible to later expressions.
-    fn variable<'t>(&mut self, judge: &mut Judge<'t>, variable: Node<'t>) {
+    fn variable<'t>(&mut self, validator: &mut Validator<'t>, variable: Node<'t>) {
         self.has_own = true;
-        let Some(written) = said(judge, variable, "expression") else {
+        let Some(written) = expression_field(validator, variable, "expression") else {
             return;
         };
-        match self.compiled(judge.minor, written) {
+        match self.compiled(validator.minor, written) {
             Some(Ok(of)) => self.own.push((text(variable, "name").into_owned(), of)),
-            Some(Err(words)) => judge.invalid(written, words),
+            Some(Err(words)) => validator.invalid(written, words),
             None => self.is_closed = false,
         }
     }
 
-    fn expression<'t>(&self, judge: &mut Judge<'t>, owner: Node<'t>, field: &str, wanted: &[Type]) {
-        let Some(written) = said(judge, owner, field) else {
+    fn expression<'t>(&self, validator: &mut Validator<'t>, owner: Node<'t>, field: &str, wanted: &[Type]) {
+        let Some(written) = expression_field(validator, owner, field) else {
             return;
         };
         let is =
             |of: &Type, wanted: &Type| std::mem::discriminant(of) == std::mem::discriminant(wanted);
-        match self.compiled(judge.minor, written) {
+        match self.compiled(validator.minor, written) {
             Some(Ok(of)) if !wanted.iter().any(|wanted| is(&of, wanted)) => {
                 let words = match wanted {
                     [wanted] => format!("must evaluate to {wanted} but got {of}"),
                     _ => format!("must evaluate to one of [string null_type] but got {of}"),
                 };
-                judge.invalid(written, words);
+                validator.invalid(written, words);
             }
-            Some(Err(words)) => judge.invalid(written, words),
+            Some(Err(words)) => validator.invalid(written, words),
             _ => {}
         }
     }
@@ -156,11 +156,11 @@ impl Admission {
 }
 
 /// Returns an expression. One that has only whitespace counts as missing.
-fn said<'t>(judge: &mut Judge<'t>, owner: Node<'t>, field: &str) -> Option<Node<'t>> {
+fn expression_field<'t>(validator: &mut Validator<'t>, owner: Node<'t>, field: &str) -> Option<Node<'t>> {
     let written = owner.get(field)?;
     let text = written.text();
     if !text.is_empty() && text.trim().is_empty() {
-        judge.required(owner, field.to_owned(), "");
+        validator.required(owner, field.to_owned(), "");
     }
     Some(written)
 }

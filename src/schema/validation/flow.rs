@@ -1,6 +1,6 @@
 //! Priority and fairness of requests: `pkg/apis/flowcontrol/validation`.
 
-use super::judge::{Hook, Judge};
+use super::validator::{Hook, Validator};
 use super::read::{flag, has, int, is_filled, list, text};
 use crate::value::Grammar;
 use crate::yaml::Node;
@@ -21,20 +21,20 @@ pub(super) fn hook(definition: &str) -> Option<Hook> {
     })
 }
 
-fn name_of(judge: &Judge<'_>) -> String {
-    judge
+fn name_of(validator: &Validator<'_>) -> String {
+    validator
         .root
         .get("metadata")
         .map(|metadata| text(metadata, "name").into_owned())
         .unwrap_or_default()
 }
 
-fn schema<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
+fn schema<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
     let Some(precedence) = spec.get("matchingPrecedence") else {
         return;
     };
     match precedence.as_i64() {
-        Some(1) if name_of(judge) != "exempt" => judge.invalid(
+        Some(1) if name_of(validator) != "exempt" => validator.invalid(
             precedence,
             "only the schema named 'exempt' may have matchingPrecedence 1",
         ),
@@ -42,16 +42,16 @@ fn schema<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
     }
 }
 
-fn rules<'t>(judge: &mut Judge<'t>, rules: Node<'t>) {
+fn rules<'t>(validator: &mut Validator<'t>, rules: Node<'t>) {
     if !is_filled(rules, "resourceRules") && !is_filled(rules, "nonResourceRules") {
-        judge.invalid(
+        validator.invalid(
             rules,
             "at least one of resourceRules and nonResourceRules has to be non-empty",
         );
     }
 }
 
-fn subject<'t>(judge: &mut Judge<'t>, subject: Node<'t>) {
+fn subject<'t>(validator: &mut Validator<'t>, subject: Node<'t>) {
     const KINDS: [(&str, &str); 3] = [
         ("ServiceAccount", "serviceAccount"),
         ("User", "user"),
@@ -59,18 +59,18 @@ fn subject<'t>(judge: &mut Judge<'t>, subject: Node<'t>) {
     ];
     let kind = text(subject, "kind");
     let Some((_, own)) = KINDS.iter().find(|(name, _)| *name == kind) else {
-        judge.one_of(subject, "kind", &["Group", "ServiceAccount", "User"]);
+        validator.one_of(subject, "kind", &["Group", "ServiceAccount", "User"]);
         return;
     };
     if !has(subject, own) {
-        judge.required(
+        validator.required(
             subject,
             *own,
             format!("{own} is required when subject kind is '{kind}'"),
         );
     }
     for (name, other) in KINDS.iter().filter(|(name, _)| *name != kind) {
-        judge.forbid(
+        validator.forbid(
             subject,
             other,
             format!("{other} is forbidden when subject kind is not '{name}'"),
@@ -78,9 +78,9 @@ fn subject<'t>(judge: &mut Judge<'t>, subject: Node<'t>) {
     }
 }
 
-fn account<'t>(judge: &mut Judge<'t>, account: Node<'t>) {
+fn account<'t>(validator: &mut Validator<'t>, account: Node<'t>) {
     if is_filled(account, "name") && text(account, "name") != "*" {
-        judge.grammar(account, "name", Grammar::Subdomain);
+        validator.grammar(account, "name", Grammar::Subdomain);
     }
 }
 
@@ -96,23 +96,23 @@ const VERBS: &[&str] = &[
     "watch",
 ];
 
-fn verbs<'t>(judge: &mut Judge<'t>, rule: Node<'t>) {
-    if alone(judge, rule, "verbs") {
+fn verbs<'t>(validator: &mut Validator<'t>, rule: Node<'t>) {
+    if alone(validator, rule, "verbs") {
         return;
     }
     for verb in list(rule, "verbs").filter(|verb| !VERBS.contains(&&*verb.text())) {
-        judge.unsupported(verb, VERBS);
+        validator.unsupported(verb, VERBS);
     }
 }
 
 /// Returns whether the list contains `*`, and reports it if there are other items.
-fn alone<'t>(judge: &mut Judge<'t>, rule: Node<'t>, field: &str) -> bool {
+fn alone<'t>(validator: &mut Validator<'t>, rule: Node<'t>, field: &str) -> bool {
     let is_open = list(rule, field).any(|item| item.text() == "*");
     if is_open
         && list(rule, field).count() > 1
         && let Some(listed) = rule.get(field)
     {
-        judge.invalid(
+        validator.invalid(
             listed,
             format!("if '*' is present, must not specify other {field}"),
         );
@@ -120,9 +120,9 @@ fn alone<'t>(judge: &mut Judge<'t>, rule: Node<'t>, field: &str) -> bool {
     is_open
 }
 
-fn non_resource_rule<'t>(judge: &mut Judge<'t>, rule: Node<'t>) {
-    verbs(judge, rule);
-    if alone(judge, rule, "nonResourceURLs") {
+fn non_resource_rule<'t>(validator: &mut Validator<'t>, rule: Node<'t>) {
+    verbs(validator, rule);
+    if alone(validator, rule, "nonResourceURLs") {
         return;
     }
     for url in list(rule, "nonResourceURLs") {
@@ -139,27 +139,27 @@ fn non_resource_rule<'t>(judge: &mut Judge<'t>, rule: Node<'t>) {
             }
             _ => continue,
         };
-        judge.invalid(url, why);
+        validator.invalid(url, why);
     }
 }
 
-fn resource_rule<'t>(judge: &mut Judge<'t>, rule: Node<'t>) {
-    verbs(judge, rule);
-    alone(judge, rule, "apiGroups");
-    alone(judge, rule, "resources");
+fn resource_rule<'t>(validator: &mut Validator<'t>, rule: Node<'t>) {
+    verbs(validator, rule);
+    alone(validator, rule, "apiGroups");
+    alone(validator, rule, "resources");
     if !is_filled(rule, "namespaces") && !flag(rule, "clusterScope") {
-        judge.required(
+        validator.required(
             rule,
             "namespaces",
             "resource rules that are not cluster scoped must supply at least one namespace",
         );
     }
-    if alone(judge, rule, "namespaces") {
+    if alone(validator, rule, "namespaces") {
         return;
     }
     for namespace in list(rule, "namespaces") {
         if let Some(why) = Grammar::Label.fault(&namespace.text()) {
-            judge.invalid(
+            validator.invalid(
                 namespace,
                 format!("each member of this list must be '*' or a DNS-1123 label; {why}"),
             );
@@ -167,33 +167,33 @@ fn resource_rule<'t>(judge: &mut Judge<'t>, rule: Node<'t>) {
     }
 }
 
-fn priority_level<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
+fn priority_level<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
     let kind = text(spec, "type");
-    if (name_of(judge) == "exempt") != (kind == "Exempt")
+    if (name_of(validator) == "exempt") != (kind == "Exempt")
         && let Some(kind) = spec.get("type")
     {
-        judge.invalid(kind, "must be 'Exempt' if and only if `name` is 'exempt'");
+        validator.invalid(kind, "must be 'Exempt' if and only if `name` is 'exempt'");
     }
     match &*kind {
-        "Exempt" => judge.forbid(spec, "limited", "must be nil if the type is not Limited"),
+        "Exempt" => validator.forbid(spec, "limited", "must be nil if the type is not Limited"),
         "Limited" => {
-            judge.forbid(spec, "exempt", "must be nil if the type is Limited");
+            validator.forbid(spec, "exempt", "must be nil if the type is Limited");
             if !has(spec, "limited") {
-                judge.required(spec, "limited", "must not be empty when type is Limited");
+                validator.required(spec, "limited", "must not be empty when type is Limited");
             }
         }
         _ => {}
     }
 }
 
-fn limit_response<'t>(judge: &mut Judge<'t>, response: Node<'t>) {
+fn limit_response<'t>(validator: &mut Validator<'t>, response: Node<'t>) {
     match &*text(response, "type") {
-        "Reject" => judge.forbid(
+        "Reject" => validator.forbid(
             response,
             "queuing",
             "must be nil if limited.limitResponse.type is not Limited",
         ),
-        "Queue" if !has(response, "queuing") => judge.required(
+        "Queue" if !has(response, "queuing") => validator.required(
             response,
             "queuing",
             "must not be empty if limited.limitResponse.type is Limited",
@@ -203,7 +203,7 @@ fn limit_response<'t>(judge: &mut Judge<'t>, response: Node<'t>) {
 }
 
 /// The defaults are 64 queues and a hand size of 8.
-fn queuing<'t>(judge: &mut Judge<'t>, config: Node<'t>) {
+fn queuing<'t>(validator: &mut Validator<'t>, config: Node<'t>) {
     let number = |field: &str, default: i64| {
         int(config, field)
             .filter(|number| *number != 0)
@@ -215,12 +215,12 @@ fn queuing<'t>(judge: &mut Judge<'t>, config: Node<'t>) {
         .or_else(|| config.get("queues"))
         .unwrap_or(config);
     if hand > queues {
-        judge.invalid(
+        validator.invalid(
             place,
             format!("should not be greater than queues ({queues})"),
         );
     } else if queues > 0 && hand > 0 && entropy(queues, hand) > 60 {
-        judge.invalid(place, "required entropy bits should not be greater than 60");
+        validator.invalid(place, "required entropy bits should not be greater than 60");
     }
 }
 

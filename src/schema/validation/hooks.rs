@@ -1,6 +1,6 @@
 //! Maps definitions to the functions that validate relations between their fields.
 
-use super::judge::Hook;
+use super::validator::Hook;
 use super::{
     admission, container, crd, devices, downward, flow, job, meta, network, pod, quota, rbac,
     scaling, scheduling, security, service, storage, volume, workload,

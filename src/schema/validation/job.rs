@@ -2,18 +2,18 @@
 
 use rustc_hash::FxHashSet;
 
-use super::judge::{Judge, Topic};
+use super::validator::{Validator, Topic};
 use super::meta;
 use super::read::{flag, has, int, list, text};
 use crate::value::{Grammar, cron, placeholder};
 use crate::yaml::Node;
 
 /// `ValidateJob`. Its name becomes a label of its pods.
-pub(super) fn job<'t>(judge: &mut Judge<'t>, root: Node<'t>) {
+pub(super) fn job<'t>(validator: &mut Validator<'t>, root: Node<'t>) {
     let Some(spec) = root.get("spec") else {
         return;
     };
-    selector(judge, spec);
+    selector(validator, spec);
     let Some(name) = root
         .get("metadata")
         .and_then(|metadata| metadata.get("name"))
@@ -22,30 +22,30 @@ pub(super) fn job<'t>(judge: &mut Judge<'t>, root: Node<'t>) {
     };
     let completions = int(spec, "completions").unwrap_or(0);
     let text = name.text();
-    judge.topic = Topic::Name;
+    validator.topic = Topic::Name;
     if text.len() > 63 && !flag(spec, "manualSelector") {
-        judge.invalid(
+        validator.invalid(
             name,
             "must be no more than 63 characters: it becomes a label of the pods",
         );
     } else if self::text(spec, "completionMode") == "Indexed" && completions > 0 {
         let host = format!("{text}-{}", completions.saturating_sub(1));
         if Grammar::Label.fault(&host).is_some() {
-            judge.invalid(
+            validator.invalid(
                 name,
                 format!("will not be able to create pod with invalid DNS label: {host}"),
             );
         }
     }
-    judge.topic = Topic::Field;
+    validator.topic = Topic::Field;
 }
 
 /// The API server generates the selector unless `manualSelector` is set.
-fn selector<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
+fn selector<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
     let selector = spec.get("selector");
     if !flag(spec, "manualSelector") {
         if let Some(selector) = selector.filter(|selector| !meta::is_empty(*selector)) {
-            judge.invalid(selector, "`selector` not auto-generated");
+            validator.invalid(selector, "`selector` not auto-generated");
         }
         return;
     }
@@ -53,12 +53,12 @@ fn selector<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
         .get("template")
         .and_then(|template| template.get("metadata"));
     match selector {
-        None => judge.required(spec, "selector", ""),
+        None => validator.required(spec, "selector", ""),
         Some(selector) if meta::selects(selector, metadata) == Some(false) => {
             let labels = metadata
                 .and_then(|metadata| metadata.get("labels"))
                 .or(metadata);
-            judge.invalid(
+            validator.invalid(
                 labels.unwrap_or(spec),
                 "`selector` does not match template `labels`",
             );
@@ -68,11 +68,11 @@ fn selector<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
 }
 
 /// `validateJobSpec`.
-pub(super) fn job_spec<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
+pub(super) fn job_spec<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
     let is_indexed = text(spec, "completionMode") == "Indexed";
     let number = |field: &str| int(spec, field);
     if has(spec, "maxFailedIndexes") && !has(spec, "backoffLimitPerIndex") {
-        judge.required(
+        validator.required(
             spec,
             "backoffLimitPerIndex",
             "when maxFailedIndexes is specified",
@@ -80,12 +80,12 @@ pub(super) fn job_spec<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
     }
     if !is_indexed {
         for field in ["backoffLimitPerIndex", "maxFailedIndexes", "successPolicy"] {
-            judge.forbid(spec, field, "requires indexed completion mode");
+            validator.forbid(spec, field, "requires indexed completion mode");
         }
     }
     if is_indexed {
         indexed(
-            judge,
+            validator,
             spec,
             number("completions").unwrap_or(1),
             number("parallelism").unwrap_or(1),
@@ -96,43 +96,43 @@ pub(super) fn job_spec<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
         && has(spec, "podFailurePolicy")
         && policy.text() != "Failed"
     {
-        judge.unsupported(policy, &["Failed"]);
+        validator.unsupported(policy, &["Failed"]);
     }
     let Some(template) = spec.get("template") else {
         return;
     };
-    restart_policy(judge, spec, template);
-    failure_policy(judge, spec, template);
+    restart_policy(validator, spec, template);
+    failure_policy(validator, spec, template);
 }
 
 fn indexed<'t>(
-    judge: &mut Judge<'t>,
+    validator: &mut Validator<'t>,
     spec: Node<'t>,
     completions: i64,
     parallelism: i64,
     failed: Option<i64>,
 ) {
     // If both are absent, they default to 1 in a Job, but not in a job template.
-    let is_filled_in = judge.kind == "Job" && !has(spec, "parallelism");
+    let is_filled_in = validator.kind == "Job" && !has(spec, "parallelism");
     if !has(spec, "completions") && !is_filled_in {
-        judge.required(spec, "completions", "when completion mode is Indexed");
+        validator.required(spec, "completions", "when completion mode is Indexed");
     }
     if parallelism > 100_000 {
-        judge.forbid(
+        validator.forbid(
             spec,
             "parallelism",
             "must be less than or equal to 100000 when completion mode is Indexed",
         );
     }
     if failed.is_some_and(|failed| failed > completions) {
-        judge.forbid(
+        validator.forbid(
             spec,
             "maxFailedIndexes",
             "must be less than or equal to completions",
         );
     }
     if failed.is_some_and(|failed| failed > 100_000) {
-        judge.forbid(
+        validator.forbid(
             spec,
             "maxFailedIndexes",
             "must be less than or equal to 100000",
@@ -140,17 +140,17 @@ fn indexed<'t>(
     }
     if completions > 100_000 && has(spec, "backoffLimitPerIndex") {
         if failed.is_none() {
-            judge.required(
+            validator.required(
                 spec,
                 "maxFailedIndexes",
                 "must be specified when completions is above 100000",
             );
         }
         if parallelism > 10_000 {
-            judge.forbid(spec, "parallelism", "must be less than or equal to 10000 when completions are above 100000 and used with backoff limit per index");
+            validator.forbid(spec, "parallelism", "must be less than or equal to 10000 when completions are above 100000 and used with backoff limit per index");
         }
         if failed.is_some_and(|failed| failed > 10_000) {
-            judge.forbid(spec, "maxFailedIndexes", "must be less than or equal to 10000 when completions are above 100000 and used with backoff limit per index");
+            validator.forbid(spec, "maxFailedIndexes", "must be less than or equal to 10000 when completions are above 100000 and used with backoff limit per index");
         }
     }
     for rule in spec
@@ -158,24 +158,24 @@ fn indexed<'t>(
         .into_iter()
         .flat_map(|policy| list(policy, "rules"))
     {
-        success_rule(judge, rule, completions);
+        success_rule(validator, rule, completions);
     }
 }
 
-fn success_rule<'t>(judge: &mut Judge<'t>, rule: Node<'t>, completions: i64) {
+fn success_rule<'t>(validator: &mut Validator<'t>, rule: Node<'t>, completions: i64) {
     let mut total = None;
     if let Some(indexes) = rule.get("succeededIndexes") {
         match count_of(&indexes.text(), completions) {
             Ok(count) => total = Some(count),
-            Err(why) => judge.invalid(indexes, format!("error parsing succeededIndexes: {why}")),
+            Err(why) => validator.invalid(indexes, format!("error parsing succeededIndexes: {why}")),
         }
     }
     if let Some(count) = rule.get("succeededCount") {
         let value = count.as_i64().unwrap_or(0);
         if value > completions {
-            judge.invalid(count, format!("must be less than or equal to {completions} (the number of specified completions)"));
+            validator.invalid(count, format!("must be less than or equal to {completions} (the number of specified completions)"));
         } else if total.is_some_and(|total| value > total) {
-            judge.invalid(count, "must be less than or equal to the number of indexes in the specified succeededIndexes field");
+            validator.invalid(count, "must be less than or equal to the number of indexes in the specified succeededIndexes field");
         }
     }
 }
@@ -208,33 +208,33 @@ fn count_of(text: &str, completions: i64) -> Result<i64, &'static str> {
     Ok(total)
 }
 
-fn restart_policy<'t>(judge: &mut Judge<'t>, spec: Node<'t>, template: Node<'t>) {
+fn restart_policy<'t>(validator: &mut Validator<'t>, spec: Node<'t>, template: Node<'t>) {
     let Some(pod) = template.get("spec") else {
-        judge.required(template, "spec", "");
+        validator.required(template, "spec", "");
         return;
     };
     match &*text(pod, "restartPolicy") {
-        "" => judge.required(
+        "" => validator.required(
             pod,
             "restartPolicy",
             "valid values: \"OnFailure\", \"Never\"",
         ),
         "Never" => {}
         "OnFailure" if !has(spec, "podFailurePolicy") => {}
-        "OnFailure" => judge.forbid(
+        "OnFailure" => validator.forbid(
             pod,
             "restartPolicy",
             "only \"Never\" is supported when podFailurePolicy is specified",
         ),
         _ => {
             if let Some(policy) = pod.get("restartPolicy") {
-                judge.unsupported(policy, &["OnFailure", "Never"]);
+                validator.unsupported(policy, &["OnFailure", "Never"]);
             }
         }
     }
 }
 
-fn failure_policy<'t>(judge: &mut Judge<'t>, spec: Node<'t>, template: Node<'t>) {
+fn failure_policy<'t>(validator: &mut Validator<'t>, spec: Node<'t>, template: Node<'t>) {
     let containers = template
         .get("spec")
         .into_iter()
@@ -248,7 +248,7 @@ fn failure_policy<'t>(judge: &mut Judge<'t>, spec: Node<'t>, template: Node<'t>)
         .flat_map(|policy| list(policy, "rules"))
     {
         if text(rule, "action") == "FailIndex" && !has(spec, "backoffLimitPerIndex") {
-            judge.forbid(
+            validator.forbid(
                 rule,
                 "action",
                 "requires the backoffLimitPerIndex to be set",
@@ -261,7 +261,7 @@ fn failure_policy<'t>(judge: &mut Judge<'t>, spec: Node<'t>, template: Node<'t>)
             .get("containerName")
             .filter(|name| !names.contains(&name.text()))
         {
-            judge.invalid(
+            validator.invalid(
                 name,
                 "must be one of the container or initContainer names in the pod template",
             );
@@ -270,12 +270,12 @@ fn failure_policy<'t>(judge: &mut Judge<'t>, spec: Node<'t>, template: Node<'t>)
         for code in list(codes, "values") {
             let value = code.as_i64();
             if value == Some(0) && text(codes, "operator") == "In" {
-                judge.invalid(code, "must not be 0 for the In operator");
+                validator.invalid(code, "must not be 0 for the In operator");
             }
             if last > value
                 && let Some(values) = codes.get("values")
             {
-                judge.invalid(values, "must be ordered");
+                validator.invalid(values, "must be ordered");
             }
             last = value;
         }
@@ -283,40 +283,40 @@ fn failure_policy<'t>(judge: &mut Judge<'t>, spec: Node<'t>, template: Node<'t>)
 }
 
 /// `ValidateJobTemplateSpec`.
-pub(super) fn job_template<'t>(judge: &mut Judge<'t>, template: Node<'t>) {
+pub(super) fn job_template<'t>(validator: &mut Validator<'t>, template: Node<'t>) {
     let Some(spec) = template.get("spec") else {
         return;
     };
-    judge.forbid(spec, "selector", "`selector` will be auto-generated");
+    validator.forbid(spec, "selector", "`selector` will be auto-generated");
     if flag(spec, "manualSelector") {
-        judge.forbid(spec, "manualSelector", "only false is supported here");
+        validator.forbid(spec, "manualSelector", "only false is supported here");
     }
 }
 
 /// `ValidateCronJobCreate`: job names add 11 characters.
-pub(super) fn cron_job<'t>(judge: &mut Judge<'t>, root: Node<'t>) {
+pub(super) fn cron_job<'t>(validator: &mut Validator<'t>, root: Node<'t>) {
     if let Some(name) = root
         .get("metadata")
         .and_then(|metadata| metadata.get("name"))
         && name.text().len() > 52
     {
-        judge.topic = Topic::Name;
-        judge.invalid(name, "must be no more than 52 characters");
-        judge.topic = Topic::Field;
+        validator.topic = Topic::Name;
+        validator.invalid(name, "must be no more than 52 characters");
+        validator.topic = Topic::Field;
     }
 }
 
 /// `validateCronJobSpec`.
-pub(super) fn cron_job_spec<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
-    judge.topic = Topic::Schedule;
+pub(super) fn cron_job_spec<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
+    validator.topic = Topic::Schedule;
     match spec
         .get("schedule")
         .filter(|schedule| !schedule.text().is_empty())
     {
-        None => judge.required(spec, "schedule", ""),
+        None => validator.required(spec, "schedule", ""),
         Some(schedule) => {
             if let Some(why) = schedule.as_str().and_then(|text| cron::fault(&text)) {
-                judge.invalid(schedule, why);
+                validator.invalid(schedule, why);
             }
         }
     }
@@ -324,12 +324,12 @@ pub(super) fn cron_job_spec<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
         && let Some(text) = zone.as_str().filter(|text| !placeholder::is_unknown(text))
     {
         if text.is_empty() {
-            judge.invalid(zone, "timeZone must be nil or non-empty string");
+            validator.invalid(zone, "timeZone must be nil or non-empty string");
         } else if text.eq_ignore_ascii_case("Local") {
-            judge.invalid(zone, "timeZone must be an explicit time zone as defined in https://www.iana.org/time-zones");
+            validator.invalid(zone, "timeZone must be an explicit time zone as defined in https://www.iana.org/time-zones");
         } else if !crate::value::time_zone::is_known(&text) {
-            judge.invalid(zone, format!("unknown time zone {text}"));
+            validator.invalid(zone, format!("unknown time zone {text}"));
         }
     }
-    judge.topic = Topic::Field;
+    validator.topic = Topic::Field;
 }

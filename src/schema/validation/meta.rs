@@ -3,7 +3,7 @@
 use std::borrow::Cow;
 
 use super::constraint::grammar_of_names;
-use super::judge::{Judge, Topic};
+use super::validator::{Validator, Topic};
 use super::read::{entries, flag, int, is_filled, list, map, text};
 use crate::schema::Scope;
 use crate::value::Grammar;
@@ -20,62 +20,62 @@ const REVIEWS: &[&str] = &[
 ];
 
 /// The maximum total size of annotations, in bytes.
-const ANNOTATIONS_MOST: usize = 256 << 10;
+const MAX_ANNOTATION_BYTES: usize = 256 << 10;
 
 /// Validates the object's metadata.
-pub(super) fn object(judge: &mut Judge<'_>, scope: Scope) {
-    if REVIEWS.contains(&judge.kind) {
+pub(super) fn object(validator: &mut Validator<'_>, scope: Scope) {
+    if REVIEWS.contains(&validator.kind) {
         return;
     }
     // A range without a name gets one from the server.
-    let is_needed = judge.kind != "LimitRange";
-    let is_old_event = judge.kind == "Event" && judge.group.is_empty();
+    let is_needed = validator.kind != "LimitRange";
+    let is_old_event = validator.kind == "Event" && validator.group.is_empty();
     let grammar = match is_old_event {
         true => Grammar::PathSegment,
-        false => grammar_of_names(judge.kind, judge.group),
+        false => grammar_of_names(validator.kind, validator.group),
     };
-    let root = judge.root;
+    let root = validator.root;
     let Some(metadata) = root.get("metadata") else {
         if is_needed {
-            judge.topic = Topic::Name;
-            judge.required(root, "metadata", "name or generateName is required");
-            judge.topic = Topic::Field;
+            validator.topic = Topic::Name;
+            validator.required(root, "metadata", "name or generateName is required");
+            validator.topic = Topic::Field;
         }
         return;
     };
-    name(judge, metadata, grammar, is_needed);
-    common(judge, metadata);
+    name(validator, metadata, grammar, is_needed);
+    common(validator, metadata);
     if is_old_event {
         return;
     }
-    if !has_free_finalizers(judge) {
-        finalizers(judge, metadata);
+    if !has_free_finalizers(validator) {
+        finalizers(validator, metadata);
     }
     if scope == Scope::Namespaced && is_filled(metadata, "namespace") {
-        judge.grammar(metadata, "namespace", Grammar::Label);
+        validator.grammar(metadata, "namespace", Grammar::Label);
     }
 }
 
 /// `validateKubeFinalizerName`.
-fn finalizers<'t>(judge: &mut Judge<'t>, owner: Node<'t>) {
+fn finalizers<'t>(validator: &mut Validator<'t>, owner: Node<'t>) {
     for finalizer in list(owner, "finalizers") {
         let text = finalizer.text();
         if !text.contains('/') && !matches!(&*text, "kubernetes" | "orphan" | "foregroundDeletion")
         {
-            judge.invalid(
+            validator.invalid(
                 finalizer,
                 "name is neither a standard finalizer name nor is it fully qualified",
             );
         } else if let Some(why) = Grammar::Qualified.fault(&text) {
-            judge.invalid(finalizer, why);
+            validator.invalid(finalizer, why);
         }
     }
 }
 
 /// Returns whether only apimachinery validates the kind's metadata. It accepts any qualified name as a finalizer.
-fn has_free_finalizers(judge: &Judge<'_>) -> bool {
+fn has_free_finalizers(validator: &Validator<'_>) -> bool {
     matches!(
-        (judge.group, judge.kind),
+        (validator.group, validator.kind),
         ("policy", "PodDisruptionBudget")
             | ("coordination.k8s.io", "Lease" | "LeaseCandidate")
             | ("node.k8s.io", "RuntimeClass")
@@ -96,37 +96,37 @@ const AGGREGATED: [&str; 4] = [
 ];
 
 /// Validates the metadata of a custom resource.
-pub(super) fn custom(judge: &mut Judge<'_>, group: &str) {
+pub(super) fn custom(validator: &mut Validator<'_>, group: &str) {
     let grammar = match AGGREGATED.contains(&group) {
         true => Grammar::PathSegment,
         false => Grammar::Subdomain,
     };
-    if let Some(metadata) = judge.root.get("metadata") {
-        name(judge, metadata, grammar, false);
-        common(judge, metadata);
+    if let Some(metadata) = validator.root.get("metadata") {
+        name(validator, metadata, grammar, false);
+        common(validator, metadata);
     }
 }
 
-fn name<'t>(judge: &mut Judge<'t>, metadata: Node<'t>, grammar: Grammar, is_needed: bool) {
-    judge.topic = Topic::Name;
+fn name<'t>(validator: &mut Validator<'t>, metadata: Node<'t>, grammar: Grammar, is_needed: bool) {
+    validator.topic = Topic::Name;
     if let Some(prefix) = metadata.get("generateName")
         && let Some(text) = prefix.as_str().filter(|text| !text.is_empty())
         && let Some(why) = grammar.fault(&of_prefix(&text))
     {
-        judge.invalid(prefix, why);
+        validator.invalid(prefix, why);
     }
     match metadata
         .get("name")
         .and_then(Node::as_str)
         .filter(|text| !text.is_empty())
     {
-        Some(_) => judge.grammar(metadata, "name", grammar),
+        Some(_) => validator.grammar(metadata, "name", grammar),
         None if is_needed && !is_filled(metadata, "generateName") => {
-            judge.required(metadata, "name", "name or generateName is required")
+            validator.required(metadata, "name", "name or generateName is required")
         }
         None => {}
     }
-    judge.topic = Topic::Field;
+    validator.topic = Topic::Field;
 }
 
 /// Turns a prefix into a name: `maskTrailingDash` of apimachinery.
@@ -143,28 +143,28 @@ fn of_prefix(text: &str) -> Cow<'_, str> {
 }
 
 /// Checks the metadata rules that apply to all kinds.
-fn common<'t>(judge: &mut Judge<'t>, metadata: Node<'t>) {
+fn common<'t>(validator: &mut Validator<'t>, metadata: Node<'t>) {
     if let Some(labels) = metadata.get("labels") {
-        judge.labels(labels);
+        validator.labels(labels);
     }
-    annotations(judge, metadata);
+    annotations(validator, metadata);
     let mut controller = false;
     for owner in list(metadata, "ownerReferences") {
         for field in ["apiVersion", "kind", "name", "uid"] {
             if !is_filled(owner, field) {
-                judge.required(owner, field, "must not be empty");
+                validator.required(owner, field, "must not be empty");
             }
         }
         let controls = flag(owner, "controller");
         if controls && controller {
-            judge.invalid(
+            validator.invalid(
                 owner,
                 "only one reference can have `controller` set to true",
             );
         }
         controller |= controls;
         if text(owner, "kind") == "Event" && text(owner, "apiVersion") == "v1" {
-            judge.invalid(owner, "`v1 Event` is disallowed from being an owner");
+            validator.invalid(owner, "`v1 Event` is disallowed from being an owner");
         }
     }
     for finalizer in list(metadata, "finalizers") {
@@ -172,38 +172,38 @@ fn common<'t>(judge: &mut Judge<'t>, metadata: Node<'t>) {
             .as_str()
             .and_then(|text| Grammar::Qualified.fault(&text))
         {
-            judge.invalid(finalizer, why);
+            validator.invalid(finalizer, why);
         }
     }
     if int(metadata, "generation").is_some_and(|generation| generation < 0)
         && let Some(generation) = metadata.get("generation")
     {
-        judge.invalid(generation, "must be greater than or equal to 0");
+        validator.invalid(generation, "must be greater than or equal to 0");
     }
 }
 
 /// Validates annotation keys and their total size.
-pub(super) fn annotations<'t>(judge: &mut Judge<'t>, metadata: Node<'t>) {
-    let outer = std::mem::replace(&mut judge.topic, Topic::Label);
+pub(super) fn annotations<'t>(validator: &mut Validator<'t>, metadata: Node<'t>) {
+    let outer = std::mem::replace(&mut validator.topic, Topic::Label);
     let mut size = 0;
     for (key, value) in map(metadata, "annotations") {
         if let Some(why) = Grammar::Qualified.fault(&key.to_lowercase()) {
-            judge.invalid_key(value, why);
+            validator.invalid_key(value, why);
         }
         size += key.len() + value.text().len();
     }
-    if size > ANNOTATIONS_MOST
+    if size > MAX_ANNOTATION_BYTES
         && let Some(annotations) = metadata.get("annotations")
     {
-        judge.invalid(
+        validator.invalid(
             annotations,
-            format!("may not be more than {ANNOTATIONS_MOST} bytes"),
+            format!("may not be more than {MAX_ANNOTATION_BYTES} bytes"),
         );
     }
-    judge.topic = outer;
+    validator.topic = outer;
 }
 
-impl<'t> Judge<'t> {
+impl<'t> Validator<'t> {
     /// Keys and values of labels, or of a selector that names them.
     pub(super) fn labels(&mut self, labels: Node<'t>) {
         let outer = std::mem::replace(&mut self.topic, Topic::Label);
@@ -225,47 +225,47 @@ impl<'t> Judge<'t> {
 }
 
 /// A `LabelSelector`.
-pub(super) fn selector<'t>(judge: &mut Judge<'t>, node: Node<'t>) {
-    let outer = std::mem::replace(&mut judge.topic, Topic::Label);
+pub(super) fn selector<'t>(validator: &mut Validator<'t>, node: Node<'t>) {
+    let outer = std::mem::replace(&mut validator.topic, Topic::Label);
     if let Some(labels) = node.get("matchLabels") {
-        judge.labels(labels);
+        validator.labels(labels);
     }
     for requirement in list(node, "matchExpressions") {
-        operator(judge, requirement);
-        judge.grammar(requirement, "key", Grammar::Qualified);
+        operator(validator, requirement);
+        validator.grammar(requirement, "key", Grammar::Qualified);
         for value in list(requirement, "values") {
             if let Some(why) = value
                 .as_str()
                 .and_then(|text| Grammar::LabelValue.fault(&text))
             {
-                judge.invalid(value, why);
+                validator.invalid(value, why);
             }
         }
     }
-    judge.topic = outer;
+    validator.topic = outer;
 }
 
 /// If the API server uses a selector itself, it also rejects the whole selector for an error inside it.
-pub(super) fn refuse_whole<'t>(judge: &mut Judge<'t>, node: Node<'t>) {
-    let mut trial = Judge::new(judge.root, judge.group, judge.kind, judge.minor);
+pub(super) fn refuse_whole<'t>(validator: &mut Validator<'t>, node: Node<'t>) {
+    let mut trial = Validator::new(validator.root, validator.group, validator.kind, validator.minor);
     selector(&mut trial, node);
     if !trial.found.is_empty() {
-        judge.following(|judge| judge.invalid(node, "invalid label selector"));
+        validator.following(|validator| validator.invalid(node, "invalid label selector"));
     }
 }
 
 /// Validates the operator of a requirement against its values.
-fn operator<'t>(judge: &mut Judge<'t>, requirement: Node<'t>) {
+fn operator<'t>(validator: &mut Validator<'t>, requirement: Node<'t>) {
     match &*text(requirement, "operator") {
         "In" | "NotIn" if !is_filled(requirement, "values") => {
-            judge.required(
+            validator.required(
                 requirement,
                 "values",
                 "must be specified when `operator` is 'In' or 'NotIn'",
             );
         }
         "Exists" | "DoesNotExist" if is_filled(requirement, "values") => {
-            judge.forbid(
+            validator.forbid(
                 requirement,
                 "values",
                 "may not be specified when `operator` is 'Exists' or 'DoesNotExist'",
@@ -273,8 +273,8 @@ fn operator<'t>(judge: &mut Judge<'t>, requirement: Node<'t>) {
         }
         "In" | "NotIn" | "Exists" | "DoesNotExist" => {}
         _ => match requirement.get("operator") {
-            Some(operator) => judge.invalid(operator, "not a valid selector operator"),
-            None => judge.required(requirement, "operator", ""),
+            Some(operator) => validator.invalid(operator, "not a valid selector operator"),
+            None => validator.required(requirement, "operator", ""),
         },
     }
 }
@@ -330,9 +330,9 @@ pub(super) fn is_empty(selector: Node<'_>) -> bool {
 }
 
 /// Validates the finalizers and Pod Security labels of a namespace.
-pub(super) fn namespace<'t>(judge: &mut Judge<'t>, root: Node<'t>) {
+pub(super) fn namespace<'t>(validator: &mut Validator<'t>, root: Node<'t>) {
     if let Some(spec) = root.get("spec") {
-        finalizers(judge, spec);
+        finalizers(validator, spec);
     }
     let Some(metadata) = root.get("metadata") else {
         return;
@@ -346,10 +346,10 @@ pub(super) fn namespace<'t>(judge: &mut Judge<'t>, root: Node<'t>) {
             "enforce" | "audit" | "warn"
                 if !matches!(&*text, "privileged" | "baseline" | "restricted") =>
             {
-                judge.invalid(value, "must be one of privileged, baseline, restricted");
+                validator.invalid(value, "must be one of privileged, baseline, restricted");
             }
             "enforce-version" | "audit-version" | "warn-version" if !is_policy_version(&text) => {
-                judge.invalid(value, "must be \"latest\" or \"v1.x\"");
+                validator.invalid(value, "must be \"latest\" or \"v1.x\"");
             }
             _ => {}
         }

@@ -13,7 +13,7 @@ mod expressions;
 mod flow;
 mod hooks;
 mod job;
-mod judge;
+mod validator;
 mod meta;
 mod network;
 mod pod;
@@ -33,28 +33,28 @@ mod workload;
 use rustc_hash::FxHashSet;
 
 use super::custom::{OperatorKind, group_of};
-use super::plain::Others;
+use super::plain::ComplexSchemas;
 use super::{Definition, Scope, ServedKind, Type};
 use crate::yaml::{Kind, Node};
-use judge::Judge;
-pub use judge::{FieldErrorKind, Invalid, Place, Topic};
+use validator::Validator;
+pub use validator::{FieldErrorKind, Invalid, Place, Topic};
 
 /// Returns the validation errors of a built-in kind, in traversal order.
 pub(super) fn refusals<'t>(
     root: Node<'t>,
     kind: &'static ServedKind,
     minor: u8,
-    others: Others<'t>,
+    others: ComplexSchemas<'t>,
 ) -> Vec<Invalid<'t>> {
     if kind.scope == Scope::None {
         return Vec::new();
     }
-    let mut judge = Judge::new(root, group_of(kind.api_version), kind.kind, minor);
-    judge.others = others;
-    meta::object(&mut judge, kind.scope);
-    walk(&mut judge, root, kind.definition);
-    pod::lost_volumes(&mut judge);
-    judge.found
+    let mut validator = Validator::new(root, group_of(kind.api_version), kind.kind, minor);
+    validator.others = others;
+    meta::object(&mut validator, kind.scope);
+    walk(&mut validator, root, kind.definition);
+    pod::lost_volumes(&mut validator);
+    validator.found
 }
 
 /// Returns the validation errors in the metadata of a custom resource.
@@ -62,9 +62,9 @@ pub(super) fn of_custom<'t>(root: Node<'t>, api_version: &str) -> Vec<Invalid<'t
     if !is_custom(api_version) {
         return Vec::new();
     }
-    let mut judge = Judge::new(root, "", "", 0);
-    meta::custom(&mut judge, group_of(api_version));
-    judge.found
+    let mut validator = Validator::new(root, "", "", 0);
+    meta::custom(&mut validator, group_of(api_version));
+    validator.found
 }
 
 /// API groups of tool configuration, which never reaches an API server.
@@ -78,30 +78,30 @@ fn is_custom(api_version: &str) -> bool {
 }
 
 /// Fields that Kubernetes does not validate, such as a metric's selector, or that are validated with their parent.
-const UNJUDGED: &[(&str, &str)] = &[
+const NOT_VALIDATED: &[(&str, &str)] = &[
     ("CustomResourceValidation", "openAPIV3Schema"),
     ("MetricIdentifier", "selector"),
 ];
 
 /// Validates each value of a known definition once. Dropped fields are skipped.
-fn walk<'t>(judge: &mut Judge<'t>, root: Node<'t>, definition: &'static Definition) {
+fn walk<'t>(validator: &mut Validator<'t>, root: Node<'t>, definition: &'static Definition) {
     let mut pending = vec![(root, definition)];
     let mut seen = FxHashSet::default();
     while let Some((node, definition)) = pending.pop() {
         if node.alias().is_some() && !seen.insert((node.id(), definition.name)) {
             continue;
         }
-        for row in constraint::rows(definition.name, judge.group) {
+        for row in constraint::rows(definition.name, validator.group) {
             let is_field = |name| {
-                let field = definition.field(name, judge.minor);
-                field.is_some_and(|field| field.is_kept(judge.minor))
+                let field = definition.field(name, validator.minor);
+                field.is_some_and(|field| field.is_kept(validator.minor))
             };
             if row.field().is_none_or(is_field) {
-                constraint::judge(judge, node, row);
+                constraint::validate(validator, node, row);
             }
         }
-        if let Some(hook) = hooks::of(definition.name, judge.group) {
-            hook(judge, node);
+        if let Some(hook) = hooks::of(definition.name, validator.group) {
+            hook(validator, node);
         }
         let start = pending.len();
         // Scalars are validated with their parent.
@@ -109,13 +109,13 @@ fn walk<'t>(judge: &mut Judge<'t>, root: Node<'t>, definition: &'static Definiti
         for value in inner {
             let field = value
                 .key_text()
-                .and_then(|name| definition.field(&name, judge.minor));
+                .and_then(|name| definition.field(&name, validator.minor));
             let is_judged = |name: &str| {
                 (name != "status" || node.id() != root.id())
-                    && !UNJUDGED.contains(&(definition.name, name))
+                    && !NOT_VALIDATED.contains(&(definition.name, name))
             };
             let Some(field) =
-                field.filter(|field| is_judged(field.name) && field.is_kept(judge.minor))
+                field.filter(|field| is_judged(field.name) && field.is_kept(validator.minor))
             else {
                 continue;
             };

@@ -1,7 +1,7 @@
 //! Ingresses, network policies and addresses: `pkg/apis/networking/validation`.
 
 use super::container::number_or_name;
-use super::judge::{Hook, Judge};
+use super::validator::{Hook, Validator};
 use super::read::{has, is_filled, known, list, map, text};
 use crate::value::{Grammar, ip};
 use crate::yaml::{Kind, Node, Scalar};
@@ -24,7 +24,7 @@ pub(super) fn hook(definition: &str) -> Option<Hook> {
     })
 }
 
-fn ingress<'t>(judge: &mut Judge<'t>, root: Node<'t>) {
+fn ingress<'t>(validator: &mut Validator<'t>, root: Node<'t>) {
     let class = root
         .get("spec")
         .and_then(|spec| spec.get("ingressClassName"));
@@ -37,32 +37,32 @@ fn ingress<'t>(judge: &mut Judge<'t>, root: Node<'t>) {
         && class.text() != value.text()
         && !crate::value::placeholder::is_unknown(&class.text())
     {
-        judge.invalid(
+        validator.invalid(
             value,
             "must match `ingressClassName` when both are specified",
         );
     }
 }
 
-fn ingress_spec<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
+fn ingress_spec<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
     let has_default = has(spec, "defaultBackend") || has(spec, "backend");
     if !is_filled(spec, "rules") && !has_default {
-        judge.invalid(spec, "either `defaultBackend` or `rules` must be specified");
+        validator.invalid(spec, "either `defaultBackend` or `rules` must be specified");
     }
     for entry in list(spec, "tls") {
         for host in list(entry, "hosts") {
-            self::host(judge, host, false);
+            self::host(validator, host, false);
         }
     }
 }
 
-fn ingress_rule<'t>(judge: &mut Judge<'t>, rule: Node<'t>) {
+fn ingress_rule<'t>(validator: &mut Validator<'t>, rule: Node<'t>) {
     if let Some(host) = rule.get("host").filter(|host| !host.text().is_empty()) {
-        self::host(judge, host, true);
+        self::host(validator, host, true);
     }
 }
 
-fn host<'t>(judge: &mut Judge<'t>, host: Node<'t>, is_name: bool) {
+fn host<'t>(validator: &mut Validator<'t>, host: Node<'t>, is_name: bool) {
     let text = host.as_str().unwrap_or_default();
     let grammar = if text.contains('*') {
         Grammar::Wildcard
@@ -70,20 +70,20 @@ fn host<'t>(judge: &mut Judge<'t>, host: Node<'t>, is_name: bool) {
         Grammar::Subdomain
     };
     if is_name && ip::parse(&text).is_some() {
-        judge.invalid(host, "must be a DNS name, not an IP address");
+        validator.invalid(host, "must be a DNS name, not an IP address");
     } else if let Some(why) = grammar.fault(&text) {
-        judge.invalid(host, why);
+        validator.invalid(host, why);
     }
 }
 
 /// `validateHTTPIngressPath`. In beta versions, the type defaults to `ImplementationSpecific`.
-fn path<'t>(judge: &mut Judge<'t>, path: Node<'t>) {
+fn path<'t>(validator: &mut Validator<'t>, path: Node<'t>) {
     let Some(kind) = known(path, "pathType") else {
         return;
     };
-    let is_stable = text(judge.root, "apiVersion") == "networking.k8s.io/v1";
+    let is_stable = text(validator.root, "apiVersion") == "networking.k8s.io/v1";
     if is_stable && !has(path, "pathType") {
-        return judge.required(path, "pathType", "pathType must be specified");
+        return validator.required(path, "pathType", "pathType must be specified");
     }
     let text = text(path, "path");
     let is_exact = matches!(&*kind, "Exact" | "Prefix");
@@ -92,7 +92,7 @@ fn path<'t>(judge: &mut Judge<'t>, path: Node<'t>) {
     }
     if kind.is_empty() {
         if has(path, "pathType") {
-            judge.one_of(
+            validator.one_of(
                 path,
                 "pathType",
                 &["Exact", "Prefix", "ImplementationSpecific"],
@@ -101,12 +101,12 @@ fn path<'t>(judge: &mut Judge<'t>, path: Node<'t>) {
         return;
     }
     let place = path.get("path");
-    let mut say = |why: String| match place {
-        Some(place) => judge.invalid(place, why),
-        None => judge.required(path, "path", why),
+    let mut report = |why: String| match place {
+        Some(place) => validator.invalid(place, why),
+        None => validator.required(path, "path", why),
     };
     if !text.starts_with('/') {
-        say("must be an absolute path".to_owned());
+        report("must be an absolute path".to_owned());
     }
     if !is_exact {
         return;
@@ -115,89 +115,89 @@ fn path<'t>(judge: &mut Judge<'t>, path: Node<'t>) {
         .iter()
         .filter(|part| text.contains(**part))
     {
-        say(format!("must not contain '{part}'"));
+        report(format!("must not contain '{part}'"));
     }
     for end in ["/..", "/."].iter().filter(|end| text.ends_with(**end)) {
-        say(format!("cannot end with '{end}'"));
+        report(format!("cannot end with '{end}'"));
     }
 }
 
 /// `validateIngressBackend`; before `networking.k8s.io/v1` it named a service by other fields.
-fn backend<'t>(judge: &mut Judge<'t>, backend: Node<'t>) {
+fn backend<'t>(validator: &mut Validator<'t>, backend: Node<'t>) {
     if has(backend, "serviceName") || has(backend, "servicePort") {
         return;
     }
     let (service, resource) = (backend.get("service"), backend.get("resource"));
     match (service, resource) {
         (Some(_), Some(resource)) => {
-            judge.forbidden(resource, "cannot set both resource and service backends")
+            validator.forbidden(resource, "cannot set both resource and service backends")
         }
-        (None, None) => judge.invalid(backend, "resource or service backend is required"),
-        (None, Some(resource)) => typed_reference(judge, resource),
-        (Some(service), None) => self::service(judge, service),
+        (None, None) => validator.invalid(backend, "resource or service backend is required"),
+        (None, Some(resource)) => typed_reference(validator, resource),
+        (Some(service), None) => self::service(validator, service),
     }
 }
 
-fn service<'t>(judge: &mut Judge<'t>, service: Node<'t>) {
+fn service<'t>(validator: &mut Validator<'t>, service: Node<'t>) {
     if is_filled(service, "name") {
-        judge.grammar(service, "name", Grammar::ServiceLabel);
+        validator.grammar(service, "name", Grammar::ServiceLabel);
     } else {
-        judge.required(service, "name", "");
+        validator.required(service, "name", "");
     }
     let Some(port) = service.get("port") else {
-        judge.required(service, "port", "port name or number is required");
+        validator.required(service, "port", "port name or number is required");
         return;
     };
     match (is_filled(port, "name"), is_filled(port, "number")) {
-        (true, true) => judge.forbid(port, "number", "cannot set both port name & port number"),
-        (true, false) => judge.grammar(port, "name", Grammar::PortName),
+        (true, true) => validator.forbid(port, "number", "cannot set both port name & port number"),
+        (true, false) => validator.grammar(port, "name", Grammar::PortName),
         (false, true) => {
             if let Some(number) = port.get("number") {
-                number_or_name(judge, number);
+                number_or_name(validator, number);
             }
         }
-        (false, false) => judge.invalid(port, "port name or number is required"),
+        (false, false) => validator.invalid(port, "port name or number is required"),
     }
 }
 
 /// `validateIngressTypedLocalObjectReference`.
-fn typed_reference<'t>(judge: &mut Judge<'t>, reference: Node<'t>) {
+fn typed_reference<'t>(validator: &mut Validator<'t>, reference: Node<'t>) {
     if has(reference, "apiGroup") {
-        judge.grammar(reference, "apiGroup", Grammar::Subdomain);
+        validator.grammar(reference, "apiGroup", Grammar::Subdomain);
     }
     for field in ["kind", "name"] {
         if is_filled(reference, field) {
-            judge.grammar(reference, field, Grammar::PathSegment);
+            validator.grammar(reference, field, Grammar::PathSegment);
         } else {
-            judge.required(reference, field, "");
+            validator.required(reference, field, "");
         }
     }
 }
 
-fn parameters<'t>(judge: &mut Judge<'t>, parameters: Node<'t>) {
-    typed_reference(judge, parameters);
+fn parameters<'t>(validator: &mut Validator<'t>, parameters: Node<'t>) {
+    typed_reference(validator, parameters);
     match &*text(parameters, "scope") {
         "Namespace" => {
             if has(parameters, "namespace") {
-                judge.grammar(parameters, "namespace", Grammar::Label);
+                validator.grammar(parameters, "namespace", Grammar::Label);
             } else {
-                judge.required(
+                validator.required(
                     parameters,
                     "namespace",
                     "`parameters.scope` is set to 'Namespace'",
                 );
             }
         }
-        "Cluster" => judge.forbid(
+        "Cluster" => validator.forbid(
             parameters,
             "namespace",
             "`parameters.scope` is set to 'Cluster'",
         ),
         _ if has(parameters, "scope") => {
-            judge.one_of(parameters, "scope", &["Cluster", "Namespace"])
+            validator.one_of(parameters, "scope", &["Cluster", "Namespace"])
         }
         // The scope defaults to `Cluster`: `SetDefaults_IngressClass`.
-        _ => judge.forbid(
+        _ => validator.forbid(
             parameters,
             "namespace",
             "`parameters.scope` is set to 'Cluster'",
@@ -205,107 +205,107 @@ fn parameters<'t>(judge: &mut Judge<'t>, parameters: Node<'t>) {
     }
 }
 
-fn policy<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
+fn policy<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
     if list(spec, "policyTypes").count() > 2
         && let Some(types) = spec.get("policyTypes")
     {
-        judge.invalid(types, "may not specify more than two policyTypes");
+        validator.invalid(types, "may not specify more than two policyTypes");
     }
     let rules = [("ingress", "from"), ("egress", "to")].into_iter();
     for peer in
         rules.flat_map(|(rules, peers)| list(spec, rules).flat_map(move |rule| list(rule, peers)))
     {
         if peer.is_null() {
-            judge.invalid(peer, "must specify a peer");
+            validator.invalid(peer, "must specify a peer");
         }
     }
 }
 
-fn policy_port<'t>(judge: &mut Judge<'t>, port: Node<'t>) {
+fn policy_port<'t>(validator: &mut Validator<'t>, port: Node<'t>) {
     let end = port.get("endPort");
     let Some(first) = port.get("port") else {
         if let Some(end) = end {
-            judge.forbidden(end, "may not be specified when `port` is not specified");
+            validator.forbidden(end, "may not be specified when `port` is not specified");
         }
         return;
     };
-    number_or_name(judge, first);
+    number_or_name(validator, first);
     let Some(end) = end else {
         return;
     };
     match first.scalar() {
         Scalar::Int(number) if end.as_i64().is_some_and(|end| end < number) => {
-            judge.invalid(end, "must be greater than or equal to `port`")
+            validator.invalid(end, "must be greater than or equal to `port`")
         }
-        Scalar::Int(_) => number_or_name(judge, end),
-        _ => judge.forbidden(end, "may not be specified when `port` is non-numeric"),
+        Scalar::Int(_) => number_or_name(validator, end),
+        _ => validator.forbidden(end, "may not be specified when `port` is non-numeric"),
     }
 }
 
-fn peer<'t>(judge: &mut Judge<'t>, peer: Node<'t>) {
+fn peer<'t>(validator: &mut Validator<'t>, peer: Node<'t>) {
     let block = peer.get("ipBlock");
     let selects = has(peer, "podSelector") || has(peer, "namespaceSelector");
     if block.is_none() && !selects {
-        judge.invalid(peer, "must specify a peer");
+        validator.invalid(peer, "must specify a peer");
     }
     let Some(block) = block else {
         return;
     };
     if selects {
-        judge.forbidden(block, "may not specify both ipBlock and another peer");
+        validator.forbidden(block, "may not specify both ipBlock and another peer");
     }
     let Some(network) = ip::parse_network(&text(block, "cidr")) else {
         return;
     };
     for except in list(block, "except") {
         match ip::parse_network(&except.text()) {
-            None => judge.invalid(
+            None => validator.invalid(
                 except,
                 "must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)",
             ),
             Some((address, length)) if !ip::holds(network, address) || network.1 >= length => {
-                judge.invalid(except, "must be a strict subset of `cidr`");
+                validator.invalid(except, "must be a strict subset of `cidr`");
             }
             Some(_) => {}
         }
     }
 }
 
-fn address<'t>(judge: &mut Judge<'t>, root: Node<'t>) {
+fn address<'t>(validator: &mut Validator<'t>, root: Node<'t>) {
     let metadata = root.get("metadata");
     let named = |field: &str| metadata.and_then(|metadata| metadata.get(field));
     let Some(name) = named("name").or_else(|| named("generateName")) else {
         return;
     };
     let text = name.text();
-    judge.topic = super::Topic::Name;
+    validator.topic = super::Topic::Name;
     match ip::parse(&text) {
-        None => judge.invalid(
+        None => validator.invalid(
             name,
             "must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)",
         ),
         Some(address) if address.to_string() != *text => {
-            judge.invalid(name, format!("must be in canonical form (\"{address}\")"))
+            validator.invalid(name, format!("must be in canonical form (\"{address}\")"))
         }
         Some(_) => {}
     }
-    judge.topic = super::Topic::Field;
+    validator.topic = super::Topic::Field;
 }
 
-fn service_networks<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
+fn service_networks<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
     let networks: Vec<_> = list(spec, "cidrs").collect();
     for network in &networks {
         let text = network.text();
         match ip::parse_network(&text) {
-            None => judge.invalid(
+            None => validator.invalid(
                 *network,
                 "must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)",
             ),
             Some((address, length)) if format!("{address}/{length}") != *text => {
-                judge.invalid(*network, "must be in canonical form")
+                validator.invalid(*network, "must be in canonical form")
             }
             Some(network_of) if ip::first_of(network_of) != network_of.0 => {
-                judge.invalid(*network, "must not have bits set beyond the prefix length");
+                validator.invalid(*network, "must not have bits set beyond the prefix length");
             }
             Some(_) => {}
         }
@@ -321,6 +321,6 @@ fn service_networks<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
             .get("cidrs")
             .filter(|listed| listed.kind() == Kind::Sequence)
     {
-        judge.invalid(listed, "may specify no more than one IP for each IP family, i.e 192.168.0.0/24 and 2001:db8::/64");
+        validator.invalid(listed, "may specify no more than one IP for each IP family, i.e 192.168.0.0/24 and 2001:db8::/64");
     }
 }

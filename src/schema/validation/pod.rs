@@ -3,7 +3,7 @@
 use rustc_hash::FxHashSet;
 
 use super::container::{self, Pod, Role};
-use super::judge::Judge;
+use super::validator::Validator;
 use super::meta;
 use super::read::{flag, int, is_filled, known, list, map, text};
 use super::resources;
@@ -14,15 +14,15 @@ use crate::value::Grammar;
 use crate::yaml::Node;
 
 /// Validates a standalone Pod.
-pub(super) fn pod<'t>(judge: &mut Judge<'t>, root: Node<'t>) {
+pub(super) fn pod<'t>(validator: &mut Validator<'t>, root: Node<'t>) {
     let Some(spec) = root.get("spec") else {
         return;
     };
     if is_filled(spec, "ephemeralContainers") {
-        judge.forbid(spec, "ephemeralContainers", "cannot be set on create");
+        validator.forbid(spec, "ephemeralContainers", "cannot be set on create");
     }
     if is_filled(spec, "nodeName") && is_filled(spec, "schedulingGates") {
-        judge.forbid(
+        validator.forbid(
             spec,
             "nodeName",
             "cannot be set until all schedulingGates have been cleared",
@@ -33,41 +33,41 @@ pub(super) fn pod<'t>(judge: &mut Judge<'t>, root: Node<'t>) {
         if image.trim() != image
             && let Some(image) = container.get("image")
         {
-            judge.invalid(image, "must not have leading or trailing whitespace");
+            validator.invalid(image, "must not have leading or trailing whitespace");
         }
     }
     let metadata = root.get("metadata");
     if metadata.is_some_and(|metadata| has_annotation(metadata, "kubernetes.io/config.mirror"))
         && !is_filled(spec, "nodeName")
     {
-        judge.required(
+        validator.required(
             spec,
             "nodeName",
             "must set spec.nodeName if mirror pod annotation is set",
         );
     }
     if let Some(metadata) = metadata {
-        annotations(judge, metadata, spec);
+        annotations(validator, metadata, spec);
     }
 }
 
 /// The template of a workload.
-pub(super) fn template<'t>(judge: &mut Judge<'t>, template: Node<'t>) {
+pub(super) fn template<'t>(validator: &mut Validator<'t>, template: Node<'t>) {
     let spec = template.get("spec");
     if spec.is_none() {
-        judge.required(template, "spec", "");
+        validator.required(template, "spec", "");
     }
     if let Some(spec) = spec.filter(|spec| is_filled(*spec, "ephemeralContainers")) {
-        judge.forbid(
+        validator.forbid(
             spec,
             "ephemeralContainers",
             "ephemeral containers not allowed in pod template",
         );
     }
     if let Some(metadata) = template.get("metadata") {
-        meta::annotations(judge, metadata);
+        meta::annotations(validator, metadata);
         if let Some(spec) = spec {
-            annotations(judge, metadata, spec);
+            annotations(validator, metadata, spec);
         }
     }
 }
@@ -77,22 +77,22 @@ fn has_annotation(metadata: Node<'_>, name: &str) -> bool {
 }
 
 /// Validates the annotations that configure a pod.
-fn annotations<'t>(judge: &mut Judge<'t>, metadata: Node<'t>, spec: Node<'t>) {
+fn annotations<'t>(validator: &mut Validator<'t>, metadata: Node<'t>, spec: Node<'t>) {
     for (key, value) in map(metadata, "annotations") {
         let text = value.text();
         match &*key {
             "controller.kubernetes.io/pod-deletion-cost" if !is_deletion_cost(&text) => {
-                judge.invalid(value, "must be a 32bit integer")
+                validator.invalid(value, "must be a 32bit integer")
             }
             "scheduler.alpha.kubernetes.io/tolerations"
                 if !text.is_empty() && !text.trim_start().starts_with('[') =>
             {
-                judge.invalid(value, "must be a list of tolerations as JSON");
+                validator.invalid(value, "must be a list of tolerations as JSON");
             }
-            _ => security::annotation(judge, &key, value, spec),
+            _ => security::annotation(validator, &key, value, spec),
         }
     }
-    security::annotations_match(judge, metadata, spec);
+    security::annotations_match(validator, metadata, spec);
 }
 
 fn is_deletion_cost(text: &str) -> bool {
@@ -102,12 +102,12 @@ fn is_deletion_cost(text: &str) -> bool {
 }
 
 /// Validates the spec of a pod or template.
-pub(super) fn spec<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
-    judge.pods.push(spec);
+pub(super) fn spec<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
+    validator.pods.push(spec);
     let pod = Pod {
         grace_period: int(spec, "terminationGracePeriodSeconds")
             .map_or(30, |seconds| if seconds < 0 { 1 } else { seconds }),
-        volumes: volume::names(judge, spec),
+        volumes: volume::names(validator, spec),
         claims: list(spec, "resourceClaims")
             .map(|claim| text(claim, "name").into_owned())
             .collect(),
@@ -120,23 +120,23 @@ pub(super) fn spec<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
     };
     // A StatefulSet overwrites both.
     for field in ["hostname", "subdomain"] {
-        if judge.kind != "StatefulSet" && is_filled(spec, field) {
-            judge.grammar(spec, field, Grammar::Label);
+        if validator.kind != "StatefulSet" && is_filled(spec, field) {
+            validator.grammar(spec, field, Grammar::Label);
         }
     }
-    containers(judge, &pod);
-    list_of_claims(judge, spec);
-    scheduling::spread_constraints(judge, spec);
-    host(judge, &pod);
-    dns(judge, spec);
-    security::pod(judge, spec);
+    containers(validator, &pod);
+    list_of_claims(validator, spec);
+    scheduling::spread_constraints(validator, spec);
+    host(validator, &pod);
+    dns(validator, spec);
+    security::pod(validator, spec);
     if let Some(overhead) = spec.get("overhead") {
-        resources::amounts(judge, overhead, resources::container_name);
+        resources::amounts(validator, overhead, resources::container_name);
     }
-    resources::pod_level(judge, spec);
+    resources::pod_level(validator, spec);
 }
 
-fn containers<'t>(judge: &mut Judge<'t>, pod: &Pod<'t>) {
+fn containers<'t>(validator: &mut Validator<'t>, pod: &Pod<'t>) {
     let mut names = FxHashSet::default();
     for (field, role) in [
         ("containers", Role::Regular),
@@ -145,9 +145,9 @@ fn containers<'t>(judge: &mut Judge<'t>, pod: &Pod<'t>) {
     ] {
         let mut host_ports = FxHashSet::default();
         for container in list(pod.spec, field) {
-            container::in_pod(judge, container, role, pod);
+            container::in_pod(validator, container, role, pod);
             if role != Role::Ephemeral {
-                container::host_ports(judge, container, &mut host_ports);
+                container::host_ports(validator, container, &mut host_ports);
             }
             if role == Role::Init {
                 host_ports.clear();
@@ -155,21 +155,21 @@ fn containers<'t>(judge: &mut Judge<'t>, pod: &Pod<'t>) {
             if let Some(name) = container.get("name").filter(|name| !name.text().is_empty())
                 && !names.insert(name.text())
             {
-                judge.duplicate(name);
+                validator.duplicate(name);
             }
         }
     }
 }
 
 /// The API server treats an invalid volume as missing, so its mounts also fail. This must run last.
-pub(super) fn lost_volumes(judge: &mut Judge<'_>) {
-    if judge.found.is_empty() {
+pub(super) fn lost_volumes(validator: &mut Validator<'_>) {
+    if validator.found.is_empty() {
         return;
     }
-    for spec in std::mem::take(&mut judge.pods) {
+    for spec in std::mem::take(&mut validator.pods) {
         let volumes: Vec<_> = list(spec, "volumes").collect();
         let mut is_lost = vec![false; volumes.len()];
-        for found in &judge.found {
+        for found in &validator.found {
             let id = found.place.node().id();
             let at = volumes.partition_point(|volume| volume.id() <= id);
             let at = at.checked_sub(1).filter(|at| volumes[*at].holds(id));
@@ -190,22 +190,22 @@ pub(super) fn lost_volumes(judge: &mut Judge<'_>) {
             .filter_map(|one| one.get("name"))
             .filter(|name| lost.contains(&name.text()) && !sound.contains(&name.text()));
         for name in uses {
-            judge.following(|judge| judge.not_found(name, "the volume of this name is refused"));
+            validator.following(|validator| validator.not_found(name, "the volume of this name is refused"));
         }
     }
 }
 
-fn list_of_claims<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
+fn list_of_claims<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
     let mut names = FxHashSet::default();
     for name in list(spec, "resourceClaims").filter_map(|claim| claim.get("name")) {
         if !names.insert(name.text()) {
-            judge.duplicate(name);
+            validator.duplicate(name);
         }
     }
 }
 
 /// Checks the restrictions on pods that share host namespaces.
-fn host<'t>(judge: &mut Judge<'t>, pod: &Pod<'t>) {
+fn host<'t>(validator: &mut Validator<'t>, pod: &Pod<'t>) {
     let spec = pod.spec;
     if flag(spec, "hostNetwork") {
         for port in list(spec, "containers").flat_map(|container| list(container, "ports")) {
@@ -217,7 +217,7 @@ fn host<'t>(judge: &mut Judge<'t>, pod: &Pod<'t>) {
                 && own.is_some_and(|own| own != host)
                 && let Some(host) = port.get("hostPort")
             {
-                judge.invalid(
+                validator.invalid(
                     host,
                     "must match `containerPort` when `hostNetwork` is true",
                 );
@@ -225,7 +225,7 @@ fn host<'t>(judge: &mut Judge<'t>, pod: &Pod<'t>) {
         }
     }
     if flag(spec, "hostPID") && flag(spec, "shareProcessNamespace") {
-        judge.forbid(
+        validator.forbid(
             spec,
             "shareProcessNamespace",
             "ShareProcessNamespace and HostPID cannot both be enabled",
@@ -234,28 +234,28 @@ fn host<'t>(judge: &mut Judge<'t>, pod: &Pod<'t>) {
     if !pod.has_host_users {
         for field in ["hostNetwork", "hostPID", "hostIPC"] {
             if flag(spec, field) {
-                judge.forbid(spec, field, "when `hostUsers` is false");
+                validator.forbid(spec, field, "when `hostUsers` is false");
             }
         }
         for container in list(spec, "containers").chain(list(spec, "initContainers")) {
             if is_filled(container, "volumeDevices") {
-                judge.forbid(container, "volumeDevices", "when `hostUsers` is false");
+                validator.forbid(container, "volumeDevices", "when `hostUsers` is false");
             }
         }
     }
 }
 
-fn dns<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
+fn dns<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
     let config = spec.get("dnsConfig");
     if known(spec, "dnsPolicy").is_some_and(|policy| policy == "None") {
         match config {
-            None => judge.required(
+            None => validator.required(
                 spec,
                 "dnsConfig",
                 "must provide `dnsConfig` when `dnsPolicy` is None",
             ),
             Some(config) if !is_filled(config, "nameservers") => {
-                judge.required(
+                validator.required(
                     config,
                     "nameservers",
                     "must provide at least one DNS nameserver when `dnsPolicy` is None",
@@ -273,7 +273,7 @@ fn dns<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
         if text != "."
             && let Some(why) = Grammar::SearchDomain.fault(domain)
         {
-            judge.invalid(search, why);
+            validator.invalid(search, why);
         }
     }
     let length: usize = list(config, "searches")
@@ -282,7 +282,7 @@ fn dns<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
     if length > 2049
         && let Some(searches) = config.get("searches")
     {
-        judge.invalid(
+        validator.invalid(
             searches,
             "must not have more than 2048 characters (including spaces) in the search list",
         );

@@ -5,33 +5,33 @@ use std::borrow::Cow;
 use rustc_hash::FxHashSet;
 
 use super::constraint::amount;
-use super::judge::Judge;
+use super::validator::Validator;
 use super::read::{has, is_filled, known, list, map, text};
 use super::resources::{self, NameRule};
 use crate::value::{Grammar, Quantity, placeholder};
 use crate::yaml::Node;
 
 /// `ValidateLimitRange`.
-pub(super) fn limit_range<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
+pub(super) fn limit_range<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
     let mut types = FxHashSet::default();
     for item in list(spec, "limits") {
         let Some(kind) = known(item, "type") else {
             continue;
         };
         match item.get("type") {
-            Some(node) if !types.insert(kind.clone()) => judge.duplicate(node),
+            Some(node) if !types.insert(kind.clone()) => validator.duplicate(node),
             Some(node) => {
                 let is_known = kind.contains('/')
                     || matches!(&*kind, "Pod" | "Container" | "PersistentVolumeClaim");
                 if let Some(why) = Grammar::Qualified.fault(&kind) {
-                    judge.invalid(node, why);
+                    validator.invalid(node, why);
                 } else if !is_known {
-                    judge.invalid(node, "must be a standard limit type or fully qualified");
+                    validator.invalid(node, "must be a standard limit type or fully qualified");
                 }
             }
-            None => judge.required(item, "type", ""),
+            None => validator.required(item, "type", ""),
         }
-        limit(judge, item, &kind);
+        limit(validator, item, &kind);
     }
 }
 
@@ -43,7 +43,7 @@ const SIDES: [&str; 5] = [
     "maxLimitRequestRatio",
 ];
 
-fn limit<'t>(judge: &mut Judge<'t>, item: Node<'t>, kind: &str) {
+fn limit<'t>(validator: &mut Validator<'t>, item: Node<'t>, kind: &str) {
     let rule: NameRule = match kind {
         "Pod" | "Container" => resources::container_name,
         _ => resources::any_name,
@@ -51,19 +51,19 @@ fn limit<'t>(judge: &mut Judge<'t>, item: Node<'t>, kind: &str) {
     for side in SIDES {
         if kind == "Pod" && side.starts_with("default") {
             if map(item, side).next().is_some() {
-                judge.forbid(item, side, "may not be specified when `type` is 'Pod'");
+                validator.forbid(item, side, "may not be specified when `type` is 'Pod'");
             }
             continue;
         }
         for (name, value) in map(item, side) {
             if let Some(why) = rule(&name) {
-                judge.invalid_key(value, why);
+                validator.invalid_key(value, why);
             }
         }
     }
     let names_storage = |side: &str| map(item, side).any(|(name, _)| name == "storage");
     if kind == "PersistentVolumeClaim" && !names_storage("min") && !names_storage("max") {
-        judge.invalid(
+        validator.invalid(
             item,
             "either minimum or maximum storage value is required, but neither was provided",
         );
@@ -76,7 +76,7 @@ fn limit<'t>(judge: &mut Judge<'t>, item: Node<'t>, kind: &str) {
     let mut names: Vec<_> = names.into_iter().collect();
     names.sort_unstable();
     for name in names {
-        of_resource(judge, item, kind, &name);
+        of_resource(validator, item, kind, &name);
     }
 }
 
@@ -84,7 +84,7 @@ fn limit<'t>(judge: &mut Judge<'t>, item: Node<'t>, kind: &str) {
 type Amount<'t> = Option<(Quantity, Node<'t>)>;
 
 /// Checks the order of one resource's quantities, after the defaults of `SetDefaults_LimitRangeItem`.
-fn of_resource<'t>(judge: &mut Judge<'t>, item: Node<'t>, kind: &str, name: &str) {
+fn of_resource<'t>(validator: &mut Validator<'t>, item: Node<'t>, kind: &str, name: &str) {
     let written = |side: &str| -> Amount<'t> {
         let (_, value) = map(item, side).find(|(key, _)| *key == name)?;
         Some((amount(value)?, value))
@@ -107,7 +107,7 @@ fn of_resource<'t>(judge: &mut Judge<'t>, item: Node<'t>, kind: &str, name: &str
         if let (Some((low, _)), Some((high, _)), Some((_, node))) = (low, high, place)
             && low > high
         {
-            judge.invalid(node, why);
+            validator.invalid(node, why);
         }
     };
     above(least, most, least, "min value is greater than max value");
@@ -147,18 +147,18 @@ fn of_resource<'t>(judge: &mut Judge<'t>, item: Node<'t>, kind: &str, name: &str
             .and_then(|((most, _), (least, _))| most.divided_by(least));
         let one = Quantity::from_units(1);
         if ratio < one {
-            judge.invalid(node, "ratio is less than 1");
+            validator.invalid(node, "ratio is less than 1");
         } else if greatest
             .is_some_and(|greatest| ratio.divided_by(one).is_some_and(|ratio| ratio > greatest))
         {
-            judge.invalid(node, "ratio is greater than max/min");
+            validator.invalid(node, "ratio is greater than max/min");
         }
     }
     if let (Some((default, _)), Some((request, node))) = (default, request)
         && default != request
         && !resources::may_overcommit(name)
     {
-        judge.invalid(node, "default value must equal to defaultRequest value");
+        validator.invalid(node, "default value must equal to defaultRequest value");
     }
 }
 
@@ -176,14 +176,14 @@ fn quota_name(name: &str) -> Option<&'static str> {
 }
 
 /// `ValidateResourceQuotaSpec`.
-pub(super) fn resource_quota<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
+pub(super) fn resource_quota<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
     for (name, value) in map(spec, "hard") {
         if let Some(why) = quota_name(&name) {
-            judge.invalid_key(value, why);
+            validator.invalid_key(value, why);
         }
         if let Some(amount) = amount(value) {
             resources::value(
-                judge,
+                validator,
                 name.strip_prefix("hugepages-").map_or(&*name, |_| "memory"),
                 value,
                 amount,
@@ -192,21 +192,21 @@ pub(super) fn resource_quota<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
     }
     let scopes: Vec<_> = list(spec, "scopes").collect();
     for scope in &scopes {
-        self::scope(judge, spec, *scope);
+        self::scope(validator, spec, *scope);
     }
-    conflicts(judge, &scopes);
+    conflicts(validator, &scopes);
     let requirements = || {
         spec.get("scopeSelector")
             .into_iter()
             .flat_map(|selector| list(selector, "matchExpressions"))
     };
     for requirement in requirements() {
-        selector(judge, spec, requirement);
+        selector(validator, spec, requirement);
     }
     let named: Vec<_> = requirements()
         .filter_map(|requirement| requirement.get("scopeName"))
         .collect();
-    conflicts(judge, &named);
+    conflicts(validator, &named);
 }
 
 const COMPUTE: &[&str] = &[
@@ -220,7 +220,7 @@ const COMPUTE: &[&str] = &[
 ];
 
 /// Validates a scope against the limited resources: `IsResourceQuotaScopeValidForResource`.
-fn scope<'t>(judge: &mut Judge<'t>, spec: Node<'t>, scope: Node<'t>) {
+fn scope<'t>(validator: &mut Validator<'t>, spec: Node<'t>, scope: Node<'t>) {
     let text = scope.text();
     let limited: &[&str] = match &*text {
         "Terminating"
@@ -231,31 +231,31 @@ fn scope<'t>(judge: &mut Judge<'t>, spec: Node<'t>, scope: Node<'t>) {
         "BestEffort" => &["pods"],
         "VolumeAttributesClass" => &["persistentvolumeclaims", "requests.storage"],
         _ => {
-            judge.invalid(scope, "unsupported scope");
+            validator.invalid(scope, "unsupported scope");
             return;
         }
     };
     if map(spec, "hard").any(|(name, _)| is_standard(&name) && !limited.contains(&&*name)) {
-        judge.invalid(scope, "unsupported scope applied to resource");
+        validator.invalid(scope, "unsupported scope applied to resource");
     }
 }
 
-fn conflicts<'t>(judge: &mut Judge<'t>, scopes: &[Node<'t>]) {
+fn conflicts<'t>(validator: &mut Validator<'t>, scopes: &[Node<'t>]) {
     for (one, other) in [
         ("BestEffort", "NotBestEffort"),
         ("Terminating", "NotTerminating"),
     ] {
         let find = |wanted: &str| scopes.iter().find(|scope| scope.text() == wanted);
         if let (Some(_), Some(second)) = (find(one), find(other)) {
-            judge.invalid(*second, "conflicting scopes");
+            validator.invalid(*second, "conflicting scopes");
         }
     }
 }
 
-fn selector<'t>(judge: &mut Judge<'t>, spec: Node<'t>, requirement: Node<'t>) {
+fn selector<'t>(validator: &mut Validator<'t>, spec: Node<'t>, requirement: Node<'t>) {
     match requirement.get("scopeName") {
-        Some(name) => scope(judge, spec, name),
-        None => judge.required(requirement, "scopeName", "unsupported scope"),
+        Some(name) => scope(validator, spec, name),
+        None => validator.required(requirement, "scopeName", "unsupported scope"),
     }
     let (operator, name) = (
         text(requirement, "operator"),
@@ -274,25 +274,25 @@ fn selector<'t>(judge: &mut Judge<'t>, spec: Node<'t>, requirement: Node<'t>) {
             | "CrossNamespacePodAffinity"
     );
     if is_plain && operator != "Exists" {
-        judge.invalid(place, "must be 'Exists' for this scope");
+        validator.invalid(place, "must be 'Exists' for this scope");
     }
     match &*operator {
         "In" | "NotIn" if !is_filled(requirement, "values") => {
-            judge.required(
+            validator.required(
                 requirement,
                 "values",
                 "must be at least one value when `operator` is 'In' or 'NotIn' for scope selector",
             );
         }
         "Exists" | "DoesNotExist" if is_filled(requirement, "values") => {
-            judge.forbid(
+            validator.forbid(
                 requirement,
                 "values",
                 "must be no value when `operator` is 'Exist' or 'DoesNotExist' for scope selector",
             );
         }
         "In" | "NotIn" | "Exists" | "DoesNotExist" => {}
-        _ if has(requirement, "operator") => judge.invalid(place, "not a valid selector operator"),
-        _ => judge.required(requirement, "operator", ""),
+        _ if has(requirement, "operator") => validator.invalid(place, "not a valid selector operator"),
+        _ => validator.required(requirement, "operator", ""),
     }
 }

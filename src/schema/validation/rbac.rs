@@ -1,6 +1,6 @@
 //! Roles and their bindings: `pkg/apis/rbac/validation`.
 
-use super::judge::{Hook, Judge};
+use super::validator::{Hook, Validator};
 use super::meta;
 use super::read::{is_filled, list, text};
 use crate::value::{Grammar, placeholder};
@@ -16,21 +16,21 @@ pub(super) fn hook(definition: &str) -> Option<Hook> {
     })
 }
 
-fn aggregation_rule<'t>(judge: &mut Judge<'t>, rule: Node<'t>) {
+fn aggregation_rule<'t>(validator: &mut Validator<'t>, rule: Node<'t>) {
     for selector in list(rule, "clusterRoleSelectors") {
-        meta::refuse_whole(judge, selector);
+        meta::refuse_whole(validator, selector);
     }
 }
 
 const GROUP: &str = "rbac.authorization.k8s.io";
 
-fn policy_rule<'t>(judge: &mut Judge<'t>, rule: Node<'t>) {
+fn policy_rule<'t>(validator: &mut Validator<'t>, rule: Node<'t>) {
     if !is_filled(rule, "verbs") {
-        judge.required(rule, "verbs", "verbs must contain at least one value");
+        validator.required(rule, "verbs", "verbs must contain at least one value");
     }
     if is_filled(rule, "nonResourceURLs") {
-        if judge.kind == "Role" {
-            judge.forbid(
+        if validator.kind == "Role" {
+            validator.forbid(
                 rule,
                 "nonResourceURLs",
                 "namespaced rules cannot apply to non-resource URLs",
@@ -40,7 +40,7 @@ fn policy_rule<'t>(judge: &mut Judge<'t>, rule: Node<'t>) {
             .iter()
             .any(|field| is_filled(rule, field))
         {
-            judge.forbid(
+            validator.forbid(
                 rule,
                 "nonResourceURLs",
                 "rules cannot apply to both regular resources and non-resource URLs",
@@ -59,37 +59,37 @@ fn policy_rule<'t>(judge: &mut Judge<'t>, rule: Node<'t>) {
         ),
     ] {
         if !is_filled(rule, field) {
-            judge.required(rule, field, why);
+            validator.required(rule, field, why);
         }
     }
 }
 
-fn binding<'t>(judge: &mut Judge<'t>, root: Node<'t>) {
-    let kinds: &[&str] = if judge.kind == "RoleBinding" {
+fn binding<'t>(validator: &mut Validator<'t>, root: Node<'t>) {
+    let kinds: &[&str] = if validator.kind == "RoleBinding" {
         &["Role", "ClusterRole"]
     } else {
         &["ClusterRole"]
     };
     if let Some(role) = root.get("roleRef") {
         if is_filled(role, "apiGroup") {
-            judge.one_of(role, "apiGroup", &[GROUP]);
+            validator.one_of(role, "apiGroup", &[GROUP]);
         }
-        judge.one_of(role, "kind", kinds);
+        validator.one_of(role, "kind", kinds);
         if is_filled(role, "name") {
-            judge.grammar(role, "name", Grammar::PathSegment);
+            validator.grammar(role, "name", Grammar::PathSegment);
         } else {
-            judge.required(role, "name", "");
+            validator.required(role, "name", "");
         }
     }
     for subject in list(root, "subjects") {
-        self::subject(judge, subject);
+        self::subject(validator, subject);
     }
 }
 
 /// `ValidateRoleBindingSubject`. The group defaults to that of the kind.
-fn subject<'t>(judge: &mut Judge<'t>, subject: Node<'t>) {
+fn subject<'t>(validator: &mut Validator<'t>, subject: Node<'t>) {
     if !is_filled(subject, "name") {
-        judge.required(subject, "name", "");
+        validator.required(subject, "name", "");
     }
     let kind = text(subject, "kind");
     if placeholder::is_unknown(&kind) {
@@ -98,24 +98,24 @@ fn subject<'t>(judge: &mut Judge<'t>, subject: Node<'t>) {
     match &*kind {
         "ServiceAccount" => {
             if is_filled(subject, "name") {
-                judge.grammar(subject, "name", Grammar::Subdomain);
+                validator.grammar(subject, "name", Grammar::Subdomain);
             }
             if is_filled(subject, "apiGroup") {
-                judge.forbid(
+                validator.forbid(
                     subject,
                     "apiGroup",
                     "only the core group has service accounts: \"\"",
                 );
             }
-            if judge.kind == "ClusterRoleBinding" && !is_filled(subject, "namespace") {
-                judge.required(subject, "namespace", "");
+            if validator.kind == "ClusterRoleBinding" && !is_filled(subject, "namespace") {
+                validator.required(subject, "namespace", "");
             }
         }
         "User" | "Group" => {
             if is_filled(subject, "apiGroup") {
-                judge.one_of(subject, "apiGroup", &[GROUP]);
+                validator.one_of(subject, "apiGroup", &[GROUP]);
             }
         }
-        _ => judge.one_of(subject, "kind", &["ServiceAccount", "User", "Group"]),
+        _ => validator.one_of(subject, "kind", &["ServiceAccount", "User", "Group"]),
     }
 }

@@ -1,7 +1,7 @@
 //! Resource quantities: `ValidateContainerResourceRequirements` of `pkg/apis/core/validation`.
 
 use super::constraint::amount;
-use super::judge::Judge;
+use super::validator::Validator;
 use super::read::{entries, list, map, text};
 use crate::value::{Grammar, Quantity};
 use crate::yaml::Node;
@@ -103,45 +103,45 @@ fn pod_name(name: &str) -> Option<&'static str> {
 }
 
 /// Validates the names and values of a map of quantities.
-pub(super) fn amounts<'t>(judge: &mut Judge<'t>, amounts: Node<'t>, rule: NameRule) {
+pub(super) fn amounts<'t>(validator: &mut Validator<'t>, amounts: Node<'t>, rule: NameRule) {
     for value in entries(amounts) {
         let Some(name) = value.key_text() else {
             continue;
         };
         if let Some(why) = rule(&name) {
-            judge.invalid_key(value, why);
+            validator.invalid_key(value, why);
         }
         if let Some(amount) = amount(value) {
-            self::value(judge, &name, value, amount);
+            self::value(validator, &name, value, amount);
         }
     }
 }
 
 /// `ValidateResourceQuantityValue` and `validateResourceQuantityHugePageValue`.
-pub(super) fn value<'t>(judge: &mut Judge<'t>, name: &str, node: Node<'t>, amount: Quantity) {
+pub(super) fn value<'t>(validator: &mut Validator<'t>, name: &str, node: Node<'t>, amount: Quantity) {
     if amount.sign().is_lt() {
-        judge.invalid(node, "must be greater than or equal to 0");
+        validator.invalid(node, "must be greater than or equal to 0");
     }
     // The API server converts to thousandths, which overflows for large 64-bit integers.
     let is_large =
         amount > Quantity::from_units(i64::MAX / 1000) && amount < Quantity::from_units(i64::MAX);
     let is_countable = amount.is_whole() && !is_large;
     if (WHOLE.contains(&name) || is_extended(name)) && !is_countable {
-        judge.invalid(node, "must be an integer");
+        validator.invalid(node, "must be an integer");
     }
     if let Some(size) = name.strip_prefix("hugepages-") {
         let divides = Quantity::parse(size).is_some_and(|size| amount.is_multiple_of(size));
         if !divides {
-            judge.invalid(node, format!("is not positive integer multiple of {name}"));
+            validator.invalid(node, format!("is not positive integer multiple of {name}"));
         }
     }
 }
 
 /// Compares requests and limits. A request defaults to its limit.
-pub(super) fn requirements<'t>(judge: &mut Judge<'t>, required: Node<'t>, rule: NameRule) {
+pub(super) fn requirements<'t>(validator: &mut Validator<'t>, required: Node<'t>, rule: NameRule) {
     let (limits, requests) = (required.get("limits"), required.get("requests"));
     for side in [limits, requests].into_iter().flatten() {
-        amounts(judge, side, rule);
+        amounts(validator, side, rule);
     }
     let names: Vec<_> = map(required, "limits")
         .chain(map(required, "requests"))
@@ -150,7 +150,7 @@ pub(super) fn requirements<'t>(judge: &mut Judge<'t>, required: Node<'t>, rule: 
     if names.iter().any(|name| is_huge_page(name))
         && !names.iter().any(|name| matches!(&**name, "cpu" | "memory"))
     {
-        judge.forbidden(required, "HugePages require cpu or memory");
+        validator.forbidden(required, "HugePages require cpu or memory");
     }
     for (name, value) in map(required, "requests") {
         let (Some(request), limit) = (
@@ -161,22 +161,22 @@ pub(super) fn requirements<'t>(judge: &mut Judge<'t>, required: Node<'t>, rule: 
         };
         match limit.map(amount) {
             None if !may_overcommit(&name) => match limits {
-                Some(limits) => judge.required(
+                Some(limits) => validator.required(
                     limits,
                     name.clone().into_owned(),
                     "limit must be set for non overcommitable resources",
                 ),
-                None => judge.required(
+                None => validator.required(
                     required,
                     "limits",
                     "limit must be set for non overcommitable resources",
                 ),
             },
             Some(Some(limit)) if request != limit && !may_overcommit(&name) => {
-                judge.invalid(value, format!("must be equal to {name} limit"));
+                validator.invalid(value, format!("must be equal to {name} limit"));
             }
             Some(Some(limit)) if request > limit => {
-                judge.invalid(value, format!("must be less than or equal to {name} limit"))
+                validator.invalid(value, format!("must be less than or equal to {name} limit"))
             }
             _ => {}
         }
@@ -184,7 +184,7 @@ pub(super) fn requirements<'t>(judge: &mut Judge<'t>, required: Node<'t>, rule: 
 }
 
 /// `validateResourceClaimNames`: the pod must declare the claims of its containers.
-pub(super) fn claims<'t>(judge: &mut Judge<'t>, required: Node<'t>, of_pod: &[String]) {
+pub(super) fn claims<'t>(validator: &mut Validator<'t>, required: Node<'t>, of_pod: &[String]) {
     let mut seen: Vec<(String, String)> = Vec::new();
     for claim in list(required, "claims") {
         let key = (
@@ -192,36 +192,36 @@ pub(super) fn claims<'t>(judge: &mut Judge<'t>, required: Node<'t>, of_pod: &[St
             text(claim, "request").into_owned(),
         );
         let Some(name) = claim.get("name").filter(|_| !key.0.is_empty()) else {
-            judge.required(claim, "name", "");
+            validator.required(claim, "name", "");
             continue;
         };
         if !key.1.is_empty() {
-            judge.grammar(claim, "request", Grammar::Label);
+            validator.grammar(claim, "request", Grammar::Label);
         }
         let repeats = |(other, request): &(String, String)| {
             *other == key.0 && (request.is_empty() || key.1.is_empty() || *request == key.1)
         };
         if seen.iter().any(repeats) {
-            judge.duplicate(name);
+            validator.duplicate(name);
         }
         if !of_pod.contains(&key.0) {
-            judge.not_found(name, "must be one of the names in pod.spec.resourceClaims");
+            validator.not_found(name, "must be one of the names in pod.spec.resourceClaims");
         }
         seen.push(key);
     }
 }
 
 /// Resources of the pod itself: `validatePodResources`.
-pub(super) fn pod_level<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
+pub(super) fn pod_level<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
     let Some(required) = spec.get("resources") else {
         return;
     };
-    judge.forbid(
+    validator.forbid(
         required,
         "claims",
         "claims may not be set for Resources at pod-level",
     );
-    requirements(judge, required, pod_name);
+    requirements(validator, required, pod_name);
     for (name, value) in map(required, "requests") {
         let sum = list(spec, "containers").filter_map(|container| {
             let of = container.get("resources")?;
@@ -230,7 +230,7 @@ pub(super) fn pod_level<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
         });
         let sum = sum.fold(Quantity::from_units(0), |sum, amount| sum + amount);
         if amount(value).is_some_and(|amount| amount < sum) {
-            judge.invalid(
+            validator.invalid(
                 value,
                 "must be greater than or equal to aggregate container requests",
             );
@@ -246,7 +246,7 @@ pub(super) fn pod_level<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
                     .zip(amount(value))
                     .is_some_and(|(own, of_pod)| own > of_pod)
             {
-                judge.invalid(
+                validator.invalid(
                     limit,
                     format!("must be less than or equal to pod limits of {name}"),
                 );

@@ -2,14 +2,14 @@
 
 use rustc_hash::FxHashSet;
 
-use super::judge::Judge;
+use super::validator::Validator;
 use super::read::{flag, has, int, is_filled, list, map, text};
 use super::resources;
 use crate::value::Grammar;
 use crate::yaml::Node;
 
 /// `ValidateNodeSelector`: values are validated in required selectors, but not in preferences.
-pub(super) fn node_selector<'t>(judge: &mut Judge<'t>, selector: Node<'t>) {
+pub(super) fn node_selector<'t>(validator: &mut Validator<'t>, selector: Node<'t>) {
     let terms = list(selector, "nodeSelectorTerms");
     for value in terms
         .flat_map(|term| list(term, "matchExpressions"))
@@ -19,83 +19,83 @@ pub(super) fn node_selector<'t>(judge: &mut Judge<'t>, selector: Node<'t>) {
             .as_str()
             .and_then(|text| Grammar::LabelValue.fault(&text))
         {
-            judge.invalid(value, why);
+            validator.invalid(value, why);
         }
     }
 }
 
 /// `ValidateNodeSelectorTerm`.
-pub(super) fn node_selector_term<'t>(judge: &mut Judge<'t>, term: Node<'t>) {
+pub(super) fn node_selector_term<'t>(validator: &mut Validator<'t>, term: Node<'t>) {
     for requirement in list(term, "matchExpressions") {
-        judge.grammar(requirement, "key", Grammar::Qualified);
+        validator.grammar(requirement, "key", Grammar::Qualified);
         let count = list(requirement, "values").count();
         match &*text(requirement, "operator") {
-            "In" | "NotIn" if count == 0 => judge.required(
+            "In" | "NotIn" if count == 0 => validator.required(
                 requirement,
                 "values",
                 "must be specified when `operator` is 'In' or 'NotIn'",
             ),
             "Exists" | "DoesNotExist" if count > 0 => {
-                judge.forbid(
+                validator.forbid(
                     requirement,
                     "values",
                     "may not be specified when `operator` is 'Exists' or 'DoesNotExist'",
                 );
             }
-            "Gt" | "Lt" if count != 1 => judge.required(
+            "Gt" | "Lt" if count != 1 => validator.required(
                 requirement,
                 "values",
                 "must be specified single value when `operator` is 'Lt' or 'Gt'",
             ),
             "In" | "NotIn" | "Exists" | "DoesNotExist" | "Gt" | "Lt" => {}
-            _ => wrong_operator(judge, requirement),
+            _ => wrong_operator(validator, requirement),
         }
     }
     for requirement in list(term, "matchFields") {
         match &*text(requirement, "operator") {
             "In" | "NotIn" if list(requirement, "values").count() != 1 => {
-                judge.required(requirement, "values", "must be only one value when `operator` is 'In' or 'NotIn' for node field selector");
+                validator.required(requirement, "values", "must be only one value when `operator` is 'In' or 'NotIn' for node field selector");
             }
             "In" | "NotIn" => {}
-            _ => wrong_operator(judge, requirement),
+            _ => wrong_operator(validator, requirement),
         }
         if text(requirement, "key") == "metadata.name" {
             for value in list(requirement, "values") {
                 if let Some(why) = Grammar::Subdomain.fault(&value.text()) {
-                    judge.invalid(value, why);
+                    validator.invalid(value, why);
                 }
             }
         } else {
             match requirement.get("key") {
-                Some(key) => judge.invalid(key, "not a valid field selector key"),
-                None => judge.required(requirement, "key", ""),
+                Some(key) => validator.invalid(key, "not a valid field selector key"),
+                None => validator.required(requirement, "key", ""),
             }
         }
     }
 }
 
-fn wrong_operator<'t>(judge: &mut Judge<'t>, requirement: Node<'t>) {
+fn wrong_operator<'t>(validator: &mut Validator<'t>, requirement: Node<'t>) {
     match requirement.get("operator") {
-        Some(operator) => judge.invalid(operator, "not a valid selector operator"),
-        None => judge.required(requirement, "operator", ""),
+        Some(operator) => validator.invalid(operator, "not a valid selector operator"),
+        None => validator.required(requirement, "operator", ""),
     }
 }
 
 /// `validatePodAffinityTerm`: `matchLabelKeys` needs a selector, and must not repeat its keys.
-pub(super) fn pod_affinity_term<'t>(judge: &mut Judge<'t>, term: Node<'t>) {
-    label_keys(judge, term);
+pub(super) fn pod_affinity_term<'t>(validator: &mut Validator<'t>, term: Node<'t>) {
+    label_keys(validator, term);
     for key in list(term, "matchLabelKeys") {
         if list(term, "mismatchLabelKeys").any(|other| other.text() == key.text()) {
-            judge.invalid(key, "exists in both matchLabelKeys and mismatchLabelKeys");
+            validator.invalid(key, "exists in both matchLabelKeys and mismatchLabelKeys");
         }
     }
 }
 
-fn label_keys<'t>(judge: &mut Judge<'t>, node: Node<'t>) {
+fn label_keys<'t>(validator: &mut Validator<'t>, node: Node<'t>) {
     let selector = node.get("labelSelector");
     for field in ["matchLabelKeys", "mismatchLabelKeys"] {
         if selector.is_none() && is_filled(node, field) {
-            judge.forbid(
+            validator.forbid(
                 node,
                 field,
                 "must not be specified when labelSelector is not set",
@@ -112,16 +112,16 @@ fn label_keys<'t>(judge: &mut Judge<'t>, node: Node<'t>) {
                 .filter(|(name, _)| *name == key.text())
                 .count();
         if named > 1 {
-            judge.invalid(key, "exists in both matchLabelKeys and labelSelector");
+            validator.invalid(key, "exists in both matchLabelKeys and labelSelector");
         }
     }
 }
 
 /// `validateTopologySpreadConstraints` for one constraint. Duplicates are checked with the pod.
-pub(super) fn spread_constraint<'t>(judge: &mut Judge<'t>, constraint: Node<'t>) {
-    label_keys(judge, constraint);
+pub(super) fn spread_constraint<'t>(validator: &mut Validator<'t>, constraint: Node<'t>) {
+    label_keys(validator, constraint);
     if has(constraint, "minDomains") && text(constraint, "whenUnsatisfiable") != "DoNotSchedule" {
-        judge.forbid(
+        validator.forbid(
             constraint,
             "minDomains",
             "can only use minDomains if whenUnsatisfiable=DoNotSchedule",
@@ -130,24 +130,24 @@ pub(super) fn spread_constraint<'t>(judge: &mut Judge<'t>, constraint: Node<'t>)
 }
 
 /// `ValidateSpreadConstraintNotRepeat`.
-pub(super) fn spread_constraints<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
+pub(super) fn spread_constraints<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
     let mut seen = FxHashSet::default();
     for constraint in list(spec, "topologySpreadConstraints") {
         if !seen.insert((
             text(constraint, "topologyKey"),
             text(constraint, "whenUnsatisfiable"),
         )) {
-            judge.duplicate(constraint);
+            validator.duplicate(constraint);
         }
     }
 }
 
 /// `ValidateTolerations`.
-pub(super) fn toleration<'t>(judge: &mut Judge<'t>, toleration: Node<'t>) {
+pub(super) fn toleration<'t>(validator: &mut Validator<'t>, toleration: Node<'t>) {
     let operator = text(toleration, "operator");
     if !is_filled(toleration, "key") && operator != "Exists" {
         place(
-            judge,
+            validator,
             toleration,
             "operator",
             "operator must be Exists when `key` is empty, which means \"match all values and all keys\"",
@@ -155,7 +155,7 @@ pub(super) fn toleration<'t>(judge: &mut Judge<'t>, toleration: Node<'t>) {
     }
     if has(toleration, "tolerationSeconds") && text(toleration, "effect") != "NoExecute" {
         place(
-            judge,
+            validator,
             toleration,
             "effect",
             "effect must be 'NoExecute' when `tolerationSeconds` is set",
@@ -168,16 +168,16 @@ pub(super) fn toleration<'t>(judge: &mut Judge<'t>, toleration: Node<'t>) {
                     .as_str()
                     .and_then(|text| Grammar::LabelValue.fault(&text))
             {
-                judge.invalid(value, why);
+                validator.invalid(value, why);
             }
         }
-        "Exists" if is_filled(toleration, "value") => judge.forbid(
+        "Exists" if is_filled(toleration, "value") => validator.forbid(
             toleration,
             "value",
             "must be empty when `operator` is 'Exists'",
         ),
-        "Gt" | "Lt" if judge.minor < 35 => place(
-            judge,
+        "Gt" | "Lt" if validator.minor < 35 => place(
+            validator,
             toleration,
             "operator",
             "supported values: \"Equal\", \"Exists\"",
@@ -186,25 +186,25 @@ pub(super) fn toleration<'t>(judge: &mut Judge<'t>, toleration: Node<'t>) {
     }
 }
 
-fn place<'t>(judge: &mut Judge<'t>, parent: Node<'t>, field: &'static str, why: &'static str) {
+fn place<'t>(validator: &mut Validator<'t>, parent: Node<'t>, field: &'static str, why: &'static str) {
     match parent.get(field) {
-        Some(value) => judge.invalid(value, why),
-        None => judge.required(parent, field, why),
+        Some(value) => validator.invalid(value, why),
+        None => validator.required(parent, field, why),
     }
 }
 
 /// `ValidateTopologySelectorTerm`.
-pub(super) fn topology_selector_term<'t>(judge: &mut Judge<'t>, term: Node<'t>) {
+pub(super) fn topology_selector_term<'t>(validator: &mut Validator<'t>, term: Node<'t>) {
     let mut keys = FxHashSet::default();
     for key in list(term, "matchLabelExpressions").filter_map(|expression| expression.get("key")) {
         if !keys.insert(key.text()) {
-            judge.duplicate(key);
+            validator.duplicate(key);
         }
     }
 }
 
 /// The annotations of a node: `ValidateNodeSpecificAnnotations`.
-pub(super) fn node_annotations<'t>(judge: &mut Judge<'t>, root: Node<'t>) {
+pub(super) fn node_annotations<'t>(validator: &mut Validator<'t>, root: Node<'t>) {
     for (key, value) in root
         .get("metadata")
         .into_iter()
@@ -217,24 +217,24 @@ pub(super) fn node_annotations<'t>(judge: &mut Judge<'t>, root: Node<'t>) {
         };
         let text = value.text();
         if !text.is_empty() && !text.trim_start().starts_with(start) {
-            judge.invalid(value, "is not the JSON that is expected here");
+            validator.invalid(value, "is not the JSON that is expected here");
         }
     }
 }
 
 /// `validateNodeTaints`, and the networks of the node's pods.
-pub(super) fn node<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
+pub(super) fn node<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
     let mut seen = FxHashSet::default();
     for taint in list(spec, "taints") {
-        judge.grammar(taint, "key", Grammar::Qualified);
+        validator.grammar(taint, "key", Grammar::Qualified);
         if is_filled(taint, "value") {
-            judge.grammar(taint, "value", Grammar::LabelValue);
+            validator.grammar(taint, "value", Grammar::LabelValue);
         }
         if !is_filled(taint, "effect") {
-            judge.required(taint, "effect", "");
+            validator.required(taint, "effect", "");
         }
         if !seen.insert((text(taint, "key"), text(taint, "effect"))) {
-            judge.duplicate(taint);
+            validator.duplicate(taint);
         }
     }
     // `podCIDR` wins over a list that begins with another.
@@ -250,7 +250,7 @@ pub(super) fn node<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
     for network in &networks {
         match crate::value::ip::parse_network(&network.text()) {
             Some((address, _)) => of_four.push(address.is_ipv4()),
-            None => judge.invalid(
+            None => validator.invalid(
                 *network,
                 "must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)",
             ),
@@ -261,7 +261,7 @@ pub(super) fn node<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
         .enumerate()
         .any(|(at, family)| of_four.iter().skip(at + 1).any(|other| other == family));
     if repeats && let Some(networks) = spec.get("podCIDRs") {
-        judge.invalid(
+        validator.invalid(
             networks,
             "may specify no more than one CIDR for each IP family",
         );
@@ -269,12 +269,12 @@ pub(super) fn node<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
 }
 
 /// `ValidateRuntimeClass`.
-pub(super) fn runtime_class<'t>(judge: &mut Judge<'t>, root: Node<'t>) {
+pub(super) fn runtime_class<'t>(validator: &mut Validator<'t>, root: Node<'t>) {
     if let Some(fixed) = root
         .get("overhead")
         .and_then(|overhead| overhead.get("podFixed"))
     {
-        resources::amounts(judge, fixed, resources::container_name);
+        resources::amounts(validator, fixed, resources::container_name);
     }
     let mut seen = FxHashSet::default();
     for toleration in root
@@ -284,13 +284,13 @@ pub(super) fn runtime_class<'t>(judge: &mut Judge<'t>, root: Node<'t>) {
     {
         let key = ["key", "operator", "value", "effect"].map(|field| text(toleration, field));
         if !seen.insert(key) {
-            judge.duplicate(toleration);
+            validator.duplicate(toleration);
         }
     }
 }
 
 /// `ValidatePriorityClass`.
-pub(super) fn priority_class<'t>(judge: &mut Judge<'t>, root: Node<'t>) {
+pub(super) fn priority_class<'t>(validator: &mut Validator<'t>, root: Node<'t>) {
     let Some(metadata) = root.get("metadata") else {
         return;
     };
@@ -301,14 +301,14 @@ pub(super) fn priority_class<'t>(judge: &mut Judge<'t>, root: Node<'t>) {
     );
     if name.starts_with("system-") {
         if !is_known || flag(root, "globalDefault") {
-            judge.forbid(
+            validator.forbid(
                 metadata,
                 "name",
                 "priority class names with 'system-' prefix are reserved for system use only",
             );
         }
     } else if value > 1_000_000_000 {
-        judge.forbid(
+        validator.forbid(
             root,
             "value",
             "maximum allowed value of a user defined priority is 1000000000",

@@ -1,21 +1,21 @@
 //! Security contexts, profiles and restrictions by operating system.
 
-use super::judge::Judge;
+use super::validator::Validator;
 use super::read::{flag, is_filled, list, map, text};
 use crate::yaml::Node;
 
 /// Validates the security contexts of a pod and its containers together.
-pub(super) fn pod<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
+pub(super) fn pod<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
     let context = spec.get("securityContext");
     if let Some(context) = context {
-        sysctls(judge, spec, context);
+        sysctls(validator, spec, context);
     }
     match spec.get("os").map(|os| text(os, "name")).as_deref() {
-        Some("linux") => linux(judge, spec),
-        Some("windows") => windows(judge, spec),
+        Some("linux") => linux(validator, spec),
+        Some("windows") => windows(validator, spec),
         _ => {}
     }
-    host_process(judge, spec);
+    host_process(validator, spec);
 }
 
 fn every_container<'t>(spec: Node<'t>) -> impl Iterator<Item = Node<'t>> {
@@ -24,26 +24,26 @@ fn every_container<'t>(spec: Node<'t>) -> impl Iterator<Item = Node<'t>> {
         .flat_map(move |field| list(spec, field))
 }
 
-fn sysctls<'t>(judge: &mut Judge<'t>, spec: Node<'t>, context: Node<'t>) {
+fn sysctls<'t>(validator: &mut Validator<'t>, spec: Node<'t>, context: Node<'t>) {
     let mut names = rustc_hash::FxHashSet::default();
     for name in list(context, "sysctls").filter_map(|sysctl| sysctl.get("name")) {
         let text = name.text();
         if !text.split(['.', '/']).all(is_segment) {
-            judge.invalid(name, "must have at most 253 characters and match regex ^([a-z0-9]([-_a-z0-9]*[a-z0-9])?[\\./])*[a-z0-9]([-_a-z0-9]*[a-z0-9])?$");
+            validator.invalid(name, "must have at most 253 characters and match regex ^([a-z0-9]([-_a-z0-9]*[a-z0-9])?[\\./])*[a-z0-9]([-_a-z0-9]*[a-z0-9])?$");
         }
         let dotted = text.replace('/', ".");
         if flag(spec, "hostNetwork") && dotted.starts_with("net.") {
-            judge.invalid(name, "may not be specified when 'hostNetwork' is true");
+            validator.invalid(name, "may not be specified when 'hostNetwork' is true");
         }
         let is_ipc = dotted.starts_with("kernel.shm")
             || dotted.starts_with("kernel.msg")
             || dotted == "kernel.sem"
             || dotted.starts_with("fs.mqueue.");
         if flag(spec, "hostIPC") && is_ipc {
-            judge.invalid(name, "may not be specified when 'hostIPC' is true");
+            validator.invalid(name, "may not be specified when 'hostIPC' is true");
         }
         if !names.insert(text) {
-            judge.duplicate(name);
+            validator.duplicate(name);
         }
     }
 }
@@ -59,11 +59,11 @@ fn is_segment(text: &str) -> bool {
             .all(|b| is_outer(*b) || matches!(b, b'-' | b'_'))
 }
 
-fn linux<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
+fn linux<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
     let containers = every_container(spec).collect::<Vec<_>>();
     for owner in [spec].into_iter().chain(containers) {
         if let Some(context) = owner.get("securityContext") {
-            judge.forbid(
+            validator.forbid(
                 context,
                 "windowsOptions",
                 "windows options cannot be set for a linux pod",
@@ -74,13 +74,13 @@ fn linux<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
 
 const WINDOWS: &str = "cannot be set for a windows pod";
 
-fn windows<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
+fn windows<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
     for field in ["hostUsers", "shareProcessNamespace", "resources"] {
-        judge.forbid(spec, field, WINDOWS);
+        validator.forbid(spec, field, WINDOWS);
     }
     for field in ["hostPID", "hostIPC"] {
         if flag(spec, field) {
-            judge.forbid(spec, field, WINDOWS);
+            validator.forbid(spec, field, WINDOWS);
         }
     }
     const OF_POD: &[&str] = &[
@@ -109,21 +109,21 @@ fn windows<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
     ];
     if let Some(context) = spec.get("securityContext") {
         for field in OF_POD {
-            judge.forbid(context, field, WINDOWS);
+            validator.forbid(context, field, WINDOWS);
         }
         if is_filled(context, "sysctls") {
-            judge.forbid(context, "sysctls", WINDOWS);
+            validator.forbid(context, "sysctls", WINDOWS);
         }
     }
     for context in every_container(spec).filter_map(|container| container.get("securityContext")) {
         for field in OF_CONTAINER {
-            judge.forbid(context, field, WINDOWS);
+            validator.forbid(context, field, WINDOWS);
         }
     }
 }
 
 /// `validateWindowsHostProcessPod`.
-fn host_process<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
+fn host_process<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
     let own = |owner: Node<'t>| {
         owner
             .get("securityContext")?
@@ -139,7 +139,7 @@ fn host_process<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
     };
     for value in every_container(spec).filter_map(own) {
         if of_pod.is_some_and(|of_pod| of_pod.as_bool() != value.as_bool()) {
-            judge.invalid(
+            validator.invalid(
                 value,
                 "pod hostProcess value must be identical if both are specified",
             );
@@ -155,10 +155,10 @@ fn host_process<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
         return;
     }
     if some != all {
-        judge.invalid(spec, "if pod contains any hostProcess containers then all containers must be HostProcess containers");
+        validator.invalid(spec, "if pod contains any hostProcess containers then all containers must be HostProcess containers");
     }
     if !flag(spec, "hostNetwork") {
-        judge.required(
+        validator.required(
             spec,
             "hostNetwork",
             "hostNetwork must be true if pod contains any hostProcess containers",
@@ -167,7 +167,7 @@ fn host_process<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
 }
 
 /// `ValidateSecurityContext`.
-pub(super) fn container<'t>(judge: &mut Judge<'t>, context: Node<'t>) {
+pub(super) fn container<'t>(validator: &mut Validator<'t>, context: Node<'t>) {
     if context
         .get("allowPrivilegeEscalation")
         .and_then(Node::as_bool)
@@ -176,7 +176,7 @@ pub(super) fn container<'t>(judge: &mut Judge<'t>, context: Node<'t>) {
         return;
     }
     if flag(context, "privileged") {
-        judge.invalid(
+        validator.invalid(
             context,
             "cannot set `allowPrivilegeEscalation` to false and `privileged` to true",
         );
@@ -186,7 +186,7 @@ pub(super) fn container<'t>(judge: &mut Judge<'t>, context: Node<'t>) {
         .into_iter()
         .flat_map(|capabilities| list(capabilities, "add"));
     for _ in added.filter(|capability| capability.text() == "CAP_SYS_ADMIN") {
-        judge.invalid(
+        validator.invalid(
             context,
             "cannot set `allowPrivilegeEscalation` to false and `capabilities.Add` CAP_SYS_ADMIN",
         );
@@ -194,22 +194,22 @@ pub(super) fn container<'t>(judge: &mut Judge<'t>, context: Node<'t>) {
 }
 
 /// `validateSeccompProfileField`.
-pub(super) fn seccomp<'t>(judge: &mut Judge<'t>, profile: Node<'t>) {
+pub(super) fn seccomp<'t>(validator: &mut Validator<'t>, profile: Node<'t>) {
     match &*text(profile, "type") {
-        "" => judge.required(
+        "" => validator.required(
             profile,
             "type",
             "type is required when seccompProfile is set",
         ),
         "Localhost" => match profile.get("localhostProfile") {
-            None => judge.required(
+            None => validator.required(
                 profile,
                 "localhostProfile",
                 "must be set when seccomp type is Localhost",
             ),
-            Some(path) => descending(judge, path, &path.text()),
+            Some(path) => descending(validator, path, &path.text()),
         },
-        _ => judge.forbid(
+        _ => validator.forbid(
             profile,
             "localhostProfile",
             "can only be set when seccomp type is Localhost",
@@ -217,41 +217,41 @@ pub(super) fn seccomp<'t>(judge: &mut Judge<'t>, profile: Node<'t>) {
     }
 }
 
-fn descending<'t>(judge: &mut Judge<'t>, node: Node<'t>, path: &str) {
+fn descending<'t>(validator: &mut Validator<'t>, node: Node<'t>, path: &str) {
     if path.starts_with('/') {
-        judge.invalid(node, "must be a relative path");
+        validator.invalid(node, "must be a relative path");
     }
     if path.split('/').any(|part| part == "..") {
-        judge.invalid(node, "must not contain '..'");
+        validator.invalid(node, "must not contain '..'");
     }
 }
 
 /// `ValidateAppArmorProfileField`.
-pub(super) fn app_armor<'t>(judge: &mut Judge<'t>, profile: Node<'t>) {
+pub(super) fn app_armor<'t>(validator: &mut Validator<'t>, profile: Node<'t>) {
     match &*text(profile, "type") {
-        "" => judge.required(
+        "" => validator.required(
             profile,
             "type",
             "type is required when appArmorProfile is set",
         ),
         "Localhost" => match profile.get("localhostProfile") {
-            None => judge.required(
+            None => validator.required(
                 profile,
                 "localhostProfile",
                 "must be set when AppArmor type is Localhost",
             ),
             Some(name) if name.text().trim() != name.text() => {
-                judge.invalid(name, "must not be padded with whitespace")
+                validator.invalid(name, "must not be padded with whitespace")
             }
             Some(name) if name.text().is_empty() => {
-                judge.invalid(name, "must be set when AppArmor type is Localhost")
+                validator.invalid(name, "must be set when AppArmor type is Localhost")
             }
             Some(name) if name.text().len() > 4095 => {
-                judge.invalid(name, "may not be more than 4095 bytes")
+                validator.invalid(name, "may not be more than 4095 bytes")
             }
             Some(_) => {}
         },
-        _ => judge.forbid(
+        _ => validator.forbid(
             profile,
             "localhostProfile",
             "can only be set when AppArmor type is Localhost",
@@ -264,28 +264,28 @@ const SECCOMP_OF: &str = "container.seccomp.security.alpha.kubernetes.io/";
 const APP_ARMOR_OF: &str = "container.apparmor.security.beta.kubernetes.io/";
 
 /// Validates the legacy profile annotations.
-pub(super) fn annotation<'t>(judge: &mut Judge<'t>, key: &str, value: Node<'t>, spec: Node<'t>) {
+pub(super) fn annotation<'t>(validator: &mut Validator<'t>, key: &str, value: Node<'t>, spec: Node<'t>) {
     let text = value.text();
     if key == SECCOMP || key.starts_with(SECCOMP_OF) {
         match text.strip_prefix("localhost/") {
-            Some(path) => descending(judge, value, path),
+            Some(path) => descending(validator, value, path),
             None if matches!(&*text, "runtime/default" | "docker/default" | "unconfined") => {}
-            None => judge.invalid(value, "must be a valid seccomp profile"),
+            None => validator.invalid(value, "must be a valid seccomp profile"),
         }
     } else if let Some(name) = key.strip_prefix(APP_ARMOR_OF) {
         if !every_container(spec).any(|container| self::text(container, "name") == name) {
-            judge.invalid_key(value, "container not found");
+            validator.invalid_key(value, "container not found");
         }
         if !matches!(&*text, "" | "runtime/default" | "unconfined")
             && !text.starts_with("localhost/")
         {
-            judge.invalid(value, format!("invalid AppArmor profile name: \"{text}\""));
+            validator.invalid(value, format!("invalid AppArmor profile name: \"{text}\""));
         }
     }
 }
 
 /// If an annotation and a field set the same profile, they must agree.
-pub(super) fn annotations_match<'t>(judge: &mut Judge<'t>, metadata: Node<'t>, spec: Node<'t>) {
+pub(super) fn annotations_match<'t>(validator: &mut Validator<'t>, metadata: Node<'t>, spec: Node<'t>) {
     let annotation = |name: String| {
         map(metadata, "annotations")
             .find(|(key, _)| *key == name)
@@ -294,7 +294,7 @@ pub(super) fn annotations_match<'t>(judge: &mut Judge<'t>, metadata: Node<'t>, s
     let context = |owner: Node<'t>, field: &str| owner.get("securityContext")?.get(field);
     if let Some(profile) = context(spec, "seccompProfile") {
         agree(
-            judge,
+            validator,
             profile,
             annotation(SECCOMP.to_owned()).as_deref(),
             "seccomp",
@@ -307,7 +307,7 @@ pub(super) fn annotations_match<'t>(judge: &mut Judge<'t>, metadata: Node<'t>, s
         let name = text(container, "name");
         if let Some(profile) = context(container, "seccompProfile") {
             agree(
-                judge,
+                validator,
                 profile,
                 annotation(format!("{SECCOMP_OF}{name}")).as_deref(),
                 "seccomp",
@@ -317,7 +317,7 @@ pub(super) fn annotations_match<'t>(judge: &mut Judge<'t>, metadata: Node<'t>, s
             context(container, "appArmorProfile").or_else(|| context(spec, "appArmorProfile"));
         if let Some(profile) = profile.filter(|_| !is_windows) {
             agree(
-                judge,
+                validator,
                 profile,
                 annotation(format!("{APP_ARMOR_OF}{name}")).as_deref(),
                 "apparmor",
@@ -326,7 +326,7 @@ pub(super) fn annotations_match<'t>(judge: &mut Judge<'t>, metadata: Node<'t>, s
     }
 }
 
-fn agree<'t>(judge: &mut Judge<'t>, profile: Node<'t>, annotation: Option<&str>, what: &str) {
+fn agree<'t>(validator: &mut Validator<'t>, profile: Node<'t>, annotation: Option<&str>, what: &str) {
     let Some(annotation) = annotation else {
         return;
     };
@@ -347,7 +347,7 @@ fn agree<'t>(judge: &mut Judge<'t>, profile: Node<'t>, annotation: Option<&str>,
     };
     if !fits {
         let place = profile.get(field).unwrap_or(profile);
-        judge.forbidden(
+        validator.forbidden(
             place,
             format!("{what} profile in annotation and field must match"),
         );
@@ -355,7 +355,7 @@ fn agree<'t>(judge: &mut Judge<'t>, profile: Node<'t>, annotation: Option<&str>,
 }
 
 /// `validateWindowsSecurityContextOptions`: the user.
-pub(super) fn windows_options<'t>(judge: &mut Judge<'t>, options: Node<'t>) {
+pub(super) fn windows_options<'t>(validator: &mut Validator<'t>, options: Node<'t>) {
     let Some(user) = options
         .get("runAsUserName")
         .filter(|user| !user.text().is_empty())
@@ -387,7 +387,7 @@ pub(super) fn windows_options<'t>(judge: &mut Judge<'t>, options: Node<'t>) {
     } else {
         return;
     };
-    judge.invalid(user, why);
+    validator.invalid(user, why);
 }
 
 /// Returns whether the text is a NetBIOS name or a DNS domain, ignoring case.

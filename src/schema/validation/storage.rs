@@ -1,6 +1,6 @@
 //! Persistent volumes, claims, storage classes, ConfigMaps and Secrets.
 
-use super::judge::Judge;
+use super::validator::Validator;
 use super::read::{has, is_filled, known, list, map, text};
 use super::volume;
 use crate::schema::walk::is_source_kept;
@@ -34,30 +34,30 @@ const SOURCES: &[&str] = &[
 ];
 
 /// `ValidatePersistentVolumeSpec`. Most fields are forbidden in a VolumeAttachment's inline spec.
-pub(super) fn volume_spec<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
-    access_modes(judge, spec);
+pub(super) fn volume_spec<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
+    access_modes(validator, spec);
     let sources = || SOURCES.iter().filter(|source| has(spec, source));
     if sources().next().is_none() {
-        judge.invalid(spec, "must specify a volume type");
+        validator.invalid(spec, "must specify a volume type");
     }
     // The API server does not report this source.
     let others = sources().skip(1).filter(|source| **source != "flexVolume");
     for other in others.filter_map(|source| spec.get(source)) {
-        judge.forbidden(other, "may not specify more than 1 volume type");
+        validator.forbidden(other, "may not specify more than 1 volume type");
     }
-    if judge.kind == "VolumeAttachment" {
-        inline(judge, spec);
+    if validator.kind == "VolumeAttachment" {
+        inline(validator, spec);
         return;
     }
-    capacity(judge, spec);
+    capacity(validator, spec);
     if has(spec, "local") && !has(spec, "nodeAffinity") {
-        judge.required(spec, "nodeAffinity", "Local volume requires node affinity");
+        validator.required(spec, "nodeAffinity", "Local volume requires node affinity");
     }
     let is_root = spec
         .get("hostPath")
         .is_some_and(|path| crate::value::path::clean(&text(path, "path")) == "/");
     if is_root && text(spec, "persistentVolumeReclaimPolicy") == "Recycle" {
-        judge.forbid(
+        validator.forbid(
             spec,
             "persistentVolumeReclaimPolicy",
             "may not be 'recycle' for a hostPath mount of '/'",
@@ -67,15 +67,15 @@ pub(super) fn volume_spec<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
         .get("iscsi")
         .filter(|iscsi| has(*iscsi, "initiatorName"))
     {
-        let name = judge
+        let name = validator
             .root
             .get("metadata")
             .map(|metadata| text(metadata, "name"))
             .unwrap_or_default();
-        volume::portal(judge, iscsi, &name);
+        volume::portal(validator, iscsi, &name);
     }
     if has(spec, "volumeAttributesClassName") && !has(spec, "csi") {
-        judge.required(
+        validator.required(
             spec,
             "csi",
             "has to be specified when using volumeAttributesClassName",
@@ -83,15 +83,15 @@ pub(super) fn volume_spec<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
     }
 }
 
-fn inline<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
+fn inline<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
     const WHY: &str = "may not be specified in the context of inline volumes";
     for field in ["claimRef", "capacity", "nodeAffinity", "storageClassName"] {
         if is_filled(spec, field) {
-            judge.forbid(spec, field, WHY);
+            validator.forbid(spec, field, WHY);
         }
     }
     if !has(spec, "csi") {
-        judge.required(
+        validator.required(
             spec,
             "csi",
             "has to be specified in the context of inline volumes",
@@ -102,7 +102,7 @@ fn inline<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
         ("volumeMode", "Filesystem"),
     ] {
         if is_filled(spec, field) && text(spec, field) != only {
-            judge.forbid(
+            validator.forbid(
                 spec,
                 field,
                 format!("may only be {only} in the context of inline volumes"),
@@ -111,29 +111,29 @@ fn inline<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
     }
 }
 
-fn capacity<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
+fn capacity<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
     let Some(capacity) = spec.get("capacity").filter(|capacity| {
         map(spec, "capacity").next().is_some() || capacity.kind() != Kind::Mapping
     }) else {
-        judge.required(spec, "capacity", "");
+        validator.required(spec, "capacity", "");
         return;
     };
     if map(spec, "capacity").any(|(name, _)| name != "storage")
         || capacity.get_written("storage").is_none()
     {
-        judge.invalid_key(capacity, "only `storage` is supported");
+        validator.invalid_key(capacity, "only `storage` is supported");
     }
     for (_, value) in map(spec, "capacity") {
         if super::constraint::amount(value).is_some_and(|amount| !amount.sign().is_gt()) {
-            judge.invalid(value, "must be greater than zero");
+            validator.invalid(value, "must be greater than zero");
         }
     }
 }
 
-fn access_modes<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
+fn access_modes<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
     let is_lonely = list(spec, "accessModes").any(|mode| mode.text() == "ReadWriteOncePod");
     if is_lonely && list(spec, "accessModes").any(|mode| mode.text() != "ReadWriteOncePod") {
-        judge.forbid(
+        validator.forbid(
             spec,
             "accessModes",
             "may not use ReadWriteOncePod with other access modes",
@@ -142,8 +142,8 @@ fn access_modes<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
 }
 
 /// `ValidatePersistentVolumeClaimSpec`.
-pub(super) fn claim_spec<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
-    access_modes(judge, spec);
+pub(super) fn claim_spec<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
+    access_modes(validator, spec);
     let requests = spec
         .get("resources")
         .and_then(|resources| resources.get("requests"));
@@ -154,11 +154,11 @@ pub(super) fn claim_spec<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
                 (None, Some(resources)) => (resources, "requests"),
                 (None, None) => (spec, "resources"),
             };
-            judge.required(parent, field, "a claim must request `storage`");
+            validator.required(parent, field, "a claim must request `storage`");
         }
         Some(amount) => {
             if super::constraint::amount(amount).is_some_and(|amount| !amount.sign().is_gt()) {
-                judge.invalid(amount, "must be greater than zero");
+                validator.invalid(amount, "must be greater than zero");
             }
         }
     }
@@ -168,15 +168,15 @@ pub(super) fn claim_spec<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
         .filter(|reference| !is_filled(*reference, "namespace"));
     let source = spec
         .get("dataSource")
-        .filter(|source| judge.kind != "PersistentVolumeClaim" || is_source_kept(spec, *source));
+        .filter(|source| validator.kind != "PersistentVolumeClaim" || is_source_kept(spec, *source));
     if let Some(source) = source {
         for field in ["kind", "name"] {
             if !is_filled(source, field) {
-                judge.required(source, field, "");
+                validator.required(source, field, "");
             }
         }
         if is_filled(source, "apiGroup") {
-            judge.grammar(source, "apiGroup", Grammar::Subdomain);
+            validator.grammar(source, "apiGroup", Grammar::Subdomain);
         }
     }
     if let Some(source) = reference.or(source)
@@ -184,7 +184,7 @@ pub(super) fn claim_spec<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
         && known(source, "kind")
             .is_some_and(|kind| kind != "PersistentVolumeClaim" && !kind.is_empty())
     {
-        judge.invalid(
+        validator.invalid(
             source,
             "must be 'PersistentVolumeClaim' when referencing the default apiGroup",
         );
@@ -194,58 +194,58 @@ pub(super) fn claim_spec<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
             .iter()
             .any(|field| text(source, field) != text(reference, field));
         if differs {
-            judge.invalid(source, "must match dataSourceRef");
+            validator.invalid(source, "must match dataSourceRef");
         }
     }
 }
 
 /// `ValidateTemplateObjectMeta`: only labels and annotations.
-pub(super) fn claim_template<'t>(judge: &mut Judge<'t>, template: Node<'t>) {
+pub(super) fn claim_template<'t>(validator: &mut Validator<'t>, template: Node<'t>) {
     let Some(metadata) = template.get("metadata") else {
         return;
     };
-    super::meta::annotations(judge, metadata);
+    super::meta::annotations(validator, metadata);
     for value in metadata.entries() {
         let is_allowed = value
             .key_text()
             .is_none_or(|key| matches!(&*key, "labels" | "annotations"));
         if !is_allowed && !super::read::is_zero(value) {
-            judge.forbidden(value, "cannot be set");
+            validator.forbidden(value, "cannot be set");
         }
     }
 }
 
 /// `validateCSINodeDriver`.
-pub(super) fn node_driver<'t>(judge: &mut Judge<'t>, driver: Node<'t>) {
+pub(super) fn node_driver<'t>(validator: &mut Validator<'t>, driver: Node<'t>) {
     if let Some(name) = driver.get("name").filter(|name| !name.text().is_empty()) {
-        volume::driver_name(judge, name);
+        volume::driver_name(validator, name);
     }
 }
 
 /// `ValidateVolumeAttachmentV1`.
-pub(super) fn attachment<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
+pub(super) fn attachment<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
     if let Some(attacher) = spec
         .get("attacher")
         .filter(|attacher| !attacher.text().is_empty())
     {
-        volume::driver_name(judge, attacher);
+        volume::driver_name(validator, attacher);
     }
 }
 
 /// `ValidateStorageClass`.
-pub(super) fn class<'t>(judge: &mut Judge<'t>, root: Node<'t>) {
-    qualified_lower(judge, root, "provisioner");
-    parameters(judge, root);
-    topologies(judge, root);
+pub(super) fn class<'t>(validator: &mut Validator<'t>, root: Node<'t>) {
+    qualified_lower(validator, root, "provisioner");
+    parameters(validator, root);
+    topologies(validator, root);
     if let Some(policy) = root.get("reclaimPolicy")
         && policy.text() == "Recycle"
     {
-        judge.unsupported(policy, &["Delete", "Retain"]);
+        validator.unsupported(policy, &["Delete", "Retain"]);
     }
 }
 
 /// `validateAllowedTopologies`: terms must be unique and non-empty.
-fn topologies<'t>(judge: &mut Judge<'t>, root: Node<'t>) {
+fn topologies<'t>(validator: &mut Validator<'t>, root: Node<'t>) {
     let mut seen = Vec::new();
     for term in list(root, "allowedTopologies") {
         let mut expressions: Vec<_> = list(term, "matchLabelExpressions")
@@ -257,33 +257,33 @@ fn topologies<'t>(judge: &mut Judge<'t>, root: Node<'t>) {
             .collect();
         expressions.sort_unstable();
         if expressions.is_empty() || seen.contains(&expressions) {
-            judge.duplicate(term.get("matchLabelExpressions").unwrap_or(term));
+            validator.duplicate(term.get("matchLabelExpressions").unwrap_or(term));
         }
         seen.push(expressions);
     }
 }
 
 /// `ValidateVolumeAttributesClass`.
-pub(super) fn attributes_class<'t>(judge: &mut Judge<'t>, root: Node<'t>) {
-    qualified_lower(judge, root, "driverName");
-    parameters(judge, root);
+pub(super) fn attributes_class<'t>(validator: &mut Validator<'t>, root: Node<'t>) {
+    qualified_lower(validator, root, "driverName");
+    parameters(validator, root);
     if let Some(parameters) = root
         .get("parameters")
         .filter(|_| map(root, "parameters").next().is_none())
     {
-        judge.invalid(parameters, "must contain at least one key/value pair");
+        validator.invalid(parameters, "must contain at least one key/value pair");
     }
 }
 
-fn qualified_lower<'t>(judge: &mut Judge<'t>, root: Node<'t>, field: &'static str) {
+fn qualified_lower<'t>(validator: &mut Validator<'t>, root: Node<'t>, field: &'static str) {
     if let Some(name) = root.get(field).filter(|name| !name.text().is_empty())
         && let Some(why) = Grammar::Qualified.fault(&name.text().to_lowercase())
     {
-        judge.invalid(name, why);
+        validator.invalid(name, why);
     }
 }
 
-fn parameters<'t>(judge: &mut Judge<'t>, root: Node<'t>) {
+fn parameters<'t>(validator: &mut Validator<'t>, root: Node<'t>) {
     let Some(parameters) = root.get("parameters") else {
         return;
     };
@@ -291,39 +291,39 @@ fn parameters<'t>(judge: &mut Judge<'t>, root: Node<'t>) {
         .map(|(key, value)| key.len() + value.text().len())
         .sum();
     if map(root, "parameters").count() > 512 || size > 256 << 10 {
-        judge.invalid(
+        validator.invalid(
             parameters,
             "may not be more than 512 entries and 262144 bytes",
         );
     }
     for (_, value) in map(root, "parameters").filter(|(key, _)| key.is_empty()) {
-        judge.invalid_key(value, "field can not be empty");
+        validator.invalid_key(value, "field can not be empty");
     }
 }
 
 /// The maximum data size of one object, in bytes.
-const DATA_MOST: usize = 1 << 20;
+const MAX_DATA_BYTES: usize = 1 << 20;
 
 /// `ValidateConfigMap`.
-pub(super) fn config_map<'t>(judge: &mut Judge<'t>, root: Node<'t>) {
+pub(super) fn config_map<'t>(validator: &mut Validator<'t>, root: Node<'t>) {
     let mut written = 0;
     let binary = root.get("binaryData");
     for (key, value) in map(root, "data") {
-        data_key(judge, value);
+        data_key(validator, value);
         if binary.is_some_and(|binary| binary.get_written(&key).is_some()) {
-            judge.invalid_key(value, "duplicate of key present in binaryData");
+            validator.invalid_key(value, "duplicate of key present in binaryData");
         }
         written += value.span().len();
     }
     for (_, value) in map(root, "binaryData") {
-        data_key(judge, value);
+        data_key(validator, value);
         written += value.span().len();
     }
     // Decoding at most doubles the size, so short text does not need to be decoded.
-    if written > DATA_MOST / 2 && size_of_data(root) > DATA_MOST {
-        judge.invalid(
+    if written > MAX_DATA_BYTES / 2 && size_of_data(root) > MAX_DATA_BYTES {
+        validator.invalid(
             root.get("data").or(binary).unwrap_or(root),
-            format!("may not be more than {DATA_MOST} bytes"),
+            format!("may not be more than {MAX_DATA_BYTES} bytes"),
         );
     }
 }
@@ -335,17 +335,17 @@ fn size_of_data(root: Node<'_>) -> usize {
     plain.sum::<usize>() + binary.map(|bytes| bytes.len()).sum::<usize>()
 }
 
-fn data_key<'t>(judge: &mut Judge<'t>, value: Node<'t>) {
+fn data_key<'t>(validator: &mut Validator<'t>, value: Node<'t>) {
     if let Some(why) = value
         .key_text()
         .and_then(|key| Grammar::ConfigKey.fault(&key))
     {
-        judge.invalid_key(value, why);
+        validator.invalid_key(value, why);
     }
 }
 
 /// `ValidateSecret`. `stringData` overrides `data` for the same key.
-pub(super) fn secret<'t>(judge: &mut Judge<'t>, root: Node<'t>) {
+pub(super) fn secret<'t>(validator: &mut Validator<'t>, root: Node<'t>) {
     let plain = |key: &str| {
         root.get("stringData")
             .and_then(|data| data.get_written(key))
@@ -357,7 +357,7 @@ pub(super) fn secret<'t>(judge: &mut Judge<'t>, root: Node<'t>) {
     };
     let mut size = 0;
     for (key, value) in map(root, "data").chain(map(root, "stringData")) {
-        data_key(judge, value);
+        data_key(validator, value);
         let is_shadowed = plain(&key).is_some_and(|plain| plain.id() != value.id());
         size += if is_shadowed {
             0
@@ -365,10 +365,10 @@ pub(super) fn secret<'t>(judge: &mut Judge<'t>, root: Node<'t>) {
             bytes(&key).map_or(0, |bytes| bytes.len())
         };
     }
-    if size > DATA_MOST {
-        judge.invalid(
+    if size > MAX_DATA_BYTES {
+        validator.invalid(
             root.get("data").or(root.get("stringData")).unwrap_or(root),
-            format!("may not be more than {DATA_MOST} bytes"),
+            format!("may not be more than {MAX_DATA_BYTES} bytes"),
         );
     }
     let has_key = |key: &str| plain(key).or(coded(key)).is_some();
@@ -389,37 +389,37 @@ pub(super) fn secret<'t>(judge: &mut Judge<'t>, root: Node<'t>) {
             if annotation.is_none_or(super::read::is_zero) {
                 let metadata = root.get("metadata").unwrap_or(root);
                 let parent = metadata.get("annotations").unwrap_or(metadata);
-                judge.required(parent, "kubernetes.io/service-account.name", "");
+                validator.required(parent, "kubernetes.io/service-account.name", "");
             }
         }
         "kubernetes.io/dockercfg" => json_key(
-            judge,
+            validator,
             root,
             ".dockercfg",
             bytes(".dockercfg"),
             has_key(".dockercfg"),
         ),
         "kubernetes.io/dockerconfigjson" => json_key(
-            judge,
+            validator,
             root,
             ".dockerconfigjson",
             bytes(".dockerconfigjson"),
             has_key(".dockerconfigjson"),
         ),
         "kubernetes.io/basic-auth" if !has_key("username") && !has_key("password") => {
-            missing(judge, root, "username");
+            missing(validator, root, "username");
         }
         "kubernetes.io/ssh-auth"
             if bytes("ssh-privatekey").is_none_or(|bytes| bytes.is_empty()) =>
         {
-            missing(judge, root, "ssh-privatekey")
+            missing(validator, root, "ssh-privatekey")
         }
         "kubernetes.io/tls" => {
             for key in ["tls.crt", "tls.key"]
                 .into_iter()
                 .filter(|key| !has_key(key))
             {
-                missing(judge, root, key);
+                missing(validator, root, key);
             }
         }
         _ => {}
@@ -427,26 +427,26 @@ pub(super) fn secret<'t>(judge: &mut Judge<'t>, root: Node<'t>) {
 }
 
 /// Reports a missing key that the Secret's type requires.
-fn missing<'t>(judge: &mut Judge<'t>, root: Node<'t>, key: &'static str) {
+fn missing<'t>(validator: &mut Validator<'t>, root: Node<'t>, key: &'static str) {
     match root
         .get("data")
         .or(root.get("stringData"))
         .filter(|data| data.kind() == Kind::Mapping)
     {
-        Some(data) => judge.required(data, key, ""),
-        None => judge.required(root, "data", format!("it holds `{key}`")),
+        Some(data) => validator.required(data, key, ""),
+        None => validator.required(root, "data", format!("it holds `{key}`")),
     }
 }
 
 fn json_key<'t>(
-    judge: &mut Judge<'t>,
+    validator: &mut Validator<'t>,
     root: Node<'t>,
     key: &'static str,
     bytes: Option<Vec<u8>>,
     is_there: bool,
 ) {
     if !is_there {
-        missing(judge, root, key);
+        missing(validator, root, key);
         return;
     }
     let value = root
@@ -458,7 +458,7 @@ fn json_key<'t>(
             serde_json::from_slice::<serde_json::Map<String, serde_json::Value>>(&bytes).is_ok()
                 || bytes.trim_ascii() == b"null";
         if !is_object {
-            judge.invalid(value, "is not a JSON object");
+            validator.invalid(value, "is not a JSON object");
         }
     }
 }

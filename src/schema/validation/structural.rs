@@ -4,29 +4,29 @@ mod lists;
 
 use rustc_hash::FxHashMap;
 
-use super::judge::Judge;
+use super::validator::Validator;
 use super::read::{flag, is_filled, is_zero, list, map, text};
 use crate::schema::custom::fault_of_default;
-use crate::schema::plain::{Level, Other};
+use crate::schema::plain::{Level, ComplexSchema};
 use crate::value::pattern;
 use crate::yaml::{Kind, Node};
 
 const TYPES: &[&str] = &["array", "boolean", "integer", "number", "object", "string"];
 
 /// The schema of a version.
-pub(super) fn root<'t>(judge: &mut Judge<'t>, schema: Node<'t>, has_status: bool) {
+pub(super) fn root<'t>(validator: &mut Validator<'t>, schema: Node<'t>, has_status: bool) {
     if flag(schema, "nullable") {
-        judge.forbid(schema, "nullable", "nullable cannot be true at the root");
+        validator.forbid(schema, "nullable", "nullable cannot be true at the root");
     }
     if has_status {
-        beside_status(judge, schema);
+        beside_status(validator, schema);
     }
     let metadata = schema.at("/properties/metadata");
     if let Some(metadata) = metadata {
-        self::metadata(judge, metadata);
+        self::metadata(validator, metadata);
     }
     let mut patterns = Vec::new();
-    for &Other { schema, level, .. } in judge.others.of(schema).iter() {
+    for &ComplexSchema { schema, level, .. } in validator.others.of(schema).iter() {
         let is_metadata = metadata.is_some_and(|metadata| metadata.holds(schema.id()));
         // An empty schema has no type.
         let is_one = schema.kind() == Kind::Mapping || schema.is_null();
@@ -34,13 +34,13 @@ pub(super) fn root<'t>(judge: &mut Judge<'t>, schema: Node<'t>, has_status: bool
             continue;
         }
         let parts = Parts::of(schema);
-        one(judge, schema, level, &parts);
+        one(validator, schema, level, &parts);
         patterns.extend(parts.pattern);
         if parts.has_logic {
-            logic(judge, schema);
+            logic(validator, schema);
         }
     }
-    self::patterns(judge, patterns);
+    self::patterns(validator, patterns);
 }
 
 /// A summary of a schema's keywords, collected in one pass.
@@ -105,28 +105,28 @@ impl<'t> Parts<'t> {
 }
 
 /// Validates the branches of `allOf`, `anyOf`, `oneOf` and `not`.
-fn logic<'t>(judge: &mut Judge<'t>, schema: Node<'t>) {
+fn logic<'t>(validator: &mut Validator<'t>, schema: Node<'t>) {
     for field in ["allOf", "anyOf", "oneOf"] {
         if !(field == "anyOf" && is_int_or_string(schema)) {
             for nested in list(schema, field) {
-                self::nested(judge, nested, field == "allOf");
+                self::nested(validator, nested, field == "allOf");
             }
         }
     }
     if let Some(nested) = schema.get("not") {
-        self::nested(judge, nested, false);
+        self::nested(validator, nested, false);
     }
 }
 
 /// Reports invalid regular expressions. A CRD repeats the same few patterns hundreds of times.
-fn patterns<'t>(judge: &mut Judge<'t>, patterns: Vec<Node<'t>>) {
+fn patterns<'t>(validator: &mut Validator<'t>, patterns: Vec<Node<'t>>) {
     let mut known = FxHashMap::default();
     for node in patterns {
         let is_broken = known
             .entry(node.text())
             .or_insert_with_key(|text| pattern::is_broken(text));
         if *is_broken {
-            judge.invalid(node, "must be a valid regular expression, but isn't");
+            validator.invalid(node, "must be a valid regular expression, but isn't");
         }
     }
 }
@@ -157,17 +157,17 @@ const BESIDE_STATUS: &[&str] = &[
     "x-kubernetes-validations",
 ];
 
-fn beside_status<'t>(judge: &mut Judge<'t>, schema: Node<'t>) {
+fn beside_status<'t>(validator: &mut Validator<'t>, schema: Node<'t>) {
     if let Some(kind) = schema
         .get("type")
         .filter(|kind| !matches!(&*kind.text(), "" | "object"))
     {
-        judge.invalid(kind, "only \"object\" is allowed as the type at the root of the schema if the status subresource is enabled");
+        validator.invalid(kind, "only \"object\" is allowed as the type at the root of the schema if the status subresource is enabled");
     }
     for value in schema.entries().filter(|value| !is_zero(*value)) {
         let is_allowed = |name: &str| BESIDE_STATUS.contains(&name);
         if value.key_text().is_some_and(|name| !is_allowed(&name)) {
-            judge.forbidden(
+            validator.forbidden(
                 value,
                 "is not allowed at the root of the schema if the status subresource is enabled",
             );
@@ -176,16 +176,16 @@ fn beside_status<'t>(judge: &mut Judge<'t>, schema: Node<'t>) {
 }
 
 /// A schema can restrict only `name` and `generateName` in the metadata.
-fn metadata<'t>(judge: &mut Judge<'t>, schema: Node<'t>) {
+fn metadata<'t>(validator: &mut Validator<'t>, schema: Node<'t>) {
     if text(schema, "type") != "object" {
         match schema.get("type") {
-            Some(kind) => judge.invalid(kind, "must be object"),
-            None => judge.required(schema, "type", "must be object"),
+            Some(kind) => validator.invalid(kind, "must be object"),
+            None => validator.required(schema, "type", "must be object"),
         }
     }
     let is_name = |name: &str| matches!(name, "name" | "generateName");
     if map(schema, "properties").any(|(name, _)| !is_name(&name)) {
-        judge.invalid(schema, "must not specify anything other than name and generateName, but metadata is implicitly specified");
+        validator.invalid(schema, "must not specify anything other than name and generateName, but metadata is implicitly specified");
     }
 }
 
@@ -208,68 +208,68 @@ const UNSUPPORTED: &[&str] = &[
 const UNIQUE: &str =
     "uniqueItems cannot be set to true since the runtime complexity becomes quadratic";
 
-fn one<'t>(judge: &mut Judge<'t>, schema: Node<'t>, level: Level, parts: &Parts<'t>) {
-    kind(judge, schema, level, parts);
+fn one<'t>(validator: &mut Validator<'t>, schema: Node<'t>, level: Level, parts: &Parts<'t>) {
+    kind(validator, schema, level, parts);
     if parts.has_more {
-        more(judge, schema, parts);
+        more(validator, schema, parts);
     }
     if let Some(items) = parts.items.filter(|items| items.kind() == Kind::Sequence) {
-        judge.invalid(items, "items must be a schema object and not an array");
+        validator.invalid(items, "items must be a schema object and not an array");
     }
     if let Some(others) = parts.others {
         let is_open = others.as_bool() == Some(true);
         if level == Level::Root {
-            judge.forbidden(others, "must not be used at the root");
+            validator.forbidden(others, "must not be used at the root");
         } else if !is_open && map(schema, "properties").next().is_some() {
-            judge.forbidden(
+            validator.forbidden(
                 others,
                 "additionalProperties and properties are mutual exclusive",
             );
         } else if others.as_bool() == Some(false) {
-            judge.forbidden(others, "must not be false");
+            validator.forbidden(others, "must not be false");
         }
     }
     if let Some(default) = parts.default {
         if level == Level::Root {
-            judge.forbidden(default, "must not be set at the root");
+            validator.forbidden(default, "must not be set at the root");
         } else if !parts.plainly_fit(default)
-            && let Some((place, why)) = fault_of_default(schema, default, judge.minor)
+            && let Some((place, why)) = fault_of_default(schema, default, validator.minor)
         {
-            judge.invalid(place, format!("the default {why}"));
+            validator.invalid(place, format!("the default {why}"));
         }
     }
 }
 
 /// Validates rarely used keywords.
-fn more<'t>(judge: &mut Judge<'t>, schema: Node<'t>, parts: &Parts<'t>) {
+fn more<'t>(validator: &mut Validator<'t>, schema: Node<'t>, parts: &Parts<'t>) {
     for field in UNSUPPORTED.iter().filter(|_| parts.has_unsupported) {
         if is_filled(schema, field) {
-            judge.forbid(schema, field, format!("{field} is not supported"));
+            validator.forbid(schema, field, format!("{field} is not supported"));
         }
     }
     if flag(schema, "uniqueItems") {
-        judge.forbid(schema, "uniqueItems", UNIQUE);
+        validator.forbid(schema, "uniqueItems", UNIQUE);
     }
     if let Some(preserve) = schema.get("x-kubernetes-preserve-unknown-fields")
         && (preserve.as_bool() == Some(false) || flag(schema, "x-kubernetes-int-or-string"))
     {
-        judge.invalid(
+        validator.invalid(
             preserve,
             "must be true or undefined, and not with x-kubernetes-int-or-string",
         );
     }
     if flag(schema, "x-kubernetes-embedded-resource") {
-        embedded(judge, schema);
+        embedded(validator, schema);
     }
     if parts.has_list_type {
-        lists::judge(judge, schema);
+        lists::validate(validator, schema);
     }
-    rules(judge, schema);
+    rules(validator, schema);
 }
 
 /// Validates the schema of an embedded resource.
-fn embedded<'t>(judge: &mut Judge<'t>, schema: Node<'t>) {
-    judge.forbid(
+fn embedded<'t>(validator: &mut Validator<'t>, schema: Node<'t>) {
+    validator.forbid(
         schema,
         "additionalProperties",
         "must not be used if x-kubernetes-embedded-resource is set",
@@ -277,7 +277,7 @@ fn embedded<'t>(judge: &mut Judge<'t>, schema: Node<'t>) {
     if map(schema, "properties").next().is_none()
         && !flag(schema, "x-kubernetes-preserve-unknown-fields")
     {
-        judge.required(
+        validator.required(
             schema,
             "properties",
             "must not be empty if x-kubernetes-embedded-resource is true without x-kubernetes-preserve-unknown-fields",
@@ -285,7 +285,7 @@ fn embedded<'t>(judge: &mut Judge<'t>, schema: Node<'t>) {
     }
 }
 
-fn kind<'t>(judge: &mut Judge<'t>, schema: Node<'t>, level: Level, parts: &Parts<'t>) {
+fn kind<'t>(validator: &mut Validator<'t>, schema: Node<'t>, level: Level, parts: &Parts<'t>) {
     let is_open = || {
         flag(schema, "x-kubernetes-int-or-string")
             || flag(schema, "x-kubernetes-preserve-unknown-fields")
@@ -300,9 +300,9 @@ fn kind<'t>(judge: &mut Judge<'t>, schema: Node<'t>, level: Level, parts: &Parts
                 Level::Item => "must not be empty for specified array items",
                 Level::Field | Level::Logic => "must not be empty for specified object fields",
             };
-            judge.required(schema, "type", why);
+            validator.required(schema, "type", why);
         }
-        "null" => judge.forbidden(
+        "null" => validator.forbidden(
             place,
             "type cannot be set to null, use nullable as an alternative",
         ),
@@ -311,14 +311,14 @@ fn kind<'t>(judge: &mut Judge<'t>, schema: Node<'t>, level: Level, parts: &Parts
                 .items
                 .is_none_or(|items| items.kind() != Kind::Mapping) =>
         {
-            judge.required(schema, "items", "must be specified")
+            validator.required(schema, "items", "must be specified")
         }
-        kind if !TYPES.contains(&kind) => judge.unsupported(place, TYPES),
+        kind if !TYPES.contains(&kind) => validator.unsupported(place, TYPES),
         kind if kind != "object" && level == Level::Root => {
-            judge.invalid(place, "must be object at the root")
+            validator.invalid(place, "must be object at the root")
         }
         kind if kind != "object" && flag(schema, "x-kubernetes-embedded-resource") => {
-            judge.invalid(
+            validator.invalid(
                 place,
                 "must be object if x-kubernetes-embedded-resource is true",
             );
@@ -328,36 +328,36 @@ fn kind<'t>(judge: &mut Judge<'t>, schema: Node<'t>, level: Level, parts: &Parts
 }
 
 /// Validates CEL rules, without compiling them.
-fn rules<'t>(judge: &mut Judge<'t>, schema: Node<'t>) {
+fn rules<'t>(validator: &mut Validator<'t>, schema: Node<'t>) {
     for rule in list(schema, "x-kubernetes-validations") {
         if text(rule, "rule").trim().is_empty() {
-            judge.required(rule, "rule", "rule is not specified");
+            validator.required(rule, "rule", "rule is not specified");
         }
         for field in ["message", "messageExpression", "fieldPath"] {
             if let Some(value) = rule
                 .get(field)
                 .filter(|value| !value.text().is_empty() && value.text().trim().is_empty())
             {
-                judge.invalid(value, "must be non-empty if specified");
+                validator.invalid(value, "must be non-empty if specified");
             }
         }
         if let Some(message) = rule
             .get("message")
             .filter(|message| message.text().trim().contains(['\n', '\r']))
         {
-            judge.invalid(message, "must not contain line breaks");
+            validator.invalid(message, "must not contain line breaks");
         }
         if let Some(path) = rule
             .get("fieldPath")
             .filter(|path| !path.text().trim().is_empty() && !path.text().starts_with(['.', '[']))
         {
-            judge.invalid(path, "must be a valid path");
+            validator.invalid(path, "must be a valid path");
         }
     }
 }
 
 /// Reports keywords that are forbidden inside `allOf`, `anyOf`, `oneOf` and `not`.
-fn nested<'t>(judge: &mut Judge<'t>, schema: Node<'t>, is_all: bool) {
+fn nested<'t>(validator: &mut Validator<'t>, schema: Node<'t>, is_all: bool) {
     const FORBIDDEN: &[&str] = &[
         "type",
         "additionalProperties",
@@ -375,30 +375,30 @@ fn nested<'t>(judge: &mut Judge<'t>, schema: Node<'t>, is_all: bool) {
     ];
     for value in FORBIDDEN.iter().filter_map(|field| schema.get(field)) {
         if !super::read::is_zero(value) {
-            judge.forbidden(value, "must be empty to be structural");
+            validator.forbidden(value, "must be empty to be structural");
         }
     }
     if flag(schema, "uniqueItems") {
-        judge.forbid(schema, "uniqueItems", UNIQUE);
+        validator.forbid(schema, "uniqueItems", UNIQUE);
     }
     let all = |field: &'static str| list(schema, field);
     let is_pattern = is_all && is_int_or_string(schema);
     for nested in all("allOf").chain(all("oneOf")) {
-        self::nested(judge, nested, false);
+        self::nested(validator, nested, false);
     }
     for nested in all("anyOf").filter(|_| !is_pattern) {
-        self::nested(judge, nested, false);
+        self::nested(validator, nested, false);
     }
     for nested in [schema.get("not"), schema.get("items")]
         .into_iter()
         .flatten()
     {
-        self::nested(judge, nested, false);
+        self::nested(validator, nested, false);
     }
     for (name, property) in map(schema, "properties") {
         if name == "metadata" {
-            judge.forbidden(property, "must not be specified in a nested context");
+            validator.forbidden(property, "must not be specified in a nested context");
         }
-        self::nested(judge, property, false);
+        self::nested(validator, property, false);
     }
 }

@@ -3,7 +3,7 @@
 use rustc_hash::{FxHashMap, FxHashSet};
 
 use super::downward::{OF_FILE, field_of_pod, resource_field};
-use super::judge::Judge;
+use super::validator::Validator;
 use super::read::{flag, has, is_filled, list, map, text};
 use crate::schema::table::is_gate_enabled;
 use crate::value::Grammar;
@@ -20,18 +20,18 @@ impl Volumes<'_> {
 }
 
 /// Returns the volumes of a pod, including those from claim templates.
-pub(super) fn names<'t>(judge: &mut Judge<'t>, spec: Node<'t>) -> Volumes<'t> {
+pub(super) fn names<'t>(validator: &mut Validator<'t>, spec: Node<'t>) -> Volumes<'t> {
     let mut names = FxHashMap::default();
     for volume in list(spec, "volumes") {
         let is_claim = has(volume, "persistentVolumeClaim") || has(volume, "ephemeral");
         if let Some(name) = volume.get("name").filter(|name| !name.text().is_empty())
             && names.insert(name.text(), is_claim).is_some()
         {
-            judge.duplicate(name);
+            validator.duplicate(name);
         }
     }
-    if judge.kind == "StatefulSet"
-        && let Some(set) = judge.root.get("spec")
+    if validator.kind == "StatefulSet"
+        && let Some(set) = validator.root.get("spec")
     {
         let templates =
             list(set, "volumeClaimTemplates").filter_map(|template| template.get("metadata"));
@@ -74,60 +74,60 @@ const SOURCES: &[&str] = &[
 ];
 
 /// A volume has one source, which defaults to `emptyDir`.
-pub(super) fn volume<'t>(judge: &mut Judge<'t>, volume: Node<'t>) {
-    let keeps_images = is_gate_enabled("ImageVolume", judge.minor);
+pub(super) fn volume<'t>(validator: &mut Validator<'t>, volume: Node<'t>) {
+    let keeps_images = is_gate_enabled("ImageVolume", validator.minor);
     let is_kept = |source: &&&str| keeps_images || **source != "image";
     let sources = SOURCES.iter().filter(is_kept);
     let sources = sources.filter_map(|source| volume.get(source));
     for other in sources.skip(1) {
-        judge.forbidden(other, "may not specify more than 1 volume type");
+        validator.forbidden(other, "may not specify more than 1 volume type");
     }
     if let Some(limit) = volume
         .get("emptyDir")
         .and_then(|source| source.get("sizeLimit"))
         && super::read::quantity(limit).is_some_and(|amount| amount.sign().is_lt())
     {
-        judge.forbidden(limit, "SizeLimit field must be a valid resource quantity");
+        validator.forbidden(limit, "SizeLimit field must be a valid resource quantity");
     }
     if let Some(iscsi) = volume
         .get("iscsi")
         .filter(|iscsi| has(*iscsi, "initiatorName"))
     {
-        portal(judge, iscsi, &text(volume, "name"));
+        portal(validator, iscsi, &text(volume, "name"));
     }
 }
 
 /// `validateImageVolumeSource`: only templates can omit the reference.
-pub(super) fn image<'t>(judge: &mut Judge<'t>, source: Node<'t>) {
-    if judge.kind == "Pod" && !is_filled(source, "reference") {
-        judge.required(source, "reference", "");
+pub(super) fn image<'t>(validator: &mut Validator<'t>, source: Node<'t>) {
+    if validator.kind == "Pod" && !is_filled(source, "reference") {
+        validator.required(source, "reference", "");
     }
 }
 
 /// The volume name and the portal form a file name.
-pub(super) fn portal<'t>(judge: &mut Judge<'t>, iscsi: Node<'t>, name: &str) {
+pub(super) fn portal<'t>(validator: &mut Validator<'t>, iscsi: Node<'t>, name: &str) {
     if let Some(portal) = iscsi.get("targetPortal")
         && name.len() + 1 + portal.text().len() > 64
     {
-        judge.invalid(portal, "total length of <volume name>:<iscsi.targetPortal> must be under 64 characters if iscsi.initiatorName is specified");
+        validator.invalid(portal, "total length of <volume name>:<iscsi.targetPortal> must be under 64 characters if iscsi.initiatorName is specified");
     }
 }
 
 /// `validateISCSIVolumeSource`.
-pub(super) fn iscsi<'t>(judge: &mut Judge<'t>, source: Node<'t>) {
+pub(super) fn iscsi<'t>(validator: &mut Validator<'t>, source: Node<'t>) {
     for field in ["iqn", "initiatorName"] {
         if let Some(name) = source
             .get(field)
             .filter(|name| !(field == "iqn" && name.text().is_empty()))
             && !is_initiator(&name.text())
         {
-            judge.invalid(name, "must be valid format starting with iqn, eui, or naa");
+            validator.invalid(name, "must be valid format starting with iqn, eui, or naa");
         }
     }
     if (flag(source, "chapAuthDiscovery") || flag(source, "chapAuthSession"))
         && !has(source, "secretRef")
     {
-        judge.required(source, "secretRef", "");
+        validator.required(source, "secretRef", "");
     }
 }
 
@@ -167,14 +167,14 @@ fn is_initiator(text: &str) -> bool {
 }
 
 /// `validateFCVolumeSource`.
-pub(super) fn fibre_channel<'t>(judge: &mut Judge<'t>, source: Node<'t>) {
+pub(super) fn fibre_channel<'t>(validator: &mut Validator<'t>, source: Node<'t>) {
     match (is_filled(source, "targetWWNs"), is_filled(source, "wwids")) {
-        (false, false) => judge.required(
+        (false, false) => validator.required(
             source,
             "targetWWNs",
             "must specify either targetWWNs or wwids, but not both",
         ),
-        (true, true) => judge.forbid(
+        (true, true) => validator.forbid(
             source,
             "targetWWNs",
             "targetWWNs and wwids can not be specified simultaneously",
@@ -182,12 +182,12 @@ pub(super) fn fibre_channel<'t>(judge: &mut Judge<'t>, source: Node<'t>) {
         _ => {}
     }
     if is_filled(source, "targetWWNs") && !has(source, "lun") {
-        judge.required(source, "lun", "lun is required if targetWWNs is specified");
+        validator.required(source, "lun", "lun is required if targetWWNs is specified");
     }
 }
 
 /// `validateQuobyteVolumeSource`: hosts with ports.
-pub(super) fn quobyte<'t>(judge: &mut Judge<'t>, source: Node<'t>) {
+pub(super) fn quobyte<'t>(validator: &mut Validator<'t>, source: Node<'t>) {
     let Some(registry) = source
         .get("registry")
         .filter(|registry| !registry.text().is_empty())
@@ -199,7 +199,7 @@ pub(super) fn quobyte<'t>(judge: &mut Judge<'t>, source: Node<'t>) {
             .is_some_and(|(host, _)| !host.contains(':') || host.starts_with('['))
     };
     if !registry.text().split(',').all(is_pair) {
-        judge.invalid(
+        validator.invalid(
             registry,
             "must be a host:port pair or multiple pairs separated by commas",
         );
@@ -207,13 +207,13 @@ pub(super) fn quobyte<'t>(judge: &mut Judge<'t>, source: Node<'t>) {
 }
 
 /// `validateFlockerVolumeSource`.
-pub(super) fn flocker<'t>(judge: &mut Judge<'t>, source: Node<'t>) {
+pub(super) fn flocker<'t>(validator: &mut Validator<'t>, source: Node<'t>) {
     match (
         is_filled(source, "datasetName"),
         is_filled(source, "datasetUUID"),
     ) {
-        (false, false) => judge.invalid(source, "one of datasetName and datasetUUID is required"),
-        (true, true) => judge.invalid(
+        (false, false) => validator.invalid(source, "one of datasetName and datasetUUID is required"),
+        (true, true) => validator.invalid(
             source,
             "datasetName and datasetUUID can not be specified simultaneously",
         ),
@@ -222,25 +222,25 @@ pub(super) fn flocker<'t>(judge: &mut Judge<'t>, source: Node<'t>) {
     if let Some(name) = source.get("datasetName")
         && name.text().contains('/')
     {
-        judge.invalid(name, "must not contain '/'");
+        validator.invalid(name, "must not contain '/'");
     }
 }
 
 /// `validateFlexVolumeSource`: Kubernetes prefixes are reserved in options.
-pub(super) fn flex<'t>(judge: &mut Judge<'t>, source: Node<'t>) {
+pub(super) fn flex<'t>(validator: &mut Validator<'t>, source: Node<'t>) {
     for (key, value) in map(source, "options") {
         let domain = format!(
             ".{}",
             key.split('/').next().unwrap_or_default().to_lowercase()
         );
         if domain.ends_with(".kubernetes.io") || domain.ends_with(".k8s.io") {
-            judge.invalid_key(value, "kubernetes.io and k8s.io namespaces are reserved");
+            validator.invalid_key(value, "kubernetes.io and k8s.io namespaces are reserved");
         }
     }
 }
 
 /// `validateAzureDisk`: the URI prefix depends on the kind of disk.
-pub(super) fn azure_disk<'t>(judge: &mut Judge<'t>, source: Node<'t>) {
+pub(super) fn azure_disk<'t>(validator: &mut Validator<'t>, source: Node<'t>) {
     let Some(uri) = source.get("diskURI") else {
         return;
     };
@@ -251,27 +251,27 @@ pub(super) fn azure_disk<'t>(judge: &mut Judge<'t>, source: Node<'t>) {
         _ => return,
     };
     if !uri.text().starts_with(start) {
-        judge.unsupported(uri, &[start]);
+        validator.unsupported(uri, &[start]);
     }
 }
 
 /// `ValidateCSIDriverName`: a subdomain, ignoring case.
-pub(super) fn csi_driver<'t>(judge: &mut Judge<'t>, source: Node<'t>) {
+pub(super) fn csi_driver<'t>(validator: &mut Validator<'t>, source: Node<'t>) {
     if let Some(driver) = source
         .get("driver")
         .filter(|driver| !driver.text().is_empty())
     {
-        driver_name(judge, driver);
+        driver_name(validator, driver);
     }
 }
 
 /// The name of a driver.
-pub(super) fn driver_name<'t>(judge: &mut Judge<'t>, driver: Node<'t>) {
+pub(super) fn driver_name<'t>(validator: &mut Validator<'t>, driver: Node<'t>) {
     let text = driver.text();
     if let Some(why) = Grammar::Subdomain.fault(&text.to_lowercase()) {
-        judge.invalid(driver, why);
+        validator.invalid(driver, why);
     } else if text.len() > 63 {
-        judge.invalid(driver, "may not be more than 63 bytes");
+        validator.invalid(driver, "may not be more than 63 bytes");
     }
 }
 
@@ -279,7 +279,7 @@ pub(super) fn driver_name<'t>(judge: &mut Judge<'t>, driver: Node<'t>) {
 const PROJECTIONS: &[&str] = &["secret", "configMap", "downwardAPI", "serviceAccountToken"];
 
 /// `validateProjectionSources`.
-pub(super) fn projected<'t>(judge: &mut Judge<'t>, volume: Node<'t>) {
+pub(super) fn projected<'t>(validator: &mut Validator<'t>, volume: Node<'t>) {
     let mut paths = FxHashSet::default();
     for source in list(volume, "sources") {
         for other in PROJECTIONS
@@ -287,7 +287,7 @@ pub(super) fn projected<'t>(judge: &mut Judge<'t>, volume: Node<'t>) {
             .filter_map(|kind| source.get(kind))
             .skip(1)
         {
-            judge.forbidden(other, "may not specify more than 1 volume type per source");
+            validator.forbidden(other, "may not specify more than 1 volume type per source");
         }
         let listed = ["secret", "configMap", "downwardAPI"]
             .into_iter()
@@ -303,17 +303,17 @@ pub(super) fn projected<'t>(judge: &mut Judge<'t>, volume: Node<'t>) {
             .filter(|path| !path.text().is_empty())
         {
             if !paths.insert(path.text()) {
-                judge.invalid(path, "conflicting duplicate paths");
+                validator.invalid(path, "conflicting duplicate paths");
             }
         }
     }
 }
 
 /// Validates a downward API file.
-pub(super) fn downward_file<'t>(judge: &mut Judge<'t>, file: Node<'t>) {
+pub(super) fn downward_file<'t>(validator: &mut Validator<'t>, file: Node<'t>) {
     if let Some(reference) = file.get("fieldRef") {
-        field_of_pod(judge, reference, OF_FILE);
+        field_of_pod(validator, reference, OF_FILE);
     } else if let Some(reference) = file.get("resourceFieldRef") {
-        resource_field(judge, reference, true);
+        resource_field(validator, reference, true);
     }
 }

@@ -1,22 +1,22 @@
 //! Workloads that keep pods running: `pkg/apis/apps/validation`, and replication controllers.
 
 use super::constraint::percent;
-use super::judge::Judge;
+use super::validator::Validator;
 use super::meta;
 use super::read::{has, int, is_filled, known, list, text};
 use crate::value::Grammar;
 use crate::yaml::{Kind, Node, Scalar};
 
 /// `ValidateDeploymentSpec`.
-pub(super) fn deployment<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
-    selector(judge, spec, "deployment");
-    template(judge, spec);
+pub(super) fn deployment<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
+    selector(validator, spec, "deployment");
+    template(validator, spec);
     let deadline = int(spec, "progressDeadlineSeconds").unwrap_or(600);
     if int(spec, "minReadySeconds").unwrap_or(0) >= deadline {
         let place = spec
             .get("progressDeadlineSeconds")
             .or_else(|| spec.get("minReadySeconds"));
-        judge.invalid(
+        validator.invalid(
             place.unwrap_or(spec),
             "progressDeadlineSeconds must be greater than minReadySeconds",
         );
@@ -25,7 +25,7 @@ pub(super) fn deployment<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
         return;
     };
     match known(strategy, "type").as_deref() {
-        Some("Recreate") => judge.forbid(
+        Some("Recreate") => validator.forbid(
             strategy,
             "rollingUpdate",
             "may not be specified when strategy `type` is 'Recreate'",
@@ -38,7 +38,7 @@ pub(super) fn deployment<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
                         .is_some_and(|value| number(value) == Some(0))
                 };
                 if is_zero("maxSurge") && is_zero("maxUnavailable") {
-                    judge.forbid(
+                    validator.forbid(
                         update,
                         "maxUnavailable",
                         "may not be 0 when `maxSurge` is 0",
@@ -60,21 +60,21 @@ fn number(value: Node<'_>) -> Option<i64> {
 }
 
 /// `ValidateReplicaSetSpec`.
-pub(super) fn replica_set<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
-    selector(judge, spec, "deployment");
-    template(judge, spec);
+pub(super) fn replica_set<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
+    selector(validator, spec, "deployment");
+    template(validator, spec);
 }
 
 /// `ValidateReplicationControllerSpec`: the selector is by default the labels of the template.
-pub(super) fn replication_controller<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
+pub(super) fn replication_controller<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
     let of_template = spec
         .get("template")
         .and_then(|template| template.get("metadata")?.get("labels"));
     match spec.get("selector").filter(|selector| !selector.is_empty()) {
-        None if of_template.is_none_or(Node::is_empty) => judge.required(spec, "selector", ""),
+        None if of_template.is_none_or(Node::is_empty) => validator.required(spec, "selector", ""),
         None => {}
         Some(selector) => {
-            judge.labels(selector);
+            validator.labels(selector);
             let differs = super::read::entries(selector).any(|value| {
                 let label = value
                     .key_text()
@@ -82,17 +82,17 @@ pub(super) fn replication_controller<'t>(judge: &mut Judge<'t>, spec: Node<'t>) 
                 label.is_none_or(|label| label.text() != value.text())
             });
             if differs {
-                mismatch(judge, spec);
+                mismatch(validator, spec);
             }
         }
     }
-    template(judge, spec);
+    template(validator, spec);
 }
 
 /// `ValidateDaemonSetSpec`.
-pub(super) fn daemon_set<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
-    selector(judge, spec, "daemonset");
-    template(judge, spec);
+pub(super) fn daemon_set<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
+    selector(validator, spec, "daemonset");
+    template(validator, spec);
     let Some(strategy) = spec.get("updateStrategy") else {
         return;
     };
@@ -108,15 +108,15 @@ pub(super) fn daemon_set<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
     let surge = update.get("maxSurge").and_then(number).unwrap_or(0);
     let unavailable = update.get("maxUnavailable").map_or(Some(1), number);
     match (unavailable, surge) {
-        (Some(0), 0) => judge.required(update, "maxUnavailable", "cannot be 0 when maxSurge is 0"),
+        (Some(0), 0) => validator.required(update, "maxUnavailable", "cannot be 0 when maxSurge is 0"),
         (Some(1..), 1..) if has(update, "maxUnavailable") => {
-            judge.forbid(
+            validator.forbid(
                 update,
                 "maxSurge",
                 "may not be set when maxUnavailable is non-zero",
             );
         }
-        (Some(1..), 1..) => judge.forbid(
+        (Some(1..), 1..) => validator.forbid(
             update,
             "maxSurge",
             "may not be set when maxUnavailable is non-zero, and it is 1 where it is absent",
@@ -126,23 +126,23 @@ pub(super) fn daemon_set<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
 }
 
 /// `ValidateStatefulSetSpec`.
-pub(super) fn stateful_set<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
-    selector(judge, spec, "statefulset");
-    template(judge, spec);
+pub(super) fn stateful_set<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
+    selector(validator, spec, "statefulset");
+    template(validator, spec);
     for claim in list(spec, "volumeClaimTemplates") {
         // Each claim template becomes a volume of the pods.
         match claim.get("metadata") {
             Some(metadata) if is_filled(metadata, "name") => {
-                judge.grammar(metadata, "name", Grammar::Label);
+                validator.grammar(metadata, "name", Grammar::Label);
             }
-            Some(metadata) => judge.required(metadata, "name", ""),
-            None => judge.required(claim, "metadata", "it names the volume"),
+            Some(metadata) => validator.required(metadata, "name", ""),
+            None => validator.required(claim, "metadata", "it names the volume"),
         }
     }
     if let Some(strategy) = spec.get("updateStrategy")
         && known(strategy, "type").is_some_and(|name| name == "OnDelete")
     {
-        judge.forbid(
+        validator.forbid(
             strategy,
             "rollingUpdate",
             "only allowed for updateStrategy 'RollingUpdate'",
@@ -151,11 +151,11 @@ pub(super) fn stateful_set<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
 }
 
 /// The selector must be non-empty and match the template's labels.
-fn selector<'t>(judge: &mut Judge<'t>, spec: Node<'t>, kind: &str) {
+fn selector<'t>(validator: &mut Validator<'t>, spec: Node<'t>, kind: &str) {
     let Some(selector) = spec.get("selector") else {
-        judge.required(spec, "selector", "");
+        validator.required(spec, "selector", "");
         if has(spec, "template") {
-            judge.following(|judge| mismatch(judge, spec));
+            validator.following(|validator| mismatch(validator, spec));
         }
         return;
     };
@@ -163,38 +163,38 @@ fn selector<'t>(judge: &mut Judge<'t>, spec: Node<'t>, kind: &str) {
         return;
     }
     if meta::is_empty(selector) {
-        judge.invalid(selector, format!("empty selector is invalid for {kind}"));
+        validator.invalid(selector, format!("empty selector is invalid for {kind}"));
         return;
     }
-    meta::refuse_whole(judge, selector);
+    meta::refuse_whole(validator, selector);
     let metadata = spec
         .get("template")
         .and_then(|template| template.get("metadata"));
     if meta::selects(selector, metadata) == Some(false) {
-        mismatch(judge, spec);
+        mismatch(validator, spec);
     }
 }
 
 /// Reports a mismatch at the template's labels, or at their closest existing parent.
-fn mismatch<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
+fn mismatch<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
     let why = "`selector` does not match template `labels`";
     let Some(template) = spec.get("template") else {
-        judge.required(spec, "template", why);
+        validator.required(spec, "template", why);
         return;
     };
     match template.get("metadata") {
         Some(metadata) => match metadata.get("labels") {
-            Some(labels) => judge.invalid(labels, why),
-            None => judge.required(metadata, "labels", why),
+            Some(labels) => validator.invalid(labels, why),
+            None => validator.required(metadata, "labels", why),
         },
-        None => judge.required(template, "metadata", why),
+        None => validator.required(template, "metadata", why),
     }
 }
 
 /// Validates the template of a long-running workload.
-fn template<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
+fn template<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
     let Some(template) = spec.get("template") else {
-        judge.required(spec, "template", "");
+        validator.required(spec, "template", "");
         return;
     };
     let Some(pod) = template.get("spec") else {
@@ -202,9 +202,9 @@ fn template<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
     };
     if is_filled(pod, "restartPolicy") && text(pod, "restartPolicy") != "Always" {
         let policy = pod.get("restartPolicy").unwrap_or(pod);
-        judge.unsupported(policy, &["Always"]);
+        validator.unsupported(policy, &["Always"]);
     }
-    judge.forbid(
+    validator.forbid(
         pod,
         "activeDeadlineSeconds",
         "activeDeadlineSeconds is not supported here",
@@ -212,8 +212,8 @@ fn template<'t>(judge: &mut Judge<'t>, spec: Node<'t>) {
 }
 
 /// `ValidateControllerRevisionCreate`.
-pub(super) fn controller_revision<'t>(judge: &mut Judge<'t>, root: Node<'t>) {
+pub(super) fn controller_revision<'t>(validator: &mut Validator<'t>, root: Node<'t>) {
     if let Some(data) = root.get("data").filter(|data| data.kind() != Kind::Mapping) {
-        judge.invalid(data, "data must be a valid JSON object");
+        validator.invalid(data, "data must be a valid JSON object");
     }
 }

@@ -1,19 +1,19 @@
 //! The valid combinations of `x-kubernetes-list-type`, its keys, and `x-kubernetes-map-type`.
 
-use crate::schema::validation::judge::Judge;
+use crate::schema::validation::validator::Validator;
 use crate::schema::validation::read::{flag, has, is_filled, list, text};
 use crate::yaml::{Kind, Node};
 
 /// Validates the list type and map type of a schema.
-pub(super) fn judge<'t>(judge: &mut Judge<'t>, schema: Node<'t>) {
+pub(super) fn validate<'t>(validator: &mut Validator<'t>, schema: Node<'t>) {
     let (of_list, of_map) = (
         schema.get("x-kubernetes-list-type"),
         schema.get("x-kubernetes-map-type"),
     );
     if let Some(of_map) = of_map {
-        judge.one_of(schema, "x-kubernetes-map-type", &["atomic", "granular"]);
+        validator.one_of(schema, "x-kubernetes-map-type", &["atomic", "granular"]);
         if text(schema, "type") != "object" {
-            judge.invalid(
+            validator.invalid(
                 of_map,
                 "type must be object if x-kubernetes-map-type is specified",
             );
@@ -22,7 +22,7 @@ pub(super) fn judge<'t>(judge: &mut Judge<'t>, schema: Node<'t>) {
     let keys: Vec<_> = list(schema, "x-kubernetes-list-map-keys").collect();
     let Some(of_list) = of_list else {
         if !keys.is_empty() {
-            judge.required(
+            validator.required(
                 schema,
                 "x-kubernetes-list-type",
                 "must be map if x-kubernetes-list-map-keys is non-empty",
@@ -30,13 +30,13 @@ pub(super) fn judge<'t>(judge: &mut Judge<'t>, schema: Node<'t>) {
         }
         return;
     };
-    judge.one_of(schema, "x-kubernetes-list-type", &["atomic", "set", "map"]);
+    validator.one_of(schema, "x-kubernetes-list-type", &["atomic", "set", "map"]);
     if text(schema, "type") != "array" {
         match schema.get("type") {
             Some(kind) => {
-                judge.invalid(kind, "must be array if x-kubernetes-list-type is specified")
+                validator.invalid(kind, "must be array if x-kubernetes-list-type is specified")
             }
-            None => judge.required(
+            None => validator.required(
                 schema,
                 "type",
                 "must be array if x-kubernetes-list-type is specified",
@@ -45,36 +45,36 @@ pub(super) fn judge<'t>(judge: &mut Judge<'t>, schema: Node<'t>) {
     }
     let items = schema.get("items");
     match &*of_list.text() {
-        "map" => list_map(judge, schema, items, &keys),
+        "map" => list_map(validator, schema, items, &keys),
         "set" => {
             if let Some(items) = items {
-                list_set(judge, items);
+                list_set(validator, items);
             }
         }
         _ => {}
     }
     if of_list.text() != "map" && !keys.is_empty() {
-        judge.invalid(
+        validator.invalid(
             of_list,
             "must be map if x-kubernetes-list-map-keys is non-empty",
         );
     }
 }
 
-fn list_set<'t>(judge: &mut Judge<'t>, items: Node<'t>) {
+fn list_set<'t>(validator: &mut Validator<'t>, items: Node<'t>) {
     match &*text(items, "type") {
         "array"
             if is_filled(items, "x-kubernetes-list-type")
                 && text(items, "x-kubernetes-list-type") != "atomic" =>
         {
-            judge.forbid(
+            validator.forbid(
                 items,
                 "x-kubernetes-list-type",
                 "must be atomic as item of a list with x-kubernetes-list-type=set",
             );
         }
         "object" if text(items, "x-kubernetes-map-type") != "atomic" => {
-            judge.required(
+            validator.required(
                 items,
                 "x-kubernetes-map-type",
                 "must be atomic as item of a list with x-kubernetes-list-type=set",
@@ -83,7 +83,7 @@ fn list_set<'t>(judge: &mut Judge<'t>, items: Node<'t>) {
         _ => {}
     }
     if flag(items, "nullable") {
-        judge.forbid(
+        validator.forbid(
             items,
             "nullable",
             "cannot be nullable when x-kubernetes-list-type is set",
@@ -92,13 +92,13 @@ fn list_set<'t>(judge: &mut Judge<'t>, items: Node<'t>) {
 }
 
 fn list_map<'t>(
-    judge: &mut Judge<'t>,
+    validator: &mut Validator<'t>,
     schema: Node<'t>,
     items: Option<Node<'t>>,
     keys: &[Node<'t>],
 ) {
     if keys.is_empty() {
-        judge.required(
+        validator.required(
             schema,
             "x-kubernetes-list-map-keys",
             "must not be empty if x-kubernetes-list-type is map",
@@ -108,7 +108,7 @@ fn list_map<'t>(
         return;
     };
     if text(items, "type") != "object" {
-        judge.invalid(
+        validator.invalid(
             items.get("type").unwrap_or(items),
             "must be object if parent array's x-kubernetes-list-type is map",
         );
@@ -121,18 +121,18 @@ fn list_map<'t>(
             .get("properties")
             .and_then(|properties| properties.get(&name))
         else {
-            judge.invalid(*key, "entries must all be names of item properties");
+            validator.invalid(*key, "entries must all be names of item properties");
             continue;
         };
         if matches!(&*text(property, "type"), "array" | "object") {
-            judge.forbid(
+            validator.forbid(
                 property,
                 "type",
                 "must be a scalar type if parent array's x-kubernetes-list-type is map",
             );
         }
         if flag(property, "nullable") {
-            judge.forbid(
+            validator.forbid(
                 property,
                 "nullable",
                 "this property is in x-kubernetes-list-map-keys, so it cannot be nullable",
@@ -140,10 +140,10 @@ fn list_map<'t>(
         }
         let is_required = list(items, "required").any(|required| required.text() == name);
         if !is_required && !has(property, "default") {
-            judge.required(property, "default", "this property is in x-kubernetes-list-map-keys, so it must have a default or be a required property");
+            validator.required(property, "default", "this property is in x-kubernetes-list-map-keys, so it must have a default or be a required property");
         }
         if !seen.insert(name) {
-            judge.duplicate(*key);
+            validator.duplicate(*key);
         }
     }
 }

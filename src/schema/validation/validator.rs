@@ -4,7 +4,7 @@ use std::borrow::Cow;
 
 use rustc_hash::FxHashSet;
 
-use crate::schema::plain::Others;
+use crate::schema::plain::ComplexSchemas;
 use crate::value::Grammar;
 use crate::value::placeholder;
 use crate::yaml::{Kind, Node};
@@ -15,7 +15,7 @@ pub struct Invalid<'t> {
     /// The location of the error.
     pub place: Place<'t>,
     /// The type of error, with the API server's message.
-    pub said: FieldErrorKind,
+    pub error: FieldErrorKind,
     /// The topic, which selects the rule that reports it.
     pub topic: Topic,
     /// Whether the error is a consequence of another reported error.
@@ -74,7 +74,7 @@ pub enum Topic {
 }
 
 /// The object being validated, and its errors so far.
-pub(super) struct Judge<'t> {
+pub(super) struct Validator<'t> {
     /// The object.
     pub(super) root: Node<'t>,
     /// Its group; empty for the core group.
@@ -87,7 +87,7 @@ pub(super) struct Judge<'t> {
     pub(super) topic: Topic,
     pub(super) found: Vec<Invalid<'t>>,
     /// The non-trivial schemas of a CRD.
-    pub(super) others: Others<'t>,
+    pub(super) others: ComplexSchemas<'t>,
     /// The pod specs validated so far.
     pub(super) pods: Vec<Node<'t>>,
     /// Whether new errors are consequences of another error.
@@ -97,9 +97,9 @@ pub(super) struct Judge<'t> {
 }
 
 /// Validates a value of one definition.
-pub(super) type Hook = for<'t> fn(&mut Judge<'t>, Node<'t>);
+pub(super) type Hook = for<'t> fn(&mut Validator<'t>, Node<'t>);
 
-impl<'t> Judge<'t> {
+impl<'t> Validator<'t> {
     pub(super) fn new(root: Node<'t>, group: &'static str, kind: &'static str, minor: u8) -> Self {
         Self {
             root,
@@ -108,7 +108,7 @@ impl<'t> Judge<'t> {
             minor,
             topic: Topic::Field,
             found: Vec::new(),
-            others: Others::default(),
+            others: ComplexSchemas::default(),
             pods: Vec::new(),
             follows: false,
             seen: FxHashSet::default(),
@@ -116,9 +116,9 @@ impl<'t> Judge<'t> {
     }
 
     /// Marks the errors of the closure as consequences of another error.
-    pub(super) fn following(&mut self, say: impl FnOnce(&mut Self)) {
+    pub(super) fn following(&mut self, report: impl FnOnce(&mut Self)) {
         self.follows = true;
-        say(self);
+        report(self);
         self.follows = false;
     }
 
@@ -134,22 +134,22 @@ impl<'t> Judge<'t> {
             Some(value) => Place::Value(value),
             None => Place::Missing(parent, field),
         };
-        self.say(place, FieldErrorKind::Required(why.into()));
+        self.report(place, FieldErrorKind::Required(why.into()));
     }
 
     /// Reports an invalid value.
     pub(super) fn invalid(&mut self, node: Node<'t>, why: impl Into<Cow<'static, str>>) {
-        self.say(Place::Value(node), FieldErrorKind::Invalid(why.into()));
+        self.report(Place::Value(node), FieldErrorKind::Invalid(why.into()));
     }
 
     /// Reports an invalid key.
     pub(super) fn invalid_key(&mut self, value: Node<'t>, why: impl Into<Cow<'static, str>>) {
-        self.say(Place::Key(value), FieldErrorKind::Invalid(why.into()));
+        self.report(Place::Key(value), FieldErrorKind::Invalid(why.into()));
     }
 
     /// Reports a forbidden field.
     pub(super) fn forbidden(&mut self, node: Node<'t>, why: impl Into<Cow<'static, str>>) {
-        self.say(Place::Key(node), FieldErrorKind::Forbidden(why.into()));
+        self.report(Place::Key(node), FieldErrorKind::Forbidden(why.into()));
     }
 
     /// Reports a field as forbidden if it is set.
@@ -166,12 +166,12 @@ impl<'t> Judge<'t> {
 
     /// Reports a duplicate value.
     pub(super) fn duplicate(&mut self, node: Node<'t>) {
-        self.say(Place::Value(node), FieldErrorKind::Duplicate);
+        self.report(Place::Value(node), FieldErrorKind::Duplicate);
     }
 
     /// Reports a value that is not in `supported`.
     pub(super) fn unsupported(&mut self, node: Node<'t>, supported: &[&str]) {
-        self.say(
+        self.report(
             Place::Value(node),
             FieldErrorKind::Unsupported(words(supported)),
         );
@@ -179,7 +179,7 @@ impl<'t> Judge<'t> {
 
     /// Reports a reference that does not resolve.
     pub(super) fn not_found(&mut self, node: Node<'t>, why: impl Into<Cow<'static, str>>) {
-        self.say(Place::Value(node), FieldErrorKind::NotFound(why.into()));
+        self.report(Place::Value(node), FieldErrorKind::NotFound(why.into()));
     }
 
     /// Reports a field that is empty or does not follow the grammar.
@@ -202,7 +202,7 @@ impl<'t> Judge<'t> {
     }
 
     /// Records an error, unless the location already has one or the value is a placeholder.
-    pub(super) fn say(&mut self, place: Place<'t>, said: FieldErrorKind) {
+    pub(super) fn report(&mut self, place: Place<'t>, error: FieldErrorKind) {
         let node = place.node();
         let field = match &place {
             Place::Key(_) | Place::Value(_) => Cow::Borrowed(""),
@@ -210,7 +210,7 @@ impl<'t> Judge<'t> {
         };
         // `0 3 * * SUNDAY` is an invalid schedule, not a placeholder.
         let is_schedule = self.topic == Topic::Schedule && node.text().contains([' ', '/']);
-        let waits = match said {
+        let waits = match error {
             FieldErrorKind::Invalid(_) if !is_schedule => placeholder::is_blank,
             _ => placeholder::is_unknown,
         };
@@ -224,7 +224,7 @@ impl<'t> Judge<'t> {
         if self.seen.insert((node.id(), field)) {
             self.found.push(Invalid {
                 place,
-                said,
+                error,
                 topic: self.topic,
                 follows: self.follows,
             });
