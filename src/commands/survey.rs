@@ -60,9 +60,9 @@ fn write(
     create_file(file)
         .and_then(|mut out| out.write_all(&page))
         .map_err(|error| fail(cannot_write(file, &error)))?;
-    let judgement = &survey.judgement;
-    let sentence = judgement.verdict.sentence();
-    terminal::say(format_args!("{sentence}: {}", judgement.reason));
+    let assessment = &survey.assessment;
+    let sentence = assessment.verdict.sentence();
+    terminal::say(format_args!("{sentence}: {}", assessment.reason));
     Ok(())
 }
 
@@ -73,7 +73,7 @@ fn verdict(
     options: &Options,
     run: &Run,
 ) -> Result<u8, Error> {
-    if survey.judgement.verdict == Verdict::NotFit {
+    if survey.assessment.verdict == Verdict::NotFit {
         return Ok(FOUND);
     }
     if report.coverage.count(crate::finding::Outcome::Linted) == 0 {

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use super::area::{Area, Question};
 use super::set_survey::{Answer, Gap, NO_CLASS, SetSurvey};
-use super::verdict::{self, Assessment, Tally};
+use super::verdict::{self, Assessment, AreaCounts};
 use crate::finding::{Finding, Report, Severity};
 use crate::report::{self, View};
 
@@ -15,11 +15,11 @@ pub struct AreaReport<'r> {
     /// The area.
     pub area: Area,
     /// The verdict on the area.
-    pub judgement: Assessment,
+    pub assessment: Assessment,
     /// The questions with their answers. Optional questions without an answer are omitted.
     pub questions: Vec<(Question, Vec<Answer>)>,
     /// The findings by rule, most severe first.
-    pub concerns: Vec<Concern<'r>>,
+    pub concerns: Vec<RuleFindings<'r>>,
     /// The parts that could not be checked.
     pub gaps: Vec<Gap>,
     /// The counts of hidden findings.
@@ -28,7 +28,7 @@ pub struct AreaReport<'r> {
 
 /// The findings of one rule.
 #[derive(Debug)]
-pub struct Concern<'r> {
+pub struct RuleFindings<'r> {
     /// The rule's id.
     pub rule: &'r str,
     /// The rule's title.
@@ -50,7 +50,7 @@ pub struct Hidden {
     pub silenced: usize,
 }
 
-impl<'r> Concern<'r> {
+impl<'r> RuleFindings<'r> {
     fn new(rule: &'r str, summary: &'r str, mut findings: Vec<&'r Finding>) -> Self {
         findings.sort_by_key(|finding| Reverse(finding.severity));
         let worst = findings.first().map(|finding| finding.severity);
@@ -102,7 +102,7 @@ impl Hidden {
 }
 
 /// Builds the report of every area.
-pub(super) fn chapters<'r>(report: &'r Report, sightings: &[SetSurvey]) -> Vec<AreaReport<'r>> {
+pub(super) fn chapters<'r>(report: &'r Report, set_surveys: &[SetSurvey]) -> Vec<AreaReport<'r>> {
     let summaries: BTreeMap<&str, &str> = report
         .rules
         .iter()
@@ -127,13 +127,13 @@ pub(super) fn chapters<'r>(report: &'r Report, sightings: &[SetSurvey]) -> Vec<A
             }
         }
     }
-    let mut answers = answers(sightings);
-    let gaps: Vec<&Gap> = sightings.iter().flat_map(|one| &one.gaps).collect();
+    let mut answers = answers(set_surveys);
+    let gaps: Vec<&Gap> = set_surveys.iter().flat_map(|one| &one.gaps).collect();
     let chapter = |area: Area| {
         let own = concerns.iter().filter(|((of, _), _)| *of == area);
         let concerns = own.map(|((_, rule), findings)| {
             let summary = summaries.get(rule).copied().unwrap_or_default();
-            Concern::new(rule, summary, findings.clone())
+            RuleFindings::new(rule, summary, findings.clone())
         });
         let questions = area
             .questions()
@@ -154,7 +154,7 @@ pub(super) fn chapters<'r>(report: &'r Report, sightings: &[SetSurvey]) -> Vec<A
 fn assemble<'r>(
     area: Area,
     mut questions: Vec<(Question, Vec<Answer>)>,
-    mut concerns: Vec<Concern<'r>>,
+    mut concerns: Vec<RuleFindings<'r>>,
     gaps: Vec<Gap>,
     hidden: Hidden,
 ) -> AreaReport<'r> {
@@ -171,12 +171,12 @@ fn assemble<'r>(
         .iter()
         .filter(|(question, answers)| question.is_required() && !answered(answers));
     // An etcd backup does not cover the data of workloads.
-    let told = questions.iter();
-    let told = told.filter(|(question, _)| *question != Question::EtcdBackup);
-    let tally = Tally {
+    let entries = questions.iter();
+    let entries = entries.filter(|(question, _)| *question != Question::EtcdBackup);
+    let tally = AreaCounts {
         errors: count(Severity::Error),
         warnings: count(Severity::Warning),
-        answers: told.map(|(_, answers)| answers.len()).sum(),
+        answers: entries.map(|(_, answers)| answers.len()).sum(),
         unanswered: open.map(|(question, _)| *question).collect(),
         gaps: gaps.len(),
         is_optional: area.is_optional(),
@@ -184,7 +184,7 @@ fn assemble<'r>(
     questions.retain(|(question, answers)| question.is_required() || answered(answers));
     AreaReport {
         area,
-        judgement: verdict::of_area(&tally),
+        assessment: verdict::of_area(&tally),
         questions,
         concerns,
         gaps,
@@ -193,21 +193,21 @@ fn assemble<'r>(
 }
 
 /// Merges the answers of all sets. Equal answers become one with all their locations.
-fn answers(sightings: &[SetSurvey]) -> BTreeMap<Question, Vec<Answer>> {
+fn answers(set_surveys: &[SetSurvey]) -> BTreeMap<Question, Vec<Answer>> {
     let mut by_text: BTreeMap<(Question, &str), Answer> = BTreeMap::new();
-    for answer in sightings.iter().flat_map(|one| &one.answers) {
+    for answer in set_surveys.iter().flat_map(|one| &one.answers) {
         let known = by_text
             .entry((answer.question, &answer.text))
             .or_insert_with(|| Answer {
-                spots: Vec::new(),
+                locations: Vec::new(),
                 ..answer.clone()
             });
-        known.spots.extend(answer.spots.iter().cloned());
+        known.locations.extend(answer.locations.iter().cloned());
     }
     let mut answers: BTreeMap<Question, Vec<Answer>> = BTreeMap::new();
     for ((question, _), mut answer) in by_text {
-        answer.spots.sort();
-        answer.spots.dedup();
+        answer.locations.sort();
+        answer.locations.dedup();
         answers.entry(question).or_default().push(answer);
     }
     if let Some(classes) = answers

@@ -4,7 +4,7 @@ use std::io;
 
 use super::Survey;
 use super::area::Question;
-use super::chapter::{AreaReport, Concern};
+use super::chapter::{AreaReport, RuleFindings};
 use super::layout;
 use super::set_survey::{Answer, SourceLine};
 use super::svg;
@@ -20,8 +20,8 @@ const STYLE_HASH: &str = "KyAIPElX1n2NBWpM5gCSVDeNrVxyKXC9IpKI+utvt6c=";
 
 /// Writes the verdict, the overview, the areas, the gaps and the graph.
 pub(super) fn write(survey: &Survey<'_>, out: &mut dyn io::Write) -> io::Result<()> {
-    let judgement = &survey.judgement;
-    let sentence = judgement.verdict.sentence();
+    let assessment = &survey.assessment;
+    let sentence = assessment.verdict.sentence();
     writeln!(
         out,
         "<!DOCTYPE html>\n<html lang=\"en\" xmlns=\"http://www.w3.org/1999/xhtml\">\n<head>\n<meta charset=\"utf-8\"/>\n\
@@ -32,13 +32,13 @@ pub(super) fn write(survey: &Survey<'_>, out: &mut dyn io::Write) -> io::Result<
     writeln!(
         out,
         "<h1 class=\"{}\">{sentence}</h1>\n<p>{}</p>\n<p class=\"soft\">Read: {}</p>",
-        class(judgement.verdict),
-        xml::prose(&judgement.reason),
+        class(assessment.verdict),
+        xml::prose(&assessment.reason),
         xml::prose(&survey.covered)
     )?;
     write_overview(survey, out)?;
     for chapter in &survey.chapters {
-        write_chapter(chapter, out)?;
+        write_area(chapter, out)?;
     }
     if !survey.unseen.is_empty() {
         writeln!(
@@ -50,7 +50,7 @@ pub(super) fn write(survey: &Survey<'_>, out: &mut dyn io::Write) -> io::Result<
         }
         writeln!(out, "</ul>\n</section>")?;
     }
-    write_landscape(survey, out)?;
+    write_graph(survey, out)?;
     writeln!(out, "</main>\n</body>\n</html>")
 }
 
@@ -71,31 +71,31 @@ fn write_overview(survey: &Survey<'_>, out: &mut dyn io::Write) -> io::Result<()
         "<nav aria-label=\"Areas\" class=\"scroll\" tabindex=\"0\">\n<table>\n<thead><tr><th scope=\"col\">Area</th><th scope=\"col\">Verdict</th><th scope=\"col\">Why</th></tr></thead>\n<tbody>"
     )?;
     for (index, chapter) in survey.chapters.iter().enumerate() {
-        let judgement = &chapter.judgement;
+        let assessment = &chapter.assessment;
         writeln!(
             out,
             "<tr><th scope=\"row\"><a href=\"#area-{index}\">{}</a></th><td class=\"verdict {}\">{}</td><td>{}</td></tr>",
             chapter.area.title(),
-            class(judgement.verdict),
-            judgement.verdict.words(),
-            xml::prose(&judgement.reason)
+            class(assessment.verdict),
+            assessment.verdict.words(),
+            xml::prose(&assessment.reason)
         )?;
     }
     writeln!(out, "</tbody>\n</table>\n</nav>")
 }
 
-fn write_chapter(chapter: &AreaReport<'_>, out: &mut dyn io::Write) -> io::Result<()> {
-    let judgement = &chapter.judgement;
+fn write_area(chapter: &AreaReport<'_>, out: &mut dyn io::Write) -> io::Result<()> {
+    let assessment = &chapter.assessment;
     let index = chapter.area as usize;
     writeln!(
         out,
         "<section aria-labelledby=\"area-{index}\">\n<h2 id=\"area-{index}\">{}: <span class=\"{}\">{}</span></h2>\n<p>{}</p>",
         chapter.area.title(),
-        class(judgement.verdict),
-        judgement.verdict.words(),
-        xml::prose(&judgement.reason)
+        class(assessment.verdict),
+        assessment.verdict.words(),
+        xml::prose(&assessment.reason)
     )?;
-    if judgement.verdict != Verdict::Absent {
+    if assessment.verdict != Verdict::Absent {
         write_questions(&chapter.questions, out)?;
     }
     for concern in &chapter.concerns {
@@ -104,8 +104,8 @@ fn write_chapter(chapter: &AreaReport<'_>, out: &mut dyn io::Write) -> io::Resul
     if !chapter.gaps.is_empty() {
         writeln!(out, "<h3>Not checked</h3>\n<ul>")?;
         for gap in &chapter.gaps {
-            let spots = [gap.spot.clone()];
-            writeln!(out, "<li>{}{}</li>", xml::prose(&gap.text), places(&spots))?;
+            let locations = [gap.spot.clone()];
+            writeln!(out, "<li>{}{}</li>", xml::prose(&gap.text), places(&locations))?;
         }
         writeln!(out, "</ul>")?;
     }
@@ -132,7 +132,7 @@ fn write_questions(
         for (question, answers) in answered {
             writeln!(out, "<dt>{}</dt>", xml::line(question.text()))?;
             for answer in answers {
-                let (text, places) = (xml::prose(&answer.text), places(&answer.spots));
+                let (text, places) = (xml::prose(&answer.text), places(&answer.locations));
                 writeln!(out, "<dd>{text}{places}</dd>")?;
             }
         }
@@ -150,12 +150,12 @@ fn write_questions(
 }
 
 /// The maximum number of locations listed per answer.
-const MOST_SPOTS: usize = 5;
+const MAX_LOCATIONS: usize = 5;
 
-fn places(spots: &[SourceLine]) -> String {
-    let shown = spots.iter().take(MOST_SPOTS);
+fn places(locations: &[SourceLine]) -> String {
+    let shown = locations.iter().take(MAX_LOCATIONS);
     let mut places: Vec<_> = shown.map(place).collect();
-    if let Some(more) = spots.len().checked_sub(MOST_SPOTS + 1) {
+    if let Some(more) = locations.len().checked_sub(MAX_LOCATIONS + 1) {
         places.push(format!("and {} more", more + 1));
     }
     match places.is_empty() {
@@ -167,7 +167,7 @@ fn places(spots: &[SourceLine]) -> String {
     }
 }
 
-fn write_concern(concern: &Concern<'_>, out: &mut dyn io::Write) -> io::Result<()> {
+fn write_concern(concern: &RuleFindings<'_>, out: &mut dyn io::Write) -> io::Result<()> {
     let severity = severity_word(concern.severity);
     writeln!(
         out,
@@ -198,17 +198,17 @@ fn milder(severity: Severity, worst: Severity) -> String {
     }
 }
 
-fn write_landscape(survey: &Survey<'_>, out: &mut dyn io::Write) -> io::Result<()> {
-    let landscape = &survey.landscape;
-    if landscape.parts.is_empty() {
+fn write_graph(survey: &Survey<'_>, out: &mut dyn io::Write) -> io::Result<()> {
+    let dependencies = &survey.dependencies;
+    if dependencies.parts.is_empty() {
         return Ok(());
     }
-    let drawing = layout::draw(landscape);
+    let drawing = layout::draw(dependencies);
     writeln!(
         out,
         "<section aria-labelledby=\"graph\">\n<h2 id=\"graph\">Dependencies</h2>"
     )?;
-    let (drawn, all) = (drawing.nodes.len(), landscape.parts.len());
+    let (drawn, all) = (drawing.nodes.len(), dependencies.parts.len());
     if drawn > 0 {
         writeln!(
             out,
@@ -219,7 +219,7 @@ fn write_landscape(survey: &Survey<'_>, out: &mut dyn io::Write) -> io::Result<(
             out,
             "<div class=\"scroll\" tabindex=\"0\" role=\"region\" aria-label=\"Dependency graph\">"
         )?;
-        svg::write(&drawing, landscape, out)?;
+        svg::write(&drawing, dependencies, out)?;
         writeln!(out, "</div>")?;
     }
     write_table(survey, out)?;
@@ -239,14 +239,14 @@ fn write_legend(drawing: &layout::Drawing, out: &mut dyn io::Write) -> io::Resul
 }
 
 fn write_table(survey: &Survey<'_>, out: &mut dyn io::Write) -> io::Result<()> {
-    let landscape = &survey.landscape;
+    let dependencies = &survey.dependencies;
     writeln!(
         out,
         "<h3 id=\"parts\">All parts</h3>\n<div class=\"scroll\" tabindex=\"0\" role=\"region\" aria-labelledby=\"parts\">\n<table>\n<thead><tr><th scope=\"col\">Part</th><th scope=\"col\">Type</th><th scope=\"col\">Location</th><th scope=\"col\">Depends on</th></tr></thead>\n<tbody>"
     )?;
-    for (index, part) in landscape.parts.iter().enumerate() {
-        let needs = landscape.needs_of(index).map(|need| {
-            let to = &landscape.parts[need.to];
+    for (index, part) in dependencies.parts.iter().enumerate() {
+        let needs = dependencies.needs_of(index).map(|need| {
+            let to = &dependencies.parts[need.to];
             format!(
                 "<li>{}: <a href=\"#part-{}\">{}</a> <span class=\"where\">{}</span></li>",
                 need.reason.word(),

@@ -5,7 +5,7 @@ use std::io;
 use serde_json::{Value, json};
 
 use super::Survey;
-use super::chapter::{AreaReport, Concern};
+use super::chapter::{AreaReport, RuleFindings};
 use super::set_survey::{Answer, SourceLine};
 use crate::report::severity_word;
 
@@ -14,19 +14,19 @@ const VERSION: u32 = 1;
 
 /// Writes one object.
 pub(super) fn write(survey: &Survey<'_>, out: &mut dyn io::Write) -> io::Result<()> {
-    let landscape = &survey.landscape;
-    let parts = landscape.parts.iter().map(|part| {
+    let dependencies = &survey.dependencies;
+    let parts = dependencies.parts.iter().map(|part| {
         let SourceLine { path, line } = &part.spot;
         json!({"kind": part.kind, "name": part.name, "role": part.role, "path": **path, "line": line})
     });
-    let needs = landscape.needs.iter().map(|need| {
+    let needs = dependencies.needs.iter().map(|need| {
         let SourceLine { path, line } = &need.spot;
         json!({"from": need.from, "to": need.to, "reason": need.reason, "path": **path, "line": line})
     });
     let document = json!({
         "version": VERSION,
-        "verdict": survey.judgement.verdict.words(),
-        "reason": survey.judgement.reason,
+        "verdict": survey.assessment.verdict.words(),
+        "reason": survey.assessment.reason,
         "read": survey.covered,
         "areas": survey.chapters.iter().map(area).collect::<Vec<_>>(),
         "unseen": survey.unseen,
@@ -51,8 +51,8 @@ fn area(chapter: &AreaReport<'_>) -> Value {
     let hidden = chapter.hidden;
     json!({
         "area": chapter.area.title(),
-        "verdict": chapter.judgement.verdict.words(),
-        "reason": chapter.judgement.reason,
+        "verdict": chapter.assessment.verdict.words(),
+        "reason": chapter.assessment.reason,
         "questions": questions.collect::<Vec<_>>(),
         "concerns": chapter.concerns.iter().map(concern).collect::<Vec<_>>(),
         "unseen": gaps.collect::<Vec<_>>(),
@@ -61,12 +61,12 @@ fn area(chapter: &AreaReport<'_>) -> Value {
 }
 
 fn answer(answer: &Answer) -> Value {
-    let spots = answer.spots.iter();
-    let spots = spots.map(|spot| json!({"path": *spot.path, "line": spot.line}));
-    json!({"text": answer.text, "places": spots.collect::<Vec<_>>()})
+    let locations = answer.locations.iter();
+    let locations = locations.map(|spot| json!({"path": *spot.path, "line": spot.line}));
+    json!({"text": answer.text, "places": locations.collect::<Vec<_>>()})
 }
 
-fn concern(concern: &Concern<'_>) -> Value {
+fn concern(concern: &RuleFindings<'_>) -> Value {
     let findings = concern.findings.iter().map(|finding| {
         let start = finding.place.start;
         json!({

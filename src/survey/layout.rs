@@ -1,10 +1,10 @@
 //! Lays out the dependency graph in columns, with each part to the left of its dependencies.
 
-use super::landscape::DependencyGraph;
+use super::dependencies::DependencyGraph;
 use super::set_survey::Reason;
 
 /// The maximum number of parts drawn, to keep the graph readable.
-const MOST: usize = 60;
+const MAX_COUNT: usize = 60;
 
 /// The maximum number of parts in a column. Longer columns are split.
 const COLUMN: usize = 24;
@@ -42,9 +42,9 @@ pub(super) struct Arrow {
 }
 
 /// Lays out the connected parts. Parts with a role or many neighbors have priority.
-pub(super) fn draw(landscape: &DependencyGraph) -> Drawing {
-    let parts = chosen(landscape);
-    let mut arrows = arrows(landscape, &parts);
+pub(super) fn draw(dependencies: &DependencyGraph) -> Drawing {
+    let parts = chosen(dependencies);
+    let mut arrows = arrows(dependencies, &parts);
     let reached = reached(parts.len(), &arrows);
     let mutual = |one: usize, other: usize| reached[one][other] && reached[other][one];
     for arrow in &mut arrows {
@@ -76,10 +76,10 @@ pub(super) fn draw(landscape: &DependencyGraph) -> Drawing {
 }
 
 /// Selects the parts to draw, in graph order. Configuration, Secrets and sources with only one user are omitted.
-fn chosen(landscape: &DependencyGraph) -> Vec<usize> {
-    let mut degree = vec![0_usize; landscape.parts.len()];
-    let mut is_detail = vec![true; landscape.parts.len()];
-    for need in &landscape.needs {
+fn chosen(dependencies: &DependencyGraph) -> Vec<usize> {
+    let mut degree = vec![0_usize; dependencies.parts.len()];
+    let mut is_detail = vec![true; dependencies.parts.len()];
+    for need in &dependencies.needs {
         degree[need.from] += 1;
         degree[need.to] += 1;
         is_detail[need.from] = false;
@@ -92,14 +92,14 @@ fn chosen(landscape: &DependencyGraph) -> Vec<usize> {
         .filter(|&part| degree[part] > 1 || (degree[part] == 1 && !is_detail[part]))
         .collect();
     parts.sort_by_key(|&part| {
-        let has_role = landscape.parts[part].role.is_some();
+        let has_role = dependencies.parts[part].role.is_some();
         (!has_role, usize::MAX - degree[part], part)
     });
-    parts.truncate(MOST);
+    parts.truncate(MAX_COUNT);
     parts.sort_unstable();
     let is_chosen = |part: usize| parts.binary_search(&part).is_ok();
-    let mut joined = vec![false; landscape.parts.len()];
-    for need in &landscape.needs {
+    let mut joined = vec![false; dependencies.parts.len()];
+    for need in &dependencies.needs {
         if is_chosen(need.from) && is_chosen(need.to) {
             joined[need.from] = true;
             joined[need.to] = true;
@@ -110,10 +110,10 @@ fn chosen(landscape: &DependencyGraph) -> Vec<usize> {
 }
 
 /// Merges all edges between two nodes into one arrow.
-fn arrows(landscape: &DependencyGraph, parts: &[usize]) -> Vec<Arrow> {
+fn arrows(dependencies: &DependencyGraph, parts: &[usize]) -> Vec<Arrow> {
     let mut arrows: Vec<Arrow> = Vec::new();
     for (from, &part) in parts.iter().enumerate() {
-        for need in landscape.needs_of(part) {
+        for need in dependencies.needs_of(part) {
             let Ok(to) = parts.binary_search(&need.to) else {
                 continue;
             };

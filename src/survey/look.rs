@@ -4,7 +4,7 @@ mod backup;
 mod delivery;
 mod hosts;
 mod installation;
-mod landscape;
+mod dependencies;
 mod monitoring;
 mod registry;
 mod storage;
@@ -27,12 +27,12 @@ pub fn look(
     name: &str,
     place: &dyn Fn(Location) -> ResolvedLocation,
 ) -> SetSurvey {
-    let mut notes = Notes {
+    let mut notes = SurveyBuilder {
         set,
         graph: set.graph(),
         place,
         hosts: Hosts::of(set),
-        sighting: SetSurvey {
+        set_survey: SetSurvey {
             set: name.to_owned(),
             is_complete: set.cluster.complete,
             objects: set.objects.len(),
@@ -47,20 +47,20 @@ pub fn look(
     storage::look(&mut notes);
     workloads::look(&mut notes);
     unrendered(&mut notes);
-    landscape::look(&mut notes);
-    notes.sighting
+    dependencies::look(&mut notes);
+    notes.set_survey
 }
 
 /// The survey of a set while it is collected.
-struct Notes<'a, 's, 't> {
+struct SurveyBuilder<'a, 's, 't> {
     set: &'s ObjectSet<'t>,
     graph: Graph<'s, 't>,
     place: &'a dyn Fn(Location) -> ResolvedLocation,
     hosts: Hosts<'s, 't>,
-    sighting: SetSurvey,
+    set_survey: SetSurvey,
 }
 
-impl<'t> Notes<'_, '_, 't> {
+impl<'t> SurveyBuilder<'_, '_, 't> {
     /// Records an answer that is located in an object.
     fn add(&mut self, question: Question, text: impl Into<String>, object: usize, node: Node<'t>) {
         let spot = self.spot(object, Anchor::Value(node));
@@ -68,16 +68,16 @@ impl<'t> Notes<'_, '_, 't> {
     }
 
     /// Records an answer with its locations.
-    fn add_at(&mut self, question: Question, text: impl Into<String>, spots: Vec<SourceLine>) {
-        self.sighting.answers.push(Answer {
+    fn add_at(&mut self, question: Question, text: impl Into<String>, locations: Vec<SourceLine>) {
+        self.set_survey.answers.push(Answer {
             question,
             text: text.into(),
-            spots,
+            locations,
         });
     }
 
     /// Records every object that has one of the roles.
-    fn add_players(&mut self, question: Question, roles: &[WorkloadRole]) {
+    fn add_by_role(&mut self, question: Question, roles: &[WorkloadRole]) {
         for &(index, role) in self.graph.roles() {
             if roles.contains(&role) {
                 let object = &self.set.objects[index];
@@ -127,7 +127,7 @@ fn full_name(object: &Object<'_>) -> String {
 }
 
 /// Records a gap for each chart that was not rendered.
-fn unrendered(notes: &mut Notes<'_, '_, '_>) {
+fn unrendered(notes: &mut SurveyBuilder<'_, '_, '_>) {
     for (index, object) in notes.set.objects.iter().enumerate() {
         let Some(chart) = chart_of(object) else {
             continue;
@@ -143,7 +143,7 @@ fn unrendered(notes: &mut Notes<'_, '_, '_>) {
             ),
             spot: notes.spot(index, Anchor::Value(chart)),
         };
-        notes.sighting.gaps.push(gap);
+        notes.set_survey.gaps.push(gap);
     }
 }
 

@@ -3,27 +3,27 @@
 use std::io;
 
 use super::Survey;
-use super::chapter::{AreaReport, Concern};
+use super::chapter::{AreaReport, RuleFindings};
 use super::set_survey::Answer;
-use super::text::{NOTHING, place, spots};
+use super::text::{NOTHING, place, locations};
 use super::verdict::Verdict;
 use crate::report::markdown::cell;
 use crate::report::{markdown::link, rule_url, severity_word, title};
 
 /// Writes the verdict, the overview, the areas, the gaps, and the graph as a table.
 pub(super) fn write(survey: &Survey<'_>, out: &mut dyn io::Write) -> io::Result<()> {
-    let judgement = &survey.judgement;
-    let sentence = judgement.verdict.sentence();
-    writeln!(out, "# {sentence}\n\n{}\n", cell(&judgement.reason))?;
+    let assessment = &survey.assessment;
+    let sentence = assessment.verdict.sentence();
+    writeln!(out, "# {sentence}\n\n{}\n", cell(&assessment.reason))?;
     writeln!(out, "Read: {}\n", cell(&survey.covered))?;
     writeln!(out, "| area | verdict | why |\n|---|---|---|")?;
     for chapter in &survey.chapters {
-        let judgement = &chapter.judgement;
-        let (area, verdict) = (chapter.area.title(), judgement.verdict.words());
-        writeln!(out, "| {area} | {verdict} | {} |", cell(&judgement.reason))?;
+        let assessment = &chapter.assessment;
+        let (area, verdict) = (chapter.area.title(), assessment.verdict.words());
+        writeln!(out, "| {area} | {verdict} | {} |", cell(&assessment.reason))?;
     }
     for chapter in &survey.chapters {
-        write_chapter(chapter, out)?;
+        write_area(chapter, out)?;
     }
     if !survey.unseen.is_empty() {
         writeln!(out, "\n## Not checked\n")?;
@@ -31,14 +31,14 @@ pub(super) fn write(survey: &Survey<'_>, out: &mut dyn io::Write) -> io::Result<
             writeln!(out, "- {}", cell(unseen))?;
         }
     }
-    write_landscape(survey, out)
+    write_graph(survey, out)
 }
 
-fn write_chapter(chapter: &AreaReport<'_>, out: &mut dyn io::Write) -> io::Result<()> {
-    let judgement = &chapter.judgement;
-    let (area, verdict) = (chapter.area.title(), judgement.verdict.words());
-    writeln!(out, "\n## {area}: {verdict}\n\n{}", cell(&judgement.reason))?;
-    if judgement.verdict != Verdict::Absent {
+fn write_area(chapter: &AreaReport<'_>, out: &mut dyn io::Write) -> io::Result<()> {
+    let assessment = &chapter.assessment;
+    let (area, verdict) = (chapter.area.title(), assessment.verdict.words());
+    writeln!(out, "\n## {area}: {verdict}\n\n{}", cell(&assessment.reason))?;
+    if assessment.verdict != Verdict::Absent {
         writeln!(out)?;
         for (question, answers) in &chapter.questions {
             writeln!(out, "- **{}**", question.text())?;
@@ -67,15 +67,15 @@ fn write_answers(answers: &[Answer], out: &mut dyn io::Write) -> io::Result<()> 
     }
     for answer in answers {
         let text = cell(&answer.text);
-        match spots(&answer.spots).trim() {
+        match locations(&answer.locations).trim() {
             "" => writeln!(out, "  - {text}")?,
-            spots => writeln!(out, "  - {text} ({})", cell(spots))?,
+            locations => writeln!(out, "  - {text} ({})", cell(locations))?,
         }
     }
     Ok(())
 }
 
-fn write_concern(concern: &Concern<'_>, out: &mut dyn io::Write) -> io::Result<()> {
+fn write_concern(concern: &RuleFindings<'_>, out: &mut dyn io::Write) -> io::Result<()> {
     writeln!(
         out,
         "\n{} {}: {}\n",
@@ -99,15 +99,15 @@ fn write_concern(concern: &Concern<'_>, out: &mut dyn io::Write) -> io::Result<(
     Ok(())
 }
 
-fn write_landscape(survey: &Survey<'_>, out: &mut dyn io::Write) -> io::Result<()> {
-    let landscape = &survey.landscape;
-    if landscape.needs.is_empty() {
+fn write_graph(survey: &Survey<'_>, out: &mut dyn io::Write) -> io::Result<()> {
+    let dependencies = &survey.dependencies;
+    if dependencies.needs.is_empty() {
         return Ok(());
     }
     writeln!(out, "\n## Dependencies\n")?;
     writeln!(out, "| what | needs | why | where |\n|---|---|---|---|")?;
-    for need in &landscape.needs {
-        let [from, to] = [need.from, need.to].map(|index| &landscape.parts[index]);
+    for need in &dependencies.needs {
+        let [from, to] = [need.from, need.to].map(|index| &dependencies.parts[index]);
         writeln!(
             out,
             "| {} {} | {} {} | {} | {} |",

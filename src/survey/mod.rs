@@ -7,7 +7,7 @@ mod area;
 mod chapter;
 mod html;
 mod json;
-mod landscape;
+mod dependencies;
 mod layout;
 mod look;
 mod markdown;
@@ -21,8 +21,8 @@ use std::io;
 use crate::finding::{Entry, Outcome, Report};
 
 pub use area::{Area, Question};
-pub use chapter::{AreaReport, Concern, Hidden};
-pub use landscape::DependencyGraph;
+pub use chapter::{AreaReport, RuleFindings, Hidden};
+pub use dependencies::DependencyGraph;
 pub use look::look;
 pub use set_survey::{Answer, Gap, Need, Part, Reason, SetSurvey, SourceLine};
 pub use verdict::{Assessment, Verdict};
@@ -31,13 +31,13 @@ pub use verdict::{Assessment, Verdict};
 #[derive(Debug)]
 pub struct Survey<'r> {
     /// The overall verdict.
-    pub judgement: Assessment,
+    pub assessment: Assessment,
     /// One report per area, in page order.
     pub chapters: Vec<AreaReport<'r>>,
     /// Gaps that do not belong to one area.
     pub unseen: Vec<String>,
     /// Workloads and their dependencies.
-    pub landscape: DependencyGraph,
+    pub dependencies: DependencyGraph,
     /// A summary of the input.
     pub covered: String,
 }
@@ -45,40 +45,40 @@ pub struct Survey<'r> {
 impl<'r> Survey<'r> {
     /// Combines the findings with the facts of each set. `off` lists default rules that the configuration disables.
     #[must_use]
-    pub fn of(report: &'r Report, sightings: Vec<SetSurvey>, off: &[&str]) -> Self {
-        let mut unseen = unseen(report, &sightings);
+    pub fn of(report: &'r Report, set_surveys: Vec<SetSurvey>, off: &[&str]) -> Self {
+        let mut unseen = unseen(report, &set_surveys);
         if !off.is_empty() {
             unseen.push(format!(
                 "rules that the configuration disables: {}",
                 some(off)
             ));
         }
-        let sets = sightings.iter().filter(|sighting| sighting.objects > 0);
+        let sets = set_surveys.iter().filter(|set_survey| set_survey.objects > 0);
         let covered = covered(report, sets.count());
-        let chapters = chapter::chapters(report, &sightings);
+        let chapters = chapter::chapters(report, &set_surveys);
         let is_all_seen = unseen.is_empty();
         Self {
-            judgement: verdict::of_all(&chapters, report.coverage.objects(), is_all_seen),
+            assessment: verdict::of_all(&chapters, report.coverage.objects(), is_all_seen),
             chapters,
             unseen,
-            landscape: DependencyGraph::of(sightings),
+            dependencies: DependencyGraph::of(set_surveys),
             covered,
         }
     }
 }
 
 /// The maximum number of names shown in a list.
-const MOST: usize = 5;
+const MAX_COUNT: usize = 5;
 
 /// Lists the first names and counts the rest.
 fn some(names: &[&str]) -> String {
     let shown = names
         .iter()
-        .take(MOST)
+        .take(MAX_COUNT)
         .copied()
         .collect::<Vec<_>>()
         .join(", ");
-    match names.len().saturating_sub(MOST) {
+    match names.len().saturating_sub(MAX_COUNT) {
         0 => shown,
         more => format!("{shown} and {more} more"),
     }
@@ -91,7 +91,7 @@ const UNBUILT: &str = "kustomization: ";
 const FEW: usize = 2;
 
 /// Lists unchecked inputs and incomplete sets.
-fn unseen(report: &Report, sightings: &[SetSurvey]) -> Vec<String> {
+fn unseen(report: &Report, set_surveys: &[SetSurvey]) -> Vec<String> {
     let entries = report.coverage.entries.iter();
     let not_understood = entries.filter(|entry| entry.outcome == Outcome::NotUnderstood);
     let (unbuilt, others): (Vec<_>, Vec<_>) =
@@ -109,12 +109,12 @@ fn unseen(report: &Report, sightings: &[SetSurvey]) -> Vec<String> {
             ));
         }
     }
-    let with_objects = |sighting: &&SetSurvey| sighting.objects > 0;
-    let mut names: Vec<_> = sightings
+    let with_objects = |set_survey: &&SetSurvey| set_survey.objects > 0;
+    let mut names: Vec<_> = set_surveys
         .iter()
         .filter(with_objects)
-        .filter(|sighting| !sighting.is_complete)
-        .map(|sighting| &*sighting.set)
+        .filter(|set_survey| !set_survey.is_complete)
+        .map(|set_survey| &*set_survey.set)
         .collect();
     names.dedup();
     if !names.is_empty() {

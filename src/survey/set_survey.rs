@@ -23,7 +23,7 @@ pub struct Answer {
     /// The answer, names in backticks.
     pub text: String,
     /// The locations of the evidence; empty if the answer is from the configuration.
-    pub spots: Vec<SourceLine>,
+    pub locations: Vec<SourceLine>,
 }
 
 /// The answer of a set that needs no storage class. It is dropped if another set has one.

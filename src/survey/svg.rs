@@ -4,7 +4,7 @@
 
 use std::io;
 
-use super::landscape::DependencyGraph;
+use super::dependencies::DependencyGraph;
 use super::layout::{Arrow, Drawing, Node};
 use super::set_survey::{Part, Reason};
 use crate::report::xml;
@@ -27,7 +27,7 @@ const KIND: usize = 33;
 /// Writes the drawing.
 pub(super) fn write(
     drawing: &Drawing,
-    landscape: &DependencyGraph,
+    dependencies: &DependencyGraph,
     out: &mut dyn io::Write,
 ) -> io::Result<()> {
     let (columns, rows) = drawing.size;
@@ -43,7 +43,7 @@ pub(super) fn write(
         write_arrow(arrow, drawing, out)?;
     }
     for node in &drawing.nodes {
-        write_node(node, landscape, out)?;
+        write_node(node, dependencies, out)?;
     }
     writeln!(out, "</svg>")
 }
@@ -112,8 +112,8 @@ pub(super) fn sample(stroke: &str) -> String {
     )
 }
 
-fn write_node(node: &Node, landscape: &DependencyGraph, out: &mut dyn io::Write) -> io::Result<()> {
-    let part = &landscape.parts[node.part];
+fn write_node(node: &Node, dependencies: &DependencyGraph, out: &mut dyn io::Write) -> io::Result<()> {
+    let part = &dependencies.parts[node.part];
     let (x, y, id) = (left(node), top(node), node.part);
     let class = if part.role.is_some() {
         "part has-role"
@@ -127,7 +127,7 @@ fn write_node(node: &Node, landscape: &DependencyGraph, out: &mut dyn io::Write)
          <rect x=\"{x}\" y=\"{y}\" width=\"{WIDTH}\" height=\"{HEIGHT}\" rx=\"6\"/>\
          <text x=\"{}\" y=\"{}\" class=\"name\">{}</text><text x=\"{}\" y=\"{}\" class=\"kind\">{}</text></a>",
         xml::line(&format!("{} {}", part.kind, part.name)),
-        xml::line(&described(node.part, landscape)),
+        xml::line(&described(node.part, dependencies)),
         x + 10,
         y + 18,
         xml::line(&short(&part.name, NAME)),
@@ -146,11 +146,11 @@ pub(super) fn what(part: &Part) -> String {
 }
 
 /// Describes the dependencies of a part.
-fn described(part: usize, landscape: &DependencyGraph) -> String {
-    let needs: Vec<_> = landscape
+fn described(part: usize, dependencies: &DependencyGraph) -> String {
+    let needs: Vec<_> = dependencies
         .needs_of(part)
         .map(|need| {
-            let to = &landscape.parts[need.to];
+            let to = &dependencies.parts[need.to];
             format!("{} {} ({})", to.kind, to.name, need.reason.word())
         })
         .collect();

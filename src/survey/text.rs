@@ -3,7 +3,7 @@
 use std::io;
 
 use super::area::Question;
-use super::chapter::{AreaReport, Concern};
+use super::chapter::{AreaReport, RuleFindings};
 use super::set_survey::{Answer, SourceLine};
 use super::verdict::Verdict;
 use super::{Screen, Survey};
@@ -13,7 +13,7 @@ use crate::report::wrap::wrap;
 use crate::report::{severity_word, visible};
 
 /// The maximum number of findings per rule, answers per question, or locations per answer.
-const MOST: usize = 3;
+const MAX_COUNT: usize = 3;
 
 /// The label of an unanswered question.
 pub(super) const NOTHING: &str = "no answer found";
@@ -24,28 +24,28 @@ pub(super) fn write(
     screen: Screen,
     out: &mut dyn io::Write,
 ) -> io::Result<()> {
-    let pen = Pen {
+    let pen = Printer {
         paint: Paint::new(screen.color),
         width: screen.width,
     };
-    let judgement = &survey.judgement;
-    let sentence = pen.verdict(judgement.verdict, judgement.verdict.sentence());
-    pen.line(&format!("{sentence}: {}", judgement.reason), 0, out)?;
+    let assessment = &survey.assessment;
+    let sentence = pen.verdict(assessment.verdict, assessment.verdict.sentence());
+    pen.line(&format!("{sentence}: {}", assessment.reason), 0, out)?;
     pen.line(&format!("read: {}", survey.covered), 0, out)?;
     for chapter in &survey.chapters {
         writeln!(out)?;
-        write_chapter(chapter, pen, out)?;
+        write_area(chapter, pen, out)?;
     }
     if !survey.unseen.is_empty() {
         writeln!(out, "\nNot checked")?;
-        for unseen in survey.unseen.iter().take(MOST_UNSEEN) {
+        for unseen in survey.unseen.iter().take(MAX_UNCHECKED) {
             pen.line(&visible::line(unseen), 2, out)?;
         }
-        write_more(survey.unseen.len(), MOST_UNSEEN, 2, out)?;
+        write_more(survey.unseen.len(), MAX_UNCHECKED, 2, out)?;
     }
-    let landscape = &survey.landscape;
-    if !landscape.needs.is_empty() {
-        let (parts, needs) = (landscape.parts.len(), landscape.needs.len());
+    let dependencies = &survey.dependencies;
+    if !dependencies.needs.is_empty() {
+        let (parts, needs) = (dependencies.parts.len(), dependencies.needs.len());
         let words = format!(
             "{parts} parts have {needs} dependencies; use `--format html` to see the graph"
         );
@@ -55,14 +55,14 @@ pub(super) fn write(
 }
 
 /// The maximum number of unchecked inputs listed.
-const MOST_UNSEEN: usize = 10;
+const MAX_UNCHECKED: usize = 10;
 
-fn write_chapter(chapter: &AreaReport<'_>, pen: Pen, out: &mut dyn io::Write) -> io::Result<()> {
-    let judgement = &chapter.judgement;
-    let verdict = pen.verdict(judgement.verdict, judgement.verdict.words());
-    let heading = format!("{}: {verdict} ({})", chapter.area.title(), judgement.reason);
+fn write_area(chapter: &AreaReport<'_>, pen: Printer, out: &mut dyn io::Write) -> io::Result<()> {
+    let assessment = &chapter.assessment;
+    let verdict = pen.verdict(assessment.verdict, assessment.verdict.words());
+    let heading = format!("{}: {verdict} ({})", chapter.area.title(), assessment.reason);
     pen.line(&heading, 0, out)?;
-    if judgement.verdict != Verdict::Absent {
+    if assessment.verdict != Verdict::Absent {
         let (open, answered): (Vec<_>, Vec<_>) = chapter
             .questions
             .iter()
@@ -78,11 +78,11 @@ fn write_chapter(chapter: &AreaReport<'_>, pen: Pen, out: &mut dyn io::Write) ->
     for concern in &chapter.concerns {
         write_concern(concern, pen, out)?;
     }
-    for gap in chapter.gaps.iter().take(MOST) {
+    for gap in chapter.gaps.iter().take(MAX_COUNT) {
         let text = format!("not checked: {}  {}", gap.text, place(&gap.spot));
         pen.line(&visible::line(&text), 2, out)?;
     }
-    write_more(chapter.gaps.len(), MOST, 2, out)?;
+    write_more(chapter.gaps.len(), MAX_COUNT, 2, out)?;
     let hidden = chapter.hidden.words();
     if !hidden.is_empty() {
         pen.line(&format!("not shown: {hidden}"), 2, out)?;
@@ -93,28 +93,28 @@ fn write_chapter(chapter: &AreaReport<'_>, pen: Pen, out: &mut dyn io::Write) ->
 fn write_question(
     question: Question,
     answers: &[Answer],
-    pen: Pen,
+    pen: Printer,
     out: &mut dyn io::Write,
 ) -> io::Result<()> {
     pen.line(question.text(), 2, out)?;
-    for answer in answers.iter().take(MOST) {
-        let text = format!("{}{}", answer.text, spots(&answer.spots));
+    for answer in answers.iter().take(MAX_COUNT) {
+        let text = format!("{}{}", answer.text, locations(&answer.locations));
         pen.line(&visible::line(&text), 4, out)?;
     }
-    write_more(answers.len(), MOST, 4, out)
+    write_more(answers.len(), MAX_COUNT, 4, out)
 }
 
-fn write_concern(concern: &Concern<'_>, pen: Pen, out: &mut dyn io::Write) -> io::Result<()> {
+fn write_concern(concern: &RuleFindings<'_>, pen: Printer, out: &mut dyn io::Write) -> io::Result<()> {
     let severity = pen.severity(concern.severity);
     let what = format!("{}: {}", concern.rule, concern.summary);
     pen.line(&format!("{severity} {}", visible::line(&what)), 2, out)?;
-    for finding in concern.findings.iter().take(MOST) {
+    for finding in concern.findings.iter().take(MAX_COUNT) {
         let start = finding.place.start;
         let path = &finding.place.path;
         let text = format!("{path}:{}:{} {}", start.line, start.column, finding.message);
         pen.line(&visible::line(&text), 4, out)?;
     }
-    write_more(concern.findings.len(), MOST, 4, out)
+    write_more(concern.findings.len(), MAX_COUNT, 4, out)
 }
 
 fn write_more(all: usize, shown: usize, indent: usize, out: &mut dyn io::Write) -> io::Result<()> {
@@ -125,8 +125,8 @@ fn write_more(all: usize, shown: usize, indent: usize, out: &mut dyn io::Write) 
 }
 
 /// Formats `  a.yaml:3 and 2 more`; empty without locations.
-pub(super) fn spots(spots: &[SourceLine]) -> String {
-    match spots {
+pub(super) fn locations(locations: &[SourceLine]) -> String {
+    match locations {
         [] => String::new(),
         [one] => format!("  {}", place(one)),
         [first, rest @ ..] => format!("  {} and {} more", place(first), rest.len()),
@@ -140,12 +140,12 @@ pub(super) fn place(spot: &SourceLine) -> String {
 
 /// Styles and wraps terminal output.
 #[derive(Clone, Copy)]
-struct Pen {
+struct Printer {
     paint: Paint,
     width: usize,
 }
 
-impl Pen {
+impl Printer {
     fn verdict(self, verdict: Verdict, words: &str) -> String {
         match verdict {
             Verdict::NotFit => self.paint.severity(Severity::Error, words),

@@ -58,7 +58,7 @@ pub struct Assessment {
 
 /// The counts for one area.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Tally {
+pub(super) struct AreaCounts {
     pub(super) errors: usize,
     pub(super) warnings: usize,
     pub(super) answers: usize,
@@ -69,20 +69,20 @@ pub(super) struct Tally {
 }
 
 /// Assesses one area.
-pub(super) fn of_area(tally: &Tally) -> Assessment {
+pub(super) fn of_area(tally: &AreaCounts) -> Assessment {
     let verdict = match tally {
-        Tally { errors: 1.., .. } => Verdict::NotFit,
-        Tally { warnings: 1.., .. } => Verdict::Reserved,
-        Tally {
+        AreaCounts { errors: 1.., .. } => Verdict::NotFit,
+        AreaCounts { warnings: 1.., .. } => Verdict::Reserved,
+        AreaCounts {
             answers: 0,
             gaps: 0,
             is_optional: true,
             ..
         } => Verdict::Absent,
-        Tally { answers: 0, .. } => Verdict::Unknown,
-        Tally { gaps: 1.., .. } => Verdict::Open,
-        Tally { unanswered, .. } if !unanswered.is_empty() => Verdict::Open,
-        Tally { .. } => Verdict::Fit,
+        AreaCounts { answers: 0, .. } => Verdict::Unknown,
+        AreaCounts { gaps: 1.., .. } => Verdict::Open,
+        AreaCounts { unanswered, .. } if !unanswered.is_empty() => Verdict::Open,
+        AreaCounts { .. } => Verdict::Fit,
     };
     Assessment {
         verdict,
@@ -90,7 +90,7 @@ pub(super) fn of_area(tally: &Tally) -> Assessment {
     }
 }
 
-fn reason(verdict: Verdict, tally: &Tally) -> String {
+fn reason(verdict: Verdict, tally: &AreaCounts) -> String {
     let mut parts = Vec::new();
     if tally.errors + tally.warnings > 0 {
         parts.push(counts(tally.errors, tally.warnings));
@@ -139,7 +139,7 @@ pub(super) fn of_all(chapters: &[AreaReport<'_>], objects: usize, is_all_seen: b
     let titles = |verdict: Verdict| {
         let same = chapters
             .iter()
-            .filter(|chapter| chapter.judgement.verdict == verdict);
+            .filter(|chapter| chapter.assessment.verdict == verdict);
         same.map(|chapter| chapter.area.title()).collect::<Vec<_>>()
     };
     let errors = chapters.iter().map(|chapter| chapter.errors()).sum();

@@ -3,7 +3,7 @@
 use rustc_hash::FxHashSet;
 
 use super::hosts::without_secrets;
-use super::{Notes, called};
+use super::{SurveyBuilder, called};
 use crate::checks::backup::{self, Maker, endpoints, is_destination, makes_backups, saves_etcd};
 use crate::manifest::{Object, every};
 use crate::rule::Anchor;
@@ -38,7 +38,7 @@ const BUCKETS: &[(&str, &str, &str)] = &[
     ("k8up.io", "Schedule", "/spec/backend/s3/bucket"),
 ];
 
-pub(super) fn look(notes: &mut Notes<'_, '_, '_>) {
+pub(super) fn look(notes: &mut SurveyBuilder<'_, '_, '_>) {
     let set = notes.set;
     let endpoints = endpoints(set);
     let known: FxHashSet<usize> = endpoints.iter().map(|end| end.object).collect();
@@ -90,7 +90,7 @@ pub(super) fn look(notes: &mut Notes<'_, '_, '_>) {
 
 /// Records installers that back up etcd by default: <https://kops.sigs.k8s.io/operations/etcd_backup_restore_encryption/>,
 /// <https://docs.rke2.io/datastore/backup_restore>.
-fn of_installers(notes: &mut Notes<'_, '_, '_>) {
+fn of_installers(notes: &mut SurveyBuilder<'_, '_, '_>) {
     for (index, object) in notes.set.objects.iter().enumerate() {
         let root = object.root;
         let (who, node) = match (object.group(), &*object.kind) {
@@ -129,7 +129,7 @@ fn of_installers(notes: &mut Notes<'_, '_, '_>) {
 const SNAPSHOTS: &[&str] = &["etcd-s3-endpoint", "etcd-s3-bucket"];
 
 /// Records the etcd snapshot settings of node configurations.
-fn snapshots(notes: &mut Notes<'_, '_, '_>) {
+fn snapshots(notes: &mut SurveyBuilder<'_, '_, '_>) {
     for (source, root) in notes.set.plain_documents() {
         if root.get("etcd-s3").and_then(Node::as_bool) != Some(true) {
             continue;
@@ -149,7 +149,7 @@ fn snapshots(notes: &mut Notes<'_, '_, '_>) {
 }
 
 /// Records the object's bucket, and returns whether it has one.
-fn bucket<'t>(notes: &mut Notes<'_, '_, 't>, index: usize, object: &Object<'t>) -> bool {
+fn bucket<'t>(notes: &mut SurveyBuilder<'_, '_, 't>, index: usize, object: &Object<'t>) -> bool {
     let mut rows = BUCKETS.iter();
     let row = rows.find(|(group, kind, _)| object.is(group, kind));
     let node = row.and_then(|(.., pointer)| object.root.at(pointer));

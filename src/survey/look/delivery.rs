@@ -1,6 +1,6 @@
 //! Finds CI, Git servers and GitOps controllers.
 
-use super::Notes;
+use super::SurveyBuilder;
 use crate::manifest::{WorkloadRole, every};
 use crate::survey::area::Question;
 use crate::value::placeholder;
@@ -41,8 +41,8 @@ const APPLIERS: &[(&str, &str, &str)] = &[
     ("helm.cattle.io", "HelmChart", "the Helm controller of k3s"),
 ];
 
-pub(super) fn look(notes: &mut Notes<'_, '_, '_>) {
-    notes.add_players(Question::Applier, &[WorkloadRole::Gitops]);
+pub(super) fn look(notes: &mut SurveyBuilder<'_, '_, '_>) {
+    notes.add_by_role(Question::Applier, &[WorkloadRole::Gitops]);
     for (index, object) in notes.set.objects.iter().enumerate() {
         let mut tools = APPLIERS.iter();
         if let Some((.., tool)) = tools.find(|(group, kind, _)| object.is(group, kind)) {
@@ -63,7 +63,7 @@ pub(super) fn look(notes: &mut Notes<'_, '_, '_>) {
             }
         }
     }
-    notes.add_players(
+    notes.add_by_role(
         Question::Forge,
         &[
             WorkloadRole::Vcs,

@@ -9,12 +9,12 @@ use crate::manifest::{HopKind, ObjectSet, host_of};
 /// The host names of the objects that have a role.
 pub(super) struct Hosts<'s, 't> {
     graph: Graph<'s, 't>,
-    by_host: FxHashMap<String, Reached>,
+    by_host: FxHashMap<String, HostTarget>,
 }
 
 /// The object that serves a host.
 #[derive(Clone, Copy)]
-pub(super) struct Reached {
+pub(super) struct HostTarget {
     /// The workload, or the Service if its pods are not in the set.
     pub(super) object: usize,
     /// The route to it, if any. Requests then also depend on the route's controller.
@@ -34,7 +34,7 @@ impl<'s, 't> Hosts<'s, 't> {
                 if address.host.contains('.') {
                     let first = address.hops.first();
                     let route = first.filter(|hop| hop.via == HopKind::Host);
-                    let reached = Reached {
+                    let reached = HostTarget {
                         object: index,
                         route: route.map(|hop| hop.end.object),
                     };
@@ -46,7 +46,7 @@ impl<'s, 't> Hosts<'s, 't> {
     }
 
     /// Resolves a host name as seen from a namespace.
-    pub(super) fn reached(&self, host: &str, namespace: Option<&str>) -> Option<Reached> {
+    pub(super) fn reached(&self, host: &str, namespace: Option<&str>) -> Option<HostTarget> {
         if let Some(&reached) = self.by_host.get(host) {
             return Some(reached);
         }
@@ -59,7 +59,7 @@ impl<'s, 't> Hosts<'s, 't> {
         };
         let (service, _) = self.graph.named(("", "Service"), namespace, name).next()?;
         let edge = self.graph.workloads_of(service).next();
-        Some(Reached {
+        Some(HostTarget {
             object: edge.map_or(service, |edge| edge.to.object),
             route: None,
         })

@@ -1,6 +1,6 @@
 //! Finds the cluster's installer and the size of its control plane.
 
-use super::{Notes, full_name};
+use super::{SurveyBuilder, full_name};
 use crate::checks::control_plane::{Unit, control_planes, wanted};
 use crate::manifest::{Inventory, Object, has_kubespray_variables, is_node_configuration};
 use crate::rule::Anchor;
@@ -136,7 +136,7 @@ const DEFINITIONS: &[Definition] = &[
     ),
 ];
 
-pub(super) fn look(notes: &mut Notes<'_, '_, '_>) {
+pub(super) fn look(notes: &mut SurveyBuilder<'_, '_, '_>) {
     for (index, object) in notes.set.objects.iter().enumerate() {
         of_object(notes, index, object);
     }
@@ -169,7 +169,7 @@ pub(super) fn look(notes: &mut Notes<'_, '_, '_>) {
 }
 
 /// Records the versions in documents that are not Kubernetes objects.
-fn versions(notes: &mut Notes<'_, '_, '_>) {
+fn versions(notes: &mut SurveyBuilder<'_, '_, '_>) {
     let asked = wanted(notes.set).into_iter();
     for one in asked.filter(|one| one.spot.object.is_none()) {
         let spot = notes.spot_at(Location {
@@ -180,7 +180,7 @@ fn versions(notes: &mut Notes<'_, '_, '_>) {
     }
 }
 
-fn of_object<'t>(notes: &mut Notes<'_, '_, 't>, index: usize, object: &Object<'t>) {
+fn of_object<'t>(notes: &mut SurveyBuilder<'_, '_, 't>, index: usize, object: &Object<'t>) {
     let mut rows = DEFINITIONS.iter();
     let Some(row) = rows.find(|row| object.is(row.group, row.kind)) else {
         return;
@@ -232,7 +232,7 @@ fn tool_of(root: Node<'_>) -> Option<&'static str> {
     )
 }
 
-fn members(notes: &mut Notes<'_, '_, '_>) {
+fn members(notes: &mut SurveyBuilder<'_, '_, '_>) {
     for members in control_planes(notes.set) {
         let count = members.count;
         let text = match members.unit {
@@ -249,7 +249,7 @@ fn members(notes: &mut Notes<'_, '_, '_>) {
     }
 }
 
-fn settings(notes: &mut Notes<'_, '_, '_>) {
+fn settings(notes: &mut SurveyBuilder<'_, '_, '_>) {
     for component in notes.set.components() {
         if component.settings.is_empty() {
             continue;

@@ -1,14 +1,14 @@
 //! Finds metrics, alerting and logs.
 
-use super::Notes;
+use super::SurveyBuilder;
 use crate::checks::monitoring::{Alerting, configurations};
 use crate::manifest::{WorkloadRole, host_of};
 use crate::rule::Anchor;
 use crate::survey::area::Question;
 use crate::yaml::Node;
 
-pub(super) fn look(notes: &mut Notes<'_, '_, '_>) {
-    notes.add_players(
+pub(super) fn look(notes: &mut SurveyBuilder<'_, '_, '_>) {
+    notes.add_by_role(
         Question::Metrics,
         &[
             WorkloadRole::Prometheus,
@@ -16,19 +16,19 @@ pub(super) fn look(notes: &mut Notes<'_, '_, '_>) {
             WorkloadRole::TelemetryAgent,
         ],
     );
-    notes.add_players(Question::AlertSender, &[WorkloadRole::Alertmanager]);
+    notes.add_by_role(Question::AlertSender, &[WorkloadRole::Alertmanager]);
     for alerting in configurations(notes.set) {
         receivers(notes, &alerting);
     }
-    notes.add_players(
+    notes.add_by_role(
         Question::Logs,
         &[WorkloadRole::LogCollector, WorkloadRole::TelemetryAgent],
     );
-    last_words(notes);
+    termination_messages(notes);
 }
 
 /// Records alert receivers. Only the host of a URL is shown, because the rest might contain a token.
-fn receivers<'t>(notes: &mut Notes<'_, '_, 't>, alerting: &Alerting<'t>) {
+fn receivers<'t>(notes: &mut SurveyBuilder<'_, '_, 't>, alerting: &Alerting<'t>) {
     let namespace = notes.set.objects[alerting.object].namespace.clone();
     for receiver in alerting.active() {
         for channel in &receiver.channels {
@@ -57,21 +57,21 @@ fn receivers<'t>(notes: &mut Notes<'_, '_, 't>, alerting: &Alerting<'t>) {
 
 /// Workloads that leave a message when they end: the kubelet keeps the last lines of the log with
 /// `terminationMessagePolicy: FallbackToLogsOnError`.
-fn last_words(notes: &mut Notes<'_, '_, '_>) {
+fn termination_messages(notes: &mut SurveyBuilder<'_, '_, '_>) {
     let tells = |node: Node<'_>| {
         let policy = node.get("terminationMessagePolicy").map(Node::text);
         policy.as_deref() == Some("FallbackToLogsOnError")
     };
-    let mut spots = Vec::new();
+    let mut locations = Vec::new();
     for workload in notes.set.workloads() {
         let mut containers = workload.pod.containers();
         if containers.all(|container| tells(container.node)) {
             let name = notes.graph.name_of(workload.index).node;
-            spots.push(notes.spot(workload.index, Anchor::Value(name)));
+            locations.push(notes.spot(workload.index, Anchor::Value(name)));
         }
     }
-    if !spots.is_empty() {
+    if !locations.is_empty() {
         let text = "yes, the end of their log (`FallbackToLogsOnError`)";
-        notes.add_at(Question::LastWords, text, spots);
+        notes.add_at(Question::LastWords, text, locations);
     }
 }

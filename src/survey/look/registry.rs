@@ -2,7 +2,7 @@
 
 use rustc_hash::FxHashMap;
 
-use super::Notes;
+use super::SurveyBuilder;
 use crate::manifest::images;
 use crate::manifest::{WorkloadRole, canonical_host};
 use crate::rule::Anchor;
@@ -13,7 +13,7 @@ use crate::value::ImageReference;
 /// Images without a host are Docker Hub's.
 pub(super) const DOCKER_HUB: &str = "docker.io";
 
-pub(super) fn look(notes: &mut Notes<'_, '_, '_>) {
+pub(super) fn look(notes: &mut SurveyBuilder<'_, '_, '_>) {
     let mut order: Vec<String> = Vec::new();
     let mut by_source: FxHashMap<String, Vec<SourceLine>> = FxHashMap::default();
     for image in images(notes.set) {
@@ -23,17 +23,17 @@ pub(super) fn look(notes: &mut Notes<'_, '_, '_>) {
         let namespace = notes.set.objects[image.object].namespace.clone();
         let text = notes.hosts.described(&host, namespace.as_deref());
         let spot = notes.spot(image.object, Anchor::Value(image.node));
-        let spots = by_source.entry(text.clone()).or_insert_with(|| {
+        let locations = by_source.entry(text.clone()).or_insert_with(|| {
             order.push(text);
             Vec::new()
         });
-        spots.push(spot);
+        locations.push(spot);
     }
     for text in order {
-        let spots = by_source.remove(&text).unwrap_or_default();
-        notes.add_at(Question::ImageSource, text, spots);
+        let locations = by_source.remove(&text).unwrap_or_default();
+        notes.add_at(Question::ImageSource, text, locations);
     }
-    notes.add_players(
+    notes.add_by_role(
         Question::OwnRegistry,
         &[WorkloadRole::Registry, WorkloadRole::ImageMirror],
     );

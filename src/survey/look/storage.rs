@@ -2,7 +2,7 @@
 
 use std::borrow::Cow;
 
-use super::{Notes, called};
+use super::{SurveyBuilder, called};
 use crate::checks::ceph::{Resource, resources};
 use crate::manifest::graph::is_default_class;
 use crate::manifest::{ObjectSet, Release, WorkloadRole, chart_of, every};
@@ -11,7 +11,7 @@ use crate::survey::set_survey::NO_CLASS;
 use crate::value::placeholder;
 use crate::yaml::Node;
 
-pub(super) fn look(notes: &mut Notes<'_, '_, '_>) {
+pub(super) fn look(notes: &mut SurveyBuilder<'_, '_, '_>) {
     let set = notes.set;
     for (index, object) in set.objects.iter().enumerate() {
         if object.is("storage.k8s.io", "StorageClass") {
@@ -35,7 +35,7 @@ pub(super) fn look(notes: &mut Notes<'_, '_, '_>) {
         }
     }
     classes_of_charts(notes);
-    notes.add_players(
+    notes.add_by_role(
         Question::StorageDriver,
         &[WorkloadRole::Storage, WorkloadRole::ObjectStore],
     );
@@ -82,7 +82,7 @@ fn classes_of_values<'t>(set: &ObjectSet<'t>) -> Vec<(usize, Node<'t>)> {
         .collect()
 }
 
-fn classes_of_charts(notes: &mut Notes<'_, '_, '_>) {
+fn classes_of_charts(notes: &mut SurveyBuilder<'_, '_, '_>) {
     for (index, name) in classes_of_values(notes.set) {
         let by = called(&notes.set.objects[index]);
         notes.add(
@@ -95,7 +95,7 @@ fn classes_of_charts(notes: &mut Notes<'_, '_, '_>) {
 }
 
 /// Records unmounted claims, which a chart might mount, and then mounted claims.
-fn claims(notes: &mut Notes<'_, '_, '_>) {
+fn claims(notes: &mut SurveyBuilder<'_, '_, '_>) {
     for (index, object) in notes.set.objects.iter().enumerate() {
         let is_claim = object.is("", "PersistentVolumeClaim");
         if !is_claim || notes.graph.uses_of(index).next().is_some() {
@@ -151,7 +151,7 @@ fn claims(notes: &mut Notes<'_, '_, '_>) {
 }
 
 /// Whether the set holds the class of this name.
-fn is_here(notes: &Notes<'_, '_, '_>, class: &str) -> bool {
+fn is_here(notes: &SurveyBuilder<'_, '_, '_>, class: &str) -> bool {
     let kind = ("storage.k8s.io", "StorageClass");
     let is_written = class.is_empty() || notes.graph.cluster_wide(kind, class).is_some();
     is_written || {
@@ -160,7 +160,7 @@ fn is_here(notes: &Notes<'_, '_, '_>, class: &str) -> bool {
     }
 }
 
-fn ceph<'t>(notes: &mut Notes<'_, '_, 't>, index: usize, resource: &Resource<'t>) {
+fn ceph<'t>(notes: &mut SurveyBuilder<'_, '_, 't>, index: usize, resource: &Resource<'t>) {
     let Resource {
         kind, name, spec, ..
     } = resource;

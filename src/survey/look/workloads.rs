@@ -2,13 +2,13 @@
 
 use std::collections::BTreeMap;
 
-use super::Notes;
+use super::SurveyBuilder;
 use crate::manifest::{WorkloadRole, chart_of};
 use crate::rule::Anchor;
 use crate::survey::area::Question;
 use crate::survey::set_survey::SourceLine;
 
-pub(super) fn look(notes: &mut Notes<'_, '_, '_>) {
+pub(super) fn look(notes: &mut SurveyBuilder<'_, '_, '_>) {
     let mut kinds: BTreeMap<String, Vec<SourceLine>> = BTreeMap::new();
     for workload in notes.set.workloads() {
         let name = notes.graph.name_of(workload.index).node;
@@ -16,28 +16,28 @@ pub(super) fn look(notes: &mut Notes<'_, '_, '_>) {
         let kind = workload.object.kind.to_string();
         kinds.entry(kind).or_default().push(spot);
     }
-    for (kind, spots) in kinds {
-        notes.add_at(Question::Running, format!("{kind}s"), spots);
+    for (kind, locations) in kinds {
+        notes.add_at(Question::Running, format!("{kind}s"), locations);
     }
     releases(notes);
-    notes.add_players(Question::Database, &[WorkloadRole::Database]);
+    notes.add_by_role(Question::Database, &[WorkloadRole::Database]);
     hostnames(notes);
 }
 
 /// Records chart releases, which run something even if they are not rendered.
-fn releases(notes: &mut Notes<'_, '_, '_>) {
-    let mut spots = Vec::new();
+fn releases(notes: &mut SurveyBuilder<'_, '_, '_>) {
+    let mut locations = Vec::new();
     for (index, object) in notes.set.objects.iter().enumerate() {
         if let Some(chart) = chart_of(object) {
-            spots.push(notes.spot(index, Anchor::Value(chart)));
+            locations.push(notes.spot(index, Anchor::Value(chart)));
         }
     }
-    if !spots.is_empty() {
-        notes.add_at(Question::Running, "Helm releases", spots);
+    if !locations.is_empty() {
+        notes.add_at(Question::Running, "Helm releases", locations);
     }
 }
 
-fn hostnames(notes: &mut Notes<'_, '_, '_>) {
+fn hostnames(notes: &mut SurveyBuilder<'_, '_, '_>) {
     for (index, object) in notes.set.objects.iter().enumerate() {
         if !object.is("", "Service") {
             continue;

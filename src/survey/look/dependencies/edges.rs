@@ -1,6 +1,6 @@
 //! Finds the edges of the dependency graph.
 
-use super::{Map, Notes, host_of_image, only};
+use super::{Map, SurveyBuilder, host_of_image, only};
 use crate::manifest::WorkloadRole;
 use crate::manifest::graph::{Reference, Referent, Wanted};
 use crate::manifest::images_of_pods;
@@ -10,7 +10,7 @@ use crate::survey::set_survey::Reason;
 use crate::yaml::Node;
 
 /// From workloads to the registries that their images come from, or to the routes that lead there.
-pub(super) fn images(notes: &Notes<'_, '_, '_>, map: &mut Map) {
+pub(super) fn images(notes: &SurveyBuilder<'_, '_, '_>, map: &mut Map) {
     for image in images_of_pods(notes.set) {
         let Some(host) = host_of_image(&image.text) else {
             continue;
@@ -29,7 +29,7 @@ pub(super) fn images(notes: &Notes<'_, '_, '_>, map: &mut Map) {
 }
 
 /// From workloads and databases to their storage classes.
-pub(super) fn storage(notes: &Notes<'_, '_, '_>, map: &mut Map) {
+pub(super) fn storage(notes: &SurveyBuilder<'_, '_, '_>, map: &mut Map) {
     for used in notes.graph.claim_uses() {
         let Some(class) = &used.class else { continue };
         let from = map.object(notes, used.user);
@@ -43,7 +43,7 @@ pub(super) fn storage(notes: &Notes<'_, '_, '_>, map: &mut Map) {
 }
 
 /// From workloads to their Secrets and ConfigMaps, or to the objects that create them and their operators.
-pub(super) fn configuration(notes: &Notes<'_, '_, '_>, map: &mut Map) {
+pub(super) fn configuration(notes: &SurveyBuilder<'_, '_, '_>, map: &mut Map) {
     let operators = [WorkloadRole::SecretOperator, WorkloadRole::CertManager];
     let operators = operators.map(|role| only(notes, role));
     for workload in notes.set.workloads() {
@@ -67,7 +67,7 @@ pub(super) fn configuration(notes: &Notes<'_, '_, '_>, map: &mut Map) {
 
 /// Returns the object that a pod refers to, or the object that creates it.
 fn meant<'t>(
-    notes: &Notes<'_, '_, 't>,
+    notes: &SurveyBuilder<'_, '_, 't>,
     workload: Workload<'_, 't>,
     reference: &Reference<'t>,
 ) -> Option<usize> {
@@ -87,7 +87,7 @@ fn meant<'t>(
 
 /// From a custom resource to its operator, if there is exactly one.
 fn operator(
-    notes: &Notes<'_, '_, '_>,
+    notes: &SurveyBuilder<'_, '_, '_>,
     map: &mut Map,
     index: usize,
     [secrets, certificates]: [Option<usize>; 2],
@@ -105,19 +105,19 @@ fn operator(
 }
 
 /// Upper limit for drivers, and for routes and workloads per Service, to bound the work on hostile input.
-const MOST: usize = 32;
+const MAX_COUNT: usize = 32;
 
 /// From routes to the workloads behind their Services, and to the controller if there is exactly one.
-pub(super) fn routes(notes: &Notes<'_, '_, '_>, map: &mut Map) {
+pub(super) fn routes(notes: &SurveyBuilder<'_, '_, '_>, map: &mut Map) {
     let controller = only(notes, WorkloadRole::IngressController);
     for (index, object) in notes.set.objects.iter().enumerate() {
         if !object.is("", "Service") {
             continue;
         }
-        for (route, edge) in notes.graph.routes_to(index).take(MOST) {
+        for (route, edge) in notes.graph.routes_to(index).take(MAX_COUNT) {
             let from = map.object(notes, route.object);
             let spot = notes.spot(edge.from.object, Anchor::Value(edge.from.node));
-            for selected in notes.graph.workloads_of(index).take(MOST) {
+            for selected in notes.graph.workloads_of(index).take(MAX_COUNT) {
                 let to = map.object(notes, selected.to.object);
                 map.need(from, to, Reason::Route, spot.clone());
             }
@@ -137,7 +137,7 @@ const SOURCES: &[&str] = &[
 ];
 
 /// From Flux objects to their sources and dependencies.
-pub(super) fn sources(notes: &Notes<'_, '_, '_>, map: &mut Map) {
+pub(super) fn sources(notes: &SurveyBuilder<'_, '_, '_>, map: &mut Map) {
     for (index, object) in notes.set.objects.iter().enumerate() {
         if !object.group().ends_with(".toolkit.fluxcd.io") {
             continue;
@@ -159,7 +159,7 @@ pub(super) fn sources(notes: &Notes<'_, '_, '_>, map: &mut Map) {
 }
 
 fn connect<'t>(
-    notes: &Notes<'_, '_, 't>,
+    notes: &SurveyBuilder<'_, '_, 't>,
     map: &mut Map,
     (index, object): (usize, &Object<'t>),
     kind: (&str, &str),
@@ -180,11 +180,11 @@ fn connect<'t>(
 }
 
 /// From storage classes to their Ceph cluster, or to the driver that is configured with their provisioner name.
-pub(super) fn classes(notes: &Notes<'_, '_, '_>, map: &mut Map) {
+pub(super) fn classes(notes: &SurveyBuilder<'_, '_, '_>, map: &mut Map) {
     let drivers: Vec<_> = notes
         .graph
         .playing(WorkloadRole::Storage)
-        .take(MOST)
+        .take(MAX_COUNT)
         .collect();
     for (index, object) in notes.set.objects.iter().enumerate() {
         if !object.is("storage.k8s.io", "StorageClass") || !map.objects.contains_key(&index) {
@@ -204,7 +204,7 @@ pub(super) fn classes(notes: &Notes<'_, '_, '_>, map: &mut Map) {
 }
 
 /// The cluster in the namespace that `clusterID` names: <https://rook.io/docs/rook/latest/Storage-Configuration/Block-Storage-RBD/block-storage/>.
-fn ceph_of(notes: &Notes<'_, '_, '_>, class: &Object<'_>) -> Option<usize> {
+fn ceph_of(notes: &SurveyBuilder<'_, '_, '_>, class: &Object<'_>) -> Option<usize> {
     let namespace = class.root.at("/parameters/clusterID")?.text();
     let clusters = notes
         .graph
@@ -212,7 +212,7 @@ fn ceph_of(notes: &Notes<'_, '_, '_>, class: &Object<'_>) -> Option<usize> {
     clusters.map(|(index, _)| index).next()
 }
 
-fn driver(notes: &Notes<'_, '_, '_>, drivers: &[usize], provisioner: &str) -> Option<usize> {
+fn driver(notes: &SurveyBuilder<'_, '_, '_>, drivers: &[usize], provisioner: &str) -> Option<usize> {
     let mut drivers = drivers.iter().copied();
     drivers.find(|&index| {
         let workload = notes.graph.workload(index);

@@ -15,33 +15,33 @@ pub struct DependencyGraph {
 
 impl DependencyGraph {
     /// Merges the graphs of sets. Parts with the same name become one.
-    pub(super) fn of(sightings: Vec<SetSurvey>) -> Self {
-        let mut landscape = Self::default();
+    pub(super) fn of(set_surveys: Vec<SetSurvey>) -> Self {
+        let mut dependencies = Self::default();
         let mut known: BTreeMap<(String, String), usize> = BTreeMap::new();
-        for sighting in sightings {
-            let mut places = Vec::with_capacity(sighting.parts.len());
-            for part in sighting.parts {
+        for set_survey in set_surveys {
+            let mut places = Vec::with_capacity(set_survey.parts.len());
+            for part in set_survey.parts {
                 let key = (part.kind.clone(), part.name.clone());
-                let parts = &mut landscape.parts;
+                let parts = &mut dependencies.parts;
                 places.push(*known.entry(key).or_insert_with(|| {
                     parts.push(part);
                     parts.len() - 1
                 }));
             }
             let place = |index: usize| places.get(index).copied();
-            landscape
+            dependencies
                 .needs
-                .extend(sighting.needs.into_iter().filter_map(|need| {
+                .extend(set_survey.needs.into_iter().filter_map(|need| {
                     let (from, to) = (place(need.from)?, place(need.to)?);
                     Some(Need { from, to, ..need })
                 }));
         }
         let order = |need: &Need| (need.from, need.to, need.reason, need.spot.clone());
-        landscape.needs.sort_by_cached_key(order);
-        landscape
+        dependencies.needs.sort_by_cached_key(order);
+        dependencies
             .needs
             .dedup_by_key(|need| (need.from, need.to, need.reason));
-        landscape
+        dependencies
     }
 
     /// Returns the dependencies of a part.

@@ -5,12 +5,12 @@ mod edges;
 use rustc_hash::FxHashMap;
 
 use super::registry::host_of_image;
-use super::{Notes, full_name};
+use super::{SurveyBuilder, full_name};
 use crate::manifest::WorkloadRole;
 use crate::rule::Anchor;
 use crate::survey::set_survey::{Need, Part, Reason, SourceLine};
 
-pub(super) fn look(notes: &mut Notes<'_, '_, '_>) {
+pub(super) fn look(notes: &mut SurveyBuilder<'_, '_, '_>) {
     let mut map = Map::default();
     for workload in notes.set.workloads() {
         map.object(notes, workload.index);
@@ -24,8 +24,8 @@ pub(super) fn look(notes: &mut Notes<'_, '_, '_>) {
     edges::routes(notes, &mut map);
     edges::sources(notes, &mut map);
     edges::classes(notes, &mut map);
-    notes.sighting.parts = map.parts;
-    notes.sighting.needs = map.needs;
+    notes.set_survey.parts = map.parts;
+    notes.set_survey.needs = map.needs;
 }
 
 /// The graph under construction.
@@ -41,7 +41,7 @@ struct Map {
 
 impl Map {
     /// Returns the part for an object.
-    fn object(&mut self, notes: &Notes<'_, '_, '_>, index: usize) -> usize {
+    fn object(&mut self, notes: &SurveyBuilder<'_, '_, '_>, index: usize) -> usize {
         if let Some(&part) = self.objects.get(&index) {
             return part;
         }
@@ -85,7 +85,7 @@ impl Map {
 }
 
 /// Returns the only object with a role; `None` if there are several.
-fn only(notes: &Notes<'_, '_, '_>, role: WorkloadRole) -> Option<usize> {
+fn only(notes: &SurveyBuilder<'_, '_, '_>, role: WorkloadRole) -> Option<usize> {
     let mut players = notes.graph.playing(role);
     let first = players.next()?;
     players.next().is_none().then_some(first)
