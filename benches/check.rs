@@ -42,7 +42,7 @@ fn main() {
         generate(&generator, &["--files", &files], &folder);
         ratios(&folder);
         one_namespace(&generator, disk.path());
-        circles();
+        cycles();
     }
     if let Some(corpus) = support::shared("corpus") {
         parse_speed("corpus", &corpus);
@@ -228,7 +228,7 @@ fn one_namespace(generator: &Path, disk: &Path) {
 const RINGS: &[usize] = &[6_250, 12_500, 25_000];
 
 /// Prints the cost per object in one long dependency cycle. It must not grow with the set.
-fn circles() {
+fn cycles() {
     let rules = checks::rules().expect("every rule loads");
     let wanted = ["bootstrap-cycle".to_owned()];
     let selection = Selection::new(&rules, &wanted, &[]).expect("the rule is there");

@@ -1,7 +1,7 @@
 //! Compares CEL evaluation with Kubernetes. `oracle/cel/main.go` recorded the expected results in `results.tsv`.
 
 use seaworthy::cel::{
-    Bindings, Budget, Expression, ShapeKind, CompileError, Scope, Shape, Shapes, Type, Truth,
+    Bindings, Budget, CompileError, Expression, Scope, Shape, ShapeKind, Shapes, Truth, Type,
 };
 use seaworthy::schema::{CustomKinds, verdict};
 use seaworthy::yaml::{Syntax, Tree};

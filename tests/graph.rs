@@ -1,7 +1,7 @@
 //! The edges of a set: selectors, routes, mounts and references.
 
 use seaworthy::finding::Confidence;
-use seaworthy::manifest::graph::{Axis, Encryption, Referent, references};
+use seaworthy::manifest::graph::{Axis, Encryption, Referent};
 use seaworthy::manifest::{ObjectSet, Workload, WorkloadRole, objects};
 use seaworthy::span::SourceId;
 use seaworthy::yaml::{Syntax, Tree};

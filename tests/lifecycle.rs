@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use seaworthy::schema::{
-    Definition, Lifecycle, NEWEST, OLDEST, Scope, Type, introduced, kinds, version_range, lifecycle,
-    lifecycles, served,
+    Definition, Lifecycle, NEWEST, OLDEST, Scope, Type, introduced, kinds, lifecycle, lifecycles,
+    served, version_range,
 };
 use seaworthy::value::Version;
 

@@ -205,6 +205,9 @@ fn lifetimes_of_kinds_and_fields() {
         panic!("a Job has a spec");
     };
     // KEP-4368: alpha in 1.30.
-    assert_eq!(spec.version_range("managedBy").map(|(from, _)| from), Some(30));
+    assert_eq!(
+        spec.version_range("managedBy").map(|(from, _)| from),
+        Some(30)
+    );
     assert!(spec.field("managedBy", 29).is_none());
 }

@@ -91,7 +91,10 @@ impl<'e, 'v> Evaluation<'e, 'v> {
     }
 
     /// The keys and values of a map.
-    pub(super) fn entries(&mut self, map: &Value<'v>) -> Result<Vec<(Value<'v>, Value<'v>)>, EvalError> {
+    pub(super) fn entries(
+        &mut self,
+        map: &Value<'v>,
+    ) -> Result<Vec<(Value<'v>, Value<'v>)>, EvalError> {
         let entries = match map {
             Value::Map(entries) => entries.to_vec(),
             Value::Object(data, shape) => {

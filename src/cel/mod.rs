@@ -24,7 +24,7 @@ mod value;
 
 pub use check::Scope;
 pub use eval::Budget;
-pub use shape::{Absence, Field, ListOrder, ShapeKind, Shape, ShapeId, Shapes, escaped};
+pub use shape::{Absence, Field, ListOrder, Shape, ShapeId, ShapeKind, Shapes, escaped};
 pub use types::Type;
 
 use check::Mismatch;

@@ -60,7 +60,11 @@ impl<'v> Evaluation<'_, 'v> {
         })
     }
 
-    pub(super) fn is_equal(&mut self, one: &Value<'v>, other: &Value<'v>) -> Result<bool, EvalError> {
+    pub(super) fn is_equal(
+        &mut self,
+        one: &Value<'v>,
+        other: &Value<'v>,
+    ) -> Result<bool, EvalError> {
         self.budget.spend(1)?;
         if let (Value::Text(one), Value::Text(other)) = (one, other) {
             self.budget.spend_bytes(one.len().min(other.len()))?;

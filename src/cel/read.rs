@@ -3,7 +3,7 @@
 use std::sync::LazyLock;
 
 use super::data::Data;
-use super::shape::{Absence, ShapeKind, ShapeId, Shapes, field_named};
+use super::shape::{Absence, ShapeId, ShapeKind, Shapes, field_named};
 use super::time::Time;
 use super::value::{EvalError, Outcome, Value, error};
 use crate::value::{duration, placeholder};
@@ -13,25 +13,34 @@ use crate::yaml::{Kind, Node, Scalar, base64};
 pub(super) fn read<'v>(shapes: &'v Shapes, data: Data<'v>, id: ShapeId) -> Outcome<'v> {
     let shape = shapes.get(id).ok_or(EvalError::Unknown)?;
     if data.is_null() {
-        return if shape.is_nullable || matches!(shape.of, ShapeKind::Anything | ShapeKind::Served(_)) {
+        return if shape.is_nullable
+            || matches!(shape.of, ShapeKind::Anything | ShapeKind::Served(_))
+        {
             Ok(Value::Null)
         } else {
             Err(EvalError::Unknown)
         };
     }
     match (data.kind(), &shape.of) {
-        (Kind::Mapping, ShapeKind::Object(_) | ShapeKind::Map(_) | ShapeKind::Anything | ShapeKind::Served(_)) => {
-            Ok(Value::Object(data, id))
+        (
+            Kind::Mapping,
+            ShapeKind::Object(_) | ShapeKind::Map(_) | ShapeKind::Anything | ShapeKind::Served(_),
+        ) => Ok(Value::Object(data, id)),
+        (Kind::Sequence, ShapeKind::List(..) | ShapeKind::Anything | ShapeKind::Served(_)) => {
+            Ok(Value::Items(data, id))
         }
-        (Kind::Sequence, ShapeKind::List(..) | ShapeKind::Anything | ShapeKind::Served(_)) => Ok(Value::Items(data, id)),
         // The API server serializes every quantity as a string.
         (Kind::Scalar, ShapeKind::Served(_)) if is_amount(data) => {
             Ok(Value::text(&data.written().ok_or(EvalError::Unknown)?))
         }
-        (Kind::Scalar, ShapeKind::Served(_)) => {
-            scalar(data.scalar().ok_or(EvalError::Unknown)?, &ShapeKind::Anything).ok_or(EvalError::Unknown)
+        (Kind::Scalar, ShapeKind::Served(_)) => scalar(
+            data.scalar().ok_or(EvalError::Unknown)?,
+            &ShapeKind::Anything,
+        )
+        .ok_or(EvalError::Unknown),
+        (Kind::Scalar, of) => {
+            scalar(data.scalar().ok_or(EvalError::Unknown)?, of).ok_or(EvalError::Unknown)
         }
-        (Kind::Scalar, of) => scalar(data.scalar().ok_or(EvalError::Unknown)?, of).ok_or(EvalError::Unknown),
         _ => Err(EvalError::Unknown),
     }
 }
@@ -41,11 +50,15 @@ fn scalar<'v>(scalar: Scalar<'_>, of: &ShapeKind) -> Option<Value<'v>> {
         (ShapeKind::Anything | ShapeKind::Bool, Scalar::Bool(value)) => Value::Bool(value),
         (ShapeKind::Anything | ShapeKind::Int, Scalar::Int(value)) => Value::Int(value),
         (ShapeKind::Double, Scalar::Int(value)) => Value::Double(value as f64),
-        (ShapeKind::Double | ShapeKind::Anything, Scalar::UInt(value)) => Value::Double(value as f64),
+        (ShapeKind::Double | ShapeKind::Anything, Scalar::UInt(value)) => {
+            Value::Double(value as f64)
+        }
         (ShapeKind::Double | ShapeKind::Anything, Scalar::Float(value)) => Value::Double(value),
         (ShapeKind::String | ShapeKind::Anything, Scalar::Str(text)) => Value::text(&text),
         (ShapeKind::Bytes, Scalar::Str(text)) => Value::Bytes(base64(&text)?.into()),
-        (ShapeKind::Timestamp, Scalar::Str(text)) => Value::Timestamp(Time::parse_day_or_time(&text)?),
+        (ShapeKind::Timestamp, Scalar::Str(text)) => {
+            Value::Timestamp(Time::parse_day_or_time(&text)?)
+        }
         (ShapeKind::Duration, Scalar::Str(text)) => Value::Duration(nanoseconds(&text)?),
         _ => return None,
     })
@@ -141,7 +154,11 @@ pub(super) fn entries<'v>(
             }
         }
         of => {
-            let below = if let ShapeKind::Map(below) = of { *below } else { id };
+            let below = if let ShapeKind::Map(below) = of {
+                *below
+            } else {
+                id
+            };
             for (key, value) in data.entries() {
                 if placeholder::is_unknown(&key) {
                     return Err(EvalError::Unknown);

@@ -3,12 +3,12 @@
 use serde_json::{Value, json};
 
 use super::read::{Noun, Read, Reader, suggestion};
-use crate::manifest::{OwnRole, WorkloadRole};
+use crate::manifest::{CustomRole, WorkloadRole};
 use crate::yaml::{Kind, Node};
 
 /// The configured roles, in file order.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Roles(pub(super) Vec<OwnRole>);
+pub(super) struct Roles(pub(super) Vec<CustomRole>);
 
 impl Read for Roles {
     fn noun() -> Noun {
@@ -40,7 +40,7 @@ impl Read for Roles {
                 continue;
             };
             let signs = Vec::<Sign>::read(value, reader).into_iter().flatten();
-            found.extend(signs.map(|sign| OwnRole {
+            found.extend(signs.map(|sign| CustomRole {
                 sign: sign.0.into(),
                 role,
             }));

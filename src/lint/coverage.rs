@@ -45,7 +45,7 @@ pub(super) fn of_set(
     });
     let built = built.filter(|text| !text.rendering.output.text.is_empty());
     let built: rustc_hash::FxHashSet<_> = built
-        .filter_map(|text| set.bringers.get(&text.source))
+        .filter_map(|text| set.appliers.get(&text.source))
         .collect();
     for (index, object) in set.objects.iter().enumerate() {
         let file = map

@@ -302,7 +302,7 @@ fn object_set<'t>(file_set: &FileSet, inputs: &'t [Input], trees: &'t [Tree]) ->
             }
         }
     }
-    if set.objects.iter().any(Object::is_laptop) {
+    if set.objects.iter().any(Object::is_local_cluster) {
         set.cluster.nodes.get_or_insert(1);
     }
     if file_set.may_be_patched {
@@ -420,7 +420,7 @@ fn describe_renderings<'t>(set: &mut ObjectSet<'t>, map: &SourceMap<'t>) {
                 .or_default()
                 .push_str(reason);
         }
-        set.bringers
+        set.appliers
             .extend(bringer.map(|&index| (text.source, index)));
     }
 }

@@ -26,7 +26,7 @@ pub(super) struct Snapshot {
     pub(super) identities: FxHashSet<u64>,
     texts: Vec<Text>,
     manifests: Vec<Manifest>,
-    bringers: FxHashMap<SourceId, usize>,
+    appliers: FxHashMap<SourceId, usize>,
     incomplete: FxHashMap<Option<usize>, String>,
 }
 
@@ -91,7 +91,7 @@ impl Snapshot {
             identities: identity_hashes(set),
             texts: texts.collect(),
             manifests: manifests(inputs, set, place),
-            bringers: set.bringers.clone(),
+            appliers: set.appliers.clone(),
             incomplete: set.incomplete.clone(),
         }
     }
@@ -149,8 +149,8 @@ impl Snapshot {
             }
         }
         let moved = |index: usize| moved.get(&index).copied();
-        set.bringers = self
-            .bringers
+        set.appliers = self
+            .appliers
             .iter()
             .filter_map(|(source, index)| Some((*source, moved(*index)?)))
             .collect();

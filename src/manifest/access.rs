@@ -23,12 +23,12 @@ pub struct Access<'s, 't> {
     roles: FxHashMap<RoleName<'t>, &'s Object<'t>>,
     cluster_roles: Vec<&'s Object<'t>>,
     /// Bindings by subject.
-    bindings: FxHashMap<Holder<'t>, Vec<(&'s Object<'t>, Node<'t>)>>,
+    bindings: FxHashMap<BindingSubject<'t>, Vec<(&'s Object<'t>, Node<'t>)>>,
 }
 
 /// A subject of a binding.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-enum Holder<'t> {
+enum BindingSubject<'t> {
     User(Cow<'t, str>),
     Group(Cow<'t, str>),
     /// Namespace and name.
@@ -43,7 +43,7 @@ impl<'s, 't> Access<'s, 't> {
         let mut bindings: FxHashMap<_, Vec<_>> = FxHashMap::default();
         for binding in set.objects.iter().filter(|object| is_binding(object)) {
             for subject in subjects(binding) {
-                if let Some(holder) = Holder::of(binding, subject) {
+                if let Some(holder) = BindingSubject::of(binding, subject) {
                     bindings.entry(holder).or_default().push((binding, subject));
                 }
             }
@@ -97,9 +97,12 @@ impl<'s, 't> Access<'s, 't> {
     pub fn bindings(&self, user: &str, groups: &[&str]) -> Vec<(&'s Object<'t>, Node<'t>)> {
         let account = user.strip_prefix("system:serviceaccount:");
         let account = account.and_then(|account| account.split_once(':'));
-        let account = account.map(|(space, name)| Holder::Account(space.into(), name.into()));
-        let groups = groups.iter().map(|group| Holder::Group((*group).into()));
-        let holders = std::iter::once(Holder::User(user.into())).chain(account);
+        let account =
+            account.map(|(space, name)| BindingSubject::Account(space.into(), name.into()));
+        let groups = groups
+            .iter()
+            .map(|group| BindingSubject::Group((*group).into()));
+        let holders = std::iter::once(BindingSubject::User(user.into())).chain(account);
         let found = holders
             .chain(groups)
             .filter_map(|holder| self.bindings.get(&holder));
@@ -126,7 +129,7 @@ impl<'s, 't> Access<'s, 't> {
     }
 }
 
-impl<'t> Holder<'t> {
+impl<'t> BindingSubject<'t> {
     /// A subject of a binding.
     fn of(binding: &Object<'t>, subject: Node<'t>) -> Option<Self> {
         let (kind, name) = who(subject);

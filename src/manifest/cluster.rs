@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use super::OwnRole;
+use super::CustomRole;
 use crate::schema::{Locations, NEWEST, OLDEST};
 use crate::value::Version;
 use crate::value::glob::matches;
@@ -31,7 +31,7 @@ pub struct Cluster {
     /// Objects that exist in the cluster but not in the files.
     pub external: Vec<External>,
     /// Workload roles from the configuration.
-    pub roles: Vec<OwnRole>,
+    pub roles: Vec<CustomRole>,
     /// The schemas of `--schema-location`.
     pub schemas: Arc<Locations>,
 }

@@ -6,9 +6,9 @@ mod autoscalers;
 mod bootstrap;
 mod budgets;
 mod choice;
-mod circles;
 mod claims;
 mod custom_references;
+mod cycles;
 mod drivers;
 mod index;
 mod pods;
@@ -24,9 +24,9 @@ use std::sync::OnceLock;
 pub use autoscalers::{Autoscaler, Axis, ScaleTarget};
 pub use bootstrap::{Dependency, DependencyCycle, Need, Reached, Step, StepKind};
 pub use choice::NearMiss;
-pub use circles::{Link, circles};
 pub use claims::{Claim, ClaimUse, StorageClass, is_default_class, is_usual_class};
 pub use custom_references::{CustomReference, custom_references};
+pub use cycles::{Link, cycles};
 pub use drivers::drives;
 pub use presence::{MissingReason, OBJECT_STORE_HOST, Wanted, pods_with};
 pub(super) use references::references;
@@ -36,7 +36,7 @@ pub use webhooks::{Webhook, webhooks};
 
 use super::{Object, ObjectSet, Workload, WorkloadRole, roles};
 use crate::yaml::Node;
-use index::Hashed;
+use index::HashIndex;
 
 /// A node in an object of the set.
 #[derive(Clone, Copy, Debug)]
@@ -59,17 +59,17 @@ pub struct Edge<'t> {
 /// The indexes of a set, each built on first use.
 #[derive(Debug, Default)]
 pub struct Index<'t> {
-    names: OnceLock<Hashed>,
-    labels: OnceLock<Hashed>,
-    inhabitants: OnceLock<Hashed>,
+    names: OnceLock<HashIndex>,
+    labels: OnceLock<HashIndex>,
+    by_namespace: OnceLock<HashIndex>,
     makes_pods: OnceLock<bool>,
     selectors: OnceLock<pods::Selectors<'t>>,
     routes: OnceLock<routes::Routes<'t>>,
     roles: OnceLock<Vec<(usize, WorkloadRole)>>,
     claim_uses: OnceLock<claims::Uses<'t>>,
     default_classes: OnceLock<Vec<usize>>,
-    population: OnceLock<presence::ObjectLookup>,
-    autoscalers: OnceLock<Hashed>,
+    lookup: OnceLock<presence::ObjectLookup>,
+    autoscalers: OnceLock<HashIndex>,
     budgets: OnceLock<budgets::Budgets>,
 }
 
@@ -134,7 +134,7 @@ impl<'s, 't> Graph<'s, 't> {
 
     /// Returns whether the object has one of these roles.
     #[must_use]
-    pub fn plays(self, object: usize, roles: &[WorkloadRole]) -> bool {
+    pub fn has_role(self, object: usize, roles: &[WorkloadRole]) -> bool {
         let all = self.roles();
         let first = all.partition_point(|(index, _)| *index < object);
         let mut own = all[first..]
@@ -144,7 +144,7 @@ impl<'s, 't> Graph<'s, 't> {
     }
 
     /// Returns the objects that have a role.
-    pub fn playing(self, role: WorkloadRole) -> impl Iterator<Item = usize> {
+    pub fn with_role(self, role: WorkloadRole) -> impl Iterator<Item = usize> {
         let all = self.roles().iter();
         all.filter(move |(_, other)| *other == role)
             .map(|(index, _)| *index)
@@ -158,10 +158,10 @@ pub fn shares(one: Option<&str>, other: Option<&str>) -> bool {
 }
 
 /// Every object by kind and name.
-fn names(set: &ObjectSet<'_>) -> Hashed {
+fn names(set: &ObjectSet<'_>) -> HashIndex {
     let objects = set.objects.iter().enumerate();
     let named = objects.filter(|(_, object)| !object.name.is_empty());
-    Hashed::new(named.map(|(index, object)| {
+    HashIndex::new(named.map(|(index, object)| {
         let key: (&str, &str) = (&object.kind, &object.name);
         (index, object.namespace.as_deref(), key)
     }))

@@ -43,7 +43,7 @@ pub fn has_kubespray_variables(root: Node<'_>) -> bool {
 }
 
 /// The maximum nesting depth of groups.
-const MOST_DEPTH: usize = 16;
+const MAX_DEPTH: usize = 16;
 
 impl<'t> Inventory<'t> {
     /// Parses a document if it is a cluster inventory.
@@ -119,7 +119,7 @@ impl<'t> Inventory<'t> {
 
     /// Adds a YAML group. A group can be defined in several places.
     fn add(&mut self, written: Node<'t>, depth: usize) {
-        let Some(name) = written.key_text().filter(|_| depth < MOST_DEPTH) else {
+        let Some(name) = written.key_text().filter(|_| depth < MAX_DEPTH) else {
             return;
         };
         let (hosts, groups) = (written.get("hosts"), written.get("children"));
@@ -229,7 +229,7 @@ mod tests {
     }
 
     #[test]
-    fn other_inventories_are_none() {
+    fn other_inventories_are_ignored() {
         assert_eq!(machines("[web]\nshop1\n", Syntax::Ini), None);
         assert_eq!(machines("all: {hosts: {shop1: {}}}", Syntax::Yaml), None);
         assert_eq!(machines("- a: [b]\n- c\n", Syntax::Yaml), None);

@@ -39,7 +39,7 @@ pub use provisioners::{VolumeTrait, encryption_parameter, makes, source_of};
 pub use release::{Release, addresses_of_release, image_of_values};
 pub use role::Role;
 pub use roles::{
-    OwnRole, WorkloadRole, chart_name, chart_of, name_charts, operated_groups, role_of_image,
+    CustomRole, WorkloadRole, chart_name, chart_of, name_charts, operated_groups, role_of_image,
     role_of_kind,
 };
 pub use selector::Selector;

@@ -164,7 +164,7 @@ impl<'t> Object<'t> {
     ///
     /// A `Deployment` with `apiVersion: v1` counts as `apps`, so that its other problems are also reported.
     #[must_use]
-    pub fn meant_group(&self) -> &str {
+    pub fn intended_group(&self) -> &str {
         self.meant.unwrap_or_else(|| self.group())
     }
 
@@ -173,7 +173,7 @@ impl<'t> Object<'t> {
     /// Case is ignored, so that the other problems of a `Rolebinding` are also reported.
     #[must_use]
     pub fn is(&self, group: &str, kind: &str) -> bool {
-        self.kind.eq_ignore_ascii_case(kind) && self.meant_group() == group
+        self.kind.eq_ignore_ascii_case(kind) && self.intended_group() == group
     }
 
     /// Whether Kubernetes itself defines the kind: the core group, groups without a dot, and `*.k8s.io` ones.
@@ -186,7 +186,7 @@ impl<'t> Object<'t> {
 
     /// Returns whether the object defines a local test cluster for kind or k3d.
     #[must_use]
-    pub fn is_laptop(&self) -> bool {
+    pub fn is_local_cluster(&self) -> bool {
         self.is("kind.x-k8s.io", "Cluster") || self.is("k3d.io", "Simple")
     }
 

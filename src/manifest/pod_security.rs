@@ -58,7 +58,7 @@ pub struct PodSecurityViolation<'t> {
     pub what: String,
 }
 
-type Control = for<'t> fn(&mut Judged<'_, 't>);
+type Control = for<'t> fn(&mut PodChecker<'_, 't>);
 
 /// Every control: name, lowest level, first minor version, and check.
 const CONTROLS: &[(&str, Level, u8, Control)] = &[
@@ -96,7 +96,7 @@ const CONTROLS: &[(&str, Level, u8, Control)] = &[
 ];
 
 /// The state of checking one pod against a level.
-struct Judged<'s, 't> {
+struct PodChecker<'s, 't> {
     pod: &'s PodSpec<'t>,
     level: Level,
     /// The Kubernetes minor version.
@@ -108,8 +108,8 @@ struct Judged<'s, 't> {
 impl<'t> PodSpec<'t> {
     /// Returns the violations of a level in Kubernetes 1.`minor`.
     #[must_use]
-    pub fn breaches(&self, level: Level, minor: u8) -> Vec<PodSecurityViolation<'t>> {
-        let mut judged = Judged {
+    pub fn violations(&self, level: Level, minor: u8) -> Vec<PodSecurityViolation<'t>> {
+        let mut checker = PodChecker {
             pod: self,
             level,
             minor,
@@ -118,18 +118,18 @@ impl<'t> PodSpec<'t> {
         };
         for (name, lowest, since, forbid) in CONTROLS {
             if *lowest <= level && *since <= minor {
-                judged.control = name;
-                forbid(&mut judged);
+                checker.control = name;
+                forbid(&mut checker);
             }
         }
-        judged.found
+        checker.found
     }
 }
 
 /// A security context field and its container; `None` for the pod's own context.
 type Setting<'t> = (Option<Container<'t>>, Node<'t>);
 
-impl<'t> Judged<'_, 't> {
+impl<'t> PodChecker<'_, 't> {
     /// Returns whether the level is `restricted` and the version is at least 1.`minor`.
     fn is_restricted_since(&self, minor: u8) -> bool {
         self.level == Level::Restricted && self.minor >= minor
@@ -197,6 +197,6 @@ impl<'t> Judged<'_, 't> {
 }
 
 /// Describes the owner of a setting: ``container `app` ``, or the pod.
-fn speaker(container: Option<Container<'_>>) -> String {
+fn owner_name(container: Option<Container<'_>>) -> String {
     container.map_or_else(|| "the pod".to_owned(), |container| container.to_string())
 }

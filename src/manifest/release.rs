@@ -73,7 +73,7 @@ impl<'t> Release<'t> {
     /// Returns the backup destinations in the values.
     #[must_use]
     pub fn backup_targets(&self) -> Vec<Node<'t>> {
-        self.said(table::BACKUPS)
+        self.known_values(table::BACKUPS)
     }
 
     /// Returns the containers and init containers of each controller, for charts such as
@@ -93,7 +93,7 @@ impl<'t> Release<'t> {
     }
 
     /// Returns the values at the pointers that a table lists for this chart.
-    fn said(&self, table: &[(&str, &[&str])]) -> Vec<Node<'t>> {
+    fn known_values(&self, table: &[(&str, &[&str])]) -> Vec<Node<'t>> {
         let values = self.values.into_iter();
         let pointers = row(table, &self.chart).iter();
         values
@@ -141,7 +141,7 @@ pub fn addresses_of_release<'t>(object: &Object<'t>, index: usize) -> Vec<Addres
     let Some(release) = Release::of(object) else {
         return Vec::new();
     };
-    let mut nodes = release.said(table::HOSTS);
+    let mut nodes = release.known_values(table::HOSTS);
     if release.value("/controllers").is_some() {
         let routed = ["/route/*/hostnames/*", "/ingress/*/hosts/*/host"];
         let values = release.values.into_iter();

@@ -69,7 +69,7 @@ pub enum WorkloadRole {
 
 /// A role assignment from the configuration.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct OwnRole {
+pub struct CustomRole {
     /// The end of an image's path, as in `tables/roles.yaml`; the name of a chart; or a kind, `example.com/Registry`.
     pub sign: Arc<str>,
     /// The role of matching workloads.
@@ -156,7 +156,10 @@ pub(super) fn roles_of(set: &ObjectSet<'_>) -> Vec<(usize, WorkloadRole)> {
 }
 
 /// The roles of a workload that keeps running: those of its regular containers and sidecars.
-fn of_workload(workload: Workload<'_, '_>, own: &[OwnRole]) -> impl Iterator<Item = WorkloadRole> {
+fn of_workload(
+    workload: Workload<'_, '_>,
+    own: &[CustomRole],
+) -> impl Iterator<Item = WorkloadRole> {
     let containers = workload.pod.containers().filter(move |container| {
         workload.is_long_running() && matches!(container.role, Role::Regular | Role::Sidecar)
     });
@@ -217,7 +220,7 @@ pub fn operated_groups(image: &str) -> impl Iterator<Item = &'static str> {
 }
 
 /// Returns the role of a Flux, Argo CD or k3s release.
-fn of_release(object: &Object<'_>, own: &[OwnRole]) -> Option<WorkloadRole> {
+fn of_release(object: &Object<'_>, own: &[CustomRole]) -> Option<WorkloadRole> {
     let chart = chart_name(object)?;
     let name = &*chart;
     let own = own.iter().find(|own| &*own.sign == name);
@@ -227,14 +230,14 @@ fn of_release(object: &Object<'_>, own: &[OwnRole]) -> Option<WorkloadRole> {
 }
 
 /// Returns the configured role of an image.
-fn own_image(image: &str, own: &[OwnRole]) -> Option<WorkloadRole> {
+fn own_image(image: &str, own: &[CustomRole]) -> Option<WorkloadRole> {
     let path = ImageReference::parse(image)?.path;
     let found = own.iter().find(|own| is_end(&own.sign, path));
     found.map(|own| own.role)
 }
 
 /// Returns the configured role of a custom resource.
-fn own_kind(object: &Object<'_>, own: &[OwnRole]) -> Option<WorkloadRole> {
+fn own_kind(object: &Object<'_>, own: &[CustomRole]) -> Option<WorkloadRole> {
     let found = own.iter().find(|own| {
         let split = own.sign.split_once('/');
         split.is_some_and(|(group, kind)| object.is(group, kind))
@@ -243,7 +246,7 @@ fn own_kind(object: &Object<'_>, own: &[OwnRole]) -> Option<WorkloadRole> {
 }
 
 /// The roles of a release whose values list its containers.
-fn of_values(object: &Object<'_>, own: &[OwnRole]) -> Vec<WorkloadRole> {
+fn of_values(object: &Object<'_>, own: &[CustomRole]) -> Vec<WorkloadRole> {
     let controllers = Release::of(object).map(|release| release.controllers());
     let containers = controllers.into_iter().flatten().flatten();
     let images = containers.filter_map(|container| image_of_values(container.get("image")?));
@@ -268,11 +271,11 @@ pub fn chart_name<'t>(object: &Object<'t>) -> Option<Cow<'t, str>> {
 }
 
 /// An optional namespace and a chart URL.
-type Placed<'t> = (Option<Cow<'t, str>>, Cow<'t, str>);
+type ChartUrl<'t> = (Option<Cow<'t, str>>, Cow<'t, str>);
 
 /// Resolves the `OCIRepository` of each Flux release to its chart URL, because the object name is arbitrary.
 pub fn name_charts(objects: &mut [Object<'_>]) {
-    let mut charts: FxHashMap<Cow<'_, str>, Vec<Placed<'_>>> = FxHashMap::default();
+    let mut charts: FxHashMap<Cow<'_, str>, Vec<ChartUrl<'_>>> = FxHashMap::default();
     for object in objects.iter() {
         let url = object.root.at("/spec/url");
         let url = url.filter(|_| object.is("source.toolkit.fluxcd.io", "OCIRepository"));
@@ -291,14 +294,14 @@ pub fn name_charts(objects: &mut [Object<'_>]) {
         let text = |key| named.get(key).map(Node::text);
         let namespace = text("namespace").or_else(|| object.namespace.clone());
         let same = text("name").and_then(|name| charts.get(&name));
-        let mut same = same.into_iter().flatten().take(MOST_CHARTS);
+        let mut same = same.into_iter().flatten().take(MAX_CHARTS);
         let found = same.find(|(own, _)| shares(own.as_deref(), namespace.as_deref()));
         object.chart = found.map(|(_, url)| url.clone());
     }
 }
 
 /// Upper limit for repositories with the same name.
-const MOST_CHARTS: usize = 64;
+const MAX_CHARTS: usize = 64;
 
 /// Returns the node that names the chart of a Flux, Argo CD or k3s release.
 #[must_use]

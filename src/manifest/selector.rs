@@ -114,7 +114,7 @@ impl<'t> Selector<'t> {
 
     /// Returns whether all requirements are on this key.
     #[must_use]
-    pub fn asks_only(&self, key: &str) -> bool {
+    pub fn uses_only(&self, key: &str) -> bool {
         self.requirements
             .iter()
             .all(|requirement| requirement.key == key)

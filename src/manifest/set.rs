@@ -10,7 +10,7 @@ use super::component::{self, Component, ComponentViews};
 use super::graph::{Graph, Index};
 use super::{Cluster, Object, PodSpec, Workload};
 use crate::schema::validation::Invalid;
-use crate::schema::{self, CustomKinds, Fault, SchemaLookup, OperatorKind, Problem, Validation};
+use crate::schema::{self, CustomKinds, Fault, OperatorKind, Problem, SchemaLookup, Validation};
 use crate::span::SourceId;
 use crate::yaml::{Document, Node};
 
@@ -32,7 +32,7 @@ pub struct ObjectSet<'t> {
     /// The texts whose objects can differ in the cluster, because of values or patches that are not known here.
     pub partial: Vec<SourceId>,
     /// The index of the GitOps object that applies each source.
-    pub bringers: FxHashMap<SourceId, usize>,
+    pub appliers: FxHashMap<SourceId, usize>,
     /// Whether a part of the set could not be read or rendered, such as a remote base. Nothing is then provably absent.
     pub has_gap: bool,
     /// Why objects might be missing, by the index of the object that deploys them; `None` for the files of the set itself.
@@ -129,11 +129,11 @@ impl<'t> ObjectSet<'t> {
 
     /// Objects added after the first call are not seen.
     fn verdict(&self, index: usize) -> Option<&Validation<'t>> {
-        let all = self.objects.iter().map(|object| self.judged(object));
+        let all = self.objects.iter().map(|object| self.validate(object));
         self.verdicts.get_or_init(|| all.collect()).get(index)
     }
 
-    fn judged(&self, object: &Object<'t>) -> Validation<'t> {
+    fn validate(&self, object: &Object<'t>) -> Validation<'t> {
         let minor = self.cluster.minor();
         let (root, api_version, kind) = (object.root, &object.api_version, &object.kind);
         let mut verdict = schema::verdict(root, api_version, kind, minor);
@@ -250,7 +250,7 @@ impl<'t> ObjectSet<'t> {
 
     /// Returns the kind in a CRD that the object's kind is a typo of.
     #[must_use]
-    pub fn nearly_defines(&self, object: &Object<'t>) -> Option<&str> {
+    pub fn similar_kind(&self, object: &Object<'t>) -> Option<&str> {
         let mut all = [&*self.custom, &self.cluster.schemas.crds].into_iter();
         all.find_map(|crds| crds.nearly(&object.api_version, &object.kind))
     }

@@ -128,7 +128,7 @@ impl<'t> PodSpec<'t> {
 
     fn of(object: &Object<'t>) -> Option<Self> {
         let root = object.root;
-        let template = match (object.meant_group(), &*object.kind) {
+        let template = match (object.intended_group(), &*object.kind) {
             ("", "Pod") => return Self::at(root),
             ("", "PodTemplate") => root.get("template"),
             ("batch", "CronJob") => root.at("/spec/jobTemplate/spec/template"),
@@ -159,7 +159,7 @@ impl<'t> PodSpec<'t> {
     /// Returns a stand-in for a missing pod spec, so that labels and replicas can still be checked. Its `spec` has no pod fields.
     fn unwritten(object: &Object<'t>, template: Option<Node<'t>>) -> Option<Self> {
         let starts_pods = matches!(
-            (object.meant_group(), &*object.kind),
+            (object.intended_group(), &*object.kind),
             (
                 "apps",
                 "Deployment" | "StatefulSet" | "DaemonSet" | "ReplicaSet"

@@ -10,7 +10,7 @@ use super::plan::Plan;
 use super::scope::Scope;
 use super::{Anchor, Case, Fault, RuleFile, Subject, When, message};
 use crate::finding::Violation;
-use crate::json_schema::{Failure, Schema, FailureKind};
+use crate::json_schema::{Failure, FailureKind, Schema};
 use crate::value::pattern::Pattern;
 use crate::value::placeholder;
 use crate::yaml::{Kind, Node};
@@ -244,7 +244,8 @@ fn is_unknown(failure: &Failure<'_>) -> bool {
         Kind::Scalar => placeholder::is_unknown(&failure.node.text()),
         // A mapping that a substitution will fill may get the field from it.
         Kind::Mapping => {
-            matches!(failure.why, FailureKind::Missing(_)) && failure.node.entries().any(names_unknown)
+            matches!(failure.why, FailureKind::Missing(_))
+                && failure.node.entries().any(names_unknown)
         }
         Kind::Sequence => false,
     }

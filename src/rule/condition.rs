@@ -3,7 +3,7 @@
 use serde_json::Value;
 
 use super::{RuleFile, Subject};
-use crate::cel::{Bindings, Budget, Expression, CompileError, Scope, Type, Truth};
+use crate::cel::{Bindings, Budget, CompileError, Expression, Scope, Truth, Type};
 use crate::schema::{NEWEST, variables};
 
 /// Steps that an expression may take for one target.
@@ -79,6 +79,8 @@ impl Condition {
 fn why(refusal: CompileError) -> String {
     match refusal {
         CompileError::Refused(words) => format!("that is no expression: {words}"),
-        CompileError::Unsupported => "this expression is longer or deeper than what is read".to_owned(),
+        CompileError::Unsupported => {
+            "this expression is longer or deeper than what is read".to_owned()
+        }
     }
 }

@@ -55,6 +55,6 @@ impl Pattern {
 
     fn matches(&self, object: &Object<'_>) -> bool {
         let is_meant = |kind: &str| kind.eq_ignore_ascii_case(&object.kind);
-        self.kind.as_deref().is_none_or(is_meant) && self.group == object.meant_group()
+        self.kind.as_deref().is_none_or(is_meant) && self.group == object.intended_group()
     }
 }

@@ -7,7 +7,7 @@ use std::sync::{Arc, Mutex};
 use rustc_hash::FxHashMap;
 
 use super::{CustomKinds, Fault, Problem};
-use crate::json_schema::{Schema, FailureKind};
+use crate::json_schema::{FailureKind, Schema};
 use crate::source::{read_file, shown, syntax_of, yaml_files};
 use crate::value::{Version, near, placeholder};
 use crate::yaml::{Node, Tree};
@@ -239,7 +239,12 @@ impl Locations {
 
     /// Returns the first JSON Schema for the kind and Kubernetes version. Without a version, it uses `master`.
     #[must_use]
-    pub fn find(&self, api_version: &str, kind: &str, version: Option<Version>) -> Arc<SchemaLookup> {
+    pub fn find(
+        &self,
+        api_version: &str,
+        kind: &str,
+        version: Option<Version>,
+    ) -> Arc<SchemaLookup> {
         if self.locations.is_empty() || !is_inside(api_version, kind) {
             return Arc::new(SchemaLookup::Nowhere);
         }

@@ -23,11 +23,11 @@ pub use custom::{CustomKinds, Operator, OperatorKind, ReferenceField};
 pub use lifecycle::{
     Lifecycle, OLDEST_SUPPORTED, Replacement, current_kind, introduced, lifecycle, lifecycles,
 };
-pub use locations::{SchemaLookup, Location, Locations, json_schema_faults};
+pub use locations::{Location, Locations, SchemaLookup, json_schema_faults};
 pub use resources::{Resource, resources};
 pub use table::{
     Definition, Field, Gate, NEWEST, OLDEST, Scope, ServedKind, Type, is_cluster_scoped, kinds,
-    version_range, served,
+    served, version_range,
 };
 pub use variables::{Variables, variables};
 pub use verdict::{Validation, verdict};

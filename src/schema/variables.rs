@@ -6,7 +6,7 @@ use std::sync::OnceLock;
 use rustc_hash::FxHashMap;
 
 use super::filled;
-use crate::cel::{Field, ListOrder, ShapeKind, Shape, ShapeId, Shapes, Type};
+use crate::cel::{Field, ListOrder, Shape, ShapeId, ShapeKind, Shapes, Type};
 
 /// Each object and its fields.
 const OBJECTS: &[(&str, &[(&str, &str)])] = &[

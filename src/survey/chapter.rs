@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use super::area::{Area, Question};
 use super::set_survey::{Answer, Gap, NO_CLASS, SetSurvey};
-use super::verdict::{self, Assessment, AreaCounts};
+use super::verdict::{self, AreaCounts, Assessment};
 use crate::finding::{Finding, Report, Severity};
 use crate::report::{self, View};
 

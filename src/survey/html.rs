@@ -105,7 +105,12 @@ fn write_area(chapter: &AreaReport<'_>, out: &mut dyn io::Write) -> io::Result<(
         writeln!(out, "<h3>Not checked</h3>\n<ul>")?;
         for gap in &chapter.gaps {
             let locations = [gap.spot.clone()];
-            writeln!(out, "<li>{}{}</li>", xml::prose(&gap.text), places(&locations))?;
+            writeln!(
+                out,
+                "<li>{}{}</li>",
+                xml::prose(&gap.text),
+                places(&locations)
+            )?;
         }
         writeln!(out, "</ul>")?;
     }

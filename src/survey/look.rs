@@ -2,9 +2,9 @@
 
 mod backup;
 mod delivery;
+mod dependencies;
 mod hosts;
 mod installation;
-mod dependencies;
 mod monitoring;
 mod registry;
 mod storage;

@@ -5,7 +5,7 @@ use std::io;
 use super::Survey;
 use super::chapter::{AreaReport, RuleFindings};
 use super::set_survey::Answer;
-use super::text::{NOTHING, place, locations};
+use super::text::{NOTHING, locations, place};
 use super::verdict::Verdict;
 use crate::report::markdown::cell;
 use crate::report::{markdown::link, rule_url, severity_word, title};
@@ -37,7 +37,11 @@ pub(super) fn write(survey: &Survey<'_>, out: &mut dyn io::Write) -> io::Result<
 fn write_area(chapter: &AreaReport<'_>, out: &mut dyn io::Write) -> io::Result<()> {
     let assessment = &chapter.assessment;
     let (area, verdict) = (chapter.area.title(), assessment.verdict.words());
-    writeln!(out, "\n## {area}: {verdict}\n\n{}", cell(&assessment.reason))?;
+    writeln!(
+        out,
+        "\n## {area}: {verdict}\n\n{}",
+        cell(&assessment.reason)
+    )?;
     if assessment.verdict != Verdict::Absent {
         writeln!(out)?;
         for (question, answers) in &chapter.questions {

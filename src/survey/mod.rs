@@ -5,9 +5,9 @@
 
 mod area;
 mod chapter;
+mod dependencies;
 mod html;
 mod json;
-mod dependencies;
 mod layout;
 mod look;
 mod markdown;
@@ -21,7 +21,7 @@ use std::io;
 use crate::finding::{Entry, Outcome, Report};
 
 pub use area::{Area, Question};
-pub use chapter::{AreaReport, RuleFindings, Hidden};
+pub use chapter::{AreaReport, Hidden, RuleFindings};
 pub use dependencies::DependencyGraph;
 pub use look::look;
 pub use set_survey::{Answer, Gap, Need, Part, Reason, SetSurvey, SourceLine};
@@ -53,7 +53,9 @@ impl<'r> Survey<'r> {
                 some(off)
             ));
         }
-        let sets = set_surveys.iter().filter(|set_survey| set_survey.objects > 0);
+        let sets = set_surveys
+            .iter()
+            .filter(|set_survey| set_survey.objects > 0);
         let covered = covered(report, sets.count());
         let chapters = chapter::chapters(report, &set_surveys);
         let is_all_seen = unseen.is_empty();

@@ -112,7 +112,11 @@ pub(super) fn sample(stroke: &str) -> String {
     )
 }
 
-fn write_node(node: &Node, dependencies: &DependencyGraph, out: &mut dyn io::Write) -> io::Result<()> {
+fn write_node(
+    node: &Node,
+    dependencies: &DependencyGraph,
+    out: &mut dyn io::Write,
+) -> io::Result<()> {
     let part = &dependencies.parts[node.part];
     let (x, y, id) = (left(node), top(node), node.part);
     let class = if part.role.is_some() {

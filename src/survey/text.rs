@@ -60,7 +60,11 @@ const MAX_UNCHECKED: usize = 10;
 fn write_area(chapter: &AreaReport<'_>, pen: Printer, out: &mut dyn io::Write) -> io::Result<()> {
     let assessment = &chapter.assessment;
     let verdict = pen.verdict(assessment.verdict, assessment.verdict.words());
-    let heading = format!("{}: {verdict} ({})", chapter.area.title(), assessment.reason);
+    let heading = format!(
+        "{}: {verdict} ({})",
+        chapter.area.title(),
+        assessment.reason
+    );
     pen.line(&heading, 0, out)?;
     if assessment.verdict != Verdict::Absent {
         let (open, answered): (Vec<_>, Vec<_>) = chapter
@@ -104,7 +108,11 @@ fn write_question(
     write_more(answers.len(), MAX_COUNT, 4, out)
 }
 
-fn write_concern(concern: &RuleFindings<'_>, pen: Printer, out: &mut dyn io::Write) -> io::Result<()> {
+fn write_concern(
+    concern: &RuleFindings<'_>,
+    pen: Printer,
+    out: &mut dyn io::Write,
+) -> io::Result<()> {
     let severity = pen.severity(concern.severity);
     let what = format!("{}: {}", concern.rule, concern.summary);
     pen.line(&format!("{severity} {}", visible::line(&what)), 2, out)?;

@@ -3,7 +3,7 @@
 use super::bytes::{
     after_line_end, blank, blanks, line_ends, marker, newline, spaces, starts_plain, trimmed,
 };
-use super::parser::{PendingProperties, FrameKind, Parser, Scalar, State, Step};
+use super::parser::{FrameKind, Parser, PendingProperties, Scalar, State, Step};
 use super::place::{KEY_LENGTH, NodeStart};
 use super::scalar::ScalarEnd;
 use crate::span::Span;
@@ -75,7 +75,9 @@ impl Parser<'_> {
     fn dash(&mut self, p: usize, column: i32) -> Step<()> {
         let top = self.top();
         match top.holder {
-            FrameKind::Sequence | FrameKind::Indentless if top.indent == column => self.close_entry(),
+            FrameKind::Sequence | FrameKind::Indentless if top.indent == column => {
+                self.close_entry()
+            }
             FrameKind::Mapping if top.indent == column => {
                 if !matches!(top.state, State::Value | State::Key) {
                     return Err(self.unexpected(p));

@@ -3,7 +3,7 @@
 use super::arena::Form;
 use super::bytes::{after_line_end, blanks, marker, starts_flow_plain, trimmed};
 use super::lenience;
-use super::parser::{PendingProperties, FrameKind, Parser, Scalar, State, Step};
+use super::parser::{FrameKind, Parser, PendingProperties, Scalar, State, Step};
 use super::place::KEY_LENGTH;
 
 impl Parser<'_> {

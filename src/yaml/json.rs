@@ -98,7 +98,9 @@ impl Parser<'_> {
                     self.json_close(p)
                 }
                 (State::Comma, _) => return Err(self.json_error(p, self.json_after())),
-                (_, b']') if self.top().holder == FrameKind::FlowSequence && self.top().count == 0 => {
+                (_, b']')
+                    if self.top().holder == FrameKind::FlowSequence && self.top().count == 0 =>
+                {
                     self.json_close(p)
                 }
                 _ => self.json_node(p)?,

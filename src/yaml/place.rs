@@ -1,6 +1,6 @@
 //! Uses the column of a block node to decide which collection it continues or opens.
 
-use super::parser::{PendingProperties, FrameKind, Parser, Scalar, State, Step};
+use super::parser::{FrameKind, Parser, PendingProperties, Scalar, State, Step};
 
 /// The maximum length of an implicit key, in characters.
 pub(super) const KEY_LENGTH: usize = 1024;
@@ -96,7 +96,12 @@ impl Parser<'_> {
     }
 
     /// Like `settle`, for a flow collection.
-    pub(super) fn settle_collection(&mut self, p: usize, place: NodeStart, own: PendingProperties) -> Step<()> {
+    pub(super) fn settle_collection(
+        &mut self,
+        p: usize,
+        place: NodeStart,
+        own: PendingProperties,
+    ) -> Step<()> {
         if self.top().state == State::Key {
             return Err(self.collection_as_key(p));
         }

@@ -140,7 +140,7 @@ fn is_kept_inside(graph: Graph<'_, '_>, object: &Object<'_>) -> bool {
         return false;
     };
     let mut vaults = graph
-        .playing(WorkloadRole::Vault)
+        .with_role(WorkloadRole::Vault)
         .filter_map(|vault| graph.workload(vault));
     host.ends_with(".svc")
         || vaults.any(|vault| {

@@ -139,7 +139,7 @@ impl<'s, 't> Inside<'s, 't> {
     /// The object stores of a set.
     pub(super) fn of(graph: Graph<'s, 't>) -> Self {
         let mut stores = FxHashMap::default();
-        for index in graph.playing(WorkloadRole::ObjectStore) {
+        for index in graph.with_role(WorkloadRole::ObjectStore) {
             let Some(workload) = graph.workload(index) else {
                 continue;
             };

@@ -11,8 +11,8 @@ use crate::value::ImageReference;
 const SHOWN: usize = 256;
 
 pub(crate) fn check(context: &SetContext) {
-    let circles = context.graph().bootstrap_circles();
-    let told = circles.iter().filter(|circle| is_told(circle));
+    let cycles = context.graph().bootstrap_cycles();
+    let told = cycles.iter().filter(|circle| is_told(circle));
     for circle in told {
         of_circle(context, circle);
     }

@@ -14,7 +14,9 @@ const MOST_COMPARED: usize = 64;
 pub(crate) fn check(context: &SetContext) {
     let graph = context.graph();
     let runners: Vec<_> = (0..context.objects.len())
-        .filter(|&index| is_runner(context, index) || graph.plays(index, &[WorkloadRole::CiRunner]))
+        .filter(|&index| {
+            is_runner(context, index) || graph.has_role(index, &[WorkloadRole::CiRunner])
+        })
         .collect();
     if runners.is_empty() {
         return;

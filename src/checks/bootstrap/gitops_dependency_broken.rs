@@ -5,7 +5,7 @@ mod kinds;
 use crate::checks::references::missing::missing;
 use crate::finding::{Confidence, Severity};
 use crate::manifest::Object;
-use crate::manifest::graph::{Link, Wanted, circles};
+use crate::manifest::graph::{Link, Wanted, cycles};
 use crate::rule::{SetContext, label_in};
 use crate::yaml::Node;
 
@@ -105,7 +105,7 @@ fn of_circles<'t>(context: &SetContext<'_, 't>, waiting: &[Waiting<'t>]) {
             })
         })
         .collect();
-    for circle in circles(context.objects.len(), &links) {
+    for circle in cycles(context.objects.len(), &links) {
         let steps: Vec<_> = circle.iter().map(|&index| known[index]).collect();
         let Some((first, others)) = steps.split_first() else {
             continue;

@@ -40,7 +40,7 @@ pub(crate) fn check(context: &SetContext) {
         let text = source.url.text();
         let namespace = context.objects[source.object].namespace.as_deref();
         let kept = reached.at_text(namespace, &text);
-        let kept = kept.filter(|(keeper, _)| context.graph().plays(*keeper, KEEPERS));
+        let kept = kept.filter(|(keeper, _)| context.graph().has_role(*keeper, KEEPERS));
         match kept {
             Some((keeper, address)) => Some(kept_here(context, &source, keeper, address)),
             None => by_name(context, &source),

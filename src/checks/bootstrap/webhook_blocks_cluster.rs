@@ -17,7 +17,7 @@ pub(crate) fn check(context: &SetContext) {
         }
         // Match conditions can depend on data that is not in the files.
         let is_conditional = webhook.node.get("matchConditions").is_some();
-        if webhook.fails_closed() && webhook.takes_pods() && !is_conditional {
+        if webhook.fails_closed() && webhook.intercepts_pods() && !is_conditional {
             judge(context, &webhook);
         }
     }
@@ -29,7 +29,7 @@ fn judge<'t>(context: &SetContext<'_, 't>, webhook: &Webhook<'t>) -> Option<()> 
     let namespace = namespace
         .filter(|namespace| !namespace.is_empty() && !placeholder::is_unknown(namespace))?;
     let servers = servers(graph, &namespace, &service);
-    let takes_itself = webhook.chooses_namespace(graph, &namespace) == Some(true)
+    let takes_itself = webhook.selects_namespace(graph, &namespace) == Some(true)
         && chooses_pods_of(webhook, &servers);
     if takes_itself {
         let message = format!(
@@ -41,7 +41,7 @@ fn judge<'t>(context: &SetContext<'_, 't>, webhook: &Webhook<'t>) -> Option<()> 
     }
     // A selector that requires labels makes the webhook opt-in for each pod.
     let takes_all = webhook.node.get("objectSelector").is_none();
-    if webhook.chooses_namespace(graph, "kube-system") != Some(true) || !takes_all {
+    if webhook.selects_namespace(graph, "kube-system") != Some(true) || !takes_all {
         return None;
     }
     let single = servers.iter().find(|server| is_single(context, **server));
@@ -84,7 +84,7 @@ fn servers<'s, 't>(graph: Graph<'s, 't>, namespace: &str, service: &str) -> Vec<
 /// selector.
 fn chooses_pods_of(webhook: &Webhook<'_>, servers: &[Workload<'_, '_>]) -> bool {
     webhook.node.get("objectSelector").is_none()
-        || servers.iter().any(|server| webhook.chooses_labels(*server))
+        || servers.iter().any(|server| webhook.selects_labels(*server))
 }
 
 fn is_on_node_network(server: Workload<'_, '_>) -> bool {

@@ -24,7 +24,7 @@ pub(crate) fn check(context: &SetContext) {
         .any(|object| object.group() == "monitoring.coreos.com")
         || context
             .graph()
-            .playing(WorkloadRole::Prometheus)
+            .with_role(WorkloadRole::Prometheus)
             .next()
             .is_some();
     for (index, cluster) in clusters {

@@ -65,7 +65,7 @@ fn issuers<'t>(set: &ObjectSet<'t>) -> Vec<(String, Site<'t>)> {
 /// Returns the identity providers in the set, by host.
 fn addresses<'t>(set: &ObjectSet<'t>) -> FxHashMap<String, (usize, Address<'t>)> {
     let graph = set.graph();
-    let providers = graph.playing(WorkloadRole::IdentityProvider);
+    let providers = graph.with_role(WorkloadRole::IdentityProvider);
     let workloads = providers.filter_map(|index| graph.workload(index));
     let mut found = FxHashMap::default();
     for workload in workloads {

@@ -15,7 +15,7 @@ pub(crate) fn check(context: &SetContext) {
         check_upstream(&object);
     });
     let graph = context.graph();
-    let mut servers: Vec<_> = graph.playing(WorkloadRole::ClusterDns).collect();
+    let mut servers: Vec<_> = graph.with_role(WorkloadRole::ClusterDns).collect();
     servers.dedup();
     if servers.is_empty() {
         return;

@@ -3,7 +3,7 @@
 use super::api::{mark, name};
 use crate::manifest::Object;
 use crate::rule::ObjectContext;
-use crate::schema::{introduced, version_range, lifecycle, lifecycles};
+use crate::schema::{introduced, lifecycle, lifecycles, version_range};
 use crate::value::Version;
 
 pub(crate) fn check(context: &ObjectContext) {

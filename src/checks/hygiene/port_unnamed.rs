@@ -11,7 +11,7 @@ pub(crate) fn check(context: &ObjectContext) {
     if let Some(workload) = context.as_workload() {
         of_containers(context, workload);
     }
-    match (context.object.meant_group(), &*context.object.kind) {
+    match (context.object.intended_group(), &*context.object.kind) {
         ("", "Service") => of_service(context),
         ("networking.k8s.io", "Ingress") => of_ingress(context),
         _ => {}

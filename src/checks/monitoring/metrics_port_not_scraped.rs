@@ -62,11 +62,11 @@ pub(crate) fn check(context: &SetContext) {
 /// VictoriaMetrics.
 fn scrapes_otherwise(set: &ObjectSet<'_>) -> bool {
     let graph = set.graph();
-    let mut plain = graph.playing(WorkloadRole::Prometheus);
+    let mut plain = graph.with_role(WorkloadRole::Prometheus);
     let unread = &MONITORS[2..];
     OWN_RULES
         .iter()
-        .any(|role| graph.playing(*role).next().is_some())
+        .any(|role| graph.with_role(*role).next().is_some())
         || plain.any(|index| set.objects[index].group() != GROUP)
         || unread
             .iter()

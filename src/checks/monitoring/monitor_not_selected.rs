@@ -40,7 +40,7 @@ pub(crate) fn check(context: &SetContext) {
     let has_others = [WorkloadRole::TelemetryAgent, WorkloadRole::MetricsAgent]
         .into_iter()
         .any(|role| {
-            context.graph().playing(role).any(|index| {
+            context.graph().with_role(role).any(|index| {
                 context.objects[index].group() != GROUP && !is_exporter(context, index)
             })
         });
@@ -182,7 +182,7 @@ impl<'t> Namespaces<'t> {
             return true;
         };
         let known = self.0.get(namespace);
-        if known.is_none() && !selector.asks_only(NAME) {
+        if known.is_none() && !selector.uses_only(NAME) {
             return true;
         }
         selector.matches(|key| match key {

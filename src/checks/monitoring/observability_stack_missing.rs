@@ -11,7 +11,7 @@ pub(crate) fn check(context: &SetContext) {
     let has = |roles: &[WorkloadRole]| {
         roles
             .iter()
-            .any(|role| context.graph().playing(*role).next().is_some())
+            .any(|role| context.graph().with_role(*role).next().is_some())
     };
     let is_provided = context.cluster.managed.is_some();
     let name = &context.cluster.name;

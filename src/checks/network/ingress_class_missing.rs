@@ -63,7 +63,7 @@ fn takes_all(class: &Object<'_>) -> bool {
 fn is_told(set: &ObjectSet<'_>) -> bool {
     let controllers = set
         .graph()
-        .playing(crate::manifest::WorkloadRole::IngressController);
+        .with_role(crate::manifest::WorkloadRole::IngressController);
     let mut objects = controllers
         .take(MOST_COMPARED)
         .map(|index| &set.objects[index]);

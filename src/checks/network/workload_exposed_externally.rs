@@ -22,7 +22,7 @@ pub(crate) fn check(context: &ObjectContext) {
 fn unseen(context: &SetContext, service: usize) -> Option<()> {
     let graph = context.graph();
     let namespace = context.objects[service].namespace.as_deref();
-    let is_dangling = || graph.inhabitant(namespace).is_some();
+    let is_dangling = || graph.first_workload_in(namespace).is_some();
     if graph.workloads_of(service).next().is_some() || is_dangling() {
         return None;
     }

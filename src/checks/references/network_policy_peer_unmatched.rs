@@ -42,8 +42,9 @@ fn pod<'c, 't>(
     let namespace = policy.namespace.as_deref();
     let selector = known(node)?;
     let is_patched = graph.is_patched_at(context.index);
-    let is_possible = graph.makes_pods() || is_patched || graph.inhabitant(namespace).is_none();
-    graph.chooses_none(&selector, namespace).then(|| {
+    let is_possible =
+        graph.makes_pods() || is_patched || graph.first_workload_in(namespace).is_none();
+    graph.selects_none(&selector, namespace).then(|| {
         context
             .report(
                 node,

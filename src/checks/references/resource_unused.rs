@@ -148,7 +148,7 @@ fn is_sought(claim: &Object<'_>) -> bool {
 fn violation(context: &SetContext, index: usize, case: &str, message: String) -> Option<()> {
     let graph = context.graph();
     let object = &context.objects[index];
-    let other = graph.inhabitant(object.namespace.as_deref())?;
+    let other = graph.first_workload_in(object.namespace.as_deref())?;
     // The consumer might be in another file, unless the chart or file is self-contained.
     let is_whole = (object.template.is_some() && other.object.template.is_some())
         || context.are_together(index, other.index);

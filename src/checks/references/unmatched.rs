@@ -53,10 +53,10 @@ pub(super) fn unmatched<'c, 't>(
     let object = context.object;
     let graph = context.graph();
     let namespace = object.namespace.as_deref();
-    if is_open(selector) || !graph.chooses_none(selector, namespace) {
+    if is_open(selector) || !graph.selects_none(selector, namespace) {
         return None;
     }
-    if let Some(near) = graph.nearly_chosen(selector, namespace) {
+    if let Some(near) = graph.nearly_selected(selector, namespace) {
         return Some(misspelled(context, node, map, near));
     }
     // Another set can have the pods, or pods with nearly this label.
@@ -77,7 +77,9 @@ pub(super) fn unmatched<'c, 't>(
         .report(node, message)
         .severity(Severity::Warning)
         .absent(pods);
-    let witness = graph.inhabitant(namespace).map(|workload| workload.index);
+    let witness = graph
+        .first_workload_in(namespace)
+        .map(|workload| workload.index);
     let is_proven = graph.proof_of_absence(namespace, witness) != MissingReason::Unknown
         && !graph.makes_pods()
         && !graph.is_patched_at(context.index);

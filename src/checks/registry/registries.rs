@@ -82,7 +82,7 @@ impl<'s, 't> Registries<'s, 't> {
             graph,
             all,
             webhooks: webhooks(set).collect(),
-            is_on_a_laptop: set.objects.iter().any(Object::is_laptop),
+            is_on_a_laptop: set.objects.iter().any(Object::is_local_cluster),
         })
     }
 

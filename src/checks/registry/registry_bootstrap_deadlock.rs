@@ -11,15 +11,15 @@ const SHOWN: usize = 4;
 
 pub(crate) fn check(context: &SetContext) -> Option<()> {
     let registries = Registries::of(context)?;
-    let mut circles: Vec<Vec<(Pull<'_>, closure::Need)>> = Vec::new();
-    circles.resize_with(registries.all.len(), Vec::new);
+    let mut cycles: Vec<Vec<(Pull<'_>, closure::Need)>> = Vec::new();
+    cycles.resize_with(registries.all.len(), Vec::new);
     for pull in registries.pulls() {
         if let Some(need) = closure::need(&registries, &pull) {
-            circles[pull.registry].push((pull, need));
+            cycles[pull.registry].push((pull, need));
         }
     }
     let is_preloaded = NodeConfig::of(context).has_preloaded_images;
-    for circle in circles {
+    for circle in cycles {
         let violation = of_registry(context, &registries, circle);
         if let Some(violation) = violation {
             violation.info_if(is_preloaded);

@@ -13,11 +13,11 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     let is_before = |rival: &Autoscaler<'_, '_>| rival.index < context.index;
     match own.axis {
         Axis::Vertical => {
-            let mut rivals = graph.rivals_of(&own);
+            let mut rivals = graph.with_same_target(&own);
             rivals.find_map(|rival| vertical(context, &own, &rival))
         }
         _ => {
-            let mut rivals = graph.rivals_of(&own).filter(is_before);
+            let mut rivals = graph.with_same_target(&own).filter(is_before);
             let rival = rivals.find(|rival| rival.axis != Axis::Vertical);
             rival.and_then(|rival| horizontal(context, &own, &rival))
         }

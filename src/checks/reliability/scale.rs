@@ -47,7 +47,7 @@ pub(in crate::checks) fn scale<'t>(
 pub(super) fn replicas<'t>(workload: Workload<'_, 't>) -> Option<Option<Node<'t>>> {
     let object = workload.object;
     let has_replicas = matches!(
-        (object.meant_group(), &*object.kind),
+        (object.intended_group(), &*object.kind),
         (
             "apps" | "extensions",
             "Deployment" | "StatefulSet" | "ReplicaSet"

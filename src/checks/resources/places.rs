@@ -101,7 +101,7 @@ pub(super) fn places<'t>(context: &ObjectContext<'_, 't>) -> Vec<Place<'t>> {
         of_pod(workload.pod, &mut places);
     }
     let root = context.node;
-    match (object.meant_group(), &*object.kind) {
+    match (object.intended_group(), &*object.kind) {
         ("", "PersistentVolumeClaim") => {
             of_claim(root, Owner::Claim(object.name.clone()), &mut places);
         }

@@ -50,7 +50,7 @@ pub(crate) fn check(context: &SetContext) {
         last = Some(index);
         best_effort(context, workload);
         if !has_default {
-            let is_vital = graph.plays(index, VITAL)
+            let is_vital = graph.has_role(index, VITAL)
                 || workload.object.is("apps", "DaemonSet") && workload.pod.is_storage_driver();
             without_priority(context, workload, is_vital);
         }

@@ -2,7 +2,7 @@
 
 use crate::manifest::Object;
 use crate::rule::{Anchor, Diagnostic, ObjectContext};
-use crate::schema::{self, SchemaLookup, OperatorKind, Scope, ServedKind};
+use crate::schema::{self, OperatorKind, SchemaLookup, Scope, ServedKind};
 use crate::source::shown;
 use crate::value::{near, placeholder};
 
@@ -111,7 +111,7 @@ fn undefined<'c, 't>(context: &'c ObjectContext<'_, 't>) -> Option<Diagnostic<'c
     let (field, help) = match context.defines_in(object) {
         Some(version) => ("apiVersion", format!("set `apiVersion: {version}`")),
         None => {
-            let meant = context.nearly_defines(object)?;
+            let meant = context.similar_kind(object)?;
             ("kind", format!("did you mean `{meant}`?"))
         }
     };

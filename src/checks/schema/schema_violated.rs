@@ -27,7 +27,10 @@ pub(crate) fn check(context: &ObjectContext) {
                 let message = format!("`{owner}` needs the field `{field}`");
                 (Anchor::missing(parent, field), message)
             }
-            Problem::Unknown(_) | Problem::Dropped(_) | Problem::Blank(_) | Problem::NotEvaluated => {
+            Problem::Unknown(_)
+            | Problem::Dropped(_)
+            | Problem::Blank(_)
+            | Problem::NotEvaluated => {
                 continue;
             }
         };

@@ -8,7 +8,7 @@ pub(crate) fn check(context: &WorkloadContext) {
 }
 
 pub(super) fn check_level(context: &WorkloadContext, level: Level) {
-    for breach in context.pod.breaches(level, context.cluster.minor()) {
+    for breach in context.pod.violations(level, context.cluster.minor()) {
         let mark = Anchor::of(breach.node, breach.missing);
         let message = format!("{} (violates `{level}`)", breach.what);
         context

@@ -9,7 +9,7 @@ pub(crate) fn check(context: &ObjectContext) {
     let (index, object) = (context.index, context.object);
     match (object.group(), &*object.kind) {
         ("apps", "StatefulSet")
-            if context.graph().plays(index, KEEPERS)
+            if context.graph().has_role(index, KEEPERS)
                 && !context.as_workload().is_some_and(is_cache) =>
         {
             stateful_set(context);

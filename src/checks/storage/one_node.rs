@@ -71,7 +71,7 @@ pub(super) fn is_of(class: &StorageClass<'_>, volumes: VolumeTrait) -> bool {
 
 /// Whether the workload keeps a database's data.
 pub(super) fn is_database(graph: Graph<'_, '_>, object: usize) -> bool {
-    graph.plays(object, &[WorkloadRole::Database])
+    graph.has_role(object, &[WorkloadRole::Database])
 }
 
 /// Whether the claim is on NFS or SMB. Nothing is attached, so any number of nodes can mount it despite `ReadWriteOnce`.

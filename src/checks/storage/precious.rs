@@ -28,7 +28,7 @@ pub(super) fn uses_by<'s, 't>(
     graph
         .claim_uses()
         .iter()
-        .filter(move |used| graph.plays(used.user, roles) && !is_by_name_for_nothing(set, used))
+        .filter(move |used| graph.has_role(used.user, roles) && !is_by_name_for_nothing(set, used))
 }
 
 fn is_by_name_for_nothing(set: &ObjectSet<'_>, used: &ClaimUse<'_>) -> bool {

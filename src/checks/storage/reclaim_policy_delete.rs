@@ -14,7 +14,7 @@ pub(crate) fn check(context: &SetContext) {
         graph
             .claim_uses()
             .iter()
-            .filter(|used| is_large(used) && !graph.plays(used.user, KEEPERS)),
+            .filter(|used| is_large(used) && !graph.has_role(used.user, KEEPERS)),
     );
     for (class, uses) in by_class(uses) {
         let object = &context.objects[class];

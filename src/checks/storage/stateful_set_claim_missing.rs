@@ -28,8 +28,8 @@ pub(crate) fn check(context: &WorkloadContext) {
     let name = &context.object.name;
     let is_cache = name.contains("cache") || name.contains("arbiter") || name.contains("mongos");
     let graph = context.graph();
-    let (case, mark, message) = if graph.plays(context.index, KEEPERS) && !is_cache {
-        let what = match graph.plays(context.index, &[WorkloadRole::Database]) {
+    let (case, mark, message) = if graph.has_role(context.index, KEEPERS) && !is_cache {
+        let what = match graph.has_role(context.index, &[WorkloadRole::Database]) {
             true => "a database",
             false => "a data store",
         };

@@ -85,7 +85,7 @@ impl<'t> ObjectSet<'t> {
     pub fn deployers(&self, index: usize) -> impl Iterator<Item = Deployer<'_, 't>> {
         const MAX_DEPTH: usize = 16;
         let next = |index: usize| {
-            let found = *self.bringers.get(&self.objects[index].source)?;
+            let found = *self.appliers.get(&self.objects[index].source)?;
             (found != index).then(|| Deployer {
                 index: found,
                 object: &self.objects[found],

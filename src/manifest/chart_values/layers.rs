@@ -86,10 +86,10 @@ impl Setting<'_> {
 }
 
 /// The maximum length of a single value, in bytes.
-const MOST_BYTES: usize = 4096;
+const MAX_BYTES: usize = 4096;
 
 /// Upper limit for objects with the same name and namespace.
-const MOST_COMPARED: usize = 64;
+const MAX_COMPARED: usize = 64;
 
 /// The objects and files that releases can refer to.
 pub(super) struct Index<'s, 't> {
@@ -176,7 +176,7 @@ impl<'s, 't> Index<'s, 't> {
             };
         };
         let value = match found {
-            Some(Layer::Text(_, value)) if value.raw().len() <= MOST_BYTES => Some(value.text()),
+            Some(Layer::Text(_, value)) if value.raw().len() <= MAX_BYTES => Some(value.text()),
             _ => None,
         };
         Layer::Setting(Setting {
@@ -192,7 +192,7 @@ impl<'s, 't> Index<'s, 't> {
     fn in_config_map(&self, object: &Object<'t>, name: &str, key: &str) -> Option<Layer<'t>> {
         let written =
             places(object).filter_map(|place| self.objects.get(&("ConfigMap", name, place)));
-        let mut all = written.flatten().take(MOST_COMPARED).filter_map(|map| {
+        let mut all = written.flatten().take(MAX_COMPARED).filter_map(|map| {
             let value = map.root.get("data")?.get(key)?;
             Some(Layer::Text(map.source, value))
         });
@@ -215,7 +215,7 @@ impl<'s, 't> Index<'s, 't> {
             .filter_map(|place| self.objects.get(&("HelmChartConfig", &*object.name, place)));
         let config = configs
             .flatten()
-            .take(MOST_COMPARED)
+            .take(MAX_COMPARED)
             .find_map(|config| content(config));
         let secrets = object.root.at("/spec/valuesSecrets");
         let settings = object.root.at("/spec/set").into_iter();

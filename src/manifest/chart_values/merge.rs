@@ -47,7 +47,7 @@ impl Default for Budget {
 const UNKNOWN: &str = "${unknown}";
 
 /// The maximum nesting depth of values.
-const MOST_DEPTH: usize = 64;
+const MAX_DEPTH: usize = 64;
 
 impl Budget {
     fn pay(&mut self, price: usize) -> Option<()> {
@@ -101,7 +101,7 @@ impl Value {
         // Changes to single list items are not tracked.
         let content = value.filter(|_| !is_of_list).unwrap_or_else(unknown);
         let inmost = Self { origin, content };
-        let above = keys.into_iter().rev().take(MOST_DEPTH);
+        let above = keys.into_iter().rev().take(MAX_DEPTH);
         above.fold(inmost, |value, key| Self {
             origin,
             content: Content::Path(Box::new(Field { key, origin, value })),
@@ -223,7 +223,7 @@ struct Reader<'n> {
 impl Reader<'_> {
     fn value(&self, node: Node<'_>, depth: usize, budget: &mut Budget) -> Option<Value> {
         budget.pay(1)?;
-        if depth > MOST_DEPTH {
+        if depth > MAX_DEPTH {
             return None;
         }
         let content = match node.kind() {

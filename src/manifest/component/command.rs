@@ -267,10 +267,10 @@ mod tests {
     use crate::yaml::{Syntax, Tree};
 
     /// Name, value, and how it is written.
-    type Told = (String, String, String);
+    type ParsedSetting = (String, String, String);
 
     /// Returns the component and settings of a container, and whether a placeholder might add more.
-    fn told(text: &str) -> Option<(Program, Vec<Told>, bool)> {
+    fn configured(text: &str) -> Option<(Program, Vec<ParsedSetting>, bool)> {
         let mut tree = Tree::default();
         tree.parse(text, Syntax::Yaml);
         let node = tree.documents(text).next()?.root()?;
@@ -293,7 +293,7 @@ mod tests {
     #[test]
     fn flags_of_every_form() {
         let text = "command: [/usr/local/bin/kube-apiserver]\nargs: [--a_b=c, --profiling, '--tls', x, '--y=\"z\"', $(MORE)]\n";
-        let (program, settings, is_open) = told(text).expect("it is one");
+        let (program, settings, is_open) = configured(text).expect("it is one");
         assert_eq!((program, is_open), (Program::ApiServer, true));
         let pairs: Vec<_> = settings
             .iter()
@@ -313,7 +313,7 @@ mod tests {
     #[test]
     fn flags_in_a_script_know_their_place() {
         let text = "command:\n- /bin/sh\n- -ec\n- |\n  export A=b\n  exec kubelet \\\n    --read-only-port=0 \\\n    --v=2\n  echo --never=1\n";
-        let (program, settings, _) = told(text).expect("it is one");
+        let (program, settings, _) = configured(text).expect("it is one");
         assert_eq!(program, Program::Kubelet);
         let places: Vec<_> = settings.iter().map(|(.., place)| place.as_str()).collect();
         assert_eq!(places, ["--read-only-port=0", "--v=2"]);
@@ -341,7 +341,11 @@ mod tests {
             ("image: registry.k8s.io/kube-scheduler:v1", None),
             ("command: []", None),
         ] {
-            assert_eq!(told(text).map(|(program, ..)| program), expected, "{text}");
+            assert_eq!(
+                configured(text).map(|(program, ..)| program),
+                expected,
+                "{text}"
+            );
         }
     }
 }

@@ -36,7 +36,7 @@ pub(super) fn component<'t>(
 }
 
 /// Upper limit for the fields of one file; twice the size of the largest real one.
-const MOST: usize = 256;
+const MAX_COUNT: usize = 256;
 
 /// Reads a text that is a configuration file.
 fn read<'t>(value: Node<'t>) -> Option<(Program, Vec<Setting<'t>>)> {
@@ -50,7 +50,7 @@ fn read<'t>(value: Node<'t>) -> Option<(Program, Vec<Setting<'t>>)> {
         .filter_map(|root| Some((program_of(&root.get("kind")?.text())?, root)))
         .next()?;
     let settings = setting::of_fields(root);
-    let settings = settings.into_iter().take(MOST).map(|inner| Setting {
+    let settings = settings.into_iter().take(MAX_COUNT).map(|inner| Setting {
         value: Cow::Owned(value_of(&inner)),
         name: Cow::Owned(inner.name.into_owned()),
         written: Cow::Owned(inner.written.into_owned()),

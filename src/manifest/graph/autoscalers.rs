@@ -2,7 +2,7 @@
 
 use std::borrow::Cow;
 
-use super::index::Hashed;
+use super::index::HashIndex;
 use super::{Edge, End, Graph, shares, text};
 use crate::manifest::{Object, ObjectSet, Workload};
 use crate::yaml::Node;
@@ -43,7 +43,7 @@ pub struct ScaleTarget<'t> {
 }
 
 /// Upper limit for autoscalers per workload, to bound the work on hostile input.
-const MOST: usize = 32;
+const MAX_COUNT: usize = 32;
 
 impl<'s, 't> Graph<'s, 't> {
     /// Returns the object at `index` as an autoscaler.
@@ -65,12 +65,12 @@ impl<'s, 't> Graph<'s, 't> {
         workload: Workload<'s, 't>,
     ) -> impl Iterator<Item = Autoscaler<'s, 't>> + use<'s, 't> {
         let object = workload.object;
-        let (group, kind) = (group(object.meant_group()), &*object.kind);
+        let (group, kind) = (group(object.intended_group()), &*object.kind);
         self.scaling((group, kind), object.namespace.as_deref(), &object.name)
     }
 
     /// Returns all autoscalers with the same target, including this one, in set order.
-    pub fn rivals_of(
+    pub fn with_same_target(
         self,
         autoscaler: &Autoscaler<'s, 't>,
     ) -> impl Iterator<Item = Autoscaler<'s, 't>> + use<'s, 't> {
@@ -98,13 +98,15 @@ impl<'s, 't> Graph<'s, 't> {
         let name = target.name.text();
         let namespace = autoscaler.object.namespace.as_deref();
         let names = self.index.names.get_or_init(|| super::names(self.set));
-        let found = names.find(namespace, (&*target.kind, &*name)).take(MOST);
+        let found = names
+            .find(namespace, (&*target.kind, &*name))
+            .take(MAX_COUNT);
         let found: Vec<usize> = found
             .filter(|&index| {
                 let object = &self.set.objects[index];
                 object.kind == target.kind
                     && object.name == name
-                    && group(object.meant_group()) == target.group
+                    && group(object.intended_group()) == target.group
                     && shares(object.namespace.as_deref(), namespace)
             })
             .collect();
@@ -123,7 +125,7 @@ impl<'s, 't> Graph<'s, 't> {
     ) -> impl Iterator<Item = Autoscaler<'s, 't>> + use<'s, 't> {
         let index = &self.index.autoscalers;
         let by_target = index.get_or_init(|| by_target(self.set));
-        let found = by_target.find(namespace, (kind, name)).take(MOST);
+        let found = by_target.find(namespace, (kind, name)).take(MAX_COUNT);
         let found = found.filter_map(|index| self.autoscaler(index));
         let found = found.filter(|autoscaler| {
             autoscaler.target.kind == kind
@@ -165,7 +167,7 @@ impl<'t> Autoscaler<'_, 't> {
 }
 
 /// Indexes autoscalers by target.
-fn by_target(set: &ObjectSet<'_>) -> Hashed {
+fn by_target(set: &ObjectSet<'_>) -> HashIndex {
     let objects = set.objects.iter().enumerate();
     let targets = objects.filter_map(|(index, object)| {
         let (_, target) = target_of(object)?;
@@ -176,11 +178,11 @@ fn by_target(set: &ObjectSet<'_>) -> Hashed {
         let key: (&str, Cow<'_, str>) = (&target.kind, target.name.text());
         (*index, *namespace, key)
     });
-    Hashed::new(keys)
+    HashIndex::new(keys)
 }
 
 fn target_of<'t>(object: &Object<'t>) -> Option<(Axis, ScaleTarget<'t>)> {
-    let (axis, field) = match (object.meant_group(), &*object.kind) {
+    let (axis, field) = match (object.intended_group(), &*object.kind) {
         ("autoscaling", "HorizontalPodAutoscaler") => (Axis::Horizontal, "scaleTargetRef"),
         ("keda.sh", "ScaledObject") => (Axis::Keda, "scaleTargetRef"),
         ("autoscaling.k8s.io", "VerticalPodAutoscaler") => (Axis::Vertical, "targetRef"),

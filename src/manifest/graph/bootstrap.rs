@@ -11,7 +11,7 @@ mod storage;
 
 use std::cell::OnceCell;
 
-use super::circles::{Link, circles, circles_with_one};
+use super::cycles::{Link, cycles, cycles_with_soft_link};
 use super::{End, Graph};
 use crate::finding::Confidence;
 use crate::manifest::HopKind;
@@ -91,19 +91,19 @@ pub struct DependencyCycle<'t> {
 impl<'t> Graph<'_, 't> {
     /// Returns one cycle per group of mutually dependent objects. A cycle has at most one soft dependency.
     #[must_use]
-    pub fn bootstrap_circles(self) -> Vec<DependencyCycle<'t>> {
+    pub fn bootstrap_cycles(self) -> Vec<DependencyCycle<'t>> {
         let nodes = self.set.objects.len();
         let mut bootstrap = Bootstrap::new(self);
         bootstrap.find_hard();
         let hard: Vec<_> = bootstrap.found.iter().map(link).collect();
         bootstrap.find_soft();
         let soft: Vec<_> = bootstrap.found[hard.len()..].iter().map(link).collect();
-        let found = circles(nodes, &hard);
-        let with_one = circles_with_one(nodes, &hard, &soft);
-        let circles = found.into_iter().chain(with_one);
-        circles
-            .map(|circle| DependencyCycle {
-                dependencies: circle
+        let found = cycles(nodes, &hard);
+        let with_one = cycles_with_soft_link(nodes, &hard, &soft);
+        let cycles = found.into_iter().chain(with_one);
+        cycles
+            .map(|cycle| DependencyCycle {
+                dependencies: cycle
                     .into_iter()
                     .map(|index| bootstrap.found[index].clone())
                     .collect(),

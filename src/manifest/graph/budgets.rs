@@ -1,6 +1,6 @@
 //! PodDisruptionBudgets and the pods that they protect.
 
-use super::index::Hashed;
+use super::index::HashIndex;
 use super::pods::{label, labels};
 use super::{Edge, End, Graph, shares};
 use crate::manifest::{Object, ObjectSet, Selector, Workload};
@@ -13,12 +13,12 @@ pub(super) struct Budgets {
     /// Sorted pairs of workload index and budget index.
     by_workload: Vec<(u32, u32)>,
     /// Every budget, whatever it selects.
-    by_namespace: Hashed,
+    by_namespace: HashIndex,
 }
 
 /// Upper limits for budgets kept and compared per workload, to bound the work on hostile input.
-const MOST: usize = 32;
-const MOST_COMPARED: usize = 1024;
+const MAX_COUNT: usize = 32;
+const MAX_COMPARED: usize = 1024;
 
 impl<'s, 't> Graph<'s, 't> {
     /// The budgets that protect the pods of a workload, in the order of the set: from the selector to the labels.
@@ -79,13 +79,13 @@ impl Budgets {
         };
         let by_namespace =
             budgets().map(|(index, budget)| (index, budget.namespace.as_deref(), ()));
-        let by_namespace = Hashed::new(by_namespace);
+        let by_namespace = HashIndex::new(by_namespace);
         let selectors: Vec<_> = budgets()
             .filter_map(|(index, budget)| Some((index, selector_of(budget)?)))
             .collect();
         let namespace = |at: usize| set.objects[selectors[at].0].namespace.as_deref();
         let every = || selectors.iter().enumerate();
-        let asked = Hashed::new(every().flat_map(|(at, (_, selector))| {
+        let asked = HashIndex::new(every().flat_map(|(at, (_, selector))| {
             let labels = selector.equalities();
             labels.map(move |label| (at, namespace(at), label))
         }));
@@ -96,12 +96,12 @@ impl Budgets {
                 .map(|label| asked.count(namespace(at), label));
             counts.enumerate().min_by_key(|(_, count)| *count)
         };
-        let by_label = Hashed::new(every().filter_map(|(at, (_, selector))| {
+        let by_label = HashIndex::new(every().filter_map(|(at, (_, selector))| {
             let (nth, _) = rarest(at, selector)?;
             Some((at, namespace(at), selector.equalities().nth(nth)?))
         }));
         let open = every().filter(|(_, (_, selector))| selector.equalities().next().is_none());
-        let open = Hashed::new(open.map(|(at, _)| (at, namespace(at), ())));
+        let open = HashIndex::new(open.map(|(at, _)| (at, namespace(at), ())));
         let mut by_workload = Vec::new();
         for workload in set.workloads() {
             let mut found = candidates(workload, &by_label, &open);
@@ -109,7 +109,7 @@ impl Budgets {
                 let own = workload.object.namespace.as_deref();
                 shares(namespace(at), own) && selectors[at].1.matches(|key| label(workload, key))
             });
-            let found = found.into_iter().take(MOST);
+            let found = found.into_iter().take(MAX_COUNT);
             by_workload.extend(found.map(|at| (workload.index as u32, selectors[at].0 as u32)));
         }
         by_workload.sort_unstable();
@@ -127,12 +127,12 @@ impl Budgets {
 }
 
 /// Returns the budgets that might select a workload's pods.
-fn candidates(workload: Workload<'_, '_>, by_label: &Hashed, open: &Hashed) -> Vec<usize> {
+fn candidates(workload: Workload<'_, '_>, by_label: &HashIndex, open: &HashIndex) -> Vec<usize> {
     let namespace = workload.object.namespace.as_deref();
-    let mut found: Vec<usize> = open.find(namespace, ()).take(MOST).collect();
+    let mut found: Vec<usize> = open.find(namespace, ()).take(MAX_COUNT).collect();
     for (key, value) in labels(workload) {
         let budgets = by_label.find(namespace, (&*key, &*value));
-        found.extend(budgets.take(MOST_COMPARED));
+        found.extend(budgets.take(MAX_COMPARED));
     }
     found.sort_unstable();
     found.dedup();

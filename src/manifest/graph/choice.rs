@@ -1,6 +1,6 @@
 //! Finds the pods that a selector matches or nearly matches.
 
-use super::index::Hashed;
+use super::index::HashIndex;
 use super::pods::{self, label, stem};
 use super::{Graph, products, shares};
 use crate::manifest::{Object, Selector, Workload};
@@ -8,7 +8,7 @@ use crate::value::near;
 use crate::yaml::Node;
 
 /// Upper limit for workloads compared with one selector, to bound the work on hostile input.
-const MOST_COMPARED: usize = 1024;
+const MAX_COMPARED: usize = 1024;
 
 /// A workload that a selector would match if one label had another value.
 #[derive(Clone, Copy, Debug)]
@@ -33,7 +33,7 @@ impl<'s, 't> Graph<'s, 't> {
         let rarest = labels.min_by_key(|&label| by_label.count(namespace, label));
         let candidates = match rarest {
             Some(label) => by_label.find(namespace, label),
-            None => self.inhabitants().find(namespace, ()),
+            None => self.by_namespace().find(namespace, ()),
         };
         let workloads = candidates.filter_map(move |index| self.workload(index));
         workloads.filter(move |workload| {
@@ -44,15 +44,15 @@ impl<'s, 't> Graph<'s, 't> {
 
     /// Returns whether a selector matches nothing in the namespace; `false` if there are too many candidates.
     #[must_use]
-    pub fn chooses_none(self, selector: &Selector<'_>, namespace: Option<&str>) -> bool {
+    pub fn selects_none(self, selector: &Selector<'_>, namespace: Option<&str>) -> bool {
         let by_label = self.labelled();
         let labels = selector
             .equalities()
             .map(|(key, value)| by_label.count(namespace, (key, stem(key, value))));
         let candidates = labels
             .min()
-            .unwrap_or_else(|| self.inhabitants().count(namespace, ()));
-        candidates <= MOST_COMPARED && self.chosen(selector, namespace).next().is_none()
+            .unwrap_or_else(|| self.by_namespace().count(namespace, ()));
+        candidates <= MAX_COMPARED && self.chosen(selector, namespace).next().is_none()
     }
 
     /// Returns the first required label that no pod in the namespace has.
@@ -69,12 +69,12 @@ impl<'s, 't> Graph<'s, 't> {
 
     /// Returns the first workload in the namespace that matches a selector except for one misspelled label.
     #[must_use]
-    pub fn nearly_chosen(
+    pub fn nearly_selected(
         self,
         selector: &Selector<'_>,
         namespace: Option<&str>,
     ) -> Option<NearMiss<'s, 't>> {
-        let candidates = self.inhabitants().find(namespace, ()).take(MOST_COMPARED);
+        let candidates = self.by_namespace().find(namespace, ()).take(MAX_COMPARED);
         let mut workloads = candidates.filter_map(|index| self.workload(index));
         workloads.find_map(|workload| {
             let own = |key: &str| pods::label(workload, key);
@@ -92,17 +92,17 @@ impl<'s, 't> Graph<'s, 't> {
 
     /// Returns the first workload in the namespace that has a pod template.
     #[must_use]
-    pub fn inhabitant(self, namespace: Option<&str>) -> Option<Workload<'s, 't>> {
-        let mut workloads = self.inhabitants_of(namespace);
+    pub fn first_workload_in(self, namespace: Option<&str>) -> Option<Workload<'s, 't>> {
+        let mut workloads = self.workloads_in(namespace);
         workloads.find(|workload| workload.pod.is_written())
     }
 
     /// Returns the workloads in the namespace.
-    pub(super) fn inhabitants_of(
+    pub(super) fn workloads_in(
         self,
         namespace: Option<&str>,
     ) -> impl Iterator<Item = Workload<'s, 't>> {
-        let found = self.inhabitants().find(namespace, ());
+        let found = self.by_namespace().find(namespace, ());
         found.filter_map(move |index| self.workload(index))
     }
 
@@ -116,10 +116,10 @@ impl<'s, 't> Graph<'s, 't> {
     }
 
     /// Every workload by its namespace.
-    fn inhabitants(self) -> &'s Hashed {
-        self.index.inhabitants.get_or_init(|| {
+    fn by_namespace(self) -> &'s HashIndex {
+        self.index.by_namespace.get_or_init(|| {
             let workloads = self.set.workloads();
-            Hashed::new(workloads.map(|workload| {
+            HashIndex::new(workloads.map(|workload| {
                 let namespace = workload.object.namespace.as_deref();
                 (workload.index, namespace, ())
             }))

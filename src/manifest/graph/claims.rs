@@ -2,7 +2,7 @@
 
 use std::borrow::Cow;
 
-use super::index::Hashed;
+use super::index::HashIndex;
 use super::{Edge, End, Graph, items, text};
 use crate::manifest::{Object, ObjectSet, Workload, provisioners};
 use crate::yaml::Node;
@@ -50,7 +50,7 @@ pub struct ClaimUse<'t> {
 #[derive(Debug)]
 pub(super) struct Uses<'t> {
     all: Vec<ClaimUse<'t>>,
-    by_claim: Hashed,
+    by_claim: HashIndex,
 }
 
 impl<'s, 't> Graph<'s, 't> {
@@ -167,7 +167,7 @@ impl<'t> Uses<'t> {
             Some((at, None, claim.object))
         });
         Self {
-            by_claim: Hashed::new(claims),
+            by_claim: HashIndex::new(claims),
             all,
         }
     }

@@ -6,7 +6,7 @@ use rustc_hash::FxBuildHasher;
 
 /// Object indexes, sorted by the hash of key and namespace. Results are only candidates, which the caller must compare.
 #[derive(Debug, Default)]
-pub(super) struct Hashed {
+pub(super) struct HashIndex {
     entries: Vec<Entry>,
 }
 
@@ -21,22 +21,22 @@ pub(super) type Found<'i> = std::iter::Map<
 
 /// The namespace part of a hash. Each entry is stored under its own namespace or none, and again under all.
 #[derive(Hash)]
-enum Shelf<'n> {
+enum NamespaceKey<'n> {
     Own(&'n str),
     Unnamed,
     All,
 }
 
-impl Hashed {
+impl HashIndex {
     /// Indexes each entry by namespace and key.
     pub(super) fn new<'n, K: Hash>(
         entries: impl Iterator<Item = (usize, Option<&'n str>, K)>,
     ) -> Self {
         let mut filed = Vec::new();
         for (index, namespace, key) in entries {
-            let own = namespace.map_or(Shelf::Unnamed, Shelf::Own);
+            let own = namespace.map_or(NamespaceKey::Unnamed, NamespaceKey::Own);
             filed.push((hash(&own, &key), index as u32));
-            filed.push((hash(&Shelf::All, &key), index as u32));
+            filed.push((hash(&NamespaceKey::All, &key), index as u32));
         }
         filed.sort_unstable();
         filed.dedup();
@@ -59,10 +59,10 @@ impl Hashed {
     fn ranges(&self, namespace: Option<&str>, key: &impl Hash) -> [&[Entry]; 2] {
         match namespace {
             Some(name) => [
-                self.under(hash(&Shelf::Own(name), key)),
-                self.under(hash(&Shelf::Unnamed, key)),
+                self.under(hash(&NamespaceKey::Own(name), key)),
+                self.under(hash(&NamespaceKey::Unnamed, key)),
             ],
-            None => [self.under(hash(&Shelf::All, key)), &[]],
+            None => [self.under(hash(&NamespaceKey::All, key)), &[]],
         }
     }
 
@@ -74,6 +74,6 @@ impl Hashed {
     }
 }
 
-fn hash(shelf: &Shelf<'_>, key: &impl Hash) -> u64 {
+fn hash(shelf: &NamespaceKey<'_>, key: &impl Hash) -> u64 {
     FxBuildHasher.hash_one((shelf, key))
 }

@@ -2,7 +2,7 @@
 
 use std::borrow::Cow;
 
-use super::index::Hashed;
+use super::index::HashIndex;
 use super::{Edge, End, Graph, shares};
 use crate::manifest::{Object, ObjectSet, Selector, Workload};
 use crate::yaml::Node;
@@ -14,14 +14,14 @@ const POD_NAME: &str = "statefulset.kubernetes.io/pod-name";
 #[derive(Debug)]
 pub(super) struct Selectors<'t> {
     /// Each Service, indexed by its rarest required label.
-    by_label: Hashed,
+    by_label: HashIndex,
     /// Sorted by the index of the Service.
     all: Vec<(usize, Selector<'t>)>,
 }
 
 /// Upper limits for Services kept and compared per workload, to bound the work on hostile input.
-const MOST: usize = 32;
-const MOST_COMPARED: usize = 1024;
+const MAX_COUNT: usize = 32;
+const MAX_COMPARED: usize = 1024;
 
 impl<'s, 't> Graph<'s, 't> {
     /// The Services that send traffic to the pods of a workload: from the selector to the labels.
@@ -32,13 +32,13 @@ impl<'s, 't> Graph<'s, 't> {
         for (key, value) in labels(workload) {
             let candidates = selectors.by_label.find(namespace, (&*key, &*value));
             let selecting = candidates
-                .take(MOST_COMPARED)
+                .take(MAX_COMPARED)
                 .filter(|&service| self.selects(service, workload));
-            found.extend(selecting.take(MOST));
+            found.extend(selecting.take(MAX_COUNT));
         }
         found.sort_unstable();
         found.dedup();
-        let found = found.into_iter().take(MOST);
+        let found = found.into_iter().take(MAX_COUNT);
         found.map(move |service| self.selection(service, workload))
     }
 
@@ -62,7 +62,7 @@ impl<'s, 't> Graph<'s, 't> {
     }
 
     /// Every workload under each label of its pods.
-    pub(super) fn labelled(self) -> &'s Hashed {
+    pub(super) fn labelled(self) -> &'s HashIndex {
         self.index.labels.get_or_init(|| labelled(self.set))
     }
 
@@ -109,7 +109,7 @@ impl<'t> Selectors<'t> {
             .filter_map(|(index, service)| Some((index, selector_of(service)?)))
             .collect();
         let namespace = |index: usize| set.objects[index].namespace.as_deref();
-        let asked = Hashed::new(selectors.iter().flat_map(|(index, selector)| {
+        let asked = HashIndex::new(selectors.iter().flat_map(|(index, selector)| {
             let labels = selector.equalities();
             labels.map(move |(key, value)| (*index, namespace(*index), (key, stem(key, value))))
         }));
@@ -121,7 +121,7 @@ impl<'t> Selectors<'t> {
             Some((*index, namespace(*index), rarest))
         });
         Self {
-            by_label: Hashed::new(rarest),
+            by_label: HashIndex::new(rarest),
             all: selectors,
         }
     }
@@ -132,8 +132,8 @@ impl<'t> Selectors<'t> {
     }
 }
 
-fn labelled(set: &ObjectSet<'_>) -> Hashed {
-    Hashed::new(set.workloads().flat_map(|workload| {
+fn labelled(set: &ObjectSet<'_>) -> HashIndex {
+    HashIndex::new(set.workloads().flat_map(|workload| {
         let namespace = workload.object.namespace.as_deref();
         labels(workload).map(move |label| (workload.index, namespace, label))
     }))

@@ -2,7 +2,7 @@
 
 use std::borrow::Cow;
 
-use super::index::Hashed;
+use super::index::HashIndex;
 use super::{Graph, pods, products, shares};
 use crate::manifest::{Object, ObjectSet, WorkloadRole};
 use crate::value::near;
@@ -37,22 +37,22 @@ pub enum MissingReason {
 }
 
 /// Upper limit for objects compared to find a similar name, to bound the work on hostile input.
-const MOST_COMPARED: usize = 1024;
+const MAX_COMPARED: usize = 1024;
 
 /// The indexes for missing objects.
 #[derive(Debug)]
 pub(super) struct ObjectLookup {
-    by_kind: Hashed,
+    by_kind: HashIndex,
     /// The objects created at run time, by kind and name.
-    products: Hashed,
+    products: HashIndex,
     /// Custom resources by name. Their controllers might create objects with that name as a prefix.
-    makers: Hashed,
+    makers: HashIndex,
     /// Objects whose controllers create objects with unknown names, by the namespace in which they do.
-    creators: Hashed,
+    creators: HashIndex,
     /// Whether a kustomization of the set changes its objects before they are applied.
     is_patched: bool,
     /// Whether a document is unreadable, so it might define the missing object.
-    has_hole: bool,
+    has_unknown_objects: bool,
 }
 
 impl<'s, 't> Graph<'s, 't> {
@@ -72,7 +72,7 @@ impl<'s, 't> Graph<'s, 't> {
         if is_known {
             return None;
         }
-        let mut like = self.of_kind((group, kind), namespace).take(MOST_COMPARED);
+        let mut like = self.of_kind((group, kind), namespace).take(MAX_COMPARED);
         let near = like.find(|(_, other)| near::is_typo(name, &other.name));
         Some(match near {
             Some((index, _)) => MissingReason::Misspelled(index),
@@ -93,7 +93,7 @@ impl<'s, 't> Graph<'s, 't> {
             name,
         } = wanted;
         if self.named((group, kind), namespace, name).next().is_some()
-            || self.population().products.count(namespace, (kind, name)) > 0
+            || self.lookup().products.count(namespace, (kind, name)) > 0
             || products::is_given(kind, name)
             || self.is_external(wanted)
         {
@@ -110,7 +110,7 @@ impl<'s, 't> Graph<'s, 't> {
             creators.filter_map(|(index, it)| Some((index, products::of_object(it).pop()?.1)));
         defined
             .chain(created)
-            .take(MOST_COMPARED)
+            .take(MAX_COMPARED)
             .find(|(_, other)| near::is_typo(name, other))
     }
 
@@ -125,7 +125,7 @@ impl<'s, 't> Graph<'s, 't> {
         namespace: Option<&str>,
         witness: Option<usize>,
     ) -> MissingReason {
-        if self.has_hole() || self.population().creators.count(namespace, ()) > 0 {
+        if self.has_unknown_objects() || self.lookup().creators.count(namespace, ()) > 0 {
             MissingReason::Unknown
         } else if self.set.cluster.complete {
             MissingReason::Complete
@@ -137,7 +137,7 @@ impl<'s, 't> Graph<'s, 't> {
     /// Whether the configuration declares the set to be the whole cluster, and all of it could be read.
     #[must_use]
     pub fn is_complete(self) -> bool {
-        self.set.cluster.complete && !self.has_hole()
+        self.set.cluster.complete && !self.has_unknown_objects()
     }
 
     /// The namespaces in which operators and releases of the set create objects that no file shows; `None` is any namespace.
@@ -148,7 +148,7 @@ impl<'s, 't> Graph<'s, 't> {
     /// Returns the object that is known to create the wanted object.
     #[must_use]
     pub fn maker(self, wanted: Wanted<'_>) -> Option<usize> {
-        let products = &self.population().products;
+        let products = &self.lookup().products;
         let mut makers = products.find(wanted.namespace, (wanted.kind, wanted.name));
         // The output of a kustomization's generators has no object index.
         makers.find(|&index| {
@@ -164,10 +164,10 @@ impl<'s, 't> Graph<'s, 't> {
 
     /// Visits every object that the set contains or creates. Pods are visited once per label
     /// ([`pods_with`]), because other sets look them up that way.
-    pub fn existing(self, mut tell: impl FnMut(Wanted<'_>)) {
+    pub fn existing(self, mut visit: impl FnMut(Wanted<'_>)) {
         for workload in self.set.workloads() {
             for label in pods::labels(workload) {
-                tell(Wanted {
+                visit(Wanted {
                     group: "",
                     kind: "Pod",
                     namespace: workload.object.namespace.as_deref(),
@@ -176,10 +176,10 @@ impl<'s, 't> Graph<'s, 't> {
             }
         }
         let stores = self
-            .playing(WorkloadRole::ObjectStore)
+            .with_role(WorkloadRole::ObjectStore)
             .filter_map(|index| self.workload(index));
         for address in stores.flat_map(|store| self.addresses(store)) {
-            tell(Wanted {
+            visit(Wanted {
                 group: "",
                 kind: OBJECT_STORE_HOST,
                 namespace: None,
@@ -188,14 +188,14 @@ impl<'s, 't> Graph<'s, 't> {
         }
         for object in &self.set.objects {
             let namespace = object.namespace.as_deref();
-            tell(Wanted {
-                group: object.meant_group(),
+            visit(Wanted {
+                group: object.intended_group(),
                 kind: &object.kind,
                 namespace,
                 name: &object.name,
             });
             for (kind, name) in products::of_object(object) {
-                tell(Wanted {
+                visit(Wanted {
                     group: "",
                     kind,
                     namespace,
@@ -205,7 +205,7 @@ impl<'s, 't> Graph<'s, 't> {
         }
         for (_, document) in &self.set.documents {
             for (kind, name) in products::of_kustomization(*document) {
-                tell(Wanted {
+                visit(Wanted {
                     group: "",
                     kind,
                     namespace: None,
@@ -221,7 +221,7 @@ impl<'s, 't> Graph<'s, 't> {
         (group, kind): (&'w str, &'w str),
         namespace: Option<&'w str>,
     ) -> impl Iterator<Item = (usize, &'s Object<'t>)> + use<'s, 't, 'w> {
-        let by_kind = &self.population().by_kind;
+        let by_kind = &self.lookup().by_kind;
         let found = by_kind.find(namespace, (group, kind));
         let objects = found.map(move |index| (index, &self.set.objects[index]));
         objects.filter(move |(_, object)| {
@@ -232,19 +232,19 @@ impl<'s, 't> Graph<'s, 't> {
     /// Returns whether any object is patched or added before the set is applied.
     #[must_use]
     pub fn is_patched(self) -> bool {
-        self.set.is_unbuilt || self.population().is_patched
+        self.set.is_unbuilt || self.lookup().is_patched
     }
 
     /// Returns whether the object at `index` might be patched or gain siblings.
     #[must_use]
     pub fn is_patched_at(self, index: usize) -> bool {
-        self.set.is_changed(index) || self.population().is_patched
+        self.set.is_changed(index) || self.lookup().is_patched
     }
 
     /// Returns whether a document of the set is unreadable.
     #[must_use]
-    pub fn has_hole(self) -> bool {
-        self.set.has_gap || self.population().has_hole
+    pub fn has_unknown_objects(self) -> bool {
+        self.set.has_gap || self.lookup().has_unknown_objects
     }
 
     /// An object of the group, kind and namespace, which shows that such objects are defined in the set.
@@ -254,7 +254,7 @@ impl<'s, 't> Graph<'s, 't> {
     fn witness(self, wanted: Wanted<'_>) -> Option<usize> {
         let mut like = self
             .of_kind((wanted.group, wanted.kind), wanted.namespace)
-            .take(MOST_COMPARED);
+            .take(MAX_COMPARED);
         let is_similar = |name: &str| {
             (6..64).contains(&name.len()) && near::within(wanted.name, [name], 1).is_some()
         };
@@ -275,11 +275,11 @@ impl<'s, 't> Graph<'s, 't> {
     /// its name.
     #[must_use]
     pub fn is_made(self, wanted: Wanted<'_>) -> bool {
-        let population = self.population();
-        let count = |name: &str| population.makers.count(wanted.namespace, name);
+        let lookup = self.lookup();
+        let count = |name: &str| lookup.makers.count(wanted.namespace, name);
         let dashes = wanted.name.match_indices('-').map(|(at, _)| at);
         let mut stems = dashes.chain([wanted.name.len()]);
-        population
+        lookup
             .products
             .count(wanted.namespace, (wanted.kind, wanted.name))
             > 0
@@ -293,7 +293,7 @@ impl<'s, 't> Graph<'s, 't> {
         namespace: Option<&'w str>,
         name: &'w str,
     ) -> impl Iterator<Item = usize> + use<'s, 't, 'w> {
-        let products = &self.population().products;
+        let products = &self.lookup().products;
         let found = products.find(namespace, (kind, name));
         found.filter(move |&index| {
             let Some(maker) = self.set.objects.get(index) else {
@@ -305,9 +305,9 @@ impl<'s, 't> Graph<'s, 't> {
         })
     }
 
-    fn population(self) -> &'s ObjectLookup {
-        let population = &self.index.population;
-        population.get_or_init(|| ObjectLookup::of(self.set))
+    fn lookup(self) -> &'s ObjectLookup {
+        let lookup = &self.index.lookup;
+        lookup.get_or_init(|| ObjectLookup::of(self.set))
     }
 }
 
@@ -321,7 +321,7 @@ impl ObjectLookup {
     fn of(set: &ObjectSet<'_>) -> Self {
         let objects = || set.objects.iter().enumerate();
         let by_kind = objects().map(|(index, object)| {
-            let key: (&str, &str) = (object.meant_group(), &object.kind);
+            let key: (&str, &str) = (object.intended_group(), &object.kind);
             (index, object.namespace.as_deref(), key)
         });
         let mut made: Vec<(usize, Option<&str>, products::Product<'_>)> = Vec::new();
@@ -343,19 +343,19 @@ impl ObjectLookup {
             .filter_map(|(index, object)| Some((index, products::open_namespace(object)?)));
         let creators: Vec<_> = creators.collect();
         Self {
-            creators: Hashed::new(
+            creators: HashIndex::new(
                 creators
                     .iter()
                     .map(|(index, namespace)| (*index, namespace.as_deref(), ())),
             ),
             is_patched: roots.any(products::patches),
-            has_hole: set
+            has_unknown_objects: set
                 .documents
                 .iter()
                 .any(|(_, document)| document.error().is_some()),
-            by_kind: Hashed::new(by_kind),
-            products: Hashed::new(made.into_iter()),
-            makers: Hashed::new(
+            by_kind: HashIndex::new(by_kind),
+            products: HashIndex::new(made.into_iter()),
+            makers: HashIndex::new(
                 makers.map(|(index, maker)| (index, maker.namespace.as_deref(), &*maker.name)),
             ),
         }

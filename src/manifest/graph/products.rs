@@ -170,7 +170,7 @@ fn of_job<'t>(root: Node<'t>) -> impl Iterator<Item = Product<'t>> {
 }
 
 /// Upper limit for claim names generated per template.
-const MOST_CLAIMS: i64 = 16;
+const MAX_CLAIMS: i64 = 16;
 
 /// The claims of a StatefulSet: template, set and ordinal, with dashes between.
 fn of_stateful_set<'t>(object: &Object<'t>) -> Vec<Product<'t>> {
@@ -184,7 +184,7 @@ fn of_stateful_set<'t>(object: &Object<'t>) -> Vec<Product<'t>> {
     let names = templates.filter_map(|template| template.at("/metadata/name"));
     names
         .flat_map(|name| {
-            let ordinals = 0..replicas.clamp(1, MOST_CLAIMS);
+            let ordinals = 0..replicas.clamp(1, MAX_CLAIMS);
             ordinals.map(move |ordinal| {
                 let claim = format!("{}-{}-{ordinal}", name.text(), object.name);
                 ("PersistentVolumeClaim", Cow::Owned(claim))

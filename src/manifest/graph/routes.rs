@@ -7,7 +7,7 @@ use std::borrow::Cow;
 
 use rustc_hash::FxHashSet;
 
-use super::index::Hashed;
+use super::index::HashIndex;
 use super::{Edge, End, Graph, items, text};
 use crate::manifest::{Object, Release};
 use crate::yaml::Node;
@@ -62,7 +62,7 @@ pub struct Backend<'t> {
 #[derive(Debug)]
 pub(super) struct Routes<'t> {
     all: Vec<Route<'t>>,
-    by_service: Hashed,
+    by_service: HashIndex,
     /// The hosts that some route serves with TLS.
     tls_hosts: FxHashSet<Cow<'t, str>>,
     /// Whether a load balancer or tunnel terminates TLS for all routes.
@@ -123,7 +123,7 @@ impl<'t> Routes<'t> {
         Self {
             tls_hosts: hosts.map(|host| host.name.clone()).collect(),
             has_tls_in_front: graph.set.objects.iter().any(terminates_tls),
-            by_service: Hashed::new(by_service),
+            by_service: HashIndex::new(by_service),
             all,
         }
     }

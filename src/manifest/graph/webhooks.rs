@@ -62,7 +62,7 @@ impl<'t> Webhook<'t> {
 
     /// Returns whether it intercepts pod creation.
     #[must_use]
-    pub fn takes_pods(&self) -> bool {
+    pub fn intercepts_pods(&self) -> bool {
         items(self.node, "rules").any(|rule| {
             let lists = |key: &str, wanted: &[&str]| {
                 items(rule, key).any(|item| wanted.contains(&&*item.text()))
@@ -75,22 +75,22 @@ impl<'t> Webhook<'t> {
 
     /// Returns whether it intercepts the pods of a workload, as far as the set shows.
     #[must_use]
-    pub fn takes_pods_of(&self, graph: Graph<'_, '_>, workload: Workload<'_, '_>) -> bool {
+    pub fn intercepts_pods_of(&self, graph: Graph<'_, '_>, workload: Workload<'_, '_>) -> bool {
         let namespace = workload.object.namespace.as_deref();
-        let chooses = |namespace| self.chooses_namespace(graph, namespace) == Some(true);
-        namespace.is_some_and(chooses) && self.chooses_labels(workload)
+        let chooses = |namespace| self.selects_namespace(graph, namespace) == Some(true);
+        namespace.is_some_and(chooses) && self.selects_labels(workload)
     }
 
     /// Returns whether it applies to a namespace; `None` if that depends on labels that are not in the set.
     #[must_use]
-    pub fn chooses_namespace(&self, graph: Graph<'_, '_>, namespace: &str) -> Option<bool> {
+    pub fn selects_namespace(&self, graph: Graph<'_, '_>, namespace: &str) -> Option<bool> {
         let Some(selector) = self.node.get("namespaceSelector") else {
             return Some(true);
         };
         let selector = Selector::new(Some(selector))?;
         let object = graph.cluster_wide(("", "Namespace"), namespace);
         let labels = object.and_then(|(_, object)| object.root.at("/metadata/labels"));
-        let is_known = object.is_some() || selector.asks_only(NAMESPACE_NAME);
+        let is_known = object.is_some() || selector.uses_only(NAMESPACE_NAME);
         is_known.then(|| {
             selector.matches(|key| match key {
                 NAMESPACE_NAME => Some(namespace.into()),
@@ -101,7 +101,7 @@ impl<'t> Webhook<'t> {
 
     /// Returns whether its `objectSelector` matches the pods of a workload.
     #[must_use]
-    pub fn chooses_labels(&self, workload: Workload<'_, '_>) -> bool {
+    pub fn selects_labels(&self, workload: Workload<'_, '_>) -> bool {
         let Some(selector) = self.node.get("objectSelector") else {
             return true;
         };

@@ -21,7 +21,7 @@ const ADDRESS_ANNOTATIONS: &[&str] = &[
 const DNS_ANNOTATIONS: &[&str] = &["external-dns.alpha.kubernetes.io/hostname"];
 
 /// Upper limit for ports and explicit addresses per Service.
-const MOST: usize = 64;
+const MAX_COUNT: usize = 64;
 
 impl<'s, 't> Graph<'s, 't> {
     /// Adds the addresses of a Service and of its routes.
@@ -35,7 +35,7 @@ impl<'s, 't> Graph<'s, 't> {
         let spec = service.root.get("spec");
         let ports = spec.into_iter().flat_map(|spec| items(spec, "ports"));
         let own = own_addresses(service);
-        for port in ports.take(MOST) {
+        for port in ports.take(MAX_COUNT) {
             let number = number(port, "port");
             for host in dns_names(service) {
                 out.push(Address::new(
@@ -45,7 +45,7 @@ impl<'s, 't> Graph<'s, 't> {
                     Confidence::Certain,
                 ));
             }
-            for &(node, via, ref host) in own.iter().take(MOST) {
+            for &(node, via, ref host) in own.iter().take(MAX_COUNT) {
                 let confidence = match host.parse::<std::net::IpAddr>() {
                     Ok(_) => Confidence::Likely,
                     Err(_) => Confidence::Certain,

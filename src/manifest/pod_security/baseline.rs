@@ -1,36 +1,36 @@
 //! The controls of the `baseline` level. `restricted` includes them, and tightens some.
 
-use super::{Judged, Level, restricted, speaker};
+use super::{Level, PodChecker, owner_name, restricted};
 use crate::yaml::Node;
 
-pub(super) fn host_process(judged: &mut Judged) {
-    for (container, node) in judged.settings("/windowsOptions/hostProcess") {
+pub(super) fn host_process(checker: &mut PodChecker) {
+    for (container, node) in checker.settings("/windowsOptions/hostProcess") {
         if node.as_bool() == Some(true) {
-            let what = format!("{} runs as a host process", speaker(container));
-            judged.forbid(container, node, what);
+            let what = format!("{} runs as a host process", owner_name(container));
+            checker.forbid(container, node, what);
         }
     }
 }
 
-pub(super) fn namespaces(judged: &mut Judged) {
+pub(super) fn namespaces(checker: &mut PodChecker) {
     let fields = [
         ("hostNetwork", "network"),
         ("hostPID", "PID namespace"),
         ("hostIPC", "IPC namespace"),
     ];
     for (field, what) in fields {
-        let node = judged.pod.spec.get(field);
+        let node = checker.pod.spec.get(field);
         if let Some(node) = node.filter(|node| node.as_bool() == Some(true)) {
-            judged.forbid(None, node, format!("the pod uses the host {what}"));
+            checker.forbid(None, node, format!("the pod uses the host {what}"));
         }
     }
 }
 
-pub(super) fn privileged(judged: &mut Judged) {
-    for (container, node) in judged.settings("/privileged") {
+pub(super) fn privileged(checker: &mut PodChecker) {
+    for (container, node) in checker.settings("/privileged") {
         if container.is_some() && node.as_bool() == Some(true) {
-            let what = format!("{} is privileged", speaker(container));
-            judged.forbid(container, node, what);
+            let what = format!("{} is privileged", owner_name(container));
+            checker.forbid(container, node, what);
         }
     }
 }
@@ -52,41 +52,41 @@ const CAPABILITIES: &[&str] = &[
     "SYS_CHROOT",
 ];
 
-pub(super) fn capabilities(judged: &mut Judged) {
-    if judged.is_restricted_since(22) {
-        return restricted::capabilities(judged);
+pub(super) fn capabilities(checker: &mut PodChecker) {
+    if checker.is_restricted_since(22) {
+        return restricted::capabilities(checker);
     }
-    added(judged, CAPABILITIES);
+    added(checker, CAPABILITIES);
 }
 
 /// Capabilities that are added and not allowed.
-pub(super) fn added(judged: &mut Judged, allowed: &[&str]) {
-    for (container, added) in judged.settings("/capabilities/add") {
+pub(super) fn added(checker: &mut PodChecker, allowed: &[&str]) {
+    for (container, added) in checker.settings("/capabilities/add") {
         for node in added.items().filter(|_| container.is_some()) {
             let name = node.text();
             if !allowed.contains(&&*name) {
-                let what = format!("{} adds capability `{name}`", speaker(container));
-                judged.forbid(container, node, what);
+                let what = format!("{} adds capability `{name}`", owner_name(container));
+                checker.forbid(container, node, what);
             }
         }
     }
 }
 
-pub(super) fn host_path(judged: &mut Judged) {
-    if judged.level == Level::Restricted {
+pub(super) fn host_path(checker: &mut PodChecker) {
+    if checker.level == Level::Restricted {
         return; // `volume-types` says it.
     }
-    for volume in judged.pod.volumes() {
+    for volume in checker.pod.volumes() {
         if let Some(node) = volume.get("hostPath") {
             let name = volume.get("name").map(Node::text).unwrap_or_default();
             let what = format!("volume `{name}` is a `hostPath`");
-            judged.forbid(None, node, what);
+            checker.forbid(None, node, what);
         }
     }
 }
 
-pub(super) fn host_ports(judged: &mut Judged) {
-    for container in judged.pod.containers() {
+pub(super) fn host_ports(checker: &mut PodChecker) {
+    for container in checker.pod.containers() {
         let ports = container
             .node
             .get("ports")
@@ -95,7 +95,7 @@ pub(super) fn host_ports(judged: &mut Judged) {
         for node in ports.filter_map(|port| port.get("hostPort")) {
             if node.as_i64() != Some(0) {
                 let what = format!("{container} uses host port `{}`", node.text());
-                judged.forbid(Some(container), node, what);
+                checker.forbid(Some(container), node, what);
             }
         }
     }
@@ -110,8 +110,8 @@ const HANDLERS: &[&str] = &[
     "/lifecycle/preStop",
 ];
 
-pub(super) fn host_probes(judged: &mut Judged) {
-    for container in judged.pod.containers() {
+pub(super) fn host_probes(checker: &mut PodChecker) {
+    for container in checker.pod.containers() {
         let handlers = HANDLERS.iter().filter_map(|at| container.node.at(at));
         let hosts = handlers.flat_map(|handler| {
             let of = |way: &str| handler.get(way)?.get("host");
@@ -120,7 +120,7 @@ pub(super) fn host_probes(judged: &mut Judged) {
         for node in hosts.filter(|host| !host.text().is_empty()) {
             let host = node.text();
             let what = format!("{container} probes host `{host}`");
-            judged.forbid(Some(container), node, what);
+            checker.forbid(Some(container), node, what);
         }
     }
 }
@@ -128,22 +128,22 @@ pub(super) fn host_probes(judged: &mut Judged) {
 /// The annotation prefix before the container name.
 const APPARMOR: &str = "container.apparmor.security.beta.kubernetes.io/";
 
-pub(super) fn apparmor(judged: &mut Judged) {
-    profiles(judged, "/appArmorProfile", "AppArmor");
-    let annotations = annotations(judged);
+pub(super) fn apparmor(checker: &mut PodChecker) {
+    profiles(checker, "/appArmorProfile", "AppArmor");
+    let annotations = annotations(checker);
     let about = annotations.into_iter().flat_map(Node::entries);
     let about = about.filter(|it| it.key_text().unwrap_or_default().starts_with(APPARMOR));
     for node in about.collect::<Vec<_>>() {
         let profile = node.text();
         if !(profile.is_empty() || is_profile_of_annotation(&profile)) {
             let what = format!("an annotation sets the AppArmor profile `{profile}`");
-            judged.forbid(None, node, what);
+            checker.forbid(None, node, what);
         }
     }
 }
 
-fn annotations<'t>(judged: &Judged<'_, 't>) -> Option<Node<'t>> {
-    judged.pod.metadata?.get("annotations")
+fn annotations<'t>(checker: &PodChecker<'_, 't>) -> Option<Node<'t>> {
+    checker.pod.metadata?.get("annotations")
 }
 
 fn is_profile_of_annotation(profile: &str) -> bool {
@@ -151,13 +151,13 @@ fn is_profile_of_annotation(profile: &str) -> bool {
 }
 
 /// Reports unconfined profiles.
-pub(super) fn profiles(judged: &mut Judged, pointer: &str, name: &str) {
-    for (container, profile) in judged.settings(pointer) {
+pub(super) fn profiles(checker: &mut PodChecker, pointer: &str, name: &str) {
+    for (container, profile) in checker.settings(pointer) {
         let node = profile.get("type").unwrap_or(profile);
         if !is_profile(profile) {
             let kind = profile.get("type").map(Node::text).unwrap_or_default();
-            let who = speaker(container);
-            judged.forbid(
+            let who = owner_name(container);
+            checker.forbid(
                 container,
                 node,
                 format!("{who} sets the {name} profile `{kind}`"),
@@ -172,8 +172,8 @@ pub(super) fn is_profile(profile: Node<'_>) -> bool {
     matches!(kind.as_deref(), Some("RuntimeDefault" | "Localhost"))
 }
 
-pub(super) fn selinux(judged: &mut Judged) {
-    for (container, options) in judged.settings("/seLinuxOptions") {
+pub(super) fn selinux(checker: &mut PodChecker) {
+    for (container, options) in checker.settings("/seLinuxOptions") {
         for field in ["type", "user", "role"] {
             let Some(node) = options.get(field) else {
                 continue;
@@ -182,42 +182,45 @@ pub(super) fn selinux(judged: &mut Judged) {
             let is_allowed = match &*value {
                 "" => true,
                 "container_t" | "container_init_t" | "container_kvm_t" => field == "type",
-                "container_engine_t" => field == "type" && judged.minor >= 31,
+                "container_engine_t" => field == "type" && checker.minor >= 31,
                 _ => false,
             };
             if !is_allowed {
-                let what = format!("{} sets the SELinux {field} `{value}`", speaker(container));
-                judged.forbid(container, node, what);
+                let what = format!(
+                    "{} sets the SELinux {field} `{value}`",
+                    owner_name(container)
+                );
+                checker.forbid(container, node, what);
             }
         }
     }
 }
 
-pub(super) fn proc_mount(judged: &mut Judged) {
-    if judged.level == Level::Baseline && judged.has_own_users() {
+pub(super) fn proc_mount(checker: &mut PodChecker) {
+    if checker.level == Level::Baseline && checker.has_own_users() {
         return;
     }
-    for (container, node) in judged.settings("/procMount") {
+    for (container, node) in checker.settings("/procMount") {
         let way = node.text();
         if container.is_some() && way != "Default" {
-            let what = format!("{} sets `procMount: {way}`", speaker(container));
-            judged.forbid(container, node, what);
+            let what = format!("{} sets `procMount: {way}`", owner_name(container));
+            checker.forbid(container, node, what);
         }
     }
 }
 
-pub(super) fn seccomp(judged: &mut Judged) {
-    if judged.is_restricted_since(19) {
-        return restricted::seccomp(judged);
+pub(super) fn seccomp(checker: &mut PodChecker) {
+    if checker.is_restricted_since(19) {
+        return restricted::seccomp(checker);
     }
-    if judged.minor >= 19 {
-        return profiles(judged, "/seccompProfile", "seccomp");
+    if checker.minor >= 19 {
+        return profiles(checker, "/seccompProfile", "seccomp");
     }
-    for (container, node) in judged.pod.seccomp_annotations() {
+    for (container, node) in checker.pod.seccomp_annotations() {
         let profile = node.text();
         if profile != "docker/default" && !is_profile_of_annotation(&profile) {
             let what = format!("an annotation sets the seccomp profile `{profile}`");
-            judged.forbid(container, node, what);
+            checker.forbid(container, node, what);
         }
     }
 }
@@ -240,15 +243,15 @@ const SYSCTLS: &[(&str, u8)] = &[
     ("net.ipv4.tcp_slow_start_after_idle", 37),
 ];
 
-pub(super) fn sysctls(judged: &mut Judged) {
-    let sysctls = judged.pod.spec.at("/securityContext/sysctls");
+pub(super) fn sysctls(checker: &mut PodChecker) {
+    let sysctls = checker.pod.spec.at("/securityContext/sysctls");
     let names = sysctls.into_iter().flat_map(Node::items);
     for node in names.filter_map(|sysctl| sysctl.get("name")) {
         let name = node.text();
-        let mut allowed = SYSCTLS.iter().filter(|(_, since)| *since <= judged.minor);
+        let mut allowed = SYSCTLS.iter().filter(|(_, since)| *since <= checker.minor);
         if !allowed.any(|(allowed, _)| *allowed == name) {
             let what = format!("the pod sets sysctl `{name}`");
-            judged.forbid(None, node, what);
+            checker.forbid(None, node, what);
         }
     }
 }

@@ -1,6 +1,6 @@
 //! The additional controls of the `restricted` level.
 
-use super::{Judged, Setting, baseline, speaker};
+use super::{PodChecker, Setting, baseline, owner_name};
 use crate::manifest::Container;
 use crate::yaml::Node;
 
@@ -17,8 +17,8 @@ const VOLUMES: &[&str] = &[
     "secret",
 ];
 
-pub(super) fn volumes(judged: &mut Judged) {
-    for volume in judged.pod.volumes() {
+pub(super) fn volumes(checker: &mut PodChecker) {
+    for volume in checker.pod.volumes() {
         if VOLUMES.iter().any(|kind| volume.get(kind).is_some()) {
             continue;
         }
@@ -29,7 +29,7 @@ pub(super) fn volumes(judged: &mut Judged) {
         };
         let name = volume.get("name").map(Node::text).unwrap_or_default();
         let kind = source.key_text().unwrap_or_default();
-        judged.forbid(
+        checker.forbid(
             None,
             source,
             format!("volume `{name}` has the type `{kind}`"),
@@ -37,48 +37,51 @@ pub(super) fn volumes(judged: &mut Judged) {
     }
 }
 
-pub(super) fn privilege_escalation(judged: &mut Judged) {
-    if judged.is_for_windows() {
+pub(super) fn privilege_escalation(checker: &mut PodChecker) {
+    if checker.is_for_windows() {
         return;
     }
     const FIELD: &str = "securityContext/allowPrivilegeEscalation";
-    for container in judged.pod.containers() {
+    for container in checker.pod.containers() {
         let what = || format!("{container} allows privilege escalation");
         match container
             .node
             .at("/securityContext/allowPrivilegeEscalation")
         {
-            None => judged.miss(container, FIELD, what()),
+            None => checker.miss(container, FIELD, what()),
             Some(node) if node.as_bool() != Some(false) => {
-                judged.forbid(Some(container), node, what());
+                checker.forbid(Some(container), node, what());
             }
             Some(_) => {}
         }
     }
 }
 
-pub(super) fn run_as_non_root(judged: &mut Judged) {
-    if judged.has_own_users() {
+pub(super) fn run_as_non_root(checker: &mut PodChecker) {
+    if checker.has_own_users() {
         return;
     }
-    let settings = judged.settings("/runAsNonRoot");
+    let settings = checker.settings("/runAsNonRoot");
     for (container, node) in &settings {
         if node.as_bool() == Some(false) {
-            judged.forbid(
+            checker.forbid(
                 *container,
                 *node,
-                format!("{} sets `runAsNonRoot: false`", speaker(*container)),
+                format!("{} sets `runAsNonRoot: false`", owner_name(*container)),
             );
         }
     }
-    for container in silent(judged, &settings) {
+    for container in without_setting(checker, &settings) {
         let what = format!("{container} lacks `runAsNonRoot`");
-        judged.miss(container, "securityContext/runAsNonRoot", what);
+        checker.miss(container, "securityContext/runAsNonRoot", what);
     }
 }
 
 /// Returns the containers for which neither they nor the pod set the field.
-fn silent<'t>(judged: &Judged<'_, 't>, settings: &[Setting<'t>]) -> Vec<Container<'t>> {
+fn without_setting<'t>(
+    checker: &PodChecker<'_, 't>,
+    settings: &[Setting<'t>],
+) -> Vec<Container<'t>> {
     if settings.iter().any(|(container, _)| container.is_none()) {
         return Vec::new();
     }
@@ -87,50 +90,50 @@ fn silent<'t>(judged: &Judged<'_, 't>, settings: &[Setting<'t>]) -> Vec<Containe
             .iter()
             .any(|(it, _)| it.is_some_and(|it| it.node.id() == id))
     };
-    let containers = judged.pod.containers();
+    let containers = checker.pod.containers();
     containers.filter(|it| !speaks(it.node.id())).collect()
 }
 
-pub(super) fn run_as_user(judged: &mut Judged) {
-    if judged.has_own_users() {
+pub(super) fn run_as_user(checker: &mut PodChecker) {
+    if checker.has_own_users() {
         return;
     }
-    for (container, node) in judged.settings("/runAsUser") {
+    for (container, node) in checker.settings("/runAsUser") {
         if node.as_i64() == Some(0) {
-            judged.forbid(
+            checker.forbid(
                 container,
                 node,
-                format!("{} runs as root", speaker(container)),
+                format!("{} runs as root", owner_name(container)),
             );
         }
     }
 }
 
-pub(super) fn seccomp(judged: &mut Judged) {
-    if judged.is_for_windows() {
+pub(super) fn seccomp(checker: &mut PodChecker) {
+    if checker.is_for_windows() {
         return;
     }
-    baseline::profiles(judged, "/seccompProfile", "seccomp");
-    let settings = judged.settings("/seccompProfile");
-    for container in silent(judged, &settings) {
+    baseline::profiles(checker, "/seccompProfile", "seccomp");
+    let settings = checker.settings("/seccompProfile");
+    for container in without_setting(checker, &settings) {
         let what = format!("{container} has no seccomp profile");
-        judged.miss(container, "securityContext/seccompProfile", what);
+        checker.miss(container, "securityContext/seccompProfile", what);
     }
 }
 
-pub(super) fn capabilities(judged: &mut Judged) {
-    if judged.is_for_windows() {
+pub(super) fn capabilities(checker: &mut PodChecker) {
+    if checker.is_for_windows() {
         return;
     }
-    for container in judged.pod.containers() {
+    for container in checker.pod.containers() {
         let what = format!("{container} does not drop all capabilities");
         match container.node.at("/securityContext/capabilities/drop") {
-            None => judged.miss(container, "securityContext/capabilities/drop", what),
+            None => checker.miss(container, "securityContext/capabilities/drop", what),
             Some(dropped) if !dropped.items().any(|name| name.text() == "ALL") => {
-                judged.forbid(Some(container), dropped, what);
+                checker.forbid(Some(container), dropped, what);
             }
             Some(_) => {}
         }
     }
-    baseline::added(judged, &["NET_BIND_SERVICE"]);
+    baseline::added(checker, &["NET_BIND_SERVICE"]);
 }

@@ -7,7 +7,7 @@ use std::{env, fs};
 use serde_json::{Value, json};
 
 use super::{Plan, Run};
-use crate::json_schema::{Failure, Schema, FailureKind};
+use crate::json_schema::{Failure, FailureKind, Schema};
 use crate::rule::{Rule, embedded};
 use crate::yaml::{Node, Syntax, Tree};
 

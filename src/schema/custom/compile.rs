@@ -2,7 +2,7 @@
 
 use super::lower::{Additional, ListType, Schema, ruled};
 use super::shapes;
-use crate::cel::{Expression, CompileError, Scope, Type};
+use crate::cel::{CompileError, Expression, Scope, Type};
 use crate::schema::plain::ComplexSchema;
 use crate::yaml::Node;
 

@@ -165,7 +165,10 @@ fn table(root: Node<'_>) -> Option<Vec<(Schema, Node<'_>)>> {
 
 /// Like [`table`], limited to schemas with CEL rules, their ancestors, and the descendants that rules mention. Returns `None` if
 /// there are no rules. `others` are the non-trivial schemas of `root`.
-pub(super) fn ruled<'t>(root: Node<'t>, others: &[ComplexSchema<'t>]) -> Option<Vec<(Schema, Node<'t>)>> {
+pub(super) fn ruled<'t>(
+    root: Node<'t>,
+    others: &[ComplexSchema<'t>],
+) -> Option<Vec<(Schema, Node<'t>)>> {
     let rules = others.iter().filter_map(|other| other.schema.get(RULES));
     let mut places: Vec<_> = rules.map(|rules| rules.span().start as usize).collect();
     places.sort_unstable();
@@ -239,7 +242,9 @@ impl<'t> Lowering<'t> {
 
     /// Records every word of the rules, which includes all field names that they use.
     fn record_names(&mut self, rules: impl Iterator<Item = Node<'t>>) {
-        let Some(mentioned) = &mut self.mentioned else { return };
+        let Some(mentioned) = &mut self.mentioned else {
+            return;
+        };
         let texts = rules.flat_map(|rule| [rule.get("rule"), rule.get("messageExpression")]);
         for text in texts.flatten().map(Node::text) {
             let words = text.split(|c: char| !c.is_ascii_alphanumeric());

@@ -6,7 +6,7 @@ use rustc_hash::FxHashSet;
 
 use super::lower::{Additional, Id, Schema, Schemas};
 use super::shapes;
-use crate::cel::{Bindings, Budget, Expression, Scope, ShapeId, Shapes, Type, Truth};
+use crate::cel::{Bindings, Budget, Expression, Scope, ShapeId, Shapes, Truth, Type};
 use crate::schema::walk::{Fault, Problem};
 use crate::yaml::{Kind, Node};
 

@@ -2,7 +2,7 @@
 
 use super::format::Format;
 use super::lower::{Additional, JsonType, ListType, Schema};
-use crate::cel::{Field, ListOrder, ShapeKind, Shape, ShapeId, Shapes, escaped};
+use crate::cel::{Field, ListOrder, Shape, ShapeId, ShapeKind, Shapes, escaped};
 
 /// Returns the shapes of all schemas, followed by implicit shapes.
 pub(super) fn of(schemas: &[Schema]) -> Shapes {

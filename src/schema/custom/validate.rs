@@ -4,10 +4,10 @@ use std::borrow::Cow;
 
 use rustc_hash::FxHashSet;
 
-use super::lower::{Additional, Checks, Id, JsonType, ListType, Schema, Schemas, EnumValue, word};
+use super::lower::{Additional, Checks, EnumValue, Id, JsonType, ListType, Schema, Schemas, word};
 use super::rules;
 use super::value::{
-    describe_choice, wrong_count, near_match, one_of, wrong_number, wrong_text, wrong_type,
+    describe_choice, near_match, one_of, wrong_count, wrong_number, wrong_text, wrong_type,
 };
 use crate::schema::Correction;
 use crate::schema::scalar::unquoted;
@@ -168,7 +168,10 @@ impl<'s, 't> Validator<'s, 't> {
             Kind::Scalar => self.scalar(node, &schema.checks),
         }
         let allowed = &schema.checks.words;
-        if node.kind() != Kind::Scalar && !allowed.is_empty() && !allowed.contains(&EnumValue::Other) {
+        if node.kind() != Kind::Scalar
+            && !allowed.is_empty()
+            && !allowed.contains(&EnumValue::Other)
+        {
             self.refuse(node, one_of(allowed));
         }
         self.junctors(place, &schema.checks);

@@ -4,7 +4,7 @@ use std::borrow::Cow;
 use std::cmp::Ordering;
 
 use super::format::Format;
-use super::lower::{Bound, Checks, Id, JsonType, Schema, Schemas, EnumValue};
+use super::lower::{Bound, Checks, EnumValue, Id, JsonType, Schema, Schemas};
 use crate::schema::scalar;
 use crate::value::near;
 use crate::yaml::{Kind, Node, Scalar};

@@ -1,8 +1,8 @@
 //! Webhooks, admission policies and aggregated APIs: `pkg/apis/admissionregistration/validation`.
 
 use super::expressions;
-use super::validator::{Hook, Validator, Topic};
 use super::read::{flag, has, int, is_blank, is_filled, list, text};
+use super::validator::{Hook, Topic, Validator};
 use crate::value::Grammar;
 use crate::yaml::{Node, base64};
 

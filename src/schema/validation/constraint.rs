@@ -1,7 +1,7 @@
 //! Table-driven field constraints. Generated from `schemas/constraints/*.txt` at build time.
 
-use super::validator::{Validator, words};
 use super::read::{is_blank, is_zero};
+use super::validator::{Validator, words};
 use crate::schema::places;
 use crate::value::{Grammar, Quantity, ip};
 use crate::yaml::{Kind, Node, Scalar};
@@ -185,7 +185,9 @@ fn one<'t>(validator: &mut Validator<'t>, node: Node<'t>, constraint: Constraint
         }
         Constraint::NotNegative => quantity(validator, node, Ordering::Equal),
         Constraint::Positive => quantity(validator, node, Ordering::Greater),
-        Constraint::IntOrPercent | Constraint::AtMostAll => int_or_percent(validator, node, constraint),
+        Constraint::IntOrPercent | Constraint::AtMostAll => {
+            int_or_percent(validator, node, constraint)
+        }
         _ => {
             if let Some(text) = node.as_str().filter(|text| !text.is_empty()) {
                 self::text(validator, node, &text, constraint);

@@ -4,9 +4,9 @@ use std::borrow::Cow;
 
 use rustc_hash::FxHashSet;
 
-use super::validator::Validator;
 use super::read::{flag, has, int, is_filled, known, list, text};
 use super::resources;
+use super::validator::Validator;
 use super::volume::Volumes;
 use crate::value::Grammar;
 use crate::yaml::{Node, Scalar};
@@ -56,7 +56,12 @@ pub(super) fn container<'t>(validator: &mut Validator<'t>, container: Node<'t>) 
 }
 
 /// Checks the restrictions of the container's type and pod.
-pub(super) fn in_pod<'t>(validator: &mut Validator<'t>, container: Node<'t>, role: Role, pod: &Pod<'t>) {
+pub(super) fn in_pod<'t>(
+    validator: &mut Validator<'t>,
+    container: Node<'t>,
+    role: Role,
+    pod: &Pod<'t>,
+) {
     mounts(validator, container, pod);
     devices(validator, container, pod);
     if let Some(required) = container.get("resources") {
@@ -282,7 +287,12 @@ fn life<'t>(validator: &mut Validator<'t>, container: Node<'t>, pod: &Pod<'t>) {
         let Some(probe) = container.get(field) else {
             continue;
         };
-        handler(validator, probe, &["exec", "httpGet", "tcpSocket", "grpc"], pod);
+        handler(
+            validator,
+            probe,
+            &["exec", "httpGet", "tcpSocket", "grpc"],
+            pod,
+        );
         match (field, probe.get("successThreshold")) {
             ("livenessProbe" | "startupProbe", Some(threshold))
                 if !matches!(threshold.as_i64(), Some(0 | 1)) =>
@@ -304,7 +314,12 @@ fn life<'t>(validator: &mut Validator<'t>, container: Node<'t>, pod: &Pod<'t>) {
             .get("lifecycle")
             .and_then(|lifecycle| lifecycle.get(field))
         {
-            handler(validator, hook, &["exec", "httpGet", "tcpSocket", "sleep"], pod);
+            handler(
+                validator,
+                hook,
+                &["exec", "httpGet", "tcpSocket", "sleep"],
+                pod,
+            );
         }
     }
 }

@@ -3,9 +3,9 @@
 use rustc_hash::FxHashSet;
 
 use super::admission::{url, url_path};
-use super::validator::{Hook, Validator, Topic};
 use super::read::{flag, has, list, text};
 use super::structural;
+use super::validator::{Hook, Topic, Validator};
 use crate::schema::custom::uncompiled;
 use crate::value::Grammar;
 use crate::yaml::Node;

@@ -2,8 +2,8 @@
 
 use rustc_hash::FxHashMap;
 
-use super::validator::{Hook, Validator};
 use super::read::{flag, has, int, is_filled, list, map, text};
+use super::validator::{Hook, Validator};
 use super::volume::driver_name;
 use crate::schema::table::is_gate_enabled;
 use crate::value::Grammar;

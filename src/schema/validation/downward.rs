@@ -1,8 +1,8 @@
 //! The sources of environment variables and downward API files: `validateEnvVarValueFrom`, `validateObjectFieldSelector` and
 //! `validateContainerResourceFieldSelector` of `pkg/apis/core/validation`.
 
-use super::validator::Validator;
 use super::read::{is_filled, quantity, text};
+use super::validator::Validator;
 use crate::value::{Grammar, Quantity};
 use crate::yaml::Node;
 
@@ -137,7 +137,11 @@ const RESOURCES: &[&str] = &[
 ];
 
 /// A reference to a resource of a container; in a volume it names the container.
-pub(super) fn resource_field<'t>(validator: &mut Validator<'t>, reference: Node<'t>, is_volume: bool) {
+pub(super) fn resource_field<'t>(
+    validator: &mut Validator<'t>,
+    reference: Node<'t>,
+    is_volume: bool,
+) {
     if is_volume && !is_filled(reference, "containerName") {
         validator.required(reference, "containerName", "");
         return;

@@ -1,8 +1,8 @@
 //! Expressions that the API server must be able to compile: those of admission policies, of webhooks and of device selectors.
 
-use super::validator::Validator;
 use super::read::{has, list, text};
-use crate::cel::{Expression, CompileError, Scope, Shapes, Type};
+use super::validator::Validator;
+use crate::cel::{CompileError, Expression, Scope, Shapes, Type};
 use crate::schema::variables::variables;
 use crate::value::placeholder;
 use crate::yaml::Node;
@@ -95,7 +95,13 @@ impl Admission {
         }
     }
 
-    fn expression<'t>(&self, validator: &mut Validator<'t>, owner: Node<'t>, field: &str, wanted: &[Type]) {
+    fn expression<'t>(
+        &self,
+        validator: &mut Validator<'t>,
+        owner: Node<'t>,
+        field: &str,
+        wanted: &[Type],
+    ) {
         let Some(written) = expression_field(validator, owner, field) else {
             return;
         };
@@ -156,7 +162,11 @@ impl Admission {
 }
 
 /// Returns an expression. One that has only whitespace counts as missing.
-fn expression_field<'t>(validator: &mut Validator<'t>, owner: Node<'t>, field: &str) -> Option<Node<'t>> {
+fn expression_field<'t>(
+    validator: &mut Validator<'t>,
+    owner: Node<'t>,
+    field: &str,
+) -> Option<Node<'t>> {
     let written = owner.get(field)?;
     let text = written.text();
     if !text.is_empty() && text.trim().is_empty() {

@@ -1,7 +1,7 @@
 //! Priority and fairness of requests: `pkg/apis/flowcontrol/validation`.
 
-use super::validator::{Hook, Validator};
 use super::read::{flag, has, int, is_filled, list, text};
+use super::validator::{Hook, Validator};
 use crate::value::Grammar;
 use crate::yaml::Node;
 

@@ -2,9 +2,9 @@
 
 use rustc_hash::FxHashSet;
 
-use super::validator::{Validator, Topic};
 use super::meta;
 use super::read::{flag, has, int, list, text};
+use super::validator::{Topic, Validator};
 use crate::value::{Grammar, cron, placeholder};
 use crate::yaml::Node;
 
@@ -167,7 +167,9 @@ fn success_rule<'t>(validator: &mut Validator<'t>, rule: Node<'t>, completions: 
     if let Some(indexes) = rule.get("succeededIndexes") {
         match count_of(&indexes.text(), completions) {
             Ok(count) => total = Some(count),
-            Err(why) => validator.invalid(indexes, format!("error parsing succeededIndexes: {why}")),
+            Err(why) => {
+                validator.invalid(indexes, format!("error parsing succeededIndexes: {why}"))
+            }
         }
     }
     if let Some(count) = rule.get("succeededCount") {

@@ -3,8 +3,8 @@
 use std::borrow::Cow;
 
 use super::constraint::grammar_of_names;
-use super::validator::{Validator, Topic};
 use super::read::{entries, flag, int, is_filled, list, map, text};
+use super::validator::{Topic, Validator};
 use crate::schema::Scope;
 use crate::value::Grammar;
 use crate::yaml::{Kind, Node};
@@ -247,7 +247,12 @@ pub(super) fn selector<'t>(validator: &mut Validator<'t>, node: Node<'t>) {
 
 /// If the API server uses a selector itself, it also rejects the whole selector for an error inside it.
 pub(super) fn refuse_whole<'t>(validator: &mut Validator<'t>, node: Node<'t>) {
-    let mut trial = Validator::new(validator.root, validator.group, validator.kind, validator.minor);
+    let mut trial = Validator::new(
+        validator.root,
+        validator.group,
+        validator.kind,
+        validator.minor,
+    );
     selector(&mut trial, node);
     if !trial.found.is_empty() {
         validator.following(|validator| validator.invalid(node, "invalid label selector"));

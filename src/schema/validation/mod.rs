@@ -13,7 +13,6 @@ mod expressions;
 mod flow;
 mod hooks;
 mod job;
-mod validator;
 mod meta;
 mod network;
 mod pod;
@@ -27,6 +26,7 @@ mod security;
 mod service;
 mod storage;
 mod structural;
+mod validator;
 mod volume;
 mod workload;
 

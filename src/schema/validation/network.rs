@@ -1,8 +1,8 @@
 //! Ingresses, network policies and addresses: `pkg/apis/networking/validation`.
 
 use super::container::number_or_name;
-use super::validator::{Hook, Validator};
 use super::read::{has, is_filled, known, list, map, text};
+use super::validator::{Hook, Validator};
 use crate::value::{Grammar, ip};
 use crate::yaml::{Kind, Node, Scalar};
 

@@ -3,12 +3,12 @@
 use rustc_hash::FxHashSet;
 
 use super::container::{self, Pod, Role};
-use super::validator::Validator;
 use super::meta;
 use super::read::{flag, int, is_filled, known, list, map, text};
 use super::resources;
 use super::scheduling;
 use super::security;
+use super::validator::Validator;
 use super::volume;
 use crate::value::Grammar;
 use crate::yaml::Node;
@@ -190,7 +190,9 @@ pub(super) fn lost_volumes(validator: &mut Validator<'_>) {
             .filter_map(|one| one.get("name"))
             .filter(|name| lost.contains(&name.text()) && !sound.contains(&name.text()));
         for name in uses {
-            validator.following(|validator| validator.not_found(name, "the volume of this name is refused"));
+            validator.following(|validator| {
+                validator.not_found(name, "the volume of this name is refused")
+            });
         }
     }
 }

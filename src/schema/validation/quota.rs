@@ -5,9 +5,9 @@ use std::borrow::Cow;
 use rustc_hash::FxHashSet;
 
 use super::constraint::amount;
-use super::validator::Validator;
 use super::read::{has, is_filled, known, list, map, text};
 use super::resources::{self, NameRule};
+use super::validator::Validator;
 use crate::value::{Grammar, Quantity, placeholder};
 use crate::yaml::Node;
 
@@ -292,7 +292,9 @@ fn selector<'t>(validator: &mut Validator<'t>, spec: Node<'t>, requirement: Node
             );
         }
         "In" | "NotIn" | "Exists" | "DoesNotExist" => {}
-        _ if has(requirement, "operator") => validator.invalid(place, "not a valid selector operator"),
+        _ if has(requirement, "operator") => {
+            validator.invalid(place, "not a valid selector operator")
+        }
         _ => validator.required(requirement, "operator", ""),
     }
 }

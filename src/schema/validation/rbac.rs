@@ -1,8 +1,8 @@
 //! Roles and their bindings: `pkg/apis/rbac/validation`.
 
-use super::validator::{Hook, Validator};
 use super::meta;
 use super::read::{is_filled, list, text};
+use super::validator::{Hook, Validator};
 use crate::value::{Grammar, placeholder};
 use crate::yaml::Node;
 

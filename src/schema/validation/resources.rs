@@ -1,8 +1,8 @@
 //! Resource quantities: `ValidateContainerResourceRequirements` of `pkg/apis/core/validation`.
 
 use super::constraint::amount;
-use super::validator::Validator;
 use super::read::{entries, list, map, text};
+use super::validator::Validator;
 use crate::value::{Grammar, Quantity};
 use crate::yaml::Node;
 
@@ -118,7 +118,12 @@ pub(super) fn amounts<'t>(validator: &mut Validator<'t>, amounts: Node<'t>, rule
 }
 
 /// `ValidateResourceQuantityValue` and `validateResourceQuantityHugePageValue`.
-pub(super) fn value<'t>(validator: &mut Validator<'t>, name: &str, node: Node<'t>, amount: Quantity) {
+pub(super) fn value<'t>(
+    validator: &mut Validator<'t>,
+    name: &str,
+    node: Node<'t>,
+    amount: Quantity,
+) {
     if amount.sign().is_lt() {
         validator.invalid(node, "must be greater than or equal to 0");
     }

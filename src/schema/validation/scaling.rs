@@ -1,8 +1,8 @@
 //! Autoscalers and disruption budgets: `pkg/apis/autoscaling/validation`, `pkg/apis/policy/validation`.
 
-use super::validator::Validator;
 use super::read::{has, int, is_filled, list, text};
 use super::resources;
+use super::validator::Validator;
 use crate::schema::table::is_gate_enabled;
 use crate::value::placeholder;
 use crate::yaml::Node;
@@ -76,7 +76,9 @@ fn names_group<'t>(validator: &mut Validator<'t>, reference: Node<'t>) {
     if group.is_empty() && !placeholder::is_unknown(&version) && !is_core {
         match reference.get("apiVersion") {
             Some(version) => validator.invalid(version, "apiVersion must specify API group"),
-            None => validator.required(reference, "apiVersion", "apiVersion must specify API group"),
+            None => {
+                validator.required(reference, "apiVersion", "apiVersion must specify API group")
+            }
         }
     }
 }

@@ -2,9 +2,9 @@
 
 use rustc_hash::FxHashSet;
 
-use super::validator::Validator;
 use super::read::{flag, has, int, is_filled, list, map, text};
 use super::resources;
+use super::validator::Validator;
 use crate::value::Grammar;
 use crate::yaml::Node;
 
@@ -186,7 +186,12 @@ pub(super) fn toleration<'t>(validator: &mut Validator<'t>, toleration: Node<'t>
     }
 }
 
-fn place<'t>(validator: &mut Validator<'t>, parent: Node<'t>, field: &'static str, why: &'static str) {
+fn place<'t>(
+    validator: &mut Validator<'t>,
+    parent: Node<'t>,
+    field: &'static str,
+    why: &'static str,
+) {
     match parent.get(field) {
         Some(value) => validator.invalid(value, why),
         None => validator.required(parent, field, why),

@@ -1,7 +1,7 @@
 //! Security contexts, profiles and restrictions by operating system.
 
-use super::validator::Validator;
 use super::read::{flag, is_filled, list, map, text};
+use super::validator::Validator;
 use crate::yaml::Node;
 
 /// Validates the security contexts of a pod and its containers together.
@@ -264,7 +264,12 @@ const SECCOMP_OF: &str = "container.seccomp.security.alpha.kubernetes.io/";
 const APP_ARMOR_OF: &str = "container.apparmor.security.beta.kubernetes.io/";
 
 /// Validates the legacy profile annotations.
-pub(super) fn annotation<'t>(validator: &mut Validator<'t>, key: &str, value: Node<'t>, spec: Node<'t>) {
+pub(super) fn annotation<'t>(
+    validator: &mut Validator<'t>,
+    key: &str,
+    value: Node<'t>,
+    spec: Node<'t>,
+) {
     let text = value.text();
     if key == SECCOMP || key.starts_with(SECCOMP_OF) {
         match text.strip_prefix("localhost/") {
@@ -285,7 +290,11 @@ pub(super) fn annotation<'t>(validator: &mut Validator<'t>, key: &str, value: No
 }
 
 /// If an annotation and a field set the same profile, they must agree.
-pub(super) fn annotations_match<'t>(validator: &mut Validator<'t>, metadata: Node<'t>, spec: Node<'t>) {
+pub(super) fn annotations_match<'t>(
+    validator: &mut Validator<'t>,
+    metadata: Node<'t>,
+    spec: Node<'t>,
+) {
     let annotation = |name: String| {
         map(metadata, "annotations")
             .find(|(key, _)| *key == name)
@@ -326,7 +335,12 @@ pub(super) fn annotations_match<'t>(validator: &mut Validator<'t>, metadata: Nod
     }
 }
 
-fn agree<'t>(validator: &mut Validator<'t>, profile: Node<'t>, annotation: Option<&str>, what: &str) {
+fn agree<'t>(
+    validator: &mut Validator<'t>,
+    profile: Node<'t>,
+    annotation: Option<&str>,
+    what: &str,
+) {
     let Some(annotation) = annotation else {
         return;
     };

@@ -5,8 +5,8 @@ use std::net::IpAddr;
 use rustc_hash::FxHashSet;
 
 use super::container::number_or_name;
-use super::validator::Validator;
 use super::read::{has, int, is_filled, known, list, map, text};
+use super::validator::Validator;
 use crate::value::{Grammar, ip};
 use crate::yaml::Node;
 

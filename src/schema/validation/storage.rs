@@ -1,7 +1,7 @@
 //! Persistent volumes, claims, storage classes, ConfigMaps and Secrets.
 
-use super::validator::Validator;
 use super::read::{has, is_filled, known, list, map, text};
+use super::validator::Validator;
 use super::volume;
 use crate::schema::walk::is_source_kept;
 use crate::value::Grammar;
@@ -166,9 +166,9 @@ pub(super) fn claim_spec<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
     let reference = spec
         .get("dataSourceRef")
         .filter(|reference| !is_filled(*reference, "namespace"));
-    let source = spec
-        .get("dataSource")
-        .filter(|source| validator.kind != "PersistentVolumeClaim" || is_source_kept(spec, *source));
+    let source = spec.get("dataSource").filter(|source| {
+        validator.kind != "PersistentVolumeClaim" || is_source_kept(spec, *source)
+    });
     if let Some(source) = source {
         for field in ["kind", "name"] {
             if !is_filled(source, field) {

@@ -4,10 +4,10 @@ mod lists;
 
 use rustc_hash::FxHashMap;
 
-use super::validator::Validator;
 use super::read::{flag, is_filled, is_zero, list, map, text};
+use super::validator::Validator;
 use crate::schema::custom::fault_of_default;
-use crate::schema::plain::{Level, ComplexSchema};
+use crate::schema::plain::{ComplexSchema, Level};
 use crate::value::pattern;
 use crate::yaml::{Kind, Node};
 

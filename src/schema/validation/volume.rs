@@ -3,8 +3,8 @@
 use rustc_hash::{FxHashMap, FxHashSet};
 
 use super::downward::{OF_FILE, field_of_pod, resource_field};
-use super::validator::Validator;
 use super::read::{flag, has, is_filled, list, map, text};
+use super::validator::Validator;
 use crate::schema::table::is_gate_enabled;
 use crate::value::Grammar;
 use crate::yaml::Node;
@@ -212,7 +212,9 @@ pub(super) fn flocker<'t>(validator: &mut Validator<'t>, source: Node<'t>) {
         is_filled(source, "datasetName"),
         is_filled(source, "datasetUUID"),
     ) {
-        (false, false) => validator.invalid(source, "one of datasetName and datasetUUID is required"),
+        (false, false) => {
+            validator.invalid(source, "one of datasetName and datasetUUID is required")
+        }
         (true, true) => validator.invalid(
             source,
             "datasetName and datasetUUID can not be specified simultaneously",

@@ -1,9 +1,9 @@
 //! Workloads that keep pods running: `pkg/apis/apps/validation`, and replication controllers.
 
 use super::constraint::percent;
-use super::validator::Validator;
 use super::meta;
 use super::read::{has, int, is_filled, known, list, text};
+use super::validator::Validator;
 use crate::value::Grammar;
 use crate::yaml::{Kind, Node, Scalar};
 
@@ -108,7 +108,9 @@ pub(super) fn daemon_set<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
     let surge = update.get("maxSurge").and_then(number).unwrap_or(0);
     let unavailable = update.get("maxUnavailable").map_or(Some(1), number);
     match (unavailable, surge) {
-        (Some(0), 0) => validator.required(update, "maxUnavailable", "cannot be 0 when maxSurge is 0"),
+        (Some(0), 0) => {
+            validator.required(update, "maxUnavailable", "cannot be 0 when maxSurge is 0")
+        }
         (Some(1..), 1..) if has(update, "maxUnavailable") => {
             validator.forbid(
                 update,

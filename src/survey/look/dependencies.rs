@@ -86,7 +86,7 @@ impl Map {
 
 /// Returns the only object with a role; `None` if there are several.
 fn only(notes: &SurveyBuilder<'_, '_, '_>, role: WorkloadRole) -> Option<usize> {
-    let mut players = notes.graph.playing(role);
+    let mut players = notes.graph.with_role(role);
     let first = players.next()?;
     players.next().is_none().then_some(first)
 }

@@ -13,7 +13,7 @@ use crate::rule::SetContext;
 const DEFINITION: (&str, &str) = ("apiextensions.k8s.io", "CustomResourceDefinition");
 
 pub(super) fn check(context: &SetContext) {
-    if context.bringers.is_empty() {
+    if context.appliers.is_empty() {
         return;
     }
     let mut defined: FxHashMap<&str, Vec<usize>> = FxHashMap::default();
@@ -33,10 +33,10 @@ pub(super) fn check(context: &SetContext) {
         let Some([release]) = defined.get(object.group()).map(Vec::as_slice) else {
             continue;
         };
-        let Some(&bringer) = context.bringers.get(&object.source) else {
+        let Some(&bringer) = context.appliers.get(&object.source) else {
             continue;
         };
-        let is_one_step = context.bringers.get(&context.objects[*release].source) == Some(&bringer);
+        let is_one_step = context.appliers.get(&context.objects[*release].source) == Some(&bringer);
         if is_one_step
             && !skips_trial(&context.objects[bringer], object)
             && said.insert((bringer, *release))

@@ -29,10 +29,10 @@ pub(super) fn admits(
             .iter()
             .any(|&service| webhook.is_served_by(&set.objects[service]))
             && webhook.fails_closed()
-            && webhook.takes_pods()
+            && webhook.intercepts_pods()
             && members
                 .iter()
-                .any(|member| webhook.takes_pods_of(graph, *member))
+                .any(|member| webhook.intercepts_pods_of(graph, *member))
     })?;
     let configuration = webhook.configuration;
     let words = format!(

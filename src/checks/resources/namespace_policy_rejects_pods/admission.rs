@@ -24,8 +24,8 @@ pub(super) fn check(context: &SetContext, namespace: &Namespace) {
         let Some(workload) = context.workload(object) else {
             continue;
         };
-        let breaches = workload.pod.breaches(level, minor);
-        let Some((first, others)) = breaches.split_first() else {
+        let violations = workload.pod.violations(level, minor);
+        let Some((first, others)) = violations.split_first() else {
             continue;
         };
         let more = match others.len() {

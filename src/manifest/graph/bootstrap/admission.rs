@@ -7,7 +7,7 @@ use crate::finding::Confidence;
 use crate::manifest::graph::{End, Webhook, webhooks};
 
 /// Upper limit for webhooks per set.
-const MOST: usize = 32;
+const MAX_COUNT: usize = 32;
 
 /// Checks only pods that have dependents, because others cannot be in a cycle.
 pub(super) fn find(bootstrap: &mut Bootstrap<'_, '_>) {
@@ -16,9 +16,9 @@ pub(super) fn find(bootstrap: &mut Bootstrap<'_, '_>) {
         .filter(|webhook| {
             // Match conditions can depend on more than labels.
             let is_conditional = webhook.node.get("matchConditions").is_some();
-            webhook.fails_closed() && webhook.takes_pods() && !is_conditional
+            webhook.fails_closed() && webhook.intercepts_pods() && !is_conditional
         })
-        .take(MOST)
+        .take(MAX_COUNT)
         .filter_map(|webhook| {
             let (namespace, name) = webhook.service()?;
             let (service, _) = graph
@@ -43,7 +43,7 @@ pub(super) fn find(bootstrap: &mut Bootstrap<'_, '_>) {
         .filter_map(|index| graph.workload(index))
     {
         for (webhook, servers) in &closing {
-            if !webhook.takes_pods_of(graph, workload) {
+            if !webhook.intercepts_pods_of(graph, workload) {
                 continue;
             }
             let end = End {

@@ -8,7 +8,7 @@ use crate::value::ImageReference;
 
 pub(super) fn find(bootstrap: &mut Bootstrap<'_, '_>) {
     let graph = bootstrap.graph;
-    let registries: Vec<_> = graph.playing(WorkloadRole::Registry).collect();
+    let registries: Vec<_> = graph.with_role(WorkloadRole::Registry).collect();
     if registries.is_empty() {
         return;
     }

@@ -138,7 +138,7 @@ pub(super) fn dependency<'t>(
 }
 
 /// Roles that only receive data, so pods do not wait for them.
-const TOLD: &[WorkloadRole] = &[
+const RECEIVERS: &[WorkloadRole] = &[
     WorkloadRole::Alertmanager,
     WorkloadRole::LogCollector,
     WorkloadRole::MetricsAgent,
@@ -156,7 +156,7 @@ pub(super) fn find(bootstrap: &mut Bootstrap<'_, '_>, waits: &[bool], is_awaited
             continue;
         }
         let namespace = workload.object.namespace.as_deref();
-        for end in told(graph, workload) {
+        for end in configured(graph, workload) {
             let named = || bootstrap.reached().places_in(namespace, &end.node.text());
             let place = (end.object, end.node.id());
             let places = known.entry(place).or_insert_with(named);
@@ -165,7 +165,7 @@ pub(super) fn find(bootstrap: &mut Bootstrap<'_, '_>, waits: &[bool], is_awaited
                 .iter()
                 .filter_map(|at| bootstrap.reached().place(*at))
             {
-                if waits[to] && to != workload.index && !graph.plays(to, TOLD) {
+                if waits[to] && to != workload.index && !graph.has_role(to, RECEIVERS) {
                     found.push(Dependency {
                         from: workload.index,
                         ..dependency(Need::Name, end, to, address)
@@ -181,11 +181,11 @@ pub(super) fn find(bootstrap: &mut Bootstrap<'_, '_>, waits: &[bool], is_awaited
 const SENDING: &[&str] = &["OTEL", "TRACING", "JAEGER", "METRICS", "SENTRY", "NO_PROXY"];
 
 /// Upper limits for the bytes scanned per text, and for texts per workload.
-const MOST_BYTES: usize = 64 << 10;
-const MOST_TEXTS: usize = 256;
+const MAX_BYTES: usize = 64 << 10;
+const MAX_TEXTS: usize = 256;
 
 /// The texts that a pod's containers are started with, and those of its ConfigMaps.
-fn told<'s, 't>(graph: Graph<'s, 't>, workload: Workload<'s, 't>) -> Vec<End<'t>> {
+fn configured<'s, 't>(graph: Graph<'s, 't>, workload: Workload<'s, 't>) -> Vec<End<'t>> {
     let mut found = Vec::new();
     for container in workload.pod.containers() {
         let lists = ["command", "args"];
@@ -214,8 +214,8 @@ fn told<'s, 't>(graph: Graph<'s, 't>, workload: Workload<'s, 't>) -> Vec<End<'t>
                 .map(|node| End { object, node }),
         );
     }
-    found.retain(|end| end.node.raw().len() <= MOST_BYTES && end.node.raw().contains(':'));
-    found.truncate(MOST_TEXTS);
+    found.retain(|end| end.node.raw().len() <= MAX_BYTES && end.node.raw().contains(':'));
+    found.truncate(MAX_TEXTS);
     found
 }
 

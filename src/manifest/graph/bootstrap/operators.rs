@@ -6,7 +6,7 @@ use super::{Bootstrap, Need};
 use crate::manifest::operated_groups;
 
 /// Upper limit for operators per API group.
-const MOST: usize = 4;
+const MAX_COUNT: usize = 4;
 
 pub(super) fn find(bootstrap: &mut Bootstrap<'_, '_>) {
     let graph = bootstrap.graph;
@@ -19,7 +19,7 @@ pub(super) fn find(bootstrap: &mut Bootstrap<'_, '_>) {
         for image in images.filter_map(|container| container.node.get("image")) {
             for group in operated_groups(&image.text()) {
                 let known = operators.entry(group).or_default();
-                if known.len() < MOST && known.last() != Some(&workload.index) {
+                if known.len() < MAX_COUNT && known.last() != Some(&workload.index) {
                     known.push(workload.index);
                 }
             }

@@ -10,14 +10,14 @@ use crate::manifest::WorkloadRole;
 use crate::manifest::graph::{ClaimUse, End, StorageClass, drives};
 
 /// Upper limit for drivers compared with a class.
-const MOST_DRIVERS: usize = 64;
+const MAX_DRIVERS: usize = 64;
 
 pub(super) fn find(bootstrap: &mut Bootstrap<'_, '_>) {
     let graph = bootstrap.graph;
-    let drivers = graph.playing(WorkloadRole::Storage);
+    let drivers = graph.with_role(WorkloadRole::Storage);
     let drivers: Vec<_> = drivers
         .filter_map(|index| graph.workload(index))
-        .take(MOST_DRIVERS)
+        .take(MAX_DRIVERS)
         .collect();
     if drivers.is_empty() {
         return;

@@ -1,7 +1,7 @@
 //! The valid combinations of `x-kubernetes-list-type`, its keys, and `x-kubernetes-map-type`.
 
-use crate::schema::validation::validator::Validator;
 use crate::schema::validation::read::{flag, has, is_filled, list, text};
+use crate::schema::validation::validator::Validator;
 use crate::yaml::{Kind, Node};
 
 /// Validates the list type and map type of a schema.

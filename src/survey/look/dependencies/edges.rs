@@ -183,7 +183,7 @@ fn connect<'t>(
 pub(super) fn classes(notes: &SurveyBuilder<'_, '_, '_>, map: &mut Map) {
     let drivers: Vec<_> = notes
         .graph
-        .playing(WorkloadRole::Storage)
+        .with_role(WorkloadRole::Storage)
         .take(MAX_COUNT)
         .collect();
     for (index, object) in notes.set.objects.iter().enumerate() {
@@ -212,7 +212,11 @@ fn ceph_of(notes: &SurveyBuilder<'_, '_, '_>, class: &Object<'_>) -> Option<usiz
     clusters.map(|(index, _)| index).next()
 }
 
-fn driver(notes: &SurveyBuilder<'_, '_, '_>, drivers: &[usize], provisioner: &str) -> Option<usize> {
+fn driver(
+    notes: &SurveyBuilder<'_, '_, '_>,
+    drivers: &[usize],
+    provisioner: &str,
+) -> Option<usize> {
     let mut drivers = drivers.iter().copied();
     drivers.find(|&index| {
         let workload = notes.graph.workload(index);

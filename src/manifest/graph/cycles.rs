@@ -17,11 +17,11 @@ pub struct Link {
 
 /// Returns one cycle per strongly connected component, as link indexes: the shortest cycle that starts with the cheapest link.
 #[must_use]
-pub fn circles(nodes: usize, links: &[Link]) -> Vec<Vec<usize>> {
+pub fn cycles(nodes: usize, links: &[Link]) -> Vec<Vec<usize>> {
     if links.is_empty() {
         return Vec::new();
     }
-    let ways = Ways::new(nodes, links);
+    let ways = Adjacency::new(nodes, links);
     let parts = parts(nodes, links, &ways);
     let mut cheapest: FxHashMap<u32, usize> = FxHashMap::default();
     for (index, link) in links.iter().enumerate() {
@@ -35,54 +35,54 @@ pub fn circles(nodes: usize, links: &[Link]) -> Vec<Vec<usize>> {
     let mut first: Vec<_> = cheapest.into_values().collect();
     first.sort_unstable();
     let in_part = |link: &Link| parts[link.from] == parts[link.to];
-    let close = |first| circle(links, &ways, first, in_part);
+    let close = |first| cycle(links, &ways, first, in_part);
     first.into_iter().filter_map(close).collect()
 }
 
 /// Upper limit for soft links tried per component.
-const MOST_TRIED: usize = 16;
+const MAX_TRIED: usize = 16;
 
 /// Returns one cycle per component that has no cycle of only hard links. Its first link is soft, and the rest are hard. Soft links
 /// are numbered after the hard links.
 #[must_use]
-pub(super) fn circles_with_one(nodes: usize, hard: &[Link], soft: &[Link]) -> Vec<Vec<usize>> {
+pub(super) fn cycles_with_soft_link(nodes: usize, hard: &[Link], soft: &[Link]) -> Vec<Vec<usize>> {
     if hard.is_empty() || soft.is_empty() {
         return Vec::new();
     }
-    let of_hard = Ways::new(nodes, hard);
+    let of_hard = Adjacency::new(nodes, hard);
     let hard_parts = parts(nodes, hard, &of_hard);
     let links: Vec<_> = hard.iter().chain(soft).copied().collect();
-    let parts = parts(nodes, &links, &Ways::new(nodes, &links));
+    let parts = parts(nodes, &links, &Adjacency::new(nodes, &links));
     let mut tried: FxHashMap<u32, usize> = FxHashMap::default();
     for link in hard {
         if hard_parts[link.from] == hard_parts[link.to] {
-            tried.insert(parts[link.from], MOST_TRIED);
+            tried.insert(parts[link.from], MAX_TRIED);
         }
     }
     let mut found = Vec::new();
     for (index, link) in links.iter().enumerate().skip(hard.len()) {
         let part = parts[link.from];
         let tried = tried.entry(part).or_default();
-        if part != parts[link.to] || link.from == link.to || *tried == MOST_TRIED {
+        if part != parts[link.to] || link.from == link.to || *tried == MAX_TRIED {
             continue;
         }
         *tried += 1;
         let in_part = |link: &Link| parts[link.from] == part && parts[link.to] == part;
-        if let Some(circle) = circle(&links, &of_hard, index, in_part) {
-            *tried = MOST_TRIED;
-            found.push(circle);
+        if let Some(cycle) = cycle(&links, &of_hard, index, in_part) {
+            *tried = MAX_TRIED;
+            found.push(cycle);
         }
     }
     found
 }
 
 /// The links that leave each node: `links[first[node]..first[node + 1]]`.
-struct Ways {
+struct Adjacency {
     first: Vec<u32>,
     links: Vec<u32>,
 }
 
-impl Ways {
+impl Adjacency {
     fn new(nodes: usize, links: &[Link]) -> Self {
         let mut first = vec![0; nodes + 1];
         for link in links {
@@ -114,7 +114,7 @@ const NONE: u32 = u32::MAX;
 
 /// Returns the strongly connected component of each node (R. Tarjan, "Depth-first search and linear graph algorithms", 1972). It
 /// uses an explicit stack, because a chain can be as long as the set.
-fn parts(nodes: usize, links: &[Link], ways: &Ways) -> Vec<u32> {
+fn parts(nodes: usize, links: &[Link], ways: &Adjacency) -> Vec<u32> {
     let mut walk = Walk {
         order: vec![NONE; nodes],
         low: vec![NONE; nodes],
@@ -187,9 +187,9 @@ impl Walk {
 }
 
 /// Returns the shortest cycle that starts with a link and uses only allowed links.
-fn circle(
+fn cycle(
     links: &[Link],
-    ways: &Ways,
+    ways: &Adjacency,
     first: usize,
     counts: impl Fn(&Link) -> bool,
 ) -> Option<Vec<usize>> {
@@ -235,30 +235,30 @@ mod tests {
     }
 
     #[test]
-    fn one_shortest_circle_a_part() {
+    fn one_shortest_cycle_per_component() {
         let long = links(&[(0, 1), (1, 2), (2, 0), (1, 0), (2, 3), (4, 4), (5, 6)]);
-        assert_eq!(circles(7, &long), [vec![0, 3], vec![5]]);
-        assert!(circles(3, &links(&[(0, 1), (1, 2), (0, 2)])).is_empty());
-        assert!(circles(0, &[]).is_empty());
+        assert_eq!(cycles(7, &long), [vec![0, 3], vec![5]]);
+        assert!(cycles(3, &links(&[(0, 1), (1, 2), (0, 2)])).is_empty());
+        assert!(cycles(0, &[]).is_empty());
     }
 
     #[test]
-    fn a_circle_begins_with_its_cheapest_link() {
+    fn a_cycle_starts_with_its_cheapest_link() {
         let mut dear = links(&[(0, 1), (1, 2), (2, 0)]);
         dear[1].cost = 0;
-        assert_eq!(circles(3, &dear), [vec![1, 2, 0]]);
+        assert_eq!(cycles(3, &dear), [vec![1, 2, 0]]);
     }
 
     #[test]
-    fn one_soft_link_may_close_a_circle_and_two_may_not() {
+    fn a_cycle_has_at_most_one_soft_link() {
         let hard = links(&[(0, 1), (2, 3)]);
         let soft = links(&[(1, 0)]);
-        assert_eq!(circles_with_one(4, &hard, &soft), [vec![2, 0]]);
+        assert_eq!(cycles_with_soft_link(4, &hard, &soft), [vec![2, 0]]);
         let soft = links(&[(1, 2), (3, 0)]);
-        assert!(circles_with_one(4, &hard, &soft).is_empty());
+        assert!(cycles_with_soft_link(4, &hard, &soft).is_empty());
         // A component with a hard cycle is reported through that cycle.
         let hard = links(&[(0, 1), (1, 0), (1, 2)]);
-        assert!(circles_with_one(3, &hard, &links(&[(2, 0)])).is_empty());
+        assert!(cycles_with_soft_link(3, &hard, &links(&[(2, 0)])).is_empty());
     }
 
     #[test]
@@ -266,6 +266,6 @@ mod tests {
         let nodes = 200_000;
         let mut chain: Vec<_> = (1..nodes).map(|node| (node - 1, node)).collect();
         chain.push((nodes - 1, 0));
-        assert_eq!(circles(nodes, &links(&chain))[0].len(), nodes);
+        assert_eq!(cycles(nodes, &links(&chain))[0].len(), nodes);
     }
 }
