@@ -9,7 +9,7 @@ use std::{
 
 use super::{
     Buffers, CONFIGURATION, Discovery, Folder, Medium, STDIN, Skipped, Source, SourceKind,
-    Unlisted,
+    Unlisted, chainsaw,
     chart::Charts,
     exclude::Excludes,
     files::Files,
@@ -416,6 +416,7 @@ impl Sorting {
         let folders = folders(&met);
         let mut sources: Vec<_> = met.into_iter().map(|met| met.source).collect();
         superseded::mark(&mut sources);
+        chainsaw::mark(&mut sources);
         Discovery {
             charts: charts.collect(),
             folders,

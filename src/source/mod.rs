@@ -3,6 +3,7 @@
 
 mod boundary;
 mod buffers;
+mod chainsaw;
 mod chart;
 mod decode;
 mod discover;

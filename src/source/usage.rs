@@ -183,6 +183,7 @@ impl FilePurpose {
         self.is_tried |= is_hidden && !is_hidden_deploy
             || is_in(folder, &TRIED)
             || has(&["testing"])
+            || folder.starts_with("test-")
             || has(&["local"]) && has(&["cluster", "clusters", "dev", "k8s", "kubernetes"])
             || folder.ends_with(".template")
             || has(&SAMPLES) && !is_app

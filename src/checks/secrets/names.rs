@@ -32,8 +32,8 @@ const KEYS: &[&str] = &[
 
 /// Preceding words that turn the name into a setting or an unrelated term.
 const SETTINGS: &[&str] = &[
-    "allow", "auto", "disable", "enable", "enabled", "end", "eos", "existing", "generate", "has",
-    "ignore", "is", "max", "min", "next", "no", "num", "pad", "page", "public", "require",
+    "allow", "auto", "disable", "enable", "enabled", "end", "eos", "existing", "from", "generate",
+    "has", "ignore", "is", "max", "min", "next", "no", "num", "pad", "page", "public", "require",
     "required", "reset", "rotate", "show", "skip", "special", "stop", "use", "with",
 ];
 

@@ -100,7 +100,8 @@ fn is_in_home(path: &str) -> bool {
     let inside = path
         .strip_prefix("/home/")
         .and_then(|path| path.split_once('/'));
-    inside.is_some_and(|(_, rest)| !rest.starts_with('.'))
+    let inside = inside.map(|(_, rest)| rest).or(path.strip_prefix("/root/"));
+    inside.is_some_and(|rest| !rest.starts_with('.'))
 }
 
 fn case_of(volume: &HostPath<'_>, owner: Owner) -> Option<&'static str> {

@@ -31,7 +31,11 @@ pub(super) fn substitute(
     let Some(post_build) = spec.get("postBuild") else {
         return Ok(());
     };
-    let variables = Variables::load(job, post_build)?;
+    let mut variables = Variables::load(job, post_build)?;
+    // A variable in an inline patch is first replaced by the parent Kustomization, whose values can be secret.
+    let mut patches = spec.items_of("patches").iter();
+    variables.is_open |=
+        !job.settings.is_exact && patches.any(|patch| patch.text_of("patch").contains("${"));
     let has_required_source = post_build
         .items_of("substituteFrom")
         .iter()
