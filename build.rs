@@ -107,6 +107,10 @@ fn main() -> Result<(), Box<dyn Error>> {
         let text = fs::read_to_string(root.join(file))?;
         fs::write(out.join(name), rust(&text)?)?;
     }
+    for (name, text) in read_files(&root.join("tables/checks"))? {
+        let rust = rows::table(&text).map_err(|error| format!("tables/checks/{name}: {error}"))?;
+        fs::write(out.join(format!("table-{name}")).with_extension("rs"), rust)?;
+    }
     let tables = read_files(&root.join("schemas/constraints"))?;
     fs::write(out.join("constraints.rs"), constraints::rust(&tables)?)?;
     let tables = read_files(&root.join("schemas/operators"))?;
@@ -128,12 +132,16 @@ fn embed_rules(rules: &Path, out: &Path) -> Result<(), Box<dyn Error>> {
         if !rule.is_declared() {
             checks.push_str(&check_entry(&group, &id, rule.target));
         }
-        hot.push(serde_json::json!({"id": id, "group": group, "file": without_page(rule)}));
+        // A `serde_json::Value` would sort the cases, and the first matching one wins.
+        let file = serde_json::to_string(&without_page(rule))?;
+        hot.push(format!(
+            r#"{{"id":{id:?},"group":{group:?},"file":{file}}}"#
+        ));
         pages.push_str(&format!(
             "    ({id:?}, {group:?}, include_str!({path:?})),\n"
         ));
     }
-    fs::write(out.join("rules.json"), serde_json::to_string(&hot)?)?;
+    fs::write(out.join("rules.json"), format!("[{}]", hot.join(",")))?;
     fs::write(out.join("checks.rs"), format!("&[\n{checks}]\n"))?;
     fs::write(out.join("pages.rs"), format!("&[\n{pages}]\n"))?;
     Ok(())
@@ -187,7 +195,7 @@ fn without_page(mut rule: file::RuleFile) -> file::RuleFile {
     rule
 }
 
-/// Returns the contents of each file in a directory, by file name.
+/// The text of each file in a directory, by file name.
 fn read_files(folder: &Path) -> Result<BTreeMap<String, String>, Box<dyn Error>> {
     let mut files = BTreeMap::new();
     for file in fs::read_dir(folder)? {

@@ -9,6 +9,7 @@ use crate::span::{Location, Span};
 
 /// The severity of a finding, in ascending order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Deserialize, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "lowercase")]
 pub enum Severity {
     /// A possible improvement. Hidden by default.
@@ -33,6 +34,7 @@ pub enum Confidence {
 
 /// The API server's reaction to a problem.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "kebab-case")]
 pub enum ApiServerAction {
     /// It refuses the object.
@@ -45,6 +47,7 @@ pub enum ApiServerAction {
 
 /// The kind of problem. It decides how severe a finding is in samples and test data.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "kebab-case")]
 pub enum ProblemKind {
     /// The file cannot be parsed.

@@ -3,6 +3,11 @@
 //! `SEAWORTHY_WRITE=1 cargo test --test rule_file` updates it.
 
 #![expect(
+    dead_code,
+    unreachable_pub,
+    reason = "only the rule format is used here"
+)]
+#![expect(
     clippy::unwrap_used,
     reason = "a helper that fails is a test that fails"
 )]
@@ -10,9 +15,24 @@
 use std::fs;
 use std::path::PathBuf;
 
-use seaworthy::rule::{Case, Folder, RuleFile, When, schema};
-use serde::de::DeserializeOwned;
+use file::RuleFile;
+use seaworthy::span;
 use serde_json::{Value, json};
+
+// The types derive their schema only under `cfg(test)`, so that the program does not depend on `schemars`.
+#[path = "../src/rule/file.rs"]
+mod file;
+#[path = "../src/finding.rs"]
+mod finding;
+#[path = "../src/manifest/role.rs"]
+mod manifest;
+
+fn schema() -> Value {
+    let generator = schemars::generate::SchemaSettings::draft07().into_generator();
+    let mut schema = generator.into_root_schema_for::<RuleFile>().to_value();
+    schema["title"] = "A seaworthy rule".into();
+    schema
+}
 
 const COMMITTED: &str = "seaworthy-rule.schema.json";
 
@@ -26,64 +46,6 @@ fn the_schema_is_the_committed_one() {
     let way_out = "`SEAWORTHY_WRITE=1 cargo test --test rule_file` writes it";
     assert!(committed == generated, "{COMMITTED} is another: {way_out}");
     assert!(jsonschema::draft7::meta::is_valid(&schema()));
-}
-
-/// Extracts the accepted names from the reader's error for an unknown name.
-fn known<T: DeserializeOwned>(text: &str) -> Vec<String> {
-    let error = serde_yaml::from_str::<T>(text).err().unwrap().to_string();
-    let (_, words) = error.split_once("expected").unwrap();
-    let words = words.split('`').skip(1).step_by(2).map(str::to_owned);
-    let mut words: Vec<_> = words.collect();
-    words.sort();
-    words
-}
-
-fn words_of(schema: &Value) -> Vec<String> {
-    let mut words: Vec<_> = schema["properties"]
-        .as_object()
-        .unwrap()
-        .keys()
-        .cloned()
-        .collect();
-    words.sort();
-    words
-}
-
-#[test]
-fn it_has_the_keys_that_are_read() {
-    let whole = schema();
-    let definitions = &whole["definitions"];
-    assert_eq!(known::<RuleFile>("nonsense: 1"), words_of(&whole));
-    assert_eq!(known::<Case>("nonsense: 1"), words_of(&definitions["case"]));
-    assert_eq!(known::<When>("nonsense: 1"), words_of(&definitions["when"]));
-    let example = &definitions["example"]["anyOf"][1];
-    assert_eq!(known::<Folder>("nonsense: 1"), words_of(example));
-}
-
-#[test]
-fn it_has_the_values_that_are_read() {
-    let schema = schema();
-    let rule = &schema["properties"];
-    let of_rule = |key: &str, text: &str| known::<RuleFile>(&format!("{key}: {text}"));
-    let lists = |list: &Value| {
-        let mut words: Vec<String> = serde_json::from_value(list.clone()).unwrap();
-        words.sort();
-        words
-    };
-    for key in ["severity", "default", "server", "target"] {
-        assert_eq!(of_rule(key, "nonsense"), lists(&rule[key]["enum"]), "{key}");
-    }
-    for key in ["only", "unless"] {
-        assert_eq!(
-            of_rule(key, "[nonsense]"),
-            lists(&rule[key]["items"]["enum"]),
-            "{key}"
-        );
-    }
-    assert_eq!(
-        of_rule("workloads", "nonsense"),
-        lists(&rule["workloads"]["enum"])
-    );
 }
 
 fn files(folder: &str) -> Vec<PathBuf> {
@@ -158,5 +120,15 @@ fn every_built_in_rule_has_a_version_and_an_explanation() {
                 .is_some_and(|text| !text.trim().is_empty());
             assert!(says, "{} has no `{key}`", file.display());
         }
+    }
+}
+
+#[test]
+fn built_in_rules_keep_the_order_of_their_cases() {
+    use seaworthy::rule::{Cases, embedded};
+    let names = |cases: Cases| Vec::from_iter(cases.0.into_iter().map(|case| case.0));
+    for rule in embedded::all().unwrap() {
+        let written = embedded::whole(&rule.id).unwrap();
+        assert_eq!(names(rule.file.cases), names(written.cases), "{}", rule.id);
     }
 }

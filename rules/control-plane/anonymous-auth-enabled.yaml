@@ -14,6 +14,14 @@ links:
   - https://kubernetes.io/docs/reference/access-authn-authz/authentication/#anonymous-requests
   - https://kubernetes.io/docs/reference/access-authn-authz/kubelet-authn-authz/
 help: set `--anonymous-auth=false`, or limit anonymous requests to paths in `--authentication-config`
+# The flags' default is true, that of the kubelet's configuration file false (kubelet.config.k8s.io/v1beta1).
+flags:
+  - {case: apiserver, component: kube-apiserver, flag: anonymous-auth, or: [authentication-config], require: false,
+     effect: accepts anonymous requests}
+  - {case: kubelet, component: kubelet, flag: anonymous-auth, forbid: true,
+     effect: accepts anonymous requests}
+  - {case: kubelet-default, component: kubelet, flag: anonymous-auth, or: [config],
+     effect: accepts anonymous requests}
 cases:
   apiserver: { severity: warning }
   kubelet:

@@ -10,6 +10,11 @@ docs: |
 links:
   - https://kubernetes.io/docs/reference/access-authn-authz/node/
 help: set `--authorization-mode=Node,RBAC`
+flags:
+  - {case: node, component: kube-apiserver, flag: authorization-mode, or: [authorization-config], require: '(.*,)? *Node *(,.*)?',
+     effect: lacks the Node authorizer}
+  - {case: rbac, component: kube-apiserver, flag: authorization-mode, or: [authorization-config], require: '(.*,)? *RBAC *(,.*)?',
+     effect: lacks the RBAC authorizer}
 cases:
   node: {}
   rbac: {}

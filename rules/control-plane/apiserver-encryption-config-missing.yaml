@@ -11,6 +11,9 @@ docs: |
 links:
   - https://kubernetes.io/docs/tasks/administer-cluster/encrypt-data/
 help: set `--encryption-provider-config` to a file with an `EncryptionConfiguration`
+flags:
+  - {case: absent, component: kube-apiserver, flag: encryption-provider-config, or: [experimental-encryption-provider-config],
+     effect: does not encrypt Secrets}
 cases:
   absent: {}
 peers:

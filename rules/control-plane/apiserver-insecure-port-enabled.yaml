@@ -11,6 +11,13 @@ docs: |
 links:
   - https://kubernetes.io/docs/concepts/security/controlling-access/
 help: remove the flag
+flags:
+  - {case: insecure-port, component: kube-apiserver, flag: insecure-port, forbid: '|[^0].*|0.+',
+     effect: serves without TLS or authentication}
+  - {case: insecure-bind-address, component: kube-apiserver, flag: insecure-bind-address, forbid: '.+',
+     effect: listens without TLS}
+  - {case: secure-port, component: kube-apiserver, flag: secure-port, forbid: '0',
+     effect: disables its TLS port}
 cases:
   insecure-port: {}
   insecure-bind-address: {}

@@ -11,6 +11,13 @@ docs: |
 links:
   - https://kubernetes.io/docs/reference/command-line-tools-reference/kube-controller-manager/
 help: set `--bind-address=127.0.0.1`; for kube-proxy, `metricsBindAddress`
+flags:
+  - {case: controller-manager, component: kube-controller-manager, flag: bind-address, require: '(127\.0\.0\.1|localhost|\[::1\])(:.*)?|::1',
+     effect: listens on all addresses}
+  - {case: scheduler, component: kube-scheduler, flag: bind-address, require: '(127\.0\.0\.1|localhost|\[::1\])(:.*)?|::1',
+     effect: listens on all addresses}
+  - {case: kube-proxy, component: kube-proxy, flag: metrics-bind-address, forbid: '(0\.0\.0\.0|\[::\])(:.*)?|::',
+     effect: listens on all addresses}
 cases:
   controller-manager: {}
   scheduler: {}

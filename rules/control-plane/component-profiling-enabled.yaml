@@ -8,6 +8,13 @@ docs: |
 links:
   - https://kubernetes.io/docs/reference/command-line-tools-reference/kube-scheduler/
 help: set `--profiling=false`
+flags:
+  - {case: apiserver, component: kube-apiserver, flag: profiling, or: [config], require: false,
+     effect: has profiling enabled}
+  - {case: controller-manager, component: kube-controller-manager, flag: profiling, or: [config], require: false,
+     effect: has profiling enabled}
+  - {case: scheduler, component: kube-scheduler, flag: profiling, or: [config], require: false,
+     effect: has profiling enabled}
 cases:
   apiserver: {}
   controller-manager: {}

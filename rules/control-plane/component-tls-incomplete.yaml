@@ -13,6 +13,37 @@ docs: |
 links:
   - https://kubernetes.io/docs/setup/best-practices/certificates/
 help: set the flag to a file that the pod mounts
+flags:
+  - {case: serving-cert, component: kube-apiserver, flag: tls-cert-file, or: [tls-sni-cert-key],
+     effect: uses a self-signed certificate}
+  - {case: serving-cert, component: kube-apiserver, flag: tls-private-key-file, or: [tls-sni-cert-key],
+     effect: has no key for its certificate}
+  - {case: client-ca, component: kube-apiserver, flag: client-ca-file,
+     effect: accepts no client certificates}
+  - {case: kubelet-https, component: kube-apiserver, flag: kubelet-https, forbid: false,
+     effect: connects to kubelets without TLS}
+  - {case: kubelet-client-cert, component: kube-apiserver, flag: kubelet-client-certificate,
+     effect: has no kubelet client cert}
+  - {case: kubelet-client-cert, component: kube-apiserver, flag: kubelet-client-key,
+     effect: has no kubelet client key}
+  - {case: kubelet-ca, component: kube-apiserver, flag: kubelet-certificate-authority,
+     effect: does not verify kubelets}
+  - {case: etcd-client-cert, component: kube-apiserver, flag: etcd-certfile,
+     effect: has no etcd client certificate}
+  - {case: etcd-client-cert, component: kube-apiserver, flag: etcd-keyfile,
+     effect: has no etcd client key}
+  - {case: etcd-ca, component: kube-apiserver, flag: etcd-cafile,
+     effect: does not verify etcd}
+  - {case: service-account-key, component: kube-apiserver, flag: service-account-key-file,
+     effect: verifies tokens with its TLS key}
+  - {case: service-account-key, component: kube-controller-manager, flag: service-account-private-key-file,
+     effect: signs no tokens}
+  - {case: kubelet-serving-cert, component: kubelet, flag: tls-cert-file, or: [rotate-server-certificates, config],
+     effect: uses a self-signed certificate}
+  - {case: kubelet-serving-cert, component: kubelet, flag: tls-private-key-file, or: [rotate-server-certificates, config],
+     effect: has no key for its certificate}
+  - {case: kubelet-client-ca, component: kubelet, flag: client-ca-file, or: [config],
+     effect: accepts no client certificates}
 cases:
   serving-cert: {}
   client-ca: {}

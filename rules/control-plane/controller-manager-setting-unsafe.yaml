@@ -12,6 +12,13 @@ docs: |
 links:
   - https://kubernetes.io/docs/reference/command-line-tools-reference/kube-controller-manager/
 help: set `--use-service-account-credentials=true` and `--root-ca-file`, and a `--terminated-pod-gc-threshold` above 0
+flags:
+  - {case: pod-gc-threshold, component: kube-controller-manager, flag: terminated-pod-gc-threshold, forbid: '0+|-[0-9]+',
+     effect: keeps terminated pods}
+  - {case: shared-credentials, component: kube-controller-manager, flag: use-service-account-credentials, require: true,
+     effect: shares one account}
+  - {case: root-ca, component: kube-controller-manager, flag: root-ca-file,
+     effect: publishes no CA to pods}
 cases:
   pod-gc-threshold: {}
   shared-credentials: {}

@@ -11,6 +11,19 @@ docs: |
 links:
   - https://etcd.io/docs/v3.6/op-guide/security/
 help: set `--cert-file`, `--key-file`, `--trusted-ca-file`, `--client-cert-auth` and their `--peer-` forms
+flags:
+  - {case: server-cert, component: etcd, flag: cert-file, or: [auto-tls], unless-local: listen-client-urls,
+     effect: serves clients without TLS}
+  - {case: server-cert, component: etcd, flag: key-file, or: [auto-tls], unless-local: listen-client-urls,
+     effect: has no key for its certificate}
+  - {case: peer-cert, component: etcd, flag: peer-cert-file, or: [peer-auto-tls], unless-local: listen-peer-urls,
+     effect: connects to peers without TLS}
+  - {case: peer-cert, component: etcd, flag: peer-key-file, or: [peer-auto-tls], unless-local: listen-peer-urls,
+     effect: has no peer key}
+  - {case: client-auth, component: etcd, flag: client-cert-auth, require: true, unless-local: listen-client-urls,
+     effect: does not require client certificates}
+  - {case: peer-client-auth, component: etcd, flag: peer-client-cert-auth, require: true, unless-local: listen-peer-urls,
+     effect: does not require peer certificates}
 cases:
   server-cert: {}
   peer-cert: {}

@@ -13,6 +13,12 @@ links:
 help: |
   disable the port:
   readOnlyPort: 0
+# The flag's default is 10255, that of the configuration file 0 (kubelet.config.k8s.io/v1beta1).
+flags:
+  - {case: open, component: kubelet, flag: read-only-port, forbid: '[^0].*|0.+',
+     effect: exposes pods without authentication}
+  - {case: absent, component: kubelet, flag: read-only-port, or: [config],
+     effect: serves the unauthenticated port 10255}
 cases:
   open: {}
   absent:

@@ -13,6 +13,20 @@ docs: |
 links:
   - https://kubernetes.io/docs/reference/config-api/kubelet-config.v1beta1/
 help: remove the setting, or use the value from the CIS Benchmark
+flags:
+  - {case: streaming-timeout, component: kubelet, flag: streaming-connection-idle-timeout, forbid: '0[smh]?',
+     effect: never closes idle sessions}
+  - {case: kernel-defaults, component: kubelet, flag: protect-kernel-defaults, forbid: false,
+     effect: can change kernel settings}
+  - {case: iptables-chains, component: kubelet, flag: make-iptables-util-chains, forbid: false,
+     effect: does not manage iptables chains}
+  - {case: hostname-override, component: kubelet, flag: hostname-override, forbid: '.+',
+     effect: might not match its certificate}
+  # From the kubelet's validation: "must not be a negative number".
+  - {case: event-qps, component: kubelet, flag: event-qps, forbid: '-.*',
+     effect: cannot start}
+  - {case: pod-pids, component: kubelet, flag: pod-max-pids, forbid: '-1',
+     effect: does not limit processes per pod}
 cases:
   streaming-timeout: {}
   kernel-defaults: {}

@@ -1,5 +1,12 @@
 //! The rules that a schema cannot express, one per file: `<group>/<id>.rs`.
 
+/// The rows of `tables/checks/<name>.yaml`, as a constant slice.
+macro_rules! table {
+    ($name:literal) => {
+        include!(concat!(env!("OUT_DIR"), "/table-", $name, ".rs"))
+    };
+}
+
 pub(crate) mod backup;
 mod bootstrap;
 pub(crate) mod ceph;

@@ -13,6 +13,7 @@ mod view;
 use std::borrow::Cow;
 
 use super::ObjectSet;
+use super::Program;
 use crate::span::SourceId;
 use crate::yaml::Node;
 
@@ -20,23 +21,6 @@ pub use definition::is_node_configuration;
 pub use embedded::written;
 pub use setting::{Pair, Setting};
 pub use view::ComponentViews;
-
-/// A control-plane or node component.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Program {
-    /// `kube-apiserver`.
-    ApiServer,
-    /// `kube-controller-manager`.
-    ControllerManager,
-    /// `kube-scheduler`.
-    Scheduler,
-    /// `etcd`.
-    Etcd,
-    /// `kubelet`.
-    Kubelet,
-    /// `kube-proxy`.
-    KubeProxy,
-}
 
 /// How completely a component's settings are known.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -114,6 +98,12 @@ impl<'t> Component<'t> {
         self.form == Form::CommandLine
             && !self.is_open
             && names.iter().all(|name| self.setting(name).is_none())
+    }
+
+    /// Whether it is a command line with so few flags that it must be an excerpt. Real ones have a dozen or more.
+    #[must_use]
+    pub fn is_excerpt(&self) -> bool {
+        self.form == Form::CommandLine && self.settings.len() < 6
     }
 }
 

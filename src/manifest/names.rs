@@ -228,3 +228,19 @@ fn number(node: Node<'_>, key: &str) -> Option<u16> {
 fn items<'t>(node: Node<'t>, list: &str) -> impl Iterator<Item = Node<'t>> + use<'t> {
     node.get(list).into_iter().flat_map(Node::items)
 }
+
+/// Splits `name`, `name.namespace` or `name.namespace.svc`, as resolved from `namespace`.
+///
+/// Returns the name and the namespace of the Service, and whether `.svc` proves that the host is one.
+#[must_use]
+pub fn service_of_host<'h>(
+    host: &'h str,
+    namespace: Option<&'h str>,
+) -> Option<(&'h str, Option<&'h str>, bool)> {
+    match host.splitn(4, '.').collect::<Vec<_>>()[..] {
+        [name] => Some((name, namespace, false)),
+        [name, namespace] => Some((name, Some(namespace), false)),
+        [name, namespace, "svc"] => Some((name, Some(namespace), true)),
+        _ => None,
+    }
+}

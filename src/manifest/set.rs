@@ -167,6 +167,27 @@ impl<'t> ObjectSet<'t> {
         self.components.get_or_init(|| component::of_set(self))
     }
 
+    /// Every instance of one component.
+    pub fn components_of(&self, program: super::Program) -> impl Iterator<Item = &Component<'t>> {
+        self.components()
+            .iter()
+            .filter(move |it| it.program == program)
+    }
+
+    /// Every object, with its index.
+    pub fn indexed(&self) -> impl Iterator<Item = (usize, &Object<'t>)> + Clone {
+        self.objects.iter().enumerate()
+    }
+
+    /// Every object of one kind, with its index. The core group is `""`.
+    pub fn of_kind(
+        &self,
+        group: &'static str,
+        kind: &'static str,
+    ) -> impl Iterator<Item = (usize, &Object<'t>)> + Clone {
+        self.indexed().filter(move |(_, it)| it.is(group, kind))
+    }
+
     /// Returns the graph of references. The objects must not change after the first call.
     #[must_use]
     pub fn graph(&self) -> Graph<'_, 't> {

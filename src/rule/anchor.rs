@@ -33,6 +33,12 @@ impl<'t> From<Node<'t>> for Anchor<'_, 't> {
     }
 }
 
+impl<'t> From<&Setting<'t>> for Anchor<'_, 't> {
+    fn from(setting: &Setting<'t>) -> Self {
+        Self::of_setting(setting)
+    }
+}
+
 impl<'f, 't> Anchor<'f, 't> {
     /// A field that `parent` lacks.
     #[must_use]
@@ -69,36 +75,61 @@ impl<'f, 't> Anchor<'f, 't> {
     /// The first `len` bytes of a scalar that reads `text`; all of it where it is written with escapes.
     #[must_use]
     pub fn start_of(node: Node<'t>, text: &str, len: usize) -> Self {
-        let written = node.source_text().get(node.span().range());
-        match written.unwrap_or_default().find(text) {
-            Some(at) if (1..=text.len()).contains(&len) => {
-                let start = node.span().start as usize + at;
-                Self::Bytes {
-                    node,
-                    span: Span::new(start, start + len),
-                }
-            }
-            _ => Self::Value(node),
+        let at = node.raw().find(text).filter(|_| len <= text.len());
+        Self::part(node, at, len)
+    }
+
+    /// The first occurrence of `text` in a scalar as it is written, or the whole scalar if there is none.
+    #[must_use]
+    pub fn text_in(node: Node<'t>, text: &str) -> Self {
+        Self::part(node, node.raw().find(text), text.len())
+    }
+
+    /// The registry host of an image, or the whole scalar if it has none.
+    #[must_use]
+    pub fn image_host(node: Node<'t>, image: &str) -> Self {
+        let host = crate::value::ImageReference::parse(image).and_then(|image| image.host);
+        Self::start_of(node, image, host.map_or(0, str::len))
+    }
+
+    /// One item of a list setting, or the whole setting if the item cannot be located.
+    #[must_use]
+    pub fn item_of(setting: &Setting<'t>, item: &str) -> Self {
+        let node = setting.node;
+        let listed = node.items().find(|child| child.text() == item);
+        if let Some(child) = listed.filter(|_| setting.span.is_none()) {
+            return Self::Value(child);
         }
+        let span = setting.span.unwrap_or_else(|| node.span());
+        let text = node.source_text().get(span.range()).unwrap_or_default();
+        let is_letter = |c: char| c.is_ascii_alphanumeric();
+        let is_word = |at: usize| {
+            !text[..at].ends_with(is_letter) && !text[at + item.len()..].starts_with(is_letter)
+        };
+        let Some((at, _)) = text.match_indices(item).find(|(at, _)| is_word(*at)) else {
+            return setting.into();
+        };
+        let start = span.start as usize + at;
+        let span = Span::new(start, start + item.len());
+        Self::Bytes { node, span }
+    }
+
+    /// `len` bytes at an offset into a scalar as it is written. Without an offset or a length, the whole scalar.
+    #[must_use]
+    pub fn part(node: Node<'t>, offset: Option<usize>, len: usize) -> Self {
+        let Some(offset) = offset.filter(|_| len > 0) else {
+            return Self::Value(node);
+        };
+        let start = node.span().start as usize + offset;
+        let span = Span::new(start, start + len);
+        Self::Bytes { node, span }
     }
 
     /// The last `len` bytes of a scalar that reads `text`; all of it where it is written with escapes.
     #[must_use]
     pub fn end_of(node: Node<'t>, text: &str, len: usize) -> Self {
-        let written = node
-            .source_text()
-            .get(node.span().range())
-            .unwrap_or_default();
-        match written.find(text) {
-            Some(at) if (1..=text.len()).contains(&len) => {
-                let end = node.span().start as usize + at + text.len();
-                Self::Bytes {
-                    node,
-                    span: Span::new(end - len, end),
-                }
-            }
-            _ => Self::Value(node),
-        }
+        let at = node.raw().find(text).filter(|_| len <= text.len());
+        Self::part(node, at.map(|at| at + text.len() - len), len)
     }
 
     /// A part of the text that a scalar stands for; all of the scalar where it is written otherwise.

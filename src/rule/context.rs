@@ -184,6 +184,17 @@ impl<'s, 't> ObjectContext<'s, 't> {
             .map_or_else(|| self.object.name.clone(), |container| container.name())
     }
 
+    /// The annotations of the object, then those of its pod template.
+    pub fn annotations(&self) -> impl Iterator<Item = Node<'t>> {
+        let own = self.object.root.get("metadata");
+        let pod = self.as_workload().and_then(|it| it.pod.metadata);
+        // For a Pod, both are the same node.
+        let pod = pod.filter(|pod| own.is_none_or(|own| own.id() != pod.id()));
+        own.into_iter()
+            .chain(pod)
+            .flat_map(|it| it.entries_at("annotations"))
+    }
+
     /// The object as a workload, if it starts pods.
     #[must_use]
     pub fn as_workload(&self) -> Option<Workload<'s, 't>> {

@@ -132,18 +132,24 @@ impl<'r> Engine<'r> {
                 let holds = |it: &CompiledRule| it.scope.holds_version(&set.cluster);
                 rule.file.kubernetes.is_none() || rule.judging().is_ok_and(holds)
             };
-            if let Some(Check::Set(check)) = rule.check
-                && rule.needs.might_be_met(&keys, samples)
-                && is_meant()
-            {
-                check(&SetContext {
-                    set,
-                    params: rule.params(),
-                    sink: &sink,
-                });
-                for violation in sink.drain() {
-                    heard.add(index, violation, None);
+            let context = SetContext {
+                set,
+                params: rule.params(),
+                sink: &sink,
+            };
+            match rule.check {
+                Some(Check::Set(check))
+                    if rule.needs.might_be_met(&keys, samples) && is_meant() =>
+                {
+                    check(&context)
                 }
+                None if !rule.file.flags.is_empty() && is_meant() => {
+                    super::flags::check(&context, &rule.file.flags)
+                }
+                _ => continue,
+            }
+            for violation in sink.drain() {
+                heard.add(index, violation, None);
             }
         }
     }
@@ -183,6 +189,7 @@ impl<'r> Engine<'r> {
             };
             match logic {
                 Logic::Coded(check) => coded.push((index, scope, *check)),
+                Logic::Flags => {}
                 Logic::Declared(assertions) => {
                     let all = assertions.all.iter();
                     for assertion in all.filter(|assertion| assertion.holds_kind(subject)) {

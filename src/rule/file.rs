@@ -11,10 +11,11 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
 use crate::finding::{ApiServerAction, ProblemKind, Severity};
-use crate::manifest::Role;
+use crate::manifest::{Program, Role};
 
 /// A rule as its author wrote it. The id is the file's name, the group its folder's.
 #[derive(Clone, Debug, Deserialize, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
 pub struct RuleFile {
     /// One sentence without a full stop: what is wrong.
@@ -49,6 +50,7 @@ pub struct RuleFile {
     pub needs: Vec<String>,
     /// `group/Kind` of the object, `core` for the core group, `group/*` for all kinds of it, `!group/Kind` for all but it.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(test, schemars(inner(pattern("^!?[^/]+/[^/]+$"))))]
     pub kinds: Vec<String>,
     /// Roles of the container.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -76,6 +78,7 @@ pub struct RuleFile {
     pub fix: Option<DeclaredFix>,
     /// JSON Schema (2020-12): what a good target satisfies.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, schemars(extend("type" = ["object", "boolean"])))]
     pub assert: Option<Value>,
     /// CEL: true of a good target (`self`), which it may compare with its `pod`, its `object` and `params`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -83,8 +86,12 @@ pub struct RuleFile {
     /// A path of property names from the failing place; its longest existing part is marked instead of the place.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub mark: Option<String>,
+    /// Requirements for the flags of control-plane and node components, instead of `target` and `assert`.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub flags: Vec<Flag>,
     /// Settings of their own (with `assert` or `cel`) and milder variants (without), in order.
     #[serde(default, skip_serializing_if = "Cases::is_empty")]
+    #[cfg_attr(test, schemars(with = "BTreeMap<String, Case>"))]
     pub cases: Cases,
     /// Values a user may set, with their defaults; `{param: name}` in a schema stands for one.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
@@ -113,18 +120,20 @@ pub struct RuleFile {
 }
 
 impl RuleFile {
-    /// Whether the file itself has the logic, as `assert` or `cel`. Otherwise the rule needs a function.
+    /// Whether the file itself has the logic, as `assert`, `cel` or `flags`. Otherwise the rule needs a function.
     #[must_use]
     pub fn is_declared(&self) -> bool {
         let mut cases = self.cases.0.iter();
         self.assert.is_some()
             || self.cel.is_some()
+            || !self.flags.is_empty()
             || cases.any(|(_, case)| case.assert.is_some() || case.cel.is_some())
     }
 }
 
 /// Whether something runs without being asked for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "kebab-case")]
 pub enum Default {
     /// It runs.
@@ -135,6 +144,7 @@ pub enum Default {
 
 /// What a rule looks at.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Deserialize, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "kebab-case")]
 pub enum Target {
     /// One YAML document, whatever it holds.
@@ -156,6 +166,7 @@ pub enum Target {
 
 /// A choice of workloads.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "kebab-case")]
 pub enum Workloads {
     /// Those that run until somebody stops them: no jobs, no hooks, no pod that is not restarted.
@@ -164,6 +175,7 @@ pub enum Workloads {
 
 /// Schemas over the target and what it stands in.
 #[derive(Clone, Debug, Deserialize, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
 pub struct When {
     /// Over the target.
@@ -182,6 +194,7 @@ pub struct When {
 
 /// Facts that a schema cannot see.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Deserialize, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "kebab-case")]
 pub enum Predicate {
     /// `helm test` runs the pod.
@@ -225,6 +238,7 @@ pub enum Predicate {
 /// With `assert` or `cel` it is a setting of its own. Without, it is a variant: the first variant whose scope fits a target that
 /// failed the rule's own gives the violation its name, severity and words.
 #[derive(Clone, Debug, Deserialize, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
 pub struct Case {
     /// Not above the rule's.
@@ -238,6 +252,7 @@ pub struct Case {
     pub default: Option<Default>,
     /// `group/Kind` of the object, `core` for the core group, `group/*` for all kinds of it, `!group/Kind` for all but it.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(test, schemars(inner(pattern("^!?[^/]+/[^/]+$"))))]
     pub kinds: Vec<String>,
     /// Roles of the container.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -265,6 +280,7 @@ pub struct Case {
     pub fix: Option<DeclaredFix>,
     /// What a good target satisfies.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, schemars(extend("type" = ["object", "boolean"])))]
     pub assert: Option<Value>,
     /// As in the rule.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -276,6 +292,7 @@ pub struct Case {
 
 /// The changes that resolve a finding.
 #[derive(Clone, Debug, Deserialize, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct DeclaredFix {
     /// What the fix does, as an imperative in lower case.
@@ -289,6 +306,7 @@ pub struct DeclaredFix {
 
 /// One change, at a JSON pointer that starts at the target.
 #[derive(Clone, Debug, Deserialize, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct DeclaredChange {
     /// The field to set.
@@ -352,11 +370,14 @@ impl<'de> Deserialize<'de> for Cases {
 
 /// The examples of a rule.
 #[derive(Clone, Debug, std::default::Default, Deserialize, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct Examples {
     /// Manifests with carets under what must be found.
+    #[cfg_attr(test, schemars(length(min = 1)))]
     pub bad: Vec<Example>,
     /// Manifests in which nothing must be found.
+    #[cfg_attr(test, schemars(length(min = 1)))]
     pub good: Vec<Example>,
 }
 
@@ -370,6 +391,7 @@ impl Examples {
 
 /// One manifest, alone or with files beside it.
 #[derive(Clone, Debug, Deserialize, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(untagged)]
 pub enum Example {
     /// The manifest.
@@ -380,6 +402,7 @@ pub enum Example {
 
 /// A manifest with files beside it.
 #[derive(Clone, Debug, Deserialize, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct Folder {
     /// The manifest.
@@ -406,10 +429,49 @@ pub struct Folder {
 
 /// The severity of a rule before a minor release, unless the run has `--preview`.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct Preview {
     /// The first release with the real severity, such as `0.2`.
     pub until: String,
     /// The highest severity before that release.
     pub severity: Severity,
+}
+
+/// A requirement for one flag. Without `forbid` and `require`, the flag must be set.
+#[derive(Clone, Debug, Deserialize, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+#[serde(deny_unknown_fields, rename_all = "kebab-case")]
+pub struct Flag {
+    /// The case of the finding.
+    pub case: Option<String>,
+    /// The component that has the flag.
+    pub component: Program,
+    /// The flag, without leading dashes.
+    pub flag: String,
+    /// Flags that can take its place if it is not set.
+    #[serde(default)]
+    pub or: Vec<String>,
+    /// The value that it must not have.
+    pub forbid: Option<FlagValue>,
+    /// The value that it must have.
+    pub require: Option<FlagValue>,
+    /// A flag with URLs. The requirement does not apply if all of them are local.
+    pub unless_local: Option<String>,
+    /// The consequence. It follows the component's name in the message.
+    pub effect: String,
+}
+
+/// The value of a flag.
+#[derive(Clone, Debug, Deserialize, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+#[serde(
+    untagged,
+    expecting = "expected `true`, `false` or a pattern in quotes"
+)]
+pub enum FlagValue {
+    /// Any spelling of this boolean.
+    Bool(bool),
+    /// A regular expression for the whole value.
+    Pattern(String),
 }

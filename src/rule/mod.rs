@@ -11,6 +11,7 @@ pub mod engine;
 pub mod example;
 mod file;
 mod fix;
+mod flags;
 mod kinds;
 mod matcher;
 mod message;
@@ -22,7 +23,6 @@ mod place;
 mod plan;
 mod predicate;
 mod read;
-mod schema;
 mod scope;
 mod subject;
 
@@ -44,7 +44,6 @@ pub use place::{
     Place, SetPlace, Site, label_at_name, label_in, label_of, origin_in, violation_at,
 };
 pub use read::{At, Fault};
-pub use schema::schema;
 pub use subject::{Subject, for_each_subject};
 
 use crate::finding::{Severity, Violation};
@@ -79,6 +78,7 @@ struct CompiledRule {
 enum Logic {
     Declared(Assertions),
     Coded(Check),
+    Flags,
 }
 
 impl Rule {
@@ -89,6 +89,7 @@ impl Rule {
     pub fn new(id: &str, group: &str, file: RuleFile, check: Option<Check>) -> Result<Self, Fault> {
         let rule = Self::unread(id, group, file, check)?;
         rule.judging()?;
+        flags::validate(&rule.file.flags)?;
         assert::check_patterns(&rule.file, rule.assertions())?;
         Ok(rule)
     }
@@ -201,6 +202,7 @@ impl CompiledRule {
         let logic = match (check, Assertions::new(file)?) {
             (None, Some(assertions)) => Logic::Declared(assertions),
             (Some(check), None) => Logic::Coded(check),
+            (None, None) if !file.flags.is_empty() => Logic::Flags,
             (None, None) => {
                 let message =
                     format!("`{id}` has no `assert` and no `cel`, and no function has its name");

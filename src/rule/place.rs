@@ -3,7 +3,7 @@
 use super::Anchor;
 use crate::finding::{Confidence, Label, Violation};
 use crate::manifest::graph::End;
-use crate::manifest::{Object, ObjectSet, Origin};
+use crate::manifest::{Component, Object, ObjectSet, Origin};
 use crate::span::{Location, SourceId};
 use crate::yaml::Node;
 
@@ -89,7 +89,27 @@ pub fn violation_at(location: Location, message: impl Into<String>) -> Violation
     location.locate_in(&[]).violation(message.into())
 }
 
-impl Site<'_> {
+impl<'t> Site<'t> {
+    /// A place in the object at this index, or with `None`, in a plain document.
+    #[must_use]
+    pub fn new(
+        source: SourceId,
+        object: Option<usize>,
+        mark: impl Into<Anchor<'static, 't>>,
+    ) -> Self {
+        Self {
+            source,
+            object,
+            mark: mark.into(),
+        }
+    }
+
+    /// A place in a component's configuration.
+    #[must_use]
+    pub fn in_component(component: &Component, mark: Anchor<'static, 't>) -> Self {
+        Self::new(component.source, component.object, mark)
+    }
+
     /// A label at this place.
     #[must_use]
     pub fn label(&self, message: impl Into<String>) -> Label {

@@ -18,6 +18,12 @@ pub struct ImageReference<'t> {
 }
 
 impl<'t> ImageReference<'t> {
+    /// The last segment of an image's repository: `app` for `example.com/team/app:1`.
+    #[must_use]
+    pub fn name_of(text: &'t str) -> Option<&'t str> {
+        Self::parse(text)?.path.rsplit('/').next()
+    }
+
     /// Splits a reference into its parts; `None` if it is empty.
     #[must_use]
     pub fn parse(text: &'t str) -> Option<Self> {

@@ -27,6 +27,36 @@ impl<'t> Node<'t> {
         self.lookup(path).map(Self::text)
     }
 
+    /// The text at a key or JSON pointer; empty if there is none.
+    #[must_use]
+    #[inline]
+    pub fn text_or_empty(self, path: &str) -> Cow<'t, str> {
+        self.text_at(path).unwrap_or_default()
+    }
+
+    /// The integer at a key or JSON pointer.
+    #[must_use]
+    pub fn int_at(self, path: &str) -> Option<i64> {
+        self.lookup(path)?.as_i64()
+    }
+
+    /// The fields that are set, out of several keys or JSON pointers.
+    pub fn each_of<const N: usize>(self, paths: [&str; N]) -> impl Iterator<Item = Self> + Clone {
+        paths.into_iter().filter_map(move |path| self.lookup(path))
+    }
+
+    /// Whether any of the keys or JSON pointers is set.
+    #[must_use]
+    pub fn has_any(self, paths: &[&str]) -> bool {
+        paths.iter().any(|path| self.lookup(path).is_some())
+    }
+
+    /// Whether the list or mapping at a key or JSON pointer has at least one item or entry.
+    #[must_use]
+    pub fn is_filled(self, path: &str) -> bool {
+        self.lookup(path).is_some_and(|node| !node.is_empty())
+    }
+
     /// Whether the field at a key or JSON pointer has this text.
     #[must_use]
     #[inline]

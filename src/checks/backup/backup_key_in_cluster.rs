@@ -36,7 +36,7 @@ const REFERENCES: &[((&str, &str), &str)] = &[
 pub(crate) fn check(context: &SetContext) {
     let graph = context.graph();
     let mut seen = rustc_hash::FxHashSet::default();
-    for (index, object) in context.objects.iter().enumerate() {
+    for (index, object) in context.indexed() {
         let own = REFERENCES
             .iter()
             .filter(|((group, kind), _)| object.is(group, kind));
@@ -62,7 +62,7 @@ pub(crate) fn check(context: &SetContext) {
 
 /// Returns the object that creates the Secret, the case, and the end of the message.
 fn maker(
-    graph: Graph<'_, '_>,
+    graph: Graph,
     namespace: Option<&str>,
     name: &str,
 ) -> Option<(usize, &'static str, &'static str)> {
@@ -76,7 +76,7 @@ fn maker(
             "can be decrypted only with a key in the same cluster",
         ));
     }
-    let external = |object: &Object<'_>| {
+    let external = |object: &Object| {
         let target = object.root.text_at("/spec/target/name");
         target.as_deref().unwrap_or(&object.name) == name
             && shares(object.namespace.as_deref(), namespace)
@@ -98,7 +98,7 @@ fn maker(
 }
 
 /// Whether the set contains a backup of the sealing key.
-fn has_sealing_key(set: &ObjectSet<'_>) -> bool {
+fn has_sealing_key(set: &ObjectSet) -> bool {
     set.objects.iter().any(|object| {
         let label = object
             .root
@@ -109,7 +109,7 @@ fn has_sealing_key(set: &ObjectSet<'_>) -> bool {
 
 /// Whether an external-secrets generator creates the value:
 /// <https://external-secrets.io/latest/api/generator/password/>.
-fn is_generated(object: &Object<'_>) -> bool {
+fn is_generated(object: &Object) -> bool {
     let sources = every(object.root, "/spec/dataFrom/*/sourceRef/generatorRef/kind");
     sources
         .iter()
@@ -117,7 +117,7 @@ fn is_generated(object: &Object<'_>) -> bool {
 }
 
 /// Whether the store is a vault that the cluster runs itself.
-fn is_kept_inside(graph: Graph<'_, '_>, object: &Object<'_>) -> bool {
+fn is_kept_inside(graph: Graph, object: &Object) -> bool {
     let Some(store) = object.root.text_at("/spec/secretStoreRef/name") else {
         return false;
     };

@@ -42,18 +42,18 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
 const VELERO_TTL: u64 = 30 * 86_400;
 
 /// A duration in whole seconds.
-fn length(node: Node<'_>) -> Option<u64> {
+fn length(node: Node) -> Option<u64> {
     let seconds = duration::seconds(&node.text()).filter(|&seconds| seconds >= 0.0);
     seconds.map(|seconds| seconds as u64)
 }
 
-fn gap(schedule: Node<'_>) -> Option<u64> {
+fn gap(schedule: Node) -> Option<u64> {
     cron::longest_gap(&schedule.text()).map(|minutes| minutes * 60)
 }
 
-fn judge<'t>(
-    context: &ObjectContext<'_, 't>,
-    place: Node<'t>,
+fn judge(
+    context: &ObjectContext,
+    place: Node,
     kept: Option<u64>,
     between: Option<u64>,
 ) -> Option<()> {

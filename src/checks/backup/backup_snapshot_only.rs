@@ -20,7 +20,7 @@ pub(crate) fn check(context: &SetContext) {
     }
     let classes = classes(context);
     let movers = Movers::of(context);
-    for (index, object) in context.objects.iter().enumerate() {
+    for (index, object) in context.indexed() {
         match (object.group(), &*object.kind) {
             ("snapscheduler.backube", "SnapshotSchedule") => {
                 scheduled(context, index, &classes, &movers)
@@ -42,9 +42,7 @@ struct Class<'s, 't> {
 }
 
 fn classes<'s, 't>(set: &'s ObjectSet<'t>) -> Vec<Class<'s, 't>> {
-    let objects = set.objects.iter().enumerate();
-    let classes =
-        objects.filter(|(_, object)| object.is("snapshot.storage.k8s.io", "VolumeSnapshotClass"));
+    let classes = set.of_kind("snapshot.storage.k8s.io", "VolumeSnapshotClass");
     let mirrored = || {
         set.objects.iter().any(|object| {
             object.group() == "ceph.rook.io" && object.root.is_true("/spec/mirroring/enabled")
@@ -78,7 +76,7 @@ struct Movers<'t> {
 impl<'t> Movers<'t> {
     fn of(set: &ObjectSet<'t>) -> Self {
         let servers = Servers::of(set);
-        let is_on = |schedule: &Schedule<'_>, switch, flag| {
+        let is_on = |schedule: &Schedule, switch, flag| {
             schedule
                 .switch(switch)
                 .unwrap_or(servers.flag(flag) == Some("true"))
@@ -130,7 +128,7 @@ impl<'t> Movers<'t> {
     }
 }
 
-fn task(object: &Object<'_>) -> Option<String> {
+fn task(object: &Object) -> Option<String> {
     let task = object
         .root
         .at("/spec/task")
@@ -144,7 +142,7 @@ fn scheduled<'c, 't>(
     context: &'c SetContext<'_, 't>,
     index: usize,
     classes: &[Class<'_, 't>],
-    movers: &Movers<'_>,
+    movers: &Movers,
 ) -> Option<Diagnostic<'c>> {
     let object = &context.objects[index];
     let name = object.root.at("/spec/snapshotTemplate/snapshotClassName");
@@ -174,7 +172,7 @@ fn scheduled<'c, 't>(
 fn of_longhorn<'c>(
     context: &'c SetContext,
     index: usize,
-    movers: &Movers<'_>,
+    movers: &Movers,
 ) -> Option<Diagnostic<'c>> {
     let object = &context.objects[index];
     let is_snapshot =
@@ -183,12 +181,10 @@ fn of_longhorn<'c>(
         .root
         .at("/spec/task")
         .filter(|_| is_snapshot && !movers.any())?;
+    let message = format!("{} {MESSAGE}", context.objects[index]);
     Some(
         context
-            .report(
-                (index, node),
-                format!("{} {MESSAGE}", context.objects[index]),
-            )
+            .report((index, node), message)
             .case("longhorn")
             .likely(),
     )
@@ -220,19 +216,17 @@ fn of_velero<'t>(
     Some(())
 }
 
-fn violation<'c, 't>(
-    context: &'c SetContext<'_, 't>,
+fn violation<'c>(
+    context: &'c SetContext,
     index: usize,
     case: &str,
-    mark: Anchor<'_, 't>,
-    class: &Class<'_, 't>,
+    mark: Anchor,
+    class: &Class,
 ) -> Diagnostic<'c> {
     let label = format!("`{}` stores snapshots locally", class.driver.text());
+    let message = format!("{} {MESSAGE}", context.objects[index]);
     context
-        .report(
-            (index, mark),
-            format!("{} {MESSAGE}", context.objects[index]),
-        )
+        .report((index, mark), message)
         .case(case)
         .likely()
         .label((class.index, class.driver), label)

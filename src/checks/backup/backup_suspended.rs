@@ -41,11 +41,9 @@ fn by_hand(context: &ObjectContext) -> Option<()> {
     let trigger = context.node.at("/spec/trigger")?;
     let manual = trigger.get("manual")?;
     let is_scheduled = trigger.text_at("schedule").is_some();
+    let object = context.object;
     if !is_scheduled {
-        let message = format!(
-            "{} creates a backup only when `manual` changes",
-            context.object
-        );
+        let message = format!("{object} creates a backup only when `manual` changes");
         context
             .report(Anchor::Key(manual), message)
             .case("manual")

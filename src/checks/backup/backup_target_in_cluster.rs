@@ -33,7 +33,7 @@ fn judge<'t>(context: &SetContext<'_, 't>, endpoint: &Endpoint<'t>, reached: Rea
     };
     let name_of = |index: usize| {
         let object = &context.objects[index];
-        format!("{} `{}`", object.kind, object.name)
+        object.to_string()
     };
     let label = |index: usize, text: String| vec![label_at_name(context, index, text)];
     match reached {
@@ -69,9 +69,9 @@ fn judge<'t>(context: &SetContext<'_, 't>, endpoint: &Endpoint<'t>, reached: Rea
 }
 
 /// Whether a store has only ephemeral volumes.
-fn is_ephemeral(workload: Workload<'_, '_>) -> bool {
+fn is_ephemeral(workload: Workload) -> bool {
     let is_kept = workload.pod.volumes().any(|volume| {
-        [
+        volume.has_any(&[
             "persistentVolumeClaim",
             "hostPath",
             "nfs",
@@ -79,9 +79,7 @@ fn is_ephemeral(workload: Workload<'_, '_>) -> bool {
             "iscsi",
             "cephfs",
             "rbd",
-        ]
-        .iter()
-        .any(|source| volume.get(source).is_some())
+        ])
     });
     let has_templates = workload
         .object

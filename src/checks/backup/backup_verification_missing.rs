@@ -11,7 +11,7 @@ use crate::yaml::Node;
 
 pub(crate) fn check(context: &SetContext) {
     let read = Read::of(context);
-    for (index, object) in context.objects.iter().enumerate() {
+    for (index, object) in context.indexed() {
         let found = match (object.group(), &*object.kind) {
             ("k8up.io", "Schedule") if !context.graph().is_patched_at(index) => of_k8up(object),
             ("volsync.backube", "ReplicationSource") => of_volsync(&read, object),
@@ -111,7 +111,7 @@ fn of_jobs(context: &SetContext) {
 }
 
 /// Whether one of the words is in the commands of a workload.
-fn uses(workload: Workload<'_, '_>, words: &[&str]) -> bool {
+fn uses(workload: Workload, words: &[&str]) -> bool {
     workload.pod.containers().any(|container| {
         let lists = ["command", "args"].into_iter();
         let mut texts = lists

@@ -61,7 +61,7 @@ pub(super) fn claims<'t>(graph: Graph<'_, 't>) -> Vec<Claim<'t>> {
     let set = graph.set;
     let users = users(set);
     let mut found = Vec::new();
-    for (index, object) in set.objects.iter().enumerate() {
+    for (index, object) in set.indexed() {
         if object.is("", "PersistentVolumeClaim") {
             let node = object.root.at("/metadata/name");
             let mounting = users.get(&*object.name).into_iter().flatten();
@@ -105,7 +105,7 @@ pub(super) fn claims<'t>(graph: Graph<'_, 't>) -> Vec<Claim<'t>> {
 const MOST_USERS: usize = 32;
 
 /// The workloads that mount a claim, by its name.
-fn users(set: &ObjectSet<'_>) -> FxHashMap<String, Vec<usize>> {
+fn users(set: &ObjectSet) -> FxHashMap<String, Vec<usize>> {
     let mut found: FxHashMap<String, Vec<usize>> = FxHashMap::default();
     for workload in set.workloads() {
         for volume in workload.pod.volumes() {
@@ -121,12 +121,12 @@ fn users(set: &ObjectSet<'_>) -> FxHashMap<String, Vec<usize>> {
     found
 }
 
-fn is_disposable(claim: &Claim<'_>) -> bool {
+fn is_disposable(claim: &Claim) -> bool {
     let mut words = claim.name.split(['-', '_', '.']);
     words.any(|word| DISPOSABLE.contains(&word))
 }
 
-fn is_declared(set: &ObjectSet<'_>, claim: &Claim<'_>) -> bool {
+fn is_declared(set: &ObjectSet, claim: &Claim) -> bool {
     let own = claim.root.at("/metadata/annotations");
     own.is_some_and(|own| own.get(DECLARATION).is_some())
         || own
@@ -136,13 +136,13 @@ fn is_declared(set: &ObjectSet<'_>, claim: &Claim<'_>) -> bool {
 }
 
 /// Whether the claim is bound to an external file share, whose backups are not visible here.
-fn is_share(graph: Graph<'_, '_>, claim: &Claim<'_>) -> bool {
+fn is_share(graph: Graph, claim: &Claim) -> bool {
     let name = claim.root.text_at("/spec/volumeName");
     let volume = name.and_then(|name| graph.cluster_wide(("", "PersistentVolume"), &name));
     volume.is_some_and(|(_, volume)| source_of(volume, VolumeTrait::NetworkFileSystem).is_some())
 }
 
-fn is_rebuilt(graph: Graph<'_, '_>, claim: &Claim<'_>) -> bool {
+fn is_rebuilt(graph: Graph, claim: &Claim) -> bool {
     let roles = graph.roles();
     claim.users.iter().any(|&user| {
         let first = roles.partition_point(|(index, _)| *index < user);

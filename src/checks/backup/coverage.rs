@@ -45,7 +45,7 @@ impl<'s, 't> Coverage<'s, 't> {
             selectors: Vec::new(),
             longhorn: None,
         };
-        for (index, object) in graph.set.objects.iter().enumerate() {
+        for (index, object) in graph.set.indexed() {
             found.read(index, object);
         }
         for workload in graph.set.workloads() {
@@ -207,14 +207,7 @@ impl<'s, 't> Coverage<'s, 't> {
             .users
             .iter()
             .filter_map(|&user| self.graph.workload(user));
-        let mut labels: Vec<_> = users
-            .map(|workload| {
-                workload
-                    .pod
-                    .metadata
-                    .and_then(|metadata| metadata.get("labels"))
-            })
-            .collect();
+        let mut labels: Vec<_> = users.map(|workload| workload.pod.labels()).collect();
         labels.push(claim.root.at("/metadata/labels"));
         labels.push(
             self.graph.set.objects[claim.object]
@@ -287,7 +280,7 @@ impl<'s, 't> Coverage<'s, 't> {
 }
 
 /// Whether a Kyverno rule generates backup objects or jobs.
-fn generates_backups(rule: Node<'_>) -> bool {
+fn generates_backups(rule: Node) -> bool {
     let Some(made) = rule.get("generate") else {
         return false;
     };
@@ -335,7 +328,7 @@ fn names_claim(key: &str) -> bool {
 }
 
 /// Whether the claim's class is Longhorn or unset.
-fn may_be_longhorn(graph: Graph<'_, '_>, claim: &Claim<'_>) -> bool {
+fn may_be_longhorn(graph: Graph, claim: &Claim) -> bool {
     let Some(class) = claim.root.text_at("/spec/storageClassName") else {
         return true;
     };
@@ -347,7 +340,7 @@ fn may_be_longhorn(graph: Graph<'_, '_>, claim: &Claim<'_>) -> bool {
 }
 
 /// Whether the claim is restored from a backup, which implies ongoing backups.
-fn is_restored(claim: &Claim<'_>) -> bool {
+fn is_restored(claim: &Claim) -> bool {
     let source = ["/spec/dataSourceRef/kind", "/spec/dataSource/kind"];
     let kind = source
         .iter()

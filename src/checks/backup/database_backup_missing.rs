@@ -11,8 +11,8 @@ use crate::rule::{Anchor, Diagnostic, SetContext, label_at_name};
 use crate::yaml::Node;
 
 pub(crate) fn check(context: &SetContext) {
-    let objects = context.objects.iter().enumerate();
-    let databases: Vec<_> = objects
+    let databases: Vec<_> = context
+        .indexed()
         .filter_map(|(index, object)| Some((index, object, table::database(object)?)))
         .filter(|(_, object, database)| !is_excused(object, database))
         .filter(|(index, ..)| !context.graph().is_patched_at(*index))
@@ -45,7 +45,7 @@ pub(crate) fn check(context: &SetContext) {
 }
 
 /// Whether the database is a replica or declares an external backup.
-fn is_excused(object: &Object<'_>, database: &Database) -> bool {
+fn is_excused(object: &Object, database: &Database) -> bool {
     let replica = Some(database.replica).filter(|pointer| !pointer.is_empty());
     let replica = replica.and_then(|pointer| object.root.at(pointer));
     replica.is_some_and(|node| node.as_bool() != Some(false))
@@ -68,12 +68,12 @@ impl<'s, 't> Makers<'s, 't> {
             .flat_map(|database| database.made_by)
             .collect();
         let mut found: FxHashMap<_, Vec<usize>> = FxHashMap::default();
-        for (index, object) in set.objects.iter().enumerate() {
+        for (index, object) in set.indexed() {
             for ((group, kind), field) in &kinds {
                 let is_recurring =
                     *group != "k8s.mariadb.com" || object.root.at("/spec/schedule").is_some();
                 if object.is(group, kind) && is_recurring {
-                    let name = object.root.text_at(field).unwrap_or_default();
+                    let name = object.root.text_or_empty(field);
                     found
                         .entry((*kind, name.into_owned()))
                         .or_default()
@@ -85,7 +85,7 @@ impl<'s, 't> Makers<'s, 't> {
     }
 
     /// Whether the database has a backup object.
-    fn has(&self, object: &Object<'_>, database: &Database) -> bool {
+    fn has(&self, object: &Object, database: &Database) -> bool {
         database.made_by.iter().any(|((_, kind), _)| {
             let makers = self.0.get(&(*kind, object.name.clone().into_owned()));
             let mut makers = makers.into_iter().flatten().take(MOST);
@@ -111,7 +111,7 @@ fn judge<'c>(
     context: &'c SetContext,
     index: usize,
     database: &Database,
-    makers: &Makers<'_, '_>,
+    makers: &Makers,
 ) -> Option<Diagnostic<'c>> {
     let object = &context.objects[index];
     let name = &object.name;
@@ -179,6 +179,6 @@ fn judge<'c>(
 }
 
 /// Whether a schedule entry is disabled.
-fn is_off(node: Node<'_>) -> bool {
+fn is_off(node: Node) -> bool {
     node.is_false("enabled")
 }

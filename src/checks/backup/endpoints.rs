@@ -9,7 +9,7 @@ use super::table;
 use crate::manifest::graph::{Claim, Graph};
 use crate::manifest::{
     Object, ObjectSet, Release, VolumeTrait, Workload, WorkloadRole, every, host_of, makes,
-    source_of,
+    service_of_host, source_of,
 };
 use crate::value::placeholder;
 use crate::yaml::{Node, base64};
@@ -37,7 +37,7 @@ const SOURCES: &str = "ETCDCTL_";
 /// Returns all backup targets in the set.
 pub(crate) fn endpoints<'t>(set: &ObjectSet<'t>) -> Vec<Endpoint<'t>> {
     let mut found = Vec::new();
-    for (object, one) in set.objects.iter().enumerate() {
+    for (object, one) in set.indexed() {
         let mut add = |node: Node<'t>, text: &str| {
             if let Some(host) = host(text) {
                 found.push(Endpoint { object, node, host });
@@ -88,7 +88,7 @@ fn variables<'t>(workload: Workload<'_, 't>) -> Vec<Node<'t>> {
     let containers = workload.pod.containers();
     let all = containers.flat_map(|container| container.node.items_at("env"));
     let named = all.filter(|variable| {
-        let name = variable.text_at("name").unwrap_or_default();
+        let name = variable.text_or_empty("name");
         VARIABLES.iter().any(|part| name.contains(part)) && !name.starts_with(SOURCES)
     });
     named.filter_map(|variable| variable.get("value")).collect()
@@ -158,14 +158,7 @@ impl<'s, 't> Inside<'s, 't> {
         if let Some(&store) = self.stores.get(host) {
             return Some(self.store(store));
         }
-        let mut parts = host.split('.');
-        let name = parts.next()?;
-        let (of, is_named) = match (parts.next(), parts.next(), parts.next()) {
-            (None, ..) => (namespace, false),
-            (Some(of), None, _) => (Some(of), false),
-            (Some(of), Some("svc"), None) => (Some(of), true),
-            _ => return None,
-        };
+        let (name, of, is_named) = service_of_host(host, namespace)?;
         match self.graph.named(("", "Service"), of, name).next() {
             Some((index, service)) => self.service(index, service),
             None => is_named.then_some(Reached::Name),
@@ -174,8 +167,7 @@ impl<'s, 't> Inside<'s, 't> {
 
     /// A Service without a selector or of type `ExternalName` can point anywhere.
     fn service(&self, index: usize, service: &Object<'t>) -> Option<Reached<'t>> {
-        let kind = service.root.text_at("/spec/type");
-        if kind.as_deref() == Some("ExternalName") {
+        if service.root.has_text("/spec/type", "ExternalName") {
             return None;
         }
         service

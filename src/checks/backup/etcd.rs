@@ -86,7 +86,7 @@ pub(super) fn definitions<'t>(set: &ObjectSet<'t>) -> Vec<Definition<'t>> {
             form,
         }));
     }
-    for (index, object) in set.objects.iter().enumerate() {
+    for (index, object) in set.indexed() {
         found.extend(form_of(object).map(|form| Definition {
             source: object.source,
             object: Some(index),
@@ -97,7 +97,7 @@ pub(super) fn definitions<'t>(set: &ObjectSet<'t>) -> Vec<Definition<'t>> {
     found
 }
 
-fn form_of_file(root: Node<'_>) -> Option<Form> {
+fn form_of_file(root: Node) -> Option<Form> {
     let has = |key: &&&str| root.get(key).is_some();
     if root
         .at("/machine/type")
@@ -114,7 +114,7 @@ fn form_of_file(root: Node<'_>) -> Option<Form> {
     is_server.then_some(Form::Server)
 }
 
-fn form_of(object: &Object<'_>) -> Option<Form> {
+fn form_of(object: &Object) -> Option<Form> {
     match (object.group(), &*object.kind) {
         ("provisioning.cattle.io", "Cluster") => {
             object.root.at("/spec/rkeConfig").map(|_| Form::Rancher)
@@ -144,11 +144,7 @@ impl<'t> Definition<'t> {
         mark: Anchor<'static, 't>,
         message: impl Into<String>,
     ) -> Diagnostic<'c> {
-        let spot = Site {
-            source: self.source,
-            object: self.object,
-            mark,
-        };
+        let spot = Site::new(self.source, self.object, mark);
         context.report(spot, message)
     }
 
@@ -192,10 +188,10 @@ const PROGRAMS: &[&str] = &[
 ];
 
 /// Whether a workload backs up etcd, based on its command or image.
-pub(crate) fn saves_etcd(workload: Workload<'_, '_>) -> bool {
+pub(crate) fn saves_etcd(workload: Workload) -> bool {
     workload.pod.containers().any(|container| {
         let program = super::table::dump_program(container.node);
-        let image = container.node.text_at("image").unwrap_or_default();
+        let image = container.node.text_or_empty("image");
         let is_named = ["talos-backup", "etcd-backup", "etcd-snapshot"]
             .iter()
             .any(|name| image.contains(name));

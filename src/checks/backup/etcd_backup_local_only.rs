@@ -11,8 +11,7 @@ pub(crate) fn check(context: &SetContext) {
             of_definition(context, one);
         }
     }
-    let jobs = context.workloads().filter(|workload| saves_etcd(*workload));
-    for job in jobs {
+    for job in context.workloads().filter(|workload| saves_etcd(*workload)) {
         of_job(context, job);
     }
 }
@@ -49,12 +48,12 @@ const SERVER_PLACES: [&str; 5] = [
 ];
 
 /// Whether a server writes snapshots to an object store or to a directory that looks like a remote mount.
-fn is_server_sent(one: &Definition<'_>) -> bool {
+fn is_server_sent(one: &Definition) -> bool {
     let s3 = one
         .root
         .get("etcd-s3")
         .or_else(|| one.root.get("etcd-s3-config-secret"));
-    let directory = one.root.text_at("etcd-snapshot-dir").unwrap_or_default();
+    let directory = one.root.text_or_empty("etcd-snapshot-dir");
     let is_elsewhere = ["nfs", "backup", "mnt", "nas", "$"]
         .iter()
         .any(|part| directory.contains(part));
@@ -75,7 +74,7 @@ fn of_job<'t>(context: &SetContext<'_, 't>, job: Workload<'_, 't>) -> Option<()>
             words.extend(container.node.items_at(list).map(Node::text));
         }
         // A custom image might upload the snapshot itself.
-        words.push(container.node.text_at("image").unwrap_or_default());
+        words.push(container.node.text_or_empty("image"));
         let variables = container.node.items_at("env");
         words.extend(
             variables
@@ -89,11 +88,10 @@ fn of_job<'t>(context: &SetContext<'_, 't>, job: Workload<'_, 't>) -> Option<()>
         text.split(is_between)
             .any(|word| SENDERS.contains(&word) || word.contains("backup"))
     });
-    let is_kept = job.pod.volumes().any(|volume| {
-        ["persistentVolumeClaim", "nfs", "csi", "ephemeral"]
-            .iter()
-            .any(|source| volume.get(source).is_some())
-    });
+    let is_kept = job
+        .pod
+        .volumes()
+        .any(|volume| volume.has_any(&["persistentVolumeClaim", "nfs", "csi", "ephemeral"]));
     let mut directories = job
         .pod
         .volumes()
@@ -107,7 +105,7 @@ fn of_job<'t>(context: &SetContext<'_, 't>, job: Workload<'_, 't>) -> Option<()>
         "/etc/localtime",
     ];
     let target = directories.find(|directory| {
-        let path = directory.text_at("path").unwrap_or_default();
+        let path = directory.text_or_empty("path");
         !certificates.iter().any(|prefix| path.starts_with(prefix))
     });
     let node = target.filter(|_| !is_sent && !is_kept)?;

@@ -64,13 +64,11 @@ fn of_kops<'t>(context: &SetContext<'_, 't>, one: &Definition<'t>) {
             text.starts_with("file://") || text.starts_with("memfs://")
         });
         if let Some(node) = store {
+            let text = node.text();
             one.violation(
                 context,
                 Anchor::Value(node),
-                format!(
-                    "etcd backup store `{}` is on the etcd node itself",
-                    node.text()
-                ),
+                format!("etcd backup store `{text}` is on the etcd node itself"),
             )
             .case("disabled");
         }

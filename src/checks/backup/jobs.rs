@@ -5,7 +5,7 @@ use crate::manifest::{Object, Release, Workload, every, image_of_values};
 use crate::yaml::Node;
 
 /// Returns the evidence that a workload makes backups, for use in a message.
-pub(crate) fn makes_backups(workload: Workload<'_, '_>) -> Option<String> {
+pub(crate) fn makes_backups(workload: Workload) -> Option<String> {
     if !matches!(
         &*workload.object.kind,
         "CronJob" | "Job" | "Deployment" | "StatefulSet"
@@ -14,8 +14,7 @@ pub(crate) fn makes_backups(workload: Workload<'_, '_>) -> Option<String> {
     }
     let is_job = workload.object.kind.ends_with("Job");
     workload.pod.containers().find_map(|container| {
-        let program = table::dump_program(container.node);
-        if let Some(program) = program {
+        if let Some(program) = table::dump_program(container.node) {
             return Some(format!("it runs `{program}`"));
         }
         let image = container.node.text_at("image")?;
@@ -25,11 +24,11 @@ pub(crate) fn makes_backups(workload: Workload<'_, '_>) -> Option<String> {
 
 /// Whether a release runs scheduled backups. Its values must list the containers, as in
 /// <https://bjw-s-labs.github.io/helm-charts/docs/app-template/>.
-pub(super) fn is_release_with_backups(object: &Object<'_>) -> bool {
+pub(super) fn is_release_with_backups(object: &Object) -> bool {
     let Some(release) = Release::of(object) else {
         return false;
     };
-    let makes_backups = |container: Node<'_>| {
+    let makes_backups = |container: Node| {
         let image = container.get("image").and_then(image_of_values);
         table::dump_program(container).is_some()
             || image.is_some_and(|(_, image)| table::is_backup_image(&image))

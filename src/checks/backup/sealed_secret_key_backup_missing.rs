@@ -12,16 +12,14 @@ const KEY_LABEL: &str = "sealedsecrets.bitnami.com/sealed-secrets-key";
 const NAMESPACES: &[&str] = &["kube-system", "sealed-secrets"];
 
 pub(crate) fn check(context: &SetContext) -> Option<()> {
-    let sealed = |object: &Object<'_>| object.is("bitnami.com", "SealedSecret");
+    let sealed = |object: &Object| object.is("bitnami.com", "SealedSecret");
     let first = context.objects.iter().position(sealed)?;
     if is_kept(context) {
         return None;
     }
     let name = context.name_of(first);
-    let message = format!(
-        "the key that decrypts {} is not backed up",
-        context.objects[first]
-    );
+    let object = &context.objects[first];
+    let message = format!("the key that decrypts {object} is not backed up");
     let is_whole = context.graph().is_complete();
     context
         .report((first, name.node), message)
@@ -30,7 +28,7 @@ pub(crate) fn check(context: &SetContext) -> Option<()> {
     Some(())
 }
 
-fn is_kept(set: &ObjectSet<'_>) -> bool {
+fn is_kept(set: &ObjectSet) -> bool {
     schedules(set).iter().any(takes_keys)
         || set.objects.iter().any(|object| {
             let labels = object.root.at("/metadata/labels");
@@ -40,7 +38,7 @@ fn is_kept(set: &ObjectSet<'_>) -> bool {
 }
 
 /// Whether a Velero schedule includes the controller's Secrets.
-fn takes_keys(schedule: &Schedule<'_>) -> bool {
+fn takes_keys(schedule: &Schedule) -> bool {
     let lists = |list: &str| {
         let resources = texts(schedule.template, list);
         let mut resources = resources.iter();
@@ -54,7 +52,7 @@ fn takes_keys(schedule: &Schedule<'_>) -> bool {
 }
 
 /// Whether a job or `PushSecret` refers to the keys.
-fn names_key(object: &Object<'_>) -> bool {
+fn names_key(object: &Object) -> bool {
     let is_meant = object.is("batch", "CronJob") || object.kind == "PushSecret";
     let text = || object.root.get("spec").map(Node::raw).unwrap_or_default();
     is_meant && (text().contains(KEY_LABEL) || text().contains("sealed-secrets-key"))

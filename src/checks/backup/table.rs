@@ -33,7 +33,7 @@ pub(super) struct Database {
 include!(concat!(env!("OUT_DIR"), "/backups.rs"));
 
 /// Returns the table entry for a backup object.
-pub(super) fn product(object: &Object<'_>) -> Option<&'static Product> {
+pub(super) fn product(object: &Object) -> Option<&'static Product> {
     let mut rows = PRODUCTS.iter();
     rows.find(|row| object.is(row.kind.0, row.kind.1))
 }
@@ -50,7 +50,7 @@ const DESTINATIONS: &[&str] = &[
 ];
 
 /// Whether an object only defines a backup target.
-pub(crate) fn is_destination(object: &Object<'_>) -> bool {
+pub(crate) fn is_destination(object: &Object) -> bool {
     product(object).is_some() && DESTINATIONS.contains(&&*object.kind)
 }
 
@@ -64,7 +64,7 @@ pub(crate) enum Maker {
 }
 
 /// Returns the state of a schedule or of a database's own backups. etcd backups are handled separately.
-pub(crate) fn maker(object: &Object<'_>) -> Option<Maker> {
+pub(crate) fn maker(object: &Object) -> Option<Maker> {
     let root = object.root;
     if let Some(database) = database(object) {
         let mut fields = database.section.iter().chain(database.schedules);
@@ -83,13 +83,13 @@ pub(crate) fn maker(object: &Object<'_>) -> Option<Maker> {
 }
 
 /// Returns the table entry for a database object.
-pub(super) fn database(object: &Object<'_>) -> Option<&'static Database> {
+pub(super) fn database(object: &Object) -> Option<&'static Database> {
     let mut rows = DATABASES.iter();
     rows.find(|row| object.is(row.kind.0, row.kind.1))
 }
 
 /// The program of `tables/backups.yaml` that a container runs to copy data elsewhere.
-pub(super) fn dump_program(container: Node<'_>) -> Option<&'static str> {
+pub(super) fn dump_program(container: Node) -> Option<&'static str> {
     let lists = ["command", "args"].into_iter();
     let words = lists.flat_map(|list| container.items_at(list));
     let line: Vec<_> = words.map(Node::text).collect();

@@ -25,9 +25,8 @@ pub(super) struct Schedule<'t> {
 /// The schedules of a set: resources, and those in the values of Velero's chart
 /// (<https://github.com/vmware-tanzu/helm-charts/tree/main/charts/velero>).
 pub(super) fn schedules<'t>(set: &ObjectSet<'t>) -> Vec<Schedule<'t>> {
-    let is_set =
-        |node: Node<'_>, switch: &str| node.get(switch).and_then(Node::as_bool) == Some(true);
-    let objects = set.objects.iter().enumerate();
+    let is_set = |node: Node, switch: &str| node.get(switch).and_then(Node::as_bool) == Some(true);
+    let objects = set.indexed();
     let all = objects.flat_map(|(index, object)| {
         if object.is("velero.io", "Schedule") {
             let spec = object.root.get("spec").unwrap_or(object.root);
@@ -81,8 +80,8 @@ impl Schedule<'_> {
     }
 
     /// Whether the schedule selects objects with one of these label sets.
-    pub(super) fn chooses(&self, labels: &[Option<Node<'_>>]) -> bool {
-        let matches = |selector: &Selector<'_>| {
+    pub(super) fn chooses(&self, labels: &[Option<Node>]) -> bool {
+        let matches = |selector: &Selector| {
             labels.iter().any(|labels| {
                 selector.matches(|key| labels.and_then(|labels| labels.get(key)).map(Node::text))
             })
@@ -115,14 +114,14 @@ const IMAGE: &str = "velero/velero";
 
 impl Servers {
     /// The servers of a set.
-    pub(super) fn of(set: &ObjectSet<'_>) -> Self {
+    pub(super) fn of(set: &ObjectSet) -> Self {
         let mut found = Self::default();
         for workload in set
             .workloads()
             .filter(|workload| workload.object.kind == "Deployment")
         {
             for container in workload.pod.containers() {
-                let image = container.node.text_at("image").unwrap_or_default();
+                let image = container.node.text_or_empty("image");
                 if !image.split(['@', ':']).any(|part| part.ends_with(IMAGE)) {
                     continue;
                 }

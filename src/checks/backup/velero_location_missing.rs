@@ -22,12 +22,7 @@ pub(crate) fn check(context: &SetContext) {
         match schedule.template.get("storageLocation") {
             Some(node) => {
                 let name = node.text();
-                let wanted = Wanted {
-                    group: LOCATION.0,
-                    kind: LOCATION.1,
-                    namespace,
-                    name: &name,
-                };
+                let wanted = Wanted::new((LOCATION.0, LOCATION.1), namespace, &name);
                 missing(context, schedule.object, node, wanted);
             }
             None => {
@@ -47,13 +42,13 @@ struct Default {
 impl Default {
     /// A location can mark itself as the default. Otherwise the server's flag applies, which defaults to `default`
     /// (Velero's `pkg/cmd/server/config/config.go`).
-    fn of(set: &ObjectSet<'_>) -> Self {
+    fn of(set: &ObjectSet) -> Self {
         let servers = Servers::of(set);
         let name = servers
             .flag("default-backup-storage-location")
             .unwrap_or("default");
-        let objects = set.objects.iter().enumerate();
-        let all: Vec<_> = objects
+        let all: Vec<_> = set
+            .indexed()
             .filter(|(_, object)| object.is(LOCATION.0, LOCATION.1))
             .collect();
         let exists = all.iter().any(|(_, location)| {
@@ -70,7 +65,7 @@ impl Default {
     fn missing(
         &self,
         context: &SetContext,
-        schedule: &velero::Schedule<'_>,
+        schedule: &velero::Schedule,
         namespace: Option<&str>,
     ) -> Option<()> {
         let mut locations = self.locations.iter().copied();
@@ -83,10 +78,8 @@ impl Default {
             None => Anchor::Value(context.name_of(schedule.object).node),
         };
         let is_sure = context.graph().is_complete();
-        let message = format!(
-            "{} has no storage location, and there is no default",
-            context.objects[schedule.object]
-        );
+        let object = &context.objects[schedule.object];
+        let message = format!("{object} has no storage location, and there is no default");
         context
             .report((schedule.object, mark), message)
             .case("default")

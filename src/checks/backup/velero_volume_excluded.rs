@@ -8,7 +8,7 @@ use crate::rule::SetContext;
 use crate::yaml::Node;
 
 pub(crate) fn check(context: &SetContext) {
-    let is_schedule = |object: &Object<'_>| object.is("velero.io", "Schedule");
+    let is_schedule = |object: &Object| object.is("velero.io", "Schedule");
     if !context.objects.iter().any(is_schedule) {
         return;
     }
@@ -23,12 +23,8 @@ pub(crate) fn check(context: &SetContext) {
         };
         if let Some((case, node, why)) = left_out(schedule, &servers) {
             let report = || {
-                context
-                    .report(
-                        (schedule.object, node),
-                        format!("{} {why}", context.objects[schedule.object]),
-                    )
-                    .case(case)
+                let message = format!("{} {why}", context.objects[schedule.object]);
+                context.report((schedule.object, node), message).case(case)
             };
             if let Some(volume) = lost() {
                 let workload = volume.workload.object;
@@ -93,12 +89,7 @@ fn volumes<'s, 't>(set: &'s ObjectSet<'t>) -> Vec<Volume<'s, 't>> {
 }
 
 /// Whether the schedule includes the volume's namespace and no other backup covers its data.
-fn is_lost(
-    set: &ObjectSet<'_>,
-    coverage: &Coverage<'_, '_>,
-    schedule: &Schedule<'_>,
-    volume: &Volume<'_, '_>,
-) -> bool {
+fn is_lost(set: &ObjectSet, coverage: &Coverage, schedule: &Schedule, volume: &Volume) -> bool {
     let namespace = volume.workload.object.namespace.as_deref();
     let metadata = volume.workload.pod.metadata;
     let labels = metadata.and_then(|metadata| metadata.get("labels"));
@@ -153,7 +144,7 @@ fn left_out<'t>(
             "backs up no volume data: snapshots and file backup are off".to_owned(),
         ));
     }
-    let is_claim = |node: &Node<'_>| {
+    let is_claim = |node: &Node| {
         let text = node.text().to_ascii_lowercase();
         matches!(
             &*text,
@@ -201,11 +192,7 @@ fn left_out<'t>(
 }
 
 /// Reports a schedule that needs the node agent if the agent is not deployed with the server.
-fn without_agent<'t>(
-    context: &SetContext<'_, 't>,
-    schedule: &Schedule<'t>,
-    servers: &Servers,
-) -> Option<()> {
+fn without_agent(context: &SetContext, schedule: &Schedule, servers: &Servers) -> Option<()> {
     let switches = ["snapshotMoveData", "defaultVolumesToFsBackup"];
     let node = switches.iter().find_map(|name| {
         let node = schedule.template.get(name)?;
@@ -213,21 +200,19 @@ fn without_agent<'t>(
     })?;
     let &server = servers.workloads.first()?;
     let namespace = context.objects[server].namespace.as_deref();
-    let is_agent = |workload: &Workload<'_, '_>| {
+    let is_agent = |workload: &Workload| {
         workload.object.kind == "DaemonSet"
             && shares(workload.object.namespace.as_deref(), namespace)
             && workload.pod.containers().any(|container| {
-                let image = container.node.text_at("image").unwrap_or_default();
+                let image = container.node.text_or_empty("image");
                 image.contains("velero")
             })
     };
     if context.workloads().any(|workload| is_agent(&workload)) {
         return None;
     }
-    let message = format!(
-        "{} needs the Velero node agent, which is not deployed",
-        context.objects[schedule.object]
-    );
+    let object = &context.objects[schedule.object];
+    let message = format!("{object} needs the Velero node agent, which is not deployed");
     context
         .report((schedule.object, node), message)
         .case("node-agent-missing")

@@ -5,21 +5,19 @@ use crate::finding::{Confidence, Label, Severity};
 use crate::manifest::graph::{Dependency, DependencyCycle, Need, Step, StepKind};
 use crate::manifest::{Object, ObjectSet};
 use crate::rule::{Anchor, SetContext, label_in};
-use crate::value::ImageReference;
 
 /// Maximum number of labels, to bound the output on hostile input.
 const SHOWN: usize = 256;
 
 pub(crate) fn check(context: &SetContext) {
     let cycles = context.graph().bootstrap_cycles();
-    let told = cycles.iter().filter(|circle| is_told(circle));
-    for circle in told {
+    for circle in cycles.iter().filter(|circle| is_told(circle)) {
         of_circle(context, circle);
     }
 }
 
 /// `gitops-dependency-broken` reports pure `dependsOn` cycles.
-fn is_told(circle: &DependencyCycle<'_>) -> bool {
+fn is_told(circle: &DependencyCycle) -> bool {
     let mut needs = circle.dependencies.iter().map(|one| one.need);
     needs.any(|need| need != Need::Order)
 }
@@ -62,9 +60,9 @@ fn of_circle<'t>(context: &SetContext<'_, 't>, circle: &DependencyCycle<'t>) -> 
 
 /// Lowers the severity of cycles that might resolve. A pod might start without a host, admission blocks only new pods,
 /// the first Secret can be created manually, and images might be cached.
-fn severity(set: &ObjectSet<'_>, all: &[Dependency<'_>], is_soft: bool) -> Option<Severity> {
+fn severity(set: &ObjectSet, all: &[Dependency], is_soft: bool) -> Option<Severity> {
     let has = |need| all.iter().any(|one| one.need == need);
-    let is_cached = |object: &Object<'_>| object.kind == "ImageCacheConfig";
+    let is_cached = |object: &Object| object.kind == "ImageCacheConfig";
     if has(Need::Image) && set.objects.iter().any(is_cached) {
         return Some(Severity::Info);
     }
@@ -80,9 +78,7 @@ fn mark<'t>(dependency: &Dependency<'t>, step: &Step<'t>) -> Anchor<'static, 't>
     if dependency.need != Need::Image || step.says != StepKind::Need {
         return Anchor::Value(node);
     }
-    let text = node.text();
-    let host = ImageReference::parse(&text).and_then(|image| image.host);
-    Anchor::start_of(node, &text, host.map_or(0, str::len))
+    Anchor::image_host(node, &node.text())
 }
 
 fn label<'t>(set: &ObjectSet<'t>, dependency: &Dependency<'t>, step: &Step<'t>) -> Label {
@@ -100,7 +96,7 @@ fn label<'t>(set: &ObjectSet<'t>, dependency: &Dependency<'t>, step: &Step<'t>) 
 }
 
 /// Describes a dependency for a label.
-fn words(set: &ObjectSet<'_>, dependency: &Dependency<'_>) -> String {
+fn words(set: &ObjectSet, dependency: &Dependency) -> String {
     let from = way::title(&set.objects[dependency.from]);
     let to = way::title(&set.objects[dependency.to]);
     match dependency.need {
@@ -119,7 +115,7 @@ fn words(set: &ObjectSet<'_>, dependency: &Dependency<'_>) -> String {
 }
 
 /// Suggests how to remove the cheapest dependency.
-fn help(set: &ObjectSet<'_>, cheapest: &Dependency<'_>) -> String {
+fn help(set: &ObjectSet, cheapest: &Dependency) -> String {
     let from = way::title(&set.objects[cheapest.from]);
     let to = way::title(&set.objects[cheapest.to]);
     let way = match cheapest.need {

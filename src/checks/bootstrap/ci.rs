@@ -12,17 +12,14 @@ use crate::manifest::{
 use crate::yaml::Node;
 
 /// Returns the object's CI role: [`WorkloadRole::CiServer`], [`WorkloadRole::CiRunner`] or [`WorkloadRole::Builder`].
-pub(super) fn part(
-    object: &Object<'_>,
-    workload: Option<Workload<'_, '_>>,
-) -> Option<WorkloadRole> {
+pub(super) fn part(object: &Object, workload: Option<Workload>) -> Option<WorkloadRole> {
     let is_part = |role: &WorkloadRole| {
         use WorkloadRole::{Builder, CiRunner, CiServer};
         matches!(role, CiServer | CiRunner | Builder)
     };
     let by_kind = role_of_kind(object).filter(is_part);
     let containers = workload.into_iter().flat_map(|it| it.pod.containers());
-    let images = containers.filter_map(|container| container.node.get("image"));
+    let images = containers.filter_map(|container| container.image);
     let mut roles = images.filter_map(|image| {
         let image = image.text();
         match is_docker_daemon(&image) {
@@ -34,11 +31,11 @@ pub(super) fn part(
 }
 
 /// Whether an image in chart values is a runner or builder.
-pub(super) fn is_of_ci(image: Node<'_>) -> bool {
+pub(super) fn is_of_ci(image: Node) -> bool {
     let Some((_, path)) = image_of_values(image) else {
         return false;
     };
-    let tag = image.text_at("tag").unwrap_or_default();
+    let tag = image.text_or_empty("tag");
     use WorkloadRole::{Builder, CiRunner};
     matches!(role_of_image(&path), Some(CiRunner | Builder))
         || is_docker_daemon(&format!("{path}:{tag}"))
@@ -111,8 +108,8 @@ const PROGRAM: &[&str] = &[
 ];
 
 /// Whether two objects belong to the same application.
-pub(super) fn are_one_program(one: &Object<'_>, other: &Object<'_>) -> bool {
-    let label = |object: &Object<'_>, key: &str| -> Option<String> {
+pub(super) fn are_one_program(one: &Object, other: &Object) -> bool {
+    let label = |object: &Object, key: &str| -> Option<String> {
         let labels = object.root.at("/metadata/labels")?;
         labels.get(key).map(Node::text).map(Cow::into_owned)
     };

@@ -18,15 +18,13 @@ pub(crate) fn check(context: &SetContext) {
     if !accounts.is_empty() {
         of_bindings(context, &accounts);
     }
-    for (index, object) in context.objects.iter().enumerate() {
+    for (index, object) in context.indexed() {
         let release = Release::of(object).filter(|release| release.chart == "gitlab-runner");
         let access = release.and_then(|release| release.value("/rbac/clusterWideAccess"));
-        let access = access.filter(|access| access.as_bool() == Some(true));
-        if let Some(access) = access {
-            let words = format!(
-                "builds of {} can create pods and read Secrets in all namespaces",
-                context.objects[index]
-            );
+        if let Some(access) = access.filter(|access| access.as_bool() == Some(true)) {
+            let object = &context.objects[index];
+            let words =
+                format!("builds of {object} can create pods and read Secrets in all namespaces");
             context.report((index, access), words).case("cluster-wide");
         }
     }
@@ -39,10 +37,9 @@ fn accounts<'s, 't>(set: &'s ObjectSet<'t>) -> Accounts<'s, 't> {
     let mut found = Accounts::default();
     for workload in set.workloads() {
         let has_token = workload.pod.spec.bool_at("automountServiceAccountToken") != Some(false);
-        let (true, Some(namespace)) = (has_token, &workload.object.namespace) else {
-            continue;
-        };
-        if ci::part(workload.object, Some(workload)).is_some() {
+        if let (true, Some(namespace)) = (has_token, &workload.object.namespace)
+            && ci::part(workload.object, Some(workload)).is_some()
+        {
             let name = workload
                 .pod
                 .account()
@@ -55,7 +52,7 @@ fn accounts<'s, 't>(set: &'s ObjectSet<'t>) -> Accounts<'s, 't> {
 
 fn of_bindings<'t>(context: &SetContext<'_, 't>, accounts: &Accounts<'_, 't>) {
     let access = Access::of(context);
-    for (index, binding) in context.objects.iter().enumerate() {
+    for (index, binding) in context.indexed() {
         if !access::is_binding(binding) || binding.kind != "ClusterRoleBinding" {
             continue;
         }

@@ -38,7 +38,7 @@ const WORDS: &[&str] = &[
 ];
 
 /// Whether the object is in a build namespace. DaemonSets are node agents and do not count.
-fn is_for_builds(object: &Object<'_>) -> bool {
+fn is_for_builds(object: &Object) -> bool {
     let namespace = object.namespace.as_deref().unwrap_or_default();
     object.kind != "DaemonSet" && namespace.split('-').any(|word| WORDS.contains(&word))
 }

@@ -77,7 +77,7 @@ const BUILDS: &[&str] = &[
 
 /// Returns the taint of build nodes if no runner tolerates it.
 fn unused<'t>(set: &ObjectSet<'t>, pods: &[Option<Node<'t>>]) -> Option<Taint<'t>> {
-    let is_for_builds = |taint: &Taint<'_>| {
+    let is_for_builds = |taint: &Taint| {
         let mut words = [&*taint.key, &*taint.value]
             .into_iter()
             .flat_map(|text| text.split(|c: char| !c.is_alphanumeric()));
@@ -93,17 +93,15 @@ fn beside_own_nodes<'t>(
     pod: Option<Node<'t>>,
     taint: &Taint<'t>,
 ) {
-    let message = format!(
-        "{} does not tolerate the build node taint `{}`",
-        context.objects[runner], taint.key
-    );
+    let (object, key) = (&context.objects[runner], &taint.key);
+    let message = format!("{object} does not tolerate the build node taint `{key}`");
     context
         .report((runner, mark(context, runner, pod)), message)
         .case("taint")
         .label(taint.spot, "build nodes defined here");
 }
 
-fn is_runner(set: &ObjectSet<'_>, index: usize) -> bool {
+fn is_runner(set: &ObjectSet, index: usize) -> bool {
     let workload = set.workload(index);
     let is_long = workload.is_none_or(|workload| workload.is_long_running());
     let part = ci::part(&set.objects[index], workload);
@@ -111,7 +109,7 @@ fn is_runner(set: &ObjectSet<'_>, index: usize) -> bool {
 }
 
 /// Whether an unrelated application is in the runner's namespace.
-fn is_beside(runner: &Object<'_>, application: &Workload<'_, '_>) -> bool {
+fn is_beside(runner: &Object, application: &Workload) -> bool {
     let other = application.object;
     runner.namespace.is_some() && !ci::are_one_program(runner, other)
 }
@@ -120,13 +118,13 @@ fn in_namespace<'t>(
     context: &SetContext<'_, 't>,
     runner: usize,
     pod: Option<Node<'t>>,
-    application: Workload<'_, '_>,
+    application: Workload,
 ) {
     let object = &context.objects[runner];
     let namespace = object.namespace.as_deref().unwrap_or_default();
     let message = format!(
-        "{} shares namespace `{namespace}` with {} `{}`",
-        context.objects[runner], application.object.kind, application.object.name
+        "{} shares namespace `{namespace}` with {}",
+        context.objects[runner], application.object
     );
     context
         .report((runner, mark(context, runner, pod)), message)
@@ -143,7 +141,7 @@ fn on_nodes<'t>(
     context: &SetContext<'_, 't>,
     runner: usize,
     pod: Option<Node<'t>>,
-    applications: &[Workload<'_, '_>],
+    applications: &[Workload],
 ) -> Option<()> {
     let cluster = &context.cluster;
     let is_known = cluster.complete && cluster.role.is_none();
@@ -151,10 +149,8 @@ fn on_nodes<'t>(
     let application = applications.first().filter(|_| is_known || is_for_users)?;
     // The pod settings might come from values that are defined elsewhere.
     pod?;
-    let message = format!(
-        "{} can run builds on the same nodes as applications",
-        context.objects[runner]
-    );
+    let object = &context.objects[runner];
+    let message = format!("{object} can run builds on the same nodes as applications");
     context
         .report((runner, mark(context, runner, pod)), message)
         .case("nodes")
@@ -189,7 +185,7 @@ fn is_own(key: &str) -> bool {
 }
 
 /// Whether the pods both select and tolerate dedicated nodes.
-fn is_isolated(pod: Node<'_>) -> bool {
+fn is_isolated(pod: Node) -> bool {
     let mut keys = pod.entries_at("nodeSelector").filter_map(Node::key_text);
     let expressions = pod.items_at(
         "/affinity/nodeAffinity/requiredDuringSchedulingIgnoredDuringExecution/nodeSelectorTerms",
@@ -202,7 +198,7 @@ fn is_isolated(pod: Node<'_>) -> bool {
     chooses && tolerates(pod)
 }
 
-fn tolerates(pod: Node<'_>) -> bool {
+fn tolerates(pod: Node) -> bool {
     let tolerations = pod.items_at("tolerations");
     let mut keys = tolerations.filter_map(|toleration| toleration.get("key"));
     keys.any(|key| is_own(&key.text()))

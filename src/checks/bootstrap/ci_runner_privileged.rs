@@ -7,7 +7,7 @@ use crate::span::Span;
 use crate::yaml::Node;
 
 pub(crate) fn check(context: &SetContext) {
-    for (index, object) in context.objects.iter().enumerate() {
+    for (index, object) in context.indexed() {
         match context.workload(index) {
             Some(workload) => of_workload(context, workload),
             None if object.is("", "ConfigMap") => {
@@ -21,7 +21,7 @@ pub(crate) fn check(context: &SetContext) {
     }
 }
 
-fn of_workload<'t>(context: &SetContext<'_, 't>, workload: Workload<'_, 't>) {
+fn of_workload(context: &SetContext, workload: Workload) {
     let is_ci = ci::part(workload.object, Some(workload)).is_some();
     if !is_ci || is_sandboxed(workload.pod.spec) {
         return;
@@ -47,7 +47,7 @@ fn of_container(name: &str) -> String {
 /// Name fragments of sandboxed runtime classes.
 const SANDBOXES: &[&str] = &["kata", "gvisor", "runsc", "sysbox", "firecracker"];
 
-fn is_sandboxed(pod: Node<'_>) -> bool {
+fn is_sandboxed(pod: Node) -> bool {
     let class = pod.text_at("runtimeClassName");
     class.is_some_and(|class| SANDBOXES.iter().any(|word| class.contains(word)))
 }
@@ -98,8 +98,7 @@ fn of_resource<'t>(context: &SetContext<'_, 't>, index: usize, object: &Object<'
         match &*release.chart {
             "gha-runner-scale-set" => {
                 let mode = release.value("/containerMode/type");
-                let mode = mode.filter(|mode| mode.text() == "dind");
-                if let Some(mode) = mode {
+                if let Some(mode) = mode.filter(|mode| mode.text() == "dind") {
                     daemon(Anchor::Value(mode));
                 }
             }

@@ -37,8 +37,7 @@ pub(crate) fn check(context: &SetContext) {
     let mut told: Vec<&Object<'_>> = Vec::new();
     for &(index, role) in tools.into_iter().take(MOST_TOOLS) {
         let tool = &context.objects[index];
-        let is_apart =
-            |application: &&Workload<'_, '_>| !ci::are_one_program(tool, application.object);
+        let is_apart = |application: &&Workload| !ci::are_one_program(tool, application.object);
         let beside: Vec<_> = applications.iter().filter(is_apart).collect();
         let is_told = told
             .iter()
@@ -61,7 +60,7 @@ fn is_of_the_platform(namespace: &str) -> bool {
         )
 }
 
-fn judge(context: &SetContext, index: usize, role: WorkloadRole, beside: &[&Workload<'_, '_>]) {
+fn judge(context: &SetContext, index: usize, role: WorkloadRole, beside: &[&Workload]) {
     let what = match role {
         WorkloadRole::Vcs => "hosts Git",
         _ => "runs CI",
@@ -71,10 +70,8 @@ fn judge(context: &SetContext, index: usize, role: WorkloadRole, beside: &[&Work
         more => format!(" and {more} more"),
     };
     let application = title(beside[0].object);
-    let message = format!(
-        "{} {what} in the same cluster as {application}{more}",
-        context.objects[index]
-    );
+    let object = &context.objects[index];
+    let message = format!("{object} {what} in the same cluster as {application}{more}");
     let labels = beside.iter().take(SHOWN);
     let labels = labels.map(|one| label_at_name(context, one.index, "application defined here"));
     let end = context.name_of(index);
@@ -89,7 +86,7 @@ fn judge(context: &SetContext, index: usize, role: WorkloadRole, beside: &[&Work
 }
 
 /// Whether the pods run on dedicated nodes.
-fn is_pinned(pod: Node<'_>) -> bool {
+fn is_pinned(pod: Node) -> bool {
     let has_own = pod.get("nodeSelector").is_some() || pod.at("/affinity/nodeAffinity").is_some();
     has_own && pod.get("tolerations").is_some()
 }

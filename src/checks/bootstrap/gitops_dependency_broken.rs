@@ -25,9 +25,10 @@ struct Waiting<'t> {
 
 pub(crate) fn check(context: &SetContext) {
     let mut waiting = Vec::new();
-    for (index, object) in context.objects.iter().enumerate() {
-        let kind = KINDS.iter().find(|(group, kind)| object.is(group, kind));
-        let Some(kind) = kind else { continue };
+    for (index, object) in context.indexed() {
+        let Some(kind) = KINDS.iter().find(|(group, kind)| object.is(group, kind)) else {
+            continue;
+        };
         for before in object.root.items_at("/spec/dependsOn") {
             waiting.extend(waits(context, index, object, before, *kind));
         }
@@ -55,12 +56,7 @@ fn waits<'t>(
         .named(kind, namespace.as_deref(), &name)
         .next();
     if found.is_none() {
-        let wanted = Wanted {
-            group: kind.0,
-            kind: kind.1,
-            namespace: namespace.as_deref(),
-            name: &name,
-        };
+        let wanted = Wanted::new((kind.0, kind.1), namespace.as_deref(), &name);
         absent(context, index, node, wanted);
     }
     Some(Waiting {
@@ -74,7 +70,7 @@ fn absent<'t>(
     context: &SetContext<'_, 't>,
     index: usize,
     node: Node<'t>,
-    wanted: Wanted<'_>,
+    wanted: Wanted,
 ) -> Option<()> {
     let found = missing(context, index, node, wanted)?;
     let mut others = context
@@ -93,7 +89,7 @@ fn absent<'t>(
     Some(())
 }
 
-fn of_circles<'t>(context: &SetContext<'_, 't>, waiting: &[Waiting<'t>]) {
+fn of_circles(context: &SetContext, waiting: &[Waiting]) {
     let known: Vec<_> = waiting.iter().filter(|one| one.to.is_some()).collect();
     let links: Vec<_> = known
         .iter()
@@ -128,10 +124,7 @@ fn of_circles<'t>(context: &SetContext<'_, 't>, waiting: &[Waiting<'t>]) {
             label_in(context, one.from, one.name, words)
         });
         let labels: Vec<_> = labels.collect();
-        let message = format!(
-            "{} `{}` depends on itself{by_way}",
-            object.kind, object.name
-        );
+        let message = format!("{object} depends on itself{by_way}");
         context
             .report((first.from, first.name), message)
             .case("circle")
@@ -140,7 +133,7 @@ fn of_circles<'t>(context: &SetContext<'_, 't>, waiting: &[Waiting<'t>]) {
 }
 
 /// Reports a suspended dependency, which is ready only if it was ready before.
-fn suspended<'t>(context: &SetContext<'_, 't>, one: &Waiting<'t>) -> Option<()> {
+fn suspended(context: &SetContext, one: &Waiting) -> Option<()> {
     let to = one.to?;
     let object = &context.objects[to];
     let suspend = object.root.at("/spec/suspend")?;
@@ -148,8 +141,8 @@ fn suspended<'t>(context: &SetContext<'_, 't>, one: &Waiting<'t>) -> Option<()> 
         return None;
     }
     let message = format!(
-        "`{}` depends on the suspended {} `{}`",
-        context.objects[one.from].name, object.kind, object.name
+        "`{}` depends on the suspended {object}",
+        context.objects[one.from].name
     );
     context
         .report((one.from, one.name), message)

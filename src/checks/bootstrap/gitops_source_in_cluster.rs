@@ -48,11 +48,11 @@ pub(crate) fn check(context: &SetContext) {
     }
 }
 
-fn kept_here<'c, 't>(
-    context: &'c SetContext<'_, 't>,
-    source: &Source<'t>,
+fn kept_here<'c>(
+    context: &'c SetContext,
+    source: &Source,
     keeper: usize,
-    address: &Address<'t>,
+    address: &Address,
 ) -> Diagnostic<'c> {
     let hops = address.hops.iter().map(|hop| {
         let object = hop.end.object;
@@ -77,22 +77,16 @@ fn by_name<'c, 't>(context: &'c SetContext<'_, 't>, source: &Source<'t>) -> Opti
         .named(("", "Service"), Some(namespace), name)
         .next();
     let is_elsewhere = found.is_some_and(|(_, service)| {
-        let kind = service.root.text_at("/spec/type");
-        kind.as_deref() == Some("ExternalName") || service.root.at("/spec/selector").is_none()
+        service.root.has_text("/spec/type", "ExternalName")
+            || service.root.at("/spec/selector").is_none()
     });
     (!is_elsewhere).then(|| judge(context, source, &format!("Service `{service}`")))
 }
 
-fn judge<'c, 't>(
-    context: &'c SetContext<'_, 't>,
-    source: &Source<'t>,
-    server: &str,
-) -> Diagnostic<'c> {
+fn judge<'c>(context: &'c SetContext, source: &Source, server: &str) -> Diagnostic<'c> {
     let case = if source.is_root { "root" } else { "part" };
-    let message = format!(
-        "{} reads from the in-cluster {server}",
-        context.objects[source.object]
-    );
+    let object = &context.objects[source.object];
+    let message = format!("{object} reads from the in-cluster {server}");
     context
         .report((source.object, source.url), message)
         .case(case)
@@ -106,7 +100,7 @@ const ARGO_REPOSITORY: &str = "argocd.argoproj.io/secret-type";
 fn sources<'t>(set: &ObjectSet<'t>) -> Vec<Source<'t>> {
     let mut found = Vec::new();
     let readers = Readers::of(set);
-    for (index, object) in set.objects.iter().enumerate() {
+    for (index, object) in set.indexed() {
         let root = object.root;
         let mut add = |url: Option<Node<'t>>, is_root: bool| {
             found.extend(url.map(|url| Source {
@@ -209,7 +203,7 @@ impl<'t> Readers<'t> {
     }
 }
 
-fn is_argo_repository(secret: &Object<'_>) -> bool {
+fn is_argo_repository(secret: &Object) -> bool {
     let labels = secret.root.at("/metadata/labels");
     let label = labels.and_then(|labels| labels.get(ARGO_REPOSITORY));
     label.is_some_and(|label| matches!(&*label.text(), "repository" | "repo-creds"))

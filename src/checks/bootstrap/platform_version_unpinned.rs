@@ -7,7 +7,7 @@ use crate::value::placeholder;
 use crate::yaml::Node;
 
 pub(crate) fn check(context: &SetContext) {
-    for (index, object) in context.objects.iter().enumerate() {
+    for (index, object) in context.indexed() {
         let root = object.root;
         let one = |found: Option<_>| found.into_iter().collect();
         let found: Vec<_> = match (object.group(), &*object.kind) {
@@ -25,8 +25,7 @@ pub(crate) fn check(context: &SetContext) {
         }
     }
     for (source, document) in &context.documents {
-        let root = document.root().filter(|_| document.error().is_none());
-        if let Some(root) = root {
+        if let Some(root) = document.root().filter(|_| document.error().is_none()) {
             of_kustomization(context, *source, root);
         }
     }
@@ -196,20 +195,12 @@ fn of_kustomization(context: &SetContext, source: SourceId, root: Node) {
         .flat_map(Node::items);
     let unpinned = items.filter_map(|item| Some((item, moving(&item.as_str()?)?)));
     for (item, words) in unpinned {
-        let site = Site {
-            source,
-            object: None,
-            mark: item.into(),
-        };
-        context
-            .report(
-                site,
-                format!(
-                    "remote resource `{}` is {words}",
-                    last_segment(&item.text())
-                ),
-            )
-            .case("remote");
+        let site = Site::new(source, None, item);
+        let message = format!(
+            "remote resource `{}` is {words}",
+            last_segment(&item.text())
+        );
+        context.report(site, message).case("remote");
     }
 }
 

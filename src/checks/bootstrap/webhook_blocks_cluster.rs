@@ -32,10 +32,9 @@ fn judge<'t>(context: &SetContext<'_, 't>, webhook: &Webhook<'t>) -> Option<()> 
     let takes_itself = webhook.selects_namespace(graph, &namespace) == Some(true)
         && chooses_pods_of(webhook, &servers);
     if takes_itself {
-        let message = format!(
-            "webhook `{}` blocks its own pods in `{namespace}` when it is down",
-            context.objects[webhook.configuration].name
-        );
+        let name = &context.objects[webhook.configuration].name;
+        let message =
+            format!("webhook `{name}` blocks its own pods in `{namespace}` when it is down");
         violation(context, webhook, &servers, "own-pods", message);
         return Some(());
     }
@@ -82,12 +81,12 @@ fn servers<'s, 't>(graph: Graph<'s, 't>, namespace: &str, service: &str) -> Vec<
 
 /// Whether the webhook intercepts its own pods. For servers outside the set, this is known only without a label
 /// selector.
-fn chooses_pods_of(webhook: &Webhook<'_>, servers: &[Workload<'_, '_>]) -> bool {
+fn chooses_pods_of(webhook: &Webhook, servers: &[Workload]) -> bool {
     webhook.node.get("objectSelector").is_none()
         || servers.iter().any(|server| webhook.selects_labels(*server))
 }
 
-fn is_on_node_network(server: Workload<'_, '_>) -> bool {
+fn is_on_node_network(server: Workload) -> bool {
     server.pod.spec.is_true("hostNetwork")
 }
 
@@ -96,10 +95,10 @@ fn is_single<'t>(set: &ObjectSet<'t>, server: Workload<'_, 't>) -> bool {
     least.is_some_and(|least| least < 2)
 }
 
-fn violation<'c, 't>(
-    context: &'c SetContext<'_, 't>,
-    webhook: &Webhook<'t>,
-    servers: &[Workload<'_, 't>],
+fn violation<'c>(
+    context: &'c SetContext,
+    webhook: &Webhook,
+    servers: &[Workload],
     case: &str,
     message: String,
 ) -> Diagnostic<'c> {
@@ -107,8 +106,7 @@ fn violation<'c, 't>(
         Some(selector) => Anchor::Value(selector),
         None => Anchor::missing(webhook.node, "namespaceSelector"),
     };
-    let label =
-        |server: &Workload<'_, '_>| label_at_name(context, server.index, "webhook served here");
+    let label = |server: &Workload| label_at_name(context, server.index, "webhook served here");
     let labels: Vec<Label> = servers.iter().take(1).map(label).collect();
     context
         .report((webhook.configuration, mark), message)

@@ -1,10 +1,9 @@
 //! Ceph dashboards without TLS.
 
 use super::rook::{Resource, clusters};
-use super::shapes::value_or_gap;
 use crate::manifest::Object;
 use crate::manifest::graph::shares;
-use crate::rule::SetContext;
+use crate::rule::{Anchor, SetContext};
 use crate::yaml::Node;
 
 pub(crate) fn check(context: &SetContext) {
@@ -13,7 +12,7 @@ pub(crate) fn check(context: &SetContext) {
     }
 }
 
-fn plain<'t>(context: &SetContext<'_, 't>, index: usize, cluster: &Resource<'t>) -> Option<()> {
+fn plain(context: &SetContext, index: usize, cluster: &Resource) -> Option<()> {
     let dashboard = cluster.spec.get("dashboard")?;
     let ssl = dashboard.get("ssl");
     // The chart enables TLS by default.
@@ -24,9 +23,9 @@ fn plain<'t>(context: &SetContext<'_, 't>, index: usize, cluster: &Resource<'t>)
     if !dashboard.is_true("/enabled") || !is_plain {
         return None;
     }
-    let mark = value_or_gap(dashboard, "ssl");
+    let mark = Anchor::field(dashboard, "ssl");
     let namespace = context.objects[index].namespace.as_deref();
-    let mut objects = context.objects.iter().enumerate();
+    let mut objects = context.indexed();
     let way = objects.find_map(|(other, object)| {
         let is_near = shares(object.namespace.as_deref(), namespace);
         Some((other, way_in(object).filter(|_| is_near)?))

@@ -3,8 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::rook::{Resource, clusters};
-use super::shapes::value_or_gap;
-use crate::rule::SetContext;
+use crate::rule::{Anchor, SetContext};
 use crate::value::{path, placeholder};
 use crate::yaml::Node;
 
@@ -30,10 +29,9 @@ pub(crate) fn check(context: &SetContext) {
         unsafe_path(context, index, node, &cleaned);
         match seen.get(&cleaned) {
             Some(&(other, place)) => {
-                let message = format!(
-                    "{} shares the data directory `{cleaned}` with another cluster",
-                    context.objects[index]
-                );
+                let object = &context.objects[index];
+                let message =
+                    format!("{object} shares the data directory `{cleaned}` with another cluster");
                 let words = format!("also used by `{}`", context.objects[other].name);
                 context
                     .report((index, node), message)
@@ -47,25 +45,19 @@ pub(crate) fn check(context: &SetContext) {
     }
 }
 
-fn missing<'t>(
-    context: &SetContext<'_, 't>,
-    index: usize,
-    cluster: &Resource<'t>,
-    directory: Option<Node<'t>>,
-) {
+fn missing(context: &SetContext, index: usize, cluster: &Resource, directory: Option<Node>) {
     let has_claims = cluster.spec.at("/mon/volumeClaimTemplate").is_some();
     if has_claims || directory.is_none() && cluster.has_defaults {
         return;
     }
-    let mark = value_or_gap(cluster.spec, "dataDirHostPath");
-    let message = format!(
-        "monitors of `{}` lose their data on restart without `dataDirHostPath`",
-        cluster.name
-    );
+    let mark = Anchor::field(cluster.spec, "dataDirHostPath");
+    let name = &cluster.name;
+    let message =
+        format!("monitors of `{name}` lose their data on restart without `dataDirHostPath`");
     context.report((index, mark), message).case("unset");
 }
 
-fn unsafe_path<'t>(context: &SetContext<'_, 't>, index: usize, node: Node<'t>, path: &str) {
+fn unsafe_path(context: &SetContext, index: usize, node: Node, path: &str) {
     let is_in = |directories: &[&str]| {
         directories
             .iter()
@@ -78,10 +70,6 @@ fn unsafe_path<'t>(context: &SetContext<'_, 't>, index: usize, node: Node<'t>, p
     } else {
         return;
     };
-    context
-        .report(
-            (index, node),
-            format!("Ceph data directory `{path}` {what}"),
-        )
-        .case(case);
+    let message = format!("Ceph data directory `{path}` {what}");
+    context.report((index, node), message).case(case);
 }

@@ -1,8 +1,7 @@
 //! Settings that are for tearing a cluster down.
 
 use super::rook::{Resource, resources};
-use super::shapes::value_or_gap;
-use crate::rule::{Diagnostic, ObjectContext};
+use crate::rule::{Anchor, Diagnostic, ObjectContext};
 use crate::yaml::Node;
 
 pub(crate) fn check(context: &ObjectContext) {
@@ -25,8 +24,7 @@ pub(crate) fn check(context: &ObjectContext) {
                 }
             }
             "CephObjectStore" => {
-                let found = unpreserved(context, &resource, "preservePoolsOnDelete");
-                if let Some(found) = found {
+                if let Some(found) = unpreserved(context, &resource, "preservePoolsOnDelete") {
                     found.case("object-store");
                 }
             }
@@ -35,7 +33,7 @@ pub(crate) fn check(context: &ObjectContext) {
     }
 }
 
-fn of_cluster<'t>(context: &ObjectContext<'_, 't>, cluster: &Resource<'t>) {
+fn of_cluster(context: &ObjectContext, cluster: &Resource) {
     let (spec, name) = (cluster.spec, &cluster.name);
     let armed = spec.at("/cleanupPolicy/confirmation");
     if let Some(armed) = armed.filter(|it| it.text() == "yes-really-destroy-data") {
@@ -63,9 +61,9 @@ fn of_cluster<'t>(context: &ObjectContext<'_, 't>, cluster: &Resource<'t>) {
 }
 
 /// Reports a resource whose pools are deleted with it.
-fn unpreserved<'c, 't>(
-    context: &'c ObjectContext<'_, 't>,
-    resource: &Resource<'t>,
+fn unpreserved<'c>(
+    context: &'c ObjectContext,
+    resource: &Resource,
     field: &'static str,
 ) -> Option<Diagnostic<'c>> {
     let spec = resource.spec;
@@ -77,7 +75,7 @@ fn unpreserved<'c, 't>(
         return None;
     }
     let node = spec.get(field);
-    if node.is_some_and(|node: Node<'t>| node.as_bool().is_none()) {
+    if node.is_some_and(|node: Node| node.as_bool().is_none()) {
         return None;
     }
     // A store that is served elsewhere has no pools here.
@@ -85,5 +83,5 @@ fn unpreserved<'c, 't>(
         return None;
     }
     let message = format!("deleting `{}` also deletes all its data", resource.name);
-    Some(context.report(value_or_gap(spec, field), message))
+    Some(context.report(Anchor::field(spec, field), message))
 }

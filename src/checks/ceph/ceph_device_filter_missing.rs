@@ -11,23 +11,19 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
         .spec
         .flag_at("/cleanupPolicy/wipeDevicesFromOtherClusters", true)
     {
-        let message = format!(
-            "Ceph cluster `{}` wipes disks that belong to other Ceph clusters",
-            cluster.name
-        );
+        let name = &cluster.name;
+        let message =
+            format!("Ceph cluster `{name}` wipes disks that belong to other Ceph clusters");
         context.report(wipe, message).case("wipe");
     }
     let storage = cluster.spec.get("storage")?;
     // Clusters on claims ignore these fields.
-    if storage
-        .get("storageClassDeviceSets")
-        .is_some_and(|sets| !sets.is_empty())
-    {
+    if storage.is_filled("storageClassDeviceSets") {
         return None;
     }
-    let is_placed = ["/placement/all/nodeAffinity", "/placement/osd/nodeAffinity"]
-        .iter()
-        .any(|place| cluster.spec.at(place).is_some());
+    let is_placed = cluster
+        .spec
+        .has_any(&["/placement/all/nodeAffinity", "/placement/osd/nodeAffinity"]);
     everywhere(context, storage, is_placed);
     for node in storage.items_at("nodes") {
         for device in node.items_at("devices") {
@@ -37,7 +33,7 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     Some(())
 }
 
-fn is_filtered(node: Node<'_>) -> bool {
+fn is_filtered(node: Node) -> bool {
     let filters = ["deviceFilter", "devicePathFilter"];
     filters
         .iter()
@@ -53,13 +49,11 @@ fn everywhere<'t>(
     let all_nodes = storage.flag_at("/useAllNodes", true);
     let all_devices = storage.flag_at("/useAllDevices", true);
     let violation = |node, message: String| context.report(node, message);
+    let object = context.object;
     if let (Some(all), Some(nodes)) = (all_nodes, nodes) {
         violation(
             all,
-            format!(
-                "{} uses all nodes and ignores its node list",
-                context.object
-            ),
+            format!("{object} uses all nodes and ignores its node list"),
         )
         .case("list-ignored")
         .label(Anchor::Key(nodes), "this list is ignored");
@@ -76,10 +70,8 @@ fn everywhere<'t>(
             Some(violation(devices, message).case(case))
         }
         (Some(all), _) => {
-            let message = format!(
-                "{} uses all nodes, so a label or taint change can move data",
-                context.object
-            );
+            let message =
+                format!("{object} uses all nodes, so a label or taint change can move data");
             let found = is_filtered(storage) || storage.is_true("/useAllDevices");
             found.then(|| violation(all, message).case("all-nodes"))
         }
@@ -87,10 +79,7 @@ fn everywhere<'t>(
             let says = |node: Node<'t>| node.get("devices").is_some() || is_filtered(node);
             let mut nodes = nodes?.items();
             nodes.any(|node| !says(node)).then(|| {
-                let message = format!(
-                    "{} formats every empty disk on the listed nodes",
-                    context.object
-                );
+                let message = format!("{object} formats every empty disk on the listed nodes");
                 violation(devices, message).case("every-disk")
             })
         }
@@ -100,7 +89,7 @@ fn everywhere<'t>(
 }
 
 /// Reports a kernel-assigned device name.
-fn unstable<'t>(context: &ObjectContext<'_, 't>, device: Node<'t>) -> Option<()> {
+fn unstable(context: &ObjectContext, device: Node) -> Option<()> {
     let node = device.get("name")?;
     let name = node.text();
     let short = name.strip_prefix("/dev/").unwrap_or(&name);

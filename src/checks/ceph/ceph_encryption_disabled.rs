@@ -14,10 +14,8 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
             Anchor::missing(connections.unwrap_or(spec), "encryption"),
             Anchor::Value,
         );
-        let message = format!(
-            "Ceph cluster `{}` does not encrypt its network traffic",
-            cluster.name
-        );
+        let name = &cluster.name;
+        let message = format!("Ceph cluster `{name}` does not encrypt its network traffic");
         context.report(mark, message).case("network");
     }
     let storage = spec.get("storage")?;

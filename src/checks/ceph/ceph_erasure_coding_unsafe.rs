@@ -8,7 +8,7 @@ use crate::yaml::Node;
 
 pub(crate) fn check(context: &SetContext) {
     let clusters = clusters(context);
-    for (index, object) in context.objects.iter().enumerate() {
+    for (index, object) in context.indexed() {
         for pool in pools(object) {
             if let Some(coded) = pool.spec.get("erasureCoded") {
                 let cluster = cluster_of(context, &clusters, index);
@@ -22,11 +22,11 @@ pub(crate) fn check(context: &SetContext) {
     }
 }
 
-fn coding<'t>(
-    context: &SetContext<'_, 't>,
+fn coding(
+    context: &SetContext,
     index: usize,
-    pool: &Pool<'t>,
-    coded: Node<'t>,
+    pool: &Pool,
+    coded: Node,
     is_stretched: bool,
 ) -> Option<()> {
     let name = &pool.name;

@@ -1,19 +1,22 @@
 //! Pools whose replicas can all be on one host.
 
-use super::rook::{number, pools};
+use super::rook::pools;
 use crate::rule::ObjectContext;
 
 pub(crate) fn check(context: &ObjectContext) {
     for pool in pools(context.object) {
         // `ceph-pool-unsafe-replication` reports single replicas.
-        if number(pool.spec, "/replicated/size") == Some(1) {
+        if pool.spec.int_at("/replicated/size") == Some(1) {
             continue;
         }
         let domain = pool.spec.get("failureDomain");
         let Some(domain) = domain.filter(|domain| domain.text() == "osd") else {
             continue;
         };
-        let has_spare = number(pool.spec, "/erasureCoded/codingChunks").is_some_and(|it| it >= 3);
+        let has_spare = pool
+            .spec
+            .int_at("/erasureCoded/codingChunks")
+            .is_some_and(|it| it >= 3);
         let is_single = context.cluster.nodes == Some(1);
         let case = match (is_single, has_spare) {
             (true, _) => "only-node",

@@ -1,7 +1,7 @@
 //! Pools with more replicas than failure domains.
 
 use super::ceph_pool_unsafe_replication::domains;
-use super::rook::{Pool, Resource, cluster_of, clusters, number, pools};
+use super::rook::{Pool, Resource, cluster_of, clusters, pools};
 use crate::finding::Severity;
 use crate::manifest::ObjectSet;
 use crate::rule::{Anchor, SetContext};
@@ -12,7 +12,7 @@ pub(crate) fn check(context: &SetContext) {
     if clusters.is_empty() {
         return;
     }
-    for (index, object) in context.objects.iter().enumerate() {
+    for (index, object) in context.indexed() {
         let pools = pools(object);
         if pools.is_empty() {
             continue;
@@ -65,7 +65,7 @@ fn hosts<'t>(set: &ObjectSet<'t>, cluster: &Resource<'t>) -> Option<(i64, Node<'
     }
     if let Some(sets) = storage.get("storageClassDeviceSets") {
         // At most one disk per host.
-        let count = |set: Node<'t>| is_apart(set).then(|| number(set, "/count")).flatten();
+        let count = |set: Node<'t>| is_apart(set).then(|| set.int_at("/count")).flatten();
         let mut total = 0i64;
         for set in sets.items() {
             total = total.saturating_add(count(set)?);
@@ -77,7 +77,7 @@ fn hosts<'t>(set: &ObjectSet<'t>, cluster: &Resource<'t>) -> Option<(i64, Node<'
 }
 
 /// Whether each disk of a device set is on a different host.
-fn is_apart(set: Node<'_>) -> bool {
+fn is_apart(set: Node) -> bool {
     let mut constraints = set.items_at("/placement/topologySpreadConstraints");
     constraints.any(|constraint| {
         let is = |key: &str, value: &str| constraint.get(key).is_some_and(|it| it.text() == value);
@@ -85,31 +85,29 @@ fn is_apart(set: Node<'_>) -> bool {
     })
 }
 
-fn judge<'t>(
-    context: &SetContext<'_, 't>,
+fn judge(
+    context: &SetContext,
     index: usize,
-    pool: &Pool<'t>,
-    (cluster, places): (usize, Places<'t>),
+    pool: &Pool,
+    (cluster, places): (usize, Places),
 ) -> Option<()> {
     let Places { what, count, node } = places;
     let need = domains(pool)?;
     let coded = pool.spec.at("/erasureCoded/dataChunks");
     let mark = pool.spec.at("/replicated/size").or(coded)?;
     let (case, severity, message) = if need > count {
-        let message = format!(
-            "pool `{}` needs {need} {what}, but the cluster has disks in only {count}",
-            pool.name
-        );
+        let name = &pool.name;
+        let message =
+            format!("pool `{name}` needs {need} {what}, but the cluster has disks in only {count}");
         ("too-few", None, message)
     } else if need == count {
         let severity = match coded {
             Some(_) => Severity::Warning,
             None => Severity::Info,
         };
-        let message = format!(
-            "pool `{}` needs all {count} {what}, so it cannot recover from losing one",
-            pool.name
-        );
+        let name = &pool.name;
+        let message =
+            format!("pool `{name}` needs all {count} {what}, so it cannot recover from losing one");
         ("no-spare", Some(severity), message)
     } else {
         return None;

@@ -7,10 +7,9 @@ use crate::value::{ImageReference, placeholder};
 pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     let cluster = cluster(context.object)?;
     if let Some(allowed) = cluster.spec.flag_at("/cephVersion/allowUnsupported", true) {
-        let message = format!(
-            "Ceph cluster `{}` allows Ceph versions that Rook does not support",
-            cluster.name
-        );
+        let name = &cluster.name;
+        let message =
+            format!("Ceph cluster `{name}` allows Ceph versions that Rook does not support");
         context.report(allowed, message).case("unsupported");
     }
     let node = cluster.spec.at("/cephVersion/image")?;

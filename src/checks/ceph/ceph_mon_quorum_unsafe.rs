@@ -13,10 +13,8 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
         of_count(context, count, stretched, is_one_node);
     }
     if let Some(several) = cluster.spec.flag_at("/mon/allowMultiplePerNode", true) {
-        let message = format!(
-            "monitors of `{}` can share a node and fail together",
-            cluster.name
-        );
+        let name = &cluster.name;
+        let message = format!("monitors of `{name}` can share a node and fail together");
         context
             .report(several, message)
             .case("same-node")
@@ -25,15 +23,16 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     Some(())
 }
 
-fn of_count<'t>(
-    context: &ObjectContext<'_, 't>,
-    node: Node<'t>,
-    stretched: Option<Node<'t>>,
+fn of_count(
+    context: &ObjectContext,
+    node: Node,
+    stretched: Option<Node>,
     is_one_node: bool,
 ) -> Option<()> {
     let count = node.as_i64()?;
     let label =
         stretched.map(|stretched| context.label(Anchor::Key(stretched), "stretch mode set here"));
+    let object = context.object;
     let (case, message) = match count {
         // The operator's default.
         0 => return None,
@@ -47,18 +46,12 @@ fn of_count<'t>(
         ),
         3 if stretched.is_some() => (
             "stretched-three",
-            format!(
-                "{} stretches over two sites with only one monitor in each",
-                context.object
-            ),
+            format!("{object} stretches over two sites with only one monitor in each"),
         ),
         5 => return None,
         _ if stretched.is_some() => (
             "stretched",
-            format!(
-                "{} has {count} monitors, but a stretch cluster needs 3 or 5",
-                context.object
-            ),
+            format!("{object} has {count} monitors, but a stretch cluster needs 3 or 5"),
         ),
         _ if count % 2 == 0 => (
             "even",

@@ -1,7 +1,6 @@
 //! Ceph clusters without monitoring.
 
 use super::rook::{Resource, clusters, values};
-use super::shapes::value_or_gap;
 use crate::manifest::{Release, WorkloadRole};
 use crate::rule::{Anchor, SetContext};
 use crate::yaml::Node;
@@ -45,11 +44,11 @@ pub(crate) fn check(context: &SetContext) {
     }
 }
 
-fn unwatched<'t>(
-    context: &SetContext<'_, 't>,
+fn unwatched(
+    context: &SetContext,
     index: usize,
-    cluster: &Resource<'t>,
-    monitoring: Option<Node<'t>>,
+    cluster: &Resource,
+    monitoring: Option<Node>,
     has_prometheus: bool,
 ) {
     let enabled = monitoring.and_then(|monitoring| monitoring.get("enabled"));
@@ -57,7 +56,7 @@ fn unwatched<'t>(
         return;
     }
     let mark = match monitoring {
-        Some(monitoring) => value_or_gap(monitoring, "enabled"),
+        Some(monitoring) => Anchor::field(monitoring, "enabled"),
         None => Anchor::missing(cluster.spec, "monitoring"),
     };
     let message = format!("Ceph cluster `{}` is not monitored", cluster.name);

@@ -1,7 +1,6 @@
 //! OSDs on claims that can all run on one node.
 
-use super::rook::{cluster, number};
-use super::shapes::value_or_gap;
+use super::rook::cluster;
 use crate::manifest::graph::Claim;
 use crate::manifest::{VolumeTrait, makes};
 use crate::rule::{Anchor, ObjectContext};
@@ -10,8 +9,7 @@ use crate::yaml::Node;
 pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     let cluster = cluster(context.object)?;
     let sets = cluster.spec.at("/storage/storageClassDeviceSets");
-    let everywhere = ["/placement/osd", "/placement/all"];
-    let shared = everywhere.iter().filter_map(|place| cluster.spec.at(place));
+    let shared = cluster.spec.each_of(["/placement/osd", "/placement/all"]);
     let shared: Vec<_> = shared.collect();
     for set in sets.into_iter().flat_map(Node::items) {
         device_set(context, set, &shared);
@@ -24,7 +22,7 @@ fn device_set<'t>(
     set: Node<'t>,
     shared: &[Node<'t>],
 ) -> Option<()> {
-    let name = set.text_at("name").unwrap_or_default();
+    let name = set.text_or_empty("name");
     let templates = set.items_at("volumeClaimTemplates");
     let templates: Vec<_> = templates
         .filter_map(|template| template.get("spec"))
@@ -39,16 +37,14 @@ fn device_set<'t>(
         if mode.is_some_and(|mode| mode.text() == "Block") {
             continue;
         }
-        let mark = value_or_gap(*spec, "volumeMode");
+        let mark = Anchor::field(*spec, "volumeMode");
         let message =
             format!("device set `{name}` requests file systems, but Ceph needs block devices");
         context.report(mark, message).case("file-system");
     }
-    let count = number(set, "/count").filter(|count| *count >= 2)?;
-    let own = ["/placement", "/preparePlacement"];
-    let places = own
-        .iter()
-        .filter_map(|place| set.at(place))
+    let count = set.int_at("/count").filter(|count| *count >= 2)?;
+    let places = set
+        .each_of(["/placement", "/preparePlacement"])
         .chain(shared.iter().copied());
     let (case, message) = match places.map(spread).max().unwrap_or(Spread::None) {
         Spread::Required => return None,
@@ -75,10 +71,10 @@ enum Spread {
     Required,
 }
 
-fn spread(placement: Node<'_>) -> Spread {
+fn spread(placement: Node) -> Spread {
     let constraints = placement.get("topologySpreadConstraints");
     let mut strict = constraints.into_iter().flat_map(Node::items);
-    let is_strict = |constraint: Node<'_>| {
+    let is_strict = |constraint: Node| {
         let what = constraint.text_at("whenUnsatisfiable");
         what.as_deref() != Some("ScheduleAnyway")
     };

@@ -1,7 +1,6 @@
 //! Ceph clusters without disruption budgets.
 
 use super::rook::clusters;
-use super::shapes::value_or_gap;
 use crate::rule::{Anchor, SetContext};
 
 pub(crate) fn check(context: &SetContext) {
@@ -23,13 +22,12 @@ pub(crate) fn check(context: &SetContext) {
             continue;
         }
         let mark = match management {
-            Some(management) => value_or_gap(management, "managePodBudgets"),
+            Some(management) => Anchor::field(management, "managePodBudgets"),
             None => Anchor::missing(cluster.spec, "disruptionManagement"),
         };
-        let message = format!(
-            "Ceph cluster `{}` has no disruption budgets to pace node drains",
-            cluster.name
-        );
+        let name = &cluster.name;
+        let message =
+            format!("Ceph cluster `{name}` has no disruption budgets to pace node drains");
         let is_single = context.cluster.nodes == Some(1);
         context.report((index, mark), message).case(if is_single {
             "only-node"

@@ -1,6 +1,6 @@
 //! Pools with too few replicas.
 
-use super::rook::{Pool, Purpose, cluster, cluster_of, clusters, number, over_two_sites, pools};
+use super::rook::{Pool, Purpose, cluster, cluster_of, clusters, over_two_sites, pools};
 use crate::finding::Label;
 use crate::manifest::Object;
 use crate::rule::{Anchor, SetContext, label_in};
@@ -8,7 +8,7 @@ use crate::yaml::Node;
 
 pub(crate) fn check(context: &SetContext) {
     let clusters = clusters(context);
-    for (index, object) in context.objects.iter().enumerate() {
+    for (index, object) in context.indexed() {
         for pool in pools(object) {
             let cluster = cluster_of(context, &clusters, index);
             let stretched =
@@ -20,11 +20,11 @@ pub(crate) fn check(context: &SetContext) {
 }
 
 /// Checks the replica count of a pool.
-fn replicated<'t>(
-    context: &SetContext<'_, 't>,
+fn replicated(
+    context: &SetContext,
     index: usize,
-    pool: &Pool<'t>,
-    stretched: Option<(usize, Node<'t>)>,
+    pool: &Pool,
+    stretched: Option<(usize, Node)>,
 ) -> Option<()> {
     let name = &pool.name;
     let is_coded = pool.spec.get("erasureCoded").is_some();
@@ -116,8 +116,7 @@ fn defaults<'t>(context: &SetContext<'_, 't>, index: usize, object: &Object<'t>)
     let global = cluster(object).and_then(|cluster| cluster.spec.at("/cephConfig/global"));
     for row @ (setting, value, _) in SETTINGS {
         let node = global.and_then(|global| global.get(setting));
-        let node = node.filter(|node| node.text() == *value);
-        if let Some(node) = node {
+        if let Some(node) = node.filter(|node| node.text() == *value) {
             violation(Anchor::Value(node), row);
         }
     }
@@ -133,30 +132,22 @@ fn defaults<'t>(context: &SetContext<'_, 't>, index: usize, object: &Object<'t>)
         let is_it =
             |(setting, bad, _): &&(&str, &str, &str)| *setting == key && *bad == value.trim();
         if let Some(row) = SETTINGS.iter().find(is_it) {
-            let line = line.trim();
-            let mark = match config.raw().find(line) {
-                Some(at) => {
-                    let start = config.span().start as usize + at;
-                    Anchor::Bytes {
-                        node: config,
-                        span: crate::span::Span::new(start, start + line.len()),
-                    }
-                }
-                None => Anchor::Value(config),
-            };
-            violation(mark, row);
+            violation(Anchor::text_in(config, line.trim()), row);
         }
     }
     Some(())
 }
 
 /// Returns the number of failure domains that a pool needs.
-pub(super) fn domains(pool: &Pool<'_>) -> Option<i64> {
-    if let Some(size) = number(pool.spec, "/replicated/size") {
-        let each = number(pool.spec, "/replicated/replicasPerFailureDomain").unwrap_or(1);
+pub(super) fn domains(pool: &Pool) -> Option<i64> {
+    if let Some(size) = pool.spec.int_at("/replicated/size") {
+        let each = pool
+            .spec
+            .int_at("/replicated/replicasPerFailureDomain")
+            .unwrap_or(1);
         let each = each.max(1);
         return Some(size.saturating_add(each - 1) / each);
     }
-    let chunks = number(pool.spec, "/erasureCoded/dataChunks")?;
-    Some(chunks.saturating_add(number(pool.spec, "/erasureCoded/codingChunks")?))
+    let chunks = pool.spec.int_at("/erasureCoded/dataChunks")?;
+    Some(chunks.saturating_add(pool.spec.int_at("/erasureCoded/codingChunks")?))
 }

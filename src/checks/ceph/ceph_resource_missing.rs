@@ -45,16 +45,13 @@ fn of_cluster<'t>(context: &ObjectContext<'_, 't>, cluster: &Resource<'t>) {
             .case("resources");
     }
     for (daemon, least) in DAEMONS {
-        let resources = written.and_then(|written| written.get(daemon));
-        if let Some(it) = resources {
+        if let Some(it) = written.and_then(|written| written.get(daemon)) {
             too_little(context, daemon, it, *least);
         }
     }
+    let object = context.object;
     if let Some(limit) = spec.at("/resources/prepareosd/limits/memory") {
-        let message = format!(
-            "{} limits the memory of `prepareosd`, which might be killed",
-            context.object
-        );
+        let message = format!("{object} limits the memory of `prepareosd`, which might be killed");
         context.report(limit, message).case("prepare-limit");
     }
     let priorities = spec.get("priorityClassNames");
@@ -87,7 +84,7 @@ fn missing<'t>(
 }
 
 /// Whether a daemon has resources. For OSDs, they can also be set per device class or device set.
-fn asks(spec: Node<'_>, daemon: &str) -> bool {
+fn asks(spec: Node, daemon: &str) -> bool {
     let written = spec.entries_at("resources");
     let mut keys = written.filter_map(|entry| entry.key_text());
     let is_it = keys.any(|key| key == daemon || key.starts_with("osd-") && daemon == "osd");
@@ -99,12 +96,7 @@ fn is_given_requests(context: &ObjectContext) -> bool {
     context.gives_requests(context.object.namespace.as_deref())
 }
 
-fn too_little<'t>(
-    context: &ObjectContext<'_, 't>,
-    daemon: &str,
-    resources: Node<'t>,
-    least: i64,
-) -> Option<()> {
+fn too_little(context: &ObjectContext, daemon: &str, resources: Node, least: i64) -> Option<()> {
     let limit = resources.at("/limits/memory");
     let node = limit.or_else(|| resources.at("/requests/memory"))?;
     let text = node.text();
@@ -117,24 +109,14 @@ fn too_little<'t>(
     } else {
         return None;
     };
-    context
-        .report(
-            node,
-            format!(
-                "{} gives {daemon} `{text}`, less than {words}",
-                context.object
-            ),
-        )
-        .case(case);
+    let object = context.object;
+    let message = format!("{object} gives {daemon} `{text}`, less than {words}");
+    context.report(node, message).case(case);
     Some(())
 }
 
 /// Metadata servers and gateways.
-fn of_daemon<'t>(
-    context: &ObjectContext<'_, 't>,
-    resource: &Resource<'t>,
-    field: &'static str,
-) -> Option<()> {
+fn of_daemon(context: &ObjectContext, resource: &Resource, field: &'static str) -> Option<()> {
     let daemon = resource.spec.get(field)?;
     if daemon.get("resources").is_some() || is_given_requests(context) {
         return None;

@@ -79,16 +79,14 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     let cluster = cluster(context.object)?;
     for (pointer, bad, case, what) in SWITCHES {
         let node = cluster.spec.at(pointer);
-        let node = node.filter(|node| node.as_bool() == Some(*bad));
-        if let Some(node) = node {
+        if let Some(node) = node.filter(|node| node.as_bool() == Some(*bad)) {
             context
                 .report(node, format!("{} {what}", context.object))
                 .case(*case);
         }
     }
     let timeout = cluster.spec.at("/healthCheck/daemonHealth/mon/timeout");
-    let timeout = timeout.filter(|it| matches!(&*it.text(), "0" | "0s"));
-    if let Some(node) = timeout {
+    if let Some(node) = timeout.filter(|it| matches!(&*it.text(), "0" | "0s")) {
         let what = format!("{} does not replace failed monitors", context.object);
         context.report(node, what).case("health");
     }

@@ -1,8 +1,7 @@
 //! Ceph daemons without a standby.
 
-use super::rook::{Resource, number, resources};
-use super::shapes::value_or_gap;
-use crate::rule::ObjectContext;
+use super::rook::{Resource, resources};
+use crate::rule::{Anchor, ObjectContext};
 use crate::yaml::Node;
 
 pub(crate) fn check(context: &ObjectContext) {
@@ -30,7 +29,7 @@ pub(crate) fn check(context: &ObjectContext) {
     }
 }
 
-fn manager<'t>(context: &ObjectContext<'_, 't>, cluster: &Resource<'t>) {
+fn manager(context: &ObjectContext, cluster: &Resource) {
     let (spec, name) = (cluster.spec, &cluster.name);
     let count = spec.at("/mgr/count");
     if let Some(count) = count.filter(|count| count.as_i64() == Some(1)) {
@@ -42,7 +41,7 @@ fn manager<'t>(context: &ObjectContext<'_, 't>, cluster: &Resource<'t>) {
     }
 }
 
-fn gateway<'t>(context: &ObjectContext<'_, 't>, store: &Resource<'t>) -> Option<()> {
+fn gateway(context: &ObjectContext, store: &Resource) -> Option<()> {
     let gateway = store.spec.get("gateway")?;
     // The gateway is external.
     if gateway.get("externalRgwEndpoints").is_some() {
@@ -53,15 +52,15 @@ fn gateway<'t>(context: &ObjectContext<'_, 't>, store: &Resource<'t>) -> Option<
     if instances.map_or(Some(1), Node::as_i64)? != 1 {
         return None;
     }
-    let mark = value_or_gap(gateway, "instances");
+    let mark = Anchor::field(gateway, "instances");
     let message = format!("object store `{}` has only one gateway", store.name);
     context.report(mark, message).case("gateway");
     Some(())
 }
 
-fn metadata_server<'t>(context: &ObjectContext<'_, 't>, filesystem: &Resource<'t>) -> Option<()> {
+fn metadata_server(context: &ObjectContext, filesystem: &Resource) -> Option<()> {
     let (server, name) = (filesystem.spec.get("metadataServer")?, &filesystem.name);
-    if number(server, "/activeCount") == Some(0) {
+    if server.int_at("/activeCount") == Some(0) {
         let count = server.get("activeCount")?;
         let message = format!("file system `{name}` has no metadata server and cannot be mounted");
         context.report(count, message).case("no-metadata-server");
@@ -71,23 +70,21 @@ fn metadata_server<'t>(context: &ObjectContext<'_, 't>, filesystem: &Resource<'t
     if standby.is_some_and(|standby| standby.as_bool() != Some(false)) {
         return None;
     }
-    let mark = value_or_gap(server, "activeStandby");
+    let mark = Anchor::field(server, "activeStandby");
     let message = format!("file system `{name}` has no active standby, so failover is slow");
     context.report(mark, message).case("cold-standby");
     Some(())
 }
 
 /// Reports a mirrored pool without a mirror daemon.
-fn mirror<'t>(context: &ObjectContext<'_, 't>, pool: &Resource<'t>) -> Option<()> {
+fn mirror(context: &ObjectContext, pool: &Resource) -> Option<()> {
     let enabled = pool.spec.flag_at("/mirroring/enabled", true)?;
     let mut objects = context.objects.iter();
     if objects.any(|object| object.is("ceph.rook.io", "CephRBDMirror")) {
         return None;
     }
-    let message = format!(
-        "pool `{}` enables mirroring, but there is no CephRBDMirror",
-        pool.name
-    );
+    let name = &pool.name;
+    let message = format!("pool `{name}` enables mirroring, but there is no CephRBDMirror");
     context.report(enabled, message).case("mirror");
     Some(())
 }

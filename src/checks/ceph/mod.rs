@@ -18,6 +18,5 @@ pub(super) mod ceph_resource_missing;
 pub(super) mod ceph_safety_check_disabled;
 pub(super) mod ceph_standby_missing;
 mod rook;
-mod shapes;
 
 pub(crate) use rook::{Resource, resources};

@@ -96,7 +96,7 @@ fn written<'t>(object: &Object<'t>) -> Vec<Resource<'t>> {
         items.filter_map(|item| {
             Some(Resource {
                 kind,
-                name: item.text_at("name").unwrap_or_default(),
+                name: item.text_or_empty("name"),
                 spec: item.get("spec")?,
                 has_defaults: false,
             })
@@ -121,8 +121,7 @@ pub(super) fn cluster<'t>(object: &Object<'t>) -> Option<Resource<'t>> {
 
 /// Returns every Ceph cluster with the index of its object.
 pub(super) fn clusters<'t>(set: &ObjectSet<'t>) -> Vec<(usize, Resource<'t>)> {
-    let objects = set.objects.iter().enumerate();
-    objects
+    set.indexed()
         .filter_map(|(index, object)| Some((index, cluster(object)?)))
         .collect()
 }
@@ -180,9 +179,4 @@ pub(super) fn pools<'t>(object: &Object<'t>) -> Vec<Pool<'t>> {
         }
     }
     found
-}
-
-/// Returns the integer at a pointer.
-pub(super) fn number(node: Node<'_>, pointer: &str) -> Option<i64> {
-    node.at(pointer).and_then(Node::as_i64)
 }

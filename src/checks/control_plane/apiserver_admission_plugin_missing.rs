@@ -1,17 +1,12 @@
 //! Required admission plugins that are not enabled.
 
-use super::demand::at;
 use crate::manifest::{Object, Program};
 use crate::rule::{Anchor, SetContext};
 
 const FLAGS: [&str; 2] = ["enable-admission-plugins", "admission-control"];
 
 pub(crate) fn check(context: &SetContext) {
-    let servers = context
-        .components()
-        .iter()
-        .filter(|component| component.program == Program::ApiServer);
-    for server in servers {
+    for server in context.components_of(Program::ApiServer) {
         let setting = FLAGS.iter().find_map(|flag| server.setting(flag));
         let place = match setting {
             Some(setting) if setting.is_unknown() => continue,
@@ -26,17 +21,17 @@ pub(crate) fn check(context: &SetContext) {
             if !is_on {
                 let message =
                     format!("`kube-apiserver` does not enable the admission plugin `{plugin}`");
-                at(context, server, place, message);
+                context.report_in(server, place, message);
             }
         }
     }
-    for (index, object) in context.objects.iter().enumerate() {
+    for (index, object) in context.indexed() {
         unlimited(context, index, object);
     }
 }
 
 /// Reports an admission configuration without an event rate limit.
-fn unlimited<'t>(context: &SetContext<'_, 't>, index: usize, object: &Object<'t>) -> Option<()> {
+fn unlimited(context: &SetContext, index: usize, object: &Object) -> Option<()> {
     let plugins = object
         .root
         .get("plugins")
@@ -45,10 +40,8 @@ fn unlimited<'t>(context: &SetContext<'_, 't>, index: usize, object: &Object<'t>
     if names.any(|name| name.text() == "EventRateLimit") {
         return None;
     }
-    let message = format!(
-        "{} does not configure `EventRateLimit`",
-        context.objects[index]
-    );
+    let object = &context.objects[index];
+    let message = format!("{object} does not configure `EventRateLimit`");
     context
         .report((index, plugins), message)
         .case("event-rate-limit");

@@ -1,8 +1,7 @@
 //! Admission plugins that are unsafe, wrongly disabled or unknown.
 
-use super::demand::{at, mark_of_item};
 use crate::manifest::{Component, Program, Setting};
-use crate::rule::SetContext;
+use crate::rule::{Anchor, SetContext};
 use crate::value::{ImageReference, Version, near, placeholder};
 
 /// Protective default plugins, each with its case and the effect of disabling it.
@@ -81,24 +80,20 @@ const GONE: &[(&str, u16)] = &[("PodSecurityPolicy", 25), ("SecurityContextDeny"
 const MOST: usize = 64;
 
 pub(crate) fn check(context: &SetContext) {
-    let servers = context
-        .components()
-        .iter()
-        .filter(|component| component.program == Program::ApiServer);
-    for server in servers {
+    for server in context.components_of(Program::ApiServer) {
         for flag in ["enable-admission-plugins", "admission-control"] {
             let Some(setting) = server.setting(flag) else {
                 continue;
             };
             if setting.items().any(|plugin| plugin == "AlwaysAdmit") {
-                let mark = mark_of_item(setting, "AlwaysAdmit");
-                at(
-                    context,
-                    server,
-                    mark,
-                    "`kube-apiserver` enables `AlwaysAdmit`, which admits every request",
-                )
-                .case("always-admit");
+                let mark = Anchor::item_of(setting, "AlwaysAdmit");
+                context
+                    .report_in(
+                        server,
+                        mark,
+                        "`kube-apiserver` enables `AlwaysAdmit`, which admits every request",
+                    )
+                    .case("always-admit");
             }
             unknown(context, server, setting);
         }
@@ -109,18 +104,16 @@ pub(crate) fn check(context: &SetContext) {
             let row = PROTECTIVE.iter().find(|(name, ..)| *name == plugin);
             if let Some((_, case, lost)) = row {
                 let message = format!("plugin `{plugin}` is disabled, so {lost}");
-                at(context, server, mark_of_item(setting, plugin), message).case(*case);
+                context
+                    .report_in(server, Anchor::item_of(setting, plugin), message)
+                    .case(*case);
             }
         }
     }
 }
 
 /// Reports the first unknown plugin, at which the API server exits.
-fn unknown<'t>(
-    context: &SetContext<'_, 't>,
-    server: &Component<'t>,
-    list: &Setting<'t>,
-) -> Option<()> {
+fn unknown(context: &SetContext, server: &Component, list: &Setting) -> Option<()> {
     let image = server.place.text_at("image");
     let image = image.as_deref().and_then(ImageReference::parse);
     let version = image.and_then(|image| image.tag?.parse::<Version>().ok());
@@ -131,7 +124,9 @@ fn unknown<'t>(
         .filter_map(|plugin| Some((plugin, why_unknown(plugin, minor)?)));
     let (plugin, why) = found.next()?;
     let message = format!("`kube-apiserver` cannot start: {why}");
-    at(context, server, mark_of_item(list, plugin), message).case("unknown");
+    context
+        .report_in(server, Anchor::item_of(list, plugin), message)
+        .case("unknown");
     Some(())
 }
 

@@ -1,6 +1,5 @@
 //! API servers that write no audit log.
 
-use super::demand::{at, is_excerpt};
 use crate::manifest::{Component, Form, Object, Program};
 use crate::rule::{Anchor, SetContext};
 
@@ -20,14 +19,13 @@ const DEFINITIONS: &[(&str, &str, &str)] = &[
 
 pub(crate) fn check(context: &SetContext) {
     let mut told = vec![false; context.objects.len()];
-    let components = context.components().iter();
-    for server in components.filter(|component| component.program == Program::ApiServer) {
+    for server in context.components_of(Program::ApiServer) {
         if let Some(told) = server.object.and_then(|index| told.get_mut(index)) {
             *told = true;
         }
         of_server(context, server);
     }
-    let rest = context.objects.iter().enumerate();
+    let rest = context.indexed();
     for (index, object) in rest.filter(|(index, object)| !told[*index] && is_whole(object)) {
         let row = DEFINITIONS
             .iter()
@@ -42,7 +40,7 @@ pub(crate) fn check(context: &SetContext) {
     }
 }
 
-fn of_server<'t>(context: &SetContext<'_, 't>, server: &Component<'t>) {
+fn of_server(context: &SetContext, server: &Component) {
     let sink = SINKS.iter().find_map(|name| server.setting(name));
     let policy = server.setting("audit-policy-file");
     let missing = |field| Anchor::missing(server.place, field);
@@ -54,31 +52,26 @@ fn of_server<'t>(context: &SetContext<'_, 't>, server: &Component<'t>) {
     let is_complete = !server.is_open && (server.form == Form::CommandLine || is_definition);
     let is_shown = sink.is_some() || policy.is_some();
     match (sink, policy) {
-        _ if is_shown && is_excerpt(server) => None,
+        _ if is_shown && server.is_excerpt() => None,
         (None, _) if is_complete => {
             let place = missing("audit-log-path");
             Some(
-                at(
-                    context,
-                    server,
-                    place,
-                    "`kube-apiserver` writes no audit log",
-                )
-                .case("log-path"),
+                context
+                    .report_in(server, place, "`kube-apiserver` writes no audit log")
+                    .case("log-path"),
             )
         }
         (Some(sink), None) if is_complete => {
-            let message = format!(
-                "`kube-apiserver` has `{}` but no audit policy, so it logs nothing",
-                sink.written
-            );
-            Some(at(context, server, Anchor::of_setting(sink), message).case("policy-file"))
+            let written = &sink.written;
+            let message =
+                format!("`kube-apiserver` has `{written}` but no audit policy, so it logs nothing");
+            Some(context.report_in(server, sink, message).case("policy-file"))
         }
         _ => None,
     };
 }
 
 /// Whether the object is complete. Patches usually omit the version.
-fn is_whole(object: &Object<'_>) -> bool {
+fn is_whole(object: &Object) -> bool {
     object.kind != "KubeadmControlPlane" || object.root.at("/spec/version").is_some()
 }

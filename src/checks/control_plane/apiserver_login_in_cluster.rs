@@ -2,7 +2,6 @@
 
 use rustc_hash::FxHashMap;
 
-use super::demand::spot;
 use crate::manifest::{Address, ObjectSet, Program, WorkloadRole, host_of};
 use crate::rule::{Anchor, SetContext, Site, label_in};
 use crate::value::placeholder;
@@ -32,27 +31,20 @@ pub(crate) fn check(context: &SetContext) {
 
 /// Returns the configured OIDC issuers with their locations.
 fn issuers<'t>(set: &ObjectSet<'t>) -> Vec<(String, Site<'t>)> {
-    let components = set.components().iter();
-    let servers = components.filter(|component| component.program == Program::ApiServer);
+    let servers = set.components_of(Program::ApiServer);
     let flags = servers.filter_map(|server| {
         let setting = server.setting("oidc-issuer-url")?;
         Some((
             setting.value.to_string(),
-            spot(server, Anchor::of_setting(setting)),
+            Site::in_component(server, Anchor::of_setting(setting)),
         ))
     });
-    let objects = set.objects.iter().enumerate();
-    let files = objects
-        .filter(|(_, object)| object.is("apiserver.config.k8s.io", "AuthenticationConfiguration"));
+    let files = set.of_kind("apiserver.config.k8s.io", "AuthenticationConfiguration");
     let files = files.flat_map(|(index, object)| {
         let jwt = object.root.items_at("jwt");
         jwt.filter_map(move |jwt| {
             let url = jwt.at("/issuer/url")?;
-            let spot = Site {
-                source: object.source,
-                object: Some(index),
-                mark: Anchor::Value(url),
-            };
+            let spot = Site::new(object.source, Some(index), url);
             Some((url.text().into_owned(), spot))
         })
     });

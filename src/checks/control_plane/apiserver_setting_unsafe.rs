@@ -1,45 +1,36 @@
 //! Settings of the API server about requests and tokens.
 
-use super::demand::{Bad, FlagRequirement, ask, is_false, is_true};
-use crate::manifest::Program;
+use crate::manifest::{Program, Setting};
 use crate::rule::SetContext;
 use crate::value::duration;
 
 /// Maximum request timeout, in seconds.
 const LONGEST: f64 = 300.0;
 
-const DEMANDS: &[FlagRequirement] = &[
-    FlagRequirement::when(
-        "request-timeout",
-        Program::ApiServer,
-        &["request-timeout"],
-        |setting, _| duration::seconds(&setting.value).is_none_or(|seconds| seconds > LONGEST),
-        "allows requests longer than five minutes",
-    ),
-    FlagRequirement::when(
-        "service-account-lookup",
-        Program::ApiServer,
-        &["service-account-lookup"],
-        is_false,
-        "accepts revoked tokens",
-    ),
-];
-
-/// The default is true, for clients that do not reload their token.
-const TOKENS: FlagRequirement = FlagRequirement::when(
-    "token-extension",
-    Program::ApiServer,
-    &["service-account-extend-token-expiration"],
-    is_true,
-    "extends tokens",
-);
-
 pub(crate) fn check(context: &SetContext) {
-    ask(context, DEMANDS);
-    let bad = if context.params.is_set("strict") {
-        Bad::Unless(is_false)
-    } else {
-        TOKENS.bad
-    };
-    ask(context, &[FlagRequirement { bad, ..TOKENS }]);
+    let is_strict = context.params.is_set("strict");
+    for server in context.components_of(Program::ApiServer) {
+        let forbid = |case: &str, flag, effect, is_bad: &dyn Fn(&Setting) -> bool| {
+            context
+                .report_flag(server, flag, effect, is_bad)
+                .map(|it| it.case(case))
+        };
+        let (flag, effect) = (
+            "request-timeout",
+            "allows requests longer than five minutes",
+        );
+        forbid(flag, flag, effect, &|it| {
+            duration::seconds(&it.value).is_none_or(|seconds| seconds > LONGEST)
+        });
+        let (flag, effect) = ("service-account-lookup", "accepts revoked tokens");
+        forbid(flag, flag, effect, &|it| it.is_bool(false));
+        // The default is true, for clients that do not reload their token.
+        let (flag, effect) = ("service-account-extend-token-expiration", "extends tokens");
+        forbid("token-extension", flag, effect, &|it| {
+            it.is_bool(true) || is_strict && !it.is_bool(false)
+        });
+        if is_strict && let Some(violation) = context.report_missing_flag(server, &[flag], effect) {
+            violation.case("token-extension");
+        }
+    }
 }

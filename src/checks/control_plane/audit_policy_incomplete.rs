@@ -57,25 +57,23 @@ pub(crate) fn check(context: &ObjectContext) {
     }
 }
 
-fn level(rule: Node<'_>) -> String {
-    rule.text_at("level").unwrap_or_default().into_owned()
+fn level(rule: Node) -> String {
+    rule.text_or_empty("level").into_owned()
 }
 
 /// Whether a rule lists the resource or applies to all resources.
-fn names(rule: Node<'_>, resource: &str) -> bool {
-    let is_of_all = [
+fn names(rule: Node, resource: &str) -> bool {
+    let is_of_all = !rule.has_any(&[
         "resources",
         "nonResourceURLs",
         "users",
         "userGroups",
         "namespaces",
-    ]
-    .iter()
-    .all(|field| rule.get(field).is_none());
+    ]);
     is_of_all || lists(rule, resource)
 }
 
-fn lists(rule: Node<'_>, resource: &str) -> bool {
+fn lists(rule: Node, resource: &str) -> bool {
     let groups = rule.items_at("resources");
     let mut groups = groups.filter(|group| {
         group

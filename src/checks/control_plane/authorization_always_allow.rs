@@ -1,8 +1,7 @@
 //! Components that authorize every request.
 
-use super::demand::{at, mark_of_item};
 use crate::manifest::Program;
-use crate::rule::SetContext;
+use crate::rule::{Anchor, SetContext};
 
 pub(crate) fn check(context: &SetContext) {
     for component in context.components() {
@@ -11,22 +10,16 @@ pub(crate) fn check(context: &SetContext) {
             Program::Kubelet => "kubelet",
             _ => continue,
         };
-        let Some(setting) = component.setting("authorization-mode") else {
-            continue;
-        };
-        if setting.items().any(|mode| mode == "AlwaysAllow") {
+        if let Some(setting) = component.setting("authorization-mode")
+            && setting.items().any(|mode| mode == "AlwaysAllow")
+        {
             let name = component.program.name();
-            let message = format!(
-                "`{name}` authorizes every request: `{}` includes `AlwaysAllow`",
-                setting.written
-            );
-            at(
-                context,
-                component,
-                mark_of_item(setting, "AlwaysAllow"),
-                message,
-            )
-            .case(case);
+            let written = &setting.written;
+            let message =
+                format!("`{name}` authorizes every request: `{written}` includes `AlwaysAllow`");
+            context
+                .report_in(component, Anchor::item_of(setting, "AlwaysAllow"), message)
+                .case(case);
         }
     }
 }

@@ -36,12 +36,7 @@ pub(crate) fn check(context: &SetContext) {
 }
 
 /// Checks the values of the CoreDNS chart: <https://github.com/coredns/helm/blob/master/charts/coredns/values.yaml>.
-fn of_release<'t>(
-    context: &SetContext<'_, 't>,
-    index: usize,
-    release: &Release<'t>,
-    values: Node<'t>,
-) {
+fn of_release(context: &SetContext, index: usize, release: &Release, values: Node) {
     let is = |pointer: &str, wanted: &str| {
         let value = release.value(pointer);
         value.is_some_and(|value| value.text() == wanted)
@@ -81,7 +76,7 @@ const ONE_POD: &str = "runs the cluster DNS with a single replica";
 const EVICTED: &str = "runs the cluster DNS without a priority class";
 
 /// Whether this is the cluster DNS. Servers for external zones have other labels and names.
-fn is_of_the_cluster(server: Workload<'_, '_>) -> bool {
+fn is_of_the_cluster(server: Workload) -> bool {
     let object = server.object;
     let label = object.root.at("/spec/template/metadata/labels/k8s-app");
     let is_named = matches!(&*object.name, "coredns" | "kube-dns" | "rke2-coredns");
@@ -148,8 +143,8 @@ impl<'t> Scaled<'t> {
     }
 }
 
-fn is_spread(pod: Node<'_>) -> bool {
-    let has = |pointer: &str| pod.at(pointer).is_some_and(|node| !node.is_empty());
+fn is_spread(pod: Node) -> bool {
+    let has = |pointer: &str| pod.is_filled(pointer);
     has("/topologySpreadConstraints") || has("/affinity/podAntiAffinity")
 }
 
@@ -169,10 +164,8 @@ fn check_upstream(context: &ObjectContext) -> Option<()> {
         .take(15)
         .map(|target| service_at(context, target));
     let service = *services.collect::<Option<Vec<_>>>()?.first()?;
-    let message = format!(
-        "cluster DNS forwards only to Service `{}` in the same cluster",
-        context.objects[service].name
-    );
+    let name = &context.objects[service].name;
+    let message = format!("cluster DNS forwards only to Service `{name}` in the same cluster");
     context
         .report(Anchor::within(corefile, &text, forward.span), message)
         .case("upstream")
@@ -185,13 +178,11 @@ fn service_at(set: &ObjectSet, upstream: &str) -> Option<usize> {
     let address = host_of(upstream)?;
     let mut services = set.graph().of_kind(("", "Service"), None).take(1024);
     let (index, service) = services.find(|(_, service)| {
-        let fields = [
+        let fields = service.root.each_of([
             "/spec/clusterIP",
             "/spec/loadBalancerIP",
             "/spec/externalIPs/0",
-        ]
-        .iter()
-        .filter_map(|pointer| service.root.at(pointer));
+        ]);
         let annotations = service
             .root
             .at("/metadata/annotations")

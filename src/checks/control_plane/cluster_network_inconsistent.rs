@@ -67,7 +67,7 @@ pub(crate) fn check(context: &SetContext) {
 }
 
 /// Whether one use has different ranges of the same address family.
-fn is_ambiguous(ranges: &[&Range<'_>]) -> bool {
+fn is_ambiguous(ranges: &[&Range]) -> bool {
     let mut pairs = ranges.iter().zip(ranges.iter().skip(1));
     pairs.any(|(one, other)| one.cidr.is_same_family(&other.cidr) && one.cidr != other.cidr)
         || ranges.len() > MOST

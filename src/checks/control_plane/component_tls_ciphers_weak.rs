@@ -1,8 +1,7 @@
 //! Cipher suites and versions of TLS that are no longer safe.
 
-use super::demand::{FlagRequirement, ask, at, mark_of_item};
 use crate::manifest::{Program, Setting};
-use crate::rule::{Params, SetContext};
+use crate::rule::{Anchor, SetContext};
 use crate::value::placeholder;
 
 /// The "preferred values" of `--tls-cipher-suites` in the reference of kube-apiserver, without those that it calls insecure: RSA key
@@ -28,14 +27,6 @@ const STRONG: &[&str] = &[
 /// Maximum number of suites to check per list. Real lists are much shorter.
 const MOST: usize = 64;
 
-const PROGRAMS: &[Program] = &[
-    Program::ApiServer,
-    Program::ControllerManager,
-    Program::Scheduler,
-    Program::Etcd,
-    Program::Kubelet,
-];
-
 pub(crate) fn check(context: &SetContext) {
     for component in context.components() {
         let settings = ["tls-cipher-suites", "cipher-suites"];
@@ -48,44 +39,31 @@ pub(crate) fn check(context: &SetContext) {
                 } else {
                     format!("`{name}` cannot start with the unknown cipher suite `{suite}`")
                 };
-                let mark = setting.map(|setting| mark_of_item(setting, suite));
-                let violation = mark.map(|mark| at(context, component, mark, message));
-                if let Some(violation) = violation {
-                    violation.case("cipher-suite");
+                if let Some(setting) = setting {
+                    context
+                        .report_in(component, Anchor::item_of(setting, suite), message)
+                        .case("cipher-suite");
                 }
             }
         }
+        // The CIS Benchmark requires an explicit list for two components.
+        let required: &[&str] = match component.program {
+            Program::ApiServer => &["tls-cipher-suites"],
+            Program::Kubelet => &["tls-cipher-suites", "config"],
+            Program::KubeProxy => continue,
+            _ => &[],
+        };
+        context
+            .report_missing_flag(component, required, "uses Go's default cipher suites")
+            .map(|it| it.case("absent"));
+        let effect = "accepts TLS versions before 1.2";
+        context
+            .report_flag(component, "tls-min-version", effect, is_old)
+            .map(|it| it.case("version"));
     }
-    let demands = PROGRAMS.iter().map(|&program| {
-        FlagRequirement::when(
-            "version",
-            program,
-            &["tls-min-version"],
-            is_old,
-            "accepts TLS versions before 1.2",
-        )
-    });
-    ask(context, &demands.collect::<Vec<_>>());
-    ask(context, UNSAID);
 }
 
-/// The CIS Benchmark requires an explicit list for these two components.
-const UNSAID: &[FlagRequirement] = &[
-    FlagRequirement::absent(
-        "absent",
-        Program::ApiServer,
-        &["tls-cipher-suites"],
-        "uses Go's default cipher suites",
-    ),
-    FlagRequirement::absent(
-        "absent",
-        Program::Kubelet,
-        &["tls-cipher-suites", "config"],
-        "uses Go's default cipher suites",
-    ),
-];
-
-fn is_old(setting: &Setting<'_>, _: Params<'_>) -> bool {
+fn is_old(setting: &Setting) -> bool {
     matches!(
         &*setting.value,
         "VersionTLS10" | "VersionTLS11" | "TLS1.0" | "TLS1.1"

@@ -39,7 +39,7 @@ pub(crate) fn check(context: &SetContext) {
 }
 
 fn verdict(
-    members: &Members<'_>,
+    members: &Members,
     subject: &str,
     is_production: bool,
 ) -> Option<(&'static str, Severity, String)> {

@@ -37,25 +37,15 @@ pub(crate) fn check(context: &SetContext) {
 
 /// Returns the settings that allow pods on control-plane nodes.
 fn open<'t>(set: &ObjectSet<'t>) -> Vec<Site<'t>> {
-    let objects = set.objects.iter().enumerate();
-    let mut found: Vec<_> = objects
-        .filter_map(|(index, object)| {
-            Some(Site {
-                source: object.source,
-                object: Some(index),
-                mark: opening(object)?,
-            })
-        })
+    let mut found: Vec<_> = set
+        .indexed()
+        .filter_map(|(index, object)| Some(Site::new(object.source, Some(index), opening(object)?)))
         .collect();
     for (source, root) in set.plain_documents() {
         let flag = root.at("/cluster/allowSchedulingOnControlPlanes");
         found.extend(
             flag.filter(|flag| flag.as_bool() == Some(true))
-                .map(|flag| Site {
-                    source,
-                    object: None,
-                    mark: Anchor::Value(flag),
-                }),
+                .map(|flag| Site::new(source, None, flag)),
         );
     }
     found
@@ -70,13 +60,11 @@ fn opening<'t>(object: &Object<'t>) -> Option<Anchor<'static, 't>> {
         }
         ("controlplane.cluster.x-k8s.io", "KubeadmControlPlane") => {
             let spec = root.at("/spec/kubeadmConfigSpec")?;
-            let configurations = ["initConfiguration", "joinConfiguration"];
-            let mut given = configurations.iter().filter_map(|name| spec.get(name));
+            let mut given = spec.each_of(["initConfiguration", "joinConfiguration"]);
             given.find_map(untainted)
         }
         ("provisioning.cattle.io", "Cluster") => {
-            let is =
-                |pool: Node<'_>, role: &str| pool.get(role).and_then(Node::as_bool) == Some(true);
+            let is = |pool: Node, role: &str| pool.get(role).and_then(Node::as_bool) == Some(true);
             let mut pools = root.at("/spec/rkeConfig/machinePools")?.items();
             let both =
                 pools.find(|pool| is(*pool, "controlPlaneRole") && is(*pool, "workerRole"))?;
@@ -104,7 +92,7 @@ const PLATFORM: &[&str] = &[
     "node-feature-discovery",
 ];
 
-fn is_application(workload: Workload<'_, '_>) -> bool {
+fn is_application(workload: Workload) -> bool {
     let object = workload.object;
     let is_kind = matches!(
         (object.group(), &*object.kind),
@@ -137,7 +125,7 @@ fn pinned<'t>(workload: Workload<'_, 't>) -> Option<Node<'t>> {
     label.filter(|_| workload.is_long_running() && !reads_node)
 }
 
-fn on_control_plane<'t>(context: &SetContext<'_, 't>, workload: Workload<'_, 't>, label: Node<'t>) {
+fn on_control_plane(context: &SetContext, workload: Workload, label: Node) {
     let name = &workload.object.name;
     let message = format!("workload `{name}` runs only on control-plane nodes");
     context
@@ -146,7 +134,7 @@ fn on_control_plane<'t>(context: &SetContext<'_, 't>, workload: Workload<'_, 't>
 }
 
 /// Tolerations for the taint of control-plane nodes, or for every taint.
-fn tolerant<'t>(context: &SetContext<'_, 't>, workload: Workload<'_, 't>) {
+fn tolerant(context: &SetContext, workload: Workload) {
     for toleration in workload.pod.spec.items_at("tolerations") {
         let text = |field: &str| toleration.text_at(field);
         let is_all = text("operator").as_deref() == Some("Exists")
@@ -158,10 +146,8 @@ fn tolerant<'t>(context: &SetContext<'_, 't>, workload: Workload<'_, 't>) {
             None if is_all => (toleration.get("operator").unwrap_or(toleration), None),
             _ => continue,
         };
-        let message = format!(
-            "workload `{}` can run on control-plane nodes",
-            workload.object.name
-        );
+        let name = &workload.object.name;
+        let message = format!("workload `{name}` can run on control-plane nodes");
         context
             .report((workload.index, node), message)
             .case("tolerated")

@@ -17,7 +17,7 @@ const REMOVED: [&str; 2] = ["proxy", "federation"];
 const MOST: usize = 64;
 
 pub(crate) fn check(context: &SetContext) {
-    let maps = context.objects.iter().enumerate();
+    let maps = context.indexed();
     for (index, map) in maps.filter(|(_, map)| is_of_cluster_dns(map)) {
         if let Some(value) = map.root.at("/data/Corefile") {
             judge(context, index, value);
@@ -25,7 +25,7 @@ pub(crate) fn check(context: &SetContext) {
     }
 }
 
-pub(super) fn is_of_cluster_dns(map: &Object<'_>) -> bool {
+pub(super) fn is_of_cluster_dns(map: &Object) -> bool {
     map.is("", "ConfigMap")
         && matches!(map.namespace.as_deref(), None | Some("kube-system"))
         && matches!(&*map.name, "coredns" | "rke2-coredns-rke2-coredns")
@@ -47,13 +47,11 @@ fn judge<'t>(context: &SetContext<'_, 't>, index: usize, value: Node<'t>) {
     for block in &blocks {
         for plugin in block.plugins.iter().take(MOST) {
             if REMOVED.contains(&plugin.name) {
+                let name = &plugin.name;
                 add(
                     "removed",
                     plugin.span,
-                    format!(
-                        "CoreDNS cannot start with the removed plugin `{}`",
-                        plugin.name
-                    ),
+                    format!("CoreDNS cannot start with the removed plugin `{name}`"),
                 );
             }
             let mut targets = plugin.arguments.iter().skip(1);
@@ -102,7 +100,7 @@ fn judge<'t>(context: &SetContext<'_, 't>, index: usize, value: Node<'t>) {
 }
 
 /// Returns the address of the cluster DNS Service, if it is in the set.
-fn dns_address(set: &ObjectSet<'_>) -> Option<String> {
+fn dns_address(set: &ObjectSet) -> Option<String> {
     let service = set.objects.iter().find(|object| {
         object.is("", "Service") && matches!(&*object.name, "kube-dns" | "coredns")
     })?;

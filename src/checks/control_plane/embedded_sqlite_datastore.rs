@@ -32,7 +32,7 @@ pub(crate) fn check(context: &SetContext) {
         }
     }
     // Files in `config.yaml.d` are merged, so one datastore setting is enough.
-    let is_kept = |root: &Node<'_>| KEPT.iter().any(|key| root.get(key).is_some());
+    let is_kept = |root: &Node| KEPT.iter().any(|key| root.get(key).is_some());
     if documents.iter().any(|(_, root)| is_kept(root)) {
         return;
     }
@@ -42,7 +42,7 @@ pub(crate) fn check(context: &SetContext) {
     }
 }
 
-fn is_server(root: Node<'_>) -> bool {
+fn is_server(root: Node) -> bool {
     let disabled = root.items_at("disable");
     let options = [
         "write-kubeconfig-mode",
@@ -57,12 +57,8 @@ fn is_server(root: Node<'_>) -> bool {
     (packaged.next().is_some() && (has(&options) || has(OWN))) || (has(OWN) && has(&options))
 }
 
-fn violation<'t>(context: &SetContext<'_, 't>, source: SourceId, mark: Anchor<'static, 't>) {
-    let spot = Site {
-        source,
-        object: None,
-        mark,
-    };
+fn violation(context: &SetContext, source: SourceId, mark: Anchor<'static, '_>) {
+    let spot = Site::new(source, None, mark);
     let message = "k3s stores the cluster in a local SQLite file because `cluster-init` is not set";
     context.report(spot, message);
 }

@@ -2,9 +2,8 @@
 
 use rustc_hash::FxHashMap;
 
-use super::demand::{at, spot};
 use crate::manifest::Program;
-use crate::rule::{Anchor, SetContext};
+use crate::rule::{Anchor, SetContext, Site};
 
 pub(crate) fn check(context: &SetContext) {
     let of = |program: Program, flag: &'static str| {
@@ -22,12 +21,10 @@ pub(crate) fn check(context: &SetContext) {
     }
     for (etcd, trusted) in of(Program::Etcd, "trusted-ca-file") {
         if let Some((server, authority)) = servers.get(&*trusted.value) {
-            let message = format!(
-                "`etcd` trusts the API server's client CA `{}`",
-                trusted.value
-            );
-            let violation = at(context, etcd, Anchor::of_setting(trusted), message);
-            let place = spot(server, Anchor::of_setting(authority));
+            let value = &trusted.value;
+            let message = format!("`etcd` trusts the API server's client CA `{value}`");
+            let violation = context.report_in(etcd, trusted, message);
+            let place = Site::in_component(server, Anchor::of_setting(authority));
             violation.label(place, "`kube-apiserver` trusts it here");
         }
     }

@@ -18,8 +18,7 @@ pub(crate) fn check(context: &SetContext) {
         if let Some(spec) = spec {
             let cluster = object
                 .root
-                .text_at("/metadata/labels/kops.k8s.io~1cluster")
-                .unwrap_or_default()
+                .text_or_empty("/metadata/labels/kops.k8s.io~1cluster")
                 .into_owned();
             let own = groups.entry(cluster).or_default();
             own.insert(object.name.to_string(), spec);
@@ -27,7 +26,7 @@ pub(crate) fn check(context: &SetContext) {
     }
     // A group that names no cluster belongs to the only one.
     let unnamed = groups.remove("").unwrap_or_default();
-    for (index, cluster) in context.objects.iter().enumerate() {
+    for (index, cluster) in context.indexed() {
         if !cluster.is("kops.k8s.io", "Cluster") {
             continue;
         }
@@ -40,10 +39,9 @@ pub(crate) fn check(context: &SetContext) {
         let is_one_zone = all.len() < 2 || context.cluster.is_in_one_zone();
         for members in etcd_members(spec) {
             if let Some((zone, held, total)) = shared(members, own, &zones) {
-                let message = format!(
-                    "{} has {held} of {total} etcd members in zone `{zone}`",
-                    context.objects[index]
-                );
+                let object = &context.objects[index];
+                let message =
+                    format!("{object} has {held} of {total} etcd members in zone `{zone}`");
                 context
                     .report((index, Anchor::Key(members)), message)
                     .info_if(is_one_zone);
@@ -62,7 +60,7 @@ fn etcd_members(spec: Node<'_>) -> impl Iterator<Item = Node<'_>> {
 }
 
 /// The zone of each subnet; v1alpha3 has them below `networking`.
-fn zones_of_subnets(spec: Node<'_>) -> FxHashMap<String, String> {
+fn zones_of_subnets(spec: Node) -> FxHashMap<String, String> {
     let subnets = spec
         .get("subnets")
         .or_else(|| spec.at("/networking/subnets"));
@@ -79,8 +77,8 @@ fn zones_of_subnets(spec: Node<'_>) -> FxHashMap<String, String> {
 /// Returns the zone with a quorum, its member count and the total (at least three). `None` if any member's zone is
 /// unknown.
 fn shared(
-    members: Node<'_>,
-    groups: &Groups<'_>,
+    members: Node,
+    groups: &Groups,
     zones: &FxHashMap<String, String>,
 ) -> Option<(String, usize, usize)> {
     let total = members.items().count();
@@ -96,7 +94,7 @@ fn shared(
 }
 
 /// The one zone of an instance group.
-fn zone_of(group: Node<'_>, zones: &FxHashMap<String, String>) -> Option<String> {
+fn zone_of(group: Node, zones: &FxHashMap<String, String>) -> Option<String> {
     let only = |list: &str| {
         let items: Vec<_> = group.get(list)?.items().collect();
         match items.as_slice() {

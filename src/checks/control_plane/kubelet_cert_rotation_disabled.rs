@@ -1,34 +1,9 @@
 //! Kubelets without certificate rotation.
 
-use super::demand::{FlagRequirement, ask, is_false};
 use crate::manifest::{Program, Setting};
-use crate::rule::{Params, SetContext};
+use crate::rule::SetContext;
 
-const DEMANDS: &[FlagRequirement] = &[
-    FlagRequirement::when(
-        "client",
-        Program::Kubelet,
-        &["rotate-certificates"],
-        is_false,
-        "does not renew its client certificate",
-    ),
-    FlagRequirement::when(
-        "server",
-        Program::Kubelet,
-        &["feature-gates"],
-        forbids_rotation,
-        "disables serving certificate rotation",
-    ),
-    FlagRequirement::when(
-        "server",
-        Program::ControllerManager,
-        &["feature-gates"],
-        forbids_rotation,
-        "disables serving certificate rotation",
-    ),
-];
-
-fn forbids_rotation(setting: &Setting<'_>, _: Params<'_>) -> bool {
+fn forbids_rotation(setting: &Setting) -> bool {
     let pairs = setting.pairs();
     let gate = pairs
         .iter()
@@ -37,5 +12,20 @@ fn forbids_rotation(setting: &Setting<'_>, _: Params<'_>) -> bool {
 }
 
 pub(crate) fn check(context: &SetContext) {
-    ask(context, DEMANDS);
+    for kubelet in context.components_of(Program::Kubelet) {
+        let effect = "does not renew its client certificate";
+        context
+            .report_flag(kubelet, "rotate-certificates", effect, |it| {
+                it.is_bool(false)
+            })
+            .map(|it| it.case("client"));
+    }
+    for program in [Program::Kubelet, Program::ControllerManager] {
+        for component in context.components_of(program) {
+            let effect = "disables serving certificate rotation";
+            context
+                .report_flag(component, "feature-gates", effect, forbids_rotation)
+                .map(|it| it.case("server"));
+        }
+    }
 }

@@ -1,6 +1,5 @@
 //! Kubelets that evict too late, or not at all.
 
-use super::demand::at;
 use crate::manifest::{Component, Form, Pair, Program, Setting};
 use crate::rule::{Anchor, SetContext};
 
@@ -13,8 +12,7 @@ const SIGNALS: [&str; 4] = [
 ];
 
 pub(crate) fn check(context: &SetContext) {
-    let components = context.components().iter();
-    for kubelet in components.filter(|component| component.program == Program::Kubelet) {
+    for kubelet in context.components_of(Program::Kubelet) {
         if let Some(hard) = known(kubelet, "eviction-hard") {
             if !disabled(context, kubelet, hard) {
                 partial(context, kubelet, hard);
@@ -30,7 +28,7 @@ fn known<'c, 't>(kubelet: &'c Component<'t>, name: &str) -> Option<&'c Setting<'
     (!setting.is_unknown() && !setting.pairs().is_empty()).then_some(setting)
 }
 
-fn partial<'t>(context: &SetContext<'_, 't>, kubelet: &Component<'t>, hard: &Setting<'t>) {
+fn partial(context: &SetContext, kubelet: &Component, hard: &Setting) {
     let merges = kubelet.setting("merge-default-eviction-settings");
     if merges.is_some_and(|setting| setting.is_bool(true)) {
         return;
@@ -43,7 +41,7 @@ fn partial<'t>(context: &SetContext<'_, 't>, kubelet: &Component<'t>, hard: &Set
         .collect();
     if !missing.is_empty() {
         let message = format!("`{}` omits {}", hard.written, missing.join(", "));
-        at(context, kubelet, Anchor::of_setting(hard), message).case("partial");
+        context.report_in(kubelet, hard, message).case("partial");
     }
 }
 
@@ -67,7 +65,7 @@ fn disabled<'t>(context: &SetContext<'_, 't>, kubelet: &Component<'t>, hard: &Se
     );
     let node = hard.node.get(&first.name).filter(|_| hard.span.is_none());
     let place = node.map_or_else(|| Anchor::of_setting(hard), Anchor::Value);
-    at(context, kubelet, place, message).case("disabled");
+    context.report_in(kubelet, place, message).case("disabled");
     true
 }
 
@@ -88,13 +86,13 @@ fn images<'t>(
             "`kubelet` evicts pods at {}% disk usage, before it deletes images at {percent}%",
             100.0 - free
         );
-        at(context, kubelet, Anchor::of_setting(high), message).case("images");
+        context.report_in(kubelet, high, message).case("images");
     }
     Some(())
 }
 
 /// The kubelet does not start with a soft threshold that has no grace period (pkg/kubelet/eviction/helpers.go, `ParseThresholdConfig`).
-fn soft<'t>(context: &SetContext<'_, 't>, kubelet: &Component<'t>) -> Option<()> {
+fn soft(context: &SetContext, kubelet: &Component) -> Option<()> {
     let soft = known(kubelet, "eviction-soft")?;
     let grace = kubelet.setting("eviction-soft-grace-period");
     if kubelet.form == Form::Addition && grace.is_none() || grace.is_some_and(Setting::is_unknown) {
@@ -103,13 +101,14 @@ fn soft<'t>(context: &SetContext<'_, 't>, kubelet: &Component<'t>) -> Option<()>
     let periods = grace.map(Setting::pairs).unwrap_or_default();
     for pair in soft.pairs() {
         if periods.iter().all(|period| period.name != pair.name) {
-            let message = format!(
-                "`kubelet` cannot start: soft threshold `{}` has no grace period",
-                pair.name
-            );
+            let name = &pair.name;
+            let message =
+                format!("`kubelet` cannot start: soft threshold `{name}` has no grace period");
             let node = soft.node.get(&pair.name).filter(|_| soft.span.is_none());
             let place = node.map_or_else(|| Anchor::of_setting(soft), Anchor::Value);
-            at(context, kubelet, place, message).case("grace-period");
+            context
+                .report_in(kubelet, place, message)
+                .case("grace-period");
         }
     }
     Some(())

@@ -1,37 +1,33 @@
 //! Kubelets without a valid graceful shutdown.
 
-use super::demand::at;
 use crate::manifest::{Component, Form, Program, Setting};
-use crate::rule::{Anchor, Diagnostic, SetContext};
+use crate::rule::{Anchor, SetContext};
 use crate::value::duration;
 
+const NO_PERIOD: &str = "`kubelet` has no shutdown grace period, so a reboot kills its pods";
+
 pub(crate) fn check(context: &SetContext) {
-    let components = context.components().iter();
-    for kubelet in components.filter(|component| component.program == Program::Kubelet) {
-        if let Some((case, violation)) = judge(context, kubelet) {
-            violation.case(case);
+    for kubelet in context.components_of(Program::Kubelet) {
+        if let Some((case, anchor, message)) = find_problem(kubelet) {
+            context.report_in(kubelet, anchor, message).case(case);
         }
     }
 }
 
-fn judge<'c, 't>(
-    context: &'c SetContext<'_, 't>,
+/// Returns the case, the place and the message.
+fn find_problem<'t>(
     kubelet: &Component<'t>,
-) -> Option<(&'static str, Diagnostic<'c>)> {
+) -> Option<(&'static str, Anchor<'static, 't>, String)> {
     let period = kubelet.setting("shutdown-grace-period");
     let critical = kubelet.setting("shutdown-grace-period-critical-pods");
     let by_priority = kubelet.setting("shutdown-grace-period-by-pod-priority");
     if let (Some(period), Some(_)) = (period, by_priority) {
-        let message = format!(
-            "`kubelet` cannot start with both `{}` and periods by priority",
-            period.written
-        );
-        return Some((
-            "both",
-            at(context, kubelet, Anchor::of_setting(period), message),
-        ));
+        let written = &period.written;
+        let message =
+            format!("`kubelet` cannot start with both `{written}` and periods by priority");
+        return Some(("both", period.into(), message));
     }
-    let seconds = |setting: Option<&Setting<'_>>| {
+    let seconds = |setting: Option<&Setting>| {
         setting.map_or(Some(0.0), |setting| duration::seconds(&setting.value))
     };
     let (whole, part) = (seconds(period)?, seconds(critical)?);
@@ -40,31 +36,12 @@ fn judge<'c, 't>(
             let message = format!(
                 "`kubelet` cannot start: critical pods get {part} s of a {whole} s shutdown period"
             );
-            Some((
-                "inconsistent",
-                at(context, kubelet, Anchor::of_setting(critical), message),
-            ))
+            Some(("inconsistent", critical.into(), message))
         }
-        (Some(period), _) if whole == 0.0 => Some((
-            "missing",
-            at(
-                context,
-                kubelet,
-                Anchor::of_setting(period),
-                "`kubelet` has no shutdown grace period, so a reboot kills its pods",
-            ),
-        )),
+        (Some(period), _) if whole == 0.0 => Some(("missing", period.into(), NO_PERIOD.into())),
         (None, _) if by_priority.is_none() && kubelet.form == Form::File => {
             let place = Anchor::missing(kubelet.place, "shutdownGracePeriod");
-            Some((
-                "missing",
-                at(
-                    context,
-                    kubelet,
-                    place,
-                    "`kubelet` has no shutdown grace period, so a reboot kills its pods",
-                ),
-            ))
+            Some(("missing", place, NO_PERIOD.into()))
         }
         _ => None,
     }

@@ -1,6 +1,5 @@
 //! Kubelets that reserve no resources for system daemons.
 
-use super::demand::at;
 use crate::manifest::{Component, Form, ObjectSet, Program};
 use crate::rule::{Anchor, SetContext};
 
@@ -14,7 +13,7 @@ pub(crate) fn check(context: &SetContext) {
     for kubelet in &kubelets {
         cgroup(context, kubelet);
     }
-    let is_patched = |kubelet: &Component<'_>| {
+    let is_patched = |kubelet: &Component| {
         kubelet
             .object
             .is_some_and(|index| context.graph().is_patched_at(index))
@@ -34,14 +33,15 @@ pub(crate) fn check(context: &SetContext) {
             "`kubelet` reserves no resources for system daemons"
         };
         let is_definite = kubelet.form == Form::File || is_kops(context, kubelet);
-        at(context, kubelet, place, message)
+        context
+            .report_in(kubelet, place, message)
             .case("absent")
             .info_if(!is_definite);
     }
 }
 
 /// Whether the kubelet reserves some of a resource.
-fn reserves(kubelet: &Component<'_>, resource: &str) -> bool {
+fn reserves(kubelet: &Component, resource: &str) -> bool {
     let names = ["system-reserved", "kube-reserved"];
     let settings = names.iter().filter_map(|name| kubelet.setting(name));
     settings
@@ -59,13 +59,13 @@ fn reserves(kubelet: &Component<'_>, resource: &str) -> bool {
             .any(|setting| setting.is_unknown())
 }
 
-fn is_kops(set: &ObjectSet<'_>, kubelet: &Component<'_>) -> bool {
+fn is_kops(set: &ObjectSet, kubelet: &Component) -> bool {
     let object = kubelet.object.and_then(|index| set.objects.get(index));
     object.is_some_and(|object| object.group() == "kops.k8s.io")
 }
 
 /// The kubelet's validation of `enforceNodeAllocatable` requires a cgroup for each enforced reservation.
-fn cgroup<'t>(context: &SetContext<'_, 't>, kubelet: &Component<'t>) -> Option<()> {
+fn cgroup(context: &SetContext, kubelet: &Component) -> Option<()> {
     let enforced = kubelet.setting("enforce-node-allocatable")?;
     for (item, flag, field) in [
         (
@@ -82,13 +82,9 @@ fn cgroup<'t>(context: &SetContext<'_, 't>, kubelet: &Component<'t>) -> Option<(
         let is_enforced = enforced.items().any(|name| name == item);
         if kubelet.form == Form::File && is_enforced && kubelet.setting(flag).is_none() {
             let message = format!("`kubelet` enforces `{item}` but has no `{field}`");
-            at(
-                context,
-                kubelet,
-                super::demand::mark_of_item(enforced, item),
-                message,
-            )
-            .case("cgroup");
+            context
+                .report_in(kubelet, Anchor::item_of(enforced, item), message)
+                .case("cgroup");
         }
     }
     Some(())

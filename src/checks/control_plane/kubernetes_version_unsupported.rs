@@ -16,10 +16,8 @@ pub(crate) fn check(context: &SetContext) {
             Part::ControlPlane => "the cluster runs",
             Part::Nodes => "the nodes run",
         };
-        let message = format!(
-            "{who} Kubernetes `{}`, unsupported since {day}",
-            one.version
-        );
+        let version = &one.version;
+        let message = format!("{who} Kubernetes `{version}`, unsupported since {day}");
         context.report(one.spot, message);
     }
 }

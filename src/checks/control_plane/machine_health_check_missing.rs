@@ -30,7 +30,7 @@ pub(crate) fn check(context: &SetContext) {
             clusters.insert(&*object.name);
         }
     }
-    for (index, object) in context.objects.iter().enumerate() {
+    for (index, object) in context.indexed() {
         let cluster = text(object, "/spec/clusterName").unwrap_or_default();
         if !object.is("cluster.x-k8s.io", "MachineDeployment")
             || !clusters.contains(&*cluster)

@@ -35,7 +35,7 @@ const CONTROL_PLANES: &[&str] = &[
 /// Returns every control plane and etcd cluster with a known size.
 pub(crate) fn control_planes<'t>(set: &ObjectSet<'t>) -> Vec<Members<'t>> {
     let mut found = Vec::new();
-    for (index, object) in set.objects.iter().enumerate() {
+    for (index, object) in set.indexed() {
         of_object(index, object, &mut found);
     }
     kops(set, &mut found);
@@ -51,11 +51,7 @@ fn of_object<'t>(index: usize, object: &Object<'t>, found: &mut Vec<Members<'t>>
         found.extend(count.map(|count| Members {
             unit,
             count,
-            spot: Site {
-                source: object.source,
-                object: Some(index),
-                mark,
-            },
+            spot: Site::new(object.source, Some(index), mark),
         }));
     };
     match (object.group(), &*object.kind) {
@@ -105,7 +101,7 @@ fn of_object<'t>(index: usize, object: &Object<'t>, found: &mut Vec<Members<'t>>
         }
         ("k0sctl.k0sproject.io", "Cluster") => {
             if let Some(hosts) = root.at("/spec/hosts") {
-                let is_controller = |host: &Node<'_>| {
+                let is_controller = |host: &Node| {
                     host.get("role")
                         .is_some_and(|role| role.text().starts_with("controller"))
                 };
@@ -129,7 +125,7 @@ fn unit(is_etcd_elsewhere: bool) -> Unit {
 }
 
 /// Counts the machines with a role in Rancher's pools; `None` if a pool has no quantity.
-fn quantity(pools: Node<'_>, role: &str) -> Option<u64> {
+fn quantity(pools: Node, role: &str) -> Option<u64> {
     let own = pools
         .items()
         .filter(|pool| pool.get(role).and_then(Node::as_bool) == Some(true));
@@ -139,7 +135,7 @@ fn quantity(pools: Node<'_>, role: &str) -> Option<u64> {
 
 /// In kops, one control-plane group can have several machines, each an etcd member.
 fn kops<'t>(set: &ObjectSet<'t>, found: &mut Vec<Members<'t>>) {
-    for (index, object) in set.objects.iter().enumerate() {
+    for (index, object) in set.indexed() {
         if !object.is("kops.k8s.io", "Cluster") {
             continue;
         }
@@ -156,11 +152,7 @@ fn kops<'t>(set: &ObjectSet<'t>, found: &mut Vec<Members<'t>>) {
         found.extend(members.map(|members| Members {
             unit: Unit::Etcd,
             count: members.items().count() as u64,
-            spot: Site {
-                source: object.source,
-                object: Some(index),
-                mark: Anchor::Key(members),
-            },
+            spot: Site::new(object.source, Some(index), Anchor::Key(members)),
         }));
     }
 }
@@ -172,16 +164,12 @@ fn of_document<'t>(source: SourceId, root: Node<'t>, found: &mut Vec<Members<'t>
             found.push(Members {
                 unit,
                 count: count as u64,
-                spot: Site {
-                    source,
-                    object: None,
-                    mark: Anchor::Key(node),
-                },
+                spot: Site::new(source, None, Anchor::Key(node)),
             });
         }
     };
     if let Some(nodes) = root.get("nodes") {
-        let has_role = |node: Node<'_>, wanted: &str| {
+        let has_role = |node: Node, wanted: &str| {
             let mut roles = node.items_at("role");
             roles.any(|role| role.text() == wanted)
         };
@@ -196,7 +184,7 @@ fn of_document<'t>(source: SourceId, root: Node<'t>, found: &mut Vec<Members<'t>
             );
         }
         if root.get("talosVersion").is_some() || root.get("clusterName").is_some() {
-            let is_control = |node: &Node<'_>| node.is_true("controlPlane");
+            let is_control = |node: &Node| node.is_true("controlPlane");
             add(
                 Unit::ControlPlane,
                 nodes.items().filter(is_control).count(),
@@ -219,8 +207,8 @@ fn of_document<'t>(source: SourceId, root: Node<'t>, found: &mut Vec<Members<'t>
 }
 
 /// Counts the workers in the set's cluster definitions.
-pub(super) fn workers(set: &ObjectSet<'_>) -> u64 {
-    let of = |object: &Object<'_>| {
+pub(super) fn workers(set: &ObjectSet) -> u64 {
+    let of = |object: &Object| {
         let root = object.root;
         match (object.group(), &*object.kind) {
             ("cluster.x-k8s.io", "MachineDeployment" | "MachinePool") => {
@@ -238,6 +226,6 @@ pub(super) fn workers(set: &ObjectSet<'_>) -> u64 {
     set.objects.iter().filter_map(of).sum::<u64>() + listed
 }
 
-fn number(node: Node<'_>) -> Option<u64> {
+fn number(node: Node) -> Option<u64> {
     node.text().parse().ok()
 }

@@ -1,39 +1,35 @@
 //! Rules about control-plane components, kubelets and cluster definitions.
 
-pub(super) mod anonymous_auth_enabled;
 pub(super) mod apiserver_admission_plugin_missing;
 pub(super) mod apiserver_admission_plugin_unsafe;
 pub(super) mod apiserver_audit_disabled;
 pub(super) mod apiserver_audit_retention_too_low;
-pub(super) mod apiserver_authorizer_missing;
-pub(super) mod apiserver_encryption_config_missing;
-pub(super) mod apiserver_insecure_port_enabled;
+
 pub(super) mod apiserver_login_in_cluster;
 pub(super) mod apiserver_setting_unsafe;
 pub(super) mod audit_policy_incomplete;
 pub(super) mod authorization_always_allow;
 pub(super) mod cluster_dns_fragile;
 pub(super) mod cluster_network_inconsistent;
-pub(super) mod component_bind_address_exposed;
-pub(super) mod component_profiling_enabled;
+
 pub(super) mod component_tls_ciphers_weak;
-pub(super) mod component_tls_incomplete;
+
 pub(super) mod control_plane_quorum_unsafe;
 pub(super) mod control_plane_schedulable;
-pub(super) mod controller_manager_setting_unsafe;
+
 mod corefile;
 pub(super) mod corefile_plugin_missing;
-mod demand;
 pub(super) mod embedded_sqlite_datastore;
 pub(super) mod etcd_ca_shared;
-pub(super) mod etcd_tls_incomplete;
+
 pub(super) mod etcd_zone_shared;
 pub(super) mod kubelet_cert_rotation_disabled;
 pub(super) mod kubelet_eviction_misconfigured;
 pub(super) mod kubelet_graceful_shutdown_missing;
-pub(super) mod kubelet_read_only_port_enabled;
+
 pub(super) mod kubelet_reserved_resources_missing;
-pub(super) mod kubelet_setting_unsafe;
+
+mod field;
 pub(super) mod kubernetes_version_unsupported;
 pub(super) mod machine_health_check_missing;
 mod members;

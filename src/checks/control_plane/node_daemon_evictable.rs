@@ -29,7 +29,7 @@ struct Work {
     is_everywhere: bool,
 }
 
-fn work_of(role: WorkloadRole, daemon: Workload<'_, '_>) -> Option<Work> {
+fn work_of(role: WorkloadRole, daemon: Workload) -> Option<Work> {
     if !daemon.object.is("apps", "DaemonSet") {
         return None;
     }
@@ -61,17 +61,13 @@ fn judge<'t>(
     let case = |case, mark, message| context.report((daemon.index, mark), message).case(case);
     let lacks = |field| Anchor::missing(pod, field);
     if pod.get("priorityClassName").is_none() {
-        let message = format!(
-            "{} provides {what} but has no priority class",
-            daemon.object
-        );
+        let object = &daemon.object;
+        let message = format!("{object} provides {what} but has no priority class");
         case("priority", lacks("priorityClassName"), message);
     }
     if work.is_everywhere && !tolerates_all(pod) {
-        let message = format!(
-            "{} provides {what} but does not tolerate all taints",
-            daemon.object
-        );
+        let object = &daemon.object;
+        let message = format!("{object} provides {what} but does not tolerate all taints");
         let mut taints = taints.iter().take(MOST_TAINTS);
         let missed = taints.find(|taint| taint.keeps_off(pod));
         let label = missed.map(|taint| taint.spot.label("taint set here"));
@@ -85,18 +81,16 @@ fn judge<'t>(
     if let (true, Some(most), Some(percent)) = (work.is_everywhere, most, percent)
         && percent > 50
     {
-        let message = format!(
-            "{} interrupts {what} on {percent}% of nodes during updates",
-            daemon.object
-        );
+        let object = &daemon.object;
+        let message = format!("{object} interrupts {what} on {percent}% of nodes during updates");
         case("update", Anchor::Value(most), message);
     }
 }
 
 /// Whether a toleration is for every `NoSchedule` taint.
-fn tolerates_all(pod: Node<'_>) -> bool {
+fn tolerates_all(pod: Node) -> bool {
     let tolerations = pod.items_at("tolerations");
-    let text = |node: Node<'_>, key: &str| node.get(key).map(|value| value.text().into_owned());
+    let text = |node: Node, key: &str| node.get(key).map(|value| value.text().into_owned());
     tolerations.into_iter().any(|toleration| {
         let effect = text(toleration, "effect").unwrap_or_default();
         text(toleration, "operator").as_deref() == Some("Exists")

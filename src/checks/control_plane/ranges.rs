@@ -1,7 +1,7 @@
 //! Collects the address ranges of a cluster.
 
-use super::demand::spot;
-use crate::manifest::{Object, ObjectSet, Program, every};
+use super::field::Field;
+use crate::manifest::{Object, ObjectSet, Program};
 use crate::rule::{Anchor, Site};
 use crate::span::SourceId;
 use crate::value::{Cidr, placeholder};
@@ -36,55 +36,7 @@ pub(super) struct Range<'t> {
 }
 
 /// Group, kind, pointer and use of fields that hold ranges.
-const FIELDS: &[(&str, &str, &str, Use)] = &[
-    (
-        "kubeadm.k8s.io",
-        "ClusterConfiguration",
-        "/networking/podSubnet",
-        Use::Pods,
-    ),
-    (
-        "kubeadm.k8s.io",
-        "ClusterConfiguration",
-        "/networking/serviceSubnet",
-        Use::Services,
-    ),
-    (
-        "cluster.x-k8s.io",
-        "Cluster",
-        "/spec/clusterNetwork/pods/cidrBlocks",
-        Use::Pods,
-    ),
-    (
-        "cluster.x-k8s.io",
-        "Cluster",
-        "/spec/clusterNetwork/services/cidrBlocks",
-        Use::Services,
-    ),
-    ("kops.k8s.io", "Cluster", "/spec/podCIDR", Use::Pods),
-    (
-        "kops.k8s.io",
-        "Cluster",
-        "/spec/serviceClusterIPRange",
-        Use::Services,
-    ),
-    ("kops.k8s.io", "Cluster", "/spec/networkCIDR", Use::Nodes),
-    ("crd.projectcalico.org", "IPPool", "/spec/cidr", Use::Plugin),
-    ("projectcalico.org", "IPPool", "/spec/cidr", Use::Plugin),
-    (
-        "operator.tigera.io",
-        "Installation",
-        "/spec/calicoNetwork/ipPools/*/cidr",
-        Use::Plugin,
-    ),
-    ("", "ConfigMap", "/data/cluster-pool-ipv4-cidr", Use::Plugin),
-    (
-        "metallb.io",
-        "IPAddressPool",
-        "/spec/addresses",
-        Use::LoadBalancer,
-    ),
-];
+const FIELDS: &[Field<Use>] = table!("cluster-ranges");
 
 /// Fields of non-object documents: k3s, RKE2, Talos and kubespray variables.
 const DOCUMENT_FIELDS: &[(&str, Use)] = &[
@@ -100,7 +52,7 @@ const DOCUMENT_FIELDS: &[(&str, Use)] = &[
 /// Every range of a set.
 pub(super) fn of_set<'t>(set: &ObjectSet<'t>) -> Vec<Range<'t>> {
     let mut found = Vec::new();
-    for (index, object) in set.objects.iter().enumerate() {
+    for (index, object) in set.indexed() {
         of_object(index, object, &mut found);
     }
     for (source, root) in set.plain_documents() {
@@ -117,7 +69,7 @@ pub(super) fn of_set<'t>(set: &ObjectSet<'t>) -> Vec<Range<'t>> {
             _ => continue,
         };
         if let Some(setting) = component.setting(name) {
-            let spot = spot(component, Anchor::of_setting(setting));
+            let spot = Site::in_component(component, Anchor::of_setting(setting));
             for item in setting.items() {
                 push(used_for, item, spot, &mut found);
             }
@@ -128,13 +80,8 @@ pub(super) fn of_set<'t>(set: &ObjectSet<'t>) -> Vec<Range<'t>> {
 
 fn of_object<'t>(index: usize, object: &Object<'t>, found: &mut Vec<Range<'t>>) {
     let at = (object.source, Some(index));
-    let rows = FIELDS
-        .iter()
-        .filter(|(group, kind, ..)| object.is(group, kind));
-    for (.., pointer, used_for) in rows {
-        for node in every(object.root, pointer) {
-            add(*used_for, node, at, found);
-        }
+    for (node, used_for) in Field::find(FIELDS, object) {
+        add(used_for, node, at, found);
     }
     if object.is("", "ConfigMap")
         && let Some(value) = object.root.at("/data/net-conf.json")
@@ -157,11 +104,7 @@ fn flannel<'t>(
         .next()
         .and_then(|document| document.root());
     if let Some(network) = root.and_then(|root| root.get("Network")) {
-        let spot = Site {
-            source,
-            object,
-            mark: Anchor::within(value, &text, network.span()),
-        };
+        let spot = Site::new(source, object, Anchor::within(value, &text, network.span()));
         push(Use::Plugin, &network.text(), spot, found);
     }
 }
@@ -179,11 +122,7 @@ fn add<'t>(
         }
         return;
     }
-    let spot = Site {
-        source,
-        object,
-        mark: Anchor::Value(node),
-    };
+    let spot = Site::new(source, object, node);
     for item in node.text().split(',') {
         push(used_for, item.trim(), spot, found);
     }

@@ -10,7 +10,7 @@ use crate::yaml::Node;
 const HANDLERS: &[&str] = &["runsc", "gvisor", "kata", "firecracker"];
 
 pub(crate) fn check(context: &SetContext) {
-    let objects = context.objects.iter().enumerate();
+    let objects = context.indexed();
     let classes: Vec<_> = objects.filter(|(_, object)| is_sandbox(object)).collect();
     if classes.is_empty() {
         return;
@@ -25,47 +25,45 @@ pub(crate) fn check(context: &SetContext) {
         .map(|(index, class)| (class.name.clone(), *index))
         .collect();
     for workload in context.workloads() {
-        let Some(name) = workload.pod.spec.get("runtimeClassName") else {
-            continue;
-        };
-        if let Some(class) = by_name.get(&name.text()) {
+        if let Some(name) = workload.pod.spec.get("runtimeClassName")
+            && let Some(class) = by_name.get(&name.text())
+        {
             defeated(context, *class, workload);
         }
     }
 }
 
-fn is_sandbox(object: &Object<'_>) -> bool {
-    let handler = object.root.text_at("handler").unwrap_or_default();
+fn is_sandbox(object: &Object) -> bool {
+    let handler = object.root.text_or_empty("handler");
     object.is("node.k8s.io", "RuntimeClass")
         && HANDLERS.iter().any(|start| handler.starts_with(start))
 }
 
 /// Whether a daemon puts the runtime onto every node.
-fn has_installer(set: &ObjectSet<'_>) -> bool {
+fn has_installer(set: &ObjectSet) -> bool {
     set.workloads().any(|workload| {
         let mut containers = workload.pod.containers();
         workload.object.is("apps", "DaemonSet")
             && workload.pod.spec.get("nodeSelector").is_none()
             && containers.any(|container| {
-                let image = container.node.text_at("image").unwrap_or_default();
+                let image = container.node.text_or_empty("image");
                 image.contains("kata-deploy") || image.contains("gvisor")
             })
     })
 }
 
-fn unscheduled<'t>(context: &SetContext<'_, 't>, index: usize, class: &Object<'t>) {
+fn unscheduled(context: &SetContext, index: usize, class: &Object) {
     let selector = class.root.at("/scheduling/nodeSelector");
     if selector.is_none_or(Node::is_empty) {
         let place = Anchor::missing(class.root, "scheduling");
-        let message = format!(
-            "RuntimeClass `{}` does not select the nodes that have its runtime",
-            class.name
-        );
+        let name = &class.name;
+        let message =
+            format!("RuntimeClass `{name}` does not select the nodes that have its runtime");
         context.report((index, place), message).case("scheduling");
     }
 }
 
-fn defeated<'t>(context: &SetContext<'_, 't>, class: usize, workload: Workload<'_, 't>) {
+fn defeated(context: &SetContext, class: usize, workload: Workload) {
     let pod = workload.pod.spec;
     let host = ["hostNetwork", "hostPID", "hostIPC"].into_iter();
     let host = host.filter_map(|field| pod.flag_at(field, true));

@@ -2,7 +2,8 @@
 
 use std::borrow::Cow;
 
-use crate::manifest::{Object, ObjectSet, every};
+use super::field::Field;
+use crate::manifest::{ObjectSet, every};
 use crate::rule::{Anchor, Site};
 use crate::span::SourceId;
 use crate::yaml::{Kind, Node};
@@ -23,57 +24,7 @@ pub(crate) struct Taint<'t> {
 /// <https://karpenter.sh/docs/concepts/nodepools/>, <https://eksctl.io/usage/schema/>,
 /// <https://anywhere.eks.amazonaws.com/docs/getting-started/optional/taints/>,
 /// <https://ranchermanager.docs.rancher.com/reference-guides/cluster-configuration/rancher-server-configuration/rke2-cluster-configuration>.
-const LISTS: &[(&str, &str, &str)] = &[
-    ("", "Node", "/spec/taints/*"),
-    ("kops.k8s.io", "InstanceGroup", "/spec/taints/*"),
-    (
-        BOOTSTRAP,
-        "KubeadmConfig",
-        "/spec/joinConfiguration/nodeRegistration/taints/*",
-    ),
-    (
-        BOOTSTRAP,
-        "KubeadmConfigTemplate",
-        "/spec/template/spec/joinConfiguration/nodeRegistration/taints/*",
-    ),
-    (
-        BOOTSTRAP,
-        "RKE2ConfigTemplate",
-        "/spec/template/spec/agentConfig/nodeTaints/*",
-    ),
-    (INFRASTRUCTURE, "AWSManagedMachinePool", "/spec/taints/*"),
-    (INFRASTRUCTURE, "AzureManagedMachinePool", "/spec/taints/*"),
-    (
-        INFRASTRUCTURE,
-        "GCPManagedMachinePool",
-        "/spec/kubernetesTaints/*",
-    ),
-    (
-        "kubeadm.k8s.io",
-        "JoinConfiguration",
-        "/nodeRegistration/taints/*",
-    ),
-    ("karpenter.sh", "NodePool", "/spec/template/spec/taints/*"),
-    (
-        "eksctl.io",
-        "ClusterConfig",
-        "/managedNodeGroups/*/taints/*",
-    ),
-    ("eksctl.io", "ClusterConfig", "/nodeGroups/*/taints/*"),
-    (
-        "anywhere.eks.amazonaws.com",
-        "Cluster",
-        "/spec/workerNodeGroupConfigurations/*/taints/*",
-    ),
-    (
-        "provisioning.cattle.io",
-        "Cluster",
-        "/spec/rkeConfig/machinePools/*/taints/*",
-    ),
-];
-
-const BOOTSTRAP: &str = "bootstrap.cluster.x-k8s.io";
-const INFRASTRUCTURE: &str = "infrastructure.cluster.x-k8s.io";
+const LISTS: &[Field<Option<()>>] = table!("node-taints");
 
 /// Taint lists in non-object documents: k3s, RKE2, Talos, talhelper and kubespray variables.
 const PLAIN: &[&str] = &[
@@ -86,24 +37,17 @@ const PLAIN: &[&str] = &[
 
 /// Every taint that the definitions of a set give to nodes.
 pub(crate) fn taints<'t>(set: &ObjectSet<'t>) -> Vec<Taint<'t>> {
-    let objects = set.objects.iter().enumerate();
-    let of_objects = objects.flat_map(|(index, object)| of_object(index, object));
+    let objects = set.indexed();
+    let of_objects = objects.flat_map(|(index, object)| {
+        let listed = Field::find(LISTS, object).into_iter();
+        listed.filter_map(move |(node, _)| Taint::read(node, object.source, Some(index)))
+    });
     let documents = set.plain_documents();
     let of_documents = documents.flat_map(|(source, root)| {
         let listed = PLAIN.iter().flat_map(move |pointer| every(root, pointer));
         listed.filter_map(move |node| Taint::read(node, source, None))
     });
     of_objects.chain(of_documents).collect()
-}
-
-fn of_object<'s, 't>(
-    index: usize,
-    object: &'s Object<'t>,
-) -> impl Iterator<Item = Taint<'t>> + use<'s, 't> {
-    let lists = LISTS.iter();
-    let lists = lists.filter(|(group, kind, _)| object.is(group, kind));
-    let listed = lists.flat_map(|(.., pointer)| every(object.root, pointer));
-    listed.filter_map(move |node| Taint::read(node, object.source, Some(index)))
 }
 
 impl<'t> Taint<'t> {
@@ -132,22 +76,18 @@ impl<'t> Taint<'t> {
             key,
             value,
             effect: effect_of(effect),
-            spot: Site {
-                source,
-                object,
-                mark,
-            },
+            spot: Site::new(source, object, mark),
         })
     }
 
     /// Whether it keeps a pod off its nodes.
-    pub(crate) fn keeps_off(&self, pod: Node<'_>) -> bool {
+    pub(crate) fn keeps_off(&self, pod: Node) -> bool {
         self.effect != "PreferNoSchedule" && !self.is_tolerated_by(pod)
     }
 
     /// Whether the pod tolerates this taint:
     /// <https://kubernetes.io/docs/concepts/scheduling-eviction/taint-and-toleration/>.
-    fn is_tolerated_by(&self, pod: Node<'_>) -> bool {
+    fn is_tolerated_by(&self, pod: Node) -> bool {
         let mut tolerations = pod.items_at("tolerations");
         tolerations.any(|toleration| {
             let text = |key| toleration.get(key).map(Node::text).unwrap_or_default();

@@ -20,8 +20,7 @@ pub(crate) fn check(context: &SetContext) {
         planes.entry(whose(plane)).or_insert(plane);
     }
     for nodes in all.iter().filter(|one| one.part == Part::Nodes) {
-        let plane = planes.get(&whose(nodes));
-        if let Some(plane) = plane {
+        if let Some(plane) = planes.get(&whose(nodes)) {
             judge(context, plane, nodes);
         }
     }
@@ -36,7 +35,7 @@ fn whose<'t>(one: &Wanted<'t>) -> (Option<Cow<'t, str>>, Option<SourceId>) {
     (one.cluster.clone(), one.cluster.is_none().then_some(source))
 }
 
-fn judge<'t>(context: &SetContext<'_, 't>, plane: &Wanted<'t>, nodes: &Wanted<'t>) {
+fn judge(context: &SetContext, plane: &Wanted, nodes: &Wanted) {
     let (own, main) = (nodes.version, plane.version);
     let (case, message) = if own > main {
         (

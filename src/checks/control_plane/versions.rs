@@ -4,8 +4,9 @@ use std::borrow::Cow;
 
 use rustc_hash::FxHashMap;
 
+use super::field::Field;
 use crate::manifest::{Object, ObjectSet, every};
-use crate::rule::{Anchor, Site};
+use crate::rule::Site;
 use crate::span::SourceId;
 use crate::value::{Date, ImageReference, Version};
 use crate::yaml::Node;
@@ -41,89 +42,16 @@ pub(super) fn end_of_life(version: Version) -> Option<(&'static str, Date)> {
 }
 
 /// The version fields of kops, kubeadm, Cluster API and its providers, Rancher and k0s.
-const PLACES: &[(&str, &str, &str, Part)] = &[
-    (
-        "kops.k8s.io",
-        "Cluster",
-        "/spec/kubernetesVersion",
-        Part::ControlPlane,
-    ),
-    (
-        "kubeadm.k8s.io",
-        "ClusterConfiguration",
-        "/kubernetesVersion",
-        Part::ControlPlane,
-    ),
-    (
-        "controlplane.cluster.x-k8s.io",
-        "KubeadmControlPlane",
-        "/spec/version",
-        Part::ControlPlane,
-    ),
-    (
-        "controlplane.cluster.x-k8s.io",
-        "RKE2ControlPlane",
-        "/spec/version",
-        Part::ControlPlane,
-    ),
-    (
-        "controlplane.cluster.x-k8s.io",
-        "KThreesControlPlane",
-        "/spec/version",
-        Part::ControlPlane,
-    ),
-    (
-        "controlplane.cluster.x-k8s.io",
-        "TalosControlPlane",
-        "/spec/version",
-        Part::ControlPlane,
-    ),
-    (
-        "cluster.x-k8s.io",
-        "Cluster",
-        "/spec/topology/version",
-        Part::ControlPlane,
-    ),
-    (
-        "cluster.x-k8s.io",
-        "MachineDeployment",
-        "/spec/template/spec/version",
-        Part::Nodes,
-    ),
-    (
-        "cluster.x-k8s.io",
-        "MachinePool",
-        "/spec/template/spec/version",
-        Part::Nodes,
-    ),
-    (
-        "provisioning.cattle.io",
-        "Cluster",
-        "/spec/kubernetesVersion",
-        Part::ControlPlane,
-    ),
-    (
-        "k0sctl.k0sproject.io",
-        "Cluster",
-        "/spec/k0s/version",
-        Part::ControlPlane,
-    ),
-];
+const PLACES: &[Field<Part>] = table!("cluster-versions");
 
 /// Returns every configured version, in set order.
 pub(crate) fn wanted<'t>(set: &ObjectSet<'t>) -> Vec<Wanted<'t>> {
     let mut found = Vec::new();
     let planes = planes(set);
-    for (index, object) in set.objects.iter().enumerate() {
-        let places = PLACES
-            .iter()
-            .filter(|(group, kind, ..)| object.is(group, kind));
-        for (_, _, pointer, part) in places {
-            let node = object.root.at(pointer);
+    for (index, object) in set.indexed() {
+        for (node, part) in Field::find(PLACES, object) {
             let cluster = cluster_of(&planes, object);
-            found.extend(
-                node.and_then(|node| of_text(node, *part, cluster, object.source, Some(index))),
-            );
+            found.extend(of_text(node, part, cluster, object.source, Some(index)));
         }
         if object.is("upgrade.cattle.io", "Plan") {
             found.extend(of_plan(object, index));
@@ -211,11 +139,7 @@ fn of_text<'t>(
         version,
         part,
         cluster,
-        spot: Site {
-            source,
-            object,
-            mark: Anchor::Value(node),
-        },
+        spot: Site::new(source, object, node),
     })
 }
 
@@ -227,11 +151,7 @@ fn of_image<'t>(node: Node<'t>, part: Part, source: SourceId) -> Option<Wanted<'
         version,
         part,
         cluster: None,
-        spot: Site {
-            source,
-            object: None,
-            mark: Anchor::Value(node),
-        },
+        spot: Site::new(source, None, node),
     })
 }
 
@@ -247,7 +167,7 @@ fn version(text: &str) -> Option<Version> {
 /// The versions of nodes in one definition that has both: eksctl's node groups.
 pub(super) fn of_groups<'t>(set: &ObjectSet<'t>) -> Vec<(Wanted<'t>, Wanted<'t>)> {
     let mut found = Vec::new();
-    for (index, object) in set.objects.iter().enumerate() {
+    for (index, object) in set.indexed() {
         if !object.is("eksctl.io", "ClusterConfig") {
             continue;
         }

@@ -18,7 +18,7 @@ impl<'t> Command<'t> {
             return Some(Self::Program(words));
         }
         // After `-c`, `-ec` or `-exc`, the first non-flag word is the script.
-        let is_script_flag = |word: &Node<'_>| {
+        let is_script_flag = |word: &Node| {
             let word = word.text();
             word.starts_with('-') && !word.starts_with("--") && word.ends_with('c')
         };

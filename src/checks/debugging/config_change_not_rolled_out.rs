@@ -7,6 +7,7 @@ use crate::rule::WorkloadContext;
 use crate::yaml::Node;
 
 pub(crate) fn check(context: &WorkloadContext) {
+    let object = context.object;
     let is_bare = context.object.is("", "Pod");
     if is_bare || !context.workload.is_long_running() || is_rolled_out(context.workload) {
         return;
@@ -22,10 +23,7 @@ pub(crate) fn check(context: &WorkloadContext) {
         if is_fixed(context, "ConfigMap", namespace, &text) || !said.insert(index) {
             continue;
         }
-        let message = format!(
-            "{} is not restarted when ConfigMap `{text}` changes",
-            context.object
-        );
+        let message = format!("{object} is not restarted when ConfigMap `{text}` changes");
         let end = graph.name_of(index);
         context
             .report(name, message)

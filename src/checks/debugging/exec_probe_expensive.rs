@@ -1,6 +1,8 @@
 //! Probes that start a large program every few seconds.
 
 use super::command::{self, Command};
+use crate::checks::reliability::probe::PROBES;
+use crate::manifest::defaults;
 use crate::rule::{Anchor, ContainerContext};
 use crate::yaml::Node;
 
@@ -25,9 +27,7 @@ const HEAVY: &[&str] = &[
 ];
 
 pub(crate) fn check(context: &ContainerContext) {
-    let probes = ["livenessProbe", "readinessProbe", "startupProbe"];
-    let probes = probes.iter().filter_map(|name| context.node.get(name));
-    for probe in probes {
+    for probe in context.node.each_of(PROBES) {
         judge(context, probe);
     }
 }
@@ -35,9 +35,7 @@ pub(crate) fn check(context: &ContainerContext) {
 fn judge<'t>(context: &ContainerContext<'_, 't>, probe: Node<'t>) -> Option<()> {
     let words = probe.at("/exec/command")?;
     let command = Command::of(words.items().collect())?;
-    let number = |field, default| probe.get(field).map_or(Some(default), |it| it.as_i64());
-    // The API's defaults.
-    let (period, timeout) = (number("periodSeconds", 10)?, number("timeoutSeconds", 1)?);
+    let (period, timeout) = (defaults::PERIOD.of(probe)?, defaults::TIMEOUT.of(probe)?);
     let kind = probe.key_text().unwrap_or_default();
     let name = context.name();
     let violation = |case: &str, mark, message| context.report(mark, message).case(case).likely();
@@ -72,7 +70,7 @@ fn judge<'t>(context: &ContainerContext<'_, 't>, probe: Node<'t>) -> Option<()> 
 }
 
 /// The large program that the command begins with.
-fn heavy(command: &Command<'_>) -> Option<String> {
+fn heavy(command: &Command) -> Option<String> {
     let first = match command {
         Command::Program(words) => words.first()?.text().into_owned(),
         Command::Script(script) => {
@@ -121,7 +119,7 @@ const SPECIAL: &[&str] = &[
 ];
 
 /// Whether the command only sends a request to the container itself.
-fn asks_itself(command: &Command<'_>) -> bool {
+fn asks_itself(command: &Command) -> bool {
     let text = match command {
         Command::Program(words) => {
             let words: Vec<_> = words.iter().map(|word| word.text()).collect();

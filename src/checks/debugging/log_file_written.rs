@@ -17,10 +17,7 @@ pub(crate) fn check(context: &WorkloadContext) {
     if is_of_node || !context.object.is_builtin() {
         return;
     }
-    let regular = context
-        .pod
-        .containers()
-        .filter(|container| matches!(container.role, Role::Regular | Role::Sidecar));
+    let regular = context.pod.running_containers();
     for container in regular {
         let violation = match file(container.node) {
             Some(file) => Some(in_file(context, container, &file)),
@@ -47,12 +44,11 @@ const COLLECTORS: &[&str] = &[
     "vector",
 ];
 
-fn reads_logs(container: Node<'_>) -> bool {
+fn reads_logs(container: Node) -> bool {
     let Some(image) = container.text_at("image") else {
         return false;
     };
-    let path = ImageReference::parse(&image).map(|image| image.path);
-    let name = path.and_then(|path| path.rsplit('/').next());
+    let name = ImageReference::name_of(&image);
     name.is_some_and(|name| COLLECTORS.iter().any(|part| name.contains(part)))
 }
 
@@ -123,11 +119,7 @@ fn file_at<'t>(node: Node<'t>, text: &str) -> Option<File<'t>> {
     (is_file && !text.contains('$')).then_some(File { node, path })
 }
 
-fn in_file<'c, 't>(
-    context: &'c WorkloadContext<'_, 't>,
-    container: Container<'t>,
-    file: &File<'t>,
-) -> Diagnostic<'c> {
+fn in_file<'c>(context: &'c WorkloadContext, container: Container, file: &File) -> Diagnostic<'c> {
     let message = format!(
         "container `{}` logs to the file `{}`",
         container.name(),
@@ -169,15 +161,11 @@ fn reader<'t>(
 }
 
 /// Reports a writable mount of the node's log directory.
-fn on_node<'c, 't>(
-    context: &'c WorkloadContext<'_, 't>,
-    container: Container<'t>,
-) -> Option<Diagnostic<'c>> {
-    let is_read_only = |mount: &Node<'_>| mount.is_true("readOnly");
+fn on_node<'c>(context: &'c WorkloadContext, container: Container) -> Option<Diagnostic<'c>> {
+    let is_read_only = |mount: &Node| mount.is_true("readOnly");
     mounts(container.node).find_map(|mount| {
         let name = mount.get("name")?.text();
-        let mut volumes = context.pod.volumes();
-        let volume = volumes.find(|it| it.get("name").is_some_and(|it| it.text() == name))?;
+        let volume = context.pod.volume(&name)?;
         let host = volume.at("/hostPath/path")?;
         let folder = path::clean(&host.text());
         if is_read_only(&mount)
@@ -186,10 +174,8 @@ fn on_node<'c, 't>(
         {
             return None;
         }
-        let message = format!(
-            "container `{}` logs to `{folder}` on its node",
-            container.name()
-        );
+        let name = container.name();
+        let message = format!("container `{name}` logs to `{folder}` on its node");
         Some(
             context
                 .report(mount.get("mountPath")?, message)

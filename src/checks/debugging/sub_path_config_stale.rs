@@ -1,7 +1,7 @@
 //! `subPath` mounts of ConfigMaps and Secrets, which are never updated.
 
 use super::rollout::{is_fixed, is_rolled_out};
-use crate::manifest::{Container, Role};
+use crate::manifest::Container;
 use crate::rule::{Diagnostic, WorkloadContext};
 use crate::value::placeholder;
 use crate::yaml::Node;
@@ -11,14 +11,11 @@ pub(crate) fn check(context: &WorkloadContext) {
     if !workload.is_long_running() || is_rolled_out(workload) {
         return;
     }
-    let containers = workload
-        .pod
-        .containers()
-        .filter(|container| matches!(container.role, Role::Regular | Role::Sidecar));
+    let containers = workload.pod.running_containers();
     for container in containers {
         let mut said: Vec<String> = Vec::new();
         for mount in container.node.items_at("volumeMounts") {
-            let volume = mount.text_at("name").unwrap_or_default();
+            let volume = mount.text_or_empty("name");
             // Report each volume once.
             if said.iter().any(|name| *name == volume) {
                 continue;
@@ -30,15 +27,14 @@ pub(crate) fn check(context: &WorkloadContext) {
     }
 }
 
-fn judge<'c, 't>(
-    context: &'c WorkloadContext<'_, 't>,
-    container: Container<'t>,
-    mount: Node<'t>,
+fn judge<'c>(
+    context: &'c WorkloadContext,
+    container: Container,
+    mount: Node,
 ) -> Option<Diagnostic<'c>> {
     let part = mount.get("subPath").or_else(|| mount.get("subPathExpr"))?;
     let name = mount.get("name")?.text();
-    let mut volumes = context.pod.volumes();
-    let volume = volumes.find(|it| it.get("name").is_some_and(|it| it.text() == name))?;
+    let volume = context.pod.volume(&name)?;
     let (kind, source) = source(volume)?;
     let source_name = source.text();
     let namespace = context.object.namespace.as_deref();

@@ -9,16 +9,8 @@ use crate::rule::{Anchor, ObjectContext};
 use crate::yaml::Node;
 
 pub(crate) fn check(context: &ObjectContext) {
-    let pod = context
-        .as_workload()
-        .and_then(|workload| workload.pod.metadata);
-    let own = context.node.get("metadata");
-    // For a Pod, the object's and the template's metadata are the same node.
-    let pod = pod.filter(|pod| own.is_none_or(|own| own.id() != pod.id()));
-    for metadata in own.into_iter().chain(pod) {
-        for annotation in metadata.entries_at("annotations") {
-            of_annotation(context, annotation);
-        }
+    for annotation in context.annotations() {
+        of_annotation(context, annotation);
     }
     let labels = node_labels(context);
     let names: Vec<_> = labels.iter().filter_map(Label::name).collect();
@@ -29,7 +21,7 @@ pub(crate) fn check(context: &ObjectContext) {
     }
 }
 
-fn of_annotation<'t>(context: &ObjectContext<'_, 't>, annotation: Node<'t>) -> Option<()> {
+fn of_annotation(context: &ObjectContext, annotation: Node) -> Option<()> {
     let key = annotation.key_text()?;
     let row = Retired::named(ANNOTATIONS, &key)?;
     let cluster = &context.cluster;
@@ -60,7 +52,7 @@ fn case_of(key: &str) -> &'static str {
 }
 
 /// Whether the annotation has no replacement here, or accompanies its replacement for older clusters.
-fn is_needed(context: &ObjectContext, case: &str, annotation: Node<'_>) -> bool {
+fn is_needed(context: &ObjectContext, case: &str, annotation: Node) -> bool {
     match case {
         // GKE's controller ignores `ingressClassName`.
         "ingress-class" => annotation.text().starts_with("gce") || !is_ingress(context),
@@ -176,7 +168,7 @@ fn of_label<'t>(
 }
 
 /// It is safe as long as nodes have both labels.
-fn rename(context: &ObjectContext, label: &Label<'_>, row: &Retired) -> Fix {
+fn rename(context: &ObjectContext, label: &Label, row: &Retired) -> Fix {
     let (node, operation) = match *label {
         Label::Key(node) => (node, Operation::Rename(row.instead.to_owned())),
         Label::Value(node) => (node, Operation::Set(row.instead.into())),

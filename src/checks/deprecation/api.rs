@@ -151,7 +151,7 @@ pub(super) fn mark<'t>(object: &Object<'t>) -> Anchor<'static, 't> {
 }
 
 /// `` `policy/v1beta1` PodDisruptionBudget ``.
-pub(super) fn name(object: &Object<'_>) -> String {
+pub(super) fn name(object: &Object) -> String {
     format!("`{}` {}", object.api_version, object.kind)
 }
 

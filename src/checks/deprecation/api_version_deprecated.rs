@@ -5,7 +5,7 @@ use crate::rule::ObjectContext;
 
 pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     by_definition(context);
-    let is_meant = |ending: &Ending<'_, '_>| ending.is_deprecated() || ending.is_removed();
+    let is_meant = |ending: &Ending| ending.is_deprecated() || ending.is_removed();
     let ending = Ending::of(context).filter(is_meant)?;
     let is_removed = ending.is_removed();
     let since = ending.end.deprecated?;

@@ -23,7 +23,7 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
 
 /// Returns whether a chart might have chosen the API from `.Capabilities`. Without a cluster, Helm's list has no kinds and lacks the
 /// aggregation API.
-fn is_guarded(object: &Object<'_>) -> bool {
+fn is_guarded(object: &Object) -> bool {
     object.template.is_some()
         && matches!(
             (&*object.api_version, &*object.kind),

@@ -38,7 +38,7 @@ pub(crate) fn check(context: &ObjectContext) {
 }
 
 /// Suggests an API that the target version serves.
-fn older(object: &Object<'_>, version: Version) -> Option<String> {
+fn older(object: &Object, version: Version) -> Option<String> {
     let leads_here = |end: &&'static crate::schema::Lifecycle| {
         let mut replacements = end.replacements.iter();
         end.kind == object.kind && replacements.any(|other| other.api_version == object.api_version)
@@ -55,7 +55,7 @@ fn older(object: &Object<'_>, version: Version) -> Option<String> {
 
 /// Alpha APIs are disabled by default. So are beta APIs introduced in 1.24 or later (KEP-3136), unless their group was already
 /// enabled.
-fn is_off(object: &Object<'_>) -> bool {
+fn is_off(object: &Object) -> bool {
     let Some((group, version)) = object.api_version.split_once('/') else {
         return false;
     };

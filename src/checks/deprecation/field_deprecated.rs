@@ -18,15 +18,15 @@ pub(crate) fn check(context: &ObjectContext) {
             topology_keys(context, spec);
         }
     }
-    if object.is("", "PersistentVolume") {
-        if let Some(spec) = spec {
-            recycled(context, spec);
-        }
+    if object.is("", "PersistentVolume")
+        && let Some(spec) = spec
+    {
+        recycled(context, spec);
     }
 }
 
 /// Checks the alias of `serviceAccountName`. The server sets both, so equal values are fine.
-fn service_account<'t>(context: &ObjectContext<'_, 't>) -> Option<()> {
+fn service_account(context: &ObjectContext) -> Option<()> {
     let spec = context.as_workload()?.pod.spec;
     let alias = spec
         .get("serviceAccount")
@@ -36,12 +36,10 @@ fn service_account<'t>(context: &ObjectContext<'_, 't>) -> Option<()> {
         .filter(|name| !name.text().is_empty());
     // The server falls back to the old field.
     let severity = name.is_none().then_some(Severity::Info);
+    let object = context.object;
     let (message, fix) = match name {
         None => {
-            let message = format!(
-                "{} uses the deprecated field `serviceAccount`",
-                context.object
-            );
+            let message = format!("{object} uses the deprecated field `serviceAccount`");
             (message, Some(rename(context, alias)))
         }
         Some(name) => {
@@ -68,7 +66,7 @@ fn service_account<'t>(context: &ObjectContext<'_, 't>) -> Option<()> {
     Some(())
 }
 
-fn rename(context: &ObjectContext, alias: Node<'_>) -> Fix {
+fn rename(context: &ObjectContext, alias: Node) -> Fix {
     FixBuilder::at(context.source, alias)
         .rename("", "serviceAccountName")
         .finish(
@@ -78,17 +76,15 @@ fn rename(context: &ObjectContext, alias: Node<'_>) -> Fix {
 }
 
 /// Deprecated in 1.24 (<https://kubernetes.io/docs/concepts/services-networking/service/#loadbalancer>).
-fn load_balancer_ip<'t>(context: &ObjectContext<'_, 't>, spec: Node<'t>) -> Option<()> {
+fn load_balancer_ip(context: &ObjectContext, spec: Node) -> Option<()> {
     let address = spec
         .get("loadBalancerIP")
         .filter(|address| !address.text().is_empty())?;
     if context.cluster.oldest() < Version::of_minor(24) {
         return None;
     }
-    let message = format!(
-        "{} uses `loadBalancerIP`, deprecated since Kubernetes 1.24",
-        context.object
-    );
+    let object = context.object;
+    let message = format!("{object} uses `loadBalancerIP`, deprecated since Kubernetes 1.24");
     context
         .report(Anchor::Key(address), message)
         .case("load-balancer-ip")
@@ -98,15 +94,13 @@ fn load_balancer_ip<'t>(context: &ObjectContext<'_, 't>, spec: Node<'t>) -> Opti
 
 /// Deprecated in 1.21. From 1.22, it is an unknown field
 /// (<https://github.com/kubernetes/enhancements/tree/master/keps/sig-network/536-topology-aware-routing>).
-fn topology_keys<'t>(context: &ObjectContext<'_, 't>, spec: Node<'t>) -> Option<()> {
+fn topology_keys(context: &ObjectContext, spec: Node) -> Option<()> {
     let keys = spec.get("topologyKeys")?;
     if context.cluster.newest() != Version::of_minor(21) {
         return None;
     }
-    let message = format!(
-        "{} uses `topologyKeys`, which Kubernetes 1.22 removes",
-        context.object
-    );
+    let object = context.object;
+    let message = format!("{object} uses `topologyKeys`, which Kubernetes 1.22 removes");
     context
         .report(Anchor::Key(keys), message)
         .case("topology-keys")
@@ -115,15 +109,13 @@ fn topology_keys<'t>(context: &ObjectContext<'_, 't>, spec: Node<'t>) -> Option<
 }
 
 /// The API server warns of it (`pkg/api/persistentvolume/util.go` of Kubernetes).
-fn recycled<'t>(context: &ObjectContext<'_, 't>, spec: Node<'t>) -> Option<()> {
+fn recycled(context: &ObjectContext, spec: Node) -> Option<()> {
     let policy = spec.get("persistentVolumeReclaimPolicy")?;
     if policy.text() != "Recycle" {
         return None;
     }
-    let message = format!(
-        "{} uses the deprecated reclaim policy `Recycle`",
-        context.object
-    );
+    let object = context.object;
+    let message = format!("{object} uses the deprecated reclaim policy `Recycle`");
     context
         .report(policy, message)
         .case("generic")

@@ -10,11 +10,7 @@ use crate::value::placeholder;
 use crate::yaml::Node;
 
 /// Adds the changes that an object needs for the API version `to`. `None` if they are not known for certain.
-pub(super) fn migrate(
-    fix: &mut FixBuilder,
-    object: &Object<'_>,
-    to: &str,
-) -> Option<Applicability> {
+pub(super) fn migrate(fix: &mut FixBuilder, object: &Object, to: &str) -> Option<Applicability> {
     let (from, root) = (&*object.api_version, object.root);
     match (&*object.kind, to) {
         ("CronJob", "batch/v1") | ("Ingress", "networking.k8s.io/v1beta1") => Some(Safe),
@@ -57,7 +53,7 @@ pub(super) fn migrate(
     }
 }
 
-fn ingress(fix: &mut FixBuilder, root: Node<'_>) -> Option<Applicability> {
+fn ingress(fix: &mut FixBuilder, root: Node) -> Option<Applicability> {
     let mut backends = vec!["/spec/backend".to_owned()];
     for path in
         items(root, "/spec/rules").flat_map(|rule| items(root, &format!("{rule}/http/paths")))
@@ -91,7 +87,7 @@ fn ingress(fix: &mut FixBuilder, root: Node<'_>) -> Option<Applicability> {
 }
 
 /// Follows `pkg/apis/autoscaling/v2beta1/conversion.go` of Kubernetes.
-fn autoscaler(fix: &mut FixBuilder, root: Node<'_>) -> Option<Applicability> {
+fn autoscaler(fix: &mut FixBuilder, root: Node) -> Option<Applicability> {
     const TARGETS: [(&str, &str, &str); 4] = [
         (
             "targetAverageUtilization",
@@ -145,7 +141,7 @@ fn autoscaler(fix: &mut FixBuilder, root: Node<'_>) -> Option<Applicability> {
 }
 
 /// <https://cert-manager.io/docs/releases/release-notes/release-notes-1.0/>
-fn cert_manager(fix: &mut FixBuilder, root: Node<'_>, kind: &str) -> Option<Applicability> {
+fn cert_manager(fix: &mut FixBuilder, root: Node, kind: &str) -> Option<Applicability> {
     match kind {
         "Certificate" => {
             for pointer in ["/spec/keyAlgorithm", "/spec/keyEncoding"] {
@@ -184,7 +180,7 @@ fn cert_manager(fix: &mut FixBuilder, root: Node<'_>, kind: &str) -> Option<Appl
 }
 
 /// See "API changes" in the release notes of Flux 2.0, 2.3 and 2.7 (<https://github.com/fluxcd/flux2/releases>).
-fn flux(fix: &mut FixBuilder, root: Node<'_>, kind: &str) -> Option<Applicability> {
+fn flux(fix: &mut FixBuilder, root: Node, kind: &str) -> Option<Applicability> {
     let mut patchers = every(root, "/spec/postRenderers/*/kustomize")
         .into_iter()
         .chain(root.get("spec"));
@@ -231,7 +227,7 @@ fn move_fields(fix: &mut FixBuilder, parent: &str, fields: &[(&str, &str)]) {
 }
 
 /// Returns a pointer to each item of a list.
-fn items(root: Node<'_>, list: &str) -> std::vec::IntoIter<String> {
+fn items(root: Node, list: &str) -> std::vec::IntoIter<String> {
     let indexes = 0..root.at(list).map_or(0, Node::len);
     indexes
         .map(|index| format!("{list}/{index}"))

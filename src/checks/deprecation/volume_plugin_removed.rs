@@ -8,7 +8,7 @@ pub(crate) fn check(context: &ObjectContext) {
     let object = context.object;
     if let Some(workload) = context.as_workload() {
         for volume in workload.pod.volumes() {
-            let name = volume.text_at("name").unwrap_or_default();
+            let name = volume.text_or_empty("name");
             sources(context, volume, &format!("volume `{name}`"));
         }
     }
@@ -37,7 +37,7 @@ fn sources<'c, 't>(
 }
 
 /// The plugin that makes the volumes of a StorageClass.
-fn class<'t>(context: &ObjectContext<'_, 't>) -> Option<()> {
+fn class(context: &ObjectContext) -> Option<()> {
     let object = context.object;
     let node = object.root.get("provisioner")?;
     let provisioner = node.text();
@@ -50,9 +50,9 @@ fn class<'t>(context: &ObjectContext<'_, 't>) -> Option<()> {
     Some(())
 }
 
-fn violation<'c, 't>(
-    context: &'c ObjectContext<'_, 't>,
-    mark: Anchor<'_, 't>,
+fn violation<'c>(
+    context: &'c ObjectContext,
+    mark: Anchor,
     plugin: &Retired,
     what: &str,
 ) -> Option<Diagnostic<'c>> {

@@ -43,7 +43,7 @@ pub(crate) fn check(context: &SetContext) {
     for workload in context.workloads() {
         of_workload(context, workload);
     }
-    for (index, object) in context.objects.iter().enumerate() {
+    for (index, object) in context.indexed() {
         if let Some((case, node, message)) = of_object(object) {
             context
                 .report((index, node), format!("{object} {message}"))
@@ -52,7 +52,7 @@ pub(crate) fn check(context: &SetContext) {
     }
 }
 
-fn of_workload<'t>(context: &SetContext<'_, 't>, workload: Workload<'_, 't>) {
+fn of_workload(context: &SetContext, workload: Workload) {
     let mut found = false;
     for container in workload.pod.containers() {
         end_of_life(context, workload, container);
@@ -93,10 +93,8 @@ fn of_workload<'t>(context: &SetContext<'_, 't>, workload: Workload<'_, 't>) {
     } else if let Some(account) = workload.pod.spec.get("serviceAccountName")
         && account.text() == ACCOUNT
     {
-        let message = format!(
-            "{} uses the Kubernetes Dashboard's ServiceAccount",
-            workload.object
-        );
+        let object = workload.object;
+        let message = format!("{object} uses the Kubernetes Dashboard's ServiceAccount");
         context
             .report((workload.index, account), message)
             .case("dashboard-account");
@@ -127,14 +125,8 @@ fn labelled(labels: Node<'_>) -> Option<Node<'_>> {
 }
 
 /// Reports Tiller unless it listens only locally (`--listen=localhost:44134`).
-fn listener<'t>(
-    context: &SetContext<'_, 't>,
-    workload: Workload<'_, 't>,
-    container: Container<'t>,
-) {
-    let lists = ["command", "args"]
-        .into_iter()
-        .filter_map(|list| container.node.get(list));
+fn listener(context: &SetContext, workload: Workload, container: Container) {
+    let lists = container.node.each_of(["command", "args"]);
     let mut words = lists.flat_map(Node::items);
     let is_local = words.any(|word| {
         let text = word.text();

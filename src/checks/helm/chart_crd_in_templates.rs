@@ -6,7 +6,7 @@ use crate::manifest::Object;
 use crate::rule::{Anchor, SetContext};
 
 pub(crate) fn check(context: &SetContext) {
-    let definitions = context.objects.iter().enumerate().filter(|(_, object)| {
+    let definitions = context.indexed().filter(|(_, object)| {
         object.is("apiextensions.k8s.io", "CustomResourceDefinition") && is_template(object)
     });
     let kinds = definitions.filter_map(|(index, definition)| {
@@ -21,7 +21,7 @@ pub(crate) fn check(context: &SetContext) {
     if kinds.is_empty() {
         return;
     }
-    for (index, object) in context.objects.iter().enumerate() {
+    for (index, object) in context.indexed() {
         let key = (object.group().to_owned().into(), object.kind.clone());
         if !is_template(object) || object.annotation("helm.sh/hook").is_some() {
             continue;
@@ -43,7 +43,7 @@ pub(crate) fn check(context: &SetContext) {
 }
 
 /// Whether the object comes from a template. Helm installs `crds/` earlier.
-fn is_template(object: &Object<'_>) -> bool {
+fn is_template(object: &Object) -> bool {
     let template = object.template.unwrap_or_default();
     template.split('/').any(|part| part == "templates")
 }

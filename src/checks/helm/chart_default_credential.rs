@@ -39,14 +39,12 @@ pub(crate) fn check(context: &ObjectContext) {
         return;
     }
     for (field, is_encoded) in [("data", true), ("stringData", false)] {
-        let values = context.node.entries_at(field);
-        for value in values {
+        for value in context.node.entries_at(field) {
             let key = value.key_text().unwrap_or_default();
             if names::is_secret(&key) && is_known(&value.text(), is_encoded) {
-                let message = format!(
-                    "`{key}` of Secret `{}` is a well-known default password",
-                    secret.name
-                );
+                let name = &secret.name;
+                let message =
+                    format!("`{key}` of Secret `{name}` is a well-known default password");
                 context.report(Anchor::Key(value), message);
             }
         }

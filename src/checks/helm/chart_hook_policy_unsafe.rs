@@ -32,10 +32,8 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     let ttl = context.node.at("/spec/ttlSecondsAfterFinished");
     let is_job = object.is("batch", "Job");
     if let Some(ttl) = ttl.filter(|ttl| is_job && ttl.as_i64() == Some(0)) {
-        let message = format!(
-            "hook `{}` might be deleted before Argo CD sees it finish",
-            object.name
-        );
+        let name = &object.name;
+        let message = format!("hook `{name}` might be deleted before Argo CD sees it finish");
         context.report(ttl, message).case("ttl-zero");
     }
     let stays = annotations.get("helm.sh/hook-delete-policy").is_none()
@@ -52,7 +50,7 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
 }
 
 /// Helm skips the whole object if any event is unknown.
-fn invalid_hook(hook: Node<'_>) -> Option<String> {
+fn invalid_hook(hook: Node) -> Option<String> {
     let text = hook.text();
     let is_known = |event: &&str| EVENTS.contains(&&*event.trim().to_ascii_lowercase());
     let unknown = text.split(',').find(|event| !is_known(event))?.trim();

@@ -58,7 +58,7 @@ fn is_version(text: &str) -> bool {
 }
 
 /// Returns the value that Helm reads from an unquoted version, if it differs.
-fn misread(node: Node<'_>, text: &str) -> Option<String> {
+fn misread(node: Node, text: &str) -> Option<String> {
     let is_fraction = text.bytes().all(|it| it.is_ascii_digit() || it == b'.');
     let is_plain = node.style() == Style::Plain && is_fraction && text.contains('.');
     let number: f64 = text.parse().ok().filter(|_| is_plain)?;

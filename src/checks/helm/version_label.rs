@@ -10,7 +10,7 @@ use crate::yaml::Node;
 const CHART: &[&str] = &["helm.sh/chart", "chart", "app.kubernetes.io/chart"];
 
 /// Whether a source comment or label shows that Helm rendered the object.
-pub(super) fn is_of_helm(object: &Object<'_>) -> bool {
+pub(super) fn is_of_helm(object: &Object) -> bool {
     let is_managed = label(object, "app.kubernetes.io/managed-by").or(label(object, "heritage"));
     object.template.is_some()
         || label(object, "helm.sh/chart").is_some()
@@ -18,7 +18,7 @@ pub(super) fn is_of_helm(object: &Object<'_>) -> bool {
 }
 
 /// Returns the label's value if it contains the chart or application version.
-pub(super) fn unstable<'t>(object: &Object<'_>, label_node: Node<'t>) -> Option<Cow<'t, str>> {
+pub(super) fn unstable<'t>(object: &Object, label_node: Node<'t>) -> Option<Cow<'t, str>> {
     let key = label_node.key_text()?;
     let text = label_node.text();
     if placeholder::is_unknown(&text) {

@@ -10,12 +10,13 @@ pub(crate) fn check(context: &ObjectContext) {
     let template = context
         .as_workload()
         .and_then(|workload| workload.pod.metadata);
+    let object = context.object;
     let template = template.filter(|_| context.object.kind != "Pod");
     let places = context.node.get("metadata").into_iter().chain(template);
     let annotations = places.filter_map(|metadata| metadata.get("annotations"));
     for entry in annotations.flat_map(Node::entries) {
         let (key, value) = (entry.key_text().unwrap_or_default(), entry.text());
-        let is_meant = |one: &&Wanted<'_>| {
+        let is_meant = |one: &&Wanted| {
             let is_known = one.value() == "*" || !placeholder::is_unknown(&value);
             glob::matches(one.key, &key)
                 && is_known
@@ -32,10 +33,7 @@ pub(crate) fn check(context: &ObjectContext) {
             ),
             _ => (
                 Anchor::Value(entry),
-                format!(
-                    "{} has the forbidden annotation `{key}: {value}`",
-                    context.object
-                ),
+                format!("{object} has the forbidden annotation `{key}: {value}`"),
             ),
         };
         context.report(mark, message);

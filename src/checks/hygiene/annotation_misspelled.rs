@@ -6,25 +6,13 @@ use crate::value::{near, placeholder};
 use crate::yaml::Node;
 
 pub(crate) fn check(context: &ObjectContext) {
-    let own = context.node.get("metadata");
-    let pod = context
-        .as_workload()
-        .and_then(|workload| workload.pod.metadata);
-    // For a Pod, the object's and the template's metadata are the same node.
-    let pod = pod.filter(|pod| own.is_none_or(|own| own.id() != pod.id()));
-    for metadata in own.into_iter().chain(pod) {
-        for annotation in metadata.entries_at("annotations") {
-            let key = annotation.key_text().unwrap_or_default();
-            key_of(context, annotation, &key).or_else(|| value_of(context, annotation, &key));
-        }
+    for annotation in context.annotations() {
+        let key = annotation.key_text().unwrap_or_default();
+        key_of(context, annotation, &key).or_else(|| value_of(context, annotation, &key));
     }
 }
 
-fn key_of<'c, 't>(
-    context: &'c ObjectContext<'_, 't>,
-    annotation: Node<'t>,
-    key: &str,
-) -> Option<Diagnostic<'c>> {
+fn key_of<'c>(context: &'c ObjectContext, annotation: Node, key: &str) -> Option<Diagnostic<'c>> {
     let near = meant(key)?;
     let message = format!("annotation `{key}` looks misspelled");
     Some(

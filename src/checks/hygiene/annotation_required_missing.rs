@@ -9,8 +9,7 @@ const CONTACTS: &[&str] = &["email", "contact"];
 pub(crate) fn check(context: &ObjectContext) {
     required::check(context, "annotations", "annotation");
     let message = "has no `email` annotation";
-    let silent = required::unsaid(context, "annotations", CONTACTS, message);
-    if let Some(violation) = silent {
+    if let Some(violation) = required::unsaid(context, "annotations", CONTACTS, message) {
         violation.case("contact");
     }
 }

@@ -4,7 +4,7 @@ use std::borrow::Cow;
 
 use rustc_hash::FxHashMap;
 
-use crate::manifest::{Container, Role};
+use crate::manifest::{Container, Role, defaults};
 use crate::rule::{Diagnostic, WorkloadContext};
 use crate::value::placeholder;
 use crate::yaml::Node;
@@ -19,15 +19,13 @@ pub(crate) fn check(context: &WorkloadContext) {
     let mut containers = FxHashMap::default();
     let mut names = Names::default();
     let mut numbers = Numbers::default();
+    let object = context.object;
     for container in context.pod.containers() {
         if let Some(node) = container.node.get("name").filter(is_known)
             && let Some(earlier) = containers.insert(node.text(), node)
         {
-            let message = format!(
-                "{} has two containers named `{}`",
-                context.object,
-                node.text()
-            );
+            let text = node.text();
+            let message = format!("{object} has two containers named `{text}`");
             violation(context, "container-name", node, earlier, message);
             continue;
         }
@@ -45,7 +43,7 @@ pub(crate) fn check(context: &WorkloadContext) {
     }
 }
 
-fn is_known(node: &Node<'_>) -> bool {
+fn is_known(node: &Node) -> bool {
     !placeholder::is_unknown(&node.text())
 }
 
@@ -85,16 +83,15 @@ fn name_across<'t>(
     if !is_asked_for(context, &name) {
         return None;
     }
-    let message = format!(
-        "{} has two ports named `{name}`, and a Service uses only the first",
-        context.object
-    );
+    let object = context.object;
+    let message =
+        format!("{object} has two ports named `{name}`, and a Service uses only the first");
     violation(context, "name-across", node, *earlier, message).container(container);
     Some(())
 }
 
 /// Whether a Service that selects the pod targets this port name.
-fn is_asked_for<'t>(context: &WorkloadContext<'_, 't>, name: &str) -> bool {
+fn is_asked_for(context: &WorkloadContext, name: &str) -> bool {
     let services = context.graph().services_of(context.workload);
     let mut ports = services
         .filter_map(|edge| context.objects[edge.from.object].root.at("/spec/ports"))
@@ -112,7 +109,9 @@ fn number<'t>(
     numbers: &mut Numbers<'t>,
 ) -> Option<()> {
     let node = port.get("containerPort")?;
-    let protocol = port.get("protocol").map_or("TCP".into(), Node::text);
+    let protocol = port
+        .get("protocol")
+        .map_or(defaults::PROTOCOL.into(), Node::text);
     let key = (node.as_i64()?, protocol);
     let Some((earlier, owner)) = numbers.get(&key) else {
         numbers.insert(key, (node, container.name()));
@@ -121,10 +120,8 @@ fn number<'t>(
     if *owner == container.name() {
         return None;
     }
-    let message = format!(
-        "two containers of {} declare port `{}`",
-        context.object, key.0
-    );
+    let (object, key) = (context.object, &key.0);
+    let message = format!("two containers of {object} declare port `{key}`");
     context
         .report(node, message)
         .case("number")
@@ -133,11 +130,11 @@ fn number<'t>(
     Some(())
 }
 
-fn violation<'c, 't>(
-    context: &'c WorkloadContext<'_, 't>,
+fn violation<'c>(
+    context: &'c WorkloadContext,
     case: &str,
-    node: Node<'t>,
-    earlier: Node<'t>,
+    node: Node,
+    earlier: Node,
     message: String,
 ) -> Diagnostic<'c> {
     context

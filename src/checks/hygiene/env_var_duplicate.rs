@@ -20,8 +20,8 @@ pub(crate) fn check(context: &ContainerContext) {
         let Some((before, earlier)) = last.insert(name.clone(), (at, node)) else {
             continue;
         };
-        let takes_it_up = |variable: &Node<'_>| {
-            let value = variable.text_at("value").unwrap_or_default();
+        let takes_it_up = |variable: &Node| {
+            let value = variable.text_or_empty("value");
             value.contains(&format!("$({name})"))
         };
         // The later entry refers to the earlier one.

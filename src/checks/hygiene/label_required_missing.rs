@@ -27,23 +27,19 @@ const RECOMMENDED: &[&str] = &[
 pub(crate) fn check(context: &ObjectContext) {
     required::check(context, "labels", "label");
     let message = "has no `owner` label";
-    let unowned = required::unsaid(context, "labels", OWNERS, message);
-    if let Some(violation) = unowned {
+    if let Some(violation) = required::unsaid(context, "labels", OWNERS, message) {
         violation.case("owner");
     }
     recommended(context);
 }
 
-fn recommended<'t>(context: &ObjectContext<'_, 't>) -> Option<()> {
+fn recommended(context: &ObjectContext) -> Option<()> {
     // A template that is defined elsewhere might have the labels.
     let workload = context
         .as_workload()
         .filter(|workload| workload.pod.is_written())?;
     let own = context.node.at("/metadata/labels");
-    let template = workload
-        .pod
-        .metadata
-        .and_then(|metadata| metadata.get("labels"));
+    let template = workload.pod.labels();
     let has = |name: &&&str| {
         let sides = [own, template];
         sides

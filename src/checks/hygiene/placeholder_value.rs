@@ -70,7 +70,7 @@ fn might_have_one(root: Node, words: &Words) -> bool {
         || root.scalars_within().any(|node| words.has(&node.text()))
 }
 
-fn walk<'t>(context: &ObjectContext<'_, 't>, words: &Words<'_>, root: Node<'t>) {
+fn walk(context: &ObjectContext, words: &Words, root: Node) {
     let mut pending = vec![root];
     while let Some(node) = pending.pop() {
         // A mapping has no items, and a list no entries.
@@ -89,7 +89,7 @@ fn walk<'t>(context: &ObjectContext<'_, 't>, words: &Words<'_>, root: Node<'t>) 
     }
 }
 
-fn is_others_text(value: Node<'_>) -> bool {
+fn is_others_text(value: Node) -> bool {
     let key = value.key_text().unwrap_or_default();
     !key.is_empty() && OTHERS_TEXT.contains(&&*key)
 }
@@ -100,12 +100,7 @@ fn is_marked(text: &str) -> bool {
 }
 
 /// Reports a placeholder scalar. List items are named after their list.
-fn judge<'t>(
-    context: &ObjectContext<'_, 't>,
-    words: &Words<'_>,
-    parent: Node<'t>,
-    node: Node<'t>,
-) -> Option<()> {
+fn judge(context: &ObjectContext, words: &Words, parent: Node, node: Node) -> Option<()> {
     let text = node.as_str()?;
     let (is_word, is_marked) = (words.has(&text), is_marked(&text));
     let key = node.key_text().or_else(|| parent.key_text())?;
@@ -126,11 +121,7 @@ fn judge<'t>(
     } else {
         return None;
     };
-    context
-        .report(
-            node,
-            format!("`{key}` of {} is {why}: `{text}`", context.object),
-        )
-        .case(case);
+    let message = format!("`{key}` of {} is {why}: `{text}`", context.object);
+    context.report(node, message).case(case);
     Some(())
 }

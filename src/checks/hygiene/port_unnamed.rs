@@ -1,5 +1,6 @@
 //! Ports that are used by number.
 
+use crate::checks::reliability::probe::PROBES;
 use crate::manifest::Workload;
 use crate::rule::{Diagnostic, ObjectContext};
 use crate::yaml::Node;
@@ -19,11 +20,11 @@ pub(crate) fn check(context: &ObjectContext) {
 }
 
 /// Reports the port number at `node`. `name` is the port's name, if it has one.
-fn by_number<'c, 't>(
-    context: &'c ObjectContext<'_, 't>,
+fn by_number<'c>(
+    context: &'c ObjectContext,
     case: &'static str,
-    node: Node<'t>,
-    name: Option<Node<'t>>,
+    node: Node,
+    name: Option<Node>,
 ) -> Option<Diagnostic<'c>> {
     let is_number = node.text().parse::<u16>().is_ok();
     let message = match name {
@@ -56,19 +57,14 @@ fn of_containers<'t>(context: &ObjectContext<'_, 't>, workload: Workload<'_, 't>
             let Some(number) = port.get("containerPort") else {
                 continue;
             };
+            let message = format!("port `{}` of {container} has no name", number.text());
             context
-                .report(
-                    number,
-                    format!("port `{}` of {container} has no name", number.text()),
-                )
+                .report(number, message)
                 .case("container")
                 .container(container);
         }
-        let probes = ["livenessProbe", "readinessProbe", "startupProbe"];
-        for probe in probes.iter().filter_map(|probe| container.node.get(probe)) {
-            let port = ["/httpGet/port", "/tcpSocket/port"]
-                .iter()
-                .find_map(|pointer| probe.at(pointer));
+        for probe in container.node.each_of(PROBES) {
+            let port = probe.each_of(["/httpGet/port", "/tcpSocket/port"]).next();
             let Some(node) = port else {
                 continue;
             };
@@ -86,7 +82,7 @@ fn of_containers<'t>(context: &ObjectContext<'_, 't>, workload: Workload<'_, 't>
     }
 }
 
-fn has(port: Node<'_>, key: &str, number: Node<'_>) -> bool {
+fn has(port: Node, key: &str, number: Node) -> bool {
     port.get(key).is_some_and(|own| own.text() == number.text())
 }
 

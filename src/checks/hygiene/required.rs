@@ -33,8 +33,8 @@ pub(super) fn check(context: &ObjectContext, field: &'static str, what: &'static
 
 /// If no requirements are configured, reports a workload without a key that ends in one of `names`. The first name is
 /// the usual one.
-pub(super) fn unsaid<'c, 't>(
-    context: &'c ObjectContext<'_, 't>,
+pub(super) fn unsaid<'c>(
+    context: &'c ObjectContext,
     field: &'static str,
     names: &[&'static str],
     message: &str,
@@ -46,7 +46,7 @@ pub(super) fn unsaid<'c, 't>(
     let metadata = context.node.get("metadata");
     let map = metadata.and_then(|metadata| metadata.get(field));
     let mut keys = map.into_iter().flat_map(Node::entries);
-    let says = |entry: Node<'_>| {
+    let says = |entry: Node| {
         let key = entry.key_text().unwrap_or_default();
         let last = key.rsplit('/').next().unwrap_or_default();
         names.contains(&last) && !entry.text().is_empty()
@@ -81,7 +81,7 @@ fn judge<'t>(
     metadata: Node<'t>,
     field: &str,
     what: &str,
-    wanted: Wanted<'_>,
+    wanted: Wanted,
 ) {
     let map = metadata.get(field);
     match wanted.find(map) {
@@ -104,14 +104,8 @@ fn judge<'t>(
                 Some(map) => Anchor::missing(map, wanted.key),
                 None => Anchor::missing(metadata, field),
             };
-            Some(
-                context
-                    .report(
-                        mark,
-                        format!("{} has no `{}` {what}", context.object, wanted.key),
-                    )
-                    .case("custom"),
-            )
+            let message = format!("{} has no `{}` {what}", context.object, wanted.key);
+            Some(context.report(mark, message).case("custom"))
         }
     };
 }

@@ -31,10 +31,10 @@ pub(crate) fn check(context: &ObjectContext) {
     status(context);
 }
 
-fn fields<'t>(context: &ObjectContext<'_, 't>, metadata: Node<'t>) -> Option<()> {
+fn fields(context: &ObjectContext, metadata: Node) -> Option<()> {
     let mut written = METADATA.iter().filter_map(|field| metadata.get(field));
     let first = written.next()?;
-    let name = |node: Node<'_>| format!("`{}`", node.key_text().unwrap_or_default());
+    let name = |node: Node| format!("`{}`", node.key_text().unwrap_or_default());
     let mut message = format!("{} sets the server-managed {}", context.object, name(first));
     let others: Vec<_> = written.map(name).collect();
     if !others.is_empty() {
@@ -49,26 +49,22 @@ fn fields<'t>(context: &ObjectContext<'_, 't>, metadata: Node<'t>) -> Option<()>
     Some(())
 }
 
-fn last_applied<'t>(context: &ObjectContext<'_, 't>, metadata: Node<'t>) -> Option<()> {
+fn last_applied(context: &ObjectContext, metadata: Node) -> Option<()> {
     let note = metadata.get("annotations")?.get(LAST_APPLIED)?;
-    let message = format!(
-        "{} contains kubectl's `last-applied-configuration`",
-        context.object
-    );
+    let object = context.object;
+    let message = format!("{object} contains kubectl's `last-applied-configuration`");
     context
         .report(Anchor::Key(note), message)
         .case("last-applied");
     Some(())
 }
 
-fn owners<'t>(context: &ObjectContext<'_, 't>, metadata: Node<'t>) -> Option<()> {
+fn owners(context: &ObjectContext, metadata: Node) -> Option<()> {
     let owners = metadata
         .get("ownerReferences")
         .filter(|owners| !owners.is_empty())?;
-    let message = format!(
-        "{} is garbage-collected unless its owner's `uid` exists",
-        context.object
-    );
+    let object = context.object;
+    let message = format!("{object} is garbage-collected unless its owner's `uid` exists");
     context
         .report(Anchor::Key(owners), message)
         .case("owner-references");
@@ -89,7 +85,7 @@ fn finalizer<'t>(context: &ObjectContext<'_, 't>, metadata: Node<'t>) -> Option<
 }
 
 /// Reports `clusterIP` together with `clusterIPs`, which only the server adds.
-fn cluster_ip<'t>(context: &ObjectContext<'_, 't>) -> Option<()> {
+fn cluster_ip(context: &ObjectContext) -> Option<()> {
     let object = context.object;
     let address = object.root.at("/spec/clusterIP")?;
     let is_exported = object.is("", "Service") && object.root.at("/spec/clusterIPs").is_some();
@@ -105,7 +101,7 @@ fn cluster_ip<'t>(context: &ObjectContext<'_, 't>) -> Option<()> {
     Some(())
 }
 
-fn status<'t>(context: &ObjectContext<'_, 't>) -> Option<()> {
+fn status(context: &ObjectContext) -> Option<()> {
     let object = context.object;
     let status = object
         .root
@@ -114,16 +110,13 @@ fn status<'t>(context: &ObjectContext<'_, 't>) -> Option<()> {
     if !object.is_builtin() || object.kind == "CustomResourceDefinition" {
         return None;
     }
-    let message = format!(
-        "{} sets `status`, which the API server ignores",
-        context.object
-    );
+    let message = format!("{object} sets `status`, which the API server ignores");
     context.report(Anchor::Key(status), message).case("status");
     Some(())
 }
 
 /// Whether the status has content. Generators write `status: {loadBalancer: {}}` and zeros.
-fn says_something(node: Node<'_>) -> bool {
+fn says_something(node: Node) -> bool {
     match node.kind() {
         Kind::Scalar => !matches!(&*node.text(), "" | "0"),
         Kind::Mapping => node.entries().any(says_something),

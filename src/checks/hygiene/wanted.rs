@@ -48,7 +48,7 @@ impl<'p> Wanted<'p> {
     }
 
     /// Whether the pattern applies to the object.
-    pub(super) fn is_about(&self, object: &Object<'_>) -> bool {
+    pub(super) fn is_about(&self, object: &Object) -> bool {
         let is_kind = |kind: &Value| kind.as_str().is_some_and(|kind| is_of_kind(object, kind));
         self.kinds.is_none_or(|kinds| kinds.iter().any(is_kind))
     }
@@ -72,7 +72,7 @@ impl<'p> Wanted<'p> {
 }
 
 /// Whether an object is of the kind: `Kind`, `group/Kind` or `group/version/Kind`, with globs; `core` is the core group.
-pub(super) fn is_of_kind(object: &Object<'_>, pattern: &str) -> bool {
+pub(super) fn is_of_kind(object: &Object, pattern: &str) -> bool {
     let group = match object.group() {
         "" => "core",
         group => group,

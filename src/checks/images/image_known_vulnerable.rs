@@ -56,11 +56,11 @@ pub(crate) fn check(context: &ContainerContext) -> Option<()> {
     let (tag, hole) = hole(&text)?;
     let name = text.split(&format!(":{tag}")).next().unwrap_or_default();
     let message = format!("`{name}` {tag} has {}", hole.cve);
+    let fixed_in = &hole.fixed_in;
     context
         .report(mark(node, &text, tag), message)
         .help(format!(
-            "upgrade to a maintained version (fixed in {})",
-            hole.fixed_in
+            "upgrade to a maintained version (fixed in {fixed_in})"
         ));
     Some(())
 }

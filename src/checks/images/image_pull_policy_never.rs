@@ -8,10 +8,8 @@ pub(crate) fn check(context: &ContainerContext) -> Option<()> {
     if policy.text() != "Never" || has_image_cache(context) {
         return None;
     }
-    let message = format!(
-        "container `{}` starts only on nodes that already have its image",
-        context.name()
-    );
+    let name = context.name();
+    let message = format!("container `{name}` starts only on nodes that already have its image");
     context.report(policy, message);
     Some(())
 }

@@ -16,39 +16,33 @@ pub(crate) fn check(context: &WorkloadContext) {
         return;
     }
     for container in context.pod.containers() {
-        let Some(image) = container.node.get("image") else {
-            continue;
-        };
-        if let Some(violation) = judge(context, image, container.node.get("imagePullPolicy")) {
+        if let Some(image) = container.image
+            && let Some(violation) = judge(context, image, container.node.get("imagePullPolicy"))
+        {
             violation.container(container);
         }
     }
     // The steps of an Argo workflow.
     for template in context.pod.spec.items_at("templates") {
-        for step in ["container", "script"]
-            .iter()
-            .filter_map(|key| template.get(key))
-        {
+        for step in template.each_of(["container", "script"]) {
             if let Some(image) = step.get("image") {
                 judge(context, image, step.get("imagePullPolicy"));
             }
         }
     }
     for volume in context.pod.volumes() {
-        let Some(image) = volume.get("image") else {
-            continue;
-        };
-        let reference = image.get("reference");
-        if let Some(reference) = reference {
+        if let Some(image) = volume.get("image")
+            && let Some(reference) = image.get("reference")
+        {
             judge(context, reference, image.get("pullPolicy"));
         }
     }
 }
 
-fn judge<'c, 't>(
-    context: &'c WorkloadContext<'_, 't>,
-    node: Node<'t>,
-    policy: Option<Node<'t>>,
+fn judge<'c>(
+    context: &'c WorkloadContext,
+    node: Node,
+    policy: Option<Node>,
 ) -> Option<Diagnostic<'c>> {
     let text = node.as_str().filter(|text| !placeholder::is_blank(text))?;
     let image = ImageReference::parse(&text).filter(|image| image.digest.is_none())?;
@@ -94,7 +88,7 @@ fn judge<'c, 't>(
 
 /// Whether this is an OpenShift image stream that follows the cluster version, such as `openshift/cli:latest`:
 /// <https://github.com/openshift/cluster-samples-operator/blob/master/manifests/08-openshift-imagestreams.yaml>.
-fn is_of_openshift(image: &ImageReference<'_>) -> bool {
+fn is_of_openshift(image: &ImageReference) -> bool {
     let is_internal = |host: &str| host.starts_with("image-registry.openshift-image-registry.svc");
     image.host.is_some_and(is_internal) && image.path.starts_with("openshift/")
 }
@@ -111,7 +105,7 @@ fn is_floating(tag: &str, context: &WorkloadContext) -> bool {
 }
 
 /// Whether the tag is a major version such as `3`. Longer numbers are builds, and so is `v3` outside official images.
-fn is_major(tag: &str, image: &ImageReference<'_>) -> bool {
+fn is_major(tag: &str, image: &ImageReference) -> bool {
     let release = tag.strip_prefix('v').filter(|_| is_official(image));
     let digits = release.unwrap_or(tag);
     (1..=2).contains(&digits.len()) && digits.bytes().all(|byte| byte.is_ascii_digit())

@@ -29,14 +29,10 @@ pub(crate) fn check(context: &SetContext) {
         }
     }
     if let Some((object, mark)) = marks.into_iter().next() {
-        context
-            .report(
-                (object, mark),
-                format!(
-                    "{} sends all alerts to receivers in the same cluster",
-                    context.objects[object]
-                ),
-            )
-            .likely();
+        let message = format!(
+            "{} sends all alerts to receivers in the same cluster",
+            context.objects[object]
+        );
+        context.report((object, mark), message).likely();
     }
 }

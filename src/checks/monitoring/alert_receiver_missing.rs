@@ -49,7 +49,7 @@ pub(crate) fn check(context: &SetContext) {
 }
 
 /// Reports undelivered critical alerts if other alerts are delivered.
-fn without_critical<'t>(context: &SetContext<'_, 't>, one: &Alerting<'t>) -> Option<()> {
+fn without_critical(context: &SetContext, one: &Alerting) -> Option<()> {
     if one.origin == Origin::Part || one.active().is_empty() {
         return None;
     }
@@ -73,7 +73,7 @@ fn without_critical<'t>(context: &SetContext<'_, 't>, one: &Alerting<'t>) -> Opt
 }
 
 /// Whether Prometheus also uses an Alertmanager outside the set.
-fn sends_elsewhere(set: &ObjectSet<'_>) -> bool {
+fn sends_elsewhere(set: &ObjectSet) -> bool {
     let mut all = set
         .objects
         .iter()
@@ -93,7 +93,7 @@ fn untouched(context: &SetContext) {
         "alertmanagerConfiguration",
         "alertmanagerConfigSelector",
     ];
-    let is_untouched = |values: Node<'_>| {
+    let is_untouched = |values: Node| {
         let alertmanager = values.get("alertmanager");
         let has = |field: &str| alertmanager.is_some_and(|own| own.get(field).is_some());
         let spec = alertmanager.and_then(|own| own.get("alertmanagerSpec"));
@@ -110,14 +110,11 @@ fn untouched(context: &SetContext) {
     };
     let found =
         releases(context).filter(|release| !release.has_more && is_untouched(release.values));
-    let found = found.filter(|release| !context.graph().is_patched_at(release.object));
-    for release in found {
+    for release in found.filter(|release| !context.graph().is_patched_at(release.object)) {
         let parent = release.values.get("alertmanager").unwrap_or(release.values);
         let mark = Anchor::missing(parent, "config");
-        let message = format!(
-            "{} sends all alerts to the default `null` receiver",
-            context.objects[release.object]
-        );
+        let object = &context.objects[release.object];
+        let message = format!("{object} sends all alerts to the default `null` receiver");
         context
             .report((release.object, mark), message)
             .case("chart-default")

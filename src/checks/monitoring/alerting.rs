@@ -75,17 +75,16 @@ type At<'a, 'd, 't> = &'a dyn Fn(Node<'d>) -> Anchor<'static, 't>;
 /// Every configuration of a set that can be read.
 pub(crate) fn configurations<'t>(set: &ObjectSet<'t>) -> Vec<Alerting<'t>> {
     let mut found = Vec::new();
-    for (index, object) in set.objects.iter().enumerate() {
+    for (index, object) in set.indexed() {
         let of_file = match object.template {
             Some(_) => Origin::Chart,
             None => Origin::File,
         };
         match (object.group(), &*object.kind) {
             ("", "Secret" | "ConfigMap") => {
-                let maps = ["stringData", "data"];
-                let values = maps
-                    .iter()
-                    .filter_map(|map| object.root.get(map))
+                let values = object
+                    .root
+                    .each_of(["stringData", "data"])
                     .flat_map(Node::entries);
                 for value in values.filter(|value| is_configuration_key(*value, &object.name)) {
                     let is_encoded = object.kind == "Secret"
@@ -116,7 +115,7 @@ pub(crate) fn configurations<'t>(set: &ObjectSet<'t>) -> Vec<Alerting<'t>> {
 }
 
 /// Matches `alertmanager.yaml`, or any file in an object that is named after Alertmanager.
-fn is_configuration_key(value: Node<'_>, object: &str) -> bool {
+fn is_configuration_key(value: Node, object: &str) -> bool {
     let key = value.key_text().unwrap_or_default();
     let is_yaml = key.ends_with(".yaml") || key.ends_with(".yml");
     is_yaml && (key.starts_with("alertmanager.") || object.contains("alertmanager"))
@@ -138,7 +137,7 @@ fn in_text<'t>(
     tree.parse(&text, Syntax::Yaml);
     let document = tree.documents(&text).next()?;
     let root = document.root().filter(|_| document.error().is_none())?;
-    let at = |node: Node<'_>| match is_encoded {
+    let at = |node: Node| match is_encoded {
         true => Anchor::Value(value),
         false => Anchor::within(value, &text, Anchor::Value(node).span()),
     };
@@ -261,7 +260,7 @@ pub(super) struct Selected<'r, 't> {
 }
 
 /// Reads `match`, `match_re` and `matchers` (as strings or mappings).
-fn matchers(node: Node<'_>) -> Vec<Matcher> {
+fn matchers(node: Node) -> Vec<Matcher> {
     let mut found = Vec::new();
     for (key, operator) in [("match", "="), ("match_re", "=~")] {
         let labels = node.get(key).into_iter().flat_map(Node::entries);
@@ -344,7 +343,7 @@ impl<'t> Receiver<'t> {
             list.items().map(channel)
         });
         Self {
-            name: node.text_at("name").unwrap_or_default().into_owned(),
+            name: node.text_or_empty("name").into_owned(),
             channels: channels.collect(),
         }
     }

@@ -43,16 +43,13 @@ pub(crate) fn check(context: &SetContext) {
         return;
     }
     // A team's resource matches only alerts from its own namespace.
-    let whole = told.into_iter().find(|one| one.origin != Origin::Part);
-    if let Some(one) = whole {
+    if let Some(one) = told.into_iter().find(|one| one.origin != Origin::Part) {
+        let object = &context.objects[one.object];
         violation(
             context,
             one,
             one.route.mark,
-            format!(
-                "{} has no route for the heartbeat alert",
-                context.objects[one.object]
-            ),
+            format!("{object} has no route for the heartbeat alert"),
         )
         .case("unrouted")
         .likely();
@@ -60,7 +57,7 @@ pub(crate) fn check(context: &SetContext) {
 }
 
 /// Whether an external system would notice a monitoring outage.
-pub(super) fn is_watched(set: &ObjectSet<'_>) -> bool {
+pub(super) fn is_watched(set: &ObjectSet) -> bool {
     if is_watched_otherwise(set) {
         return true;
     }
@@ -135,7 +132,7 @@ fn violation<'c, 't>(
 }
 
 /// Whether metrics go to an external system or a job sends a heartbeat.
-fn is_watched_otherwise(set: &ObjectSet<'_>) -> bool {
+fn is_watched_otherwise(set: &ObjectSet) -> bool {
     let writes_out = set.objects.iter().any(|object| {
         let writes = object.root.items_at("/spec/remoteWrite");
         let mut urls = writes.filter_map(|write| write.get("url")).map(Node::text);
@@ -145,9 +142,7 @@ fn is_watched_otherwise(set: &ObjectSet<'_>) -> bool {
     writes_out
         || set.workloads().any(|workload| {
             workload.pod.containers().any(|container| {
-                let lists = ["command", "args"]
-                    .into_iter()
-                    .filter_map(|list| container.node.get(list));
+                let lists = container.node.each_of(["command", "args"]);
                 let mut words = lists.flat_map(Node::items).map(Node::text);
                 words.any(|word| says_so(&word))
             })

@@ -5,7 +5,7 @@ use std::borrow::Cow;
 use rustc_hash::FxHashMap;
 
 use crate::manifest::graph::Graph;
-use crate::manifest::{ObjectSet, Workload, host_of};
+use crate::manifest::{ObjectSet, Workload, host_of, service_of_host};
 use crate::yaml::Node;
 
 /// Hosts of a set's workloads that are routed from outside.
@@ -44,13 +44,8 @@ impl<'s, 't> Inside<'s, 't> {
         if let Some(&workload) = self.routed.get(&*host) {
             return !self.hands_on(workload);
         }
-        let mut parts = host.split('.');
-        let name = parts.next().unwrap_or_default();
-        let (of, is_named) = match (parts.next(), parts.next(), parts.next()) {
-            (None, ..) => (namespace, false),
-            (Some(of), None, _) => (Some(of), false),
-            (Some(of), Some("svc"), None) => (Some(of), true),
-            _ => return false,
+        let Some((name, of, is_named)) = service_of_host(&host, namespace) else {
+            return false;
         };
         match self.graph.named(("", "Service"), of, name).next() {
             Some((index, service)) => {

@@ -18,18 +18,15 @@ pub(crate) fn check(context: &SetContext) {
         return;
     }
     let missing = |parent| Anchor::missing(parent, "remoteWrite");
-    for (index, object) in context.objects.iter().enumerate() {
+    for (index, object) in context.indexed() {
         let spec = object
             .root
             .get("spec")
             .filter(|_| object.is(GROUP, "Prometheus") && !context.graph().is_patched_at(index));
-        let spec = spec.filter(|spec| !exports(*spec));
-        if let Some(spec) = spec {
+        if let Some(spec) = spec.filter(|spec| !exports(*spec)) {
+            let message = format!("{} {MESSAGE}", context.objects[index]);
             context
-                .report(
-                    (index, missing(spec)),
-                    format!("{} {MESSAGE}", context.objects[index]),
-                )
+                .report((index, missing(spec)), message)
                 .case("resource");
         }
     }
@@ -45,19 +42,15 @@ pub(crate) fn check(context: &SetContext) {
         let parent = spec
             .or_else(|| release.values.get("prometheus"))
             .unwrap_or(release.values);
+        let message = format!("{} {MESSAGE}", context.objects[release.object]);
         context
-            .report(
-                (release.object, missing(parent)),
-                format!("{} {MESSAGE}", context.objects[release.object]),
-            )
+            .report((release.object, missing(parent)), message)
             .case("release")
             .likely();
     }
 }
 
 /// Whether metrics are exported.
-pub(super) fn exports(spec: Node<'_>) -> bool {
-    EXPORTS
-        .iter()
-        .any(|field| spec.get(field).is_some_and(|node| !node.is_empty()))
+pub(super) fn exports(spec: Node) -> bool {
+    EXPORTS.iter().any(|field| spec.is_filled(field))
 }

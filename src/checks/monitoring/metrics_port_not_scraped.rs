@@ -60,7 +60,7 @@ pub(crate) fn check(context: &SetContext) {
 
 /// Whether the set has scrape rules that are not read here: an agent, plain Prometheus, a ScrapeConfig or
 /// VictoriaMetrics.
-fn scrapes_otherwise(set: &ObjectSet<'_>) -> bool {
+fn scrapes_otherwise(set: &ObjectSet) -> bool {
     let graph = set.graph();
     let mut plain = graph.with_role(WorkloadRole::Prometheus);
     let unread = &MONITORS[2..];
@@ -78,7 +78,7 @@ fn scrapes_otherwise(set: &ObjectSet<'_>) -> bool {
 }
 
 /// Returns the workloads that a monitor selects, directly or through a Service.
-fn covered(set: &ObjectSet<'_>) -> FxHashSet<usize> {
+fn covered(set: &ObjectSet) -> FxHashSet<usize> {
     let targets = Targets::of(set);
     let mut covered = FxHashSet::default();
     for monitor in monitors(set) {
@@ -123,7 +123,7 @@ fn offered<'t>(workload: Workload<'_, 't>) -> Option<(Offer, Anchor<'static, 't>
         let offer = Offer::Port(name.text().into_owned());
         return Some((offer, Anchor::Value(name)));
     }
-    let annotations = workload.pod.metadata?.get("annotations")?;
+    let annotations = workload.pod.annotations()?;
     let scrape = annotations.get("prometheus.io/scrape")?;
     (scrape.text() == "true").then_some((Offer::Annotation, Anchor::Key(scrape)))
 }

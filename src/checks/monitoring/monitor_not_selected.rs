@@ -27,9 +27,7 @@ const MOST: usize = 32;
 pub(crate) fn check(context: &SetContext) {
     let objects = || {
         context
-            .objects
-            .iter()
-            .enumerate()
+            .indexed()
             .filter(|(_, object)| object.group() == GROUP)
     };
     let selecting: Vec<_> = objects()
@@ -68,7 +66,7 @@ pub(crate) fn check(context: &SetContext) {
 }
 
 /// node-exporter only exposes metrics and is not an agent.
-fn is_exporter(set: &ObjectSet<'_>, index: usize) -> bool {
+fn is_exporter(set: &ObjectSet, index: usize) -> bool {
     set.objects[index].name.contains("exporter")
 }
 
@@ -93,10 +91,7 @@ fn judge<'t>(
             format!("`{key}` is not set"),
         ),
     };
-    let message = format!(
-        "{} `{}` is not selected by any Prometheus",
-        object.kind, object.name
-    );
+    let message = format!("{object} is not selected by any Prometheus");
     context
         .report((index, end.node), message)
         .label((*at, node), text);
@@ -122,7 +117,7 @@ impl<'s, 't> Choice<'s, 't> {
         let selector = get("Selector");
         let namespaces = get("NamespaceSelector");
         let is_unknown =
-            |node: Option<Node<'_>>| node.is_some_and(|node| placeholder::is_unknown(node.raw()));
+            |node: Option<Node>| node.is_some_and(|node| placeholder::is_unknown(node.raw()));
         Some(Self {
             by,
             selector: Selector::new(selector),
@@ -131,12 +126,7 @@ impl<'s, 't> Choice<'s, 't> {
         })
     }
 
-    fn takes(
-        &self,
-        object: &Object<'_>,
-        labels: Option<Node<'_>>,
-        namespaces: &Namespaces<'_>,
-    ) -> bool {
+    fn takes(&self, object: &Object, labels: Option<Node>, namespaces: &Namespaces) -> bool {
         if self.is_unknown {
             return true;
         }
@@ -177,7 +167,7 @@ impl<'t> Namespaces<'t> {
     }
 
     /// Whether a selector might match a namespace, given its known labels.
-    fn may_be_chosen(&self, selector: &Selector<'_>, namespace: Option<&str>) -> bool {
+    fn may_be_chosen(&self, selector: &Selector, namespace: Option<&str>) -> bool {
         let Some(namespace) = namespace else {
             return true;
         };

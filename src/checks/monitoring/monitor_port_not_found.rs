@@ -28,10 +28,10 @@ pub(crate) fn check(context: &SetContext) {
     }
 }
 
-fn judge<'t>(
-    context: &SetContext<'_, 't>,
-    monitor: &Monitor<'_, 't>,
-    endpoint: Node<'t>,
+fn judge(
+    context: &SetContext,
+    monitor: &Monitor,
+    endpoint: Node,
     selected: &[usize],
 ) -> Option<()> {
     let (node, names) = match (monitor.scraped, endpoint.get("port")) {
@@ -58,10 +58,7 @@ fn judge<'t>(
     }
     let first = *selected.first()?;
     let object = &context.objects[first];
-    let message = format!(
-        "{} `{}` has no port named `{wanted}`, so nothing is scraped",
-        object.kind, object.name
-    );
+    let message = format!("{object} has no port named `{wanted}`, so nothing is scraped");
     let near = near::within(&wanted, names.iter().map(|name| &**name), 2);
     let all: Vec<_> = names.iter().map(|name| format!("`{name}`")).collect();
     let help = match near {
@@ -82,7 +79,7 @@ fn service_ports<'t>(set: &ObjectSet<'t>, services: &[usize]) -> Vec<Cow<'t, str
         .filter_map(|&index| set.objects[index].root.at("/spec/ports"));
     let mut names: Vec<_> = ports
         .flat_map(Node::items)
-        .map(|port| port.text_at("name").unwrap_or_default())
+        .map(|port| port.text_or_empty("name"))
         .collect();
     names.sort_unstable();
     names.dedup();
@@ -90,7 +87,7 @@ fn service_ports<'t>(set: &ObjectSet<'t>, services: &[usize]) -> Vec<Cow<'t, str
 }
 
 /// Returns the pods behind Services; `None` if any are outside the set.
-fn pods_of(set: &ObjectSet<'_>, services: &[usize]) -> Option<Vec<usize>> {
+fn pods_of(set: &ObjectSet, services: &[usize]) -> Option<Vec<usize>> {
     let mut found = Vec::new();
     for &service in services {
         let before = found.len();
@@ -126,7 +123,7 @@ fn pod_ports<'t>(set: &ObjectSet<'t>, workloads: &[usize]) -> Option<Vec<Cow<'t,
 }
 
 /// Meshes add a container with ports of its own.
-fn is_injected(metadata: Option<Node<'_>>) -> bool {
+fn is_injected(metadata: Option<Node>) -> bool {
     let annotations = metadata.and_then(|metadata| metadata.get("annotations"));
     let mut keys = annotations
         .into_iter()

@@ -35,10 +35,8 @@ pub(crate) fn check(context: &SetContext) {
             .any(|external| external == name);
         if monitor.takes_all() {
             let what = monitor.scraped.words();
-            let message = format!(
-                "{} selects every {what} in its namespace",
-                context.objects[monitor.index]
-            );
+            let object = &context.objects[monitor.index];
+            let message = format!("{object} selects every {what} in its namespace");
             let mark = Anchor::Key(monitor.node);
             context
                 .report((monitor.index, mark), message)
@@ -59,10 +57,8 @@ pub(crate) fn check(context: &SetContext) {
 fn judge<'t>(context: &SetContext<'_, 't>, monitor: &Monitor<'_, 't>, targets: &Targets<'_, 't>) {
     let first = targets.population(monitor).next();
     let what = monitor.scraped.words();
-    let message = format!(
-        "{} selects no {what}, so nothing is scraped",
-        context.objects[monitor.index]
-    );
+    let object = &context.objects[monitor.index];
+    let message = format!("{object} selects no {what}, so nothing is scraped");
     let violation = |confidence| {
         context
             .report((monitor.index, Anchor::Key(monitor.node)), message.clone())
@@ -97,7 +93,7 @@ fn judge<'t>(context: &SetContext<'_, 't>, monitor: &Monitor<'_, 't>, targets: &
 }
 
 /// Returns the Service to look for in other sets. It usually has the monitor's name.
-fn elsewhere(set: &ObjectSet<'_>, monitor: &Monitor<'_, '_>) -> Option<ObjectName> {
+fn elsewhere(set: &ObjectSet, monitor: &Monitor) -> Option<ObjectName> {
     let Object {
         name, namespace, ..
     } = monitor.object;
@@ -131,7 +127,7 @@ fn nearly_selected<'t>(
     })
 }
 
-fn is_of_component(monitor: &Monitor<'_, '_>) -> bool {
+fn is_of_component(monitor: &Monitor) -> bool {
     let is_one = |text: &str| COMPONENTS.iter().any(|component| text.contains(component));
     let selector = monitor
         .selector

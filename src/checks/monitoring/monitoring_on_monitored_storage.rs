@@ -37,7 +37,7 @@ const MOST_COMPARED: usize = 1024;
 
 pub(crate) fn check(context: &SetContext) {
     let mut found = Vec::new();
-    for (index, object) in context.objects.iter().enumerate() {
+    for (index, object) in context.indexed() {
         if object.group() == GROUP && matches!(&*object.kind, "Prometheus" | "Alertmanager") {
             found.extend(judge(context, index, object));
         }
@@ -72,10 +72,7 @@ fn judge<'c, 't>(
             .find(|(_, server)| server.kind != "DaemonSet" || server.name == "longhorn-manager");
         Some((server?.0, words))
     })?;
-    let message = format!(
-        "{} `{}` stores its data on {words}, which it monitors",
-        object.kind, object.name
-    );
+    let message = format!("{object} stores its data on {words}, which it monitors");
     Some(
         context
             .report((index, class), message)

@@ -8,7 +8,7 @@ use crate::rule::{Anchor, SetContext};
 use crate::yaml::Node;
 
 pub(crate) fn check(context: &SetContext) {
-    for (index, object) in context.objects.iter().enumerate() {
+    for (index, object) in context.indexed() {
         if object.group() == GROUP && matches!(&*object.kind, "Prometheus" | "Alertmanager") {
             let is_patched = context.graph().is_patched_at(index);
             of_resource(context, index, object, is_patched);
@@ -46,7 +46,7 @@ const PARTS: &[(&str, &str, &str)] = &[
     ("alertmanager", "alertmanagerSpec", "Alertmanager"),
 ];
 
-fn of_release<'t>(context: &SetContext<'_, 't>, release: &Release<'t>) {
+fn of_release(context: &SetContext, release: &Release) {
     for (part, spec, what) in PARTS {
         let part = release.values.get(part);
         let enabled = part.and_then(|part| part.get("enabled"));
@@ -60,10 +60,8 @@ fn of_release<'t>(context: &SetContext<'_, 't>, release: &Release<'t>) {
         }
         let missing = Anchor::missing(spec.or(part).unwrap_or(release.values), "replicas");
         let mark = replicas.map_or(missing, Anchor::Value);
-        let message = format!(
-            "{what} of {} has a single replica",
-            context.objects[release.object]
-        );
+        let object = &context.objects[release.object];
+        let message = format!("{what} of {object} has a single replica");
         context
             .report((release.object, mark), message)
             .case("single")
@@ -71,17 +69,14 @@ fn of_release<'t>(context: &SetContext<'_, 't>, release: &Release<'t>) {
     }
 }
 
-fn single(object: &Object<'_>) -> String {
-    format!(
-        "{} `{}` has a single replica and stops when its node fails",
-        object.kind, object.name
-    )
+fn single(object: &Object) -> String {
+    format!("{object} has a single replica and stops when its node fails")
 }
 
-fn of_resource<'t>(
-    context: &SetContext<'_, 't>,
+fn of_resource(
+    context: &SetContext,
     index: usize,
-    object: &Object<'t>,
+    object: &Object,
     is_patched: bool,
 ) -> Option<()> {
     let spec = object.root.get("spec")?;
@@ -94,12 +89,8 @@ fn of_resource<'t>(
             Some(context.report((index, mark), single(object)).case("single"))
         }
         Some(Some(many)) if many > 1 && !is_patched => {
-            let spread = ["affinity", "topologySpreadConstraints"];
-            let is_spread = spread.iter().any(|field| spec.get(field).is_some());
-            let message = format!(
-                "all {many} replicas of {} `{}` can run on one node",
-                object.kind, object.name
-            );
+            let is_spread = spec.has_any(&["affinity", "topologySpreadConstraints"]);
+            let message = format!("all {many} replicas of {object} can run on one node");
             let mark = Anchor::missing(spec, "topologySpreadConstraints");
             (!is_spread).then(|| context.report((index, mark), message).case("spread"))
         }

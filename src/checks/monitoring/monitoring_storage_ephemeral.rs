@@ -9,7 +9,7 @@ use crate::rule::{Anchor, SetContext};
 
 pub(crate) fn check(context: &SetContext) {
     let is_patched = |index: usize| context.graph().is_patched_at(index);
-    for (index, object) in context.objects.iter().enumerate() {
+    for (index, object) in context.indexed() {
         of_operator(context, index, object, is_patched(index));
     }
     for server in servers(context) {
@@ -21,7 +21,7 @@ pub(crate) fn check(context: &SetContext) {
             },
             _ => continue,
         };
-        let name = server.container.text_at("name").unwrap_or_default();
+        let name = server.container.text_or_empty("name");
         let directory = &server.directory;
         let message =
             format!("container `{name}` stores metrics (`{directory}`) on ephemeral storage");
@@ -42,11 +42,7 @@ pub(crate) fn check(context: &SetContext) {
 
 /// The chart also defaults to an `emptyDir`:
 /// <https://github.com/prometheus-community/helm-charts/blob/main/charts/kube-prometheus-stack/values.yaml>.
-fn of_release<'t>(
-    context: &SetContext<'_, 't>,
-    release: &Release<'t>,
-    is_patched: bool,
-) -> Option<()> {
+fn of_release(context: &SetContext, release: &Release, is_patched: bool) -> Option<()> {
     let values = release.values;
     let spec = values.at("/prometheus/prometheusSpec");
     let has = |field: &str| spec.is_some_and(|spec| spec.get(field).is_some());
@@ -63,10 +59,8 @@ fn of_release<'t>(
             "storageSpec",
         ),
     };
-    let message = format!(
-        "Prometheus of {} stores its metrics in an `emptyDir`",
-        context.objects[release.object]
-    );
+    let object = &context.objects[release.object];
+    let message = format!("Prometheus of {object} stores its metrics in an `emptyDir`");
     context
         .report((release.object, mark), message)
         .case("release")
@@ -76,10 +70,10 @@ fn of_release<'t>(
 }
 
 /// Checks custom resources whose storage defaults to an `emptyDir`.
-fn of_operator<'t>(
-    context: &SetContext<'_, 't>,
+fn of_operator(
+    context: &SetContext,
     index: usize,
-    object: &Object<'t>,
+    object: &Object,
     is_patched: bool,
 ) -> Option<()> {
     let (case, what) = match (object.group(), &*object.kind) {

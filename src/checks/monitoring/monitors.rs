@@ -57,8 +57,7 @@ enum Namespaces<'t> {
 
 /// Returns the monitors whose selectors have no placeholders.
 pub(super) fn monitors<'s, 't>(set: &'s ObjectSet<'t>) -> Vec<Monitor<'s, 't>> {
-    let objects = set.objects.iter().enumerate();
-    objects
+    set.indexed()
         .filter_map(|(index, object)| Monitor::of(index, object))
         .collect()
 }
@@ -137,7 +136,7 @@ impl<'s, 't> Targets<'s, 't> {
             pods: FxHashMap::default(),
             all: [Vec::new(), Vec::new()],
         };
-        for (index, object) in set.objects.iter().enumerate() {
+        for (index, object) in set.indexed() {
             if object.is("", "Service") {
                 found.all[0].push(index);
                 file(
@@ -148,10 +147,7 @@ impl<'s, 't> Targets<'s, 't> {
             }
             if let Some(workload) = set.workload(index) {
                 found.all[1].push(index);
-                let labels = workload
-                    .pod
-                    .metadata
-                    .and_then(|metadata| metadata.get("labels"));
+                let labels = workload.pod.labels();
                 file(&mut found.pods, index, labels);
             }
         }
@@ -162,7 +158,7 @@ impl<'s, 't> Targets<'s, 't> {
     pub(super) fn labels(&self, scraped: Scraped, index: usize) -> Option<Node<'t>> {
         match scraped {
             Scraped::Services => self.set.objects[index].root.at("/metadata/labels"),
-            Scraped::Pods => self.set.workload(index)?.pod.metadata?.get("labels"),
+            Scraped::Pods => self.set.workload(index)?.pod.labels(),
         }
     }
 

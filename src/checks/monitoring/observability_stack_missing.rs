@@ -50,19 +50,17 @@ pub(crate) fn check(context: &SetContext) {
     if let Some(scaler) = scaler
         .filter(|_| !is_provided && !has(&[WorkloadRole::MetricsServer]) && !kops_has_one(context))
     {
+        let object = &context.objects[scaler];
         add(
             scaler,
             "metrics-server",
-            format!(
-                "{} needs a metrics server in cluster `{name}`",
-                context.objects[scaler]
-            ),
+            format!("{object} needs a metrics server in cluster `{name}`"),
         );
     }
 }
 
 /// Whether the autoscaler uses CPU or memory metrics.
-fn is_by_resources(root: Node<'_>) -> bool {
+fn is_by_resources(root: Node) -> bool {
     let metrics = root.items_at("/spec/metrics");
     let mut kinds = metrics.filter_map(|metric| metric.get("type"));
     kinds.any(|kind| matches!(&*kind.text(), "Resource" | "ContainerResource"))
@@ -70,7 +68,7 @@ fn is_by_resources(root: Node<'_>) -> bool {
 }
 
 /// kops can install a metrics server: <https://kops.sigs.k8s.io/addons/#metrics-server>.
-fn kops_has_one(set: &ObjectSet<'_>) -> bool {
+fn kops_has_one(set: &ObjectSet) -> bool {
     set.objects.iter().any(|object| {
         object.is("kops.k8s.io", "Cluster") && object.root.is_true("/spec/metricsServer/enabled")
     })

@@ -10,7 +10,7 @@ use crate::value::{Quantity, duration};
 use crate::yaml::Node;
 
 pub(crate) fn check(context: &SetContext) {
-    for (index, object) in context.objects.iter().enumerate() {
+    for (index, object) in context.indexed() {
         if object.is(GROUP, "Prometheus") {
             of_operator(context, index, object);
         }
@@ -26,12 +26,10 @@ pub(crate) fn check(context: &SetContext) {
             _ => None,
         };
         let claim = volume.and_then(|volume| context.graph().claim(server.workload, &volume));
-        let Some((claim, room)) =
+        if let Some((claim, room)) =
             claim.and_then(|claim| Some((claim, claim.spec.at("/resources/requests/storage")?)))
-        else {
-            continue;
-        };
-        if exceeds(&size, &room.text()) == Some(true) {
+            && exceeds(&size, &room.text()) == Some(true)
+        {
             violation(
                 context,
                 server.workload.index,
@@ -50,7 +48,7 @@ pub(crate) fn check(context: &SetContext) {
     }
 }
 
-fn of_operator<'t>(context: &SetContext<'_, 't>, index: usize, object: &Object<'t>) -> Option<()> {
+fn of_operator(context: &SetContext, index: usize, object: &Object) -> Option<()> {
     let room = object
         .root
         .at("/spec/storage/volumeClaimTemplate/spec/resources/requests/storage")?;
@@ -72,27 +70,20 @@ fn of_operator<'t>(context: &SetContext<'_, 't>, index: usize, object: &Object<'
     Some(())
 }
 
-fn violation<'c, 't>(
-    context: &'c SetContext<'_, 't>,
+fn violation<'c>(
+    context: &'c SetContext,
     index: usize,
-    mark: Anchor<'_, 't>,
+    mark: Anchor,
     size: &str,
     room: &str,
 ) -> Diagnostic<'c> {
-    let message = format!(
-        "{} retains up to `{size}`, which fills its `{room}` volume",
-        context.objects[index]
-    );
+    let object = &context.objects[index];
+    let message = format!("{object} retains up to `{size}`, which fills its `{room}` volume");
     context.report((index, mark), message).case("size")
 }
 
 /// Two weeks of a small cluster fit in 20 GB. Longer retention has an unpredictable size.
-fn by_time_alone<'t>(
-    context: &SetContext<'_, 't>,
-    index: usize,
-    object: &Object<'t>,
-    room: Node<'t>,
-) -> Option<()> {
+fn by_time_alone(context: &SetContext, index: usize, object: &Object, room: Node) -> Option<()> {
     let time = object.root.at("/spec/retention")?;
     let text = time.text();
     let kept = duration::prometheus_seconds(&text);

@@ -38,7 +38,7 @@ fn of_charts<'s, 't>(
     set: &'s ObjectSet<'t>,
     charts: &'static [&'static str],
 ) -> impl Iterator<Item = Release<'t>> + use<'s, 't> {
-    let objects = set.objects.iter().enumerate();
+    let objects = set.indexed();
     objects.filter_map(|(object, one)| {
         let release = manifest::Release::of(one);
         let release = release.filter(|release| charts.contains(&&*release.chart))?;

@@ -41,7 +41,7 @@ fn wrong_object<'s, 't>(
 }
 
 fn on_pods<'t>(workload: Workload<'_, 't>, key: &str) -> Option<Node<'t>> {
-    workload.pod.metadata?.get("annotations")?.get(key)
+    workload.pod.annotations()?.get(key)
 }
 
 /// Ports of the proxy that Istio puts into pods: <https://istio.io/latest/docs/ops/deployment/application-requirements/>.
@@ -54,11 +54,9 @@ fn wrong_port<'s, 't>(context: &WorkloadContext<'s, 't>, workload: Workload<'s, 
     if placeholder::is_unknown(&text) || on_pods(workload, SCRAPE)?.text() != "true" {
         return None;
     }
+    let object = context.object;
     let Ok(number) = text.parse::<u16>() else {
-        let message = format!(
-            "scrape port `{text}` of {} is not a port number",
-            context.object
-        );
+        let message = format!("scrape port `{text}` of {object} is not a port number");
         context.report(port, message).case("value");
         return Some(());
     };
@@ -71,10 +69,7 @@ fn wrong_port<'s, 't>(context: &WorkloadContext<'s, 't>, workload: Workload<'s, 
     if ports.contains(&i64::from(number)) || INJECTED.contains(&number) {
         return None;
     }
-    let message = format!(
-        "{} does not declare the scrape port {number}",
-        context.object
-    );
+    let message = format!("{object} does not declare the scrape port {number}");
     context
         .report(port, message)
         .case("port")

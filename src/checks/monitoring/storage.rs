@@ -38,16 +38,14 @@ pub(super) fn servers<'s, 't>(set: &'s ObjectSet<'t>) -> Vec<Server<'s, 't>> {
 
 fn server<'s, 't>(workload: Workload<'s, 't>) -> Option<Server<'s, 't>> {
     workload.pod.containers().find_map(|container| {
-        let image = container.node.get("image")?.text();
+        let image = container.image?.text();
         let path = crate::value::ImageReference::parse(&image)?.path;
         let last = path.rsplit('/').next()?;
         let (_, flag, default) = PROGRAMS
             .iter()
             .find(|(name, ..)| *name == last)
             .filter(|_| role_of_image(&image) == Some(WorkloadRole::Prometheus))?;
-        let lists = ["command", "args"]
-            .into_iter()
-            .filter_map(|list| container.node.get(list));
+        let lists = container.node.each_of(["command", "args"]);
         let arguments: Vec<_> = lists.flat_map(Node::items).collect();
         let directory = flag_of(&arguments, flag).map(|(_, value)| value);
         let is_agent = flag_of(&arguments, "agent").is_some()

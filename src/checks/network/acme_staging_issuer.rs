@@ -33,7 +33,7 @@ const MARKERS: &[&str] = &[
 const GROUP: &str = "cert-manager.io";
 
 pub(crate) fn check(context: &SetContext) {
-    let is_staging = |object: &Object<'_>| {
+    let is_staging = |object: &Object| {
         let server = object.root.text_at("/spec/acme/server");
         let server = server
             .filter(|_| object.group() == GROUP)
@@ -45,7 +45,7 @@ pub(crate) fn check(context: &SetContext) {
         return;
     }
     let mut issuers = FxHashMap::default();
-    for (index, object) in context.objects.iter().enumerate() {
+    for (index, object) in context.indexed() {
         if is_staging(object) {
             let namespace = object
                 .namespace
@@ -54,12 +54,12 @@ pub(crate) fn check(context: &SetContext) {
             issuers.insert((&*object.kind, namespace, &*object.name), index);
         }
     }
-    let issuer = |object: &Object<'_>, kind: &str, name: &str| {
+    let issuer = |object: &Object, kind: &str, name: &str| {
         let namespace = object.namespace.as_deref().filter(|_| kind == "Issuer");
         issuers.get(&(kind, namespace, name)).copied()
     };
     let served = served(context);
-    for (index, object) in context.objects.iter().enumerate() {
+    for (index, object) in context.indexed() {
         let Some((node, kind)) = asked_by(object).filter(|_| !is_marked(object)) else {
             continue;
         };
@@ -78,7 +78,7 @@ pub(crate) fn check(context: &SetContext) {
             "staging server set here",
         )];
         if object.kind == "Certificate" {
-            let secret = object.root.text_at("/spec/secretName").unwrap_or_default();
+            let secret = object.root.text_or_empty("/spec/secretName");
             let users = served
                 .get(&(object.namespace.clone(), secret))
                 .into_iter()
@@ -96,10 +96,8 @@ pub(crate) fn check(context: &SetContext) {
                 "certificate served here",
             ));
         }
-        let message = format!(
-            "{object} uses the untrusted staging issuer `{}`",
-            node.text()
-        );
+        let text = node.text();
+        let message = format!("{object} uses the untrusted staging issuer `{text}`");
         context
             .report((index, node), message)
             .likely()
@@ -129,7 +127,7 @@ fn asked_by<'t>(object: &Object<'t>) -> Option<(Node<'t>, String)> {
 }
 
 /// Whether the name, namespace or hostname identifies a test object.
-fn is_marked(object: &Object<'_>) -> bool {
+fn is_marked(object: &Object) -> bool {
     let is_word = |text: &str| {
         let mut words = text.split(|c: char| !c.is_ascii_alphanumeric());
         words.any(|word| MARKERS.contains(&&*word.to_ascii_lowercase()))

@@ -63,14 +63,9 @@ pub(crate) fn check(context: &WorkloadContext) -> Option<()> {
     if !workload.is_long_running() {
         return None;
     }
-    let images = || {
-        workload
-            .pod
-            .containers()
-            .filter_map(|container| container.node.get("image"))
-    };
+    let images = || workload.pod.images();
     let extra: Vec<&str> = context.params.strings("extra").collect();
-    let is_surface = |image: &Node<'_>| is_one_of(*image, IMAGES) || is_one_of(*image, &extra);
+    let is_surface = |image: &Node| is_one_of(*image, IMAGES) || is_one_of(*image, &extra);
     let image = images().find(is_surface)?;
     if images().any(|image| is_one_of(image, ASKING_IMAGES)) {
         return None;
@@ -82,23 +77,19 @@ pub(crate) fn check(context: &WorkloadContext) -> Option<()> {
     Some(())
 }
 
-fn is_one_of(image: Node<'_>, names: &[&str]) -> bool {
+fn is_one_of(image: Node, names: &[&str]) -> bool {
     let text = image.text();
-    let path = ImageReference::parse(&text).map(|image| image.path);
-    let name = path.and_then(|path| path.rsplit('/').next());
+    let name = ImageReference::name_of(&text);
     name.is_some_and(|name| names.contains(&name))
 }
 
 /// Whether an entry point restricts access or delegates authentication.
-fn asks(set: &ObjectSet<'_>, way: &Exposure<'_, '_>) -> bool {
+fn asks(set: &ObjectSet, way: &Exposure) -> bool {
     let object = &set.objects[way.entry];
     let is_filtered = way
         .route
         .is_some_and(|route| is_filtered(set.graph(), route));
     is_filtered
         || ASKING.iter().any(|key| object.annotation(key).is_some())
-        || object
-            .root
-            .at("/spec/loadBalancerSourceRanges")
-            .is_some_and(|ranges| !ranges.is_empty())
+        || object.root.is_filled("/spec/loadBalancerSourceRanges")
 }

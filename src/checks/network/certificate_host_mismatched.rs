@@ -7,9 +7,9 @@ use crate::value::placeholder;
 use crate::yaml::Node;
 
 pub(crate) fn check(context: &SetContext) {
-    let is_certificate = |object: &Object<'_>| object.is("cert-manager.io", "Certificate");
+    let is_certificate = |object: &Object| object.is("cert-manager.io", "Certificate");
     let served = served(context);
-    let certificates = context.objects.iter().enumerate();
+    let certificates = context.indexed();
     for (index, object) in certificates.filter(|(_, object)| is_certificate(object)) {
         let names = names_of(object);
         let secret = object.root.text_at("/spec/secretName");
@@ -42,7 +42,7 @@ pub(crate) fn check(context: &SetContext) {
 }
 
 /// Returns the certificate's names in lowercase.
-fn names_of(certificate: &Object<'_>) -> Vec<String> {
+fn names_of(certificate: &Object) -> Vec<String> {
     let names = certificate.root.at("/spec/dnsNames").into_iter();
     let common = certificate.root.at("/spec/commonName");
     names

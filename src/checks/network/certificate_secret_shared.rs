@@ -11,7 +11,7 @@ use crate::yaml::Node;
 
 pub(crate) fn check(context: &SetContext) {
     let mut first = FxHashMap::default();
-    for (index, object) in context.objects.iter().enumerate() {
+    for (index, object) in context.indexed() {
         let Some((node, secret)) = written_by(object) else {
             continue;
         };
@@ -25,10 +25,8 @@ pub(crate) fn check(context: &SetContext) {
         if other == index || earlier.name == object.name {
             continue;
         }
-        let message = format!(
-            "Secret `{secret}` is also written by {} `{}`",
-            object.kind, earlier.name
-        );
+        let (kind, name) = (&object.kind, &earlier.name);
+        let message = format!("Secret `{secret}` is also written by {kind} `{name}`");
         context
             .report((index, node), message)
             .label((other, place), "also written here");

@@ -23,7 +23,7 @@ pub(super) type SecretName<'t> = (Option<Cow<'t, str>>, Cow<'t, str>);
 /// Returns all uses, by Secret.
 pub(super) fn served<'t>(set: &ObjectSet<'t>) -> FxHashMap<SecretName<'t>, Vec<Served<'t>>> {
     let mut found: FxHashMap<SecretName<'t>, Vec<Served<'t>>> = FxHashMap::default();
-    for (index, object) in set.objects.iter().enumerate() {
+    for (index, object) in set.indexed() {
         let entries = match (object.group(), &*object.kind) {
             ("networking.k8s.io", "Ingress") => of_ingress(object.root),
             ("gateway.networking.k8s.io", "Gateway") => of_gateway(object.root),

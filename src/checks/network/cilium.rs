@@ -27,8 +27,8 @@ pub(super) fn choosing<'s, 't>(
 }
 
 /// Whether a policy might select all pods of a namespace.
-pub(super) fn may_hold_everywhere(policy: &Object<'_>) -> bool {
-    let closes = |spec: &Node<'_>| ["ingress", "egress"].iter().any(|way| holds(*spec, way));
+pub(super) fn may_hold_everywhere(policy: &Object) -> bool {
+    let closes = |spec: &Node| ["ingress", "egress"].iter().any(|way| holds(*spec, way));
     specs(policy).filter(closes).any(|spec| {
         let selector = spec.get("endpointSelector");
         let selector = selector.map(|selector| Selector::new(Some(selector)));
@@ -44,13 +44,13 @@ fn specs<'t>(policy: &Object<'t>) -> impl Iterator<Item = Node<'t>> + use<'t> {
 }
 
 /// Whether a spec restricts `ingress` or `egress`: it has that list, even if empty, and keeps default deny.
-pub(super) fn holds(spec: Node<'_>, way: &str) -> bool {
+pub(super) fn holds(spec: Node, way: &str) -> bool {
     let denies = spec.get("enableDefaultDeny").and_then(|ways| ways.get(way));
     denies.and_then(Node::as_bool) != Some(false)
         && (spec.get(way).is_some() || spec.get(&format!("{way}Deny")).is_some())
 }
 
-fn chooses(spec: Node<'_>, workload: Workload<'_, '_>) -> bool {
+fn chooses(spec: Node, workload: Workload) -> bool {
     let Some(selector) = spec.get("endpointSelector") else {
         return false;
     };
@@ -60,10 +60,7 @@ fn chooses(spec: Node<'_>, workload: Workload<'_, '_>) -> bool {
     if selector.keys().any(is_given_by_cilium) {
         return true;
     }
-    let labels = workload
-        .pod
-        .metadata
-        .and_then(|metadata| metadata.get("labels"));
+    let labels = workload.pod.labels();
     selector.matches(|key| labels?.get(bare(key)).map(Node::text))
 }
 

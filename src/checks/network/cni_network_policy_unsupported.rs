@@ -47,16 +47,13 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     let has_other = |&kind: &(&str, &str)| graph.of_kind(kind, None).next().is_some();
     let mut workloads = context.workloads().take(MOST_COMPARED);
     let has_engine = workloads.any(|workload| {
-        let mut images = workload
-            .pod
-            .containers()
-            .filter_map(|container| container.node.get("image"));
+        let mut images = workload.pod.images();
         images.any(|image| is_engine(&image.text()))
     });
     if OTHER_POLICIES.iter().any(has_other) || has_engine {
         return None;
     }
-    let label = policy.map(|(index, object): (usize, &Object<'_>)| {
+    let label = policy.map(|(index, object): (usize, &Object)| {
         let place = graph.name_of(index).node;
         let words = format!("NetworkPolicy `{}` has no effect", object.name);
         label_in(context, index, place, words)
@@ -83,7 +80,6 @@ fn plain_plugin(text: &str) -> Option<&'static str> {
 }
 
 fn is_engine(image: &str) -> bool {
-    let path = ImageReference::parse(image).map(|image| image.path);
-    let name = path.and_then(|path| path.rsplit('/').next());
+    let name = ImageReference::name_of(image);
     name.is_some_and(|name| ENGINES.contains(&name) || name.starts_with("calico"))
 }

@@ -6,7 +6,7 @@ use rustc_hash::FxHashMap;
 
 use crate::checks::references::alternatives::unless_alternatives;
 use crate::finding::{Confidence, Severity};
-use crate::manifest::{Object, Workload};
+use crate::manifest::{Object, Workload, defaults};
 use crate::rule::SetContext;
 use crate::value::placeholder;
 use crate::yaml::Node;
@@ -37,8 +37,7 @@ type Claim<'t> = (usize, Node<'t>);
 
 pub(crate) fn check(context: &SetContext) {
     let mut first: FxHashMap<Address<'_>, Claim<'_>> = FxHashMap::default();
-    let services = context.objects.iter().enumerate();
-    for (index, service) in services.filter(|(_, object)| object.is("", "Service")) {
+    for (index, service) in context.of_kind("", "Service") {
         // Report only one collision, because a copied Service repeats all its addresses.
         for (address, node) in of_service(service) {
             let (other, place) = *first.entry(address.clone()).or_insert((index, node));
@@ -64,7 +63,10 @@ fn of_service<'t>(service: &Object<'t>) -> Vec<(Address<'t>, Node<'t>)> {
         found.push((Address::ClusterIp(node.text()), node));
     }
     let ports: Vec<_> = spec.items_at("ports").collect();
-    let protocol = |port: &Node<'t>| port.text_at("protocol").unwrap_or("TCP".into());
+    let protocol = |port: &Node<'t>| {
+        port.text_at("protocol")
+            .unwrap_or(defaults::PROTOCOL.into())
+    };
     for port in &ports {
         let node = port.get("nodePort").filter(|node| node.as_i64() != Some(0));
         let number = node.and_then(|node| Some((node, node.as_i64()?)));
@@ -99,11 +101,11 @@ fn is_address(text: &str) -> bool {
     address.is_ok_and(|address| !address.is_unspecified()) && !placeholder::is_unknown(text)
 }
 
-fn of_address<'t>(
-    context: &SetContext<'_, 't>,
-    address: &Address<'_>,
-    (other, place): Claim<'t>,
-    (index, node): Claim<'t>,
+fn of_address(
+    context: &SetContext,
+    address: &Address,
+    (other, place): Claim,
+    (index, node): Claim,
 ) {
     let name = &context.objects[other].name;
     let (case, message) = match address {
@@ -164,7 +166,9 @@ fn ports_of<'t>(workload: Workload<'_, 't>) -> Vec<(i64, Cow<'t, str>, Node<'t>)
     let claimed = ports.flat_map(Node::items).filter_map(|port| {
         let own = port.get("containerPort").filter(|_| network == Some(true));
         let node = port.get("hostPort").or(own)?;
-        let protocol = port.text_at("protocol").unwrap_or("TCP".into());
+        let protocol = port
+            .text_at("protocol")
+            .unwrap_or(defaults::PROTOCOL.into());
         Some((node.as_i64().filter(|number| *number != 0)?, protocol, node))
     });
     claimed.collect()
@@ -177,7 +181,7 @@ fn meet<'t>(
     other: Workload<'_, 't>,
     place: Node<'t>,
 ) -> bool {
-    let is_on_every_node = |workload: Workload<'_, '_>| workload.object.kind == "DaemonSet";
+    let is_on_every_node = |workload: Workload| workload.object.kind == "DaemonSet";
     let where_to = |workload: Workload<'_, 't>| {
         let spec = workload.pod.spec;
         let written = |node: Option<Node<'t>>| {
@@ -214,17 +218,9 @@ fn is_apart<'t>(
     one.is_some() && other.is_some() && one != other
 }
 
-fn of_port<'t>(
-    context: &SetContext<'_, 't>,
-    port: i64,
-    (other, place): Claim<'t>,
-    (index, node): Claim<'t>,
-) {
+fn of_port(context: &SetContext, port: i64, (other, place): Claim, (index, node): Claim) {
     let object = &context.objects[other];
-    let message = format!(
-        "host port `{port}` is already used by {} `{}`",
-        object.kind, object.name
-    );
+    let message = format!("host port `{port}` is already used by {object}");
     let violation = context
         .report((index, node), message)
         .case("host-port")

@@ -41,7 +41,7 @@ pub(super) fn exposures<'s, 't>(
         }
         for (route, edge) in graph.routes_to(service).take(MOST) {
             let object = &set.objects[route.object];
-            let words = format!("routed by {} `{}`", object.kind, object.name);
+            let words = format!("routed by {object}");
             found.push(Exposure {
                 entry: route.object,
                 route: Some(route),
@@ -62,10 +62,10 @@ pub(super) fn way_to<'t>(set: &ObjectSet<'t>, service: usize) -> Option<(usize, 
 }
 
 /// Reports an exposed workload, with a label for each step.
-pub(super) fn violation<'c, 't>(
-    context: &'c ObjectContext<'_, 't>,
-    node: Node<'t>,
-    exposure: &Exposure<'_, 't>,
+pub(super) fn violation<'c>(
+    context: &'c ObjectContext,
+    node: Node,
+    exposure: &Exposure,
     what: &str,
 ) -> Diagnostic<'c> {
     let entry = &context.objects[exposure.entry];

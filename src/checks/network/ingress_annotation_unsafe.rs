@@ -27,6 +27,7 @@ const DANGEROUS: &[&str] = &[
 ];
 
 pub(crate) fn check(context: &ObjectContext) {
+    let object = context.object;
     for annotation in context.node.entries_at("/metadata/annotations") {
         let key = annotation.key_text().unwrap_or_default();
         let Some(name) = PREFIXES.iter().find_map(|prefix| key.strip_prefix(prefix)) else {
@@ -48,32 +49,24 @@ pub(crate) fn check(context: &ObjectContext) {
             );
             context.report(annotation, message).case("refused");
         } else if name == "mirror-host" && !is_host(&text) {
-            let message = format!(
-                "{} mirrors requests with the invalid host `{text}`",
-                context.object
-            );
+            let message = format!("{object} mirrors requests with the invalid host `{text}`");
             context.report(annotation, message).case("refused");
         }
     }
 }
 
-fn snippet<'t>(context: &ObjectContext<'_, 't>, node: Node<'t>, name: &str, text: &str) {
+fn snippet(context: &ObjectContext, node: Node, name: &str, text: &str) {
     let is_dangerous = DANGEROUS.iter().any(|word| text.contains(word));
+    let object = context.object;
     let (case, message) = if is_dangerous {
         (
             "dangerous",
-            format!(
-                "`{name}` of {} reads files or runs code in the proxy",
-                context.object
-            ),
+            format!("`{name}` of {object} reads files or runs code in the proxy"),
         )
     } else {
         (
             "snippet",
-            format!(
-                "`{name}` of {} changes the shared NGINX configuration",
-                context.object
-            ),
+            format!("`{name}` of {object} changes the shared NGINX configuration"),
         )
     };
     context.report(Anchor::Key(node), message).case(case);

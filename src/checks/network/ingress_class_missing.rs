@@ -28,7 +28,7 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     let kind = ("networking.k8s.io", "IngressClass");
     let classes: Vec<_> = graph.of_kind(kind, None).take(MOST_COMPARED).collect();
     let (first, object) = classes.first()?;
-    let takes = |(_, class): &(usize, &Object<'_>)| takes_all(class);
+    let takes = |(_, class): &(usize, &Object)| takes_all(class);
     // GKE's built-in controller serves them:
     // <https://cloud.google.com/kubernetes-engine/docs/concepts/ingress#controller_summary>.
     let is_gke = context.cluster.managed.as_deref() == Some("gke");
@@ -39,19 +39,17 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
         "{} has no class, and there is no default class",
         context.object
     );
+    let name = &object.name;
     context
         .report(Anchor::missing(spec, "ingressClassName"), message)
         .likely()
         .label(context.name_of(*first), "not the default class")
-        .help(format!(
-            "set the class:\nspec:\n  ingressClassName: {}",
-            object.name
-        ));
+        .help(format!("set the class:\nspec:\n  ingressClassName: {name}"));
     Some(())
 }
 
 /// Whether this class serves classless Ingresses.
-fn takes_all(class: &Object<'_>) -> bool {
+fn takes_all(class: &Object) -> bool {
     let is_default = class
         .annotation("ingressclass.kubernetes.io/is-default-class")
         .is_some_and(|value| value == "true");
@@ -60,7 +58,7 @@ fn takes_all(class: &Object<'_>) -> bool {
 }
 
 /// Whether a controller in the set is configured to serve classless Ingresses.
-fn is_told(set: &ObjectSet<'_>) -> bool {
+fn is_told(set: &ObjectSet) -> bool {
     let controllers = set
         .graph()
         .with_role(crate::manifest::WorkloadRole::IngressController);

@@ -35,7 +35,7 @@ struct Path<'t> {
 
 pub(crate) fn check(context: &SetContext) {
     let mut first: FxHashMap<Key<'_>, (usize, Node<'_>, String)> = FxHashMap::default();
-    for (index, object) in context.objects.iter().enumerate() {
+    for (index, object) in context.indexed() {
         let is_shared = SHARING.iter().any(|key| object.annotation(key).is_some());
         if is_shared || context.graph().is_patched_at(index) {
             continue;
@@ -52,18 +52,10 @@ pub(crate) fn check(context: &SetContext) {
     }
 }
 
-fn violation<'t>(
-    context: &SetContext<'_, 't>,
-    (other, place): (usize, Node<'t>),
-    index: usize,
-    path: &Path<'t>,
-) {
+fn violation(context: &SetContext, (other, place): (usize, Node), index: usize, path: &Path) {
     let (_, host, words, _) = &path.key;
     let object = &context.objects[other];
-    let message = format!(
-        "`{host}{words}` is also routed to another Service by {} `{}`",
-        object.kind, object.name
-    );
+    let message = format!("`{host}{words}` is also routed to another Service by {object}");
     let violation = context
         .report((index, path.node), message)
         .label((other, place), "conflicting route");
@@ -78,7 +70,7 @@ fn paths<'t>(object: &Object<'t>) -> Vec<Path<'t>> {
     }
 }
 
-fn is_known(key: &Key<'_>) -> bool {
+fn is_known(key: &Key) -> bool {
     ![&key.0, &key.1, &key.2]
         .iter()
         .any(|part| placeholder::is_unknown(part))
@@ -88,7 +80,7 @@ fn of_ingress<'t>(object: &Object<'t>) -> Vec<Path<'t>> {
     let class = class(object.root).map(Node::text).unwrap_or_default();
     let rules = object.root.items_at("/spec/rules");
     let paths = rules.flat_map(|rule| {
-        let host = rule.text_at("host").unwrap_or_default();
+        let host = rule.text_or_empty("host");
         rule.items_at("/http/paths")
             .map(move |path| (host.clone(), path))
     });
@@ -122,10 +114,9 @@ fn of_route<'t>(object: &Object<'t>) -> Vec<Path<'t>> {
             .items_at("/backendRefs")
             .map(|one| named(object, one))
             .collect();
-        let matches = rule.items_at("/matches").filter(|one| {
-            let others = ["headers", "queryParams", "method"];
-            !others.iter().any(|other| one.get(other).is_some())
-        });
+        let matches = rule
+            .items_at("/matches")
+            .filter(|one| !one.has_any(&["headers", "queryParams", "method"]));
         for node in matches.filter_map(|one| one.get("path")) {
             let text = |key| node.get(key).map(Node::text);
             let path = text("value").unwrap_or("/".into());
@@ -152,7 +143,7 @@ fn of_route<'t>(object: &Object<'t>) -> Vec<Path<'t>> {
 }
 
 /// Returns the full name of a reference's target.
-fn named(object: &Object<'_>, reference: Node<'_>) -> String {
+fn named(object: &Object, reference: Node) -> String {
     let text = |key| reference.get(key).map(Node::text).unwrap_or_default();
     let namespace = reference.text_at("namespace");
     let namespace = namespace

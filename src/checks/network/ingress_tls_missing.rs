@@ -83,7 +83,7 @@ pub(crate) fn check(context: &ObjectContext) {
     }
 }
 
-fn ends_elsewhere(object: &Object<'_>) -> bool {
+fn ends_elsewhere(object: &Object) -> bool {
     let mut entries = object.root.entries_at("/metadata/annotations");
     let by_annotation = entries.any(|entry| {
         let key = entry.key_text().unwrap_or_default();
@@ -100,7 +100,7 @@ fn ends_elsewhere(object: &Object<'_>) -> bool {
 }
 
 /// Whether the rule serves only ACME challenges, which use plain HTTP.
-fn is_challenge(rule: Node<'_>) -> bool {
+fn is_challenge(rule: Node) -> bool {
     let mut paths = rule.items_at("/http/paths").peekable();
     paths.peek().is_some()
         && paths.all(|path| {

@@ -23,11 +23,9 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
             || workload.pod.spec.at("/affinity/podAffinity").is_some()
     });
     let (edge, workload) = selected.first().filter(|_| !is_on_all)?;
-    let what = format!("{} `{}`", workload.object.kind, workload.object.name);
-    let message = format!(
-        "{} drops traffic from nodes without a pod of {what}",
-        context.object
-    );
+    let what = workload.object.to_string();
+    let object = context.object;
+    let message = format!("{object} drops traffic from nodes without a pod of {what}");
     context.report(node, message).label(
         (workload.index, edge.to.node),
         format!("the pods of {what}"),

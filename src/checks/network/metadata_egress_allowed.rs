@@ -13,6 +13,7 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
         .node
         .get("spec")
         .filter(|spec| policy::holds(*spec, Direction::Egress))?;
+    let object = context.object;
     for rule in policy::rules(spec, Direction::Egress) {
         let is_closed = rule
             .get("ports")
@@ -28,10 +29,7 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
                     && !excepted.iter().any(|except| holds(except, address))
             };
             if let Some(address) = ADDRESSES.iter().find(is_open) {
-                let message = format!(
-                    "{} allows egress to the metadata address `{address}`",
-                    context.object
-                );
+                let message = format!("{object} allows egress to the metadata address `{address}`");
                 context.report(cidr, message);
             }
         }
@@ -40,13 +38,8 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
 }
 
 /// Whether a port includes the metadata service's port. A named port might.
-fn is_http(port: Node<'_>) -> bool {
-    let number = |key| port.get(key).and_then(Node::as_i64);
-    match (number("port"), number("endPort")) {
-        (Some(first), Some(last)) => (first..=last).contains(&80),
-        (Some(port), None) => port == 80,
-        (None, _) => true,
-    }
+fn is_http(port: Node) -> bool {
+    super::policy::covers_port(port, 80)
 }
 
 /// Whether a range contains an address.

@@ -40,7 +40,7 @@ pub(crate) fn check(context: &ObjectContext) {
 }
 
 /// Whether a policy denies all ingress to all pods of its namespace.
-fn denies_by_default(object: &Object<'_>) -> bool {
+fn denies_by_default(object: &Object) -> bool {
     let Some(spec) = object.root.get("spec") else {
         return false;
     };

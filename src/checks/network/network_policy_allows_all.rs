@@ -7,15 +7,12 @@ use crate::yaml::Node;
 
 pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     let spec = context.node.get("spec")?;
-    let says_nothing = ["podSelector", "ingress", "egress"]
-        .iter()
-        .all(|field| spec.get(field).is_none());
+    let says_nothing = !spec.has_any(&["podSelector", "ingress", "egress"]);
+    let object = context.object;
     if says_nothing && !spec.is_empty() {
         let place = Anchor::missing(spec, "podSelector");
-        let message = format!(
-            "{} has no `podSelector` and isolates every pod in its namespace",
-            context.object
-        );
+        let message =
+            format!("{object} has no `podSelector` and isolates every pod in its namespace");
         context.report(place, message).case("unsaid");
     }
     for direction in [Direction::Ingress, Direction::Egress] {
@@ -46,7 +43,7 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
 
 /// Returns the node at which a rule allows all peers on all ports.
 fn opening<'t>(rule: Node<'t>, direction: Direction) -> Option<Node<'t>> {
-    if rule.get("ports").is_some_and(|ports| !ports.is_empty()) {
+    if rule.is_filled("ports") {
         return None;
     }
     let mut peers = policy::peers(rule, direction).peekable();
@@ -58,7 +55,7 @@ fn opening<'t>(rule: Node<'t>, direction: Direction) -> Option<Node<'t>> {
         let block = peer.get("ipBlock");
         let is_whole = |block: &Node<'t>| {
             let cidr = block.text_at("cidr");
-            let except = block.get("except").is_some_and(|except| !except.is_empty());
+            let except = block.is_filled("except");
             matches!(cidr.as_deref(), Some("0.0.0.0/0" | "::/0")) && !except
         };
         let everybody = peer.get("namespaceSelector").filter(|namespaces| {

@@ -15,6 +15,7 @@ const WIDE: u8 = 16;
 pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     let spec = context.node.get("spec")?;
     let egress = spec.get("egress").filter(|rules| !rules.is_empty())?;
+    let object = context.object;
     let is_allowed =
         || policy::rules(spec, Direction::Egress).any(|rule| allows(rule, context.object));
     if !policy::holds(spec, Direction::Egress) || is_allowed() || is_complemented(context) {
@@ -25,10 +26,7 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
         Some(port) => (
             "tcp-only",
             Anchor::Value(port),
-            format!(
-                "{} allows port 53 only over TCP, but DNS uses UDP",
-                context.object
-            ),
+            format!("{object} allows port 53 only over TCP, but DNS uses UDP"),
         ),
         None => (
             "blocked",
@@ -41,7 +39,7 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
 }
 
 /// Whether a rule might allow DNS.
-fn allows(rule: Node<'_>, policy: &Object<'_>) -> bool {
+fn allows(rule: Node, policy: &Object) -> bool {
     let ports = rule.get("ports").filter(|ports| !ports.is_empty());
     match ports {
         Some(ports) => ports.items().any(is_dns),
@@ -53,20 +51,17 @@ fn allows(rule: Node<'_>, policy: &Object<'_>) -> bool {
 }
 
 /// Whether a port is DNS over UDP. A named port or placeholder might be.
-fn is_dns(port: Node<'_>) -> bool {
+fn is_dns(port: Node) -> bool {
     let protocol = port.text_at("protocol");
     let is_udp =
         protocol.is_some_and(|protocol| protocol == "UDP" || placeholder::is_unknown(&protocol));
     is_udp && is_dns_number(port)
 }
 
-fn is_dns_number(port: Node<'_>) -> bool {
-    let number = |key| port.get(key).and_then(Node::as_i64);
-    match (number("port"), number("endPort")) {
-        (Some(first), Some(last)) => DNS_PORTS.iter().any(|dns| (first..=last).contains(dns)),
-        (Some(port), None) => DNS_PORTS.contains(&port),
-        (None, _) => true,
-    }
+fn is_dns_number(port: Node) -> bool {
+    DNS_PORTS
+        .iter()
+        .any(|dns| super::policy::covers_port(port, *dns))
 }
 
 /// Returns the port if a rule allows DNS only over TCP.
@@ -79,7 +74,7 @@ fn tcp_only(rule: Node<'_>) -> Option<Node<'_>> {
 }
 
 /// Whether the peers might include the cluster DNS.
-fn may_hold_dns(peer: Node<'_>, policy: &Object<'_>) -> bool {
+fn may_hold_dns(peer: Node, policy: &Object) -> bool {
     if let Some(block) = peer.at("/ipBlock/cidr") {
         let text = block.text();
         let length = text
@@ -132,8 +127,8 @@ fn is_complemented(context: &ObjectContext) -> bool {
 /// Whether two selectors in one namespace might match the same pods.
 fn overlaps(
     context: &ObjectContext,
-    own: &Selector<'_>,
-    other: &Selector<'_>,
+    own: &Selector,
+    other: &Selector,
     namespace: Option<&str>,
 ) -> bool {
     let mut asked = other.equalities();

@@ -34,14 +34,11 @@ impl Direction {
 ///
 /// Without `policyTypes`, it applies to ingress, and also to egress if it has egress rules (`SetDefaults_NetworkPolicy`
 /// in the API server).
-pub(super) fn holds(spec: Node<'_>, direction: Direction) -> bool {
+pub(super) fn holds(spec: Node, direction: Direction) -> bool {
     let types = spec.get("policyTypes").filter(|types| !types.is_empty());
     match types {
         Some(types) => types.items().any(|one| one.text() == direction.name()),
-        None => {
-            direction == Direction::Ingress
-                || spec.get("egress").is_some_and(|rules| !rules.is_empty())
-        }
+        None => direction == Direction::Ingress || spec.is_filled("egress"),
     }
 }
 
@@ -66,11 +63,8 @@ pub(super) fn selector<'t>(policy: &Object<'t>) -> Option<Selector<'t>> {
 }
 
 /// Whether a selector matches a workload's pods.
-pub(super) fn chooses(selector: &Selector<'_>, workload: Workload<'_, '_>) -> bool {
-    let labels = workload
-        .pod
-        .metadata
-        .and_then(|metadata| metadata.get("labels"));
+pub(super) fn chooses(selector: &Selector, workload: Workload) -> bool {
+    let labels = workload.pod.labels();
     selector.matches(|key| labels?.get(key).map(Node::text))
 }
 
@@ -89,3 +83,10 @@ pub(super) const OTHER_POLICIES: &[(&str, &str)] = &[
 
 /// Maximum number of policies to compare per namespace, to bound the work on hostile input.
 pub(super) const MOST_COMPARED: usize = 128;
+
+/// Whether a port or port range of a policy includes this number. One without a number might.
+pub(super) fn covers_port(port: Node, number: i64) -> bool {
+    let last = port.int_at("endPort");
+    port.int_at("port")
+        .is_none_or(|first| (first..=last.unwrap_or(first)).contains(&number))
+}

@@ -17,10 +17,10 @@ const SERVERS: &[&str] = &[
 
 pub(crate) fn check(context: &ObjectContext) {
     let ports: Vec<&str> = context.params.strings("ports").collect();
-    let is_ssh = |port: Node<'_>| ports.contains(&&*port.text());
+    let is_ssh = |port: Node| ports.contains(&&*port.text());
     if let Some(workload) = context.as_workload() {
         for container in workload.pod.containers() {
-            if serves(&container.node.text_at("image").unwrap_or_default()) {
+            if serves(&container.node.text_or_empty("image")) {
                 continue;
             }
             for port in
@@ -41,8 +41,7 @@ pub(crate) fn check(context: &ObjectContext) {
         return;
     }
     for port in tcp(context.node.at("/spec/ports")) {
-        let fields = ["port", "targetPort"];
-        let mut numbers = fields.iter().filter_map(|field| port.get(field));
+        let mut numbers = port.each_of(["port", "targetPort"]);
         if let Some(number) = numbers.find(|number| is_ssh(*number)) {
             context.report(number, format!("Service `{}` exposes SSH", object.name));
         }

@@ -38,14 +38,14 @@ pub(crate) fn check(context: &SetContext) {
 }
 
 /// Whether the binding is built in or meant for nodes and clients without credentials.
-fn is_for_everybody(binding: &Object<'_>) -> bool {
+fn is_for_everybody(binding: &Object) -> bool {
     access::is_reserved(&binding.name)
         || binding.namespace.as_deref() == Some("kube-public")
-        || PUBLIC.contains(&&*binding.root.text_at("/roleRef/name").unwrap_or_default())
+        || PUBLIC.contains(&&*binding.root.text_or_empty("/roleRef/name"))
 }
 
 /// Reports a built-in public binding for review.
-fn of_kubernetes<'t>(context: &ObjectContext<'_, 't>, binding: &Object<'t>, bound: Node<'t>) {
+fn of_kubernetes(context: &ObjectContext, binding: &Object, bound: Node) {
     let name = bound.get("name").unwrap_or(bound);
     let message = format!("{} `{}` allows anonymous reads", binding.kind, binding.name);
     context.report(name, message).case("built-in");
@@ -60,7 +60,7 @@ enum Crowd {
 }
 
 impl Crowd {
-    fn of(subject: Node<'_>) -> Option<Self> {
+    fn of(subject: Node) -> Option<Self> {
         let (kind, name) = access::who(subject);
         match (&*kind, &*name) {
             ("User", "system:anonymous") | ("Group", "system:unauthenticated") => {
@@ -81,13 +81,7 @@ impl Crowd {
     }
 }
 
-fn judge<'t>(
-    context: &ObjectContext<'_, 't>,
-    binding: &Object<'t>,
-    bound: Node<'t>,
-    crowd: Crowd,
-    access: &Access<'_, 't>,
-) {
+fn judge(context: &ObjectContext, binding: &Object, bound: Node, crowd: Crowd, access: &Access) {
     let rules = access.bound_by(binding).map(|role| access.rules(role));
     let rules: Option<Vec<_>> =
         rules.map(|rules| rules.into_iter().map(|(_, rule)| rule).collect());
@@ -122,7 +116,7 @@ fn judge<'t>(
 }
 
 /// Whether a rule covers only named objects or non-resource URLs.
-fn is_public(rule: Node<'_>) -> bool {
+fn is_public(rule: Node) -> bool {
     let mut pages = rule.items_at("nonResourceURLs").map(Node::text).peekable();
     roles::is_narrow(rule)
         || pages.peek().is_some() && pages.all(|page| page != "*" && page != "/*")
@@ -141,7 +135,7 @@ const WORKLOADS: &[&str] = &[
     "statefulsets",
 ];
 
-fn is_powerful(rule: Node<'_>) -> bool {
+fn is_powerful(rule: Node) -> bool {
     let grants = |resource| roles::covers(rule, "resources", resource);
     let writes = ["create", "update", "patch"]
         .iter()
@@ -156,7 +150,7 @@ fn is_powerful(rule: Node<'_>) -> bool {
             || writes && WORKLOADS.iter().any(|resource| grants(resource)))
 }
 
-fn only_reads(rule: Node<'_>) -> bool {
+fn only_reads(rule: Node) -> bool {
     let mut verbs = rule.items_at("verbs").map(Node::text);
     verbs.all(|verb| matches!(&*verb, "get" | "list" | "watch"))
 }

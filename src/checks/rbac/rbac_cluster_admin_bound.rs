@@ -11,7 +11,7 @@ use crate::yaml::Node;
 
 pub(crate) fn check(context: &SetContext) {
     let access = Access::of(context);
-    let is_full = |role: &&Object<'_>| {
+    let is_full = |role: &&Object| {
         let mut rules = access.rules(role).into_iter();
         rules.any(|(_, rule)| roles::grants_everything(rule))
     };
@@ -58,7 +58,7 @@ fn by_name(context: &ObjectContext) -> Option<()> {
 }
 
 /// Reports a cluster-wide binding of `admin` or `edit`.
-fn of_every_namespace<'t>(context: &ObjectContext<'_, 't>, binding: &Object<'t>) -> Option<()> {
+fn of_every_namespace(context: &ObjectContext, binding: &Object) -> Option<()> {
     let role = binding.root.at("/roleRef/name")?;
     let first = access::subjects(binding).next()?;
     let name = role.text();
@@ -123,17 +123,17 @@ const DEPLOYERS: [&str; 5] = [
 ];
 
 /// Whether the subject is a person or a GitOps controller.
-fn is_operator(subject: Node<'_>) -> bool {
+fn is_operator(subject: Node) -> bool {
     let (kind, name) = access::who(subject);
     kind != "ServiceAccount" || DEPLOYERS.iter().any(|deployer| name.ends_with(deployer))
 }
 
 /// Describes a subject that covers many users or pods.
-fn everybody(subject: Node<'_>) -> Option<String> {
+fn everybody(subject: Node) -> Option<String> {
     let (kind, name) = access::who(subject);
     match (&*kind, &*name) {
         ("ServiceAccount", "default") => {
-            let namespace = subject.text_at("namespace").unwrap_or_default();
+            let namespace = subject.text_or_empty("namespace");
             let place = match &*namespace {
                 "" => "the namespace".to_owned(),
                 unknown if placeholder::is_unknown(unknown) => "the namespace".to_owned(),

@@ -11,12 +11,11 @@ use crate::yaml::Node;
 
 pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     let rule = Rule::of(context.node)?;
+    let object = context.object;
     if let Some(name) = roles::pattern_among_names(context.node).filter(|_| rule.is_by_name()) {
         let pattern = name.text();
-        let message = format!(
-            "{} lists `{pattern}`, but `resourceNames` does not support wildcards",
-            context.object
-        );
+        let message =
+            format!("{object} lists `{pattern}`, but `resourceNames` does not support wildcards");
         context.report(name, message).case("resource-name");
         return None;
     }
@@ -91,7 +90,7 @@ impl<'t> Rule<'t> {
             .groups
             .iter()
             .any(|group| hint(&group.text()).is_none());
-        let is_granted = |resource: &Node<'_>| {
+        let is_granted = |resource: &Node| {
             let text = resource.text();
             let mut groups = built_in::groups_of(parts(&text).0).peekable();
             match groups.peek() {
@@ -105,10 +104,8 @@ impl<'t> Rule<'t> {
             return None;
         }
         let name = node.text();
-        let message = format!(
-            "{} has the invalid API group `{name}`; did you mean {meant}?",
-            context.object
-        );
+        let object = context.object;
+        let message = format!("{object} has the invalid API group `{name}`; did you mean {meant}?");
         Some(context.report(node, message).case("api-group"))
     }
 
@@ -185,6 +182,7 @@ impl<'t> Rule<'t> {
 
     /// Reports a cluster-scoped resource in a Role.
     fn beyond_its_namespace(&self, context: &ObjectContext<'_, 't>) -> Option<()> {
+        let object = context.object;
         if context.object.kind != "Role" {
             return None;
         }
@@ -194,10 +192,7 @@ impl<'t> Rule<'t> {
             groups.any(|group| built_in::is_cluster_scoped(&group, parts(&text).0))
         })?;
         let name = resource.text();
-        let message = format!(
-            "{} cannot grant access to the cluster-scoped `{name}`",
-            context.object
-        );
+        let message = format!("{object} cannot grant access to the cluster-scoped `{name}`");
         context.report(resource, message).case("cluster-scoped");
         Some(())
     }
@@ -209,7 +204,8 @@ impl<'t> Rule<'t> {
         let verb = |name| self.verbs.iter().find(|verb| verb.text() == name);
         let create = *verb("create")
             .filter(|_| roles::is_narrow(context.node) && verb("patch").is_none())?;
-        let is_created_elsewhere = |resource: &Node<'_>| {
+        let object = context.object;
+        let is_created_elsewhere = |resource: &Node| {
             let text = resource.text();
             text.contains('/')
                 || access::rules(context.object).any(|rule| {
@@ -225,10 +221,8 @@ impl<'t> Rule<'t> {
         if self.resources.iter().all(is_created_elsewhere) {
             return None;
         }
-        let message = format!(
-            "{} restricts `create` by `resourceNames`, so it grants nothing",
-            context.object
-        );
+        let message =
+            format!("{object} restricts `create` by `resourceNames`, so it grants nothing");
         context.report(create, message).case("resource-name");
         Some(())
     }
@@ -281,7 +275,7 @@ const NO_VERBS: &[&str] = &[
     "remove", "view", "write",
 ];
 
-fn unknown_verb<'t>(context: &ObjectContext<'_, 't>, node: Node<'t>) {
+fn unknown_verb(context: &ObjectContext, node: Node) {
     let verb = node.text();
     let lower = verb.to_ascii_lowercase();
     // Kubernetes 1.35 adds constrained impersonation verbs with a colon.

@@ -3,7 +3,7 @@
 use crate::yaml::Node;
 
 /// Whether a rule's list contains the value or `*`.
-pub(super) fn covers(rule: Node<'_>, list: &str, word: &str) -> bool {
+pub(super) fn covers(rule: Node, list: &str, word: &str) -> bool {
     let items = rule.items_at(list);
     items
         .map(Node::text)
@@ -16,7 +16,7 @@ const VERBS: &[&str] = &[
 ];
 
 /// Whether a rule grants everything on everything.
-pub(super) fn grants_everything(rule: Node<'_>) -> bool {
+pub(super) fn grants_everything(rule: Node) -> bool {
     covers(rule, "apiGroups", "*")
         && covers(rule, "resources", "*")
         && VERBS.iter().all(|verb| covers(rule, "verbs", verb))
@@ -30,7 +30,6 @@ pub(super) fn pattern_among_names(rule: Node<'_>) -> Option<Node<'_>> {
 }
 
 /// Whether a rule is limited by `resourceNames`.
-pub(super) fn is_narrow(rule: Node<'_>) -> bool {
-    rule.get("resourceNames")
-        .is_some_and(|names| !names.is_empty())
+pub(super) fn is_narrow(rule: Node) -> bool {
+    rule.is_filled("resourceNames")
 }

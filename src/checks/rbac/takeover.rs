@@ -15,7 +15,7 @@ const WORKLOADS: &[(&str, &str)] = &[
 ];
 
 /// Returns the case (`cluster-admin` or `takeover`) and the method if a rule leads to `cluster-admin`.
-pub(in crate::checks) fn takeover(rule: Node<'_>) -> Option<(&'static str, &'static str)> {
+pub(in crate::checks) fn takeover(rule: Node) -> Option<(&'static str, &'static str)> {
     if roles::grants_everything(rule) {
         return Some(("cluster-admin", "using its `cluster-admin` token"));
     }
@@ -61,7 +61,7 @@ pub(super) enum Control {
 }
 
 /// Returns the control that a rule gives over its namespace's accounts.
-pub(super) fn control(rule: Node<'_>) -> Option<Control> {
+pub(super) fn control(rule: Node) -> Option<Control> {
     let rbac = "rbac.authorization.k8s.io";
     if starts_pods(rule) {
         Some(Control::Accounts("creating pods"))
@@ -78,13 +78,13 @@ pub(super) fn control(rule: Node<'_>) -> Option<Control> {
     }
 }
 
-fn starts_pods(rule: Node<'_>) -> bool {
+fn starts_pods(rule: Node) -> bool {
     let mut workloads = WORKLOADS.iter();
     workloads.any(|(group, resource)| may(rule, &["create"], group, resource))
 }
 
 /// Whether a rule grants one of the verbs on every object of a resource.
-fn may(rule: Node<'_>, verbs: &[&str], group: &str, resource: &str) -> bool {
+fn may(rule: Node, verbs: &[&str], group: &str, resource: &str) -> bool {
     verbs.iter().any(|verb| {
         let request = Request::Object {
             verb,

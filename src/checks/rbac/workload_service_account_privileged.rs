@@ -32,10 +32,7 @@ fn judge<'t>(
     if !accounts.gives_token(workload.pod, namespace) {
         return None;
     }
-    let message = format!(
-        "{} `{}` can take over the cluster by {}",
-        object.kind, object.name, power.words
-    );
+    let message = format!("{object} can take over the cluster by {}", power.words);
     let mark = account.map_or(
         Anchor::missing(workload.pod.spec, "serviceAccountName"),
         Anchor::Value,

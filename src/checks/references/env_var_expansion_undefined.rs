@@ -22,7 +22,7 @@ pub(crate) fn check(context: &ContainerContext) {
     let variables = items(context.node, "env");
     let names: Vec<Cow<'_, str>> = variables
         .iter()
-        .map(|variable| variable.text_at("name").unwrap_or_default())
+        .map(|variable| variable.text_or_empty("name"))
         .collect();
     if names.iter().any(|name| placeholder::is_unknown(name)) {
         return;
@@ -67,15 +67,9 @@ pub(crate) fn check(context: &ContainerContext) {
     }
 }
 
-fn undefined<'c, 't>(
-    context: &'c ContainerContext<'_, 't>,
-    mark: Anchor<'_, 't>,
-    name: &str,
-) -> Diagnostic<'c> {
-    let message = format!(
-        "{} uses the undefined variable `$({name})`",
-        context.container
-    );
+fn undefined<'c>(context: &'c ContainerContext, mark: Anchor, name: &str) -> Diagnostic<'c> {
+    let container = context.container;
+    let message = format!("{container} uses the undefined variable `$({name})`");
     context.report(mark, message).case("undefined")
 }
 
@@ -100,7 +94,7 @@ impl Imported {
         };
         let namespace = context.object.namespace.as_deref();
         for source in items(context.node, "envFrom") {
-            let prefix = source.text_at("prefix").unwrap_or_default();
+            let prefix = source.text_or_empty("prefix");
             let names = [("configMapRef", "ConfigMap"), ("secretRef", "Secret")];
             let keys = names.iter().find_map(|(field, kind)| {
                 keys_of(
@@ -133,14 +127,13 @@ impl Imported {
 
 /// Returns an object's keys; `None` if it is missing or filled at run time.
 fn keys_of(
-    set: &ObjectSet<'_>,
+    set: &ObjectSet,
     kind: &str,
     namespace: Option<&str>,
     name: &str,
 ) -> Option<Vec<String>> {
     let (_, object) = set.graph().named(("", kind), namespace, name).next()?;
-    let fields = ["data", "stringData"];
-    let entries = fields.iter().filter_map(|field| object.root.get(field));
+    let entries = object.root.each_of(["data", "stringData"]);
     let keys = entries.flat_map(Node::entries).filter_map(Node::key_text);
     let keys: Vec<String> = keys.map(Cow::into_owned).collect();
     let is_known = !keys.is_empty() && !keys.iter().any(|key| placeholder::is_unknown(key));
@@ -150,7 +143,7 @@ fn keys_of(
 /// Returns each `$(NAME)` with its span, except the escaped `$$(NAME)`.
 ///
 /// Lowercase names such as `$(hostname)` are meant for a shell and are skipped.
-fn expansions(node: Node<'_>) -> Vec<(String, Span)> {
+fn expansions(node: Node) -> Vec<(String, Span)> {
     let raw = node.raw();
     let mut found = Vec::new();
     let mut at = 0;

@@ -57,12 +57,7 @@ fn on_gateway<'t>(
     let namespace = parent
         .text_at("namespace")
         .or_else(|| route.namespace.clone());
-    let wanted = Wanted {
-        group: GROUP,
-        kind: "Gateway",
-        namespace: namespace.as_deref(),
-        name: &name,
-    };
+    let wanted = Wanted::new((GROUP, "Gateway"), namespace.as_deref(), &name);
     let named = graph.named((GROUP, "Gateway"), namespace.as_deref(), &name);
     let gateways: Vec<_> = named.take(MOST_OF_A_NAME).collect();
     let [(other, gateway)] = gateways[..] else {
@@ -84,7 +79,7 @@ fn on_gateway<'t>(
     let place = gateway.root.at("/spec/listeners")?;
     let section = parent.get("sectionName");
     let meant = |listener: &&Node<'t>| {
-        let own = listener.text_at("name").unwrap_or_default();
+        let own = listener.text_or_empty("name");
         section.is_none_or(|section| own == section.text() || placeholder::is_unknown(&own))
     };
     let meant: Vec<_> = listeners.iter().filter(meant).collect();
@@ -139,19 +134,14 @@ fn to_service<'t>(
     let named = graph.named(("", "Service"), namespace.as_deref(), &name);
     let services: Vec<_> = named.take(MOST_OF_A_NAME).collect();
     let Some((other, service)) = services.first() else {
-        let wanted = Wanted {
-            group: "",
-            kind: "Service",
-            namespace: namespace.as_deref(),
-            name: &name,
-        };
+        let wanted = Wanted::new(("", "Service"), namespace.as_deref(), &name);
         missing(context, context.index, node, wanted)?.case("backend");
         return Some(());
     };
     let ports = service.root.at("/spec/ports");
     if let Some(port) = backend.get("port") {
         let wanted = port.text();
-        let has = |(_, service): &(usize, &Object<'_>)| has_port(service, &wanted);
+        let has = |(_, service): &(usize, &Object)| has_port(service, &wanted);
         if !placeholder::is_unknown(&wanted)
             && !services.iter().any(has)
             && !graph.is_patched_at(*other)
@@ -185,7 +175,7 @@ fn to_service<'t>(
 }
 
 /// Whether a Service has the port. The ports behind an `ExternalName` are unknown.
-fn has_port(service: &Object<'_>, wanted: &str) -> bool {
+fn has_port(service: &Object, wanted: &str) -> bool {
     let kind = service.root.text_at("/spec/type");
     let mut ports = service
         .root
@@ -196,7 +186,7 @@ fn has_port(service: &Object<'_>, wanted: &str) -> bool {
 }
 
 /// Whether a ReferenceGrant allows routes of this kind and namespace.
-fn is_granted(context: &ObjectContext, route: &Object<'_>, there: &str) -> bool {
+fn is_granted(context: &ObjectContext, route: &Object, there: &str) -> bool {
     let graph = context.graph();
     let mut grants = graph
         .of_kind((GROUP, "ReferenceGrant"), Some(there))

@@ -7,9 +7,10 @@ use crate::rule::{Anchor, ObjectContext};
 use crate::yaml::Node;
 
 pub(crate) fn check(context: &ObjectContext) {
-    let reference = ["/spec/scaleTargetRef", "/spec/targetRef"]
-        .iter()
-        .find_map(|pointer| context.node.at(pointer));
+    let reference = context
+        .node
+        .each_of(["/spec/scaleTargetRef", "/spec/targetRef"])
+        .next();
     let Some((reference, node)) = reference.and_then(|one| Some((one, one.get("name")?))) else {
         let parent = reference.or(context.node.get("spec"));
         let field = if reference.is_some() {
@@ -33,12 +34,7 @@ pub(crate) fn check(context: &ObjectContext) {
     // These kinds were in `extensions` before `apps/v1`.
     let group = if group == "extensions" { "apps" } else { group };
     let name = node.text();
-    let wanted = Wanted {
-        group,
-        kind: &kind,
-        namespace: context.object.namespace.as_deref(),
-        name: &name,
-    };
+    let wanted = Wanted::new((group, &kind), context.object.namespace.as_deref(), &name);
     let is_custom = group.contains('.') && !group.ends_with(".k8s.io");
     let found = missing(context, context.index, node, wanted);
     if let Some(violation) = found.filter(|_| is_custom) {

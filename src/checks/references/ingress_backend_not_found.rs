@@ -58,18 +58,13 @@ fn judge<'t>(
         .take(MOST_OF_A_NAME)
         .collect();
     let Some((first, service)) = services.first() else {
-        let wanted = Wanted {
-            group: "",
-            kind: "Service",
-            namespace,
-            name: &name,
-        };
+        let wanted = Wanted::new(("", "Service"), namespace, &name);
         missing(context, context.index, node, wanted);
         return Some(());
     };
     let port = port?;
     let text = port.text();
-    let has = |(_, service): &(usize, &Object<'_>)| has_port(service, &text);
+    let has = |(_, service): &(usize, &Object)| has_port(service, &text);
     if placeholder::is_unknown(&text) || services.iter().any(has) || graph.is_patched_at(*first) {
         return None;
     }
@@ -85,7 +80,7 @@ fn judge<'t>(
 }
 
 /// Whether an annotation defines an action or backend with this name.
-fn is_virtual(object: &Object<'_>, name: &str) -> bool {
+fn is_virtual(object: &Object, name: &str) -> bool {
     [
         "alb.ingress.kubernetes.io/actions.",
         "alb.ingress.kubernetes.io/conditions.",
@@ -95,7 +90,7 @@ fn is_virtual(object: &Object<'_>, name: &str) -> bool {
 }
 
 /// Whether a Service has the port, by number or name. The ports behind an `ExternalName` are unknown.
-fn has_port(service: &Object<'_>, wanted: &str) -> bool {
+fn has_port(service: &Object, wanted: &str) -> bool {
     let spec = service.root.get("spec");
     let is_alias = spec
         .and_then(|spec| spec.get("type"))

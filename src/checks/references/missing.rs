@@ -2,7 +2,7 @@
 
 use crate::finding::{ObjectName, Severity};
 use crate::manifest::graph::{MissingReason, Wanted};
-use crate::rule::{Anchor, Diagnostic, SetContext, label_in};
+use crate::rule::{Diagnostic, SetContext};
 use crate::value::placeholder;
 use crate::yaml::Node;
 
@@ -11,7 +11,7 @@ pub(in crate::checks) fn missing<'c, 't>(
     context: &'c SetContext<'_, 't>,
     index: usize,
     node: Node<'t>,
-    wanted: Wanted<'_>,
+    wanted: Wanted,
 ) -> Option<Diagnostic<'c>> {
     let Wanted { kind, name, .. } = wanted;
     // `$(name)` is a variable of kustomize.
@@ -20,10 +20,6 @@ pub(in crate::checks) fn missing<'c, 't>(
     }
     let absence = context.graph().absence(wanted)?;
     let violation = |message| context.report((index, node), message);
-    let label = |other: usize, message: String| {
-        let end = context.name_of(other);
-        vec![label_in(context, other, Anchor::Value(end.node), message)]
-    };
     let violation = match absence {
         MissingReason::Misspelled(near) => {
             let other = &context.objects[near].name;
@@ -34,7 +30,10 @@ pub(in crate::checks) fn missing<'c, 't>(
             violation(message)
                 .case("near-miss")
                 .severity((proof == MissingReason::Unknown).then_some(Severity::Warning))
-                .labels(label(near, format!("{kind} `{other}` defined here")))
+                .label(
+                    context.name_of(near),
+                    format!("{kind} `{other}` defined here"),
+                )
                 .help(format!("change the name to `{other}`"))
         }
         MissingReason::Complete => {
@@ -48,7 +47,10 @@ pub(in crate::checks) fn missing<'c, 't>(
         .case("object")
         .likely()
         .severity(Severity::Warning)
-        .labels(label(other, format!("another {kind} in this namespace"))),
+        .label(
+            context.name_of(other),
+            format!("another {kind} in this namespace"),
+        ),
         MissingReason::Unknown => violation(format!(
             "{kind} `{name}` is not defined in any checked file"
         ))
@@ -60,7 +62,7 @@ pub(in crate::checks) fn missing<'c, 't>(
 }
 
 /// The wanted object by the name that reports use.
-pub(super) fn name_of(wanted: Wanted<'_>) -> ObjectName {
+pub(super) fn name_of(wanted: Wanted) -> ObjectName {
     let api_version = match wanted.group {
         "" => "v1".to_owned(),
         group => format!("{group}/v1"),

@@ -35,7 +35,7 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
 
 fn pod<'c, 't>(
     context: &'c ObjectContext<'_, 't>,
-    policy: &Object<'_>,
+    policy: &Object,
     node: Node<'t>,
 ) -> Option<Diagnostic<'c>> {
     let graph = context.graph();
@@ -44,15 +44,11 @@ fn pod<'c, 't>(
     let is_patched = graph.is_patched_at(context.index);
     let is_possible =
         graph.makes_pods() || is_patched || graph.first_workload_in(namespace).is_none();
+    let object = context.object;
     graph.selects_none(&selector, namespace).then(|| {
+        let message = format!("a peer of {object} matches no pod in the checked files");
         context
-            .report(
-                node,
-                format!(
-                    "a peer of {} matches no pod in the checked files",
-                    context.object
-                ),
-            )
+            .report(node, message)
             .case("pod")
             .confidence(if is_possible {
                 Confidence::Possible
@@ -79,20 +75,15 @@ fn namespace<'c, 't>(context: &'c ObjectContext<'_, 't>, node: Node<'t>) -> Opti
         })
     });
     (!is_given && !is_chosen).then(|| {
-        context
-            .report(
-                node,
-                format!(
-                    "a peer of {} matches no Namespace in the checked files",
-                    context.object
-                ),
-            )
-            .case("namespace")
-            .confidence(if context.graph().is_complete() {
+        let object = context.object;
+        let message = format!("a peer of {object} matches no Namespace in the checked files");
+        context.report(node, message).case("namespace").confidence(
+            if context.graph().is_complete() {
                 Confidence::Certain
             } else {
                 Confidence::Likely
-            })
+            },
+        )
     })
 }
 

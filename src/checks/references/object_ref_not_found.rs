@@ -43,12 +43,11 @@ pub(crate) fn check(context: &ObjectContext) {
 
 fn judge<'t>(context: &ObjectContext<'_, 't>, named: &Named<'t>) -> Option<()> {
     let name = named.node.text();
-    let wanted = Wanted {
-        group: &named.group,
-        kind: &named.kind,
-        namespace: named.namespace.as_deref(),
-        name: &name,
-    };
+    let wanted = Wanted::new(
+        (&named.group, &named.kind),
+        named.namespace.as_deref(),
+        &name,
+    );
     let is_given = GIVEN_CLASSES.contains(&&*name) || is_usual_class(&name);
     if named.kind == "StorageClass" && is_given && !context.cluster.complete {
         return None;
@@ -307,7 +306,7 @@ impl<'t> Places<'_, 't> {
             .iter()
             .filter_map(|pointer| self.object.root.at(pointer))
         {
-            let kind = source.text_at("kind").unwrap_or_default();
+            let kind = source.text_or_empty("kind");
             let namespace = source.text_at("namespace");
             out.extend(source.get("name").map(|node| Named {
                 namespace: namespace.or_else(|| self.object.namespace.clone()),

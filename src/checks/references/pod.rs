@@ -22,12 +22,11 @@ pub(super) fn check(context: &ObjectContext, to: Referent) {
 
 fn judge<'t>(context: &ObjectContext<'_, 't>, index: usize, reference: &Reference<'t>) {
     let name = reference.name.text();
-    let wanted = Wanted {
-        group: "",
-        kind: reference.to.kind(),
-        namespace: context.objects[index].namespace.as_deref(),
-        name: &name,
-    };
+    let wanted = Wanted::new(
+        ("", reference.to.kind()),
+        context.objects[index].namespace.as_deref(),
+        &name,
+    );
     let graph = context.graph();
     let named: Vec<_> = graph
         .named((wanted.group, wanted.kind), wanted.namespace, wanted.name)
@@ -57,7 +56,7 @@ fn judge<'t>(context: &ObjectContext<'_, 't>, index: usize, reference: &Referenc
 /// Whether the object's keys are all known and do not include this one.
 ///
 /// Empty objects, ServiceAccount tokens and the keys in [`MAP`] are filled at run time.
-fn lacks(object: &Object<'_>, key: &str) -> bool {
+fn lacks(object: &Object, key: &str) -> bool {
     let keys = || {
         data(object)
             .flat_map(Node::entries)

@@ -9,7 +9,7 @@ use crate::value::placeholder;
 
 pub(crate) fn check(context: &SetContext) {
     let mut first = FxHashMap::default();
-    for (index, object) in context.objects.iter().enumerate() {
+    for (index, object) in context.indexed() {
         let key = (
             object.group(),
             &object.kind,
@@ -35,7 +35,7 @@ pub(crate) fn check(context: &SetContext) {
 }
 
 /// Whether it has a name of its own, and is applied with all the others.
-fn is_named(object: &Object<'_>) -> bool {
+fn is_named(object: &Object) -> bool {
     let name = object.root.at("/metadata/name").is_some();
     // Only one such hook exists at a time, because the previous one is deleted.
     let is_hook = ["helm.sh/hook", "argocd.argoproj.io/hook"]

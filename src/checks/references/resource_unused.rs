@@ -41,26 +41,20 @@ fn named_by_pods<'t>(set: &ObjectSet<'t>) -> Named<'t> {
     found
 }
 
-fn is_among(named: &Named<'_>, object: &Object<'_>) -> bool {
+fn is_among(named: &Named, object: &Object) -> bool {
     named.contains(&(&*object.kind, Cow::Borrowed(&*object.name)))
 }
 
 /// Reports unmounted claims.
-fn claims(context: &SetContext, named: &Named<'_>) {
+fn claims(context: &SetContext, named: &Named) {
     let graph = context.graph();
-    let claims = context.objects.iter().enumerate();
-    let claims = claims.filter(|(_, object)| object.is("", "PersistentVolumeClaim"));
+    let claims = context.of_kind("", "PersistentVolumeClaim");
     let unmounted = claims.filter(|(_, claim)| {
-        let wanted = Wanted {
-            group: "",
-            kind: &claim.kind,
-            namespace: claim.namespace.as_deref(),
-            name: &claim.name,
-        };
+        let wanted = Wanted::new(("", &claim.kind), claim.namespace.as_deref(), &claim.name);
         is_sought(claim) && !is_among(named, claim) && !graph.is_made(wanted)
     });
     for (index, claim) in unmounted.take(MOST_SOUGHT) {
-        let others = context.objects.iter().enumerate();
+        let others = context.indexed();
         let mut others = others.filter(|(other, _)| *other != index);
         if !others.any(|(_, other)| other.root.raw().contains(&*claim.name)) {
             let message = format!("claim `{}` is not mounted by any pod", claim.name);
@@ -70,8 +64,8 @@ fn claims(context: &SetContext, named: &Named<'_>) {
 }
 
 /// Reports ConfigMaps, Secrets, ServiceAccounts and roles that no other object mentions.
-fn objects(context: &SetContext, named: &Named<'_>, params: Params<'_>) {
-    let sought = context.objects.iter().enumerate();
+fn objects(context: &SetContext, named: &Named, params: Params) {
+    let sought = context.indexed();
     let sought = sought.filter(|(_, object)| {
         is_for_others(object, params) && is_sought(object) && !is_among(named, object)
     });
@@ -85,17 +79,14 @@ fn objects(context: &SetContext, named: &Named<'_>, params: Params<'_>) {
     for (index, object) in sought {
         let is_found = readable.contains(&&*object.kind);
         if !is_found && !mentions.are_elsewhere(&object.name, index) {
-            let message = format!(
-                "{} `{}` is not referred to in the checked files",
-                object.kind, object.name
-            );
+            let message = format!("{object} is not referred to in the checked files");
             violation(context, index, "object", message);
         }
     }
 }
 
 /// Returns the kinds that an application can read through the API without a reference.
-fn readable(set: &ObjectSet<'_>) -> Vec<&'static str> {
+fn readable(set: &ObjectSet) -> Vec<&'static str> {
     let is_readable = |resource: &str| {
         let request = Request::Object {
             verb: "get",
@@ -113,7 +104,7 @@ fn readable(set: &ObjectSet<'_>) -> Vec<&'static str> {
 }
 
 /// Whether an object has an effect only when it is referred to by name.
-fn is_for_others(object: &Object<'_>, params: Params<'_>) -> bool {
+fn is_for_others(object: &Object, params: Params) -> bool {
     let is_kind = match &*object.kind {
         "ConfigMap" => true,
         // Other Secret types are discovered by type.
@@ -141,7 +132,7 @@ fn is_for_others(object: &Object<'_>, params: Params<'_>) -> bool {
 }
 
 /// Whether the object has a known name and is not a cluster export.
-fn is_sought(claim: &Object<'_>) -> bool {
+fn is_sought(claim: &Object) -> bool {
     !claim.name.is_empty() && !placeholder::is_unknown(&claim.name) && !claim.is_live()
 }
 

@@ -15,7 +15,7 @@ pub(crate) fn check(context: &ObjectContext) {
     role(context);
     let subjects = context.node.items_at("subjects").take(MOST_SUBJECTS);
     // Installers also bind roles for optional components.
-    let is_here = |account: Node<'_>| {
+    let is_here = |account: Node| {
         let (namespace, name) = (account.get("namespace"), account.get("name"));
         let found = namespace.zip(name).and_then(|(namespace, name)| {
             let kind = ("", "ServiceAccount");
@@ -54,22 +54,18 @@ pub(crate) fn check(context: &ObjectContext) {
     }
 }
 
-fn role<'t>(context: &ObjectContext<'_, 't>) -> Option<()> {
+fn role(context: &ObjectContext) -> Option<()> {
     let reference = context.node.get("roleRef")?;
     let node = reference.get("name")?;
     let (kind, name) = (reference.get("kind")?.text(), node.text());
+    let object = context.object;
     let namespace = match &*kind {
         "Role" => context.object.namespace.as_deref(),
         "ClusterRole" => None,
         // The schema rules report other kinds.
         _ => return None,
     };
-    let wanted = Wanted {
-        group: GROUP,
-        kind: &kind,
-        namespace,
-        name: &name,
-    };
+    let wanted = Wanted::new((GROUP, &kind), namespace, &name);
     let violation = missing(context, context.index, node, wanted)?;
     if kind == "ClusterRole" {
         brought(violation);
@@ -81,10 +77,7 @@ fn role<'t>(context: &ObjectContext<'_, 't>) -> Option<()> {
     };
     violation.cancel();
     let there = role.namespace.as_deref().unwrap_or_default();
-    let message = format!(
-        "{} cannot bind Role `{name}` from the other namespace `{there}`",
-        context.object
-    );
+    let message = format!("{object} cannot bind Role `{name}` from the other namespace `{there}`");
     context
         .report(node, message)
         .case("cross-namespace")

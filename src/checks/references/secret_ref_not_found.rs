@@ -26,16 +26,15 @@ pub(crate) fn check(context: &ObjectContext) {
         {
             continue;
         }
-        let found = missing(context, context.index, node, wanted);
-        if let Some(found) = found {
+        if let Some(found) = missing(context, context.index, node, wanted) {
             milder(case, found);
         }
     }
 }
 
 /// Whether a Secret fits the purpose of the case.
-fn is_fit(case: &str, secret: &Object<'_>) -> bool {
-    let kind = secret.root.text_at("type").unwrap_or_default();
+fn is_fit(case: &str, secret: &Object) -> bool {
+    let kind = secret.root.text_or_empty("type");
     let holds = |key: &str| {
         let mut fields = ["data", "stringData"].iter();
         fields.any(|field| {

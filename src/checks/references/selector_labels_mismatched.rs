@@ -55,10 +55,7 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
                 )
             }
         },
-        None => format!(
-            "the selector of {} does not match its pod template",
-            context.object
-        ),
+        None => format!("the selector of {object} does not match its pod template"),
     };
     let map = if is_map {
         Some(node)
@@ -89,8 +86,8 @@ fn place(template: Node<'_>) -> Anchor<'static, '_> {
 }
 
 /// Whether either side has a placeholder or a merge key.
-fn is_open(selector: Node<'_>, labels: Option<Node<'_>>) -> bool {
-    let is_unknown = |node: Node<'_>| {
+fn is_open(selector: Node, labels: Option<Node>) -> bool {
+    let is_unknown = |node: Node| {
         let key = node.key_text().unwrap_or_default();
         placeholder::is_unknown(&key) || placeholder::is_unknown(&node.text())
     };

@@ -20,10 +20,8 @@ const CONTROLLERS: &[&str] = &[
 pub(crate) fn check(context: &ObjectContext) {
     if context.object.is("", "Service") {
         mixed(context);
-    } else {
-        if let Some(own) = context.as_workload() {
-            mutual(context, own);
-        }
+    } else if let Some(own) = context.as_workload() {
+        mutual(context, own);
     }
 }
 
@@ -40,14 +38,14 @@ fn mutual<'t>(context: &ObjectContext<'_, 't>, own: Workload<'_, 't>) -> Option<
         .filter(|other| other.index < own.index);
     let other = earlier.find(|other| {
         let selector = selector_of(*other);
-        let labels = own.pod.metadata.and_then(|metadata| metadata.get("labels"));
+        let labels = own.pod.labels();
         let label = |key: &str| labels?.get(key).map(Node::text);
         selector.is_some_and(|(_, selector)| selector.matches(label))
             && !is_elsewhere(own, *other)
             && !other.object.is_controlled()
             && !is_same(own, *other)
     })?;
-    let what = format!("{} `{}`", other.object.kind, other.object.name);
+    let what = other.object.to_string();
     let violation = context
         .report(
             node,
@@ -73,8 +71,8 @@ fn selector_of<'t>(workload: Workload<'_, 't>) -> Option<(Node<'t>, Selector<'t>
 }
 
 /// Whether two workloads run on different nodes, like one DaemonSet per operating system.
-fn is_elsewhere(one: Workload<'_, '_>, other: Workload<'_, '_>) -> bool {
-    let nodes = |workload: Workload<'_, '_>| {
+fn is_elsewhere(one: Workload, other: Workload) -> bool {
+    let nodes = |workload: Workload| {
         let selector = workload.pod.spec.get("nodeSelector").map(text_of);
         let affinity = workload.pod.spec.at("/affinity/nodeAffinity").map(text_of);
         (selector, affinity)
@@ -82,17 +80,17 @@ fn is_elsewhere(one: Workload<'_, '_>, other: Workload<'_, '_>) -> bool {
     one.object.kind == "DaemonSet" && other.object.kind == "DaemonSet" && nodes(one) != nodes(other)
 }
 
-fn text_of(node: Node<'_>) -> String {
+fn text_of(node: Node) -> String {
     node.raw().split_whitespace().collect()
 }
 
 /// Whether both define the same object.
-fn is_same(one: Workload<'_, '_>, other: Workload<'_, '_>) -> bool {
+fn is_same(one: Workload, other: Workload) -> bool {
     one.object.kind == other.object.kind && one.object.name == other.object.name
 }
 
 /// Reports a Service that selects two workloads with different ports.
-fn mixed<'t>(context: &ObjectContext<'_, 't>) -> Option<()> {
+fn mixed(context: &ObjectContext) -> Option<()> {
     let index = context.index;
     let edges = context.graph().workloads_of(index).take(MOST_COMPARED);
     let mut serving = edges
@@ -103,11 +101,8 @@ fn mixed<'t>(context: &ObjectContext<'_, 't>) -> Option<()> {
     let (edge, other) = serving.find(|(_, other)| {
         other.object.name != first.object.name && reached(context.node, *other) != own
     })?;
-    let label = |index, node, workload: Workload<'_, '_>| {
-        let words = format!(
-            "the pods of {} `{}`",
-            workload.object.kind, workload.object.name
-        );
+    let label = |index, node, workload: Workload| {
+        let words = format!("the pods of {}", workload.object);
         label_in(context, index, node, words)
     };
     let message = format!(
@@ -126,13 +121,13 @@ fn mixed<'t>(context: &ObjectContext<'_, 't>) -> Option<()> {
 /// Returns which Service ports the workload declares, or all if it declares no ports.
 ///
 /// A named port reaches only pods that declare it.
-fn reached(service: Node<'_>, workload: Workload<'_, '_>) -> Vec<bool> {
+fn reached(service: Node, workload: Workload) -> Vec<bool> {
     let containers = workload.pod.containers();
     let declared = containers.filter_map(|container| container.node.get("ports"));
     let declared: Vec<_> = declared.flat_map(Node::items).collect();
     let ports = service.items_at("/spec/ports");
     let targets = ports.filter_map(|port| port.get("targetPort").or_else(|| port.get("port")));
-    let is_declared = |target: Node<'_>| {
+    let is_declared = |target: Node| {
         let mut own = declared
             .iter()
             .flat_map(|port| [port.get("name"), port.get("containerPort")]);
@@ -145,11 +140,8 @@ fn reached(service: Node<'_>, workload: Workload<'_, '_>) -> Vec<bool> {
 }
 
 /// Whether its pods are one of two versions that serve side by side.
-fn has_track(workload: Workload<'_, '_>) -> bool {
-    let labels = workload
-        .pod
-        .metadata
-        .and_then(|metadata| metadata.get("labels"));
+fn has_track(workload: Workload) -> bool {
+    let labels = workload.pod.labels();
     let is_version = |key: &&str| labels.is_some_and(|labels| labels.get(key).is_some());
     ["track", "version", "release-track"].iter().any(is_version)
 }

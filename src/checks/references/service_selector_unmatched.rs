@@ -24,12 +24,13 @@ pub(crate) fn check(context: &ObjectContext) {
 
 /// Reports a Service that has neither a selector nor endpoints in the set.
 fn unserved<'c>(context: &'c ObjectContext) -> Option<Diagnostic<'c>> {
+    let object = context.object;
     let service = context.object;
     let graph = context.graph();
     let namespace = service.namespace.as_deref();
     let mut written = graph.named(("", "Endpoints"), namespace, &service.name);
     let mut slices = graph.of_kind(("discovery.k8s.io", "EndpointSlice"), namespace);
-    let is_of_it = |slice: &Object<'_>| {
+    let is_of_it = |slice: &Object| {
         let name = slice
             .root
             .at("/metadata/labels")
@@ -40,10 +41,7 @@ fn unserved<'c>(context: &'c ObjectContext) -> Option<Diagnostic<'c>> {
         return None;
     }
     let mark = Anchor::missing(context.node.get("spec").unwrap_or(context.node), "selector");
-    let message = format!(
-        "{} has no selector and no endpoints in the checked files",
-        context.object
-    );
+    let message = format!("{object} has no selector and no endpoints in the checked files");
     Some(context.report(mark, message).case("no-selector"))
 }
 
@@ -51,9 +49,8 @@ fn unserved<'c>(context: &'c ObjectContext) -> Option<Diagnostic<'c>> {
 const SERVICE: &str = "kubernetes.io/service-name";
 
 /// Whether the selector targets built-in system pods.
-fn is_of_system_pods(selector: Node<'_>) -> bool {
-    ["k8s-app", "component"]
-        .iter()
-        .filter_map(|key| selector.get(key))
+fn is_of_system_pods(selector: Node) -> bool {
+    selector
+        .each_of(["k8s-app", "component"])
         .any(|value| value.text().starts_with("kube-") || value.text() == "etcd")
 }

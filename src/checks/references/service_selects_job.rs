@@ -26,7 +26,7 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
         .find(|(_, workload)| is_run_to_its_end(*workload));
     let (edge, workload) = finite?;
     let is_reached = !workload.is_helm_test() && has_a_port(context.node, *workload);
-    let what = format!("{} `{}`", workload.object.kind, workload.object.name);
+    let what = workload.object.to_string();
     let message = if is_reached {
         format!(
             "{} also sends traffic to the pods of {what}",
@@ -44,12 +44,12 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
 }
 
 /// Whether the workload is a Job or a release hook.
-fn is_run_to_its_end(workload: Workload<'_, '_>) -> bool {
+fn is_run_to_its_end(workload: Workload) -> bool {
     matches!(&*workload.object.kind, "Job" | "CronJob") || workload.is_hook()
 }
 
 /// Whether the Service sends traffic to these pods. A numeric port always does.
-fn has_a_port(service: Node<'_>, workload: Workload<'_, '_>) -> bool {
+fn has_a_port(service: Node, workload: Workload) -> bool {
     let ports = service.items_at("/spec/ports");
     let mut targets = ports.filter_map(|port| port.get("targetPort").or_else(|| port.get("port")));
     let names: Vec<Cow<'_, str>> = workload

@@ -4,7 +4,7 @@ use std::borrow::Cow;
 
 use super::MOST_COMPARED;
 use crate::finding::Severity;
-use crate::manifest::{Role, Workload};
+use crate::manifest::Workload;
 use crate::rule::{Diagnostic, ObjectContext};
 use crate::value::placeholder;
 use crate::yaml::Node;
@@ -32,10 +32,7 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
         if let Some(violation) = judge(context, &selected, target) {
             violation.label(
                 (workload.index, *labels),
-                format!(
-                    "the pods of {} `{}`",
-                    workload.object.kind, workload.object.name
-                ),
+                format!("the pods of {}", workload.object),
             );
         }
     }
@@ -95,7 +92,7 @@ fn judge<'c, 't>(
 }
 
 /// Whether a container that runs as long as the pod declares the port, by name or number.
-fn declares(workload: Workload<'_, '_>, target: Node<'_>) -> bool {
+fn declares(workload: Workload, target: Node) -> bool {
     let text = target.text();
     let key = if text.parse::<u16>().is_ok() {
         "containerPort"
@@ -107,9 +104,6 @@ fn declares(workload: Workload<'_, '_>, target: Node<'_>) -> bool {
 
 /// The ports of the containers that run as long as the pod.
 fn ports<'t>(workload: Workload<'_, 't>) -> impl Iterator<Item = Node<'t>> {
-    let containers = workload
-        .pod
-        .containers()
-        .filter(|container| matches!(container.role, Role::Regular | Role::Sidecar));
+    let containers = workload.pod.running_containers();
     containers.flat_map(|container| container.node.items_at("ports"))
 }

@@ -9,15 +9,13 @@ use crate::yaml::Node;
 
 pub(crate) fn check(context: &WorkloadContext) {
     let named = context.node.at("/spec/serviceName");
+    let object = context.object;
     let Some(node) = named.filter(|name| !name.text().is_empty()) else {
         let mark = Anchor::missing(
             context.node.get("spec").unwrap_or(context.node),
             "serviceName",
         );
-        let message = format!(
-            "{} has no `serviceName`, so its pods get no DNS names",
-            context.object
-        );
+        let message = format!("{object} has no `serviceName`, so its pods get no DNS names");
         context.report(mark, message).case("unnamed");
         return;
     };
@@ -25,24 +23,15 @@ pub(crate) fn check(context: &WorkloadContext) {
     let namespace = context.object.namespace.as_deref();
     let graph = context.graph();
     let Some((other, service)) = graph.named(("", "Service"), namespace, &name).next() else {
-        let wanted = Wanted {
-            group: "",
-            kind: "Service",
-            namespace,
-            name: &name,
-        };
-        let found = missing(context, context.index, node, wanted);
-        if let Some(found) = found {
+        let wanted = Wanted::new(("", "Service"), namespace, &name);
+        if let Some(found) = missing(context, context.index, node, wanted) {
             milder(context, &name, found);
         }
         return;
     };
     let label = |node| label_in(context, other, node, "Service defined here");
     if let Some(selector) = stranger(service, context.workload) {
-        let message = format!(
-            "Service `{name}` does not select the pods of {}",
-            context.object
-        );
+        let message = format!("Service `{name}` does not select the pods of {object}");
         context
             .report(node, message)
             .case("selector")
@@ -61,7 +50,7 @@ pub(crate) fn check(context: &WorkloadContext) {
 }
 
 /// Lowers the severity to `info` if the pods' DNS names are unused and the name is not a typo.
-fn milder<'t>(context: &WorkloadContext<'_, 't>, service: &str, found: Diagnostic) {
+fn milder(context: &WorkloadContext, service: &str, found: Diagnostic) {
     let is_typo = found.is_case("near-miss");
     if is_typo || is_named(context, service) {
         return;
@@ -70,7 +59,7 @@ fn milder<'t>(context: &WorkloadContext<'_, 't>, service: &str, found: Diagnosti
 }
 
 /// Whether the workload or its configuration uses a pod DNS name: `<set>-0.<service>`.
-fn is_named<'t>(context: &WorkloadContext<'_, 't>, service: &str) -> bool {
+fn is_named(context: &WorkloadContext, service: &str) -> bool {
     let end = format!(".{service}");
     let is_in = |text: &str| {
         let places = text.match_indices(&*context.object.name);
@@ -92,13 +81,10 @@ fn is_named<'t>(context: &WorkloadContext<'_, 't>, service: &str) -> bool {
 }
 
 /// Returns the Service's selector if it does not match the workload's pods.
-fn stranger<'t>(service: &Object<'t>, workload: Workload<'_, '_>) -> Option<Node<'t>> {
+fn stranger<'t>(service: &Object<'t>, workload: Workload) -> Option<Node<'t>> {
     let node = service.root.at("/spec/selector")?;
     let selector = Selector::of_map(Some(node))?;
-    let labels = workload
-        .pod
-        .metadata
-        .and_then(|metadata| metadata.get("labels"));
+    let labels = workload.pod.labels();
     let label = |key: &str| labels?.get(key).map(Node::text);
     (!super::unmatched::is_open(&selector) && !selector.matches(label)).then_some(node)
 }

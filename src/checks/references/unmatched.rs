@@ -61,18 +61,9 @@ pub(super) fn unmatched<'c, 't>(
     }
     // Another set can have the pods, or pods with nearly this label.
     let label = graph.unknown_label(selector, namespace);
-    let pods = label.map(|(key, value)| {
-        name_of(Wanted {
-            group: "",
-            kind: "Pod",
-            namespace,
-            name: &pods_with(key, value),
-        })
-    });
-    let message = format!(
-        "{} `{}` selects no pods in the checked files",
-        object.kind, object.name
-    );
+    let pods = label
+        .map(|(key, value)| name_of(Wanted::new(("", "Pod"), namespace, &pods_with(key, value))));
+    let message = format!("{object} selects no pods in the checked files");
     let diagnostic = context
         .report(node, message)
         .severity(Severity::Warning)
@@ -98,11 +89,11 @@ pub(super) fn unmatched<'c, 't>(
     Some(diagnostic.label(context.name_of(witness), "other pods in this namespace"))
 }
 
-fn misspelled<'c, 't>(
-    context: &'c ObjectContext<'_, 't>,
-    node: Node<'t>,
-    map: Option<Node<'t>>,
-    near: NearMiss<'_, 't>,
+fn misspelled<'c>(
+    context: &'c ObjectContext,
+    node: Node,
+    map: Option<Node>,
+    near: NearMiss,
 ) -> Diagnostic<'c> {
     let key = near.label.key_text().unwrap_or_default();
     let own = near.label.text();
@@ -127,7 +118,7 @@ fn misspelled<'c, 't>(
 }
 
 /// Whether the selector has a placeholder or a run-time label.
-pub(super) fn is_open(selector: &Selector<'_>) -> bool {
+pub(super) fn is_open(selector: &Selector) -> bool {
     let is_added = |key: &str| {
         RUN_TIME_LABELS.contains(&key) || RUN_TIME_GROUPS.iter().any(|group| key.contains(group))
     };

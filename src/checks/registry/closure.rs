@@ -22,7 +22,7 @@ pub(super) struct Need {
 }
 
 /// Returns the registry's dependency on a workload that pulls from it, if any.
-pub(super) fn need(registries: &Registries<'_, '_>, pull: &Pull<'_>) -> Option<Need> {
+pub(super) fn need(registries: &Registries, pull: &Pull) -> Option<Need> {
     let object = pull.image.object;
     let registry = &registries.all[pull.registry];
     if registry.members.contains(&object) {
@@ -55,7 +55,7 @@ impl Need {
     }
 }
 
-fn by_role(registries: &Registries<'_, '_>, pull: &Pull<'_>, role: WorkloadRole) -> Option<Need> {
+fn by_role(registries: &Registries, pull: &Pull, role: WorkloadRole) -> Option<Need> {
     let set = registries.graph.set;
     let registry = &registries.all[pull.registry];
     let object = pull.image.object;
@@ -92,7 +92,7 @@ fn by_role(registries: &Registries<'_, '_>, pull: &Pull<'_>, role: WorkloadRole)
 }
 
 /// Whether this is the cluster DNS, not an application's own server.
-fn is_of_the_cluster(registries: &Registries<'_, '_>, object: usize) -> bool {
+fn is_of_the_cluster(registries: &Registries, object: usize) -> bool {
     let object = &registries.graph.set.objects[object];
     let label = object.root.text_at("/metadata/labels/k8s-app");
     object.namespace.as_deref() == Some("kube-system")
@@ -137,7 +137,7 @@ fn controller<'t>(
 }
 
 /// The class that an ingress controller is started with: `--ingress-class=nginx`.
-fn told_class(workload: Workload<'_, '_>) -> Option<String> {
+fn told_class(workload: Workload) -> Option<String> {
     let containers = workload.pod.containers();
     let mut words = containers.flat_map(|container| container.node.items_at("args"));
     words.find_map(|word| {

@@ -55,9 +55,7 @@ pub(in crate::checks) fn data_at<'t>(
         return (!is_split).then_some(Data::Unmounted);
     };
     let name = mount.get("name")?.text();
-    let mut volumes = workload.pod.volumes();
-    let volume =
-        volumes.find(|volume| volume.get("name").is_some_and(|other| other.text() == name));
+    let volume = workload.pod.volume(&name);
     Some(match volume {
         Some(volume) => Data::Volume {
             volume,

@@ -52,7 +52,7 @@ pub(super) fn of<'s, 't>(graph: Graph<'s, 't>, registry: &Registry<'t>) -> Vec<E
 }
 
 /// Whether an entry point authenticates, restricts addresses, or delegates either.
-pub(super) fn asks(graph: Graph<'_, '_>, exposure: &Exposure<'_, '_>) -> bool {
+pub(super) fn asks(graph: Graph, exposure: &Exposure) -> bool {
     let Some((route, _)) = exposure.route else {
         // A node port is meant for the nodes. A load balancer is public unless it is restricted.
         let service = &graph.set.objects[exposure.object];
@@ -77,7 +77,7 @@ pub(super) fn asks(graph: Graph<'_, '_>, exposure: &Exposure<'_, '_>) -> bool {
 }
 
 /// Whether a route has a filter, which might authenticate.
-pub(in crate::checks) fn is_filtered(graph: Graph<'_, '_>, route: &Route<'_>) -> bool {
+pub(in crate::checks) fn is_filtered(graph: Graph, route: &Route) -> bool {
     let object = &graph.set.objects[route.object];
     let mut rules = object.root.items_at("/spec/rules");
     let has_filter = rules.any(|rule| {
@@ -91,7 +91,7 @@ pub(in crate::checks) fn is_filtered(graph: Graph<'_, '_>, route: &Route<'_>) ->
 }
 
 /// Whether an annotation's key or value contains one of the words.
-pub(super) fn is_annotated(graph: Graph<'_, '_>, object: usize, words: &[&str]) -> bool {
+pub(super) fn is_annotated(graph: Graph, object: usize, words: &[&str]) -> bool {
     let mut entries = graph.set.objects[object]
         .root
         .entries_at("/metadata/annotations");
@@ -104,7 +104,7 @@ pub(super) fn is_annotated(graph: Graph<'_, '_>, object: usize, words: &[&str]) 
 }
 
 /// Whether the Ingress class always uses TLS.
-pub(super) fn has_tunnel(graph: Graph<'_, '_>, object: usize) -> bool {
+pub(super) fn has_tunnel(graph: Graph, object: usize) -> bool {
     let class = graph.set.objects[object]
         .root
         .text_at("/spec/ingressClassName");

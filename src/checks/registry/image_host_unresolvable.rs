@@ -41,23 +41,12 @@ fn judge(
     if !is_known(host) {
         let message = format!("nodes cannot resolve image host `{host}`, {what}");
         context
-            .report((used.object, mark(node, &text, host)), message)
+            .report((used.object, Anchor::image_host(node, &text)), message)
             .case(case)
             .likely()
             .container(used.container.as_deref());
     }
     Some(())
-}
-
-/// The bytes of the host.
-fn mark<'t>(node: Node<'t>, text: &str, host: &str) -> Anchor<'static, 't> {
-    match Anchor::end_of(node, text, text.len()) {
-        Anchor::Bytes { node, span } => Anchor::Bytes {
-            node,
-            span: crate::span::Span::new(span.start as usize, span.start as usize + host.len()),
-        },
-        whole => whole,
-    }
 }
 
 /// The names that Services of the set have inside pods: `registry`, `registry.infra`.
@@ -89,7 +78,7 @@ const MIRRORS: &[&str] = &[
 ];
 
 /// Returns the hosts that have a mirror on the nodes.
-fn mirrored(set: &ObjectSet<'_>) -> FxHashSet<String> {
+fn mirrored(set: &ObjectSet) -> FxHashSet<String> {
     let mut hosts = FxHashSet::default();
     let mut last = None;
     for (source, document) in &set.documents {

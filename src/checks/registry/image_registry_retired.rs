@@ -107,7 +107,7 @@ fn chart_of(template: Option<&str>) -> Option<&str> {
 /// Reports a chart's images with the same retired prefix once.
 fn of_group<'t>(
     context: &SetContext<'_, 't>,
-    retired: &Retired<'_>,
+    retired: &Retired,
     images: &[Image<'t>],
 ) -> Option<()> {
     let (first, others) = images.split_first()?;

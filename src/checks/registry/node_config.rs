@@ -6,7 +6,7 @@
 mod text;
 
 use crate::manifest::ObjectSet;
-use crate::rule::{Anchor, Site};
+use crate::rule::Site;
 use crate::yaml::Node;
 
 /// The registry settings of all nodes.
@@ -56,24 +56,16 @@ impl<'t> NodeConfig<'t> {
             let Some(root) = document.root().filter(|_| document.error().is_none()) else {
                 continue;
             };
-            let at = |node| Site {
-                source: *source,
-                object: None,
-                mark: Anchor::Value(node),
-            };
+            let at = |node| Site::new(*source, None, node);
             config.read_document(root, &at, &mut switch);
         }
         for mirror in &mut config.mirrors {
             mirror.no_fallback = mirror.no_fallback.or(switch);
         }
-        for (index, object) in set.objects.iter().enumerate() {
+        for (index, object) in set.indexed() {
             if object.is("", "ConfigMap") {
                 for value in object.root.entries_at("data") {
-                    let at = |mark| Site {
-                        source: object.source,
-                        object: Some(index),
-                        mark,
-                    };
+                    let at = |mark| Site::new(object.source, Some(index), mark);
                     text::read(value, switch, &at, &mut config);
                 }
             }
@@ -123,9 +115,7 @@ impl<'t> NodeConfig<'t> {
         {
             self.read_mirror(&mirror.key_text().unwrap_or_default(), mirror, at);
         }
-        let configs = ["configs", "config"]
-            .into_iter()
-            .filter_map(|name| registries.get(name));
+        let configs = registries.each_of(["configs", "config"]);
         for config in configs.flat_map(Node::entries) {
             if let Some(tls) = config.get("tls") {
                 self.read_tls(&config.key_text().unwrap_or_default(), tls, at);
@@ -134,9 +124,7 @@ impl<'t> NodeConfig<'t> {
     }
 
     fn read_mirror<'d>(&mut self, host: &str, mirror: Node<'d>, at: &dyn Fn(Node<'d>) -> Site<'t>) {
-        let lists = ["endpoint", "endpoints"]
-            .into_iter()
-            .filter_map(|list| mirror.get(list));
+        let lists = mirror.each_of(["endpoint", "endpoints"]);
         let endpoints = lists
             .flat_map(Node::items)
             .map(|item| item.get("url").unwrap_or(item));
@@ -174,10 +162,10 @@ pub(super) fn is_loopback(url: &str) -> bool {
     authority(url).is_some_and(|(host, _)| matches!(host, "localhost" | "127.0.0.1" | "[::1]"))
 }
 
-fn name(root: Node<'_>) -> String {
-    root.text_at("name").unwrap_or_default().into_owned()
+fn name(root: Node) -> String {
+    root.text_or_empty("name").into_owned()
 }
 
-fn is_true(node: &Node<'_>) -> bool {
+fn is_true(node: &Node) -> bool {
     node.as_bool() == Some(true)
 }

@@ -20,8 +20,7 @@ pub(crate) fn check(context: &SetContext) -> Option<()> {
     }
     let is_preloaded = NodeConfig::of(context).has_preloaded_images;
     for circle in cycles {
-        let violation = of_registry(context, &registries, circle);
-        if let Some(violation) = violation {
+        if let Some(violation) = of_registry(context, &registries, circle) {
             violation.info_if(is_preloaded);
         }
     }

@@ -78,13 +78,11 @@ fn confidence(of_address: Confidence, host: &str) -> Confidence {
 
 /// The bytes of the image's host, without its port.
 pub(super) fn host_mark<'t>(pull: &Pull<'t>) -> Anchor<'static, 't> {
-    let text = &pull.image.text;
-    let host = ImageReference::parse(text).and_then(|image| image.host);
-    Anchor::start_of(pull.image.node, text, host.map_or(0, str::len))
+    Anchor::image_host(pull.image.node, &pull.image.text)
 }
 
 /// The image's host, with its port.
-pub(super) fn host_of(pull: &Pull<'_>) -> String {
+pub(super) fn host_of(pull: &Pull) -> String {
     let text = &pull.image.text;
     text.split_once('/')
         .map_or(&**text, |(host, _)| host)

@@ -82,16 +82,14 @@ fn of_endpoints<'c, 't>(
 }
 
 /// Reports a mirror that uses only the embedded registry.
-fn of_embedded<'c, 't>(
-    context: &'c SetContext<'_, 't>,
-    config: &NodeConfig<'t>,
-    mirror: &Mirror<'t>,
+fn of_embedded<'c>(
+    context: &'c SetContext,
+    config: &NodeConfig,
+    mirror: &Mirror,
 ) -> Option<Diagnostic<'c>> {
     let embedded = config.embedded.filter(|_| mirror.endpoints.is_empty())?;
-    let message = format!(
-        "images from `{}` can be pulled only from other nodes",
-        mirror.host
-    );
+    let host = &mirror.host;
+    let message = format!("images from `{host}` can be pulled only from other nodes");
     Some(
         context
             .report(mirror.no_fallback?, message)

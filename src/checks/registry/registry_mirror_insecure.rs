@@ -25,10 +25,8 @@ const SOURCES: &[&str] = &["OCIRepository", "HelmRepository", "ImageRepository"]
 pub(crate) fn check(context: &SetContext) {
     for workload in context.workloads() {
         for container in workload.pod.containers() {
-            let image = container.node.text_at("image").unwrap_or_default();
-            let lists = ["command", "args"]
-                .into_iter()
-                .filter_map(|list| container.node.get(list));
+            let image = container.node.text_or_empty("image");
+            let lists = container.node.each_of(["command", "args"]);
             for word in lists
                 .flat_map(Node::items)
                 .filter(|word| turns_off(&word.text(), &image))
@@ -40,15 +38,13 @@ pub(crate) fn check(context: &SetContext) {
             }
         }
     }
-    for (index, object) in context.objects.iter().enumerate() {
-        if object.group().ends_with("toolkit.fluxcd.io") && SOURCES.contains(&&*object.kind) {
-            let switch = object.root.flag_at("/spec/insecure", true);
-            if let Some(switch) = switch {
-                context.report(
-                    (index, switch),
-                    format!("{object} connects to its registry without TLS"),
-                );
-            }
+    for (index, object) in context.indexed() {
+        if object.group().ends_with("toolkit.fluxcd.io")
+            && SOURCES.contains(&&*object.kind)
+            && let Some(switch) = object.root.flag_at("/spec/insecure", true)
+        {
+            let message = format!("{object} connects to its registry without TLS");
+            context.report((index, switch), message);
         }
         if let Some(switch) = argo_switch(object) {
             let message = format!("{object} disables registry verification");
@@ -97,10 +93,8 @@ fn of_file<'t>(context: &SetContext<'_, 't>, index: usize, value: Node<'t>) {
     for (at, length) in places {
         let start = value.span().start as usize + at;
         let span = crate::span::Span::new(start, start + length);
-        let message = format!(
-            "`{key}` of {} disables registry verification",
-            context.objects[index]
-        );
+        let object = &context.objects[index];
+        let message = format!("`{key}` of {object} disables registry verification");
         let mark = Anchor::Bytes { node: value, span };
         context.report((index, mark), message);
     }

@@ -7,9 +7,8 @@ use super::registries::{Pull, Registries, Registry};
 use super::registry_in_cluster::{host_mark, host_of};
 use super::settings::Settings;
 use crate::manifest::graph::Claim;
-use crate::manifest::{ObjectSet, VolumeTrait, Workload, makes};
+use crate::manifest::{ObjectSet, VolumeTrait, Workload, defaults, makes};
 use crate::rule::{Anchor, Diagnostic, SetContext};
-use crate::yaml::Node;
 
 pub(crate) fn check(context: &SetContext) -> Option<()> {
     let registries = Registries::of(context)?;
@@ -62,13 +61,10 @@ fn judge<'c, 't>(
         Data::Unmounted => return None,
         Data::Volume { mount, .. } | Data::Template { mount } => mount.get("name")?.text(),
     };
-    let mut volumes = workload.pod.volumes();
-    let written = volumes.find(|other| other.get("name").is_some_and(|name| name.text() == volume));
+    let written = workload.pod.volume(&volume);
     if let Some(path) = written.and_then(|volume| volume.get("hostPath")) {
-        let message = format!(
-            "registry `{}` stores its images on a single node",
-            workload.object.name
-        );
+        let name = &workload.object.name;
+        let message = format!("registry `{name}` stores its images on a single node");
         return Some(
             context
                 .report((workload.index, Anchor::Key(path)), message)
@@ -101,10 +97,10 @@ fn node_bound<'c, 't>(
 }
 
 /// Reports a single-node volume with one replica, or with replicas that cannot share it.
-fn one_pod<'c, 't>(
-    context: &'c SetContext<'_, 't>,
-    workload: Workload<'_, 't>,
-    claim: Claim<'t>,
+fn one_pod<'c>(
+    context: &'c SetContext,
+    workload: Workload,
+    claim: Claim,
     scaled: &FxHashSet<(String, String)>,
 ) -> Option<Diagnostic<'c>> {
     let modes = claim.spec.get("accessModes")?;
@@ -123,7 +119,7 @@ fn one_pod<'c, 't>(
     }
     let spec = object.root.get("spec")?;
     let replicas = spec.get("replicas");
-    let count = replicas.map_or(Some(1), Node::as_i64)?;
+    let count = defaults::REPLICAS.or(replicas)?;
     let mark = replicas.map_or(Anchor::missing(spec, "replicas"), Anchor::Value);
     let (case, message) = match count {
         1 => (
@@ -152,7 +148,7 @@ fn one_pod<'c, 't>(
 }
 
 /// Returns the kind and name of workloads whose autoscaler keeps at least two pods.
-fn scaled(set: &ObjectSet<'_>) -> FxHashSet<(String, String)> {
+fn scaled(set: &ObjectSet) -> FxHashSet<(String, String)> {
     let scalers = set
         .objects
         .iter()

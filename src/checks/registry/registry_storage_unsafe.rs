@@ -9,9 +9,8 @@ use crate::rule::{Anchor, SetContext, label_in};
 use crate::yaml::Node;
 
 pub(crate) fn check(context: &SetContext) -> Option<()> {
-    for (index, object) in context.objects.iter().enumerate() {
-        let release = Release::of(object).filter(|release| release.is_whole);
-        if let Some(release) = release {
+    for (index, object) in context.indexed() {
+        if let Some(release) = Release::of(object).filter(|release| release.is_whole) {
             of_release(context, index, &release);
         }
     }
@@ -57,10 +56,8 @@ fn of_release<'t>(context: &SetContext<'_, 't>, index: usize, release: &Release<
             "persistence",
         ),
     };
-    let message = format!(
-        "{} stores the images of `{chart}` in an `emptyDir`",
-        context.objects[index]
-    );
+    let object = &context.objects[index];
+    let message = format!("{object} stores the images of `{chart}` in an `emptyDir`");
     context
         .report((index, mark), message)
         .case("release")
@@ -68,11 +65,7 @@ fn of_release<'t>(context: &SetContext<'_, 't>, index: usize, release: &Release<
     Some(())
 }
 
-fn judge<'t>(
-    context: &SetContext<'_, 't>,
-    workload: Workload<'_, 't>,
-    settings: &Settings<'t>,
-) -> Option<()> {
+fn judge(context: &SetContext, workload: Workload, settings: &Settings) -> Option<()> {
     let container = settings.container;
     let name = container.name();
     let directory = settings.directory.as_deref()?;
@@ -119,7 +112,7 @@ fn kind<'t>(
 }
 
 /// Whether the pod is tied to a node.
-fn is_pinned(workload: Workload<'_, '_>) -> bool {
+fn is_pinned(workload: Workload) -> bool {
     let spec = workload.pod.spec;
     let affinity = "/affinity/nodeAffinity/requiredDuringSchedulingIgnoredDuringExecution";
     spec.get("nodeName").is_some()

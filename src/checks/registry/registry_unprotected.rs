@@ -71,7 +71,7 @@ fn labels<'t>(
 }
 
 /// Whether a Service forwards traffic unchanged to a registry without TLS.
-fn is_plain_service(graph: Graph<'_, '_>, exposure: &Exposure<'_, '_>) -> bool {
+fn is_plain_service(graph: Graph, exposure: &Exposure) -> bool {
     let service = &graph.set.objects[exposure.object];
     let mut ports = service.root.items_at("/spec/ports");
     let is_encrypted = ports.any(|port| {

@@ -15,7 +15,7 @@ pub(super) enum Release {
 const LABELS: &[&str] = &["app.kubernetes.io/instance", "release"];
 
 /// Returns the release of the object at this index.
-pub(super) fn key(set: &ObjectSet<'_>, index: usize) -> Release {
+pub(super) fn key(set: &ObjectSet, index: usize) -> Release {
     let object = &set.objects[index];
     let labels = object.root.at("/metadata/labels");
     let name = LABELS.iter().find_map(|label| labels?.get(label));

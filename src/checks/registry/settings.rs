@@ -61,9 +61,10 @@ const FILES: &[&str] = &[
 impl<'t> Settings<'t> {
     /// The settings of a workload's first container that keeps images.
     pub(super) fn of<'s>(graph: Graph<'s, 't>, workload: Workload<'s, 't>) -> Option<Self> {
-        let mut programs = workload.pod.containers().filter_map(|container| {
-            Some((container, program(&container.node.get("image")?.text())?))
-        });
+        let mut programs = workload
+            .pod
+            .containers()
+            .filter_map(|container| Some((container, program(&container.image?.text())?)));
         let (container, (software, directory)) = programs.next()?;
         let mut settings = Self {
             container,
@@ -91,8 +92,7 @@ impl<'t> Settings<'t> {
         let Some((volume, file)) = mounted else {
             return;
         };
-        let mut volumes = workload.pod.volumes();
-        let map = volumes.find(|other| other.get("name").is_some_and(|name| name.text() == volume));
+        let map = workload.pod.volume(&volume);
         let map = map.and_then(|volume| volume.get("configMap")?.get("name"));
         let namespace = workload.object.namespace.as_deref();
         let map = map.and_then(|name| {
@@ -122,7 +122,7 @@ impl<'t> Settings<'t> {
     /// Reads variables, which override the file. Distribution uses `REGISTRY_` followed by the setting's path.
     fn read_variables<'s>(&mut self, graph: Graph<'s, 't>, workload: Workload<'s, 't>) {
         for variable in self.container.node.items_at("env") {
-            let name = variable.text_at("name").unwrap_or_default();
+            let name = variable.text_or_empty("name");
             let value = variable.text_at("value");
             self.read_variable(&name, value.as_deref());
         }

@@ -7,12 +7,12 @@ use crate::rule::label_in;
 use crate::yaml::Node;
 
 /// Returns labels for the route's host, the Service and the registry, in that order.
-pub(super) fn way(registries: &Registries<'_, '_>, pull: &Pull<'_>) -> Vec<Label> {
+pub(super) fn way(registries: &Registries, pull: &Pull) -> Vec<Label> {
     to(registries, pull.registry, pull.address)
 }
 
 /// Returns the labels from an address to its registry.
-pub(super) fn to(registries: &Registries<'_, '_>, registry: usize, address: usize) -> Vec<Label> {
+pub(super) fn to(registries: &Registries, registry: usize, address: usize) -> Vec<Label> {
     let (member, address) = &registries.all[registry].addresses[address];
     let set = registries.graph.set;
     let mut labels: Vec<_> = address
@@ -47,10 +47,10 @@ pub(in crate::checks) fn words(via: HopKind, what: &str) -> String {
 }
 
 /// Kind, namespace and name: Deployment `infra/registry`.
-pub(in crate::checks) fn title(object: &Object<'_>) -> String {
+pub(in crate::checks) fn title(object: &Object) -> String {
     match &object.namespace {
         Some(namespace) => format!("{} `{namespace}/{}`", object.kind, object.name),
-        None => format!("{} `{}`", object.kind, object.name),
+        None => object.to_string(),
     }
 }
 
@@ -61,7 +61,7 @@ pub(super) fn image_of<'t>(registries: &Registries<'_, 't>, member: usize) -> No
         .workload(member)
         .into_iter()
         .flat_map(|workload| workload.pod.containers());
-    let mut images = containers.filter_map(|container| container.node.get("image"));
+    let mut images = containers.filter_map(|container| container.image);
     let image = images.find(|image| {
         use crate::manifest::WorkloadRole::{ImageMirror, Registry};
         matches!(

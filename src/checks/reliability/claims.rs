@@ -10,12 +10,10 @@ pub(super) fn holds_one<'s, 't>(set: &'s ObjectSet<'t>, workload: Workload<'s, '
         if volume.get("persistentVolumeClaim").is_none() {
             return false;
         }
-        let claim = set
-            .graph()
-            .claim(workload, &volume.text_at("name").unwrap_or_default());
+        let claim = set.graph().claim(workload, &volume.text_or_empty("name"));
         let modes = claim.and_then(|claim| claim.spec.get("accessModes"));
         let mut modes = modes.into_iter().flat_map(Node::items);
-        let is_shared = |mode: Node<'_>| matches!(&*mode.text(), "ReadWriteMany" | "ReadOnlyMany");
+        let is_shared = |mode: Node| matches!(&*mode.text(), "ReadWriteMany" | "ReadOnlyMany");
         !modes.any(is_shared)
     })
 }

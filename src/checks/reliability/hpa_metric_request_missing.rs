@@ -76,7 +76,7 @@ fn judge<'t>(
 const MOST_SHOWN: usize = 5;
 
 /// Whether the resources have a request or a limit, or are defined elsewhere.
-fn asks(resources: Node<'_>, resource: &str) -> bool {
+fn asks(resources: Node, resource: &str) -> bool {
     let has = |field: &str| {
         let list = resources.get(field);
         list.is_some_and(|list| is_open(list) || list.get(resource).is_some())
@@ -85,6 +85,6 @@ fn asks(resources: Node<'_>, resource: &str) -> bool {
 }
 
 /// Whether the node is filled in before it is applied.
-fn is_open(node: Node<'_>) -> bool {
+fn is_open(node: Node) -> bool {
     node.kind() != Kind::Mapping
 }

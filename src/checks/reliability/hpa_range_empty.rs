@@ -1,5 +1,6 @@
 //! Autoscalers without a range to scale in.
 
+use crate::manifest::defaults;
 use crate::rule::{Anchor, ObjectContext};
 
 pub(crate) fn check(context: &ObjectContext) -> Option<()> {
@@ -12,7 +13,7 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
         return None;
     };
     // The API's default.
-    let least = lower.map_or(Some(1), |lower| lower.as_i64())?;
+    let least = defaults::MIN_REPLICAS.or(lower)?;
     let most = upper.as_i64()?;
     if most > least {
         return None;

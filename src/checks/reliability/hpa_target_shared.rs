@@ -10,7 +10,7 @@ use super::metrics::{self, Metric};
 pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     let graph = context.graph();
     let own = graph.autoscaler(context.index)?;
-    let is_before = |rival: &Autoscaler<'_, '_>| rival.index < context.index;
+    let is_before = |rival: &Autoscaler| rival.index < context.index;
     match own.axis {
         Axis::Vertical => {
             let mut rivals = graph.with_same_target(&own);
@@ -26,13 +26,13 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
 }
 
 /// Reports two autoscalers that both set the replica count.
-fn horizontal<'c, 't>(
-    context: &'c ObjectContext<'_, 't>,
-    own: &Autoscaler<'_, 't>,
-    rival: &Autoscaler<'_, 't>,
+fn horizontal<'c>(
+    context: &'c ObjectContext,
+    own: &Autoscaler,
+    rival: &Autoscaler,
 ) -> Option<Diagnostic<'c>> {
     // KEDA can adopt an existing autoscaler: <https://keda.sh/docs/latest/concepts/scaling-deployments/>.
-    let takes_over = |one: &Autoscaler<'_, '_>| {
+    let takes_over = |one: &Autoscaler| {
         let annotation = "scaledobject.keda.sh/transfer-hpa-ownership";
         one.object.annotation(annotation).as_deref() == Some("true")
     };
@@ -57,8 +57,7 @@ fn vertical<'c, 't>(
     rival: &Autoscaler<'_, 't>,
 ) -> Option<Diagnostic<'c>> {
     let spec = own.object.root.get("spec")?;
-    let mode = spec.text_at("/updatePolicy/updateMode");
-    if mode.as_deref() == Some("Off") || rival.axis == Axis::Vertical {
+    if spec.has_text("/updatePolicy/updateMode", "Off") || rival.axis == Axis::Vertical {
         return None;
     }
     let metrics = metrics::metrics(rival);
@@ -67,8 +66,8 @@ fn vertical<'c, 't>(
         .find(|metric| controls(spec, &metric.resource))?;
     let Metric { resource, .. } = both;
     let message = format!(
-        "autoscaler `{}` changes the {resource} request that {} `{}` uses",
-        own.object.name, rival.object.kind, rival.object.name
+        "autoscaler `{}` changes the {resource} request that {} uses",
+        own.object.name, rival.object
     );
     Some(
         violation(context, own, rival, message)
@@ -80,11 +79,11 @@ fn vertical<'c, 't>(
 /// Whether the recommendations for any container change its request of the resource.
 ///
 /// The defaults are those of <https://github.com/kubernetes/autoscaler/tree/master/vertical-pod-autoscaler>.
-fn controls(spec: Node<'_>, resource: &str) -> bool {
+fn controls(spec: Node, resource: &str) -> bool {
     let mut policies = spec
         .items_at("/resourcePolicy/containerPolicies")
         .peekable();
-    let controls = |policy: Node<'_>| {
+    let controls = |policy: Node| {
         let is_off = policy.has_text("mode", "Off");
         let listed = policy.get("controlledResources");
         let is_listed = listed.is_none_or(|listed| listed.items().any(|it| it.text() == resource));
@@ -94,10 +93,10 @@ fn controls(spec: Node<'_>, resource: &str) -> bool {
     policies.peek().is_none() || policies.any(controls)
 }
 
-fn violation<'c, 't>(
-    context: &'c ObjectContext<'_, 't>,
-    own: &Autoscaler<'_, 't>,
-    rival: &Autoscaler<'_, 't>,
+fn violation<'c>(
+    context: &'c ObjectContext,
+    own: &Autoscaler,
+    rival: &Autoscaler,
     message: String,
 ) -> Diagnostic<'c> {
     let first = Anchor::Value(rival.target.name);

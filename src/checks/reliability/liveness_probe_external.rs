@@ -49,20 +49,14 @@ pub(crate) fn check(context: &ContainerContext) -> Option<()> {
     Some(())
 }
 
-fn other_host<'c, 't>(
-    context: &'c ContainerContext<'_, 't>,
-    http: Node<'t>,
-) -> Option<Diagnostic<'c>> {
+fn other_host<'c>(context: &'c ContainerContext, http: Node) -> Option<Diagnostic<'c>> {
     let host = http.get("host")?;
     // A pod on the host network can bind a link-local address of its node.
     let is_own = context.pod.spec.is_true("hostNetwork") && host.text().starts_with("169.254.");
     (!is_own && is_elsewhere(&host.text())).then(|| remote(context, "host", host, &host.text()))
 }
 
-fn deep_path<'c, 't>(
-    context: &'c ContainerContext<'_, 't>,
-    http: Node<'t>,
-) -> Option<Diagnostic<'c>> {
+fn deep_path<'c>(context: &'c ContainerContext, http: Node) -> Option<Diagnostic<'c>> {
     let path = http.get("path")?;
     let text = path
         .as_str()
@@ -87,10 +81,8 @@ fn deep_path<'c, 't>(
         false if is_ready() => ("readiness", Some(Severity::Info), "readiness endpoint"),
         false => return None,
     };
-    let message = format!(
-        "liveness of container `{}` depends on the {asks} `{text}`",
-        context.name()
-    );
+    let name = context.name();
+    let message = format!("liveness of container `{name}` depends on the {asks} `{text}`");
     Some(
         context
             .report(path, message)
@@ -115,10 +107,9 @@ fn client<'t>(context: &ContainerContext<'_, 't>, command: Node<'t>) {
         let rest = arguments(&words[at + 1..]);
         match program(word) {
             "kubectl" => {
-                let message = format!(
-                    "container `{}` is restarted when the API server is down",
-                    context.name()
-                );
+                let name = context.name();
+                let message =
+                    format!("container `{name}` is restarted when the API server is down");
                 context.report(*node, message).case("command");
                 return;
             }
@@ -199,15 +190,8 @@ fn is_elsewhere(host: &str) -> bool {
     !is_local && !is_made
 }
 
-fn remote<'c, 't>(
-    context: &'c ContainerContext<'_, 't>,
-    case: &str,
-    node: Node<'t>,
-    host: &str,
-) -> Diagnostic<'c> {
-    let message = format!(
-        "container `{}` is restarted when `{host}` is down",
-        context.name()
-    );
+fn remote<'c>(context: &'c ContainerContext, case: &str, node: Node, host: &str) -> Diagnostic<'c> {
+    let name = context.name();
+    let message = format!("container `{name}` is restarted when `{host}` is down");
     context.report(node, message).case(case)
 }

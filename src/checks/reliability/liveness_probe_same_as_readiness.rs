@@ -2,6 +2,7 @@
 
 use std::borrow::Cow;
 
+use super::probe::patience;
 use crate::rule::{Anchor, ContainerContext};
 use crate::yaml::Node;
 
@@ -98,10 +99,4 @@ fn port<'t>(container: Node<'t>, handler: Node<'t>) -> Option<Cow<'t, str>> {
         .and_then(|port| port.get("containerPort"))
         .map(Node::text);
     Some(number.unwrap_or(written))
-}
-
-/// Returns the seconds of failure before the probe acts, using API defaults; `None` for non-numeric values.
-fn patience(probe: Node<'_>) -> Option<i64> {
-    let number = |key, default| probe.get(key).map_or(Some(default), Node::as_i64);
-    number("periodSeconds", 10)?.checked_mul(number("failureThreshold", 3)?)
 }

@@ -15,6 +15,7 @@ pub(super) mod pod_spread_missing;
 pub(super) mod pre_stop_hook_missing;
 pub(super) mod priority_class_missing;
 pub(super) mod priority_class_not_allowed;
+pub(super) mod probe;
 pub(super) mod probe_on_job;
 pub(super) mod probe_port_undeclared;
 pub(super) mod probe_scheme_mismatched;

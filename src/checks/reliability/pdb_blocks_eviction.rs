@@ -28,33 +28,23 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
 }
 
 /// Reports `maxUnavailable: 0`. Any higher percentage allows one eviction.
-fn none_may_go<'c, 't>(
-    context: &'c ObjectContext<'_, 't>,
-    most: Node<'t>,
-) -> Option<Diagnostic<'c>> {
+fn none_may_go<'c>(context: &'c ObjectContext, most: Node) -> Option<Diagnostic<'c>> {
     // The server rejects `"0"`, but the intent is the same.
     let is_nothing = |text: &str| text == "0" || share::percent(text) == Some(0);
     let is_none = most.as_i64() == Some(0) || most.as_str().is_some_and(|text| is_nothing(&text));
+    let object = context.object;
     is_none.then(|| {
-        let message = format!(
-            "{} allows no evictions, which blocks node drains",
-            context.object
-        );
+        let message = format!("{object} allows no evictions, which blocks node drains");
         context.report(most, message).case("zero-unavailable")
     })
 }
 
 /// `minAvailable: 100%`.
-fn all_must_stay<'c, 't>(
-    context: &'c ObjectContext<'_, 't>,
-    least: Node<'t>,
-) -> Option<Diagnostic<'c>> {
+fn all_must_stay<'c>(context: &'c ObjectContext, least: Node) -> Option<Diagnostic<'c>> {
     let share = share::percent(&least.as_str()?)?;
+    let object = context.object;
     (share >= 100).then(|| {
-        let message = format!(
-            "{} requires all pods, which blocks node drains",
-            context.object
-        );
+        let message = format!("{object} requires all pods, which blocks node drains");
         context.report(least, message).case("all-available")
     })
 }
@@ -101,10 +91,9 @@ fn too_many_must_stay<'c, 't>(
     } else {
         &format!("{wanted} pods")
     };
-    let message = format!(
-        "budget `{}` blocks drains: it needs {staying}, and {whose} {pods}{when}",
-        context.name()
-    );
+    let name = context.name();
+    let message =
+        format!("budget `{name}` blocks drains: it needs {staying}, and {whose} {pods}{when}");
     let case = match pods {
         _ if is_autoscaled => "above-hpa-minimum",
         1 => "single-replica",

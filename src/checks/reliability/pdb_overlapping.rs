@@ -22,8 +22,8 @@ pub(crate) fn check(context: &SetContext) {
                 continue;
             }
             let message = format!(
-                "{} `{}` matches both budgets `{}` and `{}`, so evictions fail",
-                workload.object.kind, workload.object.name, one.name, other.name
+                "{} matches both budgets `{}` and `{}`, so evictions fail",
+                workload.object, one.name, other.name
             );
             context
                 .report(second.from, message)

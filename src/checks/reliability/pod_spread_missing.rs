@@ -7,12 +7,10 @@ use crate::rule::{Anchor, WorkloadContext, label_in};
 pub(crate) fn check(context: &WorkloadContext) {
     together(context);
     let terms = repulsions(context.pod);
+    let object = context.object;
     for term in terms.filter(|term| term.get("topologyKey").is_none()) {
         let mark = Anchor::missing(term, "topologyKey");
-        let message = format!(
-            "{} has a placement term without `topologyKey`",
-            context.object
-        );
+        let message = format!("{object} has a placement term without `topologyKey`");
         context.report(mark, message).case("topology");
     }
 }
@@ -22,7 +20,7 @@ fn together(context: &WorkloadContext) -> Option<()> {
     let least = context.params.number("min-replicas")?;
     // Without `replicas`, an autoscaler elsewhere might add pods. Any constraint shows that spreading was considered.
     let may_grow = context.pod.spec.get("topologySpreadConstraints").is_none();
-    let is_asked = |scale: &Scale<'_>| scale.least >= least || scale.end.is_none() && may_grow;
+    let is_asked = |scale: &Scale| scale.least >= least || scale.end.is_none() && may_grow;
     let scale = scale(context, workload).filter(is_asked);
     let is_one_node = context.cluster.nodes == Some(1);
     let counts = |key: &str| {
@@ -34,11 +32,9 @@ fn together(context: &WorkloadContext) -> Option<()> {
     let is_out = is_one_node || is_spread(workload, counts) || !workload.is_long_running();
     let scale = scale.filter(|_| !is_out)?;
     let mark = Anchor::missing(context.pod.spec, "topologySpreadConstraints");
+    let object = context.object;
     if scale.least < least {
-        let message = format!(
-            "replicas of {} can share one node if it is scaled up",
-            context.object
-        );
+        let message = format!("replicas of {object} can share one node if it is scaled up");
         context.report(mark, message).case("unscaled").possible();
         return None;
     }
@@ -46,10 +42,8 @@ fn together(context: &WorkloadContext) -> Option<()> {
         let words = format!("{} pods", scale.least);
         label_in(context, end.object, end.node, words)
     });
-    let message = format!(
-        "all {} replicas of {} can run on one node",
-        scale.least, context.object
-    );
+    let least = &scale.least;
+    let message = format!("all {least} replicas of {object} can run on one node");
     context.report(mark, message).labels(label);
     Some(())
 }

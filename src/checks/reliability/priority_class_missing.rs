@@ -20,8 +20,8 @@ pub(crate) fn check(context: &SetContext) {
 }
 
 /// Whether the class is the global default.
-fn is_default(object: &Object<'_>) -> bool {
-    let is_set = |field: Node<'_>| field.as_bool() == Some(true);
+fn is_default(object: &Object) -> bool {
+    let is_set = |field: Node| field.as_bool() == Some(true);
     object.is("scheduling.k8s.io", "PriorityClass")
         && object.root.get("globalDefault").is_some_and(is_set)
 }

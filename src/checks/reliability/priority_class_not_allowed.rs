@@ -13,29 +13,21 @@ pub(crate) fn check(context: &WorkloadContext) -> Option<()> {
         return None;
     }
     let allowed: Vec<_> = context.params.strings("allowed").collect();
+    let object = context.object;
     let namespace = context.object.namespace.as_deref();
     let (case, message) = if !allowed.is_empty() {
         if allowed.contains(&&*name) {
             return None;
         }
         let allowed = allowed.join(", ");
-        let message = format!(
-            "{} uses priority class `{name}` (allowed: {allowed})",
-            context.object
-        );
+        let message = format!("{object} uses priority class `{name}` (allowed: {allowed})");
         ("list", message)
     } else if !SYSTEM.contains(&&*name) {
-        let message = format!(
-            "{} uses the unlisted priority class `{name}`",
-            context.object
-        );
+        let message = format!("{object} uses the unlisted priority class `{name}`");
         ("unlisted", message)
     } else {
         let namespace = namespace.filter(|it| *it != "kube-system")?;
-        let message = format!(
-            "{} in `{namespace}` uses the reserved class `{name}`",
-            context.object
-        );
+        let message = format!("{object} in `{namespace}` uses the reserved class `{name}`");
         ("system", message)
     };
     context.report(node, message).case(case);

@@ -16,7 +16,7 @@ const HANDLERS: &[(&str, &str)] = &[
 
 pub(crate) fn check(context: &ContainerContext) {
     // An operator might add ports to its custom resource's pods.
-    let is_plain = |object: &Object<'_>| object.is_builtin() || object.is_deployment_config();
+    let is_plain = |object: &Object| object.is_builtin() || object.is_deployment_config();
     if !is_plain(context.object)
         || names(context.node).any(|name| placeholder::is_unknown(&name.text()))
     {
@@ -44,7 +44,7 @@ pub(crate) fn check(context: &ContainerContext) {
 }
 
 /// Reports an undeclared port number. It works, because declarations are informational.
-fn numeric<'t>(context: &ContainerContext<'_, 't>, port: Node<'t>, what: &str) -> Option<()> {
+fn numeric(context: &ContainerContext, port: Node, what: &str) -> Option<()> {
     let number = port.as_i64()?;
     let ports = context.node.items_at("ports");
     let mut ports = ports.filter(|port| !is_datagram(*port));
@@ -70,19 +70,19 @@ fn numeric<'t>(context: &ContainerContext<'_, 't>, port: Node<'t>, what: &str) -
 }
 
 /// Whether a port uses a protocol that probes do not support.
-fn is_datagram(port: Node<'_>) -> bool {
+fn is_datagram(port: Node) -> bool {
     let protocol = port.text_at("protocol");
     protocol.is_some_and(|protocol| matches!(&*protocol, "UDP" | "SCTP"))
 }
 
-fn may_be(declared: Node<'_>, number: i64) -> bool {
+fn may_be(declared: Node, number: i64) -> bool {
     declared
         .get("containerPort")
         .is_some_and(|own| own.as_i64().is_none_or(|own| own == number))
 }
 
 /// Returns the name of a named port. A quoted number is invalid and is not treated as a name.
-fn port_name(port: Node<'_>) -> Option<String> {
+fn port_name(port: Node) -> Option<String> {
     let Scalar::Str(name) = port.scalar() else {
         return None;
     };
@@ -97,7 +97,7 @@ fn names(container: Node<'_>) -> impl Iterator<Item = Node<'_>> {
     ports.filter_map(|port| port.get("name"))
 }
 
-fn violation<'t>(context: &ContainerContext<'_, 't>, port: Node<'t>, name: &str, what: &str) {
+fn violation(context: &ContainerContext, port: Node, name: &str, what: &str) {
     let container = context.name();
     if let Some((other, node)) = elsewhere(context, name) {
         let message =
@@ -132,9 +132,7 @@ fn listens_elsewhere<'t>(context: &ContainerContext<'_, 't>, probed: i64) -> Opt
     let port = ports.items().next()?;
     let declared = port.get("containerPort")?;
     let is_set = |number: i64| {
-        let settings = ["args", "command", "env"]
-            .iter()
-            .filter_map(|key| context.node.get(key));
+        let settings = context.node.each_of(["args", "command", "env"]);
         let mut numbers = settings.flat_map(|node| node.raw().split(|c: char| !c.is_ascii_digit()));
         numbers.any(|digits| digits.parse() == Ok(number))
     };

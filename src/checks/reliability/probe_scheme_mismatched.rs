@@ -49,12 +49,7 @@ fn declared<'t>(container: Node<'t>, port: &str) -> Option<Node<'t>> {
     })
 }
 
-fn violation<'t>(
-    context: &ContainerContext<'_, 't>,
-    port: Node<'t>,
-    what: &str,
-    declared: Option<Node<'t>>,
-) {
+fn violation(context: &ContainerContext, port: Node, what: &str, declared: Option<Node>) {
     let message = format!(
         "{what} of container `{}` uses HTTP on the HTTPS port `{}`",
         context.name(),

@@ -1,5 +1,7 @@
 //! Probes with overly strict or inconsistent timing.
 
+use super::probe::{PROBES, patience};
+use crate::manifest::defaults;
 use crate::rule::{Anchor, ContainerContext, Diagnostic};
 use crate::yaml::Node;
 
@@ -7,11 +9,8 @@ use crate::yaml::Node;
 const RASH: i64 = 10;
 
 pub(crate) fn check(context: &ContainerContext) -> Option<()> {
-    for name in ["livenessProbe", "readinessProbe", "startupProbe"] {
-        let probe = context.node.get(name).filter(|probe| asks(*probe));
-        if let Some(probe) = probe {
-            slow(context, probe);
-        }
+    for probe in context.node.each_of(PROBES).filter(|it| asks(*it)) {
+        slow(context, probe);
     }
     let liveness = context.node.get("livenessProbe").filter(|it| asks(*it))?;
     single_failure(context, liveness)
@@ -21,25 +20,13 @@ pub(crate) fn check(context: &ContainerContext) -> Option<()> {
 }
 
 /// Whether the probe has a handler. Without one, it is invalid or disabled by a chart.
-fn asks(probe: Node<'_>) -> bool {
-    ["httpGet", "tcpSocket", "grpc", "exec"]
-        .iter()
-        .any(|handler| probe.get(handler).is_some())
-}
-
-/// A number of a probe, or the API's default.
-fn number(probe: Node<'_>, field: &str, default: i64) -> Option<i64> {
-    probe.get(field).map_or(Some(default), Node::as_i64)
-}
-
-/// Returns the seconds of failure before the probe acts; `None` for non-numeric values.
-fn patience(probe: Node<'_>) -> Option<i64> {
-    number(probe, "periodSeconds", 10)?.checked_mul(number(probe, "failureThreshold", 3)?)
+fn asks(probe: Node) -> bool {
+    probe.has_any(&["httpGet", "tcpSocket", "grpc", "exec"])
 }
 
 fn slow<'t>(context: &ContainerContext<'_, 't>, probe: Node<'t>) -> Option<()> {
     let field = probe.get("timeoutSeconds")?;
-    let (timeout, period) = (field.as_i64()?, number(probe, "periodSeconds", 10)?);
+    let (timeout, period) = (field.as_i64()?, defaults::PERIOD.of(probe)?);
     if timeout <= period {
         return None;
     }
@@ -55,30 +42,21 @@ fn slow<'t>(context: &ContainerContext<'_, 't>, probe: Node<'t>) -> Option<()> {
     Some(())
 }
 
-fn single_failure<'c, 't>(
-    context: &'c ContainerContext<'_, 't>,
-    liveness: Node<'t>,
-) -> Option<Diagnostic<'c>> {
+fn single_failure<'c>(context: &'c ContainerContext, liveness: Node) -> Option<Diagnostic<'c>> {
     let threshold = liveness.get("failureThreshold")?;
     if threshold.as_i64()? != 1 {
         return None;
     }
-    let message = format!(
-        "container `{}` is restarted after a single failed probe",
-        context.name()
-    );
+    let name = context.name();
+    let message = format!("container `{name}` is restarted after a single failed probe");
     Some(context.report(threshold, message).case("single-failure"))
 }
 
-fn impatient<'c, 't>(
-    context: &'c ContainerContext<'_, 't>,
-    liveness: Node<'t>,
-) -> Option<Diagnostic<'c>> {
+fn impatient<'c>(context: &'c ContainerContext, liveness: Node) -> Option<Diagnostic<'c>> {
     let seconds = patience(liveness).filter(|seconds| (1..RASH).contains(seconds))?;
-    let message = format!(
-        "container `{}` is restarted after only {seconds} seconds of failed probes",
-        context.name()
-    );
+    let name = context.name();
+    let message =
+        format!("container `{name}` is restarted after only {seconds} seconds of failed probes");
     Some(
         context
             .report(Anchor::Key(liveness), message)
@@ -86,10 +64,7 @@ fn impatient<'c, 't>(
     )
 }
 
-fn before_readiness<'c, 't>(
-    context: &'c ContainerContext<'_, 't>,
-    liveness: Node<'t>,
-) -> Option<Diagnostic<'c>> {
+fn before_readiness<'c>(context: &'c ContainerContext, liveness: Node) -> Option<Diagnostic<'c>> {
     let readiness = context.node.get("readinessProbe").filter(|it| asks(*it))?;
     let (seconds, longer) = (patience(liveness)?, patience(readiness)?);
     if seconds >= longer || context.node.get("startupProbe").is_some() {

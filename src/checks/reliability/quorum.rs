@@ -19,62 +19,16 @@ pub(super) struct Quorum {
 /// <https://etcd.io/docs/latest/faq/>, <https://zookeeper.apache.org/doc/current/zookeeperAdmin.html>,
 /// <https://developer.hashicorp.com/consul/docs/concept/consensus>, <https://www.mongodb.com/docs/manual/core/replica-set-elections/>,
 /// <https://www.cockroachlabs.com/docs/stable/recommended-production-settings>, <https://kafka.apache.org/documentation/#kraft>.
-const SYSTEMS: &[Quorum] = &[
-    Quorum {
-        name: "etcd",
-        repositories: &[
-            "coreos/etcd",
-            "etcd",
-            "etcd-development/etcd",
-            "bitnami/etcd",
-            "bitnamilegacy/etcd",
-        ],
-        all_vote: true,
-        sign: None,
-    },
-    Quorum {
-        name: "ZooKeeper",
-        repositories: &["zookeeper", "bitnami/zookeeper", "bitnamilegacy/zookeeper"],
-        all_vote: true,
-        sign: None,
-    },
-    Quorum {
-        name: "Consul",
-        repositories: &["consul", "hashicorp/consul", "hashicorp/consul-enterprise"],
-        all_vote: true,
-        sign: Some("-server"),
-    },
-    Quorum {
-        name: "MongoDB",
-        repositories: &["mongo", "mongodb/mongodb-community-server"],
-        // An arbiter can run in another workload.
-        all_vote: false,
-        sign: Some("--replSet"),
-    },
-    Quorum {
-        name: "CockroachDB",
-        repositories: &["cockroachdb/cockroach"],
-        // Ranges of data vote, each with three replicas.
-        all_vote: false,
-        sign: None,
-    },
-    Quorum {
-        name: "Kafka",
-        repositories: &["apache/kafka", "confluentinc/cp-kafka"],
-        // Brokers can also be controllers.
-        all_vote: false,
-        sign: Some("KAFKA_PROCESS_ROLES"),
-    },
-];
+const SYSTEMS: &[Quorum] = table!("quorum-systems");
 
 /// Returns the quorum system that a workload runs, and its container.
 pub(super) fn quorum<'t>(workload: Workload<'_, 't>) -> Option<(&'static Quorum, Container<'t>)> {
-    let regular = |container: &Container<'_>| container.role == Role::Regular;
+    let regular = |container: &Container| container.role == Role::Regular;
     let mut containers = workload.pod.containers().filter(regular);
     containers.find_map(|container| Some((system(container)?, container)))
 }
 
-fn system(container: Container<'_>) -> Option<&'static Quorum> {
+fn system(container: Container) -> Option<&'static Quorum> {
     let image = container.node.text_at("image")?;
     let path = ImageReference::parse(&image)?.path;
     let path = path.strip_prefix("library/").unwrap_or(path);
@@ -86,7 +40,7 @@ fn system(container: Container<'_>) -> Option<&'static Quorum> {
 }
 
 /// Whether the word is in the command line or its script, or names a variable.
-fn says(container: Node<'_>, sign: &str) -> bool {
+fn says(container: Node, sign: &str) -> bool {
     let list = |name: &str| container.get(name).into_iter().flat_map(Node::items);
     let mut words = list("command").chain(list("args")).map(Node::text);
     let is_there = |text: &str| {

@@ -44,7 +44,7 @@ pub(crate) fn check(context: &WorkloadContext) {
     let parent = context.pod.spec;
     let mark = Anchor::missing(parent, "topologySpreadConstraints");
     let message = format!("all {members} members of {name} `{set}` can run on one node");
-    let image = container.node.get("image");
+    let image = container.image;
     let image =
         image.map(|image| label_in(context, context.index, image, format!("{name} runs here")));
     likely("together", mark, message)

@@ -1,7 +1,7 @@
 //! Containers behind a Service without a readiness probe.
 
 use crate::finding::Label;
-use crate::manifest::{ObjectSet, Role, Workload};
+use crate::manifest::{ObjectSet, Workload};
 use crate::rule::{Anchor, ContainerContext, label_in};
 use crate::value::ImageReference;
 use crate::yaml::Node;
@@ -12,11 +12,7 @@ const MESH: &[&str] = &["istio-proxy", "linkerd-proxy"];
 pub(crate) fn check(context: &ContainerContext) {
     let container = context.node;
     let name = context.name();
-    let is_asked = context
-        .pod
-        .spec
-        .get("readinessGates")
-        .is_some_and(|gates| !gates.is_empty());
+    let is_asked = context.pod.spec.is_filled("readinessGates");
     if container.get("readinessProbe").is_some() || is_asked || MESH.contains(&&*name) {
         return;
     }
@@ -40,14 +36,14 @@ pub(crate) fn check(context: &ContainerContext) {
 }
 
 /// Whether the set has Services in the namespace, which suggests that it has all of them.
-pub(super) fn has_services(set: &ObjectSet<'_>, workload: Workload<'_, '_>) -> bool {
+pub(super) fn has_services(set: &ObjectSet, workload: Workload) -> bool {
     let namespace = workload.object.namespace.as_deref();
     let mut services = set.graph().of_kind(("", "Service"), namespace);
     services.next().is_some()
 }
 
 /// The name of a Service that the container serves, and the port that it sends requests to.
-fn service_of<'t>(context: &ContainerContext<'_, 't>) -> Option<(String, Label)> {
+fn service_of(context: &ContainerContext) -> Option<(String, Label)> {
     let container = context.node;
     if says_itself(container) {
         return None;
@@ -59,13 +55,13 @@ fn service_of<'t>(context: &ContainerContext<'_, 't>) -> Option<(String, Label)>
 }
 
 /// Whether a readiness probe is unnecessary: a startup probe delays readiness, and Prometheus retries an exporter.
-fn says_itself(container: Node<'_>) -> bool {
+fn says_itself(container: Node) -> bool {
     container.get("startupProbe").is_some() || is_exporter(container)
 }
 
 /// Whether the image is an exporter or a proxy for another container.
-fn is_exporter(container: Node<'_>) -> bool {
-    let image = container.text_at("image").unwrap_or_default();
+fn is_exporter(container: Node) -> bool {
+    let image = container.text_or_empty("image");
     let name = ImageReference::parse(&image).and_then(|image| image.path.rsplit('/').next());
     name.is_some_and(|name| name.contains("exporter") || name.contains("rbac-proxy"))
 }
@@ -90,7 +86,7 @@ fn served_by<'t>(
 }
 
 /// Whether a Service port reaches the container: it declares the port, or it is the only container.
-fn is_of(port: Node<'_>, workload: Workload<'_, '_>, container: Node<'_>) -> bool {
+fn is_of(port: Node, workload: Workload, container: Node) -> bool {
     let Some(target) = port.get("targetPort").or_else(|| port.get("port")) else {
         return false;
     };
@@ -101,12 +97,7 @@ fn is_of(port: Node<'_>, workload: Workload<'_, '_>, container: Node<'_>) -> boo
     if let Some(declared) = declared(container, target) {
         return !is_for_metrics(declared);
     }
-    let is_alone = workload
-        .pod
-        .containers()
-        .filter(|other| other.role == Role::Regular)
-        .count()
-        == 1;
+    let is_alone = workload.pod.regular_containers().count() == 1;
     let others = workload
         .pod
         .containers()
@@ -115,7 +106,7 @@ fn is_of(port: Node<'_>, workload: Workload<'_, '_>, container: Node<'_>) -> boo
 }
 
 /// Returns the container port with this name or number.
-fn declared<'t>(container: Node<'t>, target: Node<'_>) -> Option<Node<'t>> {
+fn declared<'t>(container: Node<'t>, target: Node) -> Option<Node<'t>> {
     let mut ports = container.items_at("ports");
     let key = if target.as_i64().is_some() {
         "containerPort"
@@ -126,8 +117,8 @@ fn declared<'t>(container: Node<'t>, target: Node<'_>) -> Option<Node<'t>> {
 }
 
 /// Whether the name suggests a metrics or debug port.
-fn is_for_metrics(port: Node<'_>) -> bool {
-    let name = port.text_at("name").unwrap_or_default();
+fn is_for_metrics(port: Node) -> bool {
+    let name = port.text_or_empty("name");
     [
         "metrics",
         "prometheus",

@@ -1,7 +1,7 @@
 //! Determines a workload's replica count.
 
 use crate::manifest::graph::{Autoscaler, Axis, End};
-use crate::manifest::{ObjectSet, Workload};
+use crate::manifest::{ObjectSet, Workload, defaults};
 use crate::yaml::Node;
 
 /// A workload's minimum replica count.
@@ -20,7 +20,7 @@ pub(in crate::checks) fn scale<'t>(
     workload: Workload<'_, 't>,
 ) -> Option<Scale<'t>> {
     let replicas = replicas(workload)?;
-    let own = replicas.map_or(Some(1), |replicas| replicas.as_i64())?;
+    let own = defaults::REPLICAS.or(replicas)?;
     let by = |least, object, node: Option<Node<'t>>| Scale {
         least,
         end: node.map(|node| End { object, node }),

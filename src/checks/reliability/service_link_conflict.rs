@@ -15,71 +15,7 @@ struct Reader {
     effect: &'static str,
 }
 
-const NO_PORT: &str = "expects a port number there";
-const REFUSES: &str = "refuses to start with it";
-
-const READERS: &[Reader] = &[
-    // <https://github.com/n8n-io/n8n/issues/8650>
-    Reader {
-        repositories: &["n8nio/n8n", "n8n-io/n8n"],
-        variable: "N8N_PORT",
-        effect: NO_PORT,
-    },
-    // <https://github.com/paperless-ngx/paperless-ngx/issues/264>
-    Reader {
-        repositories: &["paperless-ngx/paperless-ngx", "paperlessngx/paperless-ngx"],
-        variable: "PAPERLESS_PORT",
-        effect: NO_PORT,
-    },
-    // <https://github.com/louislam/uptime-kuma/pull/2083>
-    Reader {
-        repositories: &["louislam/uptime-kuma"],
-        variable: "UPTIME_KUMA_PORT",
-        effect: NO_PORT,
-    },
-    // <https://github.com/yuzutech/kroki/issues/576>
-    Reader {
-        repositories: &["yuzutech/kroki"],
-        variable: "KROKI_PORT",
-        effect: NO_PORT,
-    },
-    // <https://github.com/lmenezes/cerebro/issues/441>
-    Reader {
-        repositories: &["lmenezes/cerebro"],
-        variable: "CEREBRO_PORT",
-        effect: NO_PORT,
-    },
-    // <https://github.com/pact-foundation/pact-broker-docker/issues/14>
-    Reader {
-        repositories: &["pactfoundation/pact-broker"],
-        variable: "PACT_BROKER_PORT",
-        effect: NO_PORT,
-    },
-    // <https://github.com/confluentinc/cp-docker-images/issues/286>
-    Reader {
-        repositories: &["confluentinc/cp-kafka-rest"],
-        variable: "KAFKA_REST_PORT",
-        effect: REFUSES,
-    },
-    // `configure` of <https://github.com/confluentinc/kafka-images>
-    Reader {
-        repositories: &["confluentinc/cp-kafka"],
-        variable: "KAFKA_PORT",
-        effect: REFUSES,
-    },
-    // `configure` of <https://github.com/confluentinc/schema-registry-images>
-    Reader {
-        repositories: &["confluentinc/cp-schema-registry"],
-        variable: "SCHEMA_REGISTRY_PORT",
-        effect: REFUSES,
-    },
-    // <https://github.com/distribution/distribution-library-image/issues/138>
-    Reader {
-        repositories: &["registry", "distribution/distribution"],
-        variable: "REGISTRY_AUTH_PORT",
-        effect: "misreads it",
-    },
-];
+const READERS: &[Reader] = table!("service-link-readers");
 
 pub(crate) fn check(context: &WorkloadContext) {
     let links = context.node.get("enableServiceLinks");
@@ -100,7 +36,7 @@ pub(crate) fn check(context: &WorkloadContext) {
 
 /// Returns the variables that the image reads and the container does not set.
 fn readers<'t>(container: Container<'t>) -> impl Iterator<Item = (&'static Reader, Node<'t>)> {
-    let image = container.node.get("image");
+    let image = container.image;
     let found = image.into_iter().flat_map(|image| {
         let text = image.text();
         let path = ImageReference::parse(&text).map(|image| image.path);
@@ -148,7 +84,7 @@ fn judge<'t>(
 }
 
 /// Only Services with a cluster IP create variables.
-fn has_address(service: &Object<'_>) -> bool {
+fn has_address(service: &Object) -> bool {
     let text = |field: &str| {
         let spec = service.root.get("spec");
         spec.and_then(|spec| spec.get(field)).map(Node::text)

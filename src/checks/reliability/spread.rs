@@ -28,7 +28,7 @@ const MOST_SCHEDULERS: usize = 16;
 
 /// Whether the scheduler has default constraints that spread pods across nodes:
 /// <https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/#cluster-level-default-constraints>.
-pub(super) fn is_spread_by_default(set: &ObjectSet<'_>) -> bool {
+pub(super) fn is_spread_by_default(set: &ObjectSet) -> bool {
     let components = set.components().iter();
     let schedulers = components.filter(|component| component.program == Program::Scheduler);
     let keys = schedulers.take(MOST_SCHEDULERS).flat_map(|scheduler| {
@@ -50,9 +50,9 @@ pub(super) fn repulsions<'t>(pod: &PodSpec<'t>) -> impl Iterator<Item = Node<'t>
 }
 
 /// Whether a term applies to this namespace, which is the default.
-fn reaches(term: Node<'_>, namespace: Option<&str>) -> bool {
+fn reaches(term: Node, namespace: Option<&str>) -> bool {
     let mut named = term.items_at("namespaces").peekable();
-    let is_own = |one: Node<'_>| {
+    let is_own = |one: Node| {
         let name = one.text();
         namespace.is_none_or(|own| own == name) || placeholder::is_unknown(&name)
     };
@@ -60,7 +60,7 @@ fn reaches(term: Node<'_>, namespace: Option<&str>) -> bool {
 }
 
 /// Whether a selector matches the pod, or might because of unknown values.
-pub(super) fn chooses(pod: &PodSpec<'_>, selector: Option<Node<'_>>) -> bool {
+pub(super) fn chooses(pod: &PodSpec, selector: Option<Node>) -> bool {
     let Some(node) = selector else {
         return false;
     };
@@ -70,7 +70,7 @@ pub(super) fn chooses(pod: &PodSpec<'_>, selector: Option<Node<'_>>) -> bool {
 
 /// A label as written in the pod's template.
 fn label<'t>(pod: &PodSpec<'t>, key: &str) -> Option<Cow<'t, str>> {
-    let labels = pod.metadata?.get("labels")?;
+    let labels = pod.labels()?;
     labels.get(key).map(Node::text)
 }
 
@@ -89,7 +89,7 @@ const GIVEN: &[&str] = &[
 ];
 
 /// Whether a selector has a placeholder or a run-time label.
-fn has_unknown(selector: Node<'_>) -> bool {
+fn has_unknown(selector: Node) -> bool {
     let is_given = |key: &str| GIVEN.contains(&key) || placeholder::is_unknown(key);
     let mut labels = selector.entries_at("matchLabels");
     let mut expressions = selector.items_at("matchExpressions");
@@ -100,7 +100,7 @@ fn has_unknown(selector: Node<'_>) -> bool {
 }
 
 /// Whether these fields are filled in before they are applied.
-fn is_open(spec: Node<'_>) -> bool {
+fn is_open(spec: Node) -> bool {
     let is_scalar = |field: &str| {
         let node = spec.get(field);
         node.is_some_and(|node| node.kind() == Kind::Scalar)

@@ -1,46 +1,41 @@
 //! Pods with too little time to shut down.
 
-use crate::manifest::Container;
+use crate::manifest::{Container, defaults};
 use crate::rule::WorkloadContext;
 use crate::value::ImageReference;
 use crate::yaml::Node;
 
-/// The API's default for `terminationGracePeriodSeconds`.
-const DEFAULT_GRACE: i64 = 30;
-
 pub(crate) fn check(context: &WorkloadContext) -> Option<()> {
     let field = context.node.get("terminationGracePeriodSeconds");
-    let grace = field.map_or(Some(DEFAULT_GRACE), |field| field.as_i64())?;
+    let grace = defaults::GRACE_PERIOD.or(field)?;
     let mut has_slow_hook = false;
     for container in context.pod.containers() {
         has_slow_hook |= hook(context, container, grace, field).is_some();
     }
+    let object = context.object;
     let is_served = matches!(&*context.object.kind, "Deployment" | "StatefulSet");
     if let Some(field) = field.filter(|_| grace == 0 && is_served && !has_slow_hook) {
         if context.pod.containers().all(is_pause) {
             return None;
         }
-        let message = format!(
-            "pods of {} are killed without a grace period",
-            context.object
-        );
+        let message = format!("pods of {object} are killed without a grace period");
         context.report(field, message).case("zero");
     }
     Some(())
 }
 
-fn is_pause(container: Container<'_>) -> bool {
+fn is_pause(container: Container) -> bool {
     let image = container.node.text_at("image");
     let image = image.as_deref().and_then(ImageReference::parse);
     image.is_some_and(|image| image.path.rsplit('/').next() == Some("pause"))
 }
 
 /// Reports a hook that sleeps for the whole grace period.
-fn hook<'t>(
-    context: &WorkloadContext<'_, 't>,
-    container: Container<'t>,
+fn hook(
+    context: &WorkloadContext,
+    container: Container,
     grace: i64,
-    field: Option<Node<'t>>,
+    field: Option<Node>,
 ) -> Option<()> {
     let hook = container.node.at("/lifecycle/preStop")?;
     let (node, seconds) = slept(hook)?;
@@ -81,7 +76,7 @@ fn slept(hook: Node<'_>) -> Option<(Node<'_>, i64)> {
     }
 }
 
-fn is_program(word: Node<'_>, names: &[&str]) -> bool {
+fn is_program(word: Node, names: &[&str]) -> bool {
     let path = word.text();
     let name = path.rsplit('/').next().unwrap_or_default();
     names.contains(&name)

@@ -7,6 +7,7 @@ use crate::yaml::Node;
 
 pub(crate) fn check(context: &WorkloadContext) {
     let pod = context.pod;
+    let object = context.object;
     for constraint in pod.spec.items_at("topologySpreadConstraints") {
         incomplete(context, constraint);
         let Some(selector) = constraint.get("labelSelector") else {
@@ -21,12 +22,9 @@ pub(crate) fn check(context: &WorkloadContext) {
         if chooses(pod, Some(selector)) {
             continue;
         }
-        let labels = pod.metadata.and_then(|metadata| metadata.get("labels"));
+        let labels = pod.labels();
         let label = |labels| context.label(Anchor::Key(labels), "pod labels set here");
-        let message = format!(
-            "spread constraint of {} does not select its own pods",
-            context.object
-        );
+        let message = format!("spread constraint of {object} does not select its own pods");
         context
             .report(selector, message)
             .case("selector-mismatched")
@@ -35,7 +33,7 @@ pub(crate) fn check(context: &WorkloadContext) {
 }
 
 /// Reports values that the API server rejects.
-fn incomplete<'t>(context: &WorkloadContext<'_, 't>, constraint: Node<'t>) {
+fn incomplete(context: &WorkloadContext, constraint: Node) {
     let name = context.name();
     let key = constraint.get("topologyKey");
     let key = key.filter(|key| !key.text().is_empty());

@@ -1,5 +1,6 @@
 //! StatefulSets whose update is held back.
 
+use crate::manifest::defaults;
 use crate::rule::ObjectContext;
 
 pub(crate) fn check(context: &ObjectContext) -> Option<()> {
@@ -8,7 +9,7 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     let rolls = at("/spec/updateStrategy/type").is_none_or(|kind| kind.text() == "RollingUpdate");
     let replicas = at("/spec/replicas");
     // The API's default.
-    let count = replicas.map_or(Some(1), |replicas| replicas.as_i64());
+    let count = defaults::REPLICAS.or(replicas);
     let first = partition.as_i64()?;
     let count = count?;
     if !rolls || first <= 0 || count <= 0 {

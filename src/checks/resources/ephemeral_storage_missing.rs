@@ -18,10 +18,8 @@ pub(crate) fn check(context: &ContainerContext) {
     }
     // A limit implies the request.
     if let Some(mark) = unlimited(context.node) {
-        let message = format!(
-            "container `{}` has no ephemeral storage limit",
-            context.name()
-        );
+        let name = context.name();
+        let message = format!("container `{name}` has no ephemeral storage limit");
         context.report(mark, message);
     }
 }
@@ -44,8 +42,8 @@ fn unlimited(container: Node<'_>) -> Option<Anchor<'static, '_>> {
 }
 
 /// Whether the container mounts an `emptyDir` that is on the disk of the node.
-fn mounts_disk(container: Node<'_>, pod: &PodSpec<'_>) -> bool {
-    let on_disk = |volume: &Node<'_>| {
+fn mounts_disk(container: Node, pod: &PodSpec) -> bool {
+    let on_disk = |volume: &Node| {
         let source = volume.get_written("emptyDir");
         source.is_some_and(|source| {
             source

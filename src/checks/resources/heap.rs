@@ -2,7 +2,6 @@
 
 use crate::manifest::Container;
 use crate::rule::Anchor;
-use crate::span::Span;
 use crate::value::{ImageReference, Quantity, placeholder};
 use crate::yaml::Node;
 
@@ -35,14 +34,7 @@ pub(super) enum What {
 impl<'t> Setting<'t> {
     /// Its location.
     pub(super) fn mark(&self) -> Anchor<'static, 't> {
-        let start = self.node.span().start as usize;
-        match self.node.raw().find(&self.text) {
-            Some(at) => Anchor::Bytes {
-                node: self.node,
-                span: Span::new(start + at, start + at + self.text.len()),
-            },
-            None => Anchor::Value(self.node),
-        }
+        Anchor::text_in(self.node, &self.text)
     }
 }
 
@@ -63,10 +55,9 @@ const JAVA_VARIABLES: &[&str] = &[
 pub(super) fn settings(container: Container<'_>) -> Vec<Setting<'_>> {
     let mut found = Vec::new();
     for variable in container.node.items_at("env") {
-        let (Some(name), Some(value)) = (variable.get("name"), variable.get("value")) else {
-            continue;
-        };
-        of_variable(&name.text(), value, &mut found);
+        if let (Some(name), Some(value)) = (variable.get("name"), variable.get("value")) {
+            of_variable(&name.text(), value, &mut found);
+        }
     }
     of_arguments(container, &mut found);
     found

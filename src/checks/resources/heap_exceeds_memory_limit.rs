@@ -90,8 +90,8 @@ fn judge<'t>(context: &ContainerContext<'_, 't>, setting: &Setting<'t>, limit: &
 
 /// Returns the highest safe heap percentage. Elasticsearch and Kafka also need page cache:
 /// <https://www.elastic.co/docs/deploy-manage/deploy/self-managed/important-settings-configuration>.
-fn most_of_limit(container: Container<'_>) -> i64 {
-    let image = container.node.text_at("image").unwrap_or_default();
+fn most_of_limit(container: Container) -> i64 {
+    let image = container.node.text_or_empty("image");
     let caches = ["elasticsearch", "kafka", "opensearch"];
     if caches.iter().any(|name| image.contains(name)) {
         75

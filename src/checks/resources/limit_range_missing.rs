@@ -10,7 +10,7 @@ pub(crate) fn check(context: &SetContext) {
         true => &["default", "defaultRequest", "max", "min"],
         false => &["default", "defaultRequest"],
     };
-    for (index, object) in context.objects.iter().enumerate() {
+    for (index, object) in context.indexed() {
         if !object.is("", "LimitRange") {
             continue;
         }
@@ -28,7 +28,7 @@ pub(crate) fn check(context: &SetContext) {
     }
 }
 
-fn lacking(limit: Node<'_>, fields: &[&str]) -> Vec<String> {
+fn lacking(limit: Node, fields: &[&str]) -> Vec<String> {
     let pairs = fields
         .iter()
         .flat_map(|field| ["cpu", "memory"].map(|resource| (field, resource)));

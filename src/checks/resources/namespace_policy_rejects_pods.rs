@@ -29,7 +29,7 @@ pub(crate) fn check(context: &SetContext) {
         return;
     }
     let mut namespaces: FxHashMap<Option<Cow<'_, str>>, Namespace> = FxHashMap::default();
-    for (index, object) in context.objects.iter().enumerate() {
+    for (index, object) in context.indexed() {
         if object.is("", "Namespace") {
             let name = Some(object.name.clone());
             namespaces.entry(name).or_default().object = Some(index);

@@ -90,7 +90,7 @@ impl Owner<'_> {
 }
 
 fn name(node: Node<'_>) -> Cow<'_, str> {
-    node.text_at("name").unwrap_or_default()
+    node.text_or_empty("name")
 }
 
 /// Returns all quantity fields of the object.

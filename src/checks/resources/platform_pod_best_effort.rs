@@ -32,7 +32,7 @@ const PLATFORM: &[WorkloadRole] = &[
 pub(crate) fn check(context: &SetContext) {
     let graph = context.graph();
     let mut has_default = false;
-    for (index, object) in context.objects.iter().enumerate() {
+    for (index, object) in context.indexed() {
         if object.is("scheduling.k8s.io", "PriorityClass") {
             has_default |= is_default(object);
             priority_class(context, index, object);
@@ -58,7 +58,7 @@ pub(crate) fn check(context: &SetContext) {
 }
 
 /// Whether the main container has a platform role. Sidecar proxies and toolbox shells do not count.
-fn is_platform(workload: Workload<'_, '_>) -> bool {
+fn is_platform(workload: Workload) -> bool {
     let mut containers = workload.pod.containers();
     let Some(first) = containers.find(|it| it.role == Role::Regular) else {
         return false;
@@ -72,11 +72,9 @@ fn is_platform(workload: Workload<'_, '_>) -> bool {
 
 /// Reports a workload without any requests.
 fn best_effort<'t>(context: &SetContext<'_, 't>, workload: Workload<'_, 't>) -> Option<()> {
-    let asks = |node: Node<'_>| {
+    let asks = |node: Node| {
         let lists = ["/resources/requests", "/resources/limits"];
-        lists
-            .iter()
-            .any(|list| node.at(list).is_some_and(|list| !list.is_empty()))
+        lists.iter().any(|list| node.is_filled(list))
     };
     let mut containers = workload.pod.containers();
     if asks(workload.pod.spec)
@@ -90,10 +88,9 @@ fn best_effort<'t>(context: &SetContext<'_, 't>, workload: Workload<'_, 't>) -> 
     }
     let container = containers.find(|container| container.role == Role::Regular)?;
     let mark = Anchor::missing(container.node, "resources");
-    let message = format!(
-        "platform workload `{}` has no resource requests and is evicted first",
-        workload.object.name
-    );
+    let name = &workload.object.name;
+    let message =
+        format!("platform workload `{name}` has no resource requests and is evicted first");
     context
         .report((workload.index, mark), message)
         .case("best-effort")
@@ -102,16 +99,14 @@ fn best_effort<'t>(context: &SetContext<'_, 't>, workload: Workload<'_, 't>) -> 
     Some(())
 }
 
-fn without_priority<'t>(context: &SetContext<'_, 't>, workload: Workload<'_, 't>, is_vital: bool) {
+fn without_priority(context: &SetContext, workload: Workload, is_vital: bool) {
     let spec = workload.pod.spec;
     if spec.get("priorityClassName").is_some() || spec.get("priority").is_some() {
         return;
     }
     let mark = Anchor::missing(spec, "priorityClassName");
-    let message = format!(
-        "platform workload `{}` has no priority class and can be preempted",
-        workload.object.name
-    );
+    let name = &workload.object.name;
+    let message = format!("platform workload `{name}` has no priority class and can be preempted");
     context
         .report((workload.index, mark), message)
         .case(if is_vital {
@@ -122,7 +117,7 @@ fn without_priority<'t>(context: &SetContext<'_, 't>, workload: Workload<'_, 't>
         .likely();
 }
 
-fn is_default(class: &Object<'_>) -> bool {
+fn is_default(class: &Object) -> bool {
     class.root.is_true("globalDefault")
 }
 
@@ -130,24 +125,16 @@ fn is_default(class: &Object<'_>) -> bool {
 const MOST: Quantity = Quantity::from_units(1_000_000_000);
 
 /// Reports a reserved priority or a high global default.
-fn priority_class<'t>(
-    context: &SetContext<'_, 't>,
-    index: usize,
-    class: &Object<'t>,
-) -> Option<()> {
+fn priority_class(context: &SetContext, index: usize, class: &Object) -> Option<()> {
     let value = class.root.get("value").and_then(amount)?;
     let is_reserved = value.value > MOST && !class.name.starts_with("system-");
     let (case, message) = if is_reserved {
-        let message = format!(
-            "{class} has the value `{}`, above the maximum of 1000000000",
-            value.text
-        );
+        let value = &value.text;
+        let message = format!("{class} has the value `{value}`, above the maximum of 1000000000");
         ("reserved", message)
     } else if is_default(class) && value.value > Quantity::from_units(1_000_000) {
-        let message = format!(
-            "{class} gives every pod the high priority `{}` by default",
-            value.text
-        );
+        let value = &value.text;
+        let message = format!("{class} gives every pod the high priority `{value}` by default");
         ("high-default", message)
     } else {
         return None;

@@ -8,17 +8,16 @@ use crate::value::Quantity;
 use crate::yaml::Node;
 
 /// Compares the containers' resources with the pod-level resources.
-pub(super) fn check<'t>(context: &ObjectContext<'_, 't>, pod: &PodSpec<'t>) {
+pub(super) fn check(context: &ObjectContext, pod: &PodSpec) {
     let Some(resources) = pod.spec.get("resources") else {
         return;
     };
     let containers: Vec<_> = pod.containers().collect();
     above_limit(context, resources, &containers);
     for (name, request) in amounts(resources.get("requests")) {
-        let Some(sum) = sum_of_requests(&containers, &name) else {
-            continue;
-        };
-        if sum > request.value {
+        if let Some(sum) = sum_of_requests(&containers, &name)
+            && sum > request.value
+        {
             let message = format!(
                 "{} requests `{}` of {name} per pod, less than its containers need",
                 context.object, request.text
@@ -29,11 +28,7 @@ pub(super) fn check<'t>(context: &ObjectContext<'_, 't>, pod: &PodSpec<'t>) {
 }
 
 /// Limits of containers above the limit of their pod.
-fn above_limit<'t>(
-    context: &ObjectContext<'_, 't>,
-    resources: Node<'t>,
-    containers: &[Container<'t>],
-) -> Option<()> {
+fn above_limit(context: &ObjectContext, resources: Node, containers: &[Container]) -> Option<()> {
     let limits = resources.get("limits")?;
     for container in containers
         .iter()
@@ -62,7 +57,7 @@ fn above_limit<'t>(
 
 /// Sums requests like the API server: sidecars run alongside the containers, and init containers run one at a time.
 /// `None` if a value is unknown.
-fn sum_of_requests(containers: &[Container<'_>], resource: &str) -> Option<Quantity> {
+fn sum_of_requests(containers: &[Container], resource: &str) -> Option<Quantity> {
     let mut together = Quantity::from_units(0);
     let mut peak = Quantity::from_units(0);
     let (init, regular): (Vec<&Container<'_>>, Vec<_>) = containers
@@ -86,7 +81,7 @@ fn sum_of_requests(containers: &[Container<'_>], resource: &str) -> Option<Quant
 }
 
 /// Returns the request, which defaults to the limit and then to zero; `None` if it is unknown.
-fn request_of(container: Node<'_>, resource: &str) -> Option<Quantity> {
+fn request_of(container: Node, resource: &str) -> Option<Quantity> {
     let Some(resources) = container.get("resources") else {
         return Some(Quantity::from_units(0));
     };

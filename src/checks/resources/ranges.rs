@@ -31,7 +31,7 @@ pub(super) fn autoscaler(context: &ObjectContext) {
     }
 }
 
-fn in_order<'t>(context: &ObjectContext<'_, 't>, fields: Node<'t>, (low, high): (&str, &str)) {
+fn in_order(context: &ObjectContext, fields: Node, (low, high): (&str, &str)) {
     for (name, lower) in amounts(fields.get(low)) {
         let upper = fields.get(high).and_then(|high| amount_under(high, &name));
         let Some(upper) = upper.filter(|upper| lower.value > upper.value) else {

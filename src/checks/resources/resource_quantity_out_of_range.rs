@@ -25,11 +25,11 @@ pub(crate) fn check(context: &ContainerContext) -> Option<()> {
 }
 
 /// Reports an amount beyond the `min` or `max` parameter.
-fn compare<'t>(
-    context: &ContainerContext<'_, 't>,
+fn compare(
+    context: &ContainerContext,
     what: &str,
     resource: &str,
-    amount: &Amount<'t>,
+    amount: &Amount,
     (bound, case): (&str, &str),
 ) -> Option<()> {
     let word = context.params.word(bound, resource)?;

@@ -24,7 +24,7 @@ pub(crate) fn check(context: &ObjectContext) {
     }
 }
 
-fn judge(place: &Place<'_>, text: &str) -> Option<(&'static str, Cow<'static, str>)> {
+fn judge(place: &Place, text: &str) -> Option<(&'static str, Cow<'static, str>)> {
     let (Some(value), Some(suffix)) = (Quantity::parse(text), Quantity::suffix(text)) else {
         let instead =
             likely(text).map_or_else(String::new, |likely| format!("; did you mean `{likely}`?"));
@@ -71,7 +71,7 @@ fn cpu(
 }
 
 fn bytes(
-    place: &Place<'_>,
+    place: &Place,
     value: Quantity,
     suffix: Suffix,
     text: &str,

@@ -9,7 +9,7 @@ use crate::yaml::Node;
 pub(crate) fn check(context: &SetContext) {
     unruled::namespaces(context, context.params, "ResourceQuota");
     let mut by_namespace: FxHashMap<_, Vec<(usize, Node<'_>)>> = FxHashMap::default();
-    for (index, object) in context.objects.iter().enumerate() {
+    for (index, object) in context.indexed() {
         if object.is("", "ResourceQuota") {
             // A quota without `hard` limits nothing.
             let hard = object.root.at("/spec/hard").unwrap_or(object.root);

@@ -11,14 +11,14 @@ const OWN: &[&str] = &["kube-node-lease", "kube-public", "kube-system"];
 
 /// Reports each declared namespace without an object of the kind. With `namespaces: used`, includes those that
 /// workloads refer to.
-pub(super) fn namespaces(context: &SetContext, params: Params<'_>, kind: &str) {
+pub(super) fn namespaces(context: &SetContext, params: Params, kind: &str) {
     if context.graph().is_patched() {
         return;
     }
     let is_used = params.text("namespaces") == Some("used");
     let mut ruled = FxHashSet::default();
     let mut found: FxHashMap<_, (usize, Node<'_>)> = FxHashMap::default();
-    for (index, object) in context.objects.iter().enumerate() {
+    for (index, object) in context.indexed() {
         let metadata = object.root.get("metadata");
         let at = |key| metadata.and_then(|metadata| metadata.get(key));
         if object.is("", kind) {

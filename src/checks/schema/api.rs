@@ -18,7 +18,7 @@ pub(super) fn mark_built_in(context: &ObjectContext, found: Diagnostic) -> bool 
 }
 
 /// Returns a path such as `spec.containers[0].ports`; empty for the object itself.
-pub(super) fn path<'t>(root: Node<'t>, node: Node<'t>) -> String {
+pub(super) fn path(root: Node, node: Node) -> String {
     let mut path = String::new();
     for token in pointer_to(root, node.id()).split('/').skip(1) {
         let token = token.replace("~1", "/").replace("~0", "~");

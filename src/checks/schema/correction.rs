@@ -9,7 +9,7 @@ use crate::schema::{Correction, Fault};
 use crate::yaml::Node;
 
 /// Correcting a key is unsafe: clients without strict validation drop an unknown field, so the fix puts it into effect.
-pub(super) fn fix(context: &ObjectContext, fault: &Fault<'_>) -> Option<Fix> {
+pub(super) fn fix(context: &ObjectContext, fault: &Fault) -> Option<Fix> {
     let mut fix = FixBuilder::at(context.source, fault.node);
     Some(match fault.correction.as_ref()? {
         Correction::Value(value) => {
@@ -38,7 +38,7 @@ pub(super) fn fix(context: &ObjectContext, fault: &Fault<'_>) -> Option<Fix> {
 /// Returns the pointer for a path such as `spec.containers[]`, if the field at `from` is only at the wrong level.
 ///
 /// In each list, the item must be the one that contains the field, or the only one.
-fn destination(root: Node<'_>, from: &str, path: &str) -> Option<String> {
+fn destination(root: Node, from: &str, path: &str) -> Option<String> {
     let mut pointer = String::new();
     for segment in path.split('.') {
         push_field(&mut pointer, segment.trim_end_matches("[]"));

@@ -7,15 +7,13 @@ use crate::value::cron;
 
 pub(crate) fn check(context: &ObjectContext) {
     refused::say(context, Topic::Schedule);
+    let object = context.object;
     if !context.object.is("batch", "CronJob") {
         return;
     }
     let schedule = context.object.root.at("/spec/schedule");
     if let Some(schedule) = schedule.filter(|schedule| cron::never_runs(&schedule.text())) {
-        let message = format!(
-            "{} never runs because `spec.schedule` matches no date",
-            context.object
-        );
+        let message = format!("{object} never runs because `spec.schedule` matches no date");
         // February 31 is a common way to define a job that is only started by hand.
         let is_intended = schedule.text().contains(" 31 2 ");
         context

@@ -131,7 +131,7 @@ fn ignored<'t>(object: &Object<'t>) -> Vec<Doubt<'t>> {
         false if is_external => "is ignored because the Service type is `ExternalName`",
         false => "is ignored because the Service type is not `ExternalName`",
     };
-    let is_set = |value: &Node<'_>| match value.kind() {
+    let is_set = |value: &Node| match value.kind() {
         Kind::Scalar => !value.text().is_empty(),
         Kind::Mapping | Kind::Sequence => !value.is_empty(),
     };

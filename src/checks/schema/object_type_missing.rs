@@ -50,11 +50,9 @@ pub(crate) fn check(context: &DocumentContext) {
 
 fn check_items(context: &DocumentContext, items: Node) {
     if items.kind() == Kind::Mapping {
+        let message = "`items` of a List must be a list of objects";
         context
-            .report(
-                Anchor::Key(items),
-                "`items` of a List must be a list of objects",
-            )
+            .report(Anchor::Key(items), message)
             .help("start each object with `- `");
     }
     for item in items.items() {
@@ -80,12 +78,8 @@ fn report(context: &DocumentContext, root: Node) -> Option<()> {
         (None, Some(kind)) => format!("add `apiVersion: {}`", kind.api_version),
         (None, None) => format!("add `{missing}`"),
     };
-    context
-        .report(
-            known,
-            format!("object with `{}` has no `{missing}`", known.text()),
-        )
-        .help(help);
+    let message = format!("object with `{}` has no `{missing}`", known.text());
+    context.report(known, message).help(help);
     Some(())
 }
 
@@ -117,14 +111,14 @@ fn is_manifest(context: &DocumentContext) -> bool {
 }
 
 /// Whether the document has an object name.
-fn is_named(root: Node<'_>) -> bool {
+fn is_named(root: Node) -> bool {
     let metadata = root.get("metadata");
     let says = |field| metadata.is_some_and(|metadata| said(metadata, field).is_some());
     says("name") || says("generateName")
 }
 
 /// Whether the document has a patch directive such as `$patch: delete`.
-fn is_directive(value: Node<'_>) -> bool {
+fn is_directive(value: Node) -> bool {
     let key = value.key_text();
     key.is_some_and(|key| schema::is_directive(&key))
 }

@@ -22,18 +22,18 @@ pub(super) fn say(context: &ObjectContext, topic: Topic) {
 }
 
 /// Whether a kustomization might fix the error with `namespace`, `namePrefix`, `nameSuffix`, `commonLabels` or a patch.
-fn is_given(refusal: &Invalid<'_>) -> bool {
+fn is_given(refusal: &Invalid) -> bool {
     let is_selector =
         matches!(&refusal.error, FieldErrorKind::Invalid(why) if why.starts_with("empty selector"));
     refusal.topic == Topic::Name || is_selector || matches!(refusal.place, Place::Missing(..))
 }
 
 /// Whether the error is a missing namespace, which a kustomization can supply.
-fn is_namespace(refusal: &Invalid<'_>) -> bool {
+fn is_namespace(refusal: &Invalid) -> bool {
     matches!(&refusal.place, Place::Missing(_, field) if *field == "namespace")
 }
 
-fn is_kustomization((_, document): &(SourceId, Document<'_>)) -> bool {
+fn is_kustomization((_, document): &(SourceId, Document)) -> bool {
     let root = document.root();
     root.is_some_and(|root| {
         let kind = root.text_at("kind");
@@ -42,7 +42,7 @@ fn is_kustomization((_, document): &(SourceId, Document<'_>)) -> bool {
 }
 
 /// Skips values that could not be decoded, and repeated errors at one location.
-fn is_said(faults: &[Fault<'_>], refusal: &Invalid<'_>) -> bool {
+fn is_said(faults: &[Fault], refusal: &Invalid) -> bool {
     faults
         .iter()
         .any(|fault| match (&fault.problem, &refusal.place) {
@@ -57,12 +57,7 @@ fn is_said(faults: &[Fault<'_>], refusal: &Invalid<'_>) -> bool {
         })
 }
 
-fn violation<'t>(
-    context: &ObjectContext<'_, 't>,
-    root: Node<'t>,
-    kind: &str,
-    refusal: &Invalid<'t>,
-) {
+fn violation(context: &ObjectContext, root: Node, kind: &str, refusal: &Invalid) {
     let path = api::path(root, refusal.place.node());
     let path = if path.is_empty() { kind } else { &path };
     let message = match (&refusal.error, &refusal.place) {
@@ -86,10 +81,10 @@ fn violation<'t>(
 }
 
 /// Reports at the error's location: the key for a null field, or the kind for a missing top-level field.
-fn place<'c, 't>(
-    context: &'c ObjectContext<'_, 't>,
-    root: Node<'t>,
-    place: &Place<'t>,
+fn place<'c>(
+    context: &'c ObjectContext,
+    root: Node,
+    place: &Place,
     message: String,
 ) -> Diagnostic<'c> {
     let (parent, field) = match place {

@@ -24,7 +24,7 @@ pub(crate) fn check(context: &ObjectContext) {
     }
 }
 
-fn unquoted<'t>(context: &ObjectContext<'_, 't>, root: Node<'t>, node: Node<'t>, what: &str) {
+fn unquoted(context: &ObjectContext, root: Node, node: Node, what: &str) {
     let (path, raw) = (api::path(root, node), node.raw());
     let message = format!("`{path}` must be a string, but `{raw}` is {what}");
     let fixed = format!("\"{raw}\"");
@@ -52,7 +52,7 @@ fn modes(volumes: Node<'_>) -> Vec<Node<'_>> {
 }
 
 /// Reports a decimal mode such as `400` that was meant to be octal.
-fn decimal<'t>(context: &ObjectContext<'_, 't>, root: Node<'t>, node: Node<'t>) -> Option<()> {
+fn decimal(context: &ObjectContext, root: Node, node: Node) -> Option<()> {
     let (raw, value) = (node.raw(), node.as_i64()?);
     let octal = i64::from_str_radix(raw, 8).ok()?;
     let is_meant = raw.len() == 3 && node.style() == Style::Plain && is_mode(octal);
@@ -83,7 +83,7 @@ fn is_mode(mode: i64) -> bool {
     (4..=7).contains(&owner) && is_within(group, owner) && is_within(others, group)
 }
 
-fn fix(context: &ObjectContext, node: Node<'_>, text: String, applicability: Applicability) -> Fix {
+fn fix(context: &ObjectContext, node: Node, text: String, applicability: Applicability) -> Fix {
     let title = format!("change the value to `{text}`");
     FixBuilder::at(context.source, node)
         .change("", Operation::Write(text))

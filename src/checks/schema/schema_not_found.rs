@@ -54,7 +54,7 @@ pub(crate) fn check(context: &ObjectContext) {
 }
 
 /// Whether the API was removed. It has no published schema, and the deprecation rules report it.
-fn has_ended(object: &Object<'_>) -> bool {
+fn has_ended(object: &Object) -> bool {
     schema::lifecycle(&object.api_version, &object.kind).is_some()
 }
 
@@ -105,7 +105,7 @@ fn mistake<'c>(context: &'c ObjectContext) -> Option<Diagnostic<'c>> {
 }
 
 /// Reports a kind that a CRD defines only in other versions or with a similar name.
-fn undefined<'c, 't>(context: &'c ObjectContext<'_, 't>) -> Option<Diagnostic<'c>> {
+fn undefined<'c>(context: &'c ObjectContext) -> Option<Diagnostic<'c>> {
     let object = context.object;
     let (api, name) = (&object.api_version, &object.kind);
     let (field, help) = match context.defines_in(object) {

@@ -26,7 +26,7 @@ pub(crate) fn check(context: &ObjectContext) {
 
 /// Returns the case and the effect of a null.
 fn meaning(
-    object: &Object<'_>,
+    object: &Object,
     of: Type,
     parent: &str,
     key: &str,

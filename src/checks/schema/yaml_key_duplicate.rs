@@ -30,7 +30,7 @@ pub(crate) fn check(context: &DocumentContext) {
 }
 
 /// Reports a key whose earlier values are lost.
-fn replaced<'t>(context: &DocumentContext<'_, 't>, key: &Repeated<'t>) -> Option<()> {
+fn replaced(context: &DocumentContext, key: &Repeated) -> Option<()> {
     let (&last, dropped) = key.values.split_last()?;
     let name = last.key_text().unwrap_or_default();
     let message = match dropped.len() {
@@ -49,7 +49,7 @@ fn replaced<'t>(context: &DocumentContext<'_, 't>, key: &Repeated<'t>) -> Option
 }
 
 /// Reports all harmless duplicates of a document once, because one template usually causes them all.
-fn merely_repeated<'t>(context: &DocumentContext<'_, 't>, keys: &[Repeated<'t>]) -> Option<()> {
+fn merely_repeated(context: &DocumentContext, keys: &[Repeated]) -> Option<()> {
     let (first, others) = keys.split_first()?;
     let &last = first.values.last()?;
     let name = last.key_text().unwrap_or_default();
@@ -77,7 +77,7 @@ fn merely_repeated<'t>(context: &DocumentContext<'_, 't>, keys: &[Repeated<'t>])
 impl Repeated<'_> {
     /// Whether all values have the same source text or string value.
     fn is_same(&self) -> bool {
-        let alike = |one: Node<'_>, other: Node<'_>| {
+        let alike = |one: Node, other: Node| {
             let is_same_text = || {
                 one.as_str()
                     .is_some_and(|text| Some(text) == other.as_str())
@@ -103,7 +103,7 @@ fn repeated<'t>(context: &DocumentContext<'_, 't>) -> Vec<Repeated<'t>> {
         .iter()
         .flat_map(|(first, later)| [first.id(), later.id()]);
     let values = values_of(context.node, &keys.collect());
-    let value = |key: Node<'_>| values.get(&key.id()).copied();
+    let value = |key: Node| values.get(&key.id()).copied();
     let mut repeated: Vec<Repeated<'t>> = Vec::new();
     let mut places: FxHashMap<u32, usize> = FxHashMap::default();
     for (first, later) in pairs {

@@ -1,7 +1,6 @@
 //! Parses assignments in embedded configuration files.
 
 use crate::rule::Anchor;
-use crate::span::Span;
 use crate::yaml::Node;
 
 /// `name = value`, `name: value`, `"name": "value",`, `export name=value`.
@@ -53,16 +52,11 @@ impl Assignment<'_> {
         let mut lines = raw.match_indices(self.line).map(|(at, _)| at);
         let line = lines.find(starts_line).or_else(|| raw.find(self.line));
         let at = line.zip(without_comment(self.line).rfind(self.value));
-        match at.filter(|_| !self.value.is_empty()) {
-            Some((line, value)) => {
-                let start = scalar.span().start as usize + line + value;
-                Anchor::Bytes {
-                    node: scalar,
-                    span: Span::new(start, start + self.value.len()),
-                }
-            }
-            None => Anchor::Value(scalar),
-        }
+        Anchor::part(
+            scalar,
+            at.map(|(line, value)| line + value),
+            self.value.len(),
+        )
     }
 }
 

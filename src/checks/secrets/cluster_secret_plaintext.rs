@@ -132,12 +132,12 @@ const K3S: &[&str] = &[
     "write-kubeconfig-mode",
 ];
 
-fn is_k3s(root: Node<'_>) -> bool {
+fn is_k3s(root: Node) -> bool {
     root.get("token").is_some() && K3S.iter().filter(|key| root.get(key).is_some()).count() >= 2
 }
 
 /// Whether the value is a literal, not a placeholder or a reference such as `vault://…`.
-fn is_open(node: Node<'_>) -> bool {
+fn is_open(node: Node) -> bool {
     let text = node.text();
     node.kind() == Kind::Scalar
         && !text.is_empty()

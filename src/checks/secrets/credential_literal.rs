@@ -5,7 +5,6 @@ use rustc_hash::FxHashSet;
 use super::named;
 use super::shape::{self, Found};
 use crate::rule::{Anchor, ObjectContext};
-use crate::span::Span;
 use crate::yaml::{Kind, Node, base64};
 
 pub(crate) fn check(context: &ObjectContext) {
@@ -98,18 +97,14 @@ impl<'t> Walk<'_, '_, 't> {
     }
 
     fn add(&mut self, mark: Anchor<'_, 't>, found: &Found) {
-        let message = format!(
-            "{} contains {} in plain text",
-            self.context.object, found.what
-        );
+        let (object, what) = (self.context.object, &found.what);
+        let message = format!("{object} contains {what} in plain text");
         self.context.report(mark, message).case(found.case);
     }
 
     fn add_example(&mut self, mark: Anchor<'_, 't>, found: &Found) {
-        let message = format!(
-            "{} contains an example of {}",
-            self.context.object, found.what
-        );
+        let (object, what) = (self.context.object, &found.what);
+        let message = format!("{object} contains an example of {what}");
         self.context
             .report(mark, message)
             .case("example")
@@ -119,15 +114,5 @@ impl<'t> Walk<'_, '_, 't> {
 
 /// Returns the credential's span if it appears literally in the source, or else the whole scalar.
 fn mark<'t>(node: Node<'t>, text: &str, found: &Found) -> Anchor<'static, 't> {
-    let token = text.get(found.range.clone()).unwrap_or_default();
-    match node.raw().find(token) {
-        Some(at) => {
-            let start = node.span().start as usize + at;
-            Anchor::Bytes {
-                node,
-                span: Span::new(start, start + token.len()),
-            }
-        }
-        None => Anchor::Value(node),
-    }
+    Anchor::text_in(node, text.get(found.range.clone()).unwrap_or_default())
 }

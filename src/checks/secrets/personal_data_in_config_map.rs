@@ -23,7 +23,7 @@ pub(crate) fn check(context: &ObjectContext) {
     }
 }
 
-fn violation<'t>(context: &ObjectContext<'_, 't>, mark: Anchor<'_, 't>, key: &str, what: &str) {
+fn violation(context: &ObjectContext, mark: Anchor, key: &str, what: &str) {
     let name = context.name();
     let message = format!("`{key}` of ConfigMap `{name}` contains {what}");
     context.report(mark, message).likely();

@@ -60,7 +60,7 @@ fn possibly(
     }
 }
 
-fn violation<'t>(context: &ObjectContext<'_, 't>, mark: Anchor<'_, 't>, key: &str) {
+fn violation(context: &ObjectContext, mark: Anchor, key: &str) {
     let name = context.name();
     let message = format!("`{key}` of ConfigMap `{name}` contains a plain-text secret");
     context.report(mark, message).likely();

@@ -6,8 +6,7 @@ use crate::rule::ContainerContext;
 
 pub(crate) fn check(context: &ContainerContext) {
     check_arguments(context);
-    let variables = context.node.items_at("env");
-    for variable in variables {
+    for variable in context.node.items_at("env") {
         let (Some(name), Some(value)) = (variable.get("name"), variable.get("value")) else {
             continue;
         };
@@ -87,10 +86,8 @@ fn check_arguments(context: &ContainerContext) {
             && !names::may_name_an_object(name)
             && !allows(context, flag, &value)
         {
-            let message = format!(
-                "`{flag}` of container `{}` contains a secret in plain text",
-                context.name()
-            );
+            let name = context.name();
+            let message = format!("`{flag}` of container `{name}` contains a secret in plain text");
             context.report(node, message).case("argument").likely();
         }
     }

@@ -42,17 +42,17 @@ const KEEPERS: &[&str] = &[
 ];
 
 /// Whether the object shows that this repository protects its secrets.
-fn is_witness(object: &Object<'_>) -> bool {
+fn is_witness(object: &Object) -> bool {
     KEEPERS.contains(&&*object.kind) || object.is("", "Secret") && is_encrypted(object)
 }
 
 /// SOPS adds its metadata to the encrypted document.
-fn is_encrypted(object: &Object<'_>) -> bool {
+fn is_encrypted(object: &Object) -> bool {
     object.root.get("sops").is_some()
 }
 
 /// Whether the object is handwritten, not rendered or exported.
-fn is_source(object: &Object<'_>) -> bool {
+fn is_source(object: &Object) -> bool {
     object.template.is_none() && !object.is_live() && !is_encrypted(object)
 }
 

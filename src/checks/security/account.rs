@@ -90,11 +90,7 @@ impl<'s, 't> Accounts<'s, 't> {
     }
 
     /// Whether a pod mounts its token. The pod's setting overrides the account's.
-    pub(in crate::checks) fn gives_token(
-        &self,
-        pod: &PodSpec<'_>,
-        namespace: Option<&str>,
-    ) -> bool {
+    pub(in crate::checks) fn gives_token(&self, pod: &PodSpec, namespace: Option<&str>) -> bool {
         wants_token(pod.spec).unwrap_or_else(|| !self.keeps_its_token(&of(pod).name, namespace))
     }
 
@@ -108,16 +104,16 @@ impl<'s, 't> Accounts<'s, 't> {
 }
 
 /// Whether a pod or account sets `automountServiceAccountToken: false`.
-pub(super) fn says_no(node: Node<'_>) -> bool {
+pub(super) fn says_no(node: Node) -> bool {
     wants_token(node) == Some(false)
 }
 
 /// Whether it explicitly sets the field to true.
-pub(super) fn says_yes(node: Node<'_>) -> bool {
+pub(super) fn says_yes(node: Node) -> bool {
     wants_token(node) == Some(true)
 }
 
-fn wants_token(node: Node<'_>) -> Option<bool> {
+fn wants_token(node: Node) -> Option<bool> {
     node.bool_at("automountServiceAccountToken")
 }
 

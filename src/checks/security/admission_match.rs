@@ -80,9 +80,7 @@ impl<'t> Created<'_, 't> {
             let mut rules = constraints.items_at(list);
             rules.any(|rule| self.is_in(rule))
         };
-        let has_rules = constraints
-            .get("resourceRules")
-            .is_some_and(|rules| !rules.is_empty());
+        let has_rules = constraints.is_filled("resourceRules");
         (!has_rules || any("resourceRules"))
             && !any("excludeResourceRules")
             && self.has_labels(constraints.get("objectSelector"))
@@ -99,7 +97,7 @@ impl<'t> Created<'_, 't> {
             let mut names = rule.items_at(list).map(Node::text);
             names.any(|name| name == "*" || name == wanted)
         };
-        let is_in_scope = match &*rule.text_at("scope").unwrap_or_default() {
+        let is_in_scope = match &*rule.text_or_empty("scope") {
             "Namespaced" => self.is_namespaced,
             "Cluster" => !self.is_namespaced,
             _ => true,
@@ -137,7 +135,7 @@ impl<'t> Created<'_, 't> {
 }
 
 /// Whether a selector certainly matches this metadata. A missing selector matches everything.
-pub(super) fn chooses(selector: Option<Node<'_>>, metadata: Option<Node<'_>>) -> bool {
+pub(super) fn chooses(selector: Option<Node>, metadata: Option<Node>) -> bool {
     let Some(selector) = selector else {
         return true;
     };

@@ -38,7 +38,7 @@ pub(crate) fn check(context: &SetContext) {
             .map(|(_, binding)| policy.bound(context, binding))
             .collect();
         // Admission policies do not apply to policies.
-        let objects = context.objects.iter().enumerate().filter(|(_, object)| {
+        let objects = context.indexed().filter(|(_, object)| {
             !bindings.is_empty() && object.group() != "admissionregistration.k8s.io"
         });
         for (at, object) in objects {
@@ -54,15 +54,15 @@ fn of_kind<'s, 't>(
     set: &'s ObjectSet<'t>,
     kind: &'static str,
 ) -> impl Iterator<Item = (usize, &'s Object<'t>)> {
-    let objects = set.objects.iter().enumerate();
+    let objects = set.indexed();
     objects.filter(move |(_, object)| object.is("admissionregistration.k8s.io", kind))
 }
 
-fn text(root: Node<'_>, pointer: &str) -> String {
-    root.text_at(pointer).unwrap_or_default().into_owned()
+fn text(root: Node, pointer: &str) -> String {
+    root.text_or_empty(pointer).into_owned()
 }
 
-fn denies(binding: Node<'_>) -> bool {
+fn denies(binding: Node) -> bool {
     let actions = binding.at("/spec/validationActions");
     actions.is_some_and(|actions| actions.items().any(|action| action.text() == "Deny"))
 }
@@ -99,7 +99,7 @@ impl<'t> Policy<'t> {
     fn read(index: usize, policy: &Object<'t>) -> Option<Self> {
         let spec = policy.root.get("spec")?;
         let parsed =
-            |owner: Node<'_>, field: &str| Expression::parse(&owner.get(field)?.as_str()?).ok();
+            |owner: Node, field: &str| Expression::parse(&owner.get(field)?.as_str()?).ok();
         let items = |list: &str| spec.items_at(list);
         Some(Self {
             index,
@@ -215,7 +215,7 @@ impl<'t> Policy<'t> {
 }
 
 impl Validation<'_> {
-    fn words(&self, bindings: &Bindings<'_>, budget: &mut Budget) -> String {
+    fn words(&self, bindings: &Bindings, budget: &mut Budget) -> String {
         let expression = self.message_expression.as_ref();
         let evaluated = expression.and_then(|expression| expression.text(bindings, budget));
         let evaluated = evaluated.filter(|text| !text.trim().is_empty() && !text.contains('\n'));
@@ -247,7 +247,7 @@ fn params<'s, 't>(
 }
 
 /// Returns the known parts of the request that creates the object.
-fn request(created: &Created<'_, '_>) -> serde_json::Value {
+fn request(created: &Created) -> serde_json::Value {
     let object = created.object;
     let (group, version) = object
         .api_version
@@ -276,7 +276,7 @@ fn bind<'v, 't: 'v>(
 ) {
     let known = variables();
     let object = created.object;
-    let shape = |object: &Object<'_>| {
+    let shape = |object: &Object| {
         known.named(if object.is_builtin() {
             "builtin"
         } else {

@@ -8,7 +8,7 @@ pub(crate) fn check(context: &ContainerContext) {
     let container = context.container;
     let field = security_context::effective(context.pod, container, "/appArmorProfile/type");
     let profile = field.or_else(|| apparmor_unconfined::annotation(context.pod, container));
-    let is_none = |profile: &Node<'_>| profile.text().eq_ignore_ascii_case("unconfined");
+    let is_none = |profile: &Node| profile.text().eq_ignore_ascii_case("unconfined");
     if profile.as_ref().is_none_or(is_none) {
         let message = format!("{container} has no AppArmor profile");
         let missing = Anchor::missing(container.node, "securityContext");

@@ -15,11 +15,7 @@ pub(crate) fn check(context: &WorkloadContext) {
     if settings.is_empty() {
         return;
     }
-    let case = security_context::milder_case(context);
-    let place = match case {
-        Some("daemon-set") => " on every node",
-        _ => "",
-    };
+    let (case, place) = security_context::case_and_extent(context);
     for setting in settings {
         let text = setting.node.text();
         let whom = setting.speaker(context);
@@ -63,6 +59,6 @@ fn annotations<'t>(workload: Workload<'_, 't>) -> Vec<Setting<'t>> {
 
 /// Returns a container's annotation.
 pub(super) fn annotation<'t>(pod: &PodSpec<'t>, container: Container<'t>) -> Option<Node<'t>> {
-    let annotations = pod.metadata?.get("annotations")?;
+    let annotations = pod.annotations()?;
     annotations.get(&format!("{ANNOTATION}{}", container.name()))
 }

@@ -40,7 +40,7 @@ pub(crate) fn check(context: &WorkloadContext) -> Option<()> {
 }
 
 /// The names of the volumes that are claims.
-fn claimed<'t>(workload: Workload<'_, 't>) -> FxHashSet<String> {
+fn claimed(workload: Workload) -> FxHashSet<String> {
     let volumes = workload.pod.volumes();
     let claims = volumes.filter(|volume| {
         volume.get("persistentVolumeClaim").is_some() || volume.get("ephemeral").is_some()
@@ -63,7 +63,7 @@ fn writable_mount<'t>(container: Container<'t>, volumes: &FxHashSet<String>) -> 
     })
 }
 
-fn is_not_root<'t>(pod: &PodSpec<'t>, container: Container<'t>) -> bool {
+fn is_not_root(pod: &PodSpec, container: Container) -> bool {
     let user = security_context::effective(pod, container, "/runAsUser").and_then(Node::as_i64);
     let forbids =
         security_context::effective(pod, container, "/runAsNonRoot").and_then(Node::as_bool);
@@ -71,7 +71,7 @@ fn is_not_root<'t>(pod: &PodSpec<'t>, container: Container<'t>) -> bool {
 }
 
 /// Whether a root init container can change the owner.
-fn hands_over<'t>(pod: &PodSpec<'t>, container: Container<'t>) -> bool {
+fn hands_over(pod: &PodSpec, container: Container) -> bool {
     let user = security_context::effective(pod, container, "/runAsUser").and_then(Node::as_i64);
     container.role == Role::Init
         && (user == Some(0) || user.is_none() && !is_not_root(pod, container))

@@ -19,9 +19,9 @@ pub(crate) fn check(context: &ContainerContext) {
     context.report(mark, message);
 }
 
-fn is_walled<'t>(pod: &PodSpec<'t>, container: Container<'t>) -> bool {
+fn is_walled(pod: &PodSpec, container: Container) -> bool {
     let effective = |pointer| security_context::effective(pod, container, pointer);
-    let is_profile = |profile: Node<'_>| profile.text() != "Unconfined";
+    let is_profile = |profile: Node| profile.text() != "Unconfined";
     // Capabilities cannot be inherited from the pod.
     let own = container.node.at("/securityContext/capabilities");
     let capabilities = |list| own?.get(list);

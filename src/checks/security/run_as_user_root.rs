@@ -69,7 +69,7 @@ fn contradiction<'c, 't>(
     Some(violation)
 }
 
-fn runs(context: &WorkloadContext, setting: &Setting<'_>) -> String {
+fn runs(context: &WorkloadContext, setting: &Setting) -> String {
     let whom = setting.speaker(context);
     match setting.container {
         Some(_) => format!("{whom} runs"),
@@ -82,11 +82,10 @@ const TAKE_ROOT: &[&str] = &[
     "chown", "chmod", "chgrp", "setfacl", "sysctl", "modprobe", "ulimit",
 ];
 
-fn hands_over(container: Container<'_>) -> bool {
-    let lists = ["command", "args"];
-    let words = lists
-        .into_iter()
-        .filter_map(|list| container.node.get(list))
+fn hands_over(container: Container) -> bool {
+    let words = container
+        .node
+        .each_of(["command", "args"])
         .flat_map(Node::items);
     container.role == Role::Init
         && words

@@ -16,11 +16,7 @@ pub(crate) fn check(context: &WorkloadContext) {
     if settings.is_empty() {
         return;
     }
-    let case = security_context::milder_case(context);
-    let place = match case {
-        Some("daemon-set") => " on every node",
-        _ => "",
-    };
+    let (case, place) = security_context::case_and_extent(context);
     for setting in settings {
         if matches!(&*setting.node.text(), "Unconfined" | "unconfined") {
             let whom = setting.speaker(context);

@@ -47,7 +47,7 @@ pub(super) fn unprivileged<'t>(pod: &PodSpec<'t>) -> impl Iterator<Item = Contai
 }
 
 /// Whether the container is not privileged.
-pub(super) fn has_walls(container: Container<'_>) -> bool {
+pub(super) fn has_walls(container: Container) -> bool {
     own(container, "/privileged").and_then(Node::as_bool) != Some(true)
 }
 
@@ -84,7 +84,7 @@ impl<'t> Setting<'t> {
     pub(super) fn speaker(&self, context: &WorkloadContext) -> String {
         match self.container {
             Some(container) => container.to_string(),
-            None => format!("{} `{}`", context.object.kind, context.object.name),
+            None => context.object.to_string(),
         }
     }
 
@@ -102,5 +102,13 @@ impl<'t> Setting<'t> {
             .report(self.node, message)
             .case(case)
             .container(container)
+    }
+}
+
+/// Returns the milder case of a pod without a profile, and the words that it adds to the message.
+pub(super) fn case_and_extent(context: &WorkloadContext) -> (Option<&'static str>, &'static str) {
+    match milder_case(context) {
+        case @ Some("daemon-set") => (case, " on every node"),
+        case => (case, ""),
     }
 }

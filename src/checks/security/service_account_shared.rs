@@ -32,8 +32,8 @@ pub(crate) fn check(context: &SetContext) {
             continue;
         };
         let message = format!(
-            "{} `{}` shares ServiceAccount `{}` with {} `{}`",
-            object.kind, object.name, account.name, other.object.kind, other.object.name
+            "{object} shares ServiceAccount `{}` with {}",
+            account.name, other.object
         );
         context
             .report(node, message)

@@ -31,8 +31,8 @@ fn pod<'t>(
         false => ("pod", "has no known role"),
     };
     let message = format!(
-        "{} `{}` mounts the token of `{}`, which {rights}",
-        workload.object.kind, workload.object.name, account.name
+        "{} mounts the token of `{}`, which {rights}",
+        workload.object, account.name
     );
     let mark = match account.node {
         Some(node) => Anchor::Value(node),
@@ -42,7 +42,7 @@ fn pod<'t>(
 }
 
 /// Whether the pod explicitly mounts a token, and therefore needs it.
-fn mounts_a_token(workload: Workload<'_, '_>) -> bool {
+fn mounts_a_token(workload: Workload) -> bool {
     let sources = workload
         .pod
         .volumes()
@@ -51,7 +51,7 @@ fn mounts_a_token(workload: Workload<'_, '_>) -> bool {
     sources.any(|source| source.get("serviceAccountToken").is_some())
 }
 
-fn declared(context: &ObjectContext, accounts: &Accounts<'_, '_>) -> Option<()> {
+fn declared(context: &ObjectContext, accounts: &Accounts) -> Option<()> {
     let object = Some(context.object).filter(|object| object.is("", "ServiceAccount"))?;
     // A custom account is meant to be used, but pods get `default` implicitly.
     let is_meant = object.name != "default" && !account::says_yes(object.root);

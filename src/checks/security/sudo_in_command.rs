@@ -36,7 +36,7 @@ fn words(command: Node<'_>) -> Vec<Node<'_>> {
 
 /// Returns the word that calls `sudo`: the first word or a shell script.
 fn calling<'t>(command: &[Node<'t>]) -> Option<Node<'t>> {
-    let is_before = |word: &&Node<'_>| {
+    let is_before = |word: &&Node| {
         let word = word.text();
         STARTERS.contains(&base_name(&word)) || word == "--"
     };
@@ -54,7 +54,7 @@ fn calling<'t>(command: &[Node<'t>]) -> Option<Node<'t>> {
         return None;
     }
     // `-c`, `-ec`, `-exc`: the script is the next word.
-    let is_script_flag = |word: &Node<'_>| {
+    let is_script_flag = |word: &Node| {
         let word = word.text();
         word.starts_with('-') && !word.starts_with("--") && word.ends_with('c')
     };

@@ -44,16 +44,14 @@ fn judge<'t>(
     let mode = spec.get("volumeMode");
     let is_block = mode.is_some_and(|mode| mode.text() == "Block");
     let mut modes = spec.items_at("accessModes");
+    let object = context.object;
     let (case, mark, message) = match modes.find(|mode| mode.text() == "ReadWriteMany") {
         Some(many)
             if !is_block
                 && is_of(class, VolumeTrait::OneNodeFileSystem)
                 && !is_shared(set, driver) =>
         {
-            let message = format!(
-                "{} needs shared volumes, which `{driver}` lacks",
-                context.object
-            );
+            let message = format!("{object} needs shared volumes, which `{driver}` lacks");
             ("many-nodes", many, message)
         }
         _ => {
@@ -61,10 +59,7 @@ fn judge<'t>(
             (
                 "block",
                 mode,
-                format!(
-                    "{} needs block volumes, which `{driver}` lacks",
-                    context.object
-                ),
+                format!("{object} needs block volumes, which `{driver}` lacks"),
             )
         }
     };
@@ -92,7 +87,7 @@ fn judge<'t>(
 /// Whether local-path is configured with a shared directory.
 ///
 /// <https://github.com/rancher/local-path-provisioner#configuration>
-fn is_shared(set: &ObjectSet<'_>, driver: &str) -> bool {
+fn is_shared(set: &ObjectSet, driver: &str) -> bool {
     let config = ("", "ConfigMap");
     let mut configs = set.graph().named(config, None, "local-path-config");
     driver == "rancher.io/local-path"

@@ -18,8 +18,9 @@ pub(crate) fn check(context: &ObjectContext) {
             elasticsearch(context);
         }
         ("kafka.strimzi.io", "Kafka" | "KafkaNodePool") => {
-            let places = ["/spec/kafka/storage", "/spec/storage"];
-            let storages = places.iter().filter_map(|place| object.root.at(place));
+            let storages = object
+                .root
+                .each_of(["/spec/kafka/storage", "/spec/storage"]);
             // <https://strimzi.io/docs/operators/latest/configuring#type-PersistentClaimStorage-reference>
             for storage in storages {
                 let all = storage.items_at("volumes").chain([storage]);
@@ -38,7 +39,7 @@ pub(crate) fn check(context: &ObjectContext) {
     }
 }
 
-fn stateful_set<'t>(context: &ObjectContext<'_, 't>) -> Option<()> {
+fn stateful_set(context: &ObjectContext) -> Option<()> {
     let policy = context
         .object
         .root
@@ -59,7 +60,7 @@ fn stateful_set<'t>(context: &ObjectContext<'_, 't>) -> Option<()> {
 /// The operator deletes claims by default.
 ///
 /// <https://www.elastic.co/docs/deploy-manage/deploy/cloud-on-k8s/volume-claim-templates>
-fn elasticsearch<'t>(context: &ObjectContext<'_, 't>) -> Option<()> {
+fn elasticsearch(context: &ObjectContext) -> Option<()> {
     let spec = context.object.root.get("spec")?;
     let policy = spec.get("volumeClaimDeletePolicy");
     if policy.is_some_and(|policy| policy.text() != "DeleteOnScaledownAndClusterDeletion") {
@@ -74,7 +75,7 @@ fn elasticsearch<'t>(context: &ObjectContext<'_, 't>) -> Option<()> {
     Some(())
 }
 
-fn switch<'t>(context: &ObjectContext<'_, 't>, parent: Node<'t>, field: &str) -> Option<()> {
+fn switch(context: &ObjectContext, parent: Node, field: &str) -> Option<()> {
     let value = parent.get(field)?;
     let message = format!("deleting {} also deletes its data", context.object);
     if value.as_bool() == Some(true) {

@@ -77,14 +77,14 @@ pub(super) fn servers<'t>(context: &ObjectContext<'_, 't>) -> Vec<Server<'t>> {
         .collect()
 }
 
-fn is_by_name_for_nothing(workload: Workload<'_, '_>) -> bool {
+fn is_by_name_for_nothing(workload: Workload) -> bool {
     let name = workload.object.name.to_ascii_lowercase();
     name.contains("test") || name.contains("cache")
 }
 
 /// Whether a workload's name or configuration shows that its data is disposable.
-pub(super) fn is_cache(workload: Workload<'_, '_>) -> bool {
-    let is_it = |container: Container<'_>| {
+pub(super) fn is_cache(workload: Workload) -> bool {
+    let is_it = |container: Container| {
         let text = container.node.text_at("image")?;
         let database = database(&ImageReference::parse(&text)?)?;
         Some(is_without_data(database, container, &words(container)))
@@ -95,7 +95,7 @@ pub(super) fn is_cache(workload: Workload<'_, '_>) -> bool {
 
 impl<'t> Server<'t> {
     fn of(context: &ObjectContext<'_, 't>, container: Container<'t>) -> Option<Self> {
-        let image = container.node.get("image")?;
+        let image = container.image?;
         let text = image.text();
         let reference = ImageReference::parse(&text)?;
         let database = database(&reference)?;
@@ -160,7 +160,7 @@ impl Mount<'_> {
     }
 }
 
-fn database(image: &ImageReference<'_>) -> Option<&'static Database> {
+fn database(image: &ImageReference) -> Option<&'static Database> {
     if !image.host.is_none_or(|host| REGISTRIES.contains(&host)) {
         return None;
     }
@@ -179,7 +179,7 @@ fn words(container: Container<'_>) -> Vec<Cow<'_, str>> {
 }
 
 /// Whether the container runs the server: by the image's entrypoint, or by its name.
-fn is_server(database: &Database, container: Container<'_>, words: &[Cow<'_, str>]) -> bool {
+fn is_server(database: &Database, container: Container, words: &[Cow<'_, str>]) -> bool {
     let Some(first) = words.first() else {
         return true;
     };
@@ -190,13 +190,13 @@ fn is_server(database: &Database, container: Container<'_>, words: &[Cow<'_, str
 }
 
 /// Whether the container is a cache or a member without data.
-fn is_without_data(database: &Database, container: Container<'_>, words: &[Cow<'_, str>]) -> bool {
+fn is_without_data(database: &Database, container: Container, words: &[Cow<'_, str>]) -> bool {
     let says = |what: &str| words.iter().any(|word| word.contains(what));
     let variable = |name: &str| {
         let mut variables = container.node.items_at("env");
         variables.find(|variable| variable.get("name").is_some_and(|it| it.text() == name))
     };
-    let value = |name| variable(name).map(|it: Node<'_>| it.text_at("value").unwrap_or_default());
+    let value = |name| variable(name).map(|it: Node| it.text_or_empty("value"));
     match database.name {
         "MongoDB" => says("arbiter") || container.name().contains("arbiter"),
         "Redis" => {
@@ -238,7 +238,7 @@ fn told<'t>(
         }
     }
     for variable in container.node.items_at("env") {
-        let name = variable.text_at("name").unwrap_or_default();
+        let name = variable.text_or_empty("name");
         if found.is_none() && database.variables.contains(&&*name) {
             found = Some(variable.get("value")?.text());
         }
@@ -304,7 +304,7 @@ fn life<'t>(context: &ObjectContext<'_, 't>, volume: &str) -> VolumeLifetime<'t>
     let Some(workload) = context.as_workload() else {
         return VolumeLifetime::Other;
     };
-    let is_it = |name: Option<Node<'_>>| name.is_some_and(|name| name.text() == volume);
+    let is_it = |name: Option<Node>| name.is_some_and(|name| name.text() == volume);
     let mut templates = workload.object.root.items_at("/spec/volumeClaimTemplates");
     if templates.any(|template| is_it(template.at("/metadata/name"))) {
         return VolumeLifetime::Longer;

@@ -24,10 +24,9 @@ fn check_server(context: &WorkloadContext, server: &Server) -> Option<()> {
     let entry = entries.find(|entry| entry.has_text("mountPath", &mount.node.text()))?;
     let is_root = entry.get("subPath").or(entry.get("subPathExpr")).is_none();
     if is_root && is_ext4(context, &mount.volume)? {
-        let message = format!(
-            "{} cannot initialize volume `{}`, whose root contains `lost+found`",
-            server.database.name, mount.volume
-        );
+        let (name, volume) = (&server.database.name, &mount.volume);
+        let message =
+            format!("{name} cannot initialize volume `{volume}`, whose root contains `lost+found`");
         context
             .report(mount.node, message)
             .container(server.container)

@@ -31,13 +31,10 @@ pub(crate) fn check(context: &WorkloadContext) {
     }
     for container in context.pod.containers() {
         for mount in container.node.items_at("volumeMounts") {
-            let (Some(name), Some(at)) = (mount.get("name"), mount.get("mountPath")) else {
-                continue;
-            };
-            let Some(what) = files_of(container, &path::clean(&at.text())) else {
-                continue;
-            };
-            if let Some(remote) = remote(context, workload, &name.text()) {
+            if let (Some(name), Some(at)) = (mount.get("name"), mount.get("mountPath"))
+                && let Some(what) = files_of(container, &path::clean(&at.text()))
+                && let Some(remote) = remote(context, workload, &name.text())
+            {
                 remote.violation(context, container, what, at);
             }
         }
@@ -78,8 +75,7 @@ fn remote<'s, 't>(
     workload: Workload<'s, 't>,
     volume: &str,
 ) -> Option<Remote<'t>> {
-    let mut volumes = workload.pod.volumes();
-    let written = volumes.find(|other| other.get("name").is_some_and(|name| name.text() == volume));
+    let written = workload.pod.volume(volume);
     for source in ["nfs", "azureFile"] {
         if let Some(source) = written.and_then(|volume| volume.get(source)) {
             return Some(Remote {
@@ -146,8 +142,8 @@ fn of_class<'t>(
 }
 
 /// Returns Prometheus or SQLite if either stores files below the mount.
-fn files_of(container: Container<'_>, mount: &str) -> Option<&'static str> {
-    let image = container.node.get("image")?.text();
+fn files_of(container: Container, mount: &str) -> Option<&'static str> {
+    let image = container.image?.text();
     let is_below = |file: &str| path::is_at_or_below(&path::clean(file), mount);
     if role_of_image(&image) == Some(WorkloadRole::Prometheus) && image.contains("/prometheus") {
         return is_below(&prometheus_directory(container)).then_some("Prometheus");
@@ -161,7 +157,7 @@ fn files_of(container: Container<'_>, mount: &str) -> Option<&'static str> {
 }
 
 /// `--storage.tsdb.path`, or the image's working directory with the flag's default.
-fn prometheus_directory(container: Container<'_>) -> String {
+fn prometheus_directory(container: Container) -> String {
     let arguments = container.node.items_at("args");
     let mut told = arguments.filter_map(|argument| {
         let text = argument.text();

@@ -12,7 +12,7 @@ pub(crate) fn check(context: &WorkloadContext) {
     }
 }
 
-fn violation<'t>(context: &WorkloadContext<'_, 't>, server: &Server<'t>) -> Option<()> {
+fn violation(context: &WorkloadContext, server: &Server) -> Option<()> {
     let directory = server.directories.first()?;
     let mounts: Vec<_> = server
         .directories

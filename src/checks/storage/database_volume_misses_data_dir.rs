@@ -14,26 +14,24 @@ pub(crate) fn check(context: &WorkloadContext) {
 }
 
 /// Reports a data directory without a mount.
-fn beside<'c, 't>(
-    context: &'c WorkloadContext<'_, 't>,
-    server: &Server<'t>,
+fn beside<'c>(
+    context: &'c WorkloadContext,
+    server: &Server,
     directory: &str,
 ) -> Option<Diagnostic<'c>> {
     if server.mount_of(directory).is_some() || server.has_settings && !server.is_told {
         return None;
     }
     let mount = server.lasting().next()?;
-    let message = format!(
-        "volume `{}` does not cover the {} data in `{directory}`",
-        mount.volume, server.database.name
-    );
+    let (volume, name) = (&mount.volume, &server.database.name);
+    let message = format!("volume `{volume}` does not cover the {name} data in `{directory}`");
     Some(violation(context, server, mount, "beside", message))
 }
 
 /// Reports an image volume that hides the mount above it.
-fn hidden<'c, 't>(
-    context: &'c WorkloadContext<'_, 't>,
-    server: &Server<'t>,
+fn hidden<'c>(
+    context: &'c WorkloadContext,
+    server: &Server,
     directory: &str,
 ) -> Option<Diagnostic<'c>> {
     let mount = server.mount_of(directory)?;
@@ -42,15 +40,13 @@ fn hidden<'c, 't>(
     if !is_above || server.lasting().all(|lasting| lasting.path != mount.path) {
         return None;
     }
-    let message = format!(
-        "volume `{}` is hidden by the {} image's volume at `{own}`",
-        mount.volume, server.database.name
-    );
+    let (volume, name) = (&mount.volume, &server.database.name);
+    let message = format!("volume `{volume}` is hidden by the {name} image's volume at `{own}`");
     Some(violation(context, server, mount, "hidden", message))
 }
 
 /// Returns the directory that the image declares as a volume, if known.
-fn own_volume(server: &Server<'_>, directory: &str) -> Option<String> {
+fn own_volume(server: &Server, directory: &str) -> Option<String> {
     if !server.database.image_volume || server.is_told {
         return None;
     }
@@ -61,10 +57,10 @@ fn own_volume(server: &Server<'_>, directory: &str) -> Option<String> {
     })
 }
 
-fn violation<'c, 't>(
-    context: &'c WorkloadContext<'_, 't>,
-    server: &Server<'t>,
-    mount: &Mount<'t>,
+fn violation<'c>(
+    context: &'c WorkloadContext,
+    server: &Server,
+    mount: &Mount,
     case: &str,
     message: String,
 ) -> Diagnostic<'c> {

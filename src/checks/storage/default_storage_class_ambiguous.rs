@@ -44,7 +44,7 @@ fn without_default(context: &SetContext) {
     if !objects.any(|object| object.is("storage.k8s.io", "StorageClass")) {
         return;
     }
-    for (index, object) in context.objects.iter().enumerate() {
+    for (index, object) in context.indexed() {
         let is_claim = object.is("", "PersistentVolumeClaim");
         let Some(spec) = object.root.get("spec").filter(|_| is_claim) else {
             continue;

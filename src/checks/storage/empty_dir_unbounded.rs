@@ -35,7 +35,7 @@ pub(crate) fn check(context: &WorkloadContext) {
     }
 }
 
-fn mounts(container: Container<'_>, volume: &str) -> bool {
+fn mounts(container: Container, volume: &str) -> bool {
     let mut names = container
         .node
         .items_at("volumeMounts")
@@ -76,11 +76,11 @@ fn memory<'t>(
     Some(())
 }
 
-fn above_limit<'t>(
-    context: &WorkloadContext<'_, 't>,
-    size: Node<'t>,
+fn above_limit(
+    context: &WorkloadContext,
+    size: Node,
     volume: &str,
-    mounting: &[Container<'t>],
+    mounting: &[Container],
 ) -> Option<()> {
     let [container] = mounting else {
         return None;
@@ -105,13 +105,8 @@ fn above_limit<'t>(
     Some(())
 }
 
-fn disk<'t>(
-    context: &WorkloadContext<'_, 't>,
-    source: Node<'t>,
-    volume: &str,
-    mounting: &[Container<'t>],
-) {
-    let is_limited = |container: &Container<'_>| limit(*container, "ephemeral-storage").is_some();
+fn disk(context: &WorkloadContext, source: Node, volume: &str, mounting: &[Container]) {
+    let is_limited = |container: &Container| limit(*container, "ephemeral-storage").is_some();
     if source.get("sizeLimit").is_some() || mounting.is_empty() || mounting.iter().all(is_limited) {
         return;
     }

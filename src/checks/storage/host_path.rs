@@ -5,6 +5,7 @@ use std::borrow::Cow;
 use rustc_hash::FxHashMap;
 
 use crate::finding::Label;
+use crate::manifest::defaults;
 use crate::rule::{Diagnostic, WorkloadContext};
 use crate::value::{path, placeholder};
 use crate::yaml::Node;
@@ -58,7 +59,7 @@ pub(in crate::checks) fn of<'t>(context: &WorkloadContext<'_, 't>) -> Vec<HostPa
         Some(HostPath {
             node,
             path: resolved(&text),
-            volume: volume.text_at("name").unwrap_or_default(),
+            volume: volume.text_or_empty("name"),
             mounts: Vec::new(),
         })
     });
@@ -153,8 +154,8 @@ pub(super) fn owner(context: &WorkloadContext) -> Owner {
 }
 
 /// One replica on a named node.
-fn is_pinned(object: Node<'_>, pod: Node<'_>) -> bool {
-    let replicas = object.at("/spec/replicas").map_or(Some(1), Node::as_i64);
+fn is_pinned(object: Node, pod: Node) -> bool {
+    let replicas = defaults::REPLICAS.or(object.at("/spec/replicas"));
     let selector = pod
         .get("nodeSelector")
         .and_then(|selector| selector.get("kubernetes.io/hostname"));

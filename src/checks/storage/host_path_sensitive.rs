@@ -68,12 +68,8 @@ const DISKS_AND_MEMORY: &[&str] = &[
 ];
 
 pub(crate) fn check(context: &WorkloadContext) {
-    let volumes = host_path::of(context);
-    if volumes.is_empty() {
-        return;
-    }
     let owner = host_path::owner(context);
-    for volume in volumes {
+    for volume in host_path::of(context) {
         if !is_sensitive(&volume) || volume.is_below_any(context.params.strings("allowed-paths")) {
             continue;
         }
@@ -86,7 +82,7 @@ pub(crate) fn check(context: &WorkloadContext) {
     }
 }
 
-fn is_sensitive(volume: &HostPath<'_>) -> bool {
+fn is_sensitive(volume: &HostPath) -> bool {
     let is_listed = matches!(&*volume.path, "/" | "/run")
         || holds_credentials(&volume.path)
         || volume.is_below_any(SENSITIVE.iter().copied()) && !is_in_home(&volume.path);
@@ -104,7 +100,7 @@ fn is_in_home(path: &str) -> bool {
     inside.is_some_and(|rest| !rest.starts_with('.'))
 }
 
-fn case_of(volume: &HostPath<'_>, owner: Owner) -> Option<&'static str> {
+fn case_of(volume: &HostPath, owner: Owner) -> Option<&'static str> {
     match owner {
         _ if volume.mounts.is_empty() => Some("unmounted"),
         Owner::DaemonSet => Some("daemon-set"),

@@ -27,12 +27,8 @@ const PLUMBING: &[&str] = &[
 ];
 
 pub(crate) fn check(context: &WorkloadContext) {
-    let volumes = host_path::of(context);
-    if volumes.is_empty() {
-        return;
-    }
     let owner = host_path::owner(context);
-    for volume in volumes {
+    for volume in host_path::of(context) {
         if volume.is_below_any(context.params.strings("shared-paths")) {
             continue;
         }
@@ -41,7 +37,7 @@ pub(crate) fn check(context: &WorkloadContext) {
     }
 }
 
-fn case_of(volume: &HostPath<'_>, owner: Owner) -> Option<&'static str> {
+fn case_of(volume: &HostPath, owner: Owner) -> Option<&'static str> {
     let is_plumbing = volume.path == "/" || volume.is_below_any(PLUMBING.iter().copied());
     let writes_logs = volume.is_writable() && volume.is_below_any(["/var/log"]);
     if is_plumbing && !(writes_logs && owner == Owner::Other) {
@@ -63,7 +59,7 @@ fn case_of(volume: &HostPath<'_>, owner: Owner) -> Option<&'static str> {
     }
 }
 
-fn message(volume: &HostPath<'_>, case: Option<&str>) -> String {
+fn message(volume: &HostPath, case: Option<&str>) -> String {
     let (name, path) = (&volume.volume, volume.node.text());
     let is_temporary = volume.is_below_any(["/tmp", "/var/tmp"]);
     let reboot = if is_temporary { "temporary " } else { "" };

@@ -32,20 +32,16 @@ pub(crate) fn check(context: &ContainerContext) {
     }
 }
 
-fn relative<'t>(context: &ContainerContext<'_, 't>, node: Node<'t>, cleaned: &str) {
-    let message = format!(
-        "container `{}` has the relative mount path `{}`, which means `{cleaned}`",
-        context.name(),
-        node.text()
-    );
+fn relative(context: &ContainerContext, node: Node, cleaned: &str) {
+    let (name, text) = (context.name(), node.text());
+    let message =
+        format!("container `{name}` has the relative mount path `{text}`, which means `{cleaned}`");
     context.report(node, message).case("relative");
 }
 
-fn same<'t>(context: &ContainerContext<'_, 't>, earlier: Node<'t>, node: Node<'t>, cleaned: &str) {
-    let message = format!(
-        "container `{}` mounts two volumes at `{cleaned}`",
-        context.name()
-    );
+fn same(context: &ContainerContext, earlier: Node, node: Node, cleaned: &str) {
+    let name = context.name();
+    let message = format!("container `{name}` mounts two volumes at `{cleaned}`");
     context
         .report(node, message)
         .case("same-path")

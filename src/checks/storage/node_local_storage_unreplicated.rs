@@ -42,7 +42,7 @@ pub(crate) fn check(context: &SetContext) {
 }
 
 /// Whether the workload's kind has a replica count. DaemonSet data is meant to be per node.
-fn runs_on_one_pod(set: &ObjectSet<'_>, used: &ClaimUse<'_>) -> bool {
+fn runs_on_one_pod(set: &ObjectSet, used: &ClaimUse) -> bool {
     match set.workload(used.user) {
         Some(workload) => workload.is_long_running() && !workload.object.is("apps", "DaemonSet"),
         None => true,
@@ -53,7 +53,7 @@ fn runs_on_one_pod(set: &ObjectSet<'_>, used: &ClaimUse<'_>) -> bool {
 ///
 /// <https://longhorn.io/docs/latest/references/storage-class-parameters/>,
 /// <https://linbit.com/drbd-user-guide/linstor-guide-1_0-en/#s-kubernetes-sc-parameters>
-fn is_told_one_copy(set: &ObjectSet<'_>, class: &StorageClass<'_>) -> bool {
+fn is_told_one_copy(set: &ObjectSet, class: &StorageClass) -> bool {
     let count = match class.provisioner.as_deref() {
         Some("driver.longhorn.io") => ["numberOfReplicas"].as_slice(),
         Some("linstor.csi.linbit.com") => &[

@@ -7,21 +7,17 @@ use crate::yaml::Node;
 /// Returns the access modes if they allow only one node or pod.
 pub(super) fn one_node_modes<'t>(claim: Claim<'t>) -> Option<Node<'t>> {
     let modes = claim.spec.get("accessModes")?;
-    let is_one = |mode: Node<'_>| matches!(&*mode.text(), "ReadWriteOnce" | "ReadWriteOncePod");
+    let is_one = |mode: Node| matches!(&*mode.text(), "ReadWriteOnce" | "ReadWriteOncePod");
     (!modes.is_empty() && modes.items().all(is_one)).then_some(modes)
 }
 
 /// Whether the modes allow only one pod, even on the same node.
-pub(super) fn is_one_pod(modes: Node<'_>) -> bool {
+pub(super) fn is_one_pod(modes: Node) -> bool {
     modes.items().all(|mode| mode.text() == "ReadWriteOncePod")
 }
 
 /// Whether all the claim's pods share a node, because of the cluster size, their placement or a local volume.
-pub(super) fn is_on_one_node(
-    set: &ObjectSet<'_>,
-    workload: Workload<'_, '_>,
-    used: &ClaimUse<'_>,
-) -> bool {
+pub(super) fn is_on_one_node(set: &ObjectSet, workload: Workload, used: &ClaimUse) -> bool {
     let pod = workload.pod.spec;
     let class = used.class.as_ref();
     let is_local = class.is_some_and(|class| is_of(class, VolumeTrait::NodeLocal));
@@ -39,9 +35,9 @@ pub(super) fn is_on_one_node(
 }
 
 /// Whether the claim can bind a PersistentVolume of the set that has this trait.
-fn has_volume(set: &ObjectSet<'_>, claim: Claim<'_>, wanted: VolumeTrait) -> bool {
+fn has_volume(set: &ObjectSet, claim: Claim, wanted: VolumeTrait) -> bool {
     const MOST_COMPARED: usize = 100;
-    let text = |spec: Node<'_>, field| spec.get(field).map(|node| node.text().into_owned());
+    let text = |spec: Node, field| spec.get(field).map(|node| node.text().into_owned());
     let (name, class) = (
         text(claim.spec, "volumeName"),
         text(claim.spec, "storageClassName"),
@@ -64,13 +60,13 @@ fn has_volume(set: &ObjectSet<'_>, claim: Claim<'_>, wanted: VolumeTrait) -> boo
 }
 
 /// Whether a class's volumes have the trait.
-pub(super) fn is_of(class: &StorageClass<'_>, volumes: VolumeTrait) -> bool {
+pub(super) fn is_of(class: &StorageClass, volumes: VolumeTrait) -> bool {
     let provisioner = class.provisioner.as_deref();
     provisioner.is_some_and(|provisioner| makes(provisioner, volumes))
 }
 
 /// Whether the workload keeps a database's data.
-pub(super) fn is_database(graph: Graph<'_, '_>, object: usize) -> bool {
+pub(super) fn is_database(graph: Graph, object: usize) -> bool {
     graph.has_role(object, &[WorkloadRole::Database])
 }
 

@@ -18,11 +18,7 @@ pub(crate) fn check(context: &ObjectContext) {
     }
 }
 
-fn host_path<'t>(
-    context: &ObjectContext<'_, 't>,
-    volume: Node<'t>,
-    affinity: Option<Node<'t>>,
-) -> Option<()> {
+fn host_path(context: &ObjectContext, volume: Node, affinity: Option<Node>) -> Option<()> {
     let node = known_path(volume)?;
     let path = node.text();
     let cleaned = path::clean(&path);
@@ -38,11 +34,7 @@ fn host_path<'t>(
     Some(())
 }
 
-fn local<'t>(
-    context: &ObjectContext<'_, 't>,
-    volume: Node<'t>,
-    affinity: Option<Node<'t>>,
-) -> Option<()> {
+fn local(context: &ObjectContext, volume: Node, affinity: Option<Node>) -> Option<()> {
     let node = known_path(volume)?;
     let (name, path) = (context.name(), node.text());
     let terms = affinity.and_then(|affinity| affinity.at("/required/nodeSelectorTerms"));
@@ -61,7 +53,7 @@ fn known_path(volume: Node<'_>) -> Option<Node<'_>> {
 }
 
 /// Whether the terms select a node name or hostname, or contain a placeholder.
-fn names_a_node(terms: Node<'_>) -> bool {
+fn names_a_node(terms: Node) -> bool {
     let lists = ["matchExpressions", "matchFields"];
     let mut keys = terms.items().flat_map(|term| {
         lists
@@ -70,7 +62,7 @@ fn names_a_node(terms: Node<'_>) -> bool {
             .flat_map(Node::items)
     });
     keys.any(|requirement| {
-        let key = requirement.text_at("key").unwrap_or_default();
+        let key = requirement.text_or_empty("key");
         placeholder::is_unknown(&key)
             || key.contains("hostname")
             || key == "metadata.name"

@@ -4,9 +4,8 @@ use std::collections::BTreeMap;
 
 use crate::finding::Label;
 use crate::manifest::graph::{ClaimUse, StorageClass};
-use crate::manifest::{ObjectSet, WorkloadRole};
+use crate::manifest::{ObjectSet, WorkloadRole, defaults};
 use crate::rule::label_in;
-use crate::yaml::Node;
 
 /// A use of a claim, and the class it has.
 pub(super) type ClassUse<'s, 't> = (&'s ClaimUse<'t>, &'s StorageClass<'t>);
@@ -31,19 +30,19 @@ pub(super) fn uses_by<'s, 't>(
         .filter(move |used| graph.has_role(used.user, roles) && !is_by_name_for_nothing(set, used))
 }
 
-fn is_by_name_for_nothing(set: &ObjectSet<'_>, used: &ClaimUse<'_>) -> bool {
+fn is_by_name_for_nothing(set: &ObjectSet, used: &ClaimUse) -> bool {
     let name = set.objects[used.user].name.to_ascii_lowercase();
     let words = ["cache", "scratch", "test", "tmp"];
     words.iter().any(|word| name.contains(word))
 }
 
 /// Returns the number of members or pods, if known.
-pub(super) fn members(set: &ObjectSet<'_>, used: &ClaimUse<'_>) -> Option<i64> {
+pub(super) fn members(set: &ObjectSet, used: &ClaimUse) -> Option<i64> {
     let replicas = match used.claim {
         Some(_) => set.objects[used.user].root.at("/spec/replicas"),
         None => used.members,
     };
-    replicas.map_or(Some(1), Node::as_i64)
+    defaults::REPLICAS.or(replicas)
 }
 
 /// The uses by class of the set, in the order of the classes.
@@ -76,7 +75,7 @@ pub(super) fn labels<'t>(set: &ObjectSet<'t>, uses: &[ClassUse<'_, 't>]) -> Vec<
 }
 
 /// Lists the users: "`orders`", or "`orders` and 2 more".
-pub(super) fn who(set: &ObjectSet<'_>, uses: &[ClassUse<'_, '_>]) -> String {
+pub(super) fn who(set: &ObjectSet, uses: &[ClassUse]) -> String {
     let mut users: Vec<usize> = uses.iter().map(|(used, _)| used.user).collect();
     users.dedup();
     match users.as_slice() {

@@ -48,7 +48,7 @@ fn deletes<'t>(class: &Object<'t>) -> Option<Anchor<'static, 't>> {
 }
 
 /// Whether the claim is too large to recreate quickly.
-fn is_large(used: &ClaimUse<'_>) -> bool {
+fn is_large(used: &ClaimUse) -> bool {
     let size = used.size.and_then(|size| Quantity::parse(&size.text()));
     size.is_some_and(|size| size >= Quantity::from_units(100 << 30))
 }
@@ -65,12 +65,12 @@ const BACKUPS: &[(&str, &str)] = &[
     ("volsync.backube", "ReplicationSource"),
 ];
 
-fn is_backup(object: &Object<'_>) -> bool {
+fn is_backup(object: &Object) -> bool {
     BACKUPS.iter().any(|(group, kind)| object.is(group, kind))
 }
 
 /// Whether the custom resource configures its own backup.
-fn has_own_backup(set: &ObjectSet<'_>, used: &ClaimUse<'_>) -> bool {
+fn has_own_backup(set: &ObjectSet, used: &ClaimUse) -> bool {
     let root = set.objects[used.user].root;
     used.claim.is_none()
         && root

@@ -28,16 +28,11 @@ const SOCKETS: &[&str] = &[
 
 pub(crate) fn check(context: &WorkloadContext) {
     nameless(context);
-    let volumes = host_path::of(context);
-    if volumes.is_empty() {
-        return;
-    }
-    let owner = host_path::owner(context);
-    for volume in volumes {
+    for volume in host_path::of(context) {
         let Some(reach) = reach(&volume.path, context.params.strings("sockets")) else {
             continue;
         };
-        let case = match (owner, reach) {
+        let case = match (host_path::owner(context), reach) {
             _ if volume.mounts.is_empty() => Some("unmounted"),
             (Owner::DaemonSet, Reach::Directory) => Some("daemon-set-directory"),
             (Owner::DaemonSet, Reach::Socket) => Some("daemon-set"),
@@ -67,10 +62,9 @@ fn nameless(context: &WorkloadContext) {
             let path = place.text();
             let is_socket = matches!(reach(&path, std::iter::empty()), Some(Reach::Socket));
             if is_socket {
-                let message = format!(
-                    "container `{}` mounts the container runtime socket `{path}`",
-                    container.name()
-                );
+                let name = container.name();
+                let message =
+                    format!("container `{name}` mounts the container runtime socket `{path}`");
                 context.report(place, message).case("nameless");
             }
         }

@@ -70,7 +70,7 @@ fn several<'s, 't>(
 }
 
 /// Whether the workload has one long-running pod.
-fn is_one(workload: Workload<'_, '_>) -> bool {
+fn is_one(workload: Workload) -> bool {
     let replicas = workload.object.root.at("/spec/replicas");
     workload.is_long_running() && replicas.is_none_or(|count| count.as_i64() == Some(1))
 }

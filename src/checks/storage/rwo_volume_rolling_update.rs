@@ -1,6 +1,7 @@
 //! Rolling updates that conflict with a single-node volume.
 
 use super::one_node::{is_database, is_on_file_server, is_on_one_node, one_node_modes};
+use crate::manifest::defaults;
 use crate::manifest::graph::ClaimUse;
 use crate::rule::{Anchor, Diagnostic, SetContext};
 use crate::value::placeholder;
@@ -28,7 +29,7 @@ fn violation<'c, 't>(
         return None;
     }
     let spec = object.root.get("spec")?;
-    if spec.get("replicas").map_or(Some(1), Node::as_i64) != Some(1) {
+    if defaults::REPLICAS.of(spec) != Some(1) {
         return None;
     }
     let mark = surge(spec)?;

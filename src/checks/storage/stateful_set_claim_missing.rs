@@ -21,7 +21,7 @@ pub(crate) fn check(context: &WorkloadContext) {
         return;
     };
     let templates = spec.get("volumeClaimTemplates");
-    let lasts = |volume: Node<'_>| LASTING.iter().any(|source| volume.get(source).is_some());
+    let lasts = |volume: Node| LASTING.iter().any(|source| volume.get(source).is_some());
     if templates.is_some_and(|templates| !templates.is_empty()) || pod.volumes().any(lasts) {
         return;
     }

@@ -13,10 +13,8 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
         Some(value) => Anchor::Value(value),
         None => Anchor::missing(parameters.unwrap_or(context.node), parameter),
     };
-    let message = format!(
-        "StorageClass `{}` does not enable encryption in `{provisioner}`",
-        context.name()
-    );
+    let name = context.name();
+    let message = format!("StorageClass `{name}` does not enable encryption in `{provisioner}`");
     context.report(mark, message);
     Some(())
 }

@@ -63,7 +63,7 @@ fn mounted(container: Container<'_>) -> impl Iterator<Item = Node<'_>> {
         .filter_map(|mount| mount.get("name"))
 }
 
-fn twice<'t>(context: &WorkloadContext<'_, 't>, first: Node<'t>, second: Node<'t>) {
+fn twice(context: &WorkloadContext, first: Node, second: Node) {
     let message = format!(
         "{} has two volumes named `{}`",
         context.object,
@@ -75,12 +75,7 @@ fn twice<'t>(context: &WorkloadContext<'_, 't>, first: Node<'t>, second: Node<'t
         .label(first, "name first used here");
 }
 
-fn undefined<'t>(
-    context: &WorkloadContext<'_, 't>,
-    container: Container<'t>,
-    name: Node<'t>,
-    known: &[&str],
-) {
+fn undefined(context: &WorkloadContext, container: Container, name: Node, known: &[&str]) {
     let mut message = format!(
         "container `{}` mounts the undefined volume `{}`",
         container.name(),
@@ -96,7 +91,7 @@ fn undefined<'t>(
 }
 
 /// Paths at which the container mounts more than one volume.
-fn same_path<'t>(context: &WorkloadContext<'_, 't>, container: Container<'t>) {
+fn same_path(context: &WorkloadContext, container: Container) {
     let paths = container
         .node
         .items_at("volumeMounts")

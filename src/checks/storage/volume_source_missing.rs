@@ -15,7 +15,7 @@ pub(crate) fn check(context: &WorkloadContext) {
             .entries_written()
             .filter(|entry| entry.key_text().as_deref() != Some("name"))
             .collect();
-        let is_open = |entry: &Node<'_>| {
+        let is_open = |entry: &Node| {
             let key = entry.key_text().unwrap_or_default();
             !entry.is_null() || key == "emptyDir" || key == "<<" || placeholder::is_unknown(&key)
         };
@@ -47,7 +47,7 @@ pub(crate) fn check(context: &WorkloadContext) {
 /// Reports a projected source that is empty or that the API server drops.
 fn hollow<'t>(context: &WorkloadContext<'_, 't>, volume: Node<'t>, name: Node<'t>) -> Option<()> {
     let faults = context.faults(context.index);
-    let is_dropped = |node: Node<'_>| {
+    let is_dropped = |node: Node| {
         let mut dropped = faults.iter().filter(|fault| fault.node.id() == node.id());
         dropped.any(|fault| matches!(fault.problem, Problem::Dropped(_)))
     };
@@ -62,7 +62,7 @@ fn hollow<'t>(context: &WorkloadContext<'_, 't>, volume: Node<'t>, name: Node<'t
 }
 
 /// Whether a StatefulSet's claim template replaces the volume.
-fn is_claimed(object: Node<'_>, volume: &str) -> bool {
+fn is_claimed(object: Node, volume: &str) -> bool {
     let mut names = object
         .items_at("/spec/volumeClaimTemplates")
         .filter_map(|template| template.at("/metadata/name"));

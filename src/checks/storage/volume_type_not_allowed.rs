@@ -9,7 +9,7 @@ pub(crate) fn check(context: &WorkloadContext) {
             if kind == "name" || context.params.strings("allowed").any(|other| other == kind) {
                 continue;
             }
-            let name = volume.text_at("name").unwrap_or_default();
+            let name = volume.text_or_empty("name");
             let message = format!("volume `{name}` has the type `{kind}`, which is not allowed");
             // Use the same location as `host-path-volume`, so that only one finding is shown.
             let path = source.get("path").filter(|_| kind == "hostPath");

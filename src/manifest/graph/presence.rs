@@ -23,6 +23,23 @@ pub struct Wanted<'w> {
     pub name: &'w str,
 }
 
+impl<'w> Wanted<'w> {
+    /// The object with this group and kind, namespace and name.
+    #[must_use]
+    pub fn new(
+        (group, kind): (&'w str, &'w str),
+        namespace: Option<&'w str>,
+        name: &'w str,
+    ) -> Self {
+        Self {
+            group,
+            kind,
+            namespace,
+            name,
+        }
+    }
+}
+
 /// The evidence that a referenced object is missing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MissingReason {

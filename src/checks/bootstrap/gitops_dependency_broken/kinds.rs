@@ -17,7 +17,7 @@ pub(super) fn check(context: &SetContext) {
         return;
     }
     let mut defined: FxHashMap<&str, Vec<usize>> = FxHashMap::default();
-    for (index, object) in context.objects.iter().enumerate() {
+    for (index, object) in context.indexed() {
         let groups = Release::of(object).map(|release| release.defines());
         for group in groups.into_iter().flatten() {
             defined.entry(group).or_default().push(index);
@@ -28,7 +28,7 @@ pub(super) fn check(context: &SetContext) {
         defined.remove(&*group.text());
     }
     let mut said = FxHashSet::default();
-    for (index, object) in context.objects.iter().enumerate() {
+    for (index, object) in context.indexed() {
         // With several releases or a standalone CRD, one of them might be applied first.
         let Some([release]) = defined.get(object.group()).map(Vec::as_slice) else {
             continue;
@@ -47,7 +47,7 @@ pub(super) fn check(context: &SetContext) {
 }
 
 /// Whether Argo CD skips the dry run for unknown kinds.
-fn skips_trial(bringer: &Object<'_>, object: &Object<'_>) -> bool {
+fn skips_trial(bringer: &Object, object: &Object) -> bool {
     let option = "SkipDryRunOnMissingResource=true";
     let own = object.annotation("argocd.argoproj.io/sync-options");
     let mut all = bringer.root.items_at("/spec/syncPolicy/syncOptions");
@@ -56,10 +56,8 @@ fn skips_trial(bringer: &Object<'_>, object: &Object<'_>) -> bool {
 
 fn violation(context: &SetContext, index: usize, release: usize, bringer: usize) {
     let (object, bringer) = (&context.objects[index], &context.objects[bringer]);
-    let message = format!(
-        "{} `{}` applies {object} together with its CRD",
-        bringer.kind, bringer.name
-    );
+    let (kind, name) = (&bringer.kind, &bringer.name);
+    let message = format!("{kind} `{name}` applies {object} together with its CRD");
     let name = context.name_of(index).node;
     context
         .report((index, name), message)

@@ -12,10 +12,10 @@ pub(super) struct Mentions<'n> {
 
 impl<'n> Mentions<'n> {
     /// Looks for all the names in one pass.
-    pub(super) fn of(set: &ObjectSet<'_>, names: &FxHashSet<&'n str>) -> Self {
+    pub(super) fn of(set: &ObjectSet, names: &FxHashSet<&'n str>) -> Self {
         let beginnings = Beginnings::of(names);
         let mut by_name: FxHashMap<_, [Option<usize>; 2]> = FxHashMap::default();
-        for (index, object) in set.objects.iter().enumerate() {
+        for (index, object) in set.indexed() {
             let mut is_own = true;
             let words = words(object.root.raw()).filter(|word| beginnings.has(word));
             let words = words.filter_map(|word| str::from_utf8(word).ok());

@@ -6,10 +6,7 @@ use crate::manifest::{HopKind, Workload};
 use crate::rule::{Anchor, label_in};
 
 /// A certificate of a route to the registry that cert-manager issues.
-pub(super) fn certificate(
-    registries: &Registries<'_, '_>,
-    registry: &Registry<'_>,
-) -> Option<Need> {
+pub(super) fn certificate(registries: &Registries, registry: &Registry) -> Option<Need> {
     let set = registries.graph.set;
     let mut routes = registry
         .addresses
@@ -42,7 +39,7 @@ const SECRET_MAKERS: &[(&str, &str)] = &[
 ];
 
 /// Finds a required Secret that an operator creates.
-pub(super) fn waits(registries: &Registries<'_, '_>, registry: &Registry<'_>) -> Option<Need> {
+pub(super) fn waits(registries: &Registries, registry: &Registry) -> Option<Need> {
     let graph = registries.graph;
     let members = registry
         .members

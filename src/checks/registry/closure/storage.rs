@@ -7,11 +7,7 @@ use crate::manifest::{Workload, graph};
 use crate::rule::label_in;
 
 /// Matches the driver of the registry's volume, by the provisioner name in its arguments or image.
-pub(super) fn drives(
-    registries: &Registries<'_, '_>,
-    registry: &Registry<'_>,
-    object: usize,
-) -> Option<Need> {
+pub(super) fn drives(registries: &Registries, registry: &Registry, object: usize) -> Option<Need> {
     let graph = registries.graph;
     let driver = graph.workload(object)?;
     let members = registry

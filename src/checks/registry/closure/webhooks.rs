@@ -4,11 +4,7 @@ use super::{Need, Registries, Registry, title};
 use crate::rule::label_in;
 
 /// Finds a fail-closed webhook that this object serves and that intercepts the registry's pods.
-pub(super) fn admits(
-    registries: &Registries<'_, '_>,
-    registry: &Registry<'_>,
-    object: usize,
-) -> Option<Need> {
+pub(super) fn admits(registries: &Registries, registry: &Registry, object: usize) -> Option<Need> {
     let graph = registries.graph;
     let set = graph.set;
     let server = graph.workload(object)?;

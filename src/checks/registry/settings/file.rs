@@ -25,10 +25,7 @@ impl Stored {
         let document = tree.documents(text).next()?;
         let root = document.root().filter(|_| document.error().is_none())?;
         let storage = root.get("storage")?;
-        let string = |pointer| {
-            root.at(pointer)
-                .map(|node: Node<'_>| node.text().into_owned())
-        };
+        let string = |pointer| root.at(pointer).map(|node: Node| node.text().into_owned());
         let has = |pointer| root.at(pointer).is_some();
         Some(Self {
             directory: string("/storage/filesystem/rootdirectory")

@@ -32,10 +32,8 @@ pub(super) fn check(context: &SetContext, namespace: &Namespace) {
             0 => String::new(),
             others => format!(" (+{others})"),
         };
-        let message = format!(
-            "`{level}` rejects `{}`: {}{more}",
-            workload.object.name, first.what
-        );
+        let (name, what) = (&workload.object.name, &first.what);
+        let message = format!("`{level}` rejects `{name}`: {what}{more}");
         let mut labels = vec![label_in(
             context,
             index,
@@ -55,7 +53,7 @@ pub(super) fn check(context: &SetContext, namespace: &Namespace) {
 }
 
 /// Returns the policy's minor version: the label's version, unless it is newer than the cluster.
-fn minor(set: &ObjectSet<'_>, label: Option<Node<'_>>) -> u8 {
+fn minor(set: &ObjectSet, label: Option<Node>) -> u8 {
     let newest = set.cluster.minor();
     let named = label.and_then(|label| label.text().parse::<Version>().ok());
     let named = named.and_then(|version| u8::try_from(version.minor).ok());

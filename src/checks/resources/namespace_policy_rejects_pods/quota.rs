@@ -4,7 +4,7 @@ use std::borrow::Cow;
 
 use super::Namespace;
 use crate::checks::resources::amount::{Amount, amount, amounts};
-use crate::manifest::{Container, Object, ObjectSet, Role, Workload};
+use crate::manifest::{Container, Object, ObjectSet, Role, Workload, defaults};
 use crate::rule::{Anchor, Diagnostic, SetContext};
 use crate::schema::{Resource, resources};
 use crate::value::Quantity;
@@ -15,7 +15,7 @@ pub(super) fn check(context: &SetContext, namespace: &Namespace) {
         let spec = context.objects[quota].root.get("spec");
         // Scoped quotas are not evaluated.
         let is_scoped =
-            |spec: &Node<'_>| spec.get("scopes").is_some() || spec.get("scopeSelector").is_some();
+            |spec: &Node| spec.get("scopes").is_some() || spec.get("scopeSelector").is_some();
         let Some(spec) = spec.filter(|spec| !is_scoped(spec)) else {
             continue;
         };
@@ -80,7 +80,7 @@ impl<'h, 't> Demand<'h, 't> {
     }
 
     /// Whether the namespace supplies a default value.
-    fn is_given(&self, set: &ObjectSet<'_>, quota: usize) -> bool {
+    fn is_given(&self, set: &ObjectSet, quota: usize) -> bool {
         let namespace = set.objects[quota].namespace.as_deref();
         let given = match self.list {
             "requests" => set.default_request(namespace, self.resource),
@@ -91,11 +91,11 @@ impl<'h, 't> Demand<'h, 't> {
 }
 
 /// Reports a container without a value that the quota requires.
-fn unset<'t>(
-    context: &SetContext<'_, 't>,
+fn unset(
+    context: &SetContext,
     quota: usize,
-    (workload, container): (Workload<'_, 't>, Container<'t>),
-    demands: &[Demand<'_, 't>],
+    (workload, container): (Workload, Container),
+    demands: &[Demand],
 ) -> Option<()> {
     if container.role == Role::Ephemeral {
         return None;
@@ -134,12 +134,7 @@ fn unset<'t>(
 }
 
 /// Reports pods whose total exceeds the quota.
-fn sum<'t>(
-    context: &SetContext<'_, 't>,
-    namespace: &Namespace,
-    quota: usize,
-    demand: &Demand<'_, 't>,
-) -> Option<()> {
+fn sum(context: &SetContext, namespace: &Namespace, quota: usize, demand: &Demand) -> Option<()> {
     let mut total = Quantity::from_units(0);
     let mut largest: Option<(Quantity, usize)> = None;
     for workload in workloads(context, namespace) {
@@ -172,14 +167,13 @@ fn sum<'t>(
 }
 
 /// Returns a workload's pod count; `None` if it is unknown or depends on the nodes.
-fn pods(workload: Workload<'_, '_>) -> Option<i64> {
+fn pods(workload: Workload) -> Option<i64> {
     let object = workload.object;
     match (object.group(), &*object.kind) {
         ("", "Pod") if workload.is_long_running() => Some(1),
-        ("apps", "Deployment" | "StatefulSet" | "ReplicaSet") => object
-            .root
-            .at("/spec/replicas")
-            .map_or(Some(1), Node::as_i64),
+        ("apps", "Deployment" | "StatefulSet" | "ReplicaSet") => {
+            defaults::REPLICAS.or(object.root.at("/spec/replicas"))
+        }
         _ => None,
     }
 }
@@ -240,7 +234,7 @@ impl Counted {
     }
 
     /// Returns the object's usage.
-    fn count(&self, object: &Object<'_>) -> usize {
+    fn count(&self, object: &Object) -> usize {
         match self {
             Self::Objects(resource) => usize::from(object.is(resource.group, resource.kind)),
             Self::LoadBalancers => usize::from(service_type(object) == "LoadBalancer"),
@@ -257,13 +251,13 @@ fn service_type<'t>(object: &Object<'t>) -> Cow<'t, str> {
 }
 
 /// Counts a Service's node ports: one per port, unless a load balancer disables them.
-fn node_ports(object: &Object<'_>) -> usize {
+fn node_ports(object: &Object) -> usize {
     let ports = object.root.items_at("/spec/ports");
     let is_off = |pointer| object.root.is_false(pointer);
     match &*service_type(object) {
         "LoadBalancer" if is_off("/spec/allocateLoadBalancerNodePorts") => {
-            let is_written = |port: &Node<'_>| {
-                let own = port.get("nodePort").and_then(Node::as_i64);
+            let is_written = |port: &Node| {
+                let own = port.int_at("nodePort");
                 own.is_some_and(|own| own != 0)
             };
             ports.filter(is_written).count()

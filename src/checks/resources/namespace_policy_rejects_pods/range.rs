@@ -69,7 +69,7 @@ impl<'t> Item<'_, 't> {
             else {
                 continue;
             };
-            let name = claim.text_at("/metadata/name").unwrap_or_default();
+            let name = claim.text_or_empty("/metadata/name");
             let who = format!("claim `{name}`");
             self.beyond(index, &who, "requests", "storage", &own);
         }
@@ -89,10 +89,8 @@ impl<'t> Item<'_, 't> {
             "limits" => "is limited to",
             _ => "requests",
         };
-        let message = format!(
-            "{who} {what} `{}` of {resource}, {than} of LimitRange `{}`",
-            own.text, self.context.objects[self.range].name
-        );
+        let (text, name) = (&own.text, &self.context.objects[self.range].name);
+        let message = format!("{who} {what} `{text}` of {resource}, {than} of LimitRange `{name}`");
         self.context
             .report((index, own.node), message)
             .case("limit-range")
