@@ -7,6 +7,8 @@ docs: |
   treat it as a name that never resolves. A value with a scheme, port or path is rejected.
 
   To point to an IP address, use a Service without a selector and an EndpointSlice.
+
+  An address is not reported if a route uses the Service, because Traefik and NGINX connect to it directly.
 links:
   - https://kubernetes.io/docs/concepts/services-networking/service/#externalname
   - https://kubernetes.io/docs/concepts/services-networking/service/#services-without-selectors
@@ -27,6 +29,7 @@ help: |
     externalName: db.example.com
 cases:
   address:
+    unless: [routed]
     assert:
       properties:
         spec:

@@ -18,6 +18,8 @@ pub(super) struct ObjectIndex {
     objects: String,
     /// Namespaces in which operators and releases create objects. The empty name is for those without a namespace.
     open_namespaces: FxHashSet<String>,
+    /// Whether an ApplicationSet deploys to namespaces that a template decides.
+    is_open_everywhere: bool,
     scripts: Scripts,
 }
 
@@ -44,6 +46,7 @@ impl ObjectIndex {
         index.open_namespaces = open
             .map(|name| name.unwrap_or_default().into_owned())
             .collect();
+        index.is_open_everywhere = index.open_namespaces.iter().any(|name| name.contains("{{"));
         for (_, root) in set.plain_documents() {
             index.scripts.add_text(root.raw());
         }
@@ -62,6 +65,7 @@ impl ObjectIndex {
     pub(super) fn add(&mut self, other: Self) {
         self.objects.push_str(&other.objects);
         self.open_namespaces.extend(other.open_namespaces);
+        self.is_open_everywhere |= other.is_open_everywhere;
         self.scripts.add(other.scripts);
     }
 
@@ -99,6 +103,8 @@ impl ObjectIndex {
         } else if let Some(name) = lookup.near_miss(object) {
             finding.confidence = Confidence::Likely;
             finding.message = format!("{}; did you mean `{name}`?", finding.message);
+        } else if self.is_open_everywhere {
+            finding.confidence = Confidence::Possible;
         }
     }
 }

@@ -221,6 +221,8 @@ pub enum Predicate {
     SharedVolumes,
     /// A Job, or a bare pod that nobody starts again.
     RunsOnce,
+    /// An Ingress or another route of the file set sends requests to the Service.
+    Routed,
     /// The pod is a CSI driver.
     StorageDriver,
     /// The container, or every regular one of the pod, is a network plugin, a load balancer or a VPN.

@@ -28,6 +28,9 @@ pub(super) fn holds(fact: Predicate, subject: &Subject<'_, '_>) -> bool {
         Predicate::OneNode => subject.set.cluster.nodes == Some(1),
         Predicate::OneZone => subject.set.cluster.is_in_one_zone(),
         Predicate::SharedVolumes => has_shared_volumes(subject),
+        Predicate::Routed => subject
+            .object
+            .is_some_and(|(index, _)| subject.set.graph().routes_to(index).next().is_some()),
         Predicate::RunsOnce => workload.is_some_and(|workload| workload.runs_once()),
         Predicate::KnownHelper => is_known_helper(subject),
         Predicate::LimitRangeMemoryLimit => has_default_limit(subject, "memory"),

@@ -10,6 +10,10 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     let replicas = node.as_i64().filter(|_| !workload.object.is_live())?;
     let autoscaler = scale::counting(context, workload).next()?;
     let (kind, name) = (&autoscaler.object.kind, &autoscaler.object.name);
+    // KEDA scales up from zero.
+    if replicas == 0 && kind == "ScaledObject" {
+        return None;
+    }
     let (case, message) = if replicas == 0 {
         let message = format!("{kind} `{name}` is inactive while `replicas` is 0");
         ("zero", message)

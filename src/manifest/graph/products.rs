@@ -96,7 +96,11 @@ pub(super) fn open_namespace<'t>(object: &Object<'t>) -> Option<Option<Cow<'t, s
     {
         return None;
     }
-    let targets = ["/spec/targetNamespace", "/spec/destination/namespace"];
+    let targets = [
+        "/spec/targetNamespace",
+        "/spec/destination/namespace",
+        "/spec/template/spec/destination/namespace",
+    ];
     let target = targets.iter().find_map(|pointer| object.root.at(pointer));
     Some(target.map(Node::text).or_else(|| object.namespace.clone()))
 }
