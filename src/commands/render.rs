@@ -118,7 +118,7 @@ fn renderings(
 /// `path:line:column`, or only the path of a file outside the project.
 fn position(project: &Project, rendering: &Rendering, location: Location) -> String {
     let path = rendering.path_of(location);
-    let read = || Some(String::from_utf8_lossy(&project.read(path).ok()?).into_owned());
+    let read = || project.text(path);
     let Some(text) = rendering.archived.get(path).cloned().or_else(read) else {
         return project.shown(path);
     };

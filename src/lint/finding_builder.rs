@@ -60,7 +60,7 @@ impl<'a, 'r> FindingBuilder<'a, 'r> {
         [set, written]: [&'a ObjectSet<'a>; 2],
         governed: &'a SetPolicies<'a>,
     ) -> Self {
-        let mut masks = Masks::of([set, written], inputs.len(), governed.map).into_iter();
+        let mut masks = Masks::of([set, written], inputs, governed.map).into_iter();
         let text = |input: &'a Input| {
             let text = input.text.as_deref().unwrap_or_default();
             Text {
@@ -248,7 +248,10 @@ impl<'a, 'r> FindingBuilder<'a, 'r> {
             .iter()
             .zip(0..)
             .filter(|(_, source)| is_file(SourceId(*source)));
-        files.filter_map(|(text, _)| of_text(text)).collect()
+        files
+            .filter(|(text, _)| !text.text.is_empty())
+            .filter_map(|(text, _)| of_text(text))
+            .collect()
     }
 
     /// What silences a violation: a mark beside it, or else the configuration.
@@ -330,7 +333,9 @@ impl<'a, 'r> FindingBuilder<'a, 'r> {
     fn fix(&self, violation: &Violation) -> Option<Box<Fix<Edit>>> {
         let fix = violation.fix.as_ref()?;
         let edit = |(at, text): (Location, String)| {
-            let is_secret = self.texts[at.source.0 as usize].masks.touches(at.span);
+            let is_secret = self.texts[self.governed.map.shared(at).source.0 as usize]
+                .masks
+                .touches(at.span);
             (!is_secret && !self.governed.map.is_excluded(at)).then(|| Edit {
                 location: self.place(at),
                 text,
@@ -346,6 +351,7 @@ impl<'a, 'r> FindingBuilder<'a, 'r> {
 
     /// The place of a finding; what a rule about secrets points at is one, wherever it is written.
     fn hidden_place(&self, rule: &Rule, location: Location) -> ResolvedLocation {
+        let location = self.governed.map.shared(location);
         let mut place = self.place(location);
         let text = &self.texts[location.source.0 as usize];
         let is_key = text.lines.is_followed_by(location.span, ':');
@@ -371,7 +377,10 @@ impl<'a, 'r> FindingBuilder<'a, 'r> {
 
     /// Where a location is, with its lines.
     pub(super) fn place(&self, location: Location) -> ResolvedLocation {
-        let location = self.governed.map.resolve(location);
+        let location = self
+            .governed
+            .map
+            .shared(self.governed.map.resolve(location));
         let text = &self.texts[location.source.0 as usize];
         let (start, end) = text.lines.positions(location.span);
         let mut excerpt = text.lines.excerpt(location.span, CONTEXT);

@@ -56,7 +56,7 @@ impl<'a> FixResolver<'a> {
 
     /// Makes the changes with pointers that start at `base`.
     fn at(&self, base: Location, changes: &[Change]) -> Option<Edits> {
-        let budget = &mut self.budgets[base.source.0 as usize].borrow_mut();
+        let budget = &mut self.budgets[self.map.shared(base).source.0 as usize].borrow_mut();
         let edits = fix::edits(self.document(base)?, base.span, changes, budget)?;
         Some(
             edits
@@ -208,18 +208,18 @@ impl<'a> FixResolver<'a> {
     }
 
     fn text(&self, at: Location) -> &str {
-        self.inputs[at.source.0 as usize]
+        self.inputs[self.map.shared(at).source.0 as usize]
             .text
             .as_deref()
             .unwrap_or_default()
     }
 
     fn document(&self, at: Location) -> Option<Document<'_>> {
-        let input = &self.inputs[at.source.0 as usize];
+        let input = &self.inputs[self.map.shared(at).source.0 as usize];
         if input.kind != SourceKind::Origin {
             return document_at(self.set, at);
         }
-        let tree = self.origins[at.source.0 as usize].get_or_init(|| {
+        let tree = self.origins[self.map.shared(at).source.0 as usize].get_or_init(|| {
             let mut tree = Box::<Tree>::default();
             tree.parse(self.text(at), input.syntax);
             tree

@@ -1,5 +1,8 @@
 //! Secret values, which are never shown.
 
+use rustc_hash::FxHashSet;
+
+use super::Input;
 use super::source_map::SourceMap;
 use crate::finding::Excerpt;
 use crate::manifest::{ObjectSet, every};
@@ -28,8 +31,13 @@ impl Masks {
     ///
     /// In a `Secret`, all values outside its metadata are masked, even under a misspelled field. So is the annotation in which `kubectl apply` keeps
     /// a copy of them. Of a document that does not parse and says `kind: Secret`, everything.
-    pub(super) fn of(sets: [&ObjectSet<'_>; 2], texts: usize, map: &SourceMap<'_>) -> Vec<Self> {
-        let mut masks = vec![Self::default(); texts];
+    pub(super) fn of(
+        sets: [&ObjectSet<'_>; 2],
+        inputs: &[Input],
+        map: &SourceMap<'_>,
+    ) -> Vec<Self> {
+        let mut masks = vec![Self::default(); inputs.len()];
+        let mut secret_files = FxHashSet::default();
         for object in sets
             .iter()
             .flat_map(|set| &set.objects)
@@ -48,9 +56,20 @@ impl Masks {
                 {
                     masks.add_secret(root)
                 }
-                Some(root) => masks.add_generated_secrets(root),
+                Some(root) => {
+                    masks.add_generated_secrets(root);
+                    secret_files.extend(generator_files(root));
+                }
                 None if says_secret(*document) => masks.spans.push(document.span()),
                 None => {}
+            }
+        }
+        // These stay secret even if the build fails before they become a Secret.
+        for (input, masks) in inputs.iter().zip(&mut masks) {
+            if secret_files.contains(file_name(&input.path)) {
+                masks
+                    .spans
+                    .push(Span::new(0, input.text.as_deref().map_or(0, str::len)));
             }
         }
         for source in map.texts.iter().map(|text| text.source) {
@@ -59,7 +78,9 @@ impl Masks {
                 .into_iter()
                 .flat_map(|span| map.pieces(Location { source, span }))
             {
-                masks[piece.source.0 as usize].spans.push(piece.span);
+                masks[map.shared(piece).source.0 as usize]
+                    .spans
+                    .push(piece.span);
             }
         }
         for mask in &mut masks {
@@ -109,7 +130,32 @@ impl Masks {
         }
     }
 
+    /// Masks what a kustomization puts into Secrets.
     fn add_generated_secrets(&mut self, root: Node<'_>) {
+        for entry in root
+            .get("patches")
+            .or(root.at("/spec/patches"))
+            .into_iter()
+            .flat_map(Node::items)
+        {
+            let Some(patch) = entry.get("patch") else {
+                continue;
+            };
+            let is_secret = patch.raw().contains("kind: Secret")
+                || entry
+                    .at("/target/kind")
+                    .is_some_and(|kind| kind.text() == "Secret");
+            let data = ["stringData", " data:", "{data:", "/data"]
+                .iter()
+                .filter_map(|key| patch.raw().find(key))
+                .min();
+            if let Some(at) = data.filter(|_| is_secret) {
+                self.spans.push(Span {
+                    start: patch.span().start + at as u32,
+                    ..patch.span()
+                });
+            }
+        }
         for literal in root
             .get("secretGenerator")
             .into_iter()
@@ -192,4 +238,21 @@ fn says_secret(document: Document<'_>) -> bool {
             .collect();
         line.contains("kind:Secret")
     })
+}
+
+/// The names of the files that a kustomization makes Secrets of.
+fn generator_files(root: Node<'_>) -> Vec<String> {
+    let Some(generators) = root.get("secretGenerator") else {
+        return Vec::new();
+    };
+    let paths = ["/*/envs/*", "/*/env", "/*/files/*"]
+        .into_iter()
+        .flat_map(|pointer| every(generators, pointer));
+    paths
+        .map(|path| file_name(&path.text()).to_owned())
+        .collect()
+}
+
+fn file_name(path: &str) -> &str {
+    path.rsplit(['/', '=']).next().unwrap_or(path)
 }

@@ -295,11 +295,18 @@ impl<'p> Rendered<'p> {
                 input.kind = SourceKind::Consumed;
             }
         }
-        inputs.extend(set.parts.iter().flat_map(|part| self.inputs(part)));
+        let mut seen = FxHashSet::default();
+        inputs.extend(
+            set.parts
+                .iter()
+                .flat_map(|part| self.inputs(part, &mut seen)),
+        );
     }
 
     /// The text of a part, followed by each file that its origins point into.
-    fn inputs(&self, part: &Part) -> Vec<Input> {
+    ///
+    /// Many parts can share one large file, so only its first input in a set has the text.
+    fn inputs(&self, part: &Part, seen: &mut FxHashSet<Arc<str>>) -> Vec<Input> {
         let rendering = &part.unit.rendering;
         let text = Ok(rendering.output.text.as_str().into());
         let output = Input {
@@ -320,15 +327,18 @@ impl<'p> Rendered<'p> {
                 kind: SourceKind::Origin,
                 usage: own.map_or(part.purpose, |file| file.purpose),
                 syntax: syntax_of(path),
-                text: Ok(self.text(rendering, path).into()),
+                text: Ok(if seen.insert(path.clone()) {
+                    self.text(rendering, path).into()
+                } else {
+                    Arc::default()
+                }),
             }
         });
         [output].into_iter().chain(origins).collect()
     }
 
     fn text(&self, rendering: &Rendering, path: &str) -> String {
-        let read =
-            || String::from_utf8_lossy(&self.project.read(path).unwrap_or_default()).into_owned();
+        let read = || self.project.text(path).unwrap_or_default();
         rendering.archived.get(path).cloned().unwrap_or_else(read)
     }
 

@@ -209,6 +209,7 @@ fn manifests(inputs: &[Input], set: &ObjectSet<'_>, place: &PlaceOf<'_>) -> Vec<
         .filter(|(_, source)| set.rendered.binary_search(&SourceId(*source)).is_err());
     let files: FxHashMap<_, _> = files
         .filter_map(|(input, _)| Some((&input.path, input.text.as_deref().ok()?)))
+        .filter(|(_, text)| !text.is_empty())
         .collect();
     let (mut manifests, mut contents) = (Vec::new(), FxHashMap::default());
     for (index, object) in set.objects.iter().enumerate() {

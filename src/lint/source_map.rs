@@ -1,5 +1,7 @@
 //! Maps locations in rendered text to the characters that the user can edit.
 
+use rustc_hash::FxHashMap;
+
 use super::Input;
 use super::rendered::{Part, Rendered};
 use crate::finding::{Label, Violation};
@@ -21,6 +23,8 @@ pub(super) struct MappedText<'a> {
     pub(super) part: &'a Part,
     pub(super) rendering: &'a Rendering,
     inputs: &'a [Input],
+    /// For each of its files, the input that has the text.
+    holders: Vec<SourceId>,
 }
 
 /// One of the places that a piece of rendered text came from.
@@ -38,11 +42,16 @@ impl<'a> SourceMap<'a> {
         inputs: &'a [Input],
         mut first: usize,
     ) -> Self {
+        let mut known = FxHashMap::default();
         let texts = parts.iter().map(|part| {
             let (source, rendering) = (SourceId(first as u32), &*part.unit.rendering);
             first += 1 + rendering.output.files.len();
+            let files = rendering.output.files.iter().zip(source.0 + 1..);
             MappedText {
                 source,
+                holders: files
+                    .map(|(path, own)| *known.entry(path).or_insert(SourceId(own)))
+                    .collect(),
                 part,
                 rendering,
                 inputs,
@@ -65,6 +74,12 @@ impl<'a> SourceMap<'a> {
 
     pub(super) fn text(&self, source: SourceId) -> Option<&MappedText<'a>> {
         self.owner(source).filter(|text| text.source == source)
+    }
+
+    /// The same location in the input that has the text of its file. Several renderings share that input.
+    pub(super) fn shared(&self, location: Location) -> Location {
+        self.owner(location.source)
+            .map_or(location, |text| text.shared(location))
     }
 
     /// Returns where a location was written. A location in a file is returned unchanged.
@@ -190,7 +205,7 @@ impl<'a> SourceMap<'a> {
             );
         }
         covered.push(violation.location);
-        covered
+        covered.into_iter().map(|at| text.shared(at)).collect()
     }
 }
 
@@ -201,6 +216,12 @@ impl MappedText<'_> {
             source: SourceId(self.source.0 + 1 + location.source.0),
             ..location
         }
+    }
+
+    fn shared(&self, location: Location) -> Location {
+        let file = location.source.0.checked_sub(self.source.0 + 1);
+        let holder = file.and_then(|file| self.holders.get(file as usize));
+        holder.map_or(location, |&source| Location { source, ..location })
     }
 
     pub(super) fn anchor(&self) -> Location {
@@ -222,7 +243,9 @@ impl MappedText<'_> {
 
     /// The whole text of the file that contains a location.
     pub(super) fn file(&self, location: Location) -> &str {
-        let text = self.inputs[location.source.0 as usize].text.as_deref();
+        let text = self.inputs[self.shared(location).source.0 as usize]
+            .text
+            .as_deref();
         text.unwrap_or_default()
     }
 
@@ -242,7 +265,7 @@ impl MappedText<'_> {
     }
 
     pub(super) fn file_text(&self, location: Location) -> &str {
-        self.inputs[location.source.0 as usize]
+        self.inputs[self.shared(location).source.0 as usize]
             .text
             .as_deref()
             .unwrap_or_default()

@@ -242,7 +242,18 @@ impl<'a> Job<'a> {
     /// A path that does not exist: an error if the files prove it, or else a gap.
     pub(super) fn missing_path(&self, path: &Value, owner: &str, is_certain: bool) -> Stop {
         let text = path.text();
-        if !is_certain || placeholder::is_unknown(text) || text.contains("<no value>") {
+        // Git has no empty directories, except for submodules that are not checked out.
+        let is_in_submodule = self.inputs.checkouts.values().any(|checkout| {
+            let full = paths::below(&checkout.root, text);
+            paths::ancestors(&full)
+                .find_map(|above| self.renderer.files.list(above))
+                .is_some_and(|names| names.is_empty())
+        });
+        if !is_certain
+            || is_in_submodule
+            || placeholder::is_unknown(text)
+            || text.contains("<no value>")
+        {
             return Stop::Gap(
                 path.origin,
                 format!("path `{text}` of {owner} is not in this project"),
@@ -282,7 +293,7 @@ impl<'a> Job<'a> {
     }
 
     pub(super) fn read_text(&self, path: &str) -> Option<String> {
-        Some(String::from_utf8_lossy(&self.files.read(path).ok()?).into_owned())
+        self.files.text(path)
     }
 
     /// The text at an origin, as its file has it.

@@ -107,10 +107,7 @@ impl Resource {
     /// The mapping that holds the object.
     #[must_use]
     pub fn root(&self) -> Option<Node<'_>> {
-        let document = self
-            .tree
-            .documents(&self.output().text)
-            .nth(self.position.0)?;
+        let document = self.tree.document(&self.output().text, self.position.0)?;
         Some(
             objects(SourceId::default(), document, None)
                 .get(self.position.1)?

@@ -343,6 +343,6 @@ impl Renderer<'_> {
     }
 
     fn text(&self, file: &str) -> String {
-        String::from_utf8_lossy(&self.files.read(file).unwrap_or_default()).into_owned()
+        self.files.text(file).unwrap_or_default()
     }
 }

@@ -16,6 +16,11 @@ pub trait ProjectFiles: Sync {
     /// When there is no such file, or it cannot be read or is too large.
     fn read(&self, path: &str) -> Result<Arc<[u8]>, ReadError>;
 
+    /// The decoded text of a file, which origins point into; `None` if it is missing or is not text.
+    fn text(&self, path: &str) -> Option<String> {
+        super::decode(self.read(path).ok()?.to_vec()).ok()
+    }
+
     /// The names in a directory, sorted, each with whether it is a directory; `None` if `path` is not a directory.
     fn list(&self, path: &str) -> Option<Vec<(String, bool)>>;
 

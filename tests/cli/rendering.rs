@@ -395,3 +395,74 @@ fn an_ignored_env_file_does_not_stop_the_build() {
         .says("cpu-request-missing")
         .keeps_quiet_about("web.yaml:13");
 }
+
+#[test]
+fn secrets_stay_masked_if_they_never_reach_an_object() {
+    let failing = [
+        (
+            "kustomization.yaml",
+            "secretGenerator: [{name: db, envs: [db.env]}]\n",
+        ),
+        ("db.env", "A=tiger-lily\nA=tiger-lily\n"),
+    ];
+    check(&failing, "--format full .")
+        .says("db.env:2:1")
+        .keeps_quiet_about("tiger-lily");
+    let patch = "patches: [{patch: '{apiVersion: v1, kind: Secret, metadata: {name: db}, stringData: {a: tiger-lily}}'}]\n";
+    check(&[("kustomization.yaml", patch)], "--format full .")
+        .says("kustomization.yaml:1:")
+        .keeps_quiet_about("tiger-lily");
+}
+
+#[test]
+fn a_base_in_utf_16_has_the_right_positions() {
+    let disk = folder(&[BASE]);
+    let bytes: Vec<_> = format!("\u{feff}{WEB}")
+        .encode_utf16()
+        .flat_map(u16::to_le_bytes)
+        .collect();
+    std::fs::write(disk.path().join("base/web.yaml"), bytes).unwrap();
+    seaworthy()
+        .inside(&disk)
+        .check(["."])
+        .run()
+        .says("base/web.yaml:11:39");
+}
+
+#[test]
+fn one_cluster_can_deploy_a_base_twice() {
+    let cluster = flux("south", "") + &flux("north", "");
+    let files = [("cluster/all.yaml", &*cluster), BASE, NORTH, PINNED];
+    assert_eq!(
+        places(
+            &[&files[..], &[("base/web.yaml", WEB)]].concat(),
+            "image-tag-mutable"
+        ),
+        ["base/web.yaml:11:39"]
+    );
+    let web = WEB.replace(
+        ":latest",
+        ":latest # seaworthy: ignore[image-tag-mutable] nightly",
+    );
+    check(&[&files[..], &[("base/web.yaml", &web)]].concat(), ".")
+        .keeps_quiet_about("image-tag-mutable");
+}
+
+#[test]
+fn a_path_in_a_submodule_that_is_not_checked_out_is_a_gap() {
+    let cluster =
+        flux("a", "") + &flux("b", "") + &flux("shared", "").replace("./shared", "./shared/apps");
+    let disk = folder(&[
+        ("cluster/all.yaml", &cluster),
+        ("a/a.yaml", SOUND),
+        ("b/b.yaml", SOUND),
+    ]);
+    seaworthy().inside(&disk).check(["."]).run().exits(1);
+    std::fs::create_dir(disk.path().join("shared")).unwrap();
+    seaworthy()
+        .inside(&disk)
+        .check(["."])
+        .run()
+        .exits(0)
+        .says("./shared/apps");
+}

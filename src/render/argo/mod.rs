@@ -95,7 +95,11 @@ fn render_source(job: &mut Job<'_>, app: &Application<'_>, source: &Value) -> Re
         )
     })?;
     let directory = paths::below(&checkout.root, &inside);
-    if job.files.list(&directory).is_none() {
+    if job
+        .files
+        .list(&directory)
+        .is_none_or(|names| names.is_empty())
+    {
         return Err(job.missing_path(path, &app.title(), checkout.is_certain));
     }
     job.rendering

@@ -38,7 +38,11 @@ pub(super) fn kustomization(
     let checkout = checkout(job, spec)?;
     let path = spec.get("path").unwrap_or(spec);
     let directory = paths::below(&checkout.root, path.text());
-    if job.files.list(&directory).is_none() {
+    if job
+        .files
+        .list(&directory)
+        .is_none_or(|names| names.is_empty())
+    {
         return Err(job.missing_path(path, &owner, checkout.is_certain && !spec.flag("suspend")));
     }
     job.rendering.directory = Some(directory.clone());
