@@ -1,4 +1,4 @@
-//! The pipeline, on one screen: sources to sets, sets to findings, findings to one sorted report.
+//! The pipeline: renders the discovered files, groups them into sets, checks each set, and merges the findings into one report.
 
 mod accepted;
 mod cache;
@@ -63,11 +63,11 @@ pub use cache::ResultCache;
 pub use example::run_example;
 pub use file_policy::Variant;
 
-/// The rules of a run, and which of them are wanted.
+/// The rules of a run, and the policies that select them.
 #[derive(Debug)]
 pub struct Linter<'r> {
     rules: &'r [Rule],
-    /// The first one governs what no other does; never empty.
+    /// Never empty. The first one applies to files that no other one covers.
     policies: Vec<Policy>,
     variants: Vec<VariantEngine<'r>>,
     clusters: &'r [DeclaredCluster],
@@ -86,18 +86,18 @@ pub struct Linter<'r> {
     results: Option<&'r ResultCache>,
 }
 
-/// One text of a set, or why there is none.
+/// One text of a set.
 #[derive(Debug)]
 pub struct Input {
     /// As in [`crate::finding::ResolvedLocation::path`].
     pub path: Arc<str>,
-    /// What it is, by name and place.
+    /// Its kind, judging by its name and location.
     pub kind: SourceKind,
-    /// What it is there for.
+    /// Whether it is meant for production.
     pub usage: FilePurpose,
-    /// By which rules it is read.
+    /// How it is parsed.
     pub syntax: Syntax,
-    /// The text.
+    /// The text, or why it cannot be read.
     pub text: Result<Arc<str>, ReadError>,
 }
 
@@ -110,36 +110,36 @@ impl Input {
     }
 }
 
-/// Who looks at each set while its texts are there: the set, what holds it together in words, and where its locations are.
+/// Called for each set while its texts are in memory, with the set, its title, and a function that resolves its locations.
 pub type Observer<'o, T> = dyn Fn(&ObjectSet<'_>, &str, &PlaceOf<'_>) -> T + Sync + 'o;
 
-/// From a location in a text of a set to the place that a reader sees.
+/// Resolves a location in a set to a file, line and column.
 pub type PlaceOf<'p> = dyn Fn(Location) -> ResolvedLocation + 'p;
 
-/// How many sets are linted before what they leave behind is put together: until then it is there twice.
-const AT_ONCE: usize = 256;
+/// How many sets are checked before their results are merged. Until then, the results take twice the memory.
+const BATCH_SIZE: usize = 256;
 
-/// What one set leaves behind.
+/// The result of checking one set.
 #[derive(Clone, Debug, Default)]
 struct SetResult {
     findings: Vec<Finding>,
-    /// Findings that are wrong where another set holds the object that they miss.
+    /// Findings about a missing object. They are dropped if another set has that object.
     missing: Vec<(Finding, ObjectName)>,
     existing: ObjectIndex,
     leftovers: leftovers::Leftovers,
     entries: Vec<Entry>,
     line_hashes: BTreeMap<Arc<str>, BTreeMap<u32, String>>,
-    /// Words of marks that silenced something.
+    /// The selectors that suppressed a finding.
     used: Vec<directives::Used>,
     together: Option<FileSetInfo>,
     /// Each file that a rendering uses, with the name of that rendering.
     users: Vec<(Arc<str>, Arc<str>)>,
 }
 
-/// Sets how many threads lint; 0 for one a core. Once a process, before the first run.
+/// Sets the number of threads; 0 uses one per core. Call it once, before the first run.
 ///
 /// # Errors
-/// When the system does not start them.
+/// If the system cannot start them.
 pub fn use_threads(jobs: usize) -> Result<(), String> {
     let pool = rayon::ThreadPoolBuilder::new().num_threads(jobs);
     pool.build_global()
@@ -147,13 +147,13 @@ pub fn use_threads(jobs: usize) -> Result<(), String> {
 }
 
 impl<'r> Linter<'r> {
-    /// A linter that asks the rules that a policy selects.
+    /// Creates a linter for the rules that a policy selects.
     #[must_use]
     pub fn new(rules: &'r [Rule], policy: impl Into<Policy>) -> Self {
         Self::governed(rules, vec![policy.into()])
     }
 
-    /// The same with several policies; the first one governs what no other does.
+    /// Creates a linter with several policies. The first one applies to files that no other one covers.
     #[must_use]
     pub fn governed(rules: &'r [Rule], policies: Vec<Policy>) -> Self {
         let has = |rule| move |policy: &Policy| policy.selection.has(rule, rules);
@@ -183,14 +183,14 @@ impl<'r> Linter<'r> {
         }
     }
 
-    /// With the clusters that the user declared.
+    /// Adds the clusters that the configuration declares.
     #[must_use]
     pub fn with(mut self, clusters: &'r [DeclaredCluster]) -> Self {
         self.clusters = clusters;
         self
     }
 
-    /// With rules whose parameters are others in places.
+    /// Adds the rules that have other parameters for some files or objects.
     #[must_use]
     pub fn varied(mut self, variants: &'r [Variant]) -> Self {
         self.variants = variants.iter().map(VariantEngine::new).collect();
@@ -204,7 +204,7 @@ impl<'r> Linter<'r> {
         self
     }
 
-    /// Looks in this folder for the chart whose output comes as a stream, to learn which versions of Kubernetes it is for.
+    /// Looks in this directory for the chart whose output is on standard input, to read its `kubeVersion`.
     #[must_use]
     pub fn finding_charts_in(mut self, folder: &Path) -> Self {
         self.charts_in = Some(folder.to_owned());
@@ -246,22 +246,21 @@ impl<'r> Linter<'r> {
         self
     }
 
-    /// Without the marks by which other linters are told to keep quiet.
+    /// Ignores suppressions that were written for other linters.
     #[must_use]
     pub fn without_compat(mut self) -> Self {
         self.compat = false;
         self
     }
 
-    /// Lints everything that was asked for, set by set, in parallel; what else was discovered is what it is seen in. `progress`
-    /// is told how many sources are done, from any thread.
+    /// Checks the requested files, with the other discovered files as context. `progress` is called from any thread with the number
+    /// of sources that were just finished.
     #[must_use]
     pub fn lint(&self, discovery: &Discovery, progress: &(dyn Fn(usize) + Sync)) -> Report {
         self.observe(discovery, progress, &|_, _, _| ()).0
     }
 
-    /// As [`Self::lint`], and shows each set to an observer before its texts are dropped: what they say of it, in the order of
-    /// the sets.
+    /// As [`Self::lint`], and also returns what `observer` returns for each set, in the order of the sets.
     pub fn observe<T: Send>(
         &self,
         discovery: &Discovery,
@@ -269,63 +268,63 @@ impl<'r> Linter<'r> {
         observer: &Observer<'_, T>,
     ) -> (Report, Vec<T>) {
         let (rendered, first) = self.render(discovery);
-        let asked = RequestedPaths::of(discovery, &rendered);
+        let requested = RequestedPaths::of(discovery, &rendered);
         let file_sets = FileSet::all(self, discovery, &rendered).into_iter();
         let (file_sets, around): (Vec<_>, Vec<_>) =
-            file_sets.partition(|file_set| asked.includes(file_set));
+            file_sets.partition(|file_set| requested.includes(file_set));
         let charts = Charts::of(discovery, self.charts_in.as_deref());
-        let lint = |arena: &mut TreePool, file_set: &FileSet| {
+        let lint = |pool: &mut TreePool, file_set: &FileSet| {
             let (inputs, parsed) = read(discovery, file_set, &first, &rendered);
-            let file_set = &*charts.tell(file_set, &inputs);
+            let file_set = &*charts.constrain(file_set, &inputs);
             let mut sources = file_set.sources.iter().map(|&id| &discovery[id]);
-            let is_apart = sources.any(kinds::defines_for_itself)
-                || file_set.parts.iter().any(|part| part.purpose.is_kept);
+            let is_apart = sources.any(kinds::has_local_kinds)
+                || file_set.parts.iter().any(|part| part.purpose.is_unapplied);
             let mut seen = Vec::new();
             let mut show = |set: &ObjectSet<'_>, name: &str, place: &PlaceOf<'_>| {
                 seen.push(observer(set, name, place));
             };
             let check = || {
-                let trees = arena.parse(&inputs, parsed);
+                let trees = pool.parse(&inputs, parsed);
                 let own = if is_apart { inputs.as_slice() } else { &[] };
-                let custom = kinds::and_those_of(own, &trees, &first.kinds);
+                let custom = kinds::with_local_kinds(own, &trees, &first.kinds);
                 let outcome = set::lint(
                     self, file_set, &inputs, &trees, custom, &rendered, &mut show,
                 );
-                arena.take_back(trees);
+                pool.take_back(trees);
                 outcome
             };
             let outcome = match self.results {
                 Some(results) => results.set(file_set, &inputs, &first.kinds, self.today, check),
                 None => check(),
             };
-            progress(asked.count_new(file_set));
-            (asked.filter(file_set, outcome), seen)
+            progress(requested.count_new(file_set));
+            (requested.filter(file_set, outcome), seen)
         };
-        let (mut gathered, mut seen) = (ReportBuilder::default(), Vec::new());
-        for file_sets in file_sets.chunks(AT_ONCE) {
+        let (mut results, mut seen) = (ReportBuilder::default(), Vec::new());
+        for file_sets in file_sets.chunks(BATCH_SIZE) {
             let outcomes = file_sets.par_iter().map_init(TreePool::default, lint);
             for (outcome, shown) in outcomes.collect::<Vec<_>>() {
-                gathered.add(outcome);
+                results.add(outcome);
                 seen.extend(shown);
             }
         }
-        if gathered.is_anything_missing() {
+        if results.is_anything_missing() {
             let around = around
                 .par_iter()
-                .map_init(TreePool::default, |arena, file_set| {
+                .map_init(TreePool::default, |pool, file_set| {
                     let (inputs, parsed) = read(discovery, file_set, &first, &rendered);
-                    let trees = arena.parse(&inputs, parsed);
+                    let trees = pool.parse(&inputs, parsed);
                     let existing = set::existing(file_set, &inputs, &trees);
-                    arena.take_back(trees);
+                    pool.take_back(trees);
                     existing
                 });
             let around: Vec<_> = around.collect();
             around
                 .into_iter()
-                .for_each(|existing| gathered.add_existing(existing));
+                .for_each(|existing| results.add_existing(existing));
         }
-        gathered.add(coverage::of_unread(self, discovery));
-        let mut report = gathered.report(self);
+        results.add(coverage::of_unread(self, discovery));
+        let mut report = results.report(self);
         self.enforce(&mut report);
         (report, seen)
     }
@@ -381,28 +380,28 @@ impl<'r> Linter<'r> {
         (rendered, scan)
     }
 
-    /// The report of a run that looks at nothing.
+    /// Returns an empty report.
     #[must_use]
     pub fn nothing(&self) -> Report {
         ReportBuilder::default().report(self)
     }
 
-    /// Lints texts as one set.
+    /// Checks texts as one set.
     #[must_use]
     pub fn lint_texts(&self, inputs: Vec<Input>) -> Report {
         self.show_texts(inputs, &mut |_| ())
     }
 
-    /// The same, and shows the set before its texts are dropped.
+    /// As [`Self::lint_texts`], and passes the set to `show`.
     fn show_texts(&self, mut inputs: Vec<Input>, show: &mut dyn FnMut(&ObjectSet<'_>)) -> Report {
         let project = Project::default();
         let rendered = Rendered::of_texts(self, &project, &inputs);
         let sources = (0..inputs.len() as u32).map(SourceId).collect();
-        let mut file_set = FileSet::new(GroupedBy::Stream, "", sources, self.undeclared(""));
+        let mut file_set = FileSet::new(GroupedBy::Stream, "", sources, self.default_cluster(""));
         file_set.parts = rendered.parts().cloned().collect();
         rendered.complete(&file_set, &mut inputs);
         let trees = TreePool::default().parse(&inputs, Vec::new());
-        let custom = kinds::and_those_of(&inputs, &trees, &Arc::default());
+        let custom = kinds::with_local_kinds(&inputs, &trees, &Arc::default());
         let outcome = set::lint(
             self,
             &file_set,
@@ -412,12 +411,12 @@ impl<'r> Linter<'r> {
             &rendered,
             &mut |set, _, _| show(set),
         );
-        let mut gathered = ReportBuilder::default();
-        gathered.add(outcome);
-        gathered.report(self)
+        let mut results = ReportBuilder::default();
+        results.add(outcome);
+        results.report(self)
     }
 
-    /// The place of the policy that governs a file: that of the nearest configuration upwards.
+    /// The index of the policy for a file: that of the nearest configuration above it.
     fn policy_of(&self, file: &Path) -> usize {
         if self.policies.len() == 1 {
             return 0;
@@ -431,8 +430,8 @@ impl<'r> Linter<'r> {
             .map_or(0, |(_, index)| index)
     }
 
-    /// What is known of the cluster that a file is applied to, where none is declared.
-    fn undeclared(&self, file: &str) -> Cluster {
+    /// The cluster for a file that is not part of a declared one.
+    fn default_cluster(&self, file: &str) -> Cluster {
         self.policies[self.policy_of(Path::new(file))]
             .cluster
             .clone()
@@ -445,13 +444,13 @@ impl<'r> Linter<'r> {
         Some(rule.file.severity)
     }
 
-    /// Whether everything was asked for, everywhere.
-    fn says_all(&self) -> bool {
+    /// Whether every policy selects all rules.
+    fn selects_all(&self) -> bool {
         let mut policies = self.policies.iter();
         policies.all(|policy| policy.selection.is_all())
     }
 
-    /// Whether any policy wants a part of the rule.
+    /// Whether any policy selects the rule or one of its cases.
     fn runs(&self, rule: usize) -> bool {
         let mut policies = self.policies.iter();
         policies.any(|policy| policy.selection.has(rule, self.rules))

@@ -29,7 +29,10 @@ pub fn check(options: &Options) -> Result<u8, Error> {
     let before = changed
         .map(|past| since::lint_past(options, &mut linter, &run, past))
         .transpose()?;
-    let asked = discovery.sources.iter().filter(|source| source.is_asked);
+    let asked = discovery
+        .sources
+        .iter()
+        .filter(|source| source.is_requested);
     let progress = Progress::new(options.progress && !options.quiet, asked.count());
     let mut report = linter.lint(discovery, &|sources| progress.advance(sources));
     progress.finish();

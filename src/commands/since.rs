@@ -81,7 +81,7 @@ pub(super) fn lint_past(
     run: &Run,
     past: &Arc<GitSnapshot>,
 ) -> Result<Report, Error> {
-    let discovery = source::discover_past(&run.projects, &options.paths, &run.excludes, past);
+    let discovery = source::discover_snapshot(&run.projects, &options.paths, &run.excludes, past);
     let report = linter.lint_past(&discovery.map_err(fail)?, &run.discovery.project);
     past.trouble()
         .map_or(Ok(report), |trouble| Err(fail(trouble)))

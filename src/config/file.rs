@@ -17,7 +17,7 @@ use super::values::{FailOn, Glob, RuleFolder, Table, Versions, Word};
 use crate::finding::{Problem, Severity};
 use crate::manifest::{Cluster, External};
 use crate::schema::Locations;
-use crate::source::{ExcludeError, Excludes, Globs, lies_in, nearest, shown};
+use crate::source::{ExcludeError, Excludes, Globs, is_within, nearest, shown};
 use crate::value::Version;
 use crate::yaml::{Syntax, Tree};
 
@@ -355,7 +355,7 @@ impl Configuration {
     #[must_use]
     pub fn is_within(&self, paths: &[PathBuf]) -> bool {
         let folder = self.folder();
-        paths.iter().any(|path| lies_in(folder, path))
+        paths.iter().any(|path| is_within(folder, path))
     }
 
     /// Returns the settings for files outside the declared clusters.

@@ -5,7 +5,9 @@ use std::path::{Path, PathBuf};
 use super::file::Configuration;
 use super::find::{ConfigError, folder_around, relative_path};
 use super::options::Options;
-use crate::source::{CONFIGURATION, Discovery, SourceKind, lies_in, nearest, repository, resolved};
+use crate::source::{
+    CONFIGURATION, Discovery, SourceKind, is_within, nearest, repository, resolved,
+};
 
 impl Configuration {
     /// Returns the projects that extend beyond the checked paths. A project is a repository, or the directory of this
@@ -29,7 +31,7 @@ impl Configuration {
         let mut projects: Vec<_> = named.filter_map(project).collect();
         projects.sort();
         projects.dedup();
-        projects.retain(|project| !options.paths.iter().any(|path| lies_in(project, path)));
+        projects.retain(|project| !options.paths.iter().any(|path| is_within(project, path)));
         let shown = projects
             .iter()
             .map(|project| relative_path(&current, project));

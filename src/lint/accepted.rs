@@ -1,4 +1,4 @@
-//! What is wrong with what the configuration accepts, said when every set has been linted.
+//! Reports `ignore` entries of the configuration that are invalid, expired or unused.
 
 use super::Linter;
 use super::directives::{self, UNUSED};
@@ -6,8 +6,7 @@ use super::finding_builder::of_rule;
 use crate::config::{AcceptedWord, IgnoreEntry, Policy};
 use crate::finding::{Finding, ResolvedLocation};
 
-/// What accepts nothing: a word that names no rule, an entry whose last day is over, and, where everything was looked at, a word
-/// that no finding needed; `used` words are told apart by who gathers the findings of the run.
+/// Reports every selector as unused that could be. The report builder drops the findings for those that were used.
 pub(super) fn findings(linter: &Linter<'_>) -> Vec<Finding> {
     let policies = linter.policies.iter();
     let all = policies.flat_map(|policy| policy.accepted().map(move |accepted| (policy, accepted)));
@@ -25,11 +24,11 @@ fn of_accepted(linter: &Linter<'_>, policy: &Policy, accepted: &IgnoreEntry) -> 
     }
     let words = accepted.words.iter();
     words
-        .filter_map(|word| of_word(linter, policy, word, accepted.is_whole))
+        .filter_map(|word| check_selector(linter, policy, word, accepted.is_whole))
         .collect()
 }
 
-fn of_word(
+fn check_selector(
     linter: &Linter<'_>,
     policy: &Policy,
     word: &AcceptedWord,
@@ -42,7 +41,7 @@ fn of_word(
         let help = near.map(|near| format!("did you mean `{near}`?"));
         return finding(linter, policy, &word.place, ("unknown", message), help);
     }
-    // Of a rule that did not run nobody knows what it would have said.
+    // If the rule did not run, we cannot know whether the suppression is unused.
     let all_ran = word
         .rules()
         .all(|rule| policy.selection.has_all(rule, linter.rules));
@@ -71,7 +70,7 @@ fn finding(
     })
 }
 
-/// The bytes of a place.
+/// The text at a location.
 fn marked(place: &ResolvedLocation) -> &str {
     let excerpt = &place.excerpt;
     let [start, end] =

@@ -1,4 +1,4 @@
-//! For which versions of Kubernetes the output of a chart is: what its `Chart.yaml` says under `kubeVersion`.
+//! Limits the target versions for the output of a chart to the `kubeVersion` in its `Chart.yaml`.
 
 use std::borrow::Cow;
 use std::path::{Path, PathBuf};
@@ -14,24 +14,24 @@ use crate::source::{Discovery, SourceKind, read_file};
 use crate::value::{Constraint, Version};
 use crate::yaml::{Syntax, Tree};
 
-/// The charts that a run knows, by name.
+/// The version constraints of the charts in a run, by name.
 #[derive(Debug, Default)]
 pub(super) struct Charts {
-    /// Nothing for a name that several charts have.
+    /// `None` if charts with this name disagree.
     known: FxHashMap<String, Option<Constraint>>,
-    /// Where the chart stands whose output comes as a stream.
+    /// Where to look for the chart whose output is on standard input.
     folder: Option<PathBuf>,
 }
 
 impl Charts {
-    /// Those among what was found, and for a stream those in a folder.
+    /// Reads the discovered charts.
     pub(super) fn of(discovery: &Discovery, folder: Option<&Path>) -> Self {
         let mut known = FxHashMap::default();
         let charts = discovery.sources.iter();
         let charts = charts.filter(|source| source.kind == SourceKind::Chart);
-        for (name, asked) in charts.filter_map(|source| asked(&source.read().ok()?)) {
-            let only = known.entry(name).or_insert_with(|| asked.clone());
-            if *only != asked {
+        for (name, constraint) in charts.filter_map(|source| constraint(&source.read().ok()?)) {
+            let only = known.entry(name).or_insert_with(|| constraint.clone());
+            if *only != constraint {
                 *only = None;
             }
         }
@@ -41,17 +41,25 @@ impl Charts {
         }
     }
 
-    /// The frame with what the chart asks for whose output all of its texts are, where nobody has named a version.
-    pub(super) fn tell<'f>(&self, file_set: &'f FileSet, inputs: &[Input]) -> Cow<'f, FileSet> {
+    /// Applies the constraint if all texts come from one chart and the user has not set a version.
+    pub(super) fn constrain<'f>(
+        &self,
+        file_set: &'f FileSet,
+        inputs: &[Input],
+    ) -> Cow<'f, FileSet> {
         let is_stream = file_set.grouped_by == GroupedBy::Stream;
         if file_set.cluster.is_pinned() || self.known.is_empty() && !is_stream {
             return Cow::Borrowed(file_set);
         }
-        let asked = chart_of(inputs).and_then(|name| match self.known.get(name) {
-            Some(asked) => asked.clone(),
+        let constraint = chart_of(inputs).and_then(|name| match self.known.get(name) {
+            Some(constraint) => constraint.clone(),
             None => self.nearby(name).filter(|_| is_stream),
         });
-        let wanted = |version: &Version| asked.as_ref().is_some_and(|asked| asked.holds(*version));
+        let wanted = |version: &Version| {
+            constraint
+                .as_ref()
+                .is_some_and(|constraint| constraint.holds(*version))
+        };
         let versions = (OLDEST..=NEWEST).map(Version::of_minor).filter(wanted);
         let versions: Vec<_> = versions.collect();
         let (Some(&oldest), Some(&newest)) = (versions.first(), versions.last()) else {
@@ -68,7 +76,7 @@ impl Charts {
         Cow::Owned(file_set)
     }
 
-    /// What the chart of this name asks for, if it stands where people render it from.
+    /// The constraint of the chart with this name, if it is in one of the usual directories.
     fn nearby(&self, name: &str) -> Option<Constraint> {
         let folder = self.folder.as_ref()?;
         let places = [
@@ -77,22 +85,22 @@ impl Charts {
             folder.join("charts").join(name),
         ];
         let charts = places.iter().map(|place| place.join("Chart.yaml"));
-        let mut charts = charts.filter_map(|chart| asked(&read_file(&chart).ok()?));
+        let mut charts = charts.filter_map(|chart| constraint(&read_file(&chart).ok()?));
         charts.find(|(own, _)| own == name)?.1
     }
 }
 
-/// The name of a chart, and what it asks for.
-fn asked(text: &str) -> Option<(String, Option<Constraint>)> {
+/// The name and the constraint in a `Chart.yaml`.
+fn constraint(text: &str) -> Option<(String, Option<Constraint>)> {
     let mut tree = Tree::default();
     tree.parse(text, Syntax::Yaml);
     let root = tree.documents(text).next()?.root()?;
-    let said = |field| root.get(field).map(|value| value.text().into_owned());
-    let asked = said("kubeVersion").and_then(|text| Constraint::parse(&text));
-    Some((said("name")?, asked))
+    let field_text = |field| root.get(field).map(|value| value.text().into_owned());
+    let constraint = field_text("kubeVersion").and_then(|text| Constraint::parse(&text));
+    Some((field_text("name")?, constraint))
 }
 
-/// The chart that has written all of the texts.
+/// The chart that produced all of the texts.
 fn chart_of(inputs: &[Input]) -> Option<&str> {
     let mut only = None;
     for input in inputs

@@ -1,4 +1,4 @@
-//! What became of every input.
+//! Records for each input whether it was checked, and if not, why.
 
 use std::sync::Arc;
 
@@ -15,7 +15,8 @@ use crate::source::{Discovery, SourceKind};
 use crate::span::SourceId;
 use crate::yaml::Tree;
 
-/// One entry for each text of a set; `not_evaluated` has a text once for each rule of a definition that could not be evaluated in it.
+/// One entry for each file of a set. `not_evaluated` lists a text once for each validation rule of a CRD that could not be
+/// evaluated.
 pub(super) fn of_set(
     inputs: &[Input],
     trees: &[Tree],
@@ -24,21 +25,21 @@ pub(super) fn of_set(
     why: &Arc<str>,
     map: &SourceMap<'_>,
 ) -> Vec<Entry> {
-    let mut tallies = vec![FileStats::default(); inputs.len()];
+    let mut all_stats = vec![FileStats::default(); inputs.len()];
     for source in not_evaluated {
-        tallies[source.0 as usize].not_evaluated += 1;
+        all_stats[source.0 as usize].not_evaluated += 1;
     }
     for (source, document) in &set.documents {
-        tallies[source.0 as usize].broken += usize::from(document.error().is_some());
-        tallies[source.0 as usize].templates += usize::from(is_template(document));
-        tallies[source.0 as usize].documents += usize::from(document.root().is_some());
-        let says_nodes = |root| {
+        all_stats[source.0 as usize].broken += usize::from(document.error().is_some());
+        all_stats[source.0 as usize].templates += usize::from(is_template(document));
+        all_stats[source.0 as usize].documents += usize::from(document.root().is_some());
+        let configures_nodes = |root| {
             is_node_configuration(root)
                 || has_kubespray_variables(root)
                 || Inventory::of(root).is_some()
         };
-        let is_settings = document.root().is_some_and(says_nodes);
-        tallies[source.0 as usize].settings += usize::from(is_settings);
+        let is_settings = document.root().is_some_and(configures_nodes);
+        all_stats[source.0 as usize].settings += usize::from(is_settings);
     }
     let built = map.texts.iter().filter(|text| {
         text.rendering.remote_charts.is_empty() || text.rendering.output.gaps.is_empty()
@@ -51,30 +52,30 @@ pub(super) fn of_set(
         let file = map
             .owner(object.source)
             .map_or(object.source, |text| text.file_of(object.root));
-        let stats = &mut tallies[file.0 as usize];
+        let stats = &mut all_stats[file.0 as usize];
         stats.objects += 1;
         stats.live += usize::from(object.is_live());
         let is_release = Release::of(object).is_some() && !built.contains(&index);
         stats.releases += usize::from(is_release);
-        let is_undescribed = !set.is_described(object);
-        stats.undescribed += usize::from(is_undescribed);
+        let lacks_schema = !set.is_described(object);
+        stats.without_schema += usize::from(lacks_schema);
     }
     for (source, document) in &set.documents {
-        let tally = &mut tallies[source.0 as usize];
-        let is_left_out = tally.objects == 0 && !objects(*source, *document, None).is_empty();
-        tally.patches += usize::from(is_left_out);
+        let stats = &mut all_stats[source.0 as usize];
+        let is_left_out = stats.objects == 0 && !objects(*source, *document, None).is_empty();
+        stats.patches += usize::from(is_left_out);
     }
     inputs
         .iter()
         .zip(trees)
-        .zip(&tallies)
+        .zip(&all_stats)
         .zip(0..)
-        .filter(|((_, tally), index)| tally.objects > 0 || map.owner(SourceId(*index)).is_none())
-        .map(|(((input, tree), tally), _)| entry(input, tree, tally, why))
+        .filter(|((_, stats), index)| stats.objects > 0 || map.owner(SourceId(*index)).is_none())
+        .map(|(((input, tree), stats), _)| entry(input, tree, stats, why))
         .collect()
 }
 
-/// Entries for what discovery found and nobody read; a folder that could not be listed is a finding, too.
+/// Entries for the inputs that discovery skipped. A directory that could not be listed is also a finding.
 pub(super) fn of_unread(linter: &Linter<'_>, discovery: &Discovery) -> SetResult {
     let entry = |skipped: &crate::source::Skipped| Entry {
         path: skipped.path.clone(),
@@ -109,41 +110,41 @@ pub(super) fn of_unread(linter: &Linter<'_>, discovery: &Discovery) -> SetResult
     }
 }
 
-/// What a text holds.
+/// What a file contains.
 #[derive(Clone, Debug, Default)]
 struct FileStats {
     documents: usize,
-    /// Documents that are no objects and tell nodes something.
+    /// Documents that configure nodes and are not objects.
     settings: usize,
     broken: usize,
-    /// Those of them that are templates.
+    /// Broken documents that are templates.
     templates: usize,
-    /// Objects that only change others.
+    /// Objects that are patches.
     patches: usize,
     objects: usize,
     live: usize,
-    /// Objects whose fields nobody knows.
-    undescribed: usize,
-    /// Rules of definitions that could not be evaluated, once for each object.
+    /// Objects without a schema.
+    without_schema: usize,
+    /// Validation rules of CRDs that could not be evaluated, counted per object.
     not_evaluated: usize,
-    /// Releases of charts that somebody else renders.
+    /// Releases whose charts are not rendered.
     releases: usize,
 }
 
-fn entry(input: &Input, tree: &Tree, tally: &FileStats, why: &Arc<str>) -> Entry {
+fn entry(input: &Input, tree: &Tree, stats: &FileStats, why: &Arc<str>) -> Entry {
     let (outcome, reason) = match &input.text {
         Err(error) => (Outcome::NotUnderstood, error.message.clone()),
         Ok(text) if is_ytt_template(text, tree) => (
             Outcome::NotUnderstood,
-            "a template of ytt: `ytt -f PATH | seaworthy check -`".to_owned(),
+            "ytt template: run `ytt -f PATH | seaworthy check -`".to_owned(),
         ),
         Ok(text) if is_helmfile(&input.path, text) => (
             Outcome::NotUnderstood,
-            "a helmfile: `helmfile template | seaworthy check -`".to_owned(),
+            "helmfile: run `helmfile template | seaworthy check -`".to_owned(),
         ),
         // Settings of editors and compilers have comments, and never were manifests.
         Ok(text)
-            if tally.broken > 0
+            if stats.broken > 0
                 && input.path.ends_with(".json")
                 && !text.contains("apiVersion") =>
         {
@@ -152,7 +153,7 @@ fn entry(input: &Input, tree: &Tree, tally: &FileStats, why: &Arc<str>) -> Entry
                 "not valid JSON, and not a manifest".to_owned(),
             )
         }
-        Ok(text) => fate(input.kind, tally, text),
+        Ok(text) => outcome_of(input.kind, stats, text),
     };
     let reason = match input.usage.words().filter(|_| outcome == Outcome::Linted) {
         Some(words) if reason.is_empty() => words.to_owned(),
@@ -163,15 +164,15 @@ fn entry(input: &Input, tree: &Tree, tally: &FileStats, why: &Arc<str>) -> Entry
         path: input.path.clone(),
         outcome,
         reason,
-        objects: tally.objects,
-        without_schema: tally.undescribed,
+        objects: stats.objects,
+        without_schema: stats.without_schema,
         set: why.clone(),
     }
 }
 
-fn fate(kind: SourceKind, tally: &FileStats, text: &str) -> (Outcome, String) {
+fn outcome_of(kind: SourceKind, stats: &FileStats, text: &str) -> (Outcome, String) {
     let nothing = |reason: &str| (Outcome::Nothing, reason.to_owned());
-    match (kind, tally) {
+    match (kind, stats) {
         (
             _,
             FileStats {
@@ -187,20 +188,20 @@ fn fate(kind: SourceKind, tally: &FileStats, text: &str) -> (Outcome, String) {
             };
             (Outcome::NotUnderstood, reason.to_owned())
         }
-        (SourceKind::Origin, _) => (Outcome::Linted, remarks(tally)),
+        (SourceKind::Origin, _) => (Outcome::Linted, remarks(stats)),
         (SourceKind::Consumed, _) => nothing("checked as part of what is built from it"),
         (SourceKind::Chart, _) => nothing("the description of a chart"),
         (SourceKind::Values, _) => nothing("values of a chart"),
         (SourceKind::Kustomization, _) => nothing("a kustomization"),
         (SourceKind::Configuration, _) => nothing("the configuration of seaworthy"),
         (SourceKind::Patch, _) => nothing("a patch: only its syntax is checked"),
-        (SourceKind::Manifest, FileStats { objects: 1.., .. }) => (Outcome::Linted, remarks(tally)),
+        (SourceKind::Manifest, FileStats { objects: 1.., .. }) => (Outcome::Linted, remarks(stats)),
         (SourceKind::Manifest, FileStats { settings: 1.., .. }) => (
             Outcome::Linted,
-            "settings of nodes, no Kubernetes object".to_owned(),
+            "node configuration, not a Kubernetes object".to_owned(),
         ),
         (SourceKind::Manifest, FileStats { patches: 1.., .. }) => {
-            nothing("a patch: it changes an object that stands elsewhere")
+            nothing("patch for an object in another file")
         }
         (SourceKind::Manifest, FileStats { documents: 0, .. }) if text.trim().is_empty() => {
             nothing("empty")
@@ -212,7 +213,7 @@ fn fate(kind: SourceKind, tally: &FileStats, text: &str) -> (Outcome, String) {
     }
 }
 
-/// Whether helmfile installs charts as the text says: <https://helmfile.readthedocs.io/en/latest/#configuration>.
+/// Whether a file is a helmfile: <https://helmfile.readthedocs.io/en/latest/#configuration>.
 fn is_helmfile(path: &str, text: &str) -> bool {
     let mut names = path.rsplit('/');
     let is_file = names
@@ -222,34 +223,34 @@ fn is_helmfile(path: &str, text: &str) -> bool {
     (is_file || names.next() == Some("helmfile.d")) && (has("releases:") || has("helmfiles:"))
 }
 
-/// What is to be said of a text with objects.
-fn remarks(tally: &FileStats) -> String {
+/// What was not checked in a file that has objects.
+fn remarks(stats: &FileStats) -> String {
     let mut remarks = Vec::new();
-    match tally.broken {
+    match stats.broken {
         0 => {}
         1 => remarks.push("1 document does not parse".to_owned()),
         broken => remarks.push(format!("{broken} documents do not parse")),
     }
-    match tally.undescribed {
+    match stats.without_schema {
         0 => {}
         1 => remarks.push("1 without a schema".to_owned()),
         some => remarks.push(format!("{some} without a schema")),
     }
-    match tally.not_evaluated {
+    match stats.not_evaluated {
         0 => {}
-        1 => remarks.push("1 rule of a definition could not be evaluated".to_owned()),
+        1 => remarks.push("1 CRD validation rule could not be evaluated".to_owned()),
         some => remarks.push(format!(
-            "{some} rules of definitions could not be evaluated"
+            "{some} CRD validation rules could not be evaluated"
         )),
     }
-    match tally.releases {
+    match stats.releases {
         0 => {}
-        1 => remarks.push("1 chart is not rendered, and only its values are looked at".to_owned()),
+        1 => remarks.push("1 chart is not rendered, so only its values are checked".to_owned()),
         some => remarks.push(format!(
-            "{some} charts are not rendered, and only their values are looked at"
+            "{some} charts are not rendered, so only their values are checked"
         )),
     }
-    if tally.live > 0 {
+    if stats.live > 0 {
         remarks.push("read from a running cluster".to_owned());
     }
     remarks.join("; ")

@@ -1,4 +1,4 @@
-//! What is wrong with the comments and annotations that silence findings, said when all else is said.
+//! Reports suppressions that are invalid, expired or unused. Runs last, when it is known which ones were used.
 
 use std::sync::Arc;
 
@@ -13,108 +13,115 @@ use crate::span::Location;
 use crate::suppress::{self, Directive, RuleSelector};
 use crate::value::{Date, near::nearest};
 
-/// The rule about them.
+/// The rule that reports them.
 const ID: &str = "suppression-ineffective";
-/// The case of a word that no finding needed.
+/// The case for a selector that suppressed nothing.
 pub(super) const UNUSED: &str = "unused";
 
-/// A word that silenced something: the path it stands in, and its first byte.
+/// A selector that suppressed a finding: its file and its first byte.
 pub(super) type Used = (Arc<str>, u32);
 
-/// A mark, and which of its words have silenced something.
+/// A directive, and which of its selectors were used.
 #[derive(Clone, Debug)]
 pub(super) struct TrackedDirective {
-    pub(super) mark: Directive,
+    pub(super) directive: Directive,
     used: Vec<bool>,
     is_in_template: bool,
 }
 
 impl TrackedDirective {
-    pub(super) fn new(mark: Directive) -> Self {
-        let used = vec![false; mark.words.len()];
+    pub(super) fn new(directive: Directive) -> Self {
+        let used = vec![false; directive.words.len()];
         Self {
-            mark,
+            directive,
             used,
             is_in_template: false,
         }
     }
 
     /// It never counts as unused: it might be needed with other values.
-    pub(super) fn in_template(mark: Directive) -> Self {
+    pub(super) fn in_template(directive: Directive) -> Self {
         Self {
-            used: vec![true; mark.words.len()],
-            mark,
+            used: vec![true; directive.words.len()],
+            directive,
             is_in_template: true,
         }
     }
 
-    /// Whether it silences the violation today; remembers by which words.
-    pub(super) fn silences(
+    /// Returns whether it suppresses the violation today, and records the selectors that do.
+    pub(super) fn suppresses(
         &mut self,
         rule: &Rule,
         violation: &Violation,
         covered: &[Location],
         today: Date,
     ) -> bool {
-        if self.mark.is_expired(today) {
+        if self.directive.is_expired(today) {
             return false;
         }
-        let mut silences = false;
-        for word in self.mark.silencing(rule, violation, covered) {
+        let mut suppresses = false;
+        for word in self.directive.silencing(rule, violation, covered) {
             self.used[word] = true;
-            silences = true;
+            suppresses = true;
         }
-        silences
+        suppresses
     }
 
-    pub(super) fn used_words(&self) -> impl Iterator<Item = &RuleSelector> {
-        let words = self.mark.words.iter().zip(&self.used);
+    pub(super) fn used_selectors(&self) -> impl Iterator<Item = &RuleSelector> {
+        let words = self.directive.words.iter().zip(&self.used);
         words.filter(|(_, used)| **used).map(|(word, _)| word)
     }
 }
 
-/// Whether a finding calls a word useless that silences something in another set.
+/// Whether a finding reports a selector as unused that another set used.
 pub(super) fn is_used_elsewhere(finding: &Finding, used: &FxHashSet<Used>) -> bool {
     let is_unused = *finding.rule == *ID && finding.case.as_deref() == Some(UNUSED);
     is_unused && used.contains(&(finding.place.path.clone(), finding.place.start.byte))
 }
 
-/// What is wrong with our own marks; those of other linters are theirs to judge.
+/// Checks the directives of seaworthy. Those for other linters are not checked.
 pub(super) fn violations(
     linter: &Linter<'_>,
-    governed: &SetPolicies<'_>,
+    policies: &SetPolicies<'_>,
     marks: Vec<TrackedDirective>,
 ) -> Vec<RuleViolation> {
     let Some(rule) = rule(linter) else {
         return Vec::new();
     };
-    let own = marks.iter().filter(|judged| judged.mark.peer.is_none());
+    let own = marks
+        .iter()
+        .filter(|tracked| tracked.directive.peer.is_none());
     // The files that rendered text comes from are checked in their own sets.
     let is_in_origin = |at: Location| {
-        governed
+        policies
             .map
             .owner(at.source)
             .is_some_and(|text| text.source != at.source)
     };
-    let own = own.filter(|judged| judged.is_in_template || !is_in_origin(judged.mark.location));
-    let found = own.flat_map(|judged| {
-        let policy = governed.at(judged.mark.location).policy;
-        of_mark(linter, policy, judged)
+    let own =
+        own.filter(|tracked| tracked.is_in_template || !is_in_origin(tracked.directive.location));
+    let found = own.flat_map(|tracked| {
+        let policy = policies.at(tracked.directive.location).policy;
+        check_directive(linter, policy, tracked)
     });
     found.map(|violation| (rule, violation)).collect()
 }
 
-/// The place of the rule about what silences.
+/// The index of the rule that reports directives.
 pub(super) fn rule(linter: &Linter<'_>) -> Option<usize> {
     linter.rules.iter().position(|rule| *rule.id == *ID)
 }
 
-fn of_mark(linter: &Linter<'_>, policy: &Policy, judged: &TrackedDirective) -> Vec<Violation> {
-    let mark = &judged.mark;
-    let until = mark
+fn check_directive(
+    linter: &Linter<'_>,
+    policy: &Policy,
+    tracked: &TrackedDirective,
+) -> Vec<Violation> {
+    let directive = &tracked.directive;
+    let until = directive
         .until
         .as_ref()
-        .filter(|_| mark.is_expired(linter.today));
+        .filter(|_| directive.is_expired(linter.today));
     if let Some(until) = until {
         let (case, message) = match until.date {
             Some(_) => (
@@ -129,27 +136,27 @@ fn of_mark(linter: &Linter<'_>, policy: &Policy, judged: &TrackedDirective) -> V
                 ),
             ),
         };
-        return vec![violation(mark.location, case, message)];
+        return vec![violation(directive.location, case, message)];
     }
-    if mark.words.is_empty() {
+    if directive.words.is_empty() {
         let message = "suppression names no rule; write `# seaworthy: ignore[rule-id] reason`";
-        return vec![violation(mark.location, "unknown", message.to_owned())];
+        return vec![violation(directive.location, "unknown", message.to_owned())];
     }
-    let words = mark.words.iter().zip(&judged.used);
+    let words = directive.words.iter().zip(&tracked.used);
     words
-        .filter_map(|(word, used)| of_word(linter, policy, (mark, word), *used))
+        .filter_map(|(word, used)| check_selector(linter, policy, (directive, word), *used))
         .collect()
 }
 
-fn of_word(
+fn check_selector(
     linter: &Linter<'_>,
     policy: &Policy,
-    (mark, word): (&Directive, &RuleSelector),
+    (directive, word): (&Directive, &RuleSelector),
     used: bool,
 ) -> Option<Violation> {
     let at = Location {
         span: word.span,
-        ..mark.location
+        ..directive.location
     };
     let text = &word.text;
     let named = |rule: &Rule| suppress::names(text, rule);
@@ -164,7 +171,7 @@ fn of_word(
     }
     let rules = linter.rules.iter().enumerate();
     let mut named = rules.filter(|(_, rule)| named(rule));
-    // Of a rule that did not run nobody knows what it would have said.
+    // If the rule did not run, we cannot know whether the suppression is unused.
     let all_ran = named.all(|(rule, _)| policy.selection.has_all(rule, linter.rules));
     let is_useless = !used && all_ran && !is_own_rule(text);
     is_useless.then(|| {
@@ -176,12 +183,12 @@ fn of_word(
     })
 }
 
-/// Whether a word names the rule about marks, which is not judged by itself.
+/// Whether a selector refers to this rule, which does not report its own suppressions.
 fn is_own_rule(word: &str) -> bool {
     word.split('/').next() == Some(ID)
 }
 
-/// What is wrong at a place.
+/// Creates a violation of one case.
 pub(super) fn violation(at: Location, case: &str, message: String) -> Violation {
     Violation {
         case: Some(case.into()),

@@ -1,4 +1,4 @@
-//! An example of a rule: what its carets say, against what is found.
+//! Runs an example of a rule, and compares the findings with its carets.
 
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
@@ -23,16 +23,15 @@ const MANIFEST: &str = "manifest.yaml";
 /// Lines shown above and below what differs.
 const CONTEXT: usize = 3;
 
-/// Tries an example of a rule: the same places must be marked with the same words, and nothing else.
+/// Runs an example. The findings must have exactly the locations and messages of its carets.
 ///
 /// # Errors
-/// Why it is no example, or the lines in which it differs: `-` before a mark that nothing is found for, `+` before what is
-/// found and not marked.
+/// Why the example is invalid, or a diff: `-` for a missing finding, `+` for an unexpected one.
 pub fn run_example(rule: &Rule, is_bad: bool, example: &Example) -> Result<(), String> {
     let files = files_of(example);
     let mut expected: Vec<_> = files.iter().flat_map(|file| marked(file, rule)).collect();
     if expected.is_empty() == is_bad {
-        return Err("a bad example has carets, a good one has none".to_owned());
+        return Err("a bad example must have carets, and a good one must not".to_owned());
     }
     let is_text = rule.file.target == Some(Target::Document) || rule.schemas().next().is_none();
     if let Some(error) = files.iter().find_map(broken).filter(|_| !is_text) {
@@ -51,14 +50,14 @@ pub fn run_example(rule: &Rule, is_bad: bool, example: &Example) -> Result<(), S
     let mut found = found(&report);
     expected.sort();
     found.sort();
-    // Several findings may name one second place.
+    // Several findings can share a label.
     found.dedup_by(|later, first| later == first && first.is_label);
     if found == expected {
         return Ok(());
     }
     let mut why = difference(&files, &expected, &found);
     for trouble in troubles {
-        let _ = writeln!(why, "  its `cel` says nothing here: {trouble}");
+        let _ = writeln!(why, "  its `cel` cannot be evaluated here: {trouble}");
     }
     Err(why)
 }
@@ -106,7 +105,7 @@ fn files_of(example: &Example) -> Vec<File> {
     }
 }
 
-/// Why a file is no YAML.
+/// The first syntax error of a file.
 fn broken(file: &File) -> Option<String> {
     let mut tree = Tree::default();
     tree.parse(&file.text, syntax_of(&file.path));
@@ -133,7 +132,7 @@ fn input(file: &File) -> Input {
     }
 }
 
-/// What the example's user says of his cluster.
+/// The cluster that the example declares.
 fn cluster(example: &Example) -> Result<Cluster, String> {
     let Example::Folder(folder) = example else {
         return Ok(Cluster::default());
@@ -161,7 +160,7 @@ fn declared(config: String) -> Result<Cluster, String> {
         .cluster)
 }
 
-/// The rule as the example's user has set it.
+/// The rule with the parameters of the example.
 fn as_set(rule: &Rule, example: &Example) -> Result<Rule, String> {
     let mut file = rule.file.clone();
     if let Example::Folder(folder) = example {
@@ -171,18 +170,18 @@ fn as_set(rule: &Rule, example: &Example) -> Result<Rule, String> {
     Rule::new(&rule.id, &rule.group, file, check).map_err(|fault| fault.message)
 }
 
-/// A marked place, and its words.
+/// A marked range and its message.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 struct Marked {
     path: Arc<str>,
     span: Span,
     is_label: bool,
-    /// Where it is not the rule's.
+    /// Only if it differs from that of the rule.
     severity: Option<Severity>,
     message: String,
 }
 
-/// What the carets of a file say.
+/// The marks that the carets of a file expect.
 fn marked(file: &File, rule: &Rule) -> Vec<Marked> {
     let places = example::expected(&file.text).into_iter();
     let marked = |place: example::Expected| Marked {
@@ -195,7 +194,7 @@ fn marked(file: &File, rule: &Rule) -> Vec<Marked> {
     places.map(marked).collect()
 }
 
-/// What the findings say.
+/// The marks that the findings produce.
 fn found(report: &Report) -> Vec<Marked> {
     let of_rule = report.rules.first().map(|rule| rule.severity);
     let marked = |place: &ResolvedLocation, message: &str, severity, is_label| Marked {
@@ -244,7 +243,7 @@ fn difference(files: &[File], expected: &[Marked], found: &[Marked]) -> String {
     shown
 }
 
-/// Those lines of one file; the marks are all that were expected, those not found, and those found besides.
+/// Writes the diff of one file from the expected, the missing and the unexpected marks.
 fn write_file(out: &mut String, file: &File, [all, missing, more]: [&[Marked]; 3]) {
     let lines = lines(&file.text);
     let line_of = |mark: &Marked| {
@@ -284,7 +283,7 @@ fn write_file(out: &mut String, file: &File, [all, missing, more]: [&[Marked]; 3
     }
 }
 
-/// A line of an example that is no mark.
+/// A line of an example that is not a line of carets.
 struct Line<'t> {
     start: usize,
     text: &'t str,
@@ -303,7 +302,7 @@ fn lines(text: &str) -> Vec<Line<'_>> {
     lines
 }
 
-/// A mark as one writes it below its line.
+/// Formats a mark as a line of carets.
 fn caret_line(line: &Line<'_>, mark: &Marked) -> String {
     let start = (mark.span.start as usize - line.start).min(line.text.len());
     let length = mark.span.len().min(line.text.len() - start).max(1);

@@ -1,4 +1,4 @@
-//! What governs each text of a set: a policy, and those of its overrides that hold for the file.
+//! Finds the policy and the overrides that apply to each file.
 
 use std::path::Path;
 
@@ -13,20 +13,20 @@ use crate::source::FilePurpose;
 use crate::source::SourceKind;
 use crate::span::{Location, SourceId};
 
-/// Rules with other parameters than those of all: where a policy's override holds, or everywhere in a policy.
+/// Rules that have other parameters in one policy, or in one of its overrides.
 #[derive(Debug)]
 pub struct Variant {
-    /// The place of the policy.
+    /// The index of the policy.
     pub policy: usize,
-    /// The place of the override among those of the policy; nothing for all that the policy governs.
+    /// The index of the override in the policy; `None` for the whole policy.
     pub of: Option<usize>,
-    /// The places of the rules among all.
+    /// The index of each rule among all rules.
     pub places: Vec<usize>,
     /// The rules, in the same order.
     pub rules: Vec<Rule>,
 }
 
-/// A variant, ready to be asked.
+/// A variant and the engine for its rules.
 #[derive(Debug)]
 pub(super) struct VariantEngine<'r> {
     own: &'r Variant,
@@ -40,13 +40,13 @@ impl<'r> VariantEngine<'r> {
     }
 }
 
-/// What governs one text.
+/// The policy of one file.
 #[derive(Clone, Debug)]
 pub(super) struct FilePolicy<'l> {
-    /// Its place among the policies.
+    /// The index of the policy.
     index: usize,
     pub(super) policy: &'l Policy,
-    /// The overrides that hold for the file.
+    /// The overrides whose paths match the file.
     overrides: Vec<usize>,
     usage: FilePurpose,
 }
@@ -65,7 +65,7 @@ impl<'l> SetPolicies<'l> {
 }
 
 impl FilePolicy<'_> {
-    /// What a violation in the text is about.
+    /// The context in which overrides match a violation.
     pub(super) fn about<'a, 't>(
         &'a self,
         set: &'a ObjectSet<'t>,
@@ -84,13 +84,13 @@ impl FilePolicy<'_> {
 }
 
 impl Linter<'_> {
-    /// What governs the texts, in their order.
-    pub(super) fn governing<'l>(
+    /// Finds the policy of each text.
+    pub(super) fn policies_of<'l>(
         &'l self,
         inputs: &[Input],
         map: &'l SourceMap<'l>,
     ) -> SetPolicies<'l> {
-        let governed = |(input, source): (&Input, u32)| {
+        let policies = |(input, source): (&Input, u32)| {
             let file = Path::new(&*input.path);
             let index = self.policy_of(file);
             let policy = &self.policies[index];
@@ -112,36 +112,36 @@ impl Linter<'_> {
             }
         };
         SetPolicies {
-            files: inputs.iter().zip(0..).map(governed).collect(),
+            files: inputs.iter().zip(0..).map(policies).collect(),
             map,
         }
     }
 
-    /// Whether any of them wants the violation.
+    /// Whether the policy of its file enables a violation.
     pub(super) fn wants(
         &self,
-        governed: &SetPolicies<'_>,
+        policies: &SetPolicies<'_>,
         set: &ObjectSet<'_>,
         rule: usize,
         violation: &Violation,
     ) -> bool {
-        let own = governed.at(violation.location);
+        let own = policies.at(violation.location);
         own.policy
             .wants(rule, self.rules, own.about(set, violation))
     }
 
-    /// Everything that the wanted rules have to say, each with the parameters that hold there.
-    pub(super) fn judged(
+    /// Runs the enabled rules, each with the parameters that apply where it reports.
+    pub(super) fn violations(
         &self,
         set: &ObjectSet<'_>,
-        governed: &SetPolicies<'_>,
+        policies: &SetPolicies<'_>,
     ) -> Vec<RuleViolation> {
-        let wants = |rule: usize, found: &Violation| self.wants(governed, set, rule, found);
+        let wants = |rule: usize, found: &Violation| self.wants(policies, set, rule, found);
         let mut found = self.engine.check(set, &wants);
         if !self.variants.is_empty() {
-            found.retain(|found| self.varying(governed, set, found).is_none());
+            found.retain(|found| self.variant_at(policies, set, found).is_none());
             for (index, varied) in self.variants.iter().enumerate() {
-                if !governed
+                if !policies
                     .files
                     .iter()
                     .any(|own| own.index == varied.own.policy)
@@ -152,21 +152,23 @@ impl Linter<'_> {
                 let wants = |rule: usize, found: &Violation| wants(places[rule], found);
                 let own = varied.engine.check(set, &wants).into_iter();
                 let own = own.map(|(rule, violation)| (places[rule], violation));
-                found.extend(own.filter(|found| self.varying(governed, set, found) == Some(index)));
+                found.extend(
+                    own.filter(|found| self.variant_at(policies, set, found) == Some(index)),
+                );
             }
         }
         found
     }
 
-    /// The variant of a rule that holds where the violation is.
-    fn varying(
+    /// The index of the variant that applies to a violation.
+    fn variant_at(
         &self,
-        governed: &SetPolicies<'_>,
+        policies: &SetPolicies<'_>,
         set: &ObjectSet<'_>,
         found: &RuleViolation,
     ) -> Option<usize> {
         let (rule, violation) = found;
-        let own = governed.at(violation.location);
+        let own = policies.at(violation.location);
         let variants = self.variants.iter().enumerate();
         let of_rule = variants.filter(|(_, varied)| {
             varied.own.policy == own.index && varied.own.places.contains(rule)

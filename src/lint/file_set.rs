@@ -139,7 +139,7 @@ impl FileSet {
                 .copied()
                 .filter(|id| is_free[id.0 as usize])
                 .collect();
-            let cluster = linter.undeclared(
+            let cluster = linter.default_cluster(
                 folder
                     .sources
                     .first()
@@ -264,7 +264,7 @@ impl FileSet {
             .strip_suffix("/flux-system")
             .filter(|_| is_gitops)
             .unwrap_or(&directory);
-        let cluster = linter.undeclared(&rendered.shown(&root.files[0]));
+        let cluster = linter.default_cluster(&rendered.shown(&root.files[0]));
         Self::new(
             if is_gitops {
                 GroupedBy::GitOps

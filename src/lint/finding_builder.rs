@@ -1,4 +1,4 @@
-//! From a violation to a finding: its rule's name, the lines it is about, and what silences it.
+//! Turns a violation into a finding: adds the rule, the source lines and the suppression.
 
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
@@ -26,21 +26,21 @@ use crate::{explain, report};
 /// Lines shown above and below the marked one.
 const CONTEXT: usize = 1;
 
-/// What is known of a set while its violations become findings.
+/// Builds the findings of one set.
 pub(super) struct FindingBuilder<'a, 'r> {
     linter: &'a Linter<'r>,
-    governed: &'a SetPolicies<'a>,
+    policies: &'a SetPolicies<'a>,
     texts: Vec<Text<'a>>,
     fixes: FixResolver<'a>,
     marks: RefCell<Vec<TrackedDirective>>,
     directive_index: suppress::DirectiveIndex,
-    /// Words of the configuration that have silenced something.
+    /// The selectors in the configuration that suppressed a finding.
     accepting: RefCell<Vec<Used>>,
     /// By text and node of the object: its findings share its name.
     names: RefCell<FxHashMap<(SourceId, u32), Arc<ObjectName>>>,
-    /// Texts that findings have in common: most of a rule come with the same help.
+    /// Strings that findings share, such as the help of a rule.
     common: RefCell<FxHashSet<Arc<str>>>,
-    /// By text and first line: findings of one object mostly stand in the same lines.
+    /// By text and first line: the findings of one object often show the same lines.
     excerpts: RefCell<FxHashMap<(SourceId, u32), Arc<Excerpt>>>,
 }
 
@@ -58,9 +58,9 @@ impl<'a, 'r> FindingBuilder<'a, 'r> {
         inputs: &'a [Input],
         trees: &'a [Tree],
         [set, written]: [&'a ObjectSet<'a>; 2],
-        governed: &'a SetPolicies<'a>,
+        policies: &'a SetPolicies<'a>,
     ) -> Self {
-        let mut masks = Masks::of([set, written], inputs, governed.map).into_iter();
+        let mut masks = Masks::of([set, written], inputs, policies.map).into_iter();
         let text = |input: &'a Input| {
             let text = input.text.as_deref().unwrap_or_default();
             Text {
@@ -92,18 +92,18 @@ impl<'a, 'r> FindingBuilder<'a, 'r> {
             suppress::in_template(source, input.text.as_deref().unwrap_or_default())
         });
         marks.extend(in_templates);
-        let track = |(index, mark)| {
+        let track = |(index, directive)| {
             if index < in_yaml {
-                TrackedDirective::new(mark)
+                TrackedDirective::new(directive)
             } else {
-                TrackedDirective::in_template(mark)
+                TrackedDirective::in_template(directive)
             }
         };
         Self {
             linter,
             directive_index: suppress::DirectiveIndex::new(&marks),
-            governed,
-            fixes: FixResolver::new(inputs, set, governed.map),
+            policies,
+            fixes: FixResolver::new(inputs, set, policies.map),
             texts: inputs.iter().map(text).collect(),
             marks: RefCell::new(marks.into_iter().enumerate().map(track).collect()),
             accepting: RefCell::default(),
@@ -120,7 +120,7 @@ impl<'a, 'r> FindingBuilder<'a, 'r> {
         (index, mut violation): RuleViolation,
     ) -> Option<Finding> {
         self.hide_secrets(index, &mut violation);
-        let (rule, map) = (&self.linter.rules[index], self.governed.map);
+        let (rule, map) = (&self.linter.rules[index], self.policies.map);
         let pointer = pointer(set, &violation);
         let is_about_name = pointer.ends_with("/name")
             && (pointer != "/metadata/name" || rule.id.contains("name-"));
@@ -137,10 +137,10 @@ impl<'a, 'r> FindingBuilder<'a, 'r> {
             place: self.place(label.location),
             message: label.message.clone(),
         });
-        let own = self.governed.at(violation.location);
+        let own = self.policies.at(violation.location);
         let about = own.about(set, &violation);
         let severity = own.policy.severity(index, self.linter.rules, about);
-        let place = self.hidden_place(rule, violation.location);
+        let place = self.masked_place(rule, violation.location);
         let common = |text: Option<&str>| text.map(|text| self.text(text));
         Some(Finding {
             only_in: rendering.into_iter().collect(),
@@ -182,7 +182,7 @@ impl<'a, 'r> FindingBuilder<'a, 'r> {
         name.or_insert_with(|| Arc::new(object.full_name())).clone()
     }
 
-    /// The text as an earlier finding keeps it.
+    /// Interns a string.
     fn text(&self, text: &str) -> Arc<str> {
         let mut texts = self.common.borrow_mut();
         if let Some(text) = texts.get(text) {
@@ -207,9 +207,9 @@ impl<'a, 'r> FindingBuilder<'a, 'r> {
         })
     }
 
-    /// What GitHub recognises the lines of the findings by.
+    /// The hashes by which GitHub tracks the lines of the findings.
     ///
-    /// A line whose hash would hold bytes that are never shown has none: few unknown characters can be found from it.
+    /// A line near a secret has none: a short secret could be recovered from the hash.
     pub(super) fn line_hashes<'f>(
         &self,
         findings: impl Iterator<Item = &'f Finding>,
@@ -238,7 +238,7 @@ impl<'a, 'r> FindingBuilder<'a, 'r> {
             Some((text.path.clone(), hashes.collect()))
         };
         let is_file = |source| {
-            self.governed
+            self.policies
                 .map
                 .owner(source)
                 .is_none_or(|text| text.source != source)
@@ -254,7 +254,7 @@ impl<'a, 'r> FindingBuilder<'a, 'r> {
             .collect()
     }
 
-    /// What silences a violation: a mark beside it, or else the configuration.
+    /// The entry of the configuration or the directive that suppresses a violation.
     fn suppression(
         &self,
         set: &ObjectSet<'_>,
@@ -265,26 +265,28 @@ impl<'a, 'r> FindingBuilder<'a, 'r> {
         let linter = self.linter;
         let mut marks = self.marks.borrow_mut();
         let mut first = None;
-        // Every mark that silences it has its use: no other is called useless.
+        // Every matching directive counts as used.
         for near in self.directive_index.near(covered) {
-            let judged = &mut marks[near];
-            let is_silenced =
-                judged.silences(&linter.rules[index], violation, covered, linter.today);
-            if is_silenced && first.is_none() {
+            let tracked = &mut marks[near];
+            let is_suppressed =
+                tracked.suppresses(&linter.rules[index], violation, covered, linter.today);
+            if is_suppressed && first.is_none() {
                 first = Some(near);
             }
         }
-        let by_mark = first.map(|near| &marks[near].mark).map(|mark| Suppression {
-            place: self.place(mark.location),
-            reason: mark.reason.clone(),
-            peer: mark.peer,
-            kind: SuppressionKind::InSource,
-        });
+        let by_mark = first
+            .map(|near| &marks[near].directive)
+            .map(|directive| Suppression {
+                place: self.place(directive.location),
+                reason: directive.reason.clone(),
+                peer: directive.peer,
+                kind: SuppressionKind::InSource,
+            });
         let accepted = self.accepted(set, index, violation);
         accepted.or(by_mark)
     }
 
-    /// What the configuration says of it.
+    /// The entry of the configuration that suppresses a violation.
     fn accepted(
         &self,
         set: &ObjectSet<'_>,
@@ -292,7 +294,7 @@ impl<'a, 'r> FindingBuilder<'a, 'r> {
         violation: &Violation,
     ) -> Option<Suppression> {
         let linter = self.linter;
-        let own = self.governed.at(violation.location);
+        let own = self.policies.at(violation.location);
         let about = own.about(set, violation);
         let mut accepting = own
             .policy
@@ -309,19 +311,19 @@ impl<'a, 'r> FindingBuilder<'a, 'r> {
         })
     }
 
-    /// The marks of the set, and which of their words have silenced something.
+    /// The directives of the set, and which of their selectors were used.
     pub(super) fn marks(&self) -> Vec<TrackedDirective> {
         self.marks.borrow().clone()
     }
 
-    /// The words of marks and of the configuration that have silenced something.
+    /// The selectors in directives and in the configuration that suppressed a finding.
     pub(super) fn used(&self) -> Vec<Used> {
         let marks = self.marks.borrow();
-        let used = marks.iter().flat_map(|judged| {
-            judged.used_words().map(|word| {
-                let at = self.governed.map.resolve(Location {
+        let used = marks.iter().flat_map(|tracked| {
+            tracked.used_selectors().map(|word| {
+                let at = self.policies.map.resolve(Location {
                     span: word.span,
-                    ..judged.mark.location
+                    ..tracked.directive.location
                 });
                 (self.texts[at.source.0 as usize].path.clone(), at.span.start)
             })
@@ -333,10 +335,10 @@ impl<'a, 'r> FindingBuilder<'a, 'r> {
     fn fix(&self, violation: &Violation) -> Option<Box<Fix<Edit>>> {
         let fix = violation.fix.as_ref()?;
         let edit = |(at, text): (Location, String)| {
-            let is_secret = self.texts[self.governed.map.shared(at).source.0 as usize]
+            let is_secret = self.texts[self.policies.map.shared(at).source.0 as usize]
                 .masks
                 .touches(at.span);
-            (!is_secret && !self.governed.map.is_excluded(at)).then(|| Edit {
+            (!is_secret && !self.policies.map.is_excluded(at)).then(|| Edit {
                 location: self.place(at),
                 text,
             })
@@ -349,9 +351,9 @@ impl<'a, 'r> FindingBuilder<'a, 'r> {
         }))
     }
 
-    /// The place of a finding; what a rule about secrets points at is one, wherever it is written.
-    fn hidden_place(&self, rule: &Rule, location: Location) -> ResolvedLocation {
-        let location = self.governed.map.shared(location);
+    /// Resolves the location of a finding. The value that a rule about secrets marks is masked.
+    fn masked_place(&self, rule: &Rule, location: Location) -> ResolvedLocation {
+        let location = self.policies.map.shared(location);
         let mut place = self.place(location);
         let text = &self.texts[location.source.0 as usize];
         let is_key = text.lines.is_followed_by(location.span, ':');
@@ -363,7 +365,7 @@ impl<'a, 'r> FindingBuilder<'a, 'r> {
         place
     }
 
-    /// The lines as an earlier finding keeps them, where they are the same.
+    /// Interns an excerpt.
     fn shared(&self, source: SourceId, excerpt: Excerpt) -> Arc<Excerpt> {
         let mut excerpts = self.excerpts.borrow_mut();
         let known = excerpts.get(&(source, excerpt.line));
@@ -375,12 +377,12 @@ impl<'a, 'r> FindingBuilder<'a, 'r> {
         excerpt
     }
 
-    /// Where a location is, with its lines.
+    /// Resolves a location to its file and lines.
     pub(super) fn place(&self, location: Location) -> ResolvedLocation {
         let location = self
-            .governed
+            .policies
             .map
-            .shared(self.governed.map.resolve(location));
+            .shared(self.policies.map.resolve(location));
         let text = &self.texts[location.source.0 as usize];
         let (start, end) = text.lines.positions(location.span);
         let mut excerpt = text.lines.excerpt(location.span, CONTEXT);
@@ -394,7 +396,7 @@ impl<'a, 'r> FindingBuilder<'a, 'r> {
     }
 }
 
-/// The JSON pointer of what is marked, from its object, or else its document; of a missing field, of the field that is not there.
+/// The JSON pointer of the marked or missing field, from its object or else its document.
 fn pointer(set: &ObjectSet<'_>, violation: &Violation) -> String {
     let source = violation.location.source;
     let object = violation.object.map(|index| &set.objects[index]);
@@ -405,7 +407,7 @@ fn pointer(set: &ObjectSet<'_>, violation: &Violation) -> String {
         Some((root, node)) => pointer_to(root, node),
         None => String::new(),
     };
-    // What lacks in a text within a scalar has no pointer of its own.
+    // A field that is missing in embedded text has no pointer of its own.
     let is_in_text = || {
         let node = root.and_then(|root| root.at(&pointer));
         node.is_some_and(|node| node.kind() == Kind::Scalar)
@@ -416,7 +418,7 @@ fn pointer(set: &ObjectSet<'_>, violation: &Violation) -> String {
     pointer
 }
 
-/// What the API server does about it. It refuses nothing that a rule calls milder than an error.
+/// What the API server does with the object. A case that is milder than its rule is never refused.
 fn server(rule: &Rule, violation: &Violation) -> Option<ApiServerAction> {
     let mut cases = rule.file.cases.0.iter();
     let case = cases.find(|(name, _)| violation.case.as_deref() == Some(name));
@@ -431,7 +433,7 @@ fn server(rule: &Rule, violation: &Violation) -> Option<ApiServerAction> {
         .filter(|server| *server != ApiServerAction::Refuses || !is_mild)
 }
 
-/// The finding of a rule, with what the violation itself says; without its case, help and topic, which many have in common.
+/// Creates a finding without case, help and topic, which the caller interns.
 pub(super) fn of_rule(
     linter: &Linter<'_>,
     index: usize,
@@ -465,7 +467,7 @@ pub(super) fn of_rule(
     }
 }
 
-/// The rule, and the case of it, that names an input without a text.
+/// The rule and case that report an unreadable input.
 const UNREAD: (&str, &str) = ("yaml-syntax-error", "unreadable");
 
 /// The finding of something that could not be read as text.
@@ -512,7 +514,7 @@ pub(super) fn unread(rules: &[Rule], path: &Arc<str>, error: &crate::source::Rea
     }
 }
 
-/// Whether two findings say the same of one place: a file that is applied to two namespaces is told of once.
+/// Whether two findings are the same. A file that is applied to two namespaces is reported once.
 pub(super) fn is_same(first: &Finding, later: &Finding) -> bool {
     let key = |finding: &Finding| {
         let place = (finding.place.start.byte, finding.place.end.byte);

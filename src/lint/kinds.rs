@@ -1,5 +1,5 @@
-//! The first reading of a run, for the kinds that its texts define: a definition counts for the objects of every set, one that a chart
-//! brings under `crds/` for those beside it.
+//! The first pass over the files, which finds CRDs and Flux and Argo CD objects. A CRD applies to all sets, except one under
+//! `crds/` of a chart.
 
 use std::mem;
 use std::sync::atomic::{AtomicUsize, Ordering};
@@ -16,10 +16,10 @@ use crate::source::{Source, SourceKind};
 use crate::span::SourceId;
 use crate::yaml::{Syntax, Tree};
 
-/// How many bytes of text are kept until their set is linted: so that memory does not grow with the run, the rest is read again.
-const MOST_KEPT: usize = 32 << 20;
+/// How many bytes of text are cached until their set is checked. The rest is read again, to bound memory.
+const MAX_CACHED: usize = 32 << 20;
 
-/// What was read of the files before any set was linted.
+/// The result of the first pass.
 pub(super) struct DefinitionScan {
     /// The kinds that they define.
     pub(super) kinds: Arc<CustomKinds>,
@@ -27,26 +27,26 @@ pub(super) struct DefinitionScan {
     texts: Vec<Mutex<CachedFile>>,
 }
 
-/// One file of it.
+/// The result for one file.
 #[derive(Default)]
-pub(super) struct Reading {
+pub(super) struct FileScan {
     kept: CachedFile,
     kinds: CustomKinds,
     pub(super) resources: Vec<Resource>,
 }
 
-/// A text that is kept, and its tree where it had to be parsed.
+/// A cached text, and its tree if it was parsed.
 #[derive(Default)]
 pub(super) struct CachedFile {
     pub(super) text: Option<Arc<str>>,
-    /// In a box: few files have one, and there is a place for every file of the run.
+    /// Boxed, because few files have one.
     pub(super) tree: Option<Box<Tree>>,
 }
 
 impl DefinitionScan {
-    /// Of the sources, in their order.
+    /// Merges the results, which are in the order of the sources.
     pub(super) fn of(
-        readings: Vec<Reading>,
+        readings: Vec<FileScan>,
         rendered: &Rendered<'_>,
         cache: Option<&ResultCache>,
     ) -> Self {
@@ -54,7 +54,7 @@ impl DefinitionScan {
         let mut texts = Vec::with_capacity(readings.len());
         let parts: Vec<_> = rendered
             .parts()
-            .filter(|part| !part.purpose.is_kept)
+            .filter(|part| !part.purpose.is_unapplied)
             .collect();
         let outputs = parts
             .par_iter()
@@ -90,7 +90,7 @@ impl DefinitionScan {
         }
     }
 
-    /// What is kept of the source, for the first set that asks.
+    /// Returns the cached file. Only the first call for a source gets it.
     pub(super) fn take(&self, id: SourceId) -> CachedFile {
         let kept = self.texts.get(id.0 as usize);
         let kept = kept.map(|kept| kept.lock().unwrap_or_else(PoisonError::into_inner));
@@ -98,20 +98,19 @@ impl DefinitionScan {
     }
 }
 
-/// Reads a file whose definitions count everywhere; `bytes` counts what was read by all. What standard input defines counts where it is: see
-/// [`and_those_of`].
+/// Scans one file. `bytes` counts the text that all threads have read.
 pub(super) fn reading(
     source: &Source,
     bytes: &AtomicUsize,
     cache: Option<&ResultCache>,
-) -> Reading {
+) -> FileScan {
     let is_read = source.kind == SourceKind::Manifest;
     let Some(text) = is_read.then(|| source.read().ok()).flatten() else {
-        return Reading::default();
+        return FileScan::default();
     };
-    let mut reading = Reading::default();
+    let mut reading = FileScan::default();
     let text = Arc::<str>::from(text);
-    let key = (&source.project_path, defines_for_itself(source), &text);
+    let key = (&source.project_path, has_local_kinds(source), &text);
     (reading.kinds, reading.resources) = definitions(cache, key, || {
         let (mut kinds, mut resources) = (CustomKinds::default(), Vec::new());
         if let Some(path) = source
@@ -121,14 +120,14 @@ pub(super) fn reading(
         {
             resources = Resource::in_file(path, text.to_string());
         }
-        if !defines_for_itself(source) && CustomKinds::may_be_in(&text) {
+        if !has_local_kinds(source) && CustomKinds::may_be_in(&text) {
             let tree = reading.kept.tree.insert(Box::default());
             tree.parse_shared(&text, source.syntax());
             kinds.add(&text, tree);
         }
         (kinds, resources)
     });
-    if bytes.fetch_add(text.len(), Ordering::Relaxed) + text.len() > MOST_KEPT {
+    if bytes.fetch_add(text.len(), Ordering::Relaxed) + text.len() > MAX_CACHED {
         reading.kept.tree = None;
     } else {
         reading.kept.text = Some(text);
@@ -136,13 +135,13 @@ pub(super) fn reading(
     reading
 }
 
-/// Whether what the source defines counts in its own set alone: nobody knows whether a cluster has it, or tests define what never was.
-pub(super) fn defines_for_itself(source: &Source) -> bool {
-    source.is_stdin() || source.is_chart_crd || source.usage.is_kept
+/// Whether the CRDs of a source apply only to its own set, because the cluster might not have them.
+pub(super) fn has_local_kinds(source: &Source) -> bool {
+    source.is_stdin() || source.is_chart_crd || source.usage.is_unapplied
 }
 
-/// These kinds, and those that texts define which only their own set has read.
-pub(super) fn and_those_of(
+/// Adds the CRDs that apply only to one set.
+pub(super) fn with_local_kinds(
     inputs: &[Input],
     trees: &[Tree],
     known: &Arc<CustomKinds>,

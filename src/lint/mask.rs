@@ -60,7 +60,7 @@ impl Masks {
                     masks.add_generated_secrets(root);
                     secret_files.extend(generator_files(root));
                 }
-                None if says_secret(*document) => masks.spans.push(document.span()),
+                None if mentions_secret(*document) => masks.spans.push(document.span()),
                 None => {}
             }
         }
@@ -187,7 +187,7 @@ impl Masks {
         }
     }
 
-    /// Puts a `*` for every byte of a masked character, line ends and indentation aside.
+    /// Replaces each byte of a masked character with `*`. Whitespace is kept.
     pub(super) fn apply(&self, excerpt: &mut Excerpt) {
         let start = excerpt.start as usize;
         let end = start + excerpt.text.len();
@@ -215,7 +215,7 @@ impl Masks {
     }
 }
 
-/// As many stars as the character has bytes, so that spans stay true.
+/// One star per byte, so that spans stay valid.
 fn stars(character: char) -> impl Iterator<Item = char> {
     let (shown, count) = if character.is_whitespace() {
         (character, 1)
@@ -225,8 +225,8 @@ fn stars(character: char) -> impl Iterator<Item = char> {
     std::iter::repeat_n(shown, count)
 }
 
-/// Whether the text of a broken document names the kind, in YAML or JSON.
-fn says_secret(document: Document<'_>) -> bool {
+/// Whether a broken document contains `kind: Secret`, in YAML or JSON.
+fn mentions_secret(document: Document<'_>) -> bool {
     let text = document
         .source_text()
         .get(document.span().range())

@@ -1,4 +1,4 @@
-//! From what each set leaves behind to one report.
+//! Merges the results of all file sets into one sorted report.
 
 use rustc_hash::FxHashSet;
 
@@ -8,11 +8,11 @@ use super::object_index::ObjectIndex;
 use super::{Linter, SetResult, accepted, finding_builder, merge};
 use crate::finding::{Coverage, Entry, Finding, ObjectName, Report};
 
-/// What the sets have left behind so far.
+/// The results of the sets so far.
 #[derive(Debug, Default)]
 pub(super) struct ReportBuilder {
     report: Report,
-    /// Findings that are wrong where another set holds the object that they miss.
+    /// Findings about a missing object. They are dropped if another set has that object.
     missing: Vec<(Finding, ObjectName)>,
     existing: ObjectIndex,
     leftovers: Leftovers,
@@ -22,7 +22,7 @@ pub(super) struct ReportBuilder {
 }
 
 impl ReportBuilder {
-    /// Adds what one set leaves behind.
+    /// Adds the result of one set.
     pub(super) fn add(&mut self, outcome: SetResult) {
         let report = &mut self.report;
         report.sets.extend(outcome.together);
@@ -40,17 +40,17 @@ impl ReportBuilder {
         }
     }
 
-    /// Whether somebody has to know what else there is: nobody does where nobody misses anything.
+    /// Whether any finding depends on the objects of other sets.
     pub(super) fn is_anything_missing(&self) -> bool {
         !self.missing.is_empty()
     }
 
-    /// Adds what exists in a set that nobody asked for.
+    /// Adds the objects of a set that was not requested.
     pub(super) fn add_existing(&mut self, existing: ObjectIndex) {
         self.existing.add(existing);
     }
 
-    /// One sort by path, place and id, so that the output never depends on threads.
+    /// Sorts by path, location and rule, so that the output never depends on threads.
     pub(super) fn report(self, linter: &Linter<'_>) -> Report {
         let (mut report, mut entries) = (self.report, self.entries);
         report.changes = linter.history.take_changes();
@@ -63,7 +63,7 @@ impl ReportBuilder {
         findings.sort_by(|left, right| {
             finding_builder::order(left).cmp(&finding_builder::order(right))
         });
-        // Two sets may hold the same file.
+        // Two sets can contain the same file.
         findings.dedup_by(|later, first| finding_builder::is_same(first, later));
         findings.retain(|finding| !directives::is_used_elsewhere(finding, &self.used));
         entries.sort_by(|left: &Entry, right| order(left).cmp(&order(right)));
@@ -87,7 +87,7 @@ fn order(entry: &Entry) -> impl Ord + '_ {
     )
 }
 
-/// Of an input that stands in several sets one entry is kept, which names them all.
+/// Merges the entries of a file that is in several sets.
 fn is_same_input(first: &mut Entry, later: &Entry) -> bool {
     let was_read = !first.set.is_empty() && !later.set.is_empty();
     let same = first.path == later.path && (was_read || first.reason == later.reason);

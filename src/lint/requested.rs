@@ -24,8 +24,8 @@ pub(super) struct RequestedPaths<'d> {
 impl<'d> RequestedPaths<'d> {
     pub(super) fn of(discovery: &'d Discovery, rendered: &'d Rendered<'d>) -> Self {
         let sources = discovery.sources.iter();
-        let requested = sources.clone().filter(|source| source.is_asked);
-        let is_all = sources.clone().all(|source| source.is_asked);
+        let requested = sources.clone().filter(|source| source.is_requested);
+        let is_all = sources.clone().all(|source| source.is_requested);
         Self {
             discovery,
             rendered,
@@ -36,7 +36,9 @@ impl<'d> RequestedPaths<'d> {
 
     /// Whether a set can have findings that the user wants.
     pub(super) fn includes(&self, set: &FileSet) -> bool {
-        set.sources.iter().any(|&id| self.discovery[id].is_asked)
+        set.sources
+            .iter()
+            .any(|&id| self.discovery[id].is_requested)
             || set.parts.iter().any(|part| part.is_requested)
             || !self.rendered.requested_files(&set.parts).is_empty()
     }
@@ -46,7 +48,7 @@ impl<'d> RequestedPaths<'d> {
         let requested = set
             .sources
             .iter()
-            .filter(|&&id| self.discovery[id].is_asked);
+            .filter(|&&id| self.discovery[id].is_requested);
         let is_new = |id: &&SourceId| !self.counted[id.0 as usize].swap(true, Ordering::Relaxed);
         requested.filter(is_new).count()
     }

@@ -1,4 +1,4 @@
-//! One set: texts to trees, trees to objects, objects to violations, violations to findings.
+//! Checks one set: parses its texts, runs the rules, and builds the findings.
 
 use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};
@@ -29,14 +29,14 @@ use crate::yaml::{Document, Tree};
 pub(super) const AS_WRITTEN: [&str; 2] = [KEY_ORDER, "credential-literal"];
 const KEY_ORDER: &str = "key-unsorted";
 
-/// What a worker uses again for each of its sets.
+/// The trees that a thread reuses for its sets.
 #[derive(Debug, Default)]
 pub(super) struct TreePool {
     trees: Vec<Tree>,
 }
 
 impl TreePool {
-    /// A tree for every text: the one that it has already, or one from the arena; an empty one where there is no text.
+    /// Parses each text that has no tree yet. An unreadable input gets an empty tree.
     pub(super) fn parse(&mut self, inputs: &[Input], parsed: Vec<Option<Tree>>) -> Vec<Tree> {
         let parsed = parsed.into_iter().chain(iter::repeat_with(|| None));
         let parse = |(input, parsed): (&Input, Option<Tree>)| {
@@ -75,10 +75,10 @@ fn has_secrets_or_directives(text: &str) -> bool {
         .any(|word| memchr::memmem::find(text.as_bytes(), word.as_bytes()).is_some())
 }
 
-/// Shows a set to somebody: see [`super::Observer`].
+/// Passes a set to a [`super::Observer`].
 pub(super) type Show<'s> = dyn FnMut(&ObjectSet<'_>, &str, &PlaceOf<'_>) + 's;
 
-/// Lints the texts as one set, or, in a folder of alternatives, each as its own.
+/// Checks the texts as one set. In a directory of alternatives, each file is checked alone.
 pub(super) fn lint(
     linter: &Linter<'_>,
     file_set: &FileSet,
@@ -99,9 +99,9 @@ pub(super) fn lint(
         set.objects[*index].values = Some(values);
     }
     set.component_views = Some(views.get_or_init(|| ComponentViews::of(&set)));
-    let governed = linter.governing(inputs, &map);
+    let policies = linter.policies_of(inputs, &map);
     let written = as_written(inputs, trees, &[SourceKind::Origin, SourceKind::Consumed]);
-    let builder = FindingBuilder::new(linter, inputs, trees, [&set, &written], &governed);
+    let builder = FindingBuilder::new(linter, inputs, trees, [&set, &written], &policies);
     let duplicate = (file_set.grouped_by == GroupedBy::Folder)
         .then(|| duplicate_object(&set, inputs))
         .flatten();
@@ -118,27 +118,27 @@ pub(super) fn lint(
     let mut revealed = diagnostics::violations(linter, &map);
     chart_view::adjust(linter, &map, &set, &mut revealed);
     revealed.extend(chart_view::hardcoded_namespaces(linter, &map, &set));
-    revealed.retain(|(rule, found)| linter.wants(&governed, &set, *rule, found));
-    conclude(&builder, &set, revealed, &mut outcome);
+    revealed.retain(|(rule, found)| linter.wants(&policies, &set, *rule, found));
+    add_findings(&builder, &set, revealed, &mut outcome);
     if inputs
         .iter()
         .any(|input| input.kind == SourceKind::Consumed)
     {
         let consumed = as_written(inputs, trees, &[SourceKind::Consumed]);
-        let wants = |rule, found: &_| linter.wants(&governed, &consumed, rule, found);
-        conclude(
+        let wants = |rule, found: &_| linter.wants(&policies, &consumed, rule, found);
+        add_findings(
             &builder,
             &consumed,
             linter.as_written.check(&consumed, &wants),
             &mut outcome,
         );
     }
-    let mut judge_all = |set: &ObjectSet<'_>| {
-        let mut found = linter.judged(set, &governed);
+    let mut check_all = |set: &ObjectSet<'_>| {
+        let mut found = linter.violations(set, &policies);
         found.retain(|(rule, found)| {
             *linter.rules[*rule].id != *KEY_ORDER || map.owner(found.location.source).is_none()
         });
-        if !linter.says_all() {
+        if !linter.selects_all() {
             found = without_general(linter.rules, found);
         }
         if has_unapplied_changes(file_set, inputs) {
@@ -148,7 +148,7 @@ pub(super) fn lint(
             of_objects.for_each(|(_, found)| found.confidence = Confidence::Possible);
         }
         chart_view::adjust(linter, &map, set, &mut found);
-        conclude(&builder, set, found, &mut outcome);
+        add_findings(&builder, set, found, &mut outcome);
         not_evaluated.extend(set.not_evaluated());
         show(set, &name, &|location| builder.place(location));
     };
@@ -159,13 +159,14 @@ pub(super) fn lint(
             builder.place(location)
         });
     match duplicate {
-        Some(_) => alternatives.iter().for_each(&mut judge_all),
-        None => judge_all(&set),
+        Some(_) => alternatives.iter().for_each(&mut check_all),
+        None => check_all(&set),
     }
-    let of_marks = directives::violations(linter, &governed, builder.marks()).into_iter();
-    let of_marks = of_marks.filter(|(rule, found)| linter.wants(&governed, &set, *rule, found));
-    let of_marks = of_marks.filter_map(|found| builder.finding(&set, found));
-    outcome.findings.extend(of_marks);
+    let of_directives = directives::violations(linter, &policies, builder.marks()).into_iter();
+    let of_directives =
+        of_directives.filter(|(rule, found)| linter.wants(&policies, &set, *rule, found));
+    let of_directives = of_directives.filter_map(|found| builder.finding(&set, found));
+    outcome.findings.extend(of_directives);
     // They stay until all sets are done.
     outcome.findings.shrink_to_fit();
     outcome.missing.shrink_to_fit();
@@ -199,8 +200,8 @@ pub(super) fn lint(
     outcome
 }
 
-/// Writes down what the rules found in a set.
-fn conclude(
+/// Adds the findings for violations to the result.
+fn add_findings(
     builder: &FindingBuilder<'_, '_>,
     set: &ObjectSet<'_>,
     found: Vec<RuleViolation>,
@@ -218,12 +219,12 @@ fn conclude(
     }
 }
 
-/// What exists in a set that nobody asked for.
+/// Indexes the objects of a set that was not requested.
 pub(super) fn existing(file_set: &FileSet, inputs: &[Input], trees: &[Tree]) -> ObjectIndex {
     ObjectIndex::of(&object_set(file_set, inputs, trees))
 }
 
-/// The first object (group, kind, namespace, name) that repeats across the files: nobody applies such files together.
+/// The first object that two files define. Such files are not applied together.
 fn duplicate_object(set: &ObjectSet<'_>, inputs: &[Input]) -> Option<DuplicateObject> {
     let mut first = FxHashMap::default();
     let again = set.objects.iter().find_map(|object| {
@@ -353,7 +354,7 @@ fn as_written<'t>(inputs: &'t [Input], trees: &'t [Tree], kinds: &[SourceKind]) 
     set
 }
 
-/// Whether ytt fills the text in: its code stands in comments, and where it writes a value there is none yet.
+/// Whether a text is a ytt template, whose code is in comments.
 pub(super) fn is_ytt_template(text: &str, tree: &Tree) -> bool {
     let may_be = memchr::memmem::find(text.as_bytes(), b"#@").is_some();
     may_be
@@ -487,9 +488,9 @@ impl<'t> Templates<'t> {
     }
 }
 
-/// One cause, one finding: where a specific rule speaks, the general one at the same place keeps quiet.
+/// Drops the finding of a general rule if a specific rule reports the same location.
 fn without_general(rules: &[Rule], found: Vec<RuleViolation>) -> Vec<RuleViolation> {
-    let gives_way = |general: &RuleViolation, specific: &RuleViolation| {
+    let yields = |general: &RuleViolation, specific: &RuleViolation| {
         let (general_rule, specific_rule) = (&rules[general.0], &rules[specific.0]);
         let named = specific_rule
             .file
@@ -519,7 +520,7 @@ fn without_general(rules: &[Rule], found: Vec<RuleViolation>) -> Vec<RuleViolati
         .map(|one| {
             at_place[&one.1.location]
                 .iter()
-                .any(|other| gives_way(one, other))
+                .any(|other| yields(one, other))
         })
         .collect();
     let mut quiet = quiet.into_iter();

@@ -8,29 +8,29 @@ use std::{
 
 use super::{SourceKind, files::Files, path::has_extension, walk::Found};
 
-/// The charts that a run meets.
+/// The charts of a run.
 #[derive(Debug, Default)]
 pub(super) struct Charts {
     files: Files,
-    /// Whether a folder is a chart.
+    /// Whether a directory is a chart.
     known: HashMap<PathBuf, bool>,
-    /// What part of a chart a folder is.
+    /// What part of a chart a directory is.
     parts: HashMap<Arc<Path>, Option<Part>>,
     /// The charts to render. A subchart is rendered with its parent.
     pub(super) found: BTreeSet<PathBuf>,
 }
 
-/// What part of a chart a folder is; the chart is the one that Helm renders, with those under its `charts/`.
+/// What part of a chart a directory is; the chart is the one that Helm renders, with those under its `charts/`.
 #[derive(Clone, Debug)]
 enum Part {
-    /// `templates/` or a folder below: Helm renders every file.
+    /// `templates/` or a directory below: Helm renders every file.
     Templates(PathBuf),
     /// Any other but `crds/`: data, which templates may read and render.
     Files(PathBuf),
 }
 
 impl Charts {
-    /// None yet, of these files.
+    /// Starts without any charts.
     pub(super) fn of(files: &Files) -> Self {
         Self {
             files: files.clone(),
@@ -38,14 +38,14 @@ impl Charts {
         }
     }
 
-    /// Takes note of a file that was found.
+    /// Records a file that was found.
     pub(super) fn add(&mut self, found: &Found) {
         if found.path.ends_with("Chart.yaml") {
             self.is_chart(&found.folder);
         }
     }
 
-    /// Looks whether a folder that is not looked at itself is a chart.
+    /// Records whether a directory above the searched ones is a chart.
     pub(super) fn add_context(&mut self, folder: &Path) {
         self.is_chart(folder);
     }
@@ -75,7 +75,7 @@ impl Charts {
         is_template
     }
 
-    /// What a file beside a `Chart.yaml` is by its name, if the chart gives it a meaning.
+    /// The kind of a file next to a `Chart.yaml`, judging by its name.
     pub(super) fn kind_of(&mut self, found: &Found) -> Option<SourceKind> {
         let name = found.path.file_name()?.to_str()?;
         let kind = match name {
@@ -88,7 +88,7 @@ impl Charts {
         self.is_chart(&found.folder).then_some(kind)
     }
 
-    /// Whether a folder is the `crds/` of a chart, or below it.
+    /// Whether a directory is the `crds/` of a chart, or below it.
     pub(super) fn is_crds(&mut self, folder: &Path) -> bool {
         let mut above = folder.ancestors().filter(|folder| folder.ends_with("crds"));
         above.any(|crds| crds.parent().is_some_and(|chart| self.is_chart(chart)))

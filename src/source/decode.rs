@@ -1,12 +1,12 @@
-//! From bytes to text. Kubernetes reads UTF-8, and UTF-16 that begins with a byte order mark (YAML 1.2, 5.2).
+//! Decodes bytes to text. Kubernetes reads UTF-8, and UTF-16 with a byte order mark.
 
 use super::{
     lines::Lines,
-    read::{Fault, ReadError, Spot},
+    read::{Fault, InvalidBytes, ReadError},
 };
 use crate::span::Span;
 
-/// How far a NUL makes a file binary: as far as git looks.
+/// How many bytes are searched for a NUL, as in Git.
 const BINARY_PROBE: usize = 8000;
 
 pub(crate) fn decode(bytes: Vec<u8>) -> Result<String, ReadError> {
@@ -69,11 +69,11 @@ fn not_utf8(bytes: &[u8]) -> ReadError {
     }
     if bytes.iter().take(BINARY_PROBE).any(|byte| *byte == 0) {
         return ReadError::input("is binary, not text")
-            .help("if it is no manifest, exclude it with `--exclude`");
+            .help("if it is not a manifest, exclude it with `--exclude`");
     }
     let (text, bad) = masked(bytes);
     let byte = bytes.get(bad.start as usize).copied().unwrap_or_default();
-    let message = format!("is not valid UTF-8: byte {byte:#04X} cannot stand here");
+    let message = format!("is not valid UTF-8: byte {byte:#04X} is unexpected");
     ReadError {
         spot: Some(spot(&text, bad)),
         ..ReadError::input(message)
@@ -96,9 +96,9 @@ fn masked(bytes: &[u8]) -> (String, Span) {
     (text, first.unwrap_or_default())
 }
 
-fn spot(text: &str, span: Span) -> Box<Spot> {
+fn spot(text: &str, span: Span) -> Box<InvalidBytes> {
     let lines = Lines::new(text);
-    Box::new(Spot {
+    Box::new(InvalidBytes {
         start: lines.position(span.start),
         end: lines.position(span.end),
         excerpt: lines.excerpt(span, 1),

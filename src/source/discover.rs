@@ -1,4 +1,4 @@
-//! From the paths of a command line to what there is to read.
+//! Finds and classifies the files for the paths on the command line.
 
 use std::{
     collections::{BTreeSet, HashMap, HashSet},
@@ -26,7 +26,7 @@ use super::{
 };
 use crate::{finding::Outcome, span::SourceId};
 
-/// A path of the command line that leads nowhere.
+/// A path on the command line that cannot be opened.
 #[derive(Clone, Debug, thiserror::Error)]
 #[error("`{path}` {cause}")]
 pub struct DiscoveryError {
@@ -47,7 +47,7 @@ impl DiscoveryError {
     }
 }
 
-/// Finds what there is to read at and below these paths; `-` is standard input, called `stdin_filename` if there is one.
+/// Finds the files at and below these paths. `-` is standard input, which is named `stdin_filename` if that is set.
 ///
 /// Links are followed, every file is taken once, and the order of the paths does not matter.
 ///
@@ -62,8 +62,8 @@ pub fn discover(
     SearchContext::now(excludes).at(paths, stdin_filename)
 }
 
-/// The same, and what stands beside it in these projects, so that what spans files is seen whole: those sources are not asked
-/// for. Standard input with a name stands among the files of its folder.
+/// As [`discover`], and adds the other files of `projects` as context. Named standard input belongs to the directory in its
+/// name.
 ///
 /// # Errors
 ///
@@ -82,7 +82,7 @@ pub fn discover_in(
     context.around(projects, paths, stdin_filename)
 }
 
-/// The same, without files that git does not know: what would be left behind if somebody committed now.
+/// As [`discover_in`], but without the files that Git does not track.
 ///
 /// # Errors
 ///
@@ -94,44 +94,44 @@ pub fn discover_tracked(
     past: &GitSnapshot,
     buffers: &Buffers,
 ) -> Result<Discovery, DiscoveryError> {
-    let world = SearchContext {
+    let context = SearchContext {
         files: Files::Disk(buffers.clone()),
         tracked: Some(past),
         excludes,
     };
-    world.around(projects, paths, None)
+    context.around(projects, paths, None)
 }
 
-/// The same, as a commit has it. What was not there then is no error.
+/// As [`discover_in`], but in a commit. Paths that the commit does not have are skipped.
 ///
 /// # Errors
 ///
 /// A path that was there and cannot be opened.
-pub fn discover_past(
+pub fn discover_snapshot(
     projects: &[PathBuf],
     paths: &[PathBuf],
     excludes: &Excludes,
     past: &Arc<GitSnapshot>,
 ) -> Result<Discovery, DiscoveryError> {
-    let world = SearchContext {
+    let context = SearchContext {
         files: Files::GitSnapshot(past.clone()),
         ..SearchContext::now(excludes)
     };
-    let there = paths.iter().filter(|path| world.files.is_there(path));
+    let there = paths.iter().filter(|path| context.files.is_there(path));
     let there: Vec<_> = there.cloned().collect();
-    world.around(projects, &there, None)
+    context.around(projects, &there, None)
 }
 
-/// What is searched.
+/// Where and how to search.
 struct SearchContext<'a> {
     files: Files,
-    /// Says which files git knows, where only those count.
+    /// If set, only the files that Git tracks are found.
     tracked: Option<&'a GitSnapshot>,
     excludes: &'a Excludes,
 }
 
 impl<'a> SearchContext<'a> {
-    /// All that is on disk.
+    /// Searches the disk.
     fn now(excludes: &'a Excludes) -> Self {
         Self {
             files: Files::default(),
@@ -147,7 +147,7 @@ impl<'a> SearchContext<'a> {
     ) -> Result<Discovery, DiscoveryError> {
         let mut search = Search::of(self, paths, stdin_filename)?;
         let stdin = search.stdin.take();
-        Ok(search.sorted(self, stdin, Path::new(STDIN)))
+        Ok(search.classify(self, stdin, Path::new(STDIN)))
     }
 
     fn around(
@@ -159,24 +159,27 @@ impl<'a> SearchContext<'a> {
         if projects.is_empty() {
             return self.at(paths, stdin_filename);
         }
-        let asked = Search::of(self, paths, stdin_filename)?;
+        let requested = Search::of(self, paths, stdin_filename)?;
         let mut search = Search::of(self, projects, None)?;
-        let identities: HashSet<_> = asked.all().map(|found| found.identity.clone()).collect();
+        let identities: HashSet<_> = requested
+            .all()
+            .map(|found| found.identity.clone())
+            .collect();
         search
             .found
             .retain(|found| !identities.contains(&found.identity));
         for found in &mut search.found {
-            found.is_asked = false;
+            found.is_requested = false;
         }
-        search.found.extend(asked.found.iter().cloned());
-        search.paths.clone_from(&asked.paths);
-        search.contexts.extend(asked.contexts.iter().cloned());
-        let folder = asked.stdin.as_ref().map(|stdin| stdin.folder.clone());
+        search.found.extend(requested.found.iter().cloned());
+        search.paths.clone_from(&requested.paths);
+        search.contexts.extend(requested.contexts.iter().cloned());
+        let folder = requested.stdin.as_ref().map(|stdin| stdin.folder.clone());
         let folder = folder.unwrap_or_else(|| Path::new(STDIN).into());
-        let whole = search.sorted(self, asked.stdin.clone(), &folder);
-        let mut asked = asked;
-        let stdin = asked.stdin.take();
-        // What is not read is told of what was asked for.
+        let whole = search.classify(self, requested.stdin.clone(), &folder);
+        let mut requested = requested;
+        let stdin = requested.stdin.take();
+        // Skipped inputs are reported only for the requested paths.
         Ok(Discovery {
             scripts: whole.scripts,
             sources: whole.sources,
@@ -184,17 +187,17 @@ impl<'a> SearchContext<'a> {
             charts: whole.charts,
             project: whole.project,
             referenced: whole.referenced,
-            ..asked.sorted(self, stdin, &folder)
+            ..requested.classify(self, stdin, &folder)
         })
     }
 }
 
-/// What a walk over some paths has met.
+/// The result of a walk.
 struct Search {
     /// The paths that were searched.
     paths: Vec<PathBuf>,
     untracked: BTreeSet<PathBuf>,
-    /// Every file once, without the one that standard input stands for.
+    /// Each file once, except the one that standard input replaces.
     found: Vec<Found>,
     stdin: Option<Found>,
     contexts: BTreeSet<PathBuf>,
@@ -206,7 +209,7 @@ struct Search {
 
 impl Search {
     fn of(
-        world: &SearchContext<'_>,
+        context: &SearchContext<'_>,
         paths: &[PathBuf],
         stdin_filename: Option<&Path>,
     ) -> Result<Self, DiscoveryError> {
@@ -214,24 +217,24 @@ impl Search {
             .iter()
             .cloned()
             .partition(|path| path.as_os_str() == "-");
-        let mut walk = Walk::new(world.excludes, &world.files);
+        let mut walk = Walk::new(context.excludes, &context.files);
         walk.named(&named)?;
         walk.follow_links();
         let stdin =
-            (!stdin.is_empty()).then(|| standard_input(&mut walk, stdin_filename, &world.files));
+            (!stdin.is_empty()).then(|| standard_input(&mut walk, stdin_filename, &context.files));
         let mut found = distinct(walk.found);
         if let Some(stdin) = &stdin {
-            // Standard input holds what will be in the file.
+            // Standard input replaces the file with its name.
             found.retain(|found| found.identity != stdin.identity);
         }
         let mut skipped = walk.skipped;
         let mut untracked = BTreeSet::new();
-        if let Some(past) = world.tracked {
+        if let Some(past) = context.tracked {
             for found in found.extract_if(.., |found| !past.tracks(&found.identity)) {
                 skipped.push(Skipped {
                     path: shown(&found.path).into(),
                     outcome: Outcome::Nothing,
-                    reason: "git does not know it, so the commit will not have it".to_owned(),
+                    reason: "not tracked by Git, so it will not be committed".to_owned(),
                 });
                 untracked.insert(found.identity);
             }
@@ -256,28 +259,33 @@ impl Search {
         self.found.iter().chain(&self.stdin)
     }
 
-    /// What there is to read; standard input stands in this folder.
-    fn sorted(self, world: &SearchContext<'_>, stdin: Option<Found>, folder: &Path) -> Discovery {
-        let around = ProjectContext::of(&self.found, &self.contexts, &world.files);
-        let mut project = Project::new(&self.paths, &world.files, world.excludes);
+    /// Classifies the files. Standard input belongs to `folder`.
+    fn classify(
+        self,
+        context: &SearchContext<'_>,
+        stdin: Option<Found>,
+        folder: &Path,
+    ) -> Discovery {
+        let around = ProjectContext::of(&self.found, &self.contexts, &context.files);
+        let mut project = Project::new(&self.paths, &context.files, context.excludes);
         project.untracked = self.untracked;
-        let mut sorting = Sorting {
+        let mut classifier = Classifier {
             project,
             around,
-            met: Vec::with_capacity(self.found.len()),
+            classified: Vec::with_capacity(self.found.len()),
             skipped: self.skipped,
         };
         for found in self.found {
-            sorting.add(found, |path| world.files.medium(path));
+            classifier.add(found, |path| context.files.medium(path));
         }
         if let Some(stdin) = stdin {
             let stdin = Found {
                 folder: folder.into(),
                 ..stdin
             };
-            sorting.add(stdin, |_| Medium::Stdin(Arc::default()));
+            classifier.add(stdin, |_| Medium::Stdin(Arc::default()));
         }
-        let mut discovery = sorting.finish();
+        let mut discovery = classifier.finish();
         discovery.unlisted = self.unlisted;
         discovery.unlisted.sort_by(|a, b| a.path.cmp(&b.path));
         discovery.ignored = self.ignored;
@@ -286,7 +294,7 @@ impl Search {
     }
 }
 
-/// Standard input as if it were a file: the one whose name it bears, or none.
+/// Describes standard input as a file.
 fn standard_input(walk: &mut Walk<'_>, filename: Option<&Path>, files: &Files) -> Found {
     match filename {
         Some(name) => walk.file(Named::new(name, files)),
@@ -295,13 +303,13 @@ fn standard_input(walk: &mut Walk<'_>, filename: Option<&Path>, files: &Files) -
             folder: Path::new(STDIN).into(),
             path: STDIN.into(),
             linked: false,
-            is_asked: true,
+            is_requested: true,
             usage: FilePurpose::default(),
         },
     }
 }
 
-/// Every file once: by the name that no link led to, then by the first one.
+/// Keeps each file once, preferring a path without links.
 fn distinct(mut found: Vec<Found>) -> Vec<Found> {
     // As strings: comparing paths segment by segment takes longer than walking the disk.
     found.sort_by(|a, b| {
@@ -313,14 +321,14 @@ fn distinct(mut found: Vec<Found>) -> Vec<Found> {
     found
 }
 
-/// What gives files a meaning by standing around them.
+/// The charts and kustomizations, which decide the kinds of other files.
 struct ProjectContext {
     charts: Charts,
     kustomizations: Kustomizations,
 }
 
 impl ProjectContext {
-    /// Those among the files, and those above what the user named.
+    /// Reads those that were found, and those above the requested paths.
     fn of(found: &[Found], contexts: &BTreeSet<PathBuf>, files: &Files) -> Self {
         let mut charts = Charts::of(files);
         let mut kustomizations = Kustomizations::of(files);
@@ -344,7 +352,7 @@ impl ProjectContext {
         }
     }
 
-    /// What a file is; when it is not read, the entry that says so, unless one for its whole chart will.
+    /// The kind of a file. `Err` if it is not read, with an entry unless its chart has one.
     fn kind_of(&mut self, found: &Found) -> Result<SourceKind, Option<Skipped>> {
         if self.charts.takes(found) {
             return Err(None);
@@ -360,21 +368,21 @@ impl ProjectContext {
     }
 }
 
-/// What is to be read, with its folder, and what is not.
-struct Sorting {
+/// Separates the files to read from those to skip.
+struct Classifier {
     project: Project,
     around: ProjectContext,
-    met: Vec<ClassifiedFile>,
+    classified: Vec<ClassifiedFile>,
     skipped: Vec<Skipped>,
 }
 
-/// A source, and what it is on disk.
+/// A source and its directory.
 struct ClassifiedFile {
     folder: Arc<Path>,
     source: Source,
 }
 
-impl Sorting {
+impl Classifier {
     fn add(&mut self, found: Found, medium: impl FnOnce(PathBuf) -> Medium) {
         let path = shown(&found.path);
         match self.around.kind_of(&found) {
@@ -382,14 +390,14 @@ impl Sorting {
                 let is_chart_crd = self.around.charts.is_crds(&found.folder);
                 let medium = medium(found.path);
                 let path = path.into();
-                self.met.push(ClassifiedFile {
+                self.classified.push(ClassifiedFile {
                     folder: found.folder,
                     source: Source {
                         project_path: self.project.path_of(&found.identity).map(Arc::from),
                         path,
                         kind,
                         is_chart_crd,
-                        is_asked: found.is_asked,
+                        is_requested: found.is_requested,
                         usage: found.usage,
                         medium,
                     },
@@ -403,18 +411,21 @@ impl Sorting {
         let Self {
             around,
             project,
-            mut met,
+            mut classified,
             mut skipped,
         } = self;
-        met.sort_by(|a, b| a.source.path.cmp(&b.source.path));
+        classified.sort_by(|a, b| a.source.path.cmp(&b.source.path));
         let charts = around
             .charts
             .found
             .iter()
             .filter_map(|path| project.path_of(path).map(Arc::from));
         skipped.sort_by(|a, b| (&a.path, &a.reason).cmp(&(&b.path, &b.reason)));
-        let folders = folders(&met);
-        let mut sources: Vec<_> = met.into_iter().map(|met| met.source).collect();
+        let folders = folders(&classified);
+        let mut sources: Vec<_> = classified
+            .into_iter()
+            .map(|classified| classified.source)
+            .collect();
         superseded::mark(&mut sources);
         chainsaw::mark(&mut sources);
         Discovery {
@@ -429,15 +440,15 @@ impl Sorting {
     }
 }
 
-/// Groups sources by folder, however the paths to it are written.
-fn folders(met: &[ClassifiedFile]) -> Vec<Folder> {
+/// Groups sources by directory, however the paths to it are written.
+fn folders(classified: &[ClassifiedFile]) -> Vec<Folder> {
     let mut ids: HashMap<&Path, Vec<SourceId>> = HashMap::new();
-    for (index, met) in met.iter().enumerate() {
-        let folder = ids.entry(&met.folder).or_default();
+    for (index, classified) in classified.iter().enumerate() {
+        let folder = ids.entry(&classified.folder).or_default();
         folder.push(SourceId(index as u32));
     }
     let folder = |sources: Vec<SourceId>| {
-        let first = &met.get(sources.first()?.0 as usize)?.source;
+        let first = &classified.get(sources.first()?.0 as usize)?.source;
         let path = match (&first.medium, &sources[..]) {
             (Medium::Stdin(_), [_]) => first.path.clone(),
             _ => folder_of(&first.path).into(),

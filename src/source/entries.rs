@@ -1,4 +1,4 @@
-//! Everything below a folder, each folder before what is in it. The only module that names `walkdir`.
+//! Lists a directory recursively, parents first. The only module that uses `walkdir`.
 
 use std::{
     ffi::{OsStr, OsString},
@@ -17,22 +17,22 @@ use super::{
     resolved,
 };
 
-/// Something that a folder holds.
+/// An entry of a directory.
 #[derive(Debug)]
 pub(super) struct Entry {
-    /// The folder's path, as it was given, and the way from there.
+    /// Its path, beginning with that of the listed directory.
     pub(super) path: PathBuf,
-    /// How many names the way has.
+    /// Its depth below the listed directory.
     pub(super) depth: usize,
     pub(super) kind: Kind,
 }
 
-/// What an entry is itself.
+/// The type of an entry, without following links.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Kind {
     Folder,
     Link,
-    /// A file, or what is neither.
+    /// A regular or special file.
     File,
 }
 
@@ -43,21 +43,21 @@ impl Entry {
     }
 }
 
-/// The entries below a folder.
+/// The entries below a directory.
 pub(super) enum Entries {
     Disk(DiskEntries),
-    GitSnapshot(PastEntries),
+    GitSnapshot(SnapshotEntries),
 }
 
 impl Entries {
     pub(super) fn below(folder: &Path, files: &Files) -> Self {
         match files {
             Files::Disk(buffers) => Self::Disk(DiskEntries::below(folder, buffers)),
-            Files::GitSnapshot(past) => Self::GitSnapshot(PastEntries::below(folder, past)),
+            Files::GitSnapshot(past) => Self::GitSnapshot(SnapshotEntries::below(folder, past)),
         }
     }
 
-    /// Passes over what is in the folder that came last.
+    /// Skips the contents of the directory that was returned last.
     pub(super) fn skip_folder(&mut self) {
         match self {
             Self::Disk(entries) => {
@@ -139,10 +139,10 @@ fn on_disk(entry: walkdir::DirEntry) -> Entry {
     }
 }
 
-/// Something below a folder that cannot be listed.
+/// Something below a directory that cannot be listed.
 #[derive(Debug)]
 pub(super) struct Unlistable {
-    /// Nothing where nobody knows.
+    /// `None` if it is unknown.
     pub(super) path: Option<PathBuf>,
     pub(super) error: ReadError,
 }
@@ -158,15 +158,15 @@ impl Unlistable {
     }
 }
 
-/// The entries below a folder of a commit.
-pub(super) struct PastEntries {
+/// The entries below a directory of a commit.
+pub(super) struct SnapshotEntries {
     past: Arc<GitSnapshot>,
     open: Vec<Open>,
-    /// The folder that came last, and is entered next.
+    /// The directory that came last, and is entered next.
     entered: Option<Open>,
 }
 
-/// A folder, and the names in it that are still to come.
+/// A directory, and the names in it that are still to come.
 struct Open {
     /// As it was given, and with the links on the way resolved.
     path: PathBuf,
@@ -174,7 +174,7 @@ struct Open {
     names: vec::IntoIter<OsString>,
 }
 
-impl PastEntries {
+impl SnapshotEntries {
     fn below(folder: &Path, past: &Arc<GitSnapshot>) -> Self {
         let found = past.find(folder).ok();
         let entered = found.and_then(|target| match target {
@@ -193,7 +193,7 @@ impl PastEntries {
     }
 }
 
-impl Iterator for PastEntries {
+impl Iterator for SnapshotEntries {
     type Item = Entry;
 
     fn next(&mut self) -> Option<Entry> {

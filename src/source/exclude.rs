@@ -1,4 +1,4 @@
-//! Globs that leave files and folders out.
+//! Globs that exclude files and directories.
 
 use std::{
     env,
@@ -8,10 +8,10 @@ use std::{
 use super::globs::{GlobError, GlobSet, Globs, compile};
 use super::path::shown;
 
-/// Patterns that leave files and folders out, wherever they come from.
+/// The exclude patterns of the command line and the configurations.
 ///
-/// A pattern is matched against the path from the current directory and the path from the folder being walked; one
-/// without `/` against every name. `*` stays inside a segment, `**` does not; a folder that matches is left out with
+/// A pattern is matched against the path from the current directory and the path from the directory being walked; one
+/// without `/` against every name. `*` stays inside a segment, `**` does not; a directory that matches is left out with
 /// everything below it.
 #[derive(Clone, Debug, Default)]
 pub struct Excludes {
@@ -20,7 +20,7 @@ pub struct Excludes {
     anchored: Vec<Globs>,
 }
 
-/// A pattern that is none.
+/// An invalid pattern.
 #[derive(Clone, Debug, thiserror::Error)]
 #[error("exclude pattern `{pattern}`: {cause}")]
 pub struct ExcludeError {
@@ -35,7 +35,7 @@ impl Excludes {
     ///
     /// # Errors
     ///
-    /// The first pattern that is no glob.
+    /// The first invalid pattern.
     pub fn new(patterns: &[impl AsRef<str>]) -> Result<Self, ExcludeError> {
         let error = |GlobError { pattern, cause }| ExcludeError { pattern, cause };
         let globs = compile(patterns).map_err(error)?;
@@ -47,15 +47,15 @@ impl Excludes {
         })
     }
 
-    /// The same, and what these globs match, wherever the walk begins.
+    /// Adds globs that are relative to their own directory.
     #[must_use]
     pub fn and(mut self, anchored: Globs) -> Self {
         self.anchored.push(anchored);
         self
     }
 
-    /// Whether a path met while walking `root` is left out. Its parents have been asked about before.
-    pub(super) fn leaves_out(&self, path: &Path, root: &Path) -> bool {
+    /// Whether a path below `root` is excluded. The caller has already checked its parents.
+    pub(super) fn omits(&self, path: &Path, root: &Path) -> bool {
         if self.matches_anchored(path) {
             return true;
         }
@@ -67,7 +67,7 @@ impl Excludes {
     }
 
     /// Whether a path that the user named is left out, itself or by one of its parents.
-    pub(super) fn leaves_out_named(&self, path: &Path) -> bool {
+    pub(super) fn omits_named(&self, path: &Path) -> bool {
         self.matches_anchored(path)
             || !self.globs.is_empty() && path.ancestors().any(|part| self.matches(part))
     }

@@ -44,7 +44,7 @@ impl Files {
         }
     }
 
-    /// Whether the path leads to a folder.
+    /// Whether the path leads to a directory.
     pub(super) fn is_folder(&self, path: &Path) -> io::Result<bool> {
         match self {
             Self::Disk(buffers) => fs::metadata(path)
@@ -69,7 +69,7 @@ impl Files {
         }
     }
 
-    /// Whether something stands at the path itself, be it a link that leads nowhere.
+    /// Whether the path exists, even as a dangling link.
     pub(super) fn is_there(&self, path: &Path) -> bool {
         match self {
             Self::Disk(buffers) => {
@@ -93,7 +93,7 @@ impl Files {
     pub(super) fn read(&self, path: &Path) -> Result<String, ReadError> {
         match self {
             Self::Disk(buffers) => buffers.read(path),
-            Self::GitSnapshot(past) => read_past(past, path),
+            Self::GitSnapshot(past) => read_committed(past, path),
         }
     }
 
@@ -107,7 +107,7 @@ impl Files {
         }
     }
 
-    /// The bytes of a file that only helps to find others; nothing when it cannot be read or is no such file.
+    /// The bytes of a small auxiliary file; `None` if it is missing, unreadable or too large.
     pub(super) fn read_small(&self, path: &Path) -> Option<Vec<u8>> {
         match self {
             Self::Disk(buffers) => buffers
@@ -135,7 +135,7 @@ impl Files {
 }
 
 /// The text of a file as a commit has it, decoded.
-pub(super) fn read_past(past: &GitSnapshot, path: &Path) -> Result<String, ReadError> {
+pub(super) fn read_committed(past: &GitSnapshot, path: &Path) -> Result<String, ReadError> {
     decode(committed_bytes(past, path)?)
 }
 

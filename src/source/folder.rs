@@ -1,4 +1,4 @@
-//! The YAML files of a folder that is no input: read all, in the order of their names.
+//! Lists the YAML files of a directory that is not an input, such as one with custom rules.
 
 use std::{
     fs, io,
@@ -10,20 +10,20 @@ use super::{
     read::OsText,
 };
 
-/// Why the files of a folder are not known.
+/// Why a directory cannot be listed.
 #[derive(Debug, thiserror::Error)]
 #[error("`{path}` {cause}")]
 pub struct FolderError {
-    /// As people read it.
+    /// As reports show it.
     pub path: String,
-    /// `does not exist`, `is no folder`, or what keeps it from being listed.
+    /// The reason, such as `does not exist`.
     pub cause: String,
 }
 
-/// The YAML files of a folder and of those below it, sorted. Links to folders are not followed.
+/// The YAML files of a directory and of those below it, sorted. Links to directories are not followed.
 ///
 /// # Errors
-/// The first folder that cannot be listed.
+/// The first directory that cannot be listed.
 pub fn yaml_files(folder: &Path) -> Result<Vec<PathBuf>, FolderError> {
     let mut files = Vec::new();
     let mut pending = vec![folder.to_owned()];

@@ -1,6 +1,6 @@
-//! The object store and the index of a git repository, read without git. The only module that names `gix`.
+//! The object store and the index of a Git repository, read without Git. The only module that names `gix`.
 //!
-//! Only the repository's own configuration is read: to find that of the system, `gix` would run git.
+//! Only the repository's own configuration is read: to find that of the system, `gix` would run Git.
 
 use std::{
     fmt, fs,
@@ -15,17 +15,17 @@ use gix::{
     objs::{Kind, compute_hash},
 };
 
-/// Why the past of a project cannot be looked at.
+/// Why a commit cannot be read.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{message}\n  help: {help}")]
-pub struct PastError {
+pub struct GitError {
     /// One line, lower case, names in backticks.
     pub message: String,
-    /// The way out.
+    /// What the user can do.
     pub help: String,
 }
 
-impl PastError {
+impl GitError {
     pub(super) fn new(message: impl Into<String>, help: impl Into<String>) -> Self {
         Self {
             message: message.into(),
@@ -39,13 +39,13 @@ impl PastError {
 pub(super) struct Id(ObjectId);
 
 impl fmt::Display for Id {
-    /// Its first letters, as git shows them.
+    /// Its first letters, as Git shows them.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         self.0.to_hex_with_len(8).fmt(f)
     }
 }
 
-/// What a tree holds under a name.
+/// An entry of a tree.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Held {
     File(Id),
@@ -72,13 +72,13 @@ impl fmt::Debug for Git {
 
 impl Git {
     /// Opens the repository whose work tree this is.
-    pub(super) fn open(root: &Path) -> Result<Self, PastError> {
+    pub(super) fn open(root: &Path) -> Result<Self, GitError> {
         let refused = |why: gix::Error| {
             let message = format!(
                 "the git repository of `{}` cannot be read: {why}",
                 root.display()
             );
-            PastError::new(message, "see what `git status` says of it")
+            GitError::new(message, "run `git status` for details")
         };
         let options = gix::open::Options::isolated();
         let store = ThreadSafeRepository::open_opts(root, options).map_err(refused)?;
@@ -90,8 +90,8 @@ impl Git {
         })
     }
 
-    /// The commit that a word names; nothing where it is `HEAD` and there is no commit yet.
-    pub(super) fn commit(&self, word: &str) -> Result<Option<Id>, PastError> {
+    /// Resolves a revision; `None` for `HEAD` before the first commit.
+    pub(super) fn commit(&self, word: &str) -> Result<Option<Id>, GitError> {
         let repository = self.store.to_thread_local();
         let is_head = matches!(word, "HEAD" | "@");
         if is_head && repository.head().is_ok_and(|head| head.is_unborn()) {
@@ -103,27 +103,27 @@ impl Git {
         Ok(Some(Id(found.detach())))
     }
 
-    /// The last commit that another one and `HEAD` have in common.
-    pub(super) fn merge_base(&self, word: &str) -> Result<Option<Id>, PastError> {
+    /// The merge base of a revision and `HEAD`.
+    pub(super) fn merge_base(&self, word: &str) -> Result<Option<Id>, GitError> {
         let (Some(other), Some(head)) = (self.commit(word)?, self.commit("HEAD")?) else {
             return Ok(None);
         };
         let repository = self.store.to_thread_local();
         match repository.merge_base(other.0, head.0) {
             Ok(Some(base)) => Ok(Some(Id(base.detach()))),
-            Ok(None) | Err(_) if is_shallow(&repository) => Err(PastError::new(
+            Ok(None) | Err(_) if is_shallow(&repository) => Err(GitError::new(
                 format!(
                     "no commit that `{word}` and `HEAD` have in common is here: the clone is shallow"
                 ),
                 DEEPEN,
             )),
-            Ok(None) => Err(PastError::new(
+            Ok(None) => Err(GitError::new(
                 format!("`{word}` and `HEAD` have no commit in common"),
                 format!("compare with `{word}` itself: `--since {word}`"),
             )),
-            Err(why) => Err(PastError::new(
-                format!("what `{word}` and `HEAD` have in common cannot be found: {why}"),
-                "see what `git merge-base` says",
+            Err(why) => Err(GitError::new(
+                format!("cannot find the merge base of `{word}` and `HEAD`: {why}"),
+                "run `git merge-base` for details",
             )),
         }
     }
@@ -138,12 +138,12 @@ impl Git {
     pub(super) fn list(
         &self,
         commit: Id,
-        tell: &mut dyn FnMut(PathBuf, Held),
-    ) -> Result<(), PastError> {
+        visit: &mut dyn FnMut(PathBuf, Held),
+    ) -> Result<(), GitError> {
         let repository = self.store.to_thread_local();
         let incomplete = |why: gix::Error| {
-            let message = format!("commit {commit} is not here as a whole: {why}");
-            PastError::new(message, "fetch it: `git fetch --refetch`")
+            let message = format!("commit {commit} is incomplete: {why}");
+            GitError::new(message, "fetch it: `git fetch --refetch`")
         };
         let found = repository.find_commit(commit.0).map_err(incomplete)?;
         let mut pending = vec![(
@@ -158,7 +158,7 @@ impl Git {
                 left = left
                     .checked_sub(1 + folder.as_os_str().len() / 256)
                     .ok_or_else(|| {
-                        PastError::new(
+                        GitError::new(
                             format!("commit {commit} has too many files"),
                             "compare with another commit",
                         )
@@ -168,10 +168,10 @@ impl Git {
                 let id = Id(entry.object_id());
                 match entry.kind() {
                     EntryKind::Tree => pending.push((path, id.0)),
-                    EntryKind::Commit => tell(path, Held::Submodule(id)),
-                    EntryKind::Link => tell(path, Held::Link(id)),
+                    EntryKind::Commit => visit(path, Held::Submodule(id)),
+                    EntryKind::Link => visit(path, Held::Link(id)),
                     EntryKind::Blob | EntryKind::BlobExecutable => {
-                        tell(path, Held::File(id));
+                        visit(path, Held::File(id));
                     }
                 }
             }
@@ -179,12 +179,12 @@ impl Git {
         Ok(())
     }
 
-    /// The content of a file or link; of one kept in Git LFS, what its pointer leads to.
-    pub(super) fn content(&self, id: Id) -> Result<Vec<u8>, PastError> {
+    /// The content of a file or link. A Git LFS pointer is resolved.
+    pub(super) fn content(&self, id: Id) -> Result<Vec<u8>, GitError> {
         let repository = self.store.to_thread_local();
         let blob = repository.find_blob(id.0).map_err(|_| {
             let message = format!("object {id} is not here: the clone is partial");
-            PastError::new(message, "fetch everything: `git fetch --refetch --filter=blob:limit=1g`, or clone without `--filter`")
+            GitError::new(message, "fetch everything: `git fetch --refetch --filter=blob:limit=1g`, or clone without `--filter`")
         })?;
         match lfs_object(&blob.data) {
             None => Ok(blob.detach().data),
@@ -193,13 +193,13 @@ impl Git {
                 let file = folder.join(&name[..2]).join(&name[2..4]).join(&name);
                 fs::read(file).map_err(|_| {
                     let message = format!("object {} of Git LFS is not here", &name[..8]);
-                    PastError::new(message, "fetch it: `git lfs fetch --all`")
+                    GitError::new(message, "fetch it: `git lfs fetch --all`")
                 })
             }
         }
     }
 
-    /// Whether git knows the file that stands at this path below the root.
+    /// Whether Git tracks a file, which is relative to the root.
     pub(super) fn tracks(&self, path: &Path) -> bool {
         self.index.entry_by_path(git_path(path).as_ref()).is_some()
     }
@@ -213,14 +213,13 @@ impl Git {
             .is_some_and(|entries| !entries.is_empty())
     }
 
-    /// Whether the work tree leaves out what stands at this path below the root.
-    pub(super) fn leaves_out(&self, path: &Path) -> bool {
+    /// Whether a sparse checkout omits a file.
+    pub(super) fn omits(&self, path: &Path) -> bool {
         let entry = self.index.entry_by_path(git_path(path).as_ref());
         entry.is_some_and(|entry| entry.flags.contains(Flags::SKIP_WORKTREE))
     }
 
-    /// Whether what stands at this path below the root is what the object holds. A file that git has seen since it was written
-    /// is not read again.
+    /// Whether a file has the content of an object. If the index is up to date for it, it is not read.
     pub(super) fn is_same(&self, path: &Path, id: Id) -> bool {
         let file = self.root.join(path);
         self.has_seen(path, &file, id)
@@ -243,13 +242,13 @@ impl Git {
     }
 }
 
-/// A name that git keeps as bytes; where the system has names of characters only, those that it can have.
+/// Converts a name from bytes, lossily if the system requires Unicode.
 fn name_of(name: &BStr) -> PathBuf {
     let path = gix::path::from_bstr(name).map(std::borrow::Cow::into_owned);
     path.unwrap_or_else(|_| PathBuf::from(name.to_string()))
 }
 
-/// As git writes paths; empty for one that it cannot write.
+/// As Git writes paths; empty for one that it cannot write.
 fn git_path(path: &Path) -> BString {
     let path = gix::path::into_bstr(path).unwrap_or_default();
     gix::path::to_unix_separators_on_windows(path).into_owned()
@@ -264,10 +263,10 @@ fn is_shallow(repository: &Repository) -> bool {
     repository.is_shallow().unwrap_or_default()
 }
 
-fn unknown(repository: &Repository, word: &str) -> PastError {
-    let message = format!("`{word}` names no commit here");
+fn unknown(repository: &Repository, word: &str) -> GitError {
+    let message = format!("`{word}` is not a known revision");
     if is_shallow(repository) {
-        return PastError::new(format!("{message}, and the clone is shallow"), DEEPEN);
+        return GitError::new(format!("{message}, and the clone is shallow"), DEEPEN);
     }
     let remote = repository
         .find_reference(&format!("refs/remotes/origin/{word}"))
@@ -280,7 +279,7 @@ fn unknown(repository: &Repository, word: &str) -> PastError {
             None => "`git log` lists commits, `git branch --all` branches".to_owned(),
         }
     };
-    PastError::new(message, help)
+    GitError::new(message, help)
 }
 
 /// The name of the object that a pointer of Git LFS leads to.

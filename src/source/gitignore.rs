@@ -7,10 +7,10 @@ use ignore::gitignore::{Gitignore, GitignoreBuilder};
 
 use super::{files::Files, git::Git, read::read_small};
 
-/// The name of a repository's own folder, or of the file that leads to it.
+/// The name of a repository's own directory, or of the file that leads to it.
 pub(super) const GIT: &str = ".git";
 
-/// The patterns that hold at one place, outermost first.
+/// The patterns that apply in one directory, outermost first.
 #[derive(Debug, Default)]
 pub(super) struct Rules {
     stack: Vec<(PathBuf, Gitignore)>,
@@ -39,8 +39,7 @@ impl TrackedFiles {
 }
 
 impl Rules {
-    /// What holds for a folder from the files above it, up to the root of its repository. `None` when the folder itself
-    /// is ignored. Without a repository nothing above it counts.
+    /// The patterns above a directory, up to the root of its repository; `None` if the directory is ignored.
     pub(super) fn above(folder: &Path, files: &Files) -> Option<Self> {
         let mut rules = Self::default();
         if folder.join(GIT).exists() {
@@ -66,12 +65,12 @@ impl Rules {
         Some(rules)
     }
 
-    /// Adds the `.gitignore` of a folder, if it has one. Like git, does not follow a link to one.
+    /// Adds the `.gitignore` of a directory, if it has one. Like Git, does not follow a link to one.
     pub(super) fn enter(&mut self, folder: &Path, files: &Files) {
         self.add(folder, &folder.join(".gitignore"), files);
     }
 
-    /// Adds what a repository ignores without saying so in a tracked file, if this is the root of one.
+    /// Adds `.git/info/exclude` if this is the root of a repository.
     pub(super) fn enter_repository(&mut self, root: &Path) {
         let git = root.join(GIT);
         if git.exists() {
@@ -80,7 +79,7 @@ impl Rules {
         }
     }
 
-    /// Whether git ignores what stands here. Paths are asked in the order of a walk, parents first.
+    /// Whether Git ignores a path. Call it in the order of a walk, parents first.
     pub(super) fn ignores(&mut self, path: &Path, is_folder: bool) -> bool {
         if self
             .ignored
@@ -122,13 +121,13 @@ impl Rules {
     }
 }
 
-/// The root of the repository that a folder is part of.
+/// The root of the repository that a directory is part of.
 #[must_use]
 pub fn repository(folder: &Path) -> Option<&Path> {
     folder.ancestors().find(|above| above.join(GIT).exists())
 }
 
-/// The folder with `info/exclude`: `.git` itself, or where it leads in a submodule or a linked work tree
+/// The directory with `info/exclude`: `.git` itself, or where it leads in a submodule or a linked work tree
 /// (gitrepository-layout(5)).
 fn common_folder(git: &Path) -> PathBuf {
     let first_line = |file: &Path| {

@@ -1,4 +1,4 @@
-//! Globs of paths, and the folder they are seen from. The only module that names `globset`.
+//! Globs that are relative to a directory. The only module that uses `globset`.
 
 use std::{
     env,
@@ -10,9 +10,9 @@ use globset::{GlobBuilder, GlobSetBuilder};
 
 use super::path::{lexical, shown};
 
-/// Globs of paths below one folder.
+/// Globs of paths below one directory.
 ///
-/// `*` stays inside a segment, `**` does not; a pattern without `/` is matched against every name. A folder that matches
+/// `*` stays inside a segment, `**` does not; a pattern without `/` is matched against every name. A directory that matches
 /// stands for everything below it.
 #[derive(Clone, Debug, Default)]
 pub struct Globs {
@@ -21,9 +21,9 @@ pub struct Globs {
     current: PathBuf,
 }
 
-/// A pattern that is none.
+/// An invalid pattern.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("`{pattern}` is no glob: {cause}")]
+#[error("`{pattern}` is not a valid glob: {cause}")]
 pub struct GlobError {
     /// As the user wrote it.
     pub pattern: String,
@@ -32,11 +32,11 @@ pub struct GlobError {
 }
 
 impl Globs {
-    /// Patterns as the user wrote them, seen from `folder`.
+    /// Compiles patterns that are relative to `folder`.
     ///
     /// # Errors
     ///
-    /// The first pattern that is no glob.
+    /// The first invalid pattern.
     pub fn new(folder: &Path, patterns: &[impl AsRef<str>]) -> Result<Self, GlobError> {
         let current = env::current_dir().unwrap_or_default();
         Ok(Self {
@@ -46,7 +46,7 @@ impl Globs {
         })
     }
 
-    /// Whether a path, or a folder it stands in, matches. Outside the folder of the globs nothing does.
+    /// Whether a path or one of its parents matches. Paths outside the directory of the globs never do.
     #[must_use]
     pub fn matches(&self, path: &Path) -> bool {
         if self.set.is_empty() {
@@ -119,7 +119,7 @@ pub(super) fn compile(patterns: &[impl AsRef<str>]) -> Result<GlobSet, GlobError
     })
 }
 
-/// The globs that a pattern stands for. `x/**` means the folder `x` too, so that it is not even entered.
+/// The globs that a pattern stands for. `x/**` means the directory `x` too, so that it is not even entered.
 fn variants(pattern: &str) -> Vec<String> {
     let mut pattern = pattern.to_owned();
     if MAIN_SEPARATOR != '/' {

@@ -1,4 +1,4 @@
-//! What GitHub code scanning recognises a line by in another version of a file: the `primaryLocationLineHash` of CodeQL.
+//! The hash by which GitHub code scanning tracks a line across versions of a file.
 //!
 //! The algorithm is that of `hash` in <https://github.com/github/codeql-action/blob/main/src/fingerprints.ts>: a polynomial over the
 //! 100 UTF-16 code units from the line's first on, blanks left out and every line end a line feed, then `:` and the how many'th
@@ -24,7 +24,7 @@ const END: u16 = u16::MAX;
 pub struct LineHash {
     /// Lower-case hexadecimal digits without leading zeros, `:`, and a count from 1.
     pub text: String,
-    /// The bytes that went into it: a short one gives away what they are.
+    /// The bytes that were hashed. If they are few, the hash reveals them.
     pub span: Span,
 }
 

@@ -1,4 +1,4 @@
-//! Where a byte stands, in the units people and tools count in, and the lines around it.
+//! Converts byte offsets to lines and columns, and cuts excerpts.
 
 use std::sync::OnceLock;
 
@@ -21,7 +21,7 @@ pub struct Lines<'a> {
     marks: OnceLock<Vec<Count>>,
 }
 
-/// What has been passed on the way to a byte.
+/// The counts up to a byte.
 #[derive(Clone, Copy, Debug, Default)]
 struct Count {
     lines: u32,
@@ -34,7 +34,7 @@ struct Count {
 }
 
 impl<'a> Lines<'a> {
-    /// Of this text.
+    /// Creates the index for a text.
     #[must_use]
     pub const fn new(text: &'a str) -> Self {
         Self {
@@ -43,7 +43,7 @@ impl<'a> Lines<'a> {
         }
     }
 
-    /// Where this byte stands. Beyond the end is the end; inside a character is its first byte.
+    /// The position of a byte. It is clamped to the text, and to the start of a character.
     #[must_use]
     pub fn position(&self, byte: u32) -> Position {
         let byte = self.character_at(byte as usize);
@@ -53,7 +53,7 @@ impl<'a> Lines<'a> {
         count.at(byte)
     }
 
-    /// Where a span begins and ends: cheaper than two questions where it is short.
+    /// The start and end of a span. For a short span, this is faster than two calls of `position`.
     #[must_use]
     pub fn positions(&self, span: Span) -> (Position, Position) {
         let start = self.position(span.start);
@@ -72,7 +72,7 @@ impl<'a> Lines<'a> {
         (start, count.at(end))
     }
 
-    /// Whether this character stands right behind the span.
+    /// Whether this character directly follows the span.
     #[must_use]
     pub fn is_followed_by(&self, span: Span, character: char) -> bool {
         let rest = self.text.get(span.end as usize..);

@@ -1,5 +1,4 @@
-//! The only room that touches the disk: which files there are, what they are by name and place, their text, and where
-//! a byte of it stands.
+//! Finds, classifies and reads input files, on disk or in a commit.
 
 mod boundary;
 mod buffers;
@@ -39,10 +38,10 @@ use crate::{finding::Outcome, span::SourceId, yaml::Syntax};
 pub use boundary::{confine, confine_link, create_file};
 pub use buffers::Buffers;
 pub(crate) use decode::decode;
-pub use discover::{DiscoveryError, discover, discover_in, discover_past, discover_tracked};
+pub use discover::{DiscoveryError, discover, discover_in, discover_snapshot, discover_tracked};
 pub use exclude::{ExcludeError, Excludes};
 pub use folder::{FolderError, yaml_files};
-pub use git::PastError;
+pub use git::GitError;
 pub use gitignore::{IgnorePatterns, repository};
 pub use globs::{GlobError, Globs, PathPattern};
 pub use kustomization::is_kustomization;
@@ -52,30 +51,30 @@ pub use past::{GitSnapshot, Since};
 pub use path::shown;
 pub use project::Project;
 pub use project_files::ProjectFiles;
-pub use read::{Fault, MAX_BYTES, ReadError, Spot, read_file, read_text};
+pub use read::{Fault, InvalidBytes, MAX_BYTES, ReadError, read_file, read_text};
 pub use scripts::Scripts;
-pub use upwards::{absolute, lies_in, nearest, resolved};
+pub use upwards::{absolute, is_within, nearest, resolved};
 pub use usage::FilePurpose;
 
 /// The name of standard input, unless the user gives it another.
 pub const STDIN: &str = "<stdin>";
 
-/// What one run looks at.
+/// The inputs of one run.
 #[derive(Clone, Debug, Default)]
 pub struct Discovery {
-    /// Everything to read, sorted by path; a `SourceId` is the place in it.
+    /// The files to read, sorted by path. A `SourceId` is an index into it.
     pub sources: Vec<Source>,
-    /// The sources by folder, sorted by path. Standard input is a folder of its own.
+    /// The sources by directory, sorted by path. Standard input is a directory of its own.
     pub folders: Vec<Folder>,
     /// The Helm charts, by their paths in [`Self::project`], without subcharts.
     pub charts: std::collections::BTreeSet<Arc<str>>,
     /// All files that rendering can read.
     pub project: Arc<Project>,
-    /// Inputs that are not read, sorted by path: each an entry of the ledger.
+    /// Inputs that are not read, sorted by path.
     pub skipped: Vec<Skipped>,
-    /// Folders that could not be listed, sorted by path.
+    /// Directories that could not be listed, sorted by path.
     pub unlisted: Vec<Unlisted>,
-    /// Files and folders passed over because of a `.gitignore` or an exclude.
+    /// How many files and directories a `.gitignore` or an exclude pattern matched.
     pub ignored: usize,
     /// The other files of the project that can create objects.
     pub scripts: Scripts,
@@ -94,16 +93,16 @@ impl Index<SourceId> for Discovery {
 /// A file or standard input, not read yet.
 #[derive(Clone, Debug)]
 pub struct Source {
-    /// As the user wrote it or as discovered below what he wrote, `/` between segments, no leading `./`; bytes that are
-    /// not UTF-8 as `\xDF`. Not made safe for a terminal.
+    /// Begins as the user wrote it, with `/` between segments and no leading `./`. Bytes that are not UTF-8 appear as `\xDF`. Not
+    /// escaped for a terminal.
     pub path: Arc<str>,
-    /// What it is, by name and place.
+    /// Its kind, judging by its name and location.
     pub kind: SourceKind,
-    /// Whether a chart brings it under `crds/`: nobody knows whether a cluster has the definitions of this version.
+    /// Whether it is under `crds/` of a chart. The cluster might have another version of those.
     pub is_chart_crd: bool,
-    /// Whether the user asked for it, rather than for something beside it.
-    pub is_asked: bool,
-    /// What it is there for.
+    /// Whether the user wants its findings. Otherwise it is only context.
+    pub is_requested: bool,
+    /// Whether it is meant for production.
     pub usage: FilePurpose,
     /// Its path in [`Discovery::project`]; `None` for standard input without a name.
     pub project_path: Option<Arc<str>>,
@@ -115,14 +114,14 @@ pub struct Source {
 enum Medium {
     Disk(Buffers, PathBuf),
     GitSnapshot(Arc<GitSnapshot>, PathBuf),
-    /// What it held, once it has been read.
+    /// The text, once it has been read.
     Stdin(Arc<OnceLock<Result<String, ReadError>>>),
 }
 
-/// What a source is, by its name and place.
+/// The kind of a source.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub enum SourceKind {
-    /// May hold Kubernetes objects.
+    /// Might contain Kubernetes objects.
     #[default]
     Manifest,
     /// A chart's own description: `Chart.yaml`, `requirements.yaml`. YAML, no objects.
@@ -141,7 +140,7 @@ pub enum SourceKind {
     Origin,
 }
 
-/// By which rules a file of this name is read.
+/// The syntax of a file, judging by its name.
 #[must_use]
 pub fn syntax_of(path: &str) -> Syntax {
     if path::has_extension(path, &["json"]) {
@@ -166,14 +165,14 @@ impl Source {
     pub fn read(&self) -> Result<String, ReadError> {
         match &self.medium {
             Medium::Disk(buffers, file) => buffers.read(file),
-            Medium::GitSnapshot(past, file) => files::read_past(past, file),
+            Medium::GitSnapshot(past, file) => files::read_committed(past, file),
             Medium::Stdin(held) => held
                 .get_or_init(|| read_text(std::io::stdin().lock()))
                 .clone(),
         }
     }
 
-    /// By which rules it is read, as its name says.
+    /// Its syntax, judging by its name.
     #[must_use]
     pub fn syntax(&self) -> Syntax {
         syntax_of(&self.path)
@@ -186,7 +185,7 @@ impl Source {
     }
 }
 
-/// The sources of one folder, not of those below it.
+/// The sources of one directory, not of those below it.
 #[derive(Clone, Debug)]
 pub struct Folder {
     /// As in `Source::path`; `.` for the current one.
@@ -198,15 +197,15 @@ pub struct Folder {
 /// An input that is not read.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Skipped {
-    /// As in `Source::path`; the folder of a chart or kustomization.
+    /// As in `Source::path`; the directory of a chart or kustomization.
     pub path: Arc<str>,
-    /// What becomes of it.
+    /// How it counts in the coverage.
     pub outcome: Outcome,
     /// Why, and what to do about it.
     pub reason: String,
 }
 
-/// A folder that could not be listed, so that nobody knows what is in it.
+/// A directory that could not be listed.
 #[derive(Clone, Debug)]
 pub struct Unlisted {
     /// As in `Source::path`.

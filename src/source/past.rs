@@ -1,4 +1,4 @@
-//! A project as a commit has it: the same questions as of the disk, answered from the object store.
+//! Reads the files of a commit from the object store.
 
 use std::{
     collections::HashMap,
@@ -11,7 +11,7 @@ use std::{
 
 use super::{
     Discovery, Medium,
-    git::{Git, Held, Id, PastError},
+    git::{Git, GitError, Held, Id},
     gitignore::{GIT, repository},
     path::{has_extension, lexical, shown},
     walk::is_manifest_name,
@@ -20,50 +20,50 @@ use super::{
 /// As many links are followed as Linux does (path_resolution(7)).
 const MAX_LINKS: usize = 40;
 
-/// Which commit is meant.
+/// The commit to compare with.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Since {
-    /// The one that a word names.
+    /// A revision.
     Revision(String),
-    /// The last one that it and `HEAD` have in common.
+    /// The merge base of a revision and `HEAD`.
     MergeBase(String),
 }
 
-/// A project as a commit has it.
+/// The files of a commit.
 #[derive(Debug)]
 pub struct GitSnapshot {
     /// The repository, and those of its submodules.
     repositories: Vec<Git>,
     entries: HashMap<PathBuf, Entry>,
     current: PathBuf,
-    troubles: Mutex<Vec<PastError>>,
+    read_errors: Mutex<Vec<GitError>>,
 }
 
-/// What stands at a path.
+/// An entry of the snapshot.
 #[derive(Debug)]
 pub(super) enum Entry {
-    /// A folder, with the names in it.
+    /// A directory, with the names in it.
     Folder(Vec<OsString>),
-    /// A file, and the repository it is of.
+    /// A file, with the index of its repository.
     File(usize, Id),
-    /// A link, and the repository it is of.
+    /// A link, with the index of its repository.
     Link(usize, Id),
 }
 
 /// Where a path leads, links followed.
 pub(super) enum Target<'p> {
-    /// To something that the commit holds.
+    /// To an entry of the commit.
     Held(PathBuf, &'p Entry),
-    /// Out of the work tree, where nothing has a past.
+    /// Out of the work tree. Such files are read from the disk.
     Outside(PathBuf),
 }
 
 impl GitSnapshot {
-    /// The commit that is meant, of the repository in which the paths lie.
+    /// Opens a commit of the repository that contains the paths.
     ///
     /// # Errors
-    /// When there is no such commit, or a path lies elsewhere.
-    pub fn open(since: &Since, paths: &[PathBuf]) -> Result<Self, PastError> {
+    /// If there is no such commit, or a path is outside the repository.
+    pub fn open(since: &Since, paths: &[PathBuf]) -> Result<Self, GitError> {
         let current = env::current_dir().unwrap_or_default();
         let root = root_of(paths, &current)?;
         let git = Git::open(&root)?;
@@ -75,7 +75,7 @@ impl GitSnapshot {
             repositories: vec![git],
             entries: HashMap::from([(root, Entry::Folder(Vec::new()))]),
             current,
-            troubles: Mutex::default(),
+            read_errors: Mutex::default(),
         };
         if let Some(commit) = commit {
             past.add(0, commit)?;
@@ -83,13 +83,13 @@ impl GitSnapshot {
         Ok(past)
     }
 
-    /// Takes in what a commit of one of the repositories holds, and then its submodules, where they are checked out.
-    fn add(&mut self, repository: usize, commit: Id) -> Result<(), PastError> {
+    /// Adds the entries of a commit, and those of its submodules that are checked out.
+    fn add(&mut self, repository: usize, commit: Id) -> Result<(), GitError> {
         let git = &self.repositories[repository];
         let root = git.root.clone();
         let mut held = Vec::new();
         git.list(commit, &mut |path, entry| {
-            if !git.leaves_out(&path) {
+            if !git.omits(&path) {
                 held.push((root.join(path), entry));
             }
         })?;
@@ -103,7 +103,7 @@ impl GitSnapshot {
                         let name = shown(path.strip_prefix(&root).unwrap_or(&path));
                         let message =
                             format!("submodule `{name}` was at commit {commit}, which is not here");
-                        return Err(PastError::new(
+                        return Err(GitError::new(
                             message,
                             format!("fetch it: `git -C {name} fetch`"),
                         ));
@@ -118,7 +118,7 @@ impl GitSnapshot {
         Ok(())
     }
 
-    /// Puts something at a path, and the path into its folder.
+    /// Adds an entry and its parent directories.
     fn put(&mut self, path: PathBuf, entry: Entry) {
         let (parent, name) = (path.parent().map(Path::to_owned), path.file_name());
         let name = name.map(OsString::from);
@@ -137,7 +137,7 @@ impl GitSnapshot {
     /// Where a path leads.
     ///
     /// # Errors
-    /// Nothing stands there, or links lead round and round.
+    /// If the path does not exist, or links form a loop.
     pub(super) fn find(&self, path: &Path) -> io::Result<Target<'_>> {
         let mut rest = lexical(&self.current.join(path));
         for _ in 0..MAX_LINKS {
@@ -146,10 +146,10 @@ impl GitSnapshot {
             };
             rest = link?;
         }
-        Err(io::Error::other("links lead round and round"))
+        Err(io::Error::other("too many levels of symbolic links"))
     }
 
-    /// What stands at a path in which there is no link.
+    /// Looks up a path that has no links.
     fn at(&self, path: PathBuf) -> io::Result<Target<'_>> {
         match self.entries.get(&path) {
             Some(entry) => Ok(Target::Held(path, entry)),
@@ -161,7 +161,7 @@ impl GitSnapshot {
         }
     }
 
-    /// The path with its first link followed; nothing when there is none.
+    /// The path with its first link followed; `None` if there is none.
     fn first_link(&self, path: &Path) -> Option<io::Result<PathBuf>> {
         let below = path.strip_prefix(self.root()).ok()?;
         let mut folder = self.root().to_owned();
@@ -181,35 +181,41 @@ impl GitSnapshot {
         None
     }
 
-    /// What stands at a path itself, be it a link.
+    /// The entry at a path, without following links.
     pub(super) fn entry(&self, path: &Path) -> Option<&Entry> {
         self.entries.get(path)
     }
 
-    /// The content of a file. What cannot be read is kept as a trouble.
+    /// The content of a file. An error is also recorded for [`Self::trouble`].
     pub(super) fn content(
         &self,
         repository: usize,
         id: Id,
         path: &Path,
-    ) -> Result<Vec<u8>, PastError> {
+    ) -> Result<Vec<u8>, GitError> {
         self.repositories[repository].content(id).map_err(|error| {
             let path = shown(path.strip_prefix(self.root()).unwrap_or(path));
-            let error = PastError::new(format!("`{path}`: {}", error.message), error.help);
-            let mut troubles = self.troubles.lock().unwrap_or_else(PoisonError::into_inner);
-            troubles.push(error.clone());
+            let error = GitError::new(format!("`{path}`: {}", error.message), error.help);
+            let mut read_errors = self
+                .read_errors
+                .lock()
+                .unwrap_or_else(PoisonError::into_inner);
+            read_errors.push(error.clone());
             error
         })
     }
 
-    /// What could not be read; then nobody knows what the past was.
+    /// The first read error. After one, a comparison with this commit is not reliable.
     #[must_use]
-    pub fn trouble(&self) -> Option<PastError> {
-        let troubles = self.troubles.lock().unwrap_or_else(PoisonError::into_inner);
-        troubles.first().cloned()
+    pub fn trouble(&self) -> Option<GitError> {
+        let read_errors = self
+            .read_errors
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner);
+        read_errors.first().cloned()
     }
 
-    /// Whether a manifest, or a file that says which ones there are, is not what it was.
+    /// Whether any file has changed that can affect the objects.
     #[must_use]
     pub fn differs(&self, now: &Discovery) -> bool {
         let is_new = |medium: &Medium| match medium {
@@ -256,7 +262,7 @@ impl GitSnapshot {
         above.any(|above| self.entries.contains_key(&above.join("Chart.yaml")))
     }
 
-    /// Whether the YAML document that holds a byte of a file stood in that file before, word for word.
+    /// Whether the YAML document around a byte is unchanged since the commit.
     #[must_use]
     pub fn had_document(&self, file: &str, byte: u32) -> bool {
         let path = Path::new(file);
@@ -272,7 +278,7 @@ impl GitSnapshot {
             .is_some_and(|(then, now)| then.contains(document_at(&now, byte as usize)))
     }
 
-    /// Whether git knows a file, its links resolved; what is not the repository's own is known to others.
+    /// Whether Git tracks a resolved file. Files of other repositories count as tracked.
     pub(super) fn tracks(&self, file: &Path) -> bool {
         let root = self.root();
         let is_own = file.parent().and_then(repository) == Some(root);
@@ -295,7 +301,7 @@ fn has_other_names(directory: &Path, names: &[OsString]) -> bool {
     })
 }
 
-/// The lines around a byte, up to those that part documents.
+/// The document around a byte.
 fn document_at(text: &str, byte: usize) -> &str {
     const BREAK: &str = "\n---";
     let (before, after) = text.split_at_checked(byte).unwrap_or((text, ""));
@@ -304,14 +310,14 @@ fn document_at(text: &str, byte: usize) -> &str {
     text[start..end].trim()
 }
 
-/// The work tree in which all the paths lie.
-fn root_of(paths: &[PathBuf], current: &Path) -> Result<PathBuf, PastError> {
+/// The work tree that contains all paths.
+fn root_of(paths: &[PathBuf], current: &Path) -> Result<PathBuf, GitError> {
     let mut root: Option<PathBuf> = None;
     for path in paths {
         if path.as_os_str() == "-" {
-            return Err(PastError::new(
-                "standard input has no past",
-                "name files or folders of a git repository",
+            return Err(GitError::new(
+                "`--since` and `--diff-base` do not work with standard input",
+                "pass files or directories of a Git repository",
             ));
         }
         let place = fs::canonicalize(path).unwrap_or_else(|_| lexical(&current.join(path)));
@@ -319,19 +325,19 @@ fn root_of(paths: &[PathBuf], current: &Path) -> Result<PathBuf, PastError> {
         match (&root, repository(&place)) {
             (None, Some(own)) => root = Some(own.to_owned()),
             (None, None) => {
-                return Err(PastError::new(
-                    format!("`{name}` lies in no git repository"),
+                return Err(GitError::new(
+                    format!("`{name}` is not in a Git repository"),
                     "run it in a work tree, or without `--since` and `--diff-base`",
                 ));
             }
             (Some(root), _) if place.starts_with(root) => {}
             (Some(root), _) => {
-                return Err(PastError::new(
-                    format!("`{name}` lies outside the git repository `{}`", shown(root)),
-                    "check what is in other repositories in a run of its own",
+                return Err(GitError::new(
+                    format!("`{name}` is outside the Git repository `{}`", shown(root)),
+                    "check each repository in a separate run",
                 ));
             }
         }
     }
-    root.ok_or_else(|| PastError::new("there is no path to look at", "name files or folders"))
+    root.ok_or_else(|| GitError::new("no paths to check", "name files or folders"))
 }

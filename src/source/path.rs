@@ -1,4 +1,4 @@
-//! Paths as people read them.
+//! Formats paths for reports.
 
 use std::{
     fmt::Write as _,
@@ -47,7 +47,7 @@ pub(super) fn has_extension(path: impl AsRef<Path>, extensions: &[&str]) -> bool
     })
 }
 
-/// The folder in which a displayed path stands; `.` for a bare name.
+/// The directory of a displayed path; `.` for a bare name.
 pub(super) fn folder_of(shown: &str) -> &str {
     match shown.rsplit_once('/') {
         Some(("", _)) => "/",

@@ -160,7 +160,7 @@ impl Project {
     #[must_use]
     pub fn is_excluded(&self, path: &str) -> bool {
         self.excluded.get(path, || {
-            self.excludes.leaves_out_named(Path::new(&self.shown(path))) || self.is_ignored(path)
+            self.excludes.omits_named(Path::new(&self.shown(path))) || self.is_ignored(path)
         })
     }
 

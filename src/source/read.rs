@@ -1,4 +1,4 @@
-//! From a file or a stream to its bytes: bounded, and never waiting for what is no file.
+//! Reads files and streams, with a size limit and without blocking on special files.
 
 use std::{
     fmt,
@@ -17,7 +17,7 @@ use crate::finding::{Excerpt, Position};
 /// The most that is read of one source: 256 MiB.
 pub const MAX_BYTES: u64 = 256 << 20;
 
-/// The most that is read of a file that only helps to find others.
+/// The size limit for auxiliary files.
 pub(super) const MAX_SMALL: u64 = 4 << 20;
 
 /// Why there is no text.
@@ -26,28 +26,28 @@ pub(super) const MAX_SMALL: u64 = 4 << 20;
 pub struct ReadError {
     /// One line, lower case, a sentence about the file that does not name it: `is a named pipe, not a regular file`.
     pub message: String,
-    /// The way out.
+    /// What the user can do.
     pub help: Option<String>,
     /// Whose fault it is.
     pub fault: Fault,
-    /// The first bytes that are no text, where that can be said.
-    pub spot: Option<Box<Spot>>,
+    /// The first invalid bytes, if they are known.
+    pub spot: Option<Box<InvalidBytes>>,
 }
 
 /// Whose fault it is that a source cannot be read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Fault {
-    /// What stands there is not a text file.
+    /// It is not a text file.
     Input,
-    /// The operating system does not hand it over.
+    /// The operating system refused to read it.
     Machine,
     /// The file is encrypted on purpose, which is not a finding.
     Encrypted,
 }
 
-/// A place in something that is not quite text.
+/// The location of bytes that cannot be decoded.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Spot {
+pub struct InvalidBytes {
     /// The first bad byte.
     pub start: Position,
     /// The one after the last bad byte.
@@ -99,7 +99,7 @@ pub fn read_file(path: &Path) -> Result<String, ReadError> {
     decode(file_bytes(path)?)
 }
 
-/// The bytes of a file that only helps to find others; nothing when it cannot be read or is no such file.
+/// The bytes of a small auxiliary file; `None` if it is missing, unreadable or too large.
 pub(super) fn read_small(path: &Path) -> Option<Vec<u8>> {
     let metadata = fs::metadata(path).ok()?;
     if !metadata.is_file() || metadata.len() > MAX_SMALL {
@@ -132,7 +132,7 @@ pub(super) fn file_bytes(path: &Path) -> Result<Vec<u8>, ReadError> {
     bounded(file, buffer)
 }
 
-/// Everything up to the end of the stream, or an error when that is too far away.
+/// Reads a stream to its end, or fails at the size limit.
 fn bounded(stream: impl Read, mut buffer: Vec<u8>) -> Result<Vec<u8>, ReadError> {
     stream
         .take(MAX_BYTES + 1)

@@ -1,11 +1,11 @@
-//! Files of which a newer version stands in the same tree: `install-v1.2.0.yaml` beside `install-v1.3.0.yaml`, `releases/0.3.1/` beside
-//! `releases/0.4.0/`. Who keeps them does so for those who run the old version.
+//! Finds files that have a newer version in the same tree, such as `install-v1.2.0.yaml` next to `install-v1.3.0.yaml`. They
+//! are kept for users of the old version.
 
 use std::collections::HashMap;
 
 use super::Source;
 
-/// Numbers that say which of two versions is the newer one.
+/// A version as numbers that can be compared.
 type Release = Vec<u32>;
 
 /// Marks every source that has a newer version.
@@ -26,7 +26,7 @@ pub(super) fn mark(sources: &mut [Source]) {
     }
 }
 
-/// The path without its versions, and these; nothing for a path without one.
+/// The path without its versions, and these; `None` for a path without one.
 fn read(path: &str) -> Option<(String, Release)> {
     let mut name = String::new();
     let mut release = Release::new();
@@ -40,7 +40,7 @@ fn read(path: &str) -> Option<(String, Release)> {
             rest = after;
             continue;
         }
-        // Nor does a version begin in the middle of an address.
+        // A version does not begin in the middle of an IP address.
         is_word = first.is_ascii_alphanumeric() || first == '.';
         name.push(first);
         rest = &rest[first.len_utf8()..];

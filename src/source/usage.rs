@@ -1,26 +1,26 @@
-//! What a file is there for, as its name and the folders on the way to it say.
+//! Guesses the purpose of a file from its path.
 
 use std::path::{Component, Path};
 
 use crate::finding::{ProblemKind, Severity};
 
-/// What becomes of what a file holds. Several may be true; by default somebody applies it to a cluster that others rely on.
+/// The purpose of a file. Several flags can be set. Without any, it is meant for production.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct FilePurpose {
-    /// Data of tests, code of others, what was put away: nobody applies it.
-    pub is_kept: bool,
-    /// Samples, documentation, clusters of developers, what others wrote: applied to try something out, or as it came.
-    pub is_tried: bool,
-    /// Another program reads it or fills it in, so that it may be no YAML.
-    pub is_filled_in: bool,
-    /// A newer version of it stands in the same tree.
+    /// Test data, vendored code or an archive: it is never applied.
+    pub is_unapplied: bool,
+    /// A sample, documentation, or a manifest for a development cluster.
+    pub is_sample: bool,
+    /// A template or the input of another program, so it might not be valid YAML.
+    pub is_template: bool,
+    /// The same tree has a newer version of it.
     pub is_superseded: bool,
     /// The installation bundle of another project, which is replaced as a whole with each release.
     pub is_vendored: bool,
 }
 
-/// Words in the names of folders that nobody applies, or a program that completes them first.
-const KEPT: [&str; 29] = [
+/// Words in the names of directories whose files are not applied as they are.
+const NOT_APPLIED: [&str; 29] = [
     "archive",
     "archived",
     "assets",
@@ -52,7 +52,7 @@ const KEPT: [&str; 29] = [
     "unused",
 ];
 
-/// What stands below `test` where that is no cluster.
+/// Names below `test` that show that it is not a cluster.
 const TEST_DATA: [&str; 15] = [
     "assets",
     "benchmark",
@@ -71,7 +71,7 @@ const TEST_DATA: [&str; 15] = [
     "yaml",
 ];
 
-/// Words in the names of folders with samples.
+/// Words in the names of directories with samples.
 const SAMPLES: [&str; 17] = [
     "demo",
     "demos",
@@ -92,8 +92,8 @@ const SAMPLES: [&str; 17] = [
     "workshops",
 ];
 
-/// Names of folders with documentation, for the clusters of developers, or with what others wrote.
-const TRIED: [&str; 18] = [
+/// Names of directories with documentation, development clusters or upstream files.
+const NOT_PRODUCTION: [&str; 18] = [
     "debug",
     "dev",
     "dev-env",
@@ -114,7 +114,7 @@ const TRIED: [&str; 18] = [
     "upstream",
 ];
 
-/// Words in the names of folders and files that another program fills in.
+/// Words in the names of directories and files that another program fills in.
 const TEMPLATES: [&str; 9] = [
     "boilerplate",
     "cookiecutter",
@@ -128,7 +128,7 @@ const TEMPLATES: [&str; 9] = [
 ];
 
 impl FilePurpose {
-    /// Of a file by its path below the folder that the user named: what he names he wants to hear about.
+    /// Judges only the path below the directory that the user named: a named path is checked in full.
     pub(super) fn of(below: &Path) -> Self {
         let names = below.components().filter_map(|part| match part {
             Component::Normal(name) => name.to_str(),
@@ -140,17 +140,17 @@ impl FilePurpose {
         };
         let mut usage = Self {
             // `web.golden.yaml`, `web.tpl.yaml`; the first word is the file's own.
-            is_kept: file.split('.').skip(1).any(|word| word == "golden")
+            is_unapplied: file.split('.').skip(1).any(|word| word == "golden")
                 || file.starts_with("e2e.")
                 || file.starts_with("e2e-")
                 || is_assertion(file)
                 || is_secret_form(file),
-            is_tried: is_called_trial(file),
+            is_sample: has_sample_name(file),
             is_superseded: false,
             is_vendored: false,
-            is_filled_in: file.starts_with('.')
+            is_template: file.starts_with('.')
                 || file.split('.').skip(1).any(|word| is_in(word, &TEMPLATES))
-                // What is called `web-template.yaml` may well be applied by mistake.
+                // A file named `web-template.yaml` might be applied by mistake.
                 || file.ends_with("-ansible.yaml"),
         };
         for (at, folder) in folders.iter().enumerate() {
@@ -171,8 +171,8 @@ impl FilePurpose {
             && (above == Some("src") || is_in(below, &TEST_DATA))
             || folder.starts_with(['.', '_']) && has(&["snapshot", "snapshots"])
             || has(&["test"]) && (is_hidden || has(&TEST_DATA));
-        self.is_kept |=
-            is_of_others || is_test_data || has(&KEPT) || folder.starts_with("testdata");
+        self.is_unapplied |=
+            is_of_others || is_test_data || has(&NOT_APPLIED) || folder.starts_with("testdata");
         // An app that keeps recipes.
         let is_app = is_in(folder, &["recipes"]) && above == Some("apps");
         let is_samples = |end| folder.to_ascii_lowercase().ends_with(end);
@@ -180,8 +180,8 @@ impl FilePurpose {
         let is_hidden_deploy = ["k8s", "kube", "deploy", "argo", "flux"]
             .into_iter()
             .any(|word| folder.contains(word));
-        self.is_tried |= is_hidden && !is_hidden_deploy
-            || is_in(folder, &TRIED)
+        self.is_sample |= is_hidden && !is_hidden_deploy
+            || is_in(folder, &NOT_PRODUCTION)
             || has(&["testing"])
             || folder.starts_with("test-")
             || has(&["local"]) && has(&["cluster", "clusters", "dev", "k8s", "kubernetes"])
@@ -190,10 +190,10 @@ impl FilePurpose {
             || ["examples", "samples"].into_iter().any(is_samples);
         // Where programs in Go keep their code, and the templates that they fill in.
         let is_code = folder == "pkg";
-        self.is_filled_in |= is_hidden || is_code || has(&TEMPLATES);
+        self.is_template |= is_hidden || is_code || has(&TEMPLATES);
     }
 
-    /// How severe something is there: what breaks a sample is still an error, what makes it unfit for production is advice.
+    /// Lowers a severity. What breaks a sample stays an error; what only matters in production becomes `info`.
     #[must_use]
     pub fn severity(self, severity: Severity, concern: ProblemKind) -> Severity {
         let is_mild_trial = match concern {
@@ -201,37 +201,35 @@ impl FilePurpose {
             ProblemKind::Syntax | ProblemKind::Function => severity < Severity::Error,
             ProblemKind::Disclosure => false,
         };
-        let is_mild = self.is_kept
+        let is_mild = self.is_unapplied
             || self.is_vendored && concern != ProblemKind::Disclosure && severity < Severity::Error
             || self.is_superseded && concern != ProblemKind::Disclosure
-            || self.is_filled_in && concern == ProblemKind::Syntax
-            || self.is_tried && is_mild_trial;
+            || self.is_template && concern == ProblemKind::Syntax
+            || self.is_sample && is_mild_trial;
         if is_mild { Severity::Info } else { severity }
     }
 
-    /// Why what is found there is advice, for the ledger; nothing where it is not.
+    /// Why findings in the file are lowered, for the coverage; `None` if they are not.
     #[must_use]
     pub fn words(self) -> Option<&'static str> {
-        if self.is_kept {
-            return Some(
-                "for tests, for no cluster or put away, by its folder: findings are advice",
-            );
+        if self.is_unapplied {
+            return Some("test data or an archive, judging by its path: findings are `info`");
         }
         if self.is_superseded {
-            return Some("a newer version stands beside it: findings are advice");
+            return Some("a newer version exists: findings are `info`");
         }
-        self.is_tried
-            .then_some("a sample or a trial, by its name or folder: what still works is advice")
+        self.is_sample
+            .then_some("a sample, judging by its path: findings that do not break it are `info`")
     }
 }
 
 /// The last words of the names of files to try something out: `cluster-test.yaml`, `web_dev.yaml`.
-const TRIALS: [&str; 5] = ["dev", "example", "minikube", "sample", "test"];
+const SAMPLE_SUFFIXES: [&str; 5] = ["dev", "example", "minikube", "sample", "test"];
 
-fn is_called_trial(file: &str) -> bool {
+fn has_sample_name(file: &str) -> bool {
     let stem = file.split('.').next().unwrap_or_default();
     let last = stem.rsplit(['-', '_']).next();
-    last.is_some_and(|word| is_in(word, &TRIALS))
+    last.is_some_and(|word| is_in(word, &SAMPLE_SUFFIXES))
 }
 
 fn is_in(word: &str, words: &[&str]) -> bool {
@@ -261,9 +259,9 @@ mod tests {
     #[test]
     fn folders_say_what_a_file_is_for() {
         type Is = fn(FilePurpose) -> bool;
-        let kept = |usage: FilePurpose| usage.is_kept;
-        let tried = |usage: FilePurpose| !usage.is_kept && usage.is_tried;
-        let filled = |usage: FilePurpose| usage.is_filled_in;
+        let kept = |usage: FilePurpose| usage.is_unapplied;
+        let tried = |usage: FilePurpose| !usage.is_unapplied && usage.is_sample;
+        let filled = |usage: FilePurpose| usage.is_template;
         let applied = |usage: FilePurpose| usage == FilePurpose::default();
         let cases: [(&str, Is); 45] = [
             ("tests/web.yaml", kept),
@@ -287,8 +285,8 @@ mod tests {
             ("docs/web.yaml", tried),
             ("configsamples/web.yaml", tried),
             (".taskfiles/job.yaml", tried),
-            (".k8s/web.yaml", |usage| !usage.is_tried),
-            (".argocd/web.yaml", |usage| !usage.is_tried),
+            (".k8s/web.yaml", |usage| !usage.is_sample),
+            (".argocd/web.yaml", |usage| !usage.is_sample),
             ("base/upstream/web.yaml", tried),
             ("overlays/dev/web.yaml", tried),
             ("clusters/test/web.yaml", tried),

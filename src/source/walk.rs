@@ -1,4 +1,4 @@
-//! Every file below some paths, once, however many ways lead to it.
+//! Finds each file below some paths once, even if several links lead to it.
 
 use std::{
     collections::{BTreeSet, HashSet},
@@ -25,17 +25,17 @@ use crate::finding::Outcome;
 /// A file that was found.
 #[derive(Clone, Debug)]
 pub(super) struct Found {
-    /// Which file it is, whatever its names: links are resolved, in its last segment too.
+    /// Its path with all links resolved.
     pub(super) identity: PathBuf,
-    /// The folder in which it was met, links resolved.
+    /// The directory in which it was found, with links resolved.
     pub(super) folder: Arc<Path>,
-    /// As it was met; opens it.
+    /// The path by which it was found.
     pub(super) path: PathBuf,
     /// Whether a link led to it, at the end or on the way.
     pub(super) linked: bool,
-    /// Whether the user asked for it.
-    pub(super) is_asked: bool,
-    /// What it is there for.
+    /// Whether the user wants its findings.
+    pub(super) is_requested: bool,
+    /// Whether it is meant for production.
     pub(super) usage: FilePurpose,
 }
 
@@ -44,14 +44,14 @@ pub(super) struct Found {
 pub(super) struct Walk<'a> {
     files: &'a Files,
     excludes: &'a Excludes,
-    /// Folders that were entered, links resolved.
+    /// Directories that were entered, links resolved.
     entered: HashSet<PathBuf>,
-    /// Links that were met and not followed yet: as met, and with the links on the way resolved.
+    /// Links that are not followed yet: as they were found, and with their directories resolved.
     links: Vec<(PathBuf, PathBuf)>,
     /// The directories that links can lead into: the named ones, or their repositories.
     roots: Vec<PathBuf>,
     pub(super) found: Vec<Found>,
-    /// The folders above and around what the user named, links resolved.
+    /// The directories above and around what the user named, links resolved.
     pub(super) contexts: BTreeSet<PathBuf>,
     pub(super) skipped: Vec<Skipped>,
     pub(super) unlisted: Vec<Unlisted>,
@@ -60,17 +60,17 @@ pub(super) struct Walk<'a> {
     tracked: TrackedFiles,
 }
 
-/// One folder with everything below it.
+/// One directory with everything below it.
 struct Tree {
     /// As the user named it, or as the link that leads to it.
     root: PathBuf,
-    /// The folders from the root down to the one being listed, links resolved.
+    /// The directories from the root down to the one being listed, links resolved.
     folders: Vec<Arc<Path>>,
     rules: Rules,
     linked: bool,
 }
 
-/// Whether to go down into a folder.
+/// Whether to go down into a directory.
 #[derive(PartialEq)]
 enum Step {
     In,
@@ -80,7 +80,7 @@ enum Step {
 /// A path that the user named.
 pub(super) struct Named {
     path: PathBuf,
-    /// Links resolved; nothing when it leads nowhere.
+    /// Links resolved; `None` if it leads nowhere.
     identity: Option<PathBuf>,
     /// Whether a link is part of it.
     linked: bool,
@@ -116,7 +116,7 @@ impl<'a> Walk<'a> {
         }
     }
 
-    /// The paths that the user named, in any order: taken whatever their extension, ignored by git or not.
+    /// The paths that the user named, in any order: taken whatever their extension, ignored by Git or not.
     pub(super) fn named(&mut self, paths: &[PathBuf]) -> Result<(), DiscoveryError> {
         let named = |path: &PathBuf| Named::new(path, self.files);
         let mut paths: Vec<Named> = paths.iter().map(named).collect();
@@ -141,13 +141,12 @@ impl<'a> Walk<'a> {
             folder: folder.into(),
             path: named.path,
             linked: named.linked,
-            is_asked: true,
+            is_requested: true,
             usage: FilePurpose::default(),
         }
     }
 
-    /// Follows the links that were met, and those met on the way: last, so that a file is called by its own name where
-    /// it has one.
+    /// Follows links last, so that a file is reported by its own path if it has one.
     pub(super) fn follow_links(&mut self) {
         while !self.links.is_empty() {
             let mut links = mem::take(&mut self.links);
@@ -165,7 +164,7 @@ impl<'a> Walk<'a> {
         {
             return Err(DiscoveryError::new(&named.path, error));
         }
-        if self.excludes.leaves_out_named(&named.path) {
+        if self.excludes.omits_named(&named.path) {
             self.skip(&named.path, "matches an exclude pattern");
             return Ok(());
         }
@@ -192,7 +191,7 @@ impl<'a> Walk<'a> {
             folder: place.parent().unwrap_or(Path::new("")).into(),
             path: path.to_owned(),
             linked: true,
-            is_asked: true,
+            is_requested: true,
             usage: FilePurpose::default(),
             identity,
         };
@@ -208,7 +207,7 @@ impl<'a> Walk<'a> {
             }),
             Ok(target) if is_folder => self.follow_folder(path, &place, target),
             Ok(target) => self.found.push(found(target)),
-            // Reading it says what is wrong with it.
+            // Reading it reports the error.
             Err(_) => self.found.push(found(place.clone())),
         }
     }
@@ -217,7 +216,7 @@ impl<'a> Walk<'a> {
         if place.starts_with(&target) {
             return self.skip(
                 path,
-                "is a link to a folder that it lies in, and not followed",
+                "link to one of its own parent directories: not followed",
             );
         }
         match Rules::above(&target, self.files) {
@@ -262,7 +261,7 @@ impl<'a> Walk<'a> {
         };
         let over = if is_folder { Step::Over } else { Step::In };
         if entry.name() == GIT || entry.path.ends_with(".seaworthy/charts") {
-            // What git keeps for itself, no folder of the user's.
+            // The files of Git itself.
             return over;
         }
         if entry.kind == Kind::File && !is_manifest_name(&entry.path) {
@@ -272,7 +271,7 @@ impl<'a> Walk<'a> {
             }
         }
         let place = folder.join(entry.name());
-        if self.excludes.leaves_out(&entry.path, &tree.root)
+        if self.excludes.omits(&entry.path, &tree.root)
             || tree.rules.ignores(&place, is_folder) && !self.is_tracked(&place)
         {
             self.ignored += 1;
@@ -294,7 +293,7 @@ impl<'a> Walk<'a> {
                 usage: FilePurpose::of(entry.path.strip_prefix(&tree.root).unwrap_or(&entry.path)),
                 path: entry.path,
                 linked: tree.linked,
-                is_asked: true,
+                is_requested: true,
             }),
         }
         Step::In
@@ -333,7 +332,7 @@ pub(super) fn is_manifest_name(path: &Path) -> bool {
     has_extension(path, &["yaml", "yml", "json"]) || is_kustomization(path) || is_inventory(path)
 }
 
-/// Whether a file is called as kubespray calls its inventories.
+/// Whether a file has the name of a Kubespray inventory.
 fn is_inventory(path: &Path) -> bool {
     let names = ["inventory.ini", "hosts.ini"];
     path.file_name()

@@ -119,7 +119,7 @@ fn templates_are_counted_and_are_not_errors() {
         .check(["--show", "coverage", "."])
         .run();
     ran.exits(0)
-        .says("a helmfile: `helmfile template | seaworthy check -`")
+        .says("helmfile: run `helmfile template | seaworthy check -`")
         .says("template: render it first")
         .says("2 inputs could not be checked");
 }

@@ -340,7 +340,7 @@ fn an_expression_without_a_result_is_explained() {
     let ran = test(project.path(), &["p"]);
     ran.exits(1)
         .says("bad example 1 failed")
-        .says("its `cel` says nothing here: no such key: labels");
+        .says("its `cel` cannot be evaluated here: no such key: labels");
 }
 
 #[test]

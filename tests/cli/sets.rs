@@ -213,7 +213,7 @@ fn a_patch_directive_outside_a_patch_is_an_error() {
     ];
     check(&files)
         .exits(0)
-        .says("a patch: it changes an object that stands elsewhere");
+        .says("patch for an object in another file");
 }
 
 #[test]

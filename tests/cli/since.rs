@@ -486,16 +486,18 @@ fn comparison_errors_include_help() {
     let unknown = shop.check(&["--since", "release"]);
     unknown
         .exits(2)
-        .complains("`release` names no commit here")
+        .complains("`release` is not a known revision")
         .complains("help:");
     let unknown = shop.check(&["--since", "origin/main"]);
     unknown.complains("fetch it: `git fetch origin main`");
     let input = shop.check(&["-", "--since", "HEAD"]);
-    input.exits(2).complains("standard input has no past");
+    input
+        .exits(2)
+        .complains("`--since` and `--diff-base` do not work with standard input");
     let elsewhere = tempfile::tempdir().unwrap();
     fs::write(elsewhere.path().join("pod.yaml"), POD).unwrap();
     let none = check(elsewhere.path(), &["--since", "HEAD"], &[]);
-    none.exits(2).complains("`.` lies in no git repository");
+    none.exits(2).complains("`.` is not in a Git repository");
     let other = elsewhere
         .path()
         .join("pod.yaml")
@@ -503,7 +505,7 @@ fn comparison_errors_include_help() {
         .into_owned();
     shop.check(&[".", &other, "--since", "HEAD"])
         .exits(2)
-        .complains("lies outside the git repository");
+        .complains("is outside the Git repository");
     shop.git(&["switch", "--quiet", "--orphan", "alone"]);
     shop.write(&[("tool.yaml", POD)]);
     shop.commit("alone");

@@ -90,7 +90,7 @@ fn a_configuration_of_nodes_is_linted() {
         .run();
     ran.exits(0)
         .says("kubelet-read-only-port-enabled")
-        .says("settings of nodes, no Kubernetes object");
+        .says("node configuration, not a Kubernetes object");
 }
 
 #[test]

@@ -242,7 +242,7 @@ fn two_clusters_of_one_name() {
 fn a_glob_that_cannot_match() {
     one(
         "exclude: ['a[b']\n",
-        "1:11-16 `a[b` is no glob: unclosed character class; missing ']'",
+        "1:11-16 `a[b` is not a valid glob: unclosed character class; missing ']'",
     );
     one(
         "exclude:\n  - /vendor\n",

@@ -26,7 +26,7 @@ fn hostile_inputs_are_read_or_refused_with_a_reason() {
         ("gzip", "is gzip-compressed"),
         (
             "invalid-utf8",
-            "is not valid UTF-8: byte 0xDF cannot stand here",
+            "is not valid UTF-8: byte 0xDF is unexpected",
         ),
         ("socket", "is a socket, not a regular file"),
         (

@@ -42,7 +42,7 @@ fn a_link_to_a_directory_around_it_is_named_and_not_followed() {
     disk.link("case/self", ".");
     let found = disk.discover_at(&["case"], &[]);
     assert_eq!(disk.names(&found), ["case/manifest.yaml"]);
-    let reason = "is a link to a folder that it lies in, and not followed";
+    let reason = "link to one of its own parent directories: not followed";
     let skipped = ["case/again", "case/self"]
         .map(|path| (path.to_owned(), Outcome::Nothing, reason.to_owned()));
     assert_eq!(disk.skipped(&found), skipped);

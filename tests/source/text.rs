@@ -79,10 +79,7 @@ fn utf16_without_a_mark_is_recognised() {
 #[test]
 fn latin1_says_which_byte_and_how_to_convert_it() {
     let error = refusal(b"a: 1\nb: \xc3\xa9 Stra\xdfe \xe9\nc: 2\n");
-    assert_eq!(
-        error.message,
-        "is not valid UTF-8: byte 0xDF cannot stand here"
-    );
+    assert_eq!(error.message, "is not valid UTF-8: byte 0xDF is unexpected");
     assert!(error.help.unwrap().contains("iconv -f latin1"));
     assert_eq!(error.fault, Fault::Input);
     let spot = error.spot.unwrap();
