@@ -16,6 +16,7 @@ mod fixes;
 mod history;
 mod kinds;
 mod leftovers;
+mod load;
 mod mask;
 mod merge;
 mod object_index;
@@ -47,17 +48,17 @@ use crate::source::{
 };
 use crate::span::{Location, SourceId};
 use crate::value::Date;
-use crate::yaml::{Syntax, Tree};
+use crate::yaml::Syntax;
 use charts::Charts;
 use file_policy::VariantEngine;
 use file_set::{FileSet, GroupedBy};
 use history::History;
 use kinds::DefinitionScan;
+use load::{TreePool, read};
 use object_index::ObjectIndex;
 use rendered::{KnownFile, Rendered};
 use report_builder::ReportBuilder;
 use requested::RequestedPaths;
-use set::TreePool;
 
 pub use cache::ResultCache;
 pub use example::run_example;
@@ -477,27 +478,4 @@ impl<'r> Linter<'r> {
         };
         ran.map(info).collect()
     }
-}
-
-/// The texts of a set, and the trees of those that are parsed already.
-fn read(
-    discovery: &Discovery,
-    file_set: &FileSet,
-    first: &DefinitionScan,
-    rendered: &Rendered<'_>,
-) -> (Vec<Input>, Vec<Option<Tree>>) {
-    let input = |&id: &SourceId| {
-        let (source, kept) = (&discovery[id], first.take(id));
-        let input = Input {
-            path: source.path.clone(),
-            kind: source.kind,
-            usage: source.usage,
-            syntax: source.syntax(),
-            text: kept.text.map_or_else(|| source.read().map(Arc::from), Ok),
-        };
-        (input, kept.tree.map(|tree| *tree))
-    };
-    let (mut inputs, trees) = file_set.sources.iter().map(input).unzip();
-    rendered.complete(file_set, &mut inputs);
-    (inputs, trees)
 }

@@ -7,7 +7,7 @@ use rustc_hash::FxHashMap;
 
 use super::Input;
 use super::file_set::{FileSet, GroupedBy};
-use super::set::SOURCE;
+use super::load::SOURCE;
 use crate::manifest::Cluster;
 use crate::schema::{NEWEST, OLDEST};
 use crate::source::{Discovery, SourceKind, read_file};

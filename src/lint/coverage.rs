@@ -2,15 +2,20 @@
 
 use std::sync::Arc;
 
+use super::load::is_ytt_template;
 use super::object_index::ObjectIndex;
-use super::set::is_ytt_template;
 use super::source_map::SourceMap;
-use super::{Input, Linter, SetResult, finding_builder};
-use crate::finding::{Entry, Outcome};
+use super::{Input, Linter, SetResult};
+use crate::finding::{
+    ApiServerAction, Confidence, Entry, Excerpt, Finding, Outcome, Position, ResolvedLocation,
+    Severity,
+};
 use crate::manifest::{
     Inventory, ObjectSet, Release, has_kubespray_variables, is_node_configuration, is_template,
     objects,
 };
+use crate::report;
+use crate::rule::Rule;
 use crate::source::{Discovery, SourceKind};
 use crate::span::SourceId;
 use crate::yaml::Tree;
@@ -96,7 +101,7 @@ pub(super) fn of_unread(linter: &Linter<'_>, discovery: &Discovery) -> SetResult
     let findings = discovery
         .unlisted
         .iter()
-        .map(|unlisted| finding_builder::unread(linter.rules, &unlisted.path, &unlisted.error));
+        .map(|unlisted| unread(linter.rules, &unlisted.path, &unlisted.error));
     SetResult {
         existing: ObjectIndex::of_scripts(discovery.scripts.clone()),
         findings: findings.collect(),
@@ -254,4 +259,51 @@ fn remarks(stats: &FileStats) -> String {
         remarks.push("read from a running cluster".to_owned());
     }
     remarks.join("; ")
+}
+
+/// The rule and case that report an unreadable input.
+const UNREAD: (&str, &str) = ("yaml-syntax-error", "unreadable");
+
+/// The finding of something that could not be read as text.
+pub(super) fn unread(rules: &[Rule], path: &Arc<str>, error: &crate::source::ReadError) -> Finding {
+    let first = Position {
+        byte: 0,
+        line: 1,
+        column: 1,
+        utf16: 1,
+        utf8: 1,
+    };
+    let spot = error.spot.as_deref();
+    let group = rules
+        .iter()
+        .find(|rule| *rule.id == *UNREAD.0)
+        .map(|rule| rule.group.clone());
+    Finding {
+        rule: UNREAD.0.into(),
+        case: Some(UNREAD.1.into()),
+        group: group.unwrap_or_else(|| "schema".into()),
+        url: report::rule_url(UNREAD.0).map(Arc::from),
+        severity: Severity::Error,
+        confidence: Confidence::Certain,
+        server: Some(ApiServerAction::Refuses),
+        message: error.message.clone(),
+        help: error.help.as_deref().map(Arc::from),
+        place: ResolvedLocation {
+            path: path.clone(),
+            start: spot.map_or(first, |spot| spot.start),
+            end: spot.map_or(first, |spot| spot.end),
+            excerpt: Arc::new(spot.map_or_else(Excerpt::default, |spot| spot.excerpt.clone())),
+        },
+        related: Vec::new(),
+        hops: 0,
+        pointer: String::new(),
+        is_missing: false,
+        object: None,
+        container: None,
+        template: None,
+        only_in: Vec::new(),
+        topic: None,
+        fix: None,
+        suppressed: None,
+    }
 }

@@ -6,14 +6,16 @@ use std::sync::Arc;
 
 use rustc_hash::{FxHashMap, FxHashSet};
 
+use super::coverage::unread;
 use super::directives::{TrackedDirective, Used};
 use super::file_policy::SetPolicies;
 use super::fixes::{FixResolver, document_at};
 use super::mask::Masks;
 use super::{Input, Linter};
+use crate::explain;
 use crate::finding::{
-    ApiServerAction, Confidence, Edit, Excerpt, Finding, Fix, ObjectName, Position, ProblemKind,
-    Related, ResolvedLocation, Severity, Suppression, SuppressionKind, Violation,
+    ApiServerAction, Edit, Excerpt, Finding, Fix, ObjectName, ProblemKind, Related,
+    ResolvedLocation, Severity, Suppression, SuppressionKind, Violation,
 };
 use crate::manifest::{Object, ObjectSet, pointer_to, push_field};
 use crate::rule::{Rule, RuleViolation, embedded};
@@ -21,7 +23,6 @@ use crate::source::{Lines, SourceKind, line_hashes};
 use crate::span::{Location, SourceId};
 use crate::suppress;
 use crate::yaml::{Kind, Tree};
-use crate::{explain, report};
 
 /// Lines shown above and below the marked one.
 const CONTEXT: usize = 1;
@@ -459,53 +460,6 @@ pub(super) fn of_rule(
         is_missing: violation.missing.is_some(),
         object: None,
         container: violation.container,
-        template: None,
-        only_in: Vec::new(),
-        topic: None,
-        fix: None,
-        suppressed: None,
-    }
-}
-
-/// The rule and case that report an unreadable input.
-const UNREAD: (&str, &str) = ("yaml-syntax-error", "unreadable");
-
-/// The finding of something that could not be read as text.
-pub(super) fn unread(rules: &[Rule], path: &Arc<str>, error: &crate::source::ReadError) -> Finding {
-    let first = Position {
-        byte: 0,
-        line: 1,
-        column: 1,
-        utf16: 1,
-        utf8: 1,
-    };
-    let spot = error.spot.as_deref();
-    let group = rules
-        .iter()
-        .find(|rule| *rule.id == *UNREAD.0)
-        .map(|rule| rule.group.clone());
-    Finding {
-        rule: UNREAD.0.into(),
-        case: Some(UNREAD.1.into()),
-        group: group.unwrap_or_else(|| "schema".into()),
-        url: report::rule_url(UNREAD.0).map(Arc::from),
-        severity: Severity::Error,
-        confidence: Confidence::Certain,
-        server: Some(ApiServerAction::Refuses),
-        message: error.message.clone(),
-        help: error.help.as_deref().map(Arc::from),
-        place: ResolvedLocation {
-            path: path.clone(),
-            start: spot.map_or(first, |spot| spot.start),
-            end: spot.map_or(first, |spot| spot.end),
-            excerpt: Arc::new(spot.map_or_else(Excerpt::default, |spot| spot.excerpt.clone())),
-        },
-        related: Vec::new(),
-        hops: 0,
-        pointer: String::new(),
-        is_missing: false,
-        object: None,
-        container: None,
         template: None,
         only_in: Vec::new(),
         topic: None,

@@ -468,10 +468,11 @@ fn old_revisions_are_classified_by_their_own_files() {
         "{}",
         ran.stdout
     );
-    // The directory is no longer a chart, so its template is checked.
+    // The template becomes a manifest with the findings that the chart had.
     shop.git(&["rm", "--quiet", "chart/Chart.yaml"]);
     let ran = shop.check(&["--since", "HEAD"]);
-    ran.exits(1).says("chart/templates/pod.yaml:5:");
+    ran.exits(0);
+    shop.check(&[]).says("chart/templates/pod.yaml:5:");
     // The directory is no longer ignored.
     shop.commit("no chart");
     shop.write(&[("out/pod.yaml", POD), (".gitignore", "")]);

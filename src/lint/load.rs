@@ -1,0 +1,298 @@
+//! Reads and parses the texts of one set, and collects their objects.
+
+use std::iter;
+use std::sync::Arc;
+
+use rustc_hash::FxHashMap;
+
+use super::Input;
+use super::file_set::{FileSet, GroupedBy};
+use super::kinds::DefinitionScan;
+use super::rendered::Rendered;
+use super::source_map::SourceMap;
+use crate::manifest::{
+    Object, ObjectSet, ValuesFiles, is_named_cluster_scoped, is_template, name_charts, objects,
+};
+use crate::source::{Discovery, SourceKind};
+use crate::span::SourceId;
+use crate::yaml::{Document, Tree};
+
+/// The texts of a set, and the trees of those that are parsed already.
+pub(super) fn read(
+    discovery: &Discovery,
+    file_set: &FileSet,
+    first: &DefinitionScan,
+    rendered: &Rendered<'_>,
+) -> (Vec<Input>, Vec<Option<Tree>>) {
+    let input = |&id: &SourceId| {
+        let (source, kept) = (&discovery[id], first.take(id));
+        let input = Input {
+            path: source.path.clone(),
+            kind: source.kind,
+            usage: source.usage,
+            syntax: source.syntax(),
+            text: kept.text.map_or_else(|| source.read().map(Arc::from), Ok),
+        };
+        (input, kept.tree.map(|tree| *tree))
+    };
+    let (mut inputs, trees) = file_set.sources.iter().map(input).unzip();
+    rendered.complete(file_set, &mut inputs);
+    (inputs, trees)
+}
+
+/// The trees that a thread reuses for its sets.
+#[derive(Debug, Default)]
+pub(super) struct TreePool {
+    trees: Vec<Tree>,
+}
+
+impl TreePool {
+    /// Parses each text that has no tree yet. An unreadable input gets an empty tree.
+    pub(super) fn parse(&mut self, inputs: &[Input], parsed: Vec<Option<Tree>>) -> Vec<Tree> {
+        let parsed = parsed.into_iter().chain(iter::repeat_with(|| None));
+        let parse = |(input, parsed): (&Input, Option<Tree>)| {
+            parsed.unwrap_or_else(|| {
+                let mut tree = self.trees.pop().unwrap_or_default();
+                let text = input.text.as_ref().ok().filter(|text| {
+                    input.kind != SourceKind::Origin
+                        || !input.is_template() && has_secrets_or_directives(text)
+                });
+                tree.parse_shared(&text.cloned().unwrap_or_default(), input.syntax);
+                tree
+            })
+        };
+        inputs.iter().zip(parsed).map(parse).collect()
+    }
+
+    /// Takes the trees of a set back, for the next one.
+    pub(super) fn take_back(&mut self, trees: Vec<Tree>) {
+        self.trees.extend(trees);
+    }
+}
+
+/// Whether a file that findings are moved into needs to be parsed. Most do not.
+fn has_secrets_or_directives(text: &str) -> bool {
+    let words = [
+        "Secret",
+        "secretGenerator",
+        "seaworthy",
+        "checkov:",
+        "trivy:",
+        "kics-scan",
+        "gitleaks:",
+    ];
+    words
+        .iter()
+        .any(|word| memchr::memmem::find(text.as_bytes(), word.as_bytes()).is_some())
+}
+
+pub(super) fn object_set<'t>(
+    file_set: &FileSet,
+    inputs: &'t [Input],
+    trees: &'t [Tree],
+) -> ObjectSet<'t> {
+    let mut set = ObjectSet::of(file_set.cluster.clone());
+    set.has_gap = inputs.iter().any(|input| input.text.is_err());
+    set.is_unbuilt = file_set.grouped_by == GroupedBy::Unbuilt;
+    for (index, (input, tree)) in inputs.iter().zip(trees).enumerate() {
+        let Ok(text) = &input.text else { continue };
+        if input.kind == SourceKind::Origin || is_ytt_template(text, tree) {
+            continue;
+        }
+        let source = SourceId(index as u32);
+        if input.kind == SourceKind::Patch {
+            set.patches.push(source);
+        }
+        let templates = Templates::new(text, tree);
+        for document in tree.documents(text) {
+            set.documents.push((source, document));
+            if input.kind == SourceKind::Manifest && document.error().is_some() {
+                set.incomplete
+                    .entry(None)
+                    .or_default()
+                    .push_str(&input.path);
+            }
+            if input.kind == SourceKind::Manifest && document.error().is_none() {
+                let objects = objects(source, document, templates.of(document)).into_iter();
+                let is_patch = |object: &Object<'_>| {
+                    file_set.may_hold_patches && index < file_set.sources.len() && object.is_patch()
+                };
+                set.objects
+                    .extend(objects.filter(|object| !is_patch(object)));
+            }
+        }
+    }
+    if set.objects.iter().any(Object::is_local_cluster) {
+        set.cluster.nodes.get_or_insert(1);
+    }
+    if file_set.may_be_patched {
+        let of_flux = set
+            .objects
+            .iter()
+            .filter(|object| object.group().ends_with(".fluxcd.io"));
+        set.partial = of_flux.map(|object| object.source).collect();
+        set.partial.dedup();
+    }
+    name_namespaces(&mut set);
+    name_charts(&mut set.objects);
+    set
+}
+
+/// What is written in the files of these kinds, which the set itself has only in rendered form.
+pub(super) fn as_written<'t>(
+    inputs: &'t [Input],
+    trees: &'t [Tree],
+    kinds: &[SourceKind],
+) -> ObjectSet<'t> {
+    let mut set = ObjectSet::default();
+    let files = inputs.iter().zip(trees).zip((0..).map(SourceId));
+    for ((input, tree), source) in files.filter(|((input, _), _)| kinds.contains(&input.kind)) {
+        let documents = tree.documents(input.text.as_deref().unwrap_or_default());
+        for document in documents.filter(|document| !is_template(document)) {
+            set.documents.push((source, document));
+            set.objects.extend(objects(source, document, None));
+        }
+    }
+    set
+}
+
+/// Whether a text is a ytt template, whose code is in comments.
+pub(super) fn is_ytt_template(text: &str, tree: &Tree) -> bool {
+    let may_be = memchr::memmem::find(text.as_bytes(), b"#@").is_some();
+    may_be
+        && tree.comments().iter().any(|comment| {
+            let code = text
+                .get(comment.range())
+                .and_then(|comment| comment.strip_prefix("#@"));
+            let starts = [" ", "overlay/", "data/", "schema/"];
+            code.is_some_and(|code| starts.iter().any(|start| code.starts_with(start)))
+        })
+}
+
+/// Tells the rules which texts were rendered, for which object, and how completely.
+pub(super) fn describe_renderings<'t>(set: &mut ObjectSet<'t>, map: &SourceMap<'t>) {
+    if map.texts.is_empty() {
+        return;
+    }
+    // The objects of a release have lost Helm's `# Source` comments.
+    for object in set
+        .objects
+        .iter_mut()
+        .filter(|object| object.template.is_none())
+    {
+        let rendering = map
+            .owner(object.source)
+            .map(|text| text.rendering)
+            .filter(|rendering| rendering.chart.is_some());
+        let file = rendering.and_then(|rendering| {
+            Some(
+                &**rendering.path_of(
+                    rendering
+                        .output
+                        .first_written(object.root.get("kind")?.span())?,
+                ),
+            )
+        });
+        object.template = file.filter(|file| file.contains("templates/") || file.contains("crds/"));
+    }
+    let mut by_name = FxHashMap::default();
+    for (index, object) in set.objects.iter().enumerate() {
+        for namespace in ["", object.namespace.as_deref().unwrap_or_default()] {
+            by_name.insert((&*object.kind, namespace, &*object.name), index);
+        }
+    }
+    for text in &map.texts {
+        let (rendering, owner) = (text.rendering, text.part.unit.owner.as_ref());
+        set.rendered.push(text.source);
+        set.partial.extend(
+            (rendering.is_partial || owner.is_none() && is_shared_base(&text.part.file))
+                .then_some(text.source),
+        );
+        // Rules know which namespace a release can fill, so a missing chart does not hide what is absent elsewhere.
+        let is_release = owner.is_some_and(|owner| {
+            &*owner.kind == "HelmRelease" || !rendering.remote_charts.is_empty()
+        });
+        set.has_gap |=
+            !is_release && (rendering.error.is_some() || !rendering.output.gaps.is_empty());
+        let bringer =
+            owner.and_then(|owner| by_name.get(&(&*owner.kind, &*owner.namespace, &*owner.name)));
+        let gaps = rendering.output.gaps.iter().map(|gap| &gap.reason);
+        for reason in gaps.chain(rendering.error.iter().map(|error| &error.message)) {
+            set.incomplete
+                .entry(bringer.copied())
+                .or_default()
+                .push_str(reason);
+        }
+        set.appliers
+            .extend(bringer.map(|&index| (text.source, index)));
+    }
+}
+
+/// The texts of the set that Applications take the values of charts from.
+pub(super) fn values_files(file_set: &FileSet, rendered: &Rendered<'_>) -> ValuesFiles {
+    let files = file_set
+        .parts
+        .iter()
+        .flat_map(|part| &part.unit.rendering.values_files);
+    let found = files.filter_map(|(entry, path)| {
+        let index = file_set
+            .sources
+            .binary_search(&rendered.file(path)?.id)
+            .ok()?;
+        Some((entry.clone(), SourceId(index as u32)))
+    });
+    found.collect()
+}
+
+/// Puts the objects without a namespace into the one that is declared for the cluster.
+fn name_namespaces(set: &mut ObjectSet<'_>) {
+    let Some(namespace) = &set.cluster.namespace else {
+        return;
+    };
+    for object in &mut set.objects {
+        if !object.is_cluster_scoped() && !is_named_cluster_scoped(&object.kind) {
+            object
+                .namespace
+                .get_or_insert_with(|| namespace.to_string().into());
+        }
+    }
+}
+
+/// Helm's `# Source: chart/templates/x.yaml` comments.
+struct Templates<'t> {
+    text: &'t str,
+    tree: Option<&'t Tree>,
+}
+
+/// What Helm writes above each object: `# Source: shop/templates/web.yaml`.
+pub(super) const SOURCE: &str = "# Source: ";
+
+impl<'t> Templates<'t> {
+    fn new(text: &'t str, tree: &'t Tree) -> Self {
+        let has_one = memchr::memmem::find(text.as_bytes(), SOURCE.as_bytes()).is_some();
+        Self {
+            text,
+            tree: has_one.then_some(tree),
+        }
+    }
+
+    /// The first such comment between the document's beginning and its first key.
+    fn of(&self, document: Document<'_>) -> Option<&'t str> {
+        let comments = self.tree?.comments();
+        let root = document.root()?.span();
+        let first = comments.partition_point(|comment| comment.start < document.span().start);
+        let mut before = comments[first..]
+            .iter()
+            .take_while(|comment| comment.start < root.start);
+        before
+            .find_map(|comment| self.text.get(comment.range())?.strip_prefix(SOURCE))
+            .map(str::trim)
+    }
+}
+
+/// Whether a kustomization is one of a collection of bases, such as `apps/base/web`. If nothing includes it, the patches that
+/// complete it are unknown.
+fn is_shared_base(kustomization: &str) -> bool {
+    let mut parents = kustomization.rsplit('/').skip(2);
+    parents.any(|name| matches!(name, "base" | "bases" | "components" | "templates"))
+}
