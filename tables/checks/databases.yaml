@@ -1,7 +1,7 @@
 # Database images, and where they store their data.
 # See `DATABASES` in src/checks/storage/database_table.rs.
 type: Database
-defaults: {directory: !Told [], variables: [], flags: [], servers: [], image-volume: false, may-be-lost: false}
+defaults: {directory: !Configured [], variables: [], flags: [], servers: [], image-volume: false, may-be-lost: false}
 rows:
   - name: PostgreSQL
     repositories: [ankane/pgvector, ferretdb/postgres-documentdb, immich-app/postgres, pgvector/pgvector, tensorchord/pgvecto-rs,

@@ -13,12 +13,12 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
             let schedule = root.at("/spec/schedule")?;
             let ttl = root.at("/spec/template/ttl");
             let kept = ttl.map_or(Some(VELERO_TTL), length);
-            judge(context, ttl.unwrap_or(schedule), kept, gap(schedule));
+            evaluate(context, ttl.unwrap_or(schedule), kept, gap(schedule));
         }
         ("snapscheduler.backube", "SnapshotSchedule") => {
             let schedule = root.at("/spec/schedule")?;
             let expires = root.at("/spec/retention/expires")?;
-            judge(context, expires, length(expires), gap(schedule));
+            evaluate(context, expires, length(expires), gap(schedule));
         }
         ("kops.k8s.io", "Cluster") => {
             for manager in every(root, "/spec/etcdClusters/*/manager") {
@@ -30,7 +30,7 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
                 };
                 let kept = days.as_i64().and_then(|days| u64::try_from(days).ok());
                 let kept = kept.filter(|&days| days > 0).map(|days| days * 86_400);
-                judge(context, days, kept, length(interval));
+                evaluate(context, days, kept, length(interval));
             }
         }
         _ => {}
@@ -51,7 +51,7 @@ fn gap(schedule: Node) -> Option<u64> {
     cron::longest_gap(&schedule.text()).map(|minutes| minutes * 60)
 }
 
-fn judge(
+fn evaluate(
     context: &ObjectContext,
     place: Node,
     kept: Option<u64>,

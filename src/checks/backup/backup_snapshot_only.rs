@@ -19,18 +19,18 @@ pub(crate) fn check(context: &SetContext) {
         return;
     }
     let classes = classes(context);
-    let movers = Movers::of(context);
+    let movers = DataMovers::of(context);
     for (index, object) in context.indexed() {
         match (object.group(), &*object.kind) {
             ("snapscheduler.backube", "SnapshotSchedule") => {
                 scheduled(context, index, &classes, &movers)
             }
-            ("longhorn.io", "RecurringJob") => of_longhorn(context, index, &movers),
+            ("longhorn.io", "RecurringJob") => check_longhorn(context, index, &movers),
             _ => None,
         };
     }
     for schedule in &movers.staying {
-        of_velero(context, schedule, &classes, &movers);
+        check_velero(context, schedule, &classes, &movers);
     }
 }
 
@@ -62,7 +62,7 @@ fn classes<'s, 't>(set: &'s ObjectSet<'t>) -> Vec<Class<'s, 't>> {
 }
 
 /// The backups that copy data to other storage.
-struct Movers<'t> {
+struct DataMovers<'t> {
     /// Namespaces with such a backup; `None` for an unknown namespace.
     namespaces: FxHashSet<Option<String>>,
     /// Velero schedules that copy data.
@@ -73,7 +73,7 @@ struct Movers<'t> {
     has_longhorn: bool,
 }
 
-impl<'t> Movers<'t> {
+impl<'t> DataMovers<'t> {
     fn of(set: &ObjectSet<'t>) -> Self {
         let servers = Servers::of(set);
         let is_on = |schedule: &Schedule, switch, flag| {
@@ -142,7 +142,7 @@ fn scheduled<'c, 't>(
     context: &'c SetContext<'_, 't>,
     index: usize,
     classes: &[Class<'_, 't>],
-    movers: &Movers,
+    movers: &DataMovers,
 ) -> Option<Diagnostic<'c>> {
     let object = &context.objects[index];
     let name = object.root.at("/spec/snapshotTemplate/snapshotClassName");
@@ -169,10 +169,10 @@ fn scheduled<'c, 't>(
     ))
 }
 
-fn of_longhorn<'c>(
+fn check_longhorn<'c>(
     context: &'c SetContext,
     index: usize,
-    movers: &Movers,
+    movers: &DataMovers,
 ) -> Option<Diagnostic<'c>> {
     let object = &context.objects[index];
     let is_snapshot =
@@ -191,11 +191,11 @@ fn of_longhorn<'c>(
 }
 
 /// Velero uses the class with its label, or else the driver's only class.
-fn of_velero<'t>(
+fn check_velero<'t>(
     context: &SetContext<'_, 't>,
     schedule: &Schedule<'t>,
     classes: &[Class<'_, 't>],
-    movers: &Movers<'t>,
+    movers: &DataMovers<'t>,
 ) -> Option<()> {
     const LABEL: &str = "/metadata/labels/velero.io~1csi-volumesnapshot-class";
     let labelled = classes

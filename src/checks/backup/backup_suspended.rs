@@ -18,7 +18,7 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
         }
     }
     if object.is("volsync.backube", "ReplicationSource") {
-        by_hand(context);
+        check_manual_trigger(context);
     }
     if object.is("batch", "CronJob") {
         let node = is_true("/spec/suspend")?;
@@ -37,7 +37,7 @@ fn object_workload<'s, 't>(
 }
 
 /// Reports a manual-only trigger. Without any trigger, VolSync copies continuously.
-fn by_hand(context: &ObjectContext) -> Option<()> {
+fn check_manual_trigger(context: &ObjectContext) -> Option<()> {
     let trigger = context.node.at("/spec/trigger")?;
     let manual = trigger.get("manual")?;
     let is_scheduled = trigger.text_at("schedule").is_some();

@@ -1,6 +1,6 @@
 //! Backups that are stored in the cluster that they protect.
 
-use super::endpoints::{Endpoint, Inside, Reached, endpoints};
+use super::endpoints::{Endpoint, HostTarget, InClusterHosts, endpoints};
 use super::etcd::{Definition, definitions};
 use crate::finding::{ObjectName, Severity};
 use crate::manifest::graph::OBJECT_STORE_HOST;
@@ -15,16 +15,16 @@ pub(crate) fn check(context: &SetContext) {
     if endpoints.is_empty() {
         return;
     }
-    let inside = Inside::of(context.graph());
+    let inside = InClusterHosts::of(context.graph());
     for endpoint in endpoints {
         let namespace = context.objects[endpoint.object].namespace.as_deref();
         if let Some(reached) = inside.reached(&endpoint.host, namespace) {
-            judge(context, &endpoint, reached);
+            evaluate(context, &endpoint, reached);
         }
     }
 }
 
-fn judge<'t>(context: &SetContext<'_, 't>, endpoint: &Endpoint<'t>, reached: Reached<'t>) {
+fn evaluate<'t>(context: &SetContext<'_, 't>, endpoint: &Endpoint<'t>, reached: HostTarget<'t>) {
     let host = &endpoint.host;
     let violation = |case: &str, message| {
         context
@@ -37,7 +37,7 @@ fn judge<'t>(context: &SetContext<'_, 't>, endpoint: &Endpoint<'t>, reached: Rea
     };
     let label = |index: usize, text: String| vec![label_at_name(context, index, text)];
     match reached {
-        Reached::Store(store) => {
+        HostTarget::Store(store) => {
             let (case, what) = match context.workload(store).is_some_and(is_ephemeral) {
                 true => ("ephemeral", ", on ephemeral storage"),
                 false => ("store", ""),
@@ -45,18 +45,18 @@ fn judge<'t>(context: &SetContext<'_, 't>, endpoint: &Endpoint<'t>, reached: Rea
             let message = format!("backup target `{host}` is in the same cluster{what}");
             violation(case, message).labels(label(store, format!("served by {}", name_of(store))))
         }
-        Reached::Service(service) => violation(
+        HostTarget::Service(service) => violation(
             "store",
             format!("backup target `{host}` is a Service in the same cluster"),
         )
         .labels(label(service, "Service defined here".to_owned())),
-        Reached::Name => violation(
+        HostTarget::Name => violation(
             "name",
             format!("backup target `{host}` is a cluster-internal name"),
         )
         .severity(Severity::Warning)
         .likely(),
-        Reached::Gateway(store, node) => violation(
+        HostTarget::Gateway(store, node) => violation(
             "gateway",
             format!(
                 "restoring from `{host}` needs the in-cluster {}",

@@ -10,7 +10,7 @@ use crate::rule::{Anchor, SetContext};
 use crate::yaml::Node;
 
 pub(crate) fn check(context: &SetContext) {
-    let read = Read::of(context);
+    let read = Restores::of(context);
     for (index, object) in context.indexed() {
         let found = match (object.group(), &*object.kind) {
             ("k8up.io", "Schedule") if !context.graph().is_patched_at(index) => of_k8up(object),
@@ -22,14 +22,14 @@ pub(crate) fn check(context: &SetContext) {
             context.report((index, mark), message).case(case).likely();
         }
     }
-    of_jobs(context);
+    check_jobs(context);
 }
 
 /// Case, location and message.
-type Found<'t> = (&'static str, Anchor<'static, 't>, String);
+type Unverified<'t> = (&'static str, Anchor<'static, 't>, String);
 
 /// <https://docs.k8up.io/k8up/references/object-specifications.html>.
-fn of_k8up<'t>(object: &Object<'t>) -> Option<Found<'t>> {
+fn of_k8up<'t>(object: &Object<'t>) -> Option<Unverified<'t>> {
     let spec = object.root.get("spec")?;
     spec.get("backup")?;
     let mark = Anchor::missing(spec, "check");
@@ -41,14 +41,14 @@ fn of_k8up<'t>(object: &Object<'t>) -> Option<Found<'t>> {
 
 /// The restores in a set.
 #[derive(Default)]
-struct Read<'t> {
+struct Restores<'t> {
     /// Repositories of VolSync's destinations, with their namespace.
     repositories: FxHashSet<(Option<Cow<'t, str>>, Cow<'t, str>)>,
     /// Whether a CloudNativePG cluster bootstraps from a backup.
     begins_with_backup: bool,
 }
 
-impl<'t> Read<'t> {
+impl<'t> Restores<'t> {
     fn of(set: &ObjectSet<'t>) -> Self {
         let mut found = Self::default();
         for object in &set.objects {
@@ -66,7 +66,7 @@ impl<'t> Read<'t> {
 
 /// A destination with the same repository restores the backup:
 /// <https://volsync.readthedocs.io/en/stable/usage/restic/index.html>.
-fn of_volsync<'t>(read: &Read<'t>, object: &Object<'t>) -> Option<Found<'t>> {
+fn of_volsync<'t>(read: &Restores<'t>, object: &Object<'t>) -> Option<Unverified<'t>> {
     let repository = object.root.at("/spec/restic/repository")?;
     let name = repository.text();
     let message = format!("backups in `{name}` are never restored");
@@ -78,7 +78,7 @@ fn of_volsync<'t>(read: &Read<'t>, object: &Object<'t>) -> Option<Found<'t>> {
 
 /// Bootstrapping a cluster from a backup proves that it is readable:
 /// <https://cloudnative-pg.io/documentation/current/recovery/>.
-fn of_cnpg<'t>(read: &Read<'t>, object: &Object<'t>) -> Option<Found<'t>> {
+fn of_cnpg<'t>(read: &Restores<'t>, object: &Object<'t>) -> Option<Unverified<'t>> {
     let cluster = object.root.at("/spec/cluster/name")?;
     let message = format!(
         "no cluster is restored from a backup of `{}`",
@@ -92,7 +92,7 @@ const CHECKING: &[&str] = &["restic", "borg", "kopia"];
 const CHECKS: &[&str] = &["check", "verify", "restore", "extract"];
 
 /// Reports backup jobs if no job in the set checks a repository.
-fn of_jobs(context: &SetContext) {
+fn check_jobs(context: &SetContext) {
     let jobs = context
         .workloads()
         .filter(|workload| workload.object.kind == "CronJob" && uses(*workload, CHECKING));

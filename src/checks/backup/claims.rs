@@ -102,7 +102,7 @@ pub(super) fn claims<'t>(graph: Graph<'_, 't>) -> Vec<Claim<'t>> {
 }
 
 /// Maximum number of workloads to consider per claim.
-const MOST_USERS: usize = 32;
+const MAX_USERS: usize = 32;
 
 /// The workloads that mount a claim, by its name.
 fn users(set: &ObjectSet) -> FxHashMap<String, Vec<usize>> {
@@ -113,7 +113,7 @@ fn users(set: &ObjectSet) -> FxHashMap<String, Vec<usize>> {
                 continue;
             };
             let users = found.entry(name.text().into_owned()).or_default();
-            if users.len() < MOST_USERS {
+            if users.len() < MAX_USERS {
                 users.push(workload.index);
             }
         }

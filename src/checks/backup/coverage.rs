@@ -29,10 +29,10 @@ pub(super) struct Coverage<'s, 't> {
 }
 
 /// Maximum number of selectors, to bound the work on hostile input.
-const MOST_SELECTORS: usize = 256;
+const MAX_SELECTORS: usize = 256;
 
 /// Maximum number of backups to compare per name.
-const MOST_NAMED: usize = 64;
+const MAX_NAMED: usize = 64;
 
 impl<'s, 't> Coverage<'s, 't> {
     /// The backups of a set.
@@ -100,7 +100,7 @@ impl<'s, 't> Coverage<'s, 't> {
     }
 
     fn choose(&mut self, index: usize, selector: Option<Selector<'t>>) {
-        if self.selectors.len() < MOST_SELECTORS {
+        if self.selectors.len() < MAX_SELECTORS {
             self.selectors
                 .extend(selector.map(|selector| (index, selector)));
         }
@@ -173,7 +173,7 @@ impl<'s, 't> Coverage<'s, 't> {
         let mut seen = 0;
         while let Some((node, is_claim)) = pending.pop() {
             seen += 1;
-            if seen > MOST_NODES {
+            if seen > MAX_NODES {
                 return;
             }
             match node.kind() {
@@ -247,7 +247,7 @@ impl<'s, 't> Coverage<'s, 't> {
         namespace: Option<&str>,
     ) -> Option<usize> {
         names.find_map(|name| {
-            let backups = self.named.get(name)?.iter().take(MOST_NAMED);
+            let backups = self.named.get(name)?.iter().take(MAX_NAMED);
             backups.copied().find(|&backup| {
                 let own = self.graph.set.objects[backup].namespace.as_deref();
                 shares(own, namespace)
@@ -293,7 +293,7 @@ fn generates_backups(rule: Node) -> bool {
 }
 
 /// Maximum number of nodes to search for a claim name in one custom resource.
-const MOST_NODES: usize = 400;
+const MAX_NODES: usize = 400;
 
 /// Whether the group or kind suggests a backup resource. Restore resources do not count.
 fn is_about_backups(group: &str, kind: &str) -> bool {

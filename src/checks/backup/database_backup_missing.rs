@@ -14,16 +14,16 @@ pub(crate) fn check(context: &SetContext) {
     let databases: Vec<_> = context
         .indexed()
         .filter_map(|(index, object)| Some((index, object, table::database(object)?)))
-        .filter(|(_, object, database)| !is_excused(object, database))
+        .filter(|(_, object, database)| !is_exempt(object, database))
         .filter(|(index, ..)| !context.graph().is_patched_at(*index))
         .collect();
     if databases.is_empty() {
         return;
     }
-    let makers = Makers::of(context);
+    let makers = BackupIndex::of(context);
     let coverage = Coverage::of(context.graph());
     for (index, object, database) in databases {
-        let Some(violation) = judge(context, index, database, &makers) else {
+        let Some(violation) = evaluate(context, index, database, &makers) else {
             continue;
         };
         let namespace = object.namespace.as_deref();
@@ -45,7 +45,7 @@ pub(crate) fn check(context: &SetContext) {
 }
 
 /// Whether the database is a replica or declares an external backup.
-fn is_excused(object: &Object, database: &Database) -> bool {
+fn is_exempt(object: &Object, database: &Database) -> bool {
     let replica = Some(database.replica).filter(|pointer| !pointer.is_empty());
     let replica = replica.and_then(|pointer| object.root.at(pointer));
     replica.is_some_and(|node| node.as_bool() != Some(false))
@@ -53,15 +53,15 @@ fn is_excused(object: &Object, database: &Database) -> bool {
 }
 
 /// Database backup objects, by kind and database name.
-struct Makers<'s, 't>(
+struct BackupIndex<'s, 't>(
     FxHashMap<(&'static str, String), Vec<usize>>,
     &'s ObjectSet<'t>,
 );
 
 /// Maximum number of objects to compare per name.
-const MOST: usize = 64;
+const MAX_ITEMS: usize = 64;
 
-impl<'s, 't> Makers<'s, 't> {
+impl<'s, 't> BackupIndex<'s, 't> {
     fn of(set: &'s ObjectSet<'t>) -> Self {
         let kinds: Vec<_> = table::DATABASES
             .iter()
@@ -88,7 +88,7 @@ impl<'s, 't> Makers<'s, 't> {
     fn has(&self, object: &Object, database: &Database) -> bool {
         database.made_by.iter().any(|((_, kind), _)| {
             let makers = self.0.get(&(*kind, object.name.clone().into_owned()));
-            let mut makers = makers.into_iter().flatten().take(MOST);
+            let mut makers = makers.into_iter().flatten().take(MAX_ITEMS);
             makers.any(|&maker| {
                 let own = self.1.objects[maker].namespace.as_deref();
                 shares(own, object.namespace.as_deref())
@@ -107,11 +107,11 @@ impl<'s, 't> Makers<'s, 't> {
     }
 }
 
-fn judge<'c>(
+fn evaluate<'c>(
     context: &'c SetContext,
     index: usize,
     database: &Database,
-    makers: &Makers,
+    makers: &BackupIndex,
 ) -> Option<Diagnostic<'c>> {
     let object = &context.objects[index];
     let name = &object.name;

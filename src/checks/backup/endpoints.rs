@@ -116,7 +116,7 @@ fn host(text: &str) -> Option<String> {
 }
 
 /// Maps hosts to objects in the set.
-pub(super) struct Inside<'s, 't> {
+pub(super) struct InClusterHosts<'s, 't> {
     graph: Graph<'s, 't>,
     /// The in-cluster stores, by host.
     stores: FxHashMap<Cow<'t, str>, usize>,
@@ -124,7 +124,7 @@ pub(super) struct Inside<'s, 't> {
 
 /// The target that a host resolves to.
 #[derive(Debug)]
-pub(super) enum Reached<'t> {
+pub(super) enum HostTarget<'t> {
     /// A workload, or a custom resource that creates one.
     Store(usize),
     /// A Service of the set, whose pods are not in it.
@@ -135,7 +135,7 @@ pub(super) enum Reached<'t> {
     Gateway(usize, Node<'t>),
 }
 
-impl<'s, 't> Inside<'s, 't> {
+impl<'s, 't> InClusterHosts<'s, 't> {
     /// The object stores of a set.
     pub(super) fn of(graph: Graph<'s, 't>) -> Self {
         let mut stores = FxHashMap::default();
@@ -154,19 +154,19 @@ impl<'s, 't> Inside<'s, 't> {
     }
 
     /// Resolves a host as seen from a namespace.
-    pub(super) fn reached(&self, host: &str, namespace: Option<&str>) -> Option<Reached<'t>> {
+    pub(super) fn reached(&self, host: &str, namespace: Option<&str>) -> Option<HostTarget<'t>> {
         if let Some(&store) = self.stores.get(host) {
             return Some(self.store(store));
         }
         let (name, of, is_named) = service_of_host(host, namespace)?;
         match self.graph.named(("", "Service"), of, name).next() {
             Some((index, service)) => self.service(index, service),
-            None => is_named.then_some(Reached::Name),
+            None => is_named.then_some(HostTarget::Name),
         }
     }
 
     /// A Service without a selector or of type `ExternalName` can point anywhere.
-    fn service(&self, index: usize, service: &Object<'t>) -> Option<Reached<'t>> {
+    fn service(&self, index: usize, service: &Object<'t>) -> Option<HostTarget<'t>> {
         if service.root.has_text("/spec/type", "ExternalName") {
             return None;
         }
@@ -176,15 +176,15 @@ impl<'s, 't> Inside<'s, 't> {
             .filter(|selector| !selector.is_empty())?;
         Some(match self.graph.workloads_of(index).next() {
             Some(edge) => self.store(edge.to.object),
-            None => Reached::Service(index),
+            None => HostTarget::Service(index),
         })
     }
 
-    fn store(&self, index: usize) -> Reached<'t> {
+    fn store(&self, index: usize) -> HostTarget<'t> {
         let workload = self.graph.workload(index);
         match workload.and_then(|workload| self.outside(workload)) {
-            Some(node) => Reached::Gateway(index, node),
-            None => Reached::Store(index),
+            Some(node) => HostTarget::Gateway(index, node),
+            None => HostTarget::Store(index),
         }
     }
 

@@ -188,7 +188,7 @@ const PROGRAMS: &[&str] = &[
 ];
 
 /// Whether a workload backs up etcd, based on its command or image.
-pub(crate) fn saves_etcd(workload: Workload) -> bool {
+pub(crate) fn backs_up_etcd(workload: Workload) -> bool {
     workload.pod.containers().any(|container| {
         let program = super::table::dump_program(container.node);
         let image = container.node.text_or_empty("image");

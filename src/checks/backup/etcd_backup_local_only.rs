@@ -1,6 +1,6 @@
 //! etcd snapshots that are stored only on the etcd nodes.
 
-use super::etcd::{Definition, Form, definitions, saves_etcd};
+use super::etcd::{Definition, Form, backs_up_etcd, definitions};
 use crate::manifest::Workload;
 use crate::rule::{Anchor, SetContext};
 use crate::yaml::Node;
@@ -8,17 +8,20 @@ use crate::yaml::Node;
 pub(crate) fn check(context: &SetContext) {
     for one in &definitions(context) {
         if one.switched_off().is_none() {
-            of_definition(context, one);
+            check_definition(context, one);
         }
     }
-    for job in context.workloads().filter(|workload| saves_etcd(*workload)) {
-        of_job(context, job);
+    for job in context
+        .workloads()
+        .filter(|workload| backs_up_etcd(*workload))
+    {
+        check_job(context, job);
     }
 }
 
 const MESSAGE: &str = "`etcd` snapshots are stored only on the etcd nodes";
 
-fn of_definition<'t>(context: &SetContext<'_, 't>, one: &Definition<'t>) -> Option<()> {
+fn check_definition<'t>(context: &SetContext<'_, 't>, one: &Definition<'t>) -> Option<()> {
     let (case, mark) = match one.form {
         Form::Server if !is_server_sent(one) => ("server", Anchor::Key(one.first(&SERVER_PLACES)?)),
         Form::Rancher
@@ -67,7 +70,7 @@ const SENDERS: &[&str] = &[
 ];
 
 /// Reports a job that writes to its node and has no upload command.
-fn of_job<'t>(context: &SetContext<'_, 't>, job: Workload<'_, 't>) -> Option<()> {
+fn check_job<'t>(context: &SetContext<'_, 't>, job: Workload<'_, 't>) -> Option<()> {
     let mut words = Vec::new();
     for container in job.pod.containers() {
         for list in ["command", "args"] {

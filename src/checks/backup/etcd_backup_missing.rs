@@ -1,7 +1,7 @@
 //! Clusters without etcd backups.
 
 use super::coverage::Coverage;
-use super::etcd::{Definition, Form, definitions, saves_etcd};
+use super::etcd::{Definition, Form, backs_up_etcd, definitions};
 use crate::finding::Severity;
 use crate::manifest::{chart_name, every};
 use crate::rule::{Anchor, SetContext, label_at_name};
@@ -12,7 +12,7 @@ pub(crate) fn check(context: &SetContext) {
     for one in &definitions {
         explicit(context, one);
         if one.form == Form::Kops {
-            of_kops(context, one);
+            check_kops(context, one);
         }
     }
     let without = definitions
@@ -46,7 +46,7 @@ fn explicit<'t>(context: &SetContext<'_, 't>, one: &Definition<'t>) {
 }
 
 /// kops backs up to its state store by default: <https://kops.sigs.k8s.io/operations/etcd_backup_restore_encryption/>.
-fn of_kops<'t>(context: &SetContext<'_, 't>, one: &Definition<'t>) {
+fn check_kops<'t>(context: &SetContext<'_, 't>, one: &Definition<'t>) {
     for cluster in every(one.root, "/spec/etcdClusters/*") {
         let legacy = cluster
             .get("provider")
@@ -89,7 +89,7 @@ fn of_kops<'t>(context: &SetContext<'_, 't>, one: &Definition<'t>) {
 
 /// Reports an installer without default backups, if the set backs up other data.
 fn absent<'t>(context: &SetContext<'_, 't>, one: &Definition<'t>) {
-    let is_saved = context.workloads().any(saves_etcd)
+    let is_backed_up = context.workloads().any(backs_up_etcd)
         || context.objects.iter().any(|object| {
             let chart = chart_name(object).unwrap_or_default();
             chart.contains("etcd-backup") || chart.contains("talos-backup")
@@ -97,7 +97,7 @@ fn absent<'t>(context: &SetContext<'_, 't>, one: &Definition<'t>) {
     let is_patched = one
         .object
         .is_some_and(|index| context.graph().is_patched_at(index));
-    if is_saved || context.cluster.managed.is_some() || is_patched {
+    if is_backed_up || context.cluster.managed.is_some() || is_patched {
         return;
     }
     // A management cluster defines other clusters, whose backups are not in this set.

@@ -22,6 +22,6 @@ pub(super) mod velero_volume_excluded;
 pub(super) mod volume_backup_missing;
 
 pub(crate) use endpoints::endpoints;
-pub(crate) use etcd::saves_etcd;
+pub(crate) use etcd::backs_up_etcd;
 pub(crate) use jobs::makes_backups;
 pub(crate) use table::{Maker, is_destination, maker};

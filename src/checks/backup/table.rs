@@ -142,14 +142,14 @@ mod tests {
     use super::*;
     use crate::yaml::{Syntax, Tree};
 
-    fn with_root<T>(text: &str, ask: impl FnOnce(Node<'_>) -> T) -> T {
+    fn with_root<T>(text: &str, check_flags: impl FnOnce(Node<'_>) -> T) -> T {
         let mut tree = Tree::default();
         tree.parse(text, Syntax::Yaml);
         let root = tree
             .documents(text)
             .next()
             .and_then(|document| document.root());
-        ask(root.expect("the text says something"))
+        check_flags(root.expect("the text says something"))
     }
 
     #[test]

@@ -7,7 +7,7 @@ use crate::value::{glob, placeholder};
 use crate::yaml::Node;
 
 /// Maximum number of schedules, to bound the work on hostile input.
-const MOST_SCHEDULES: usize = 64;
+const MAX_SCHEDULES: usize = 64;
 
 /// A schedule that is not paused.
 #[derive(Debug)]
@@ -48,7 +48,7 @@ pub(super) fn schedules<'t>(set: &ObjectSet<'t>) -> Vec<Schedule<'t>> {
             .map(|entry| Schedule::new(index, template(entry)))
             .collect::<Vec<_>>()
     });
-    all.take(MOST_SCHEDULES).collect()
+    all.take(MAX_SCHEDULES).collect()
 }
 
 impl<'t> Schedule<'t> {

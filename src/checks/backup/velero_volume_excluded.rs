@@ -53,7 +53,7 @@ struct Volume<'s, 't> {
 }
 
 /// Maximum number of volumes to check per set.
-const MOST_VOLUMES: usize = 1024;
+const MAX_VOLUMES: usize = 1024;
 
 fn volumes<'s, 't>(set: &'s ObjectSet<'t>) -> Vec<Volume<'s, 't>> {
     let of_workload = |workload: Workload<'s, 't>| {
@@ -85,7 +85,7 @@ fn volumes<'s, 't>(set: &'s ObjectSet<'t>) -> Vec<Volume<'s, 't>> {
     let long = set
         .workloads()
         .filter(|workload| workload.is_long_running());
-    long.flat_map(of_workload).take(MOST_VOLUMES).collect()
+    long.flat_map(of_workload).take(MAX_VOLUMES).collect()
 }
 
 /// Whether the schedule includes the volume's namespace and no other backup covers its data.

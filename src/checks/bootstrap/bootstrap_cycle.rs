@@ -7,22 +7,22 @@ use crate::manifest::{Object, ObjectSet};
 use crate::rule::{Anchor, SetContext, label_in};
 
 /// Maximum number of labels, to bound the output on hostile input.
-const SHOWN: usize = 256;
+const MAX_LABELS: usize = 256;
 
 pub(crate) fn check(context: &SetContext) {
     let cycles = context.graph().bootstrap_cycles();
-    for circle in cycles.iter().filter(|circle| is_told(circle)) {
-        of_circle(context, circle);
+    for circle in cycles.iter().filter(|circle| is_reported_here(circle)) {
+        check_cycle(context, circle);
     }
 }
 
 /// `gitops-dependency-broken` reports pure `dependsOn` cycles.
-fn is_told(circle: &DependencyCycle) -> bool {
+fn is_reported_here(circle: &DependencyCycle) -> bool {
     let mut needs = circle.dependencies.iter().map(|one| one.need);
     needs.any(|need| need != Need::Order)
 }
 
-fn of_circle<'t>(context: &SetContext<'_, 't>, circle: &DependencyCycle<'t>) -> Option<()> {
+fn check_cycle<'t>(context: &SetContext<'_, 't>, circle: &DependencyCycle<'t>) -> Option<()> {
     let all = &circle.dependencies;
     let first = all.first()?;
     let start = first.steps.first()?;
@@ -38,7 +38,7 @@ fn of_circle<'t>(context: &SetContext<'_, 't>, circle: &DependencyCycle<'t>) -> 
         let words = format!("resolves to {}", title(first.to));
         labels.push(label_in(context, end.object, end.node, words));
     }
-    labels.truncate(SHOWN);
+    labels.truncate(MAX_LABELS);
 
     let is_soft = all.iter().any(|one| one.need == Need::Name);
     let confidence = all.iter().map(|one| one.confidence).min();

@@ -16,7 +16,7 @@ use crate::yaml::Node;
 pub(crate) fn check(context: &SetContext) {
     let accounts = accounts(context);
     if !accounts.is_empty() {
-        of_bindings(context, &accounts);
+        check_bindings(context, &accounts);
     }
     for (index, object) in context.indexed() {
         let release = Release::of(object).filter(|release| release.chart == "gitlab-runner");
@@ -50,7 +50,7 @@ fn accounts<'s, 't>(set: &'s ObjectSet<'t>) -> Accounts<'s, 't> {
     found
 }
 
-fn of_bindings<'t>(context: &SetContext<'_, 't>, accounts: &Accounts<'_, 't>) {
+fn check_bindings<'t>(context: &SetContext<'_, 't>, accounts: &Accounts<'_, 't>) {
     let access = Access::of(context);
     for (index, binding) in context.indexed() {
         if !access::is_binding(binding) || binding.kind != "ClusterRoleBinding" {

@@ -9,7 +9,7 @@ use crate::rule::{Anchor, SetContext};
 use crate::yaml::Node;
 
 /// Maximum number of applications to compare with a runner. One application has fewer parts.
-const MOST_COMPARED: usize = 64;
+const MAX_COMPARED: usize = 64;
 
 pub(crate) fn check(context: &SetContext) {
     let graph = context.graph();
@@ -42,7 +42,7 @@ pub(crate) fn check(context: &SetContext) {
             continue;
         }
         let near = by_namespace.get(&object.namespace.as_deref());
-        let mut near = near.into_iter().flatten().take(MOST_COMPARED);
+        let mut near = near.into_iter().flatten().take(MAX_COMPARED);
         let beside = near.find(|application| is_beside(object, application));
         match beside {
             Some(application) => {

@@ -9,19 +9,19 @@ use crate::yaml::Node;
 pub(crate) fn check(context: &SetContext) {
     for (index, object) in context.indexed() {
         match context.workload(index) {
-            Some(workload) => of_workload(context, workload),
+            Some(workload) => check_workload(context, workload),
             None if object.is("", "ConfigMap") => {
                 object.root.entries_at("data").for_each(|text| {
                     in_text(context, index, text);
                 });
             }
             None if object.is_builtin() => {}
-            None => of_resource(context, index, object),
+            None => check_resource(context, index, object),
         }
     }
 }
 
-fn of_workload(context: &SetContext, workload: Workload) {
+fn check_workload(context: &SetContext, workload: Workload) {
     let is_ci = ci::part(workload.object, Some(workload)).is_some();
     if !is_ci || is_sandboxed(workload.pod.spec) {
         return;
@@ -63,7 +63,7 @@ const STEPS: &[&str] = &[
 ];
 
 /// Reports custom resources and releases that create a privileged container.
-fn of_resource<'t>(context: &SetContext<'_, 't>, index: usize, object: &Object<'t>) {
+fn check_resource<'t>(context: &SetContext<'_, 't>, index: usize, object: &Object<'t>) {
     let root = object.root;
     let daemon = |mark| {
         let words = format!("{object} gives builds a privileged Docker daemon");
@@ -107,13 +107,13 @@ fn of_resource<'t>(context: &SetContext<'_, 't>, index: usize, object: &Object<'
                     in_text(context, index, text);
                 }
             }
-            _ => of_values(context, index, &release),
+            _ => check_values(context, index, &release),
         }
     }
 }
 
 /// Containers that the values of a release list.
-fn of_values<'t>(context: &SetContext<'_, 't>, index: usize, release: &Release<'t>) {
+fn check_values<'t>(context: &SetContext<'_, 't>, index: usize, release: &Release<'t>) {
     for containers in release.controllers() {
         let image = |container: &Node<'t>| container.get("image");
         if !containers.iter().filter_map(image).any(ci::is_of_ci) {

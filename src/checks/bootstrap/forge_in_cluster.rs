@@ -11,10 +11,10 @@ use crate::yaml::Node;
 const TOOLS: &[WorkloadRole] = &[WorkloadRole::Vcs, WorkloadRole::CiServer];
 
 /// Maximum number of applications to label.
-const SHOWN: usize = 3;
+const MAX_LABELS: usize = 3;
 
 /// Maximum number of tools to report, to bound the work on hostile input.
-const MOST_TOOLS: usize = 32;
+const MAX_TOOLS: usize = 32;
 
 pub(crate) fn check(context: &SetContext) {
     let is_elsewhere = context
@@ -35,7 +35,7 @@ pub(crate) fn check(context: &SetContext) {
         own.is_some_and(|own| !is_of_the_platform(own)) && !for_tools.contains(&own)
     });
     let mut told: Vec<&Object<'_>> = Vec::new();
-    for &(index, role) in tools.into_iter().take(MOST_TOOLS) {
+    for &(index, role) in tools.into_iter().take(MAX_TOOLS) {
         let tool = &context.objects[index];
         let is_apart = |application: &&Workload| !ci::are_one_program(tool, application.object);
         let beside: Vec<_> = applications.iter().filter(is_apart).collect();
@@ -46,7 +46,7 @@ pub(crate) fn check(context: &SetContext) {
             continue;
         }
         told.push(tool);
-        judge(context, index, role, &beside);
+        evaluate(context, index, role, &beside);
     }
 }
 
@@ -60,7 +60,7 @@ fn is_of_the_platform(namespace: &str) -> bool {
         )
 }
 
-fn judge(context: &SetContext, index: usize, role: WorkloadRole, beside: &[&Workload]) {
+fn evaluate(context: &SetContext, index: usize, role: WorkloadRole, beside: &[&Workload]) {
     let what = match role {
         WorkloadRole::Vcs => "hosts Git",
         _ => "runs CI",
@@ -72,7 +72,7 @@ fn judge(context: &SetContext, index: usize, role: WorkloadRole, beside: &[&Work
     let application = title(beside[0].object);
     let object = &context.objects[index];
     let message = format!("{object} {what} in the same cluster as {application}{more}");
-    let labels = beside.iter().take(SHOWN);
+    let labels = beside.iter().take(MAX_LABELS);
     let labels = labels.map(|one| label_at_name(context, one.index, "application defined here"));
     let end = context.name_of(index);
     let is_pinned = context

@@ -16,7 +16,7 @@ const KINDS: &[(&str, &str)] = &[
 ];
 
 /// A `dependsOn` entry.
-struct Waiting<'t> {
+struct DependsOn<'t> {
     from: usize,
     /// The name of the dependency.
     name: Node<'t>,
@@ -33,7 +33,7 @@ pub(crate) fn check(context: &SetContext) {
             waiting.extend(waits(context, index, object, before, *kind));
         }
     }
-    of_circles(context, &waiting);
+    check_cycles(context, &waiting);
     for one in &waiting {
         suspended(context, one);
     }
@@ -46,7 +46,7 @@ fn waits<'t>(
     object: &Object<'t>,
     before: Node<'t>,
     kind: (&str, &str),
-) -> Option<Waiting<'t>> {
+) -> Option<DependsOn<'t>> {
     let node = before.get("name")?;
     let namespace = before.text_at("namespace");
     let namespace = namespace.or_else(|| object.namespace.clone());
@@ -59,7 +59,7 @@ fn waits<'t>(
         let wanted = Wanted::new((kind.0, kind.1), namespace.as_deref(), &name);
         absent(context, index, node, wanted);
     }
-    Some(Waiting {
+    Some(DependsOn {
         from: index,
         name: node,
         to: found.map(|(to, _)| to),
@@ -89,7 +89,7 @@ fn absent<'t>(
     Some(())
 }
 
-fn of_circles(context: &SetContext, waiting: &[Waiting]) {
+fn check_cycles(context: &SetContext, waiting: &[DependsOn]) {
     let known: Vec<_> = waiting.iter().filter(|one| one.to.is_some()).collect();
     let links: Vec<_> = known
         .iter()
@@ -133,7 +133,7 @@ fn of_circles(context: &SetContext, waiting: &[Waiting]) {
 }
 
 /// Reports a suspended dependency, which is ready only if it was ready before.
-fn suspended(context: &SetContext, one: &Waiting) -> Option<()> {
+fn suspended(context: &SetContext, one: &DependsOn) -> Option<()> {
     let to = one.to?;
     let object = &context.objects[to];
     let suspend = object.root.at("/spec/suspend")?;

@@ -23,7 +23,7 @@ struct Source<'t> {
 }
 
 /// Workload roles that host repositories, charts or images.
-const KEEPERS: &[WorkloadRole] = &[
+const HOSTING_ROLES: &[WorkloadRole] = &[
     WorkloadRole::Vcs,
     WorkloadRole::Registry,
     WorkloadRole::ImageMirror,
@@ -40,7 +40,7 @@ pub(crate) fn check(context: &SetContext) {
         let text = source.url.text();
         let namespace = context.objects[source.object].namespace.as_deref();
         let kept = reached.at_text(namespace, &text);
-        let kept = kept.filter(|(keeper, _)| context.graph().has_role(*keeper, KEEPERS));
+        let kept = kept.filter(|(keeper, _)| context.graph().has_role(*keeper, HOSTING_ROLES));
         match kept {
             Some((keeper, address)) => Some(kept_here(context, &source, keeper, address)),
             None => by_name(context, &source),
@@ -62,7 +62,7 @@ fn kept_here<'c>(
     let keeper_title = title(&context.objects[keeper]);
     let end = label_at_name(context, keeper, format!("hosted by {keeper_title}"));
     let labels: Vec<_> = hops.chain([end]).collect();
-    judge(context, source, &keeper_title)
+    evaluate(context, source, &keeper_title)
         .confidence(address.confidence)
         .path(labels)
 }
@@ -80,10 +80,10 @@ fn by_name<'c, 't>(context: &'c SetContext<'_, 't>, source: &Source<'t>) -> Opti
         service.root.has_text("/spec/type", "ExternalName")
             || service.root.at("/spec/selector").is_none()
     });
-    (!is_elsewhere).then(|| judge(context, source, &format!("Service `{service}`")))
+    (!is_elsewhere).then(|| evaluate(context, source, &format!("Service `{service}`")))
 }
 
-fn judge<'c>(context: &'c SetContext, source: &Source, server: &str) -> Diagnostic<'c> {
+fn evaluate<'c>(context: &'c SetContext, source: &Source, server: &str) -> Diagnostic<'c> {
     let case = if source.is_root { "root" } else { "part" };
     let object = &context.objects[source.object];
     let message = format!("{object} reads from the in-cluster {server}");

@@ -26,25 +26,25 @@ pub(crate) fn check(context: &SetContext) {
     }
     for (source, document) in &context.documents {
         if let Some(root) = document.root().filter(|_| document.error().is_none()) {
-            of_kustomization(context, *source, root);
+            check_kustomization(context, *source, root);
         }
     }
 }
 
 /// An unpinned component.
-struct Found<'t> {
+struct Unpinned<'t> {
     case: &'static str,
     mark: Anchor<'static, 't>,
     message: String,
-    is_mild: bool,
+    is_minor: bool,
 }
 
-impl<'t> Found<'t> {
+impl<'t> Unpinned<'t> {
     fn told(self, context: &SetContext<'_, 't>, index: usize) {
         context
             .report((index, self.mark), self.message)
             .case(self.case)
-            .info_if(self.is_mild);
+            .info_if(self.is_minor);
     }
 }
 
@@ -81,18 +81,18 @@ fn has_wildcard(text: &str) -> bool {
 }
 
 /// Checks a version field, which can be missing.
-fn judge<'t>(
+fn evaluate<'t>(
     case: &'static str,
     parent: Node<'t>,
     field: &'static str,
     what: &str,
-) -> Option<Found<'t>> {
+) -> Option<Unpinned<'t>> {
     let Some(node) = parent.get(field) else {
-        return Some(Found {
+        return Some(Unpinned {
             case,
             mark: Anchor::missing(parent, field),
             message: format!("{what} has no pinned version"),
-            is_mild: false,
+            is_minor: false,
         });
     };
     let text = node.text();
@@ -104,48 +104,48 @@ fn judge<'t>(
         }
         Version::Open => format!("{what} always uses the latest version"),
     };
-    Some(Found {
+    Some(Unpinned {
         case,
         mark: Anchor::Value(node),
         message,
-        is_mild: matches!(version(&text), Version::Compatible),
+        is_minor: matches!(version(&text), Version::Compatible),
     })
 }
 
 /// Only charts from a chart repository have versions:
 /// <https://fluxcd.io/flux/components/helm/helmreleases/#chart-template>.
-fn of_helm_release<'t>(object: &Object<'t>) -> Option<Found<'t>> {
+fn of_helm_release<'t>(object: &Object<'t>) -> Option<Unpinned<'t>> {
     let spec = object.root.at("/spec/chart/spec")?;
     let kind = spec.text_at("/sourceRef/kind");
     let chart = spec.get("chart")?.text();
     let is_repository = kind.as_deref() == Some("HelmRepository");
-    is_repository.then(|| judge("chart", spec, "version", &format!("chart `{chart}`")))?
+    is_repository.then(|| evaluate("chart", spec, "version", &format!("chart `{chart}`")))?
 }
 
 /// Without a `ref` the tag is `latest`: <https://fluxcd.io/flux/components/source/ocirepositories/#reference>.
-fn of_oci_repository<'t>(object: &Object<'t>) -> Option<Found<'t>> {
+fn of_oci_repository<'t>(object: &Object<'t>) -> Option<Unpinned<'t>> {
     let spec = object.root.get("spec")?;
     let url = spec.get("url")?.text();
     let what = format!("`{url}`");
     let Some(reference) = spec.get("ref").filter(|reference| !reference.is_empty()) else {
-        return Some(Found {
+        return Some(Unpinned {
             case: "chart",
             mark: Anchor::missing(spec, "ref"),
             message: format!("{what} has no `ref`, so it uses `latest`"),
-            is_mild: false,
+            is_minor: false,
         });
     };
     if reference.get("digest").is_some() {
         return None;
     }
     match reference.get("semver") {
-        Some(_) => judge("chart", reference, "semver", &what),
-        None => judge("chart", reference, "tag", &what),
+        Some(_) => evaluate("chart", reference, "semver", &what),
+        None => evaluate("chart", reference, "tag", &what),
     }
 }
 
 /// Checks only charts. A Git source is the user's own repository and follows a branch.
-fn of_argo(spec: Option<Node<'_>>) -> Vec<Found<'_>> {
+fn of_argo(spec: Option<Node<'_>>) -> Vec<Unpinned<'_>> {
     let Some(spec) = spec else { return Vec::new() };
     let many = spec.items_at("sources");
     let sources = spec.get("source").into_iter().chain(many);
@@ -153,7 +153,7 @@ fn of_argo(spec: Option<Node<'_>>) -> Vec<Found<'_>> {
     let known = charts.filter(|(_, chart)| !placeholder::is_unknown(chart));
     known
         .filter_map(|(source, chart)| {
-            judge(
+            evaluate(
                 "chart",
                 source,
                 "targetRevision",
@@ -164,28 +164,28 @@ fn of_argo(spec: Option<Node<'_>>) -> Vec<Found<'_>> {
 }
 
 /// An archive or inline chart already has a fixed version: <https://docs.k3s.io/helm>.
-fn of_helm_chart<'t>(object: &Object<'t>) -> Option<Found<'t>> {
+fn of_helm_chart<'t>(object: &Object<'t>) -> Option<Unpinned<'t>> {
     let spec = object.root.get("spec")?;
     let chart = spec.get("chart")?.text();
     let is_archive = chart.ends_with(".tgz") || spec.get("chartContent").is_some();
-    (!is_archive).then(|| judge("chart", spec, "version", &format!("chart `{chart}`")))?
+    (!is_archive).then(|| evaluate("chart", spec, "version", &format!("chart `{chart}`")))?
 }
 
 /// <https://kops.sigs.k8s.io/cluster_spec/>.
-fn of_kops<'t>(object: &Object<'t>) -> Option<Found<'t>> {
+fn of_kops<'t>(object: &Object<'t>) -> Option<Unpinned<'t>> {
     let spec = object.root.get("spec")?;
-    spec.get("kubernetesVersion").is_none().then(|| Found {
+    spec.get("kubernetesVersion").is_none().then(|| Unpinned {
         case: "kubernetes",
         mark: Anchor::missing(spec, "kubernetesVersion"),
         message: format!("{object} has no pinned `kubernetesVersion`"),
-        is_mild: false,
+        is_minor: false,
     })
 }
 
 /// Kustomization lists that can contain remote URLs.
 const LISTS: &[&str] = &["resources", "bases", "components", "crds"];
 
-fn of_kustomization(context: &SetContext, source: SourceId, root: Node) {
+fn check_kustomization(context: &SetContext, source: SourceId, root: Node) {
     let version = root.text_at("apiVersion");
     let is_kustomization =
         version.is_none_or(|version| version.starts_with("kustomize.config.k8s.io/"));
@@ -250,12 +250,12 @@ fn moving(url: &str) -> Option<String> {
 }
 
 /// <https://karpenter.sh/docs/tasks/managing-amis/>.
-fn of_node_class<'t>(object: &Object<'t>) -> Option<Found<'t>> {
+fn of_node_class<'t>(object: &Object<'t>) -> Option<Unpinned<'t>> {
     let terms = object.root.at("/spec/amiSelectorTerms")?.items();
     let alias = terms
         .filter_map(|term| term.get("alias"))
         .find(|alias| alias.text().ends_with("@latest"))?;
-    Some(Found {
+    Some(Unpinned {
         case: "node-image",
         mark: Anchor::Value(alias),
         message: format!(
@@ -263,7 +263,7 @@ fn of_node_class<'t>(object: &Object<'t>) -> Option<Found<'t>> {
             alias.text()
         ),
         // Windows images cannot be pinned.
-        is_mild: alias.text().starts_with("windows"),
+        is_minor: alias.text().starts_with("windows"),
     })
 }
 

@@ -18,12 +18,12 @@ pub(crate) fn check(context: &SetContext) {
         // Match conditions can depend on data that is not in the files.
         let is_conditional = webhook.node.get("matchConditions").is_some();
         if webhook.fails_closed() && webhook.intercepts_pods() && !is_conditional {
-            judge(context, &webhook);
+            evaluate(context, &webhook);
         }
     }
 }
 
-fn judge<'t>(context: &SetContext<'_, 't>, webhook: &Webhook<'t>) -> Option<()> {
+fn evaluate<'t>(context: &SetContext<'_, 't>, webhook: &Webhook<'t>) -> Option<()> {
     let graph = context.graph();
     let (namespace, service) = webhook.service()?;
     let namespace = namespace

@@ -28,7 +28,7 @@ fn plain(context: &SetContext, index: usize, cluster: &Resource) -> Option<()> {
     let mut objects = context.indexed();
     let way = objects.find_map(|(other, object)| {
         let is_near = shares(object.namespace.as_deref(), namespace);
-        Some((other, way_in(object).filter(|_| is_near)?))
+        Some((other, entry_point(object).filter(|_| is_near)?))
     });
     let (case, message) = match way {
         Some(_) => (
@@ -55,7 +55,7 @@ fn plain(context: &SetContext, index: usize, cluster: &Resource) -> Option<()> {
 }
 
 /// Returns the node at which an object exposes the dashboard without TLS.
-fn way_in<'t>(object: &Object<'t>) -> Option<Node<'t>> {
+fn entry_point<'t>(object: &Object<'t>) -> Option<Node<'t>> {
     let spec = object.root.get("spec")?;
     if object.is("", "Service") {
         let kind = spec.get("type")?;

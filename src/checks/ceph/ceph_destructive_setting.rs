@@ -16,7 +16,7 @@ pub(crate) fn check(context: &ObjectContext) {
     }
     for resource in resources(object) {
         match resource.kind {
-            "CephCluster" => of_cluster(context, &resource),
+            "CephCluster" => check_cluster(context, &resource),
             "CephFilesystem" => {
                 let found = unpreserved(context, &resource, "preserveFilesystemOnDelete");
                 if let Some(found) = found {
@@ -33,7 +33,7 @@ pub(crate) fn check(context: &ObjectContext) {
     }
 }
 
-fn of_cluster(context: &ObjectContext, cluster: &Resource) {
+fn check_cluster(context: &ObjectContext, cluster: &Resource) {
     let (spec, name) = (cluster.spec, &cluster.name);
     let armed = spec.at("/cleanupPolicy/confirmation");
     if let Some(armed) = armed.filter(|it| it.text() == "yes-really-destroy-data") {

@@ -1,6 +1,6 @@
 //! Erasure coding with too few chunks, or in pools that must be replicated.
 
-use super::rook::{Pool, Purpose, cluster_of, clusters, over_two_sites, pools};
+use super::rook::{Pool, Purpose, cluster_of, clusters, pools, stretch_setting};
 use crate::manifest::Object;
 use crate::manifest::graph::Graph;
 use crate::rule::{Anchor, SetContext};
@@ -12,7 +12,7 @@ pub(crate) fn check(context: &SetContext) {
         for pool in pools(object) {
             if let Some(coded) = pool.spec.get("erasureCoded") {
                 let cluster = cluster_of(context, &clusters, index);
-                let sites = cluster.and_then(|(_, cluster)| over_two_sites(cluster));
+                let sites = cluster.and_then(|(_, cluster)| stretch_setting(cluster));
                 coding(context, index, &pool, coded, sites.is_some());
             }
         }

@@ -24,8 +24,8 @@ pub(crate) fn check(context: &SetContext) {
             continue;
         };
         for pool in pools {
-            if let Some(found) = places(context, cluster, &pool) {
-                judge(context, index, &pool, (*at, found));
+            if let Some(found) = failure_domains(context, cluster, &pool) {
+                evaluate(context, index, &pool, (*at, found));
             }
         }
     }
@@ -33,7 +33,7 @@ pub(crate) fn check(context: &SetContext) {
 
 /// The available failure domains.
 #[derive(Clone, Copy)]
-struct Places<'t> {
+struct FailureDomains<'t> {
     /// Their name in messages.
     what: &'static str,
     count: i64,
@@ -42,7 +42,11 @@ struct Places<'t> {
 }
 
 /// Returns the failure domains that are available to a pool; `None` if they are unknown.
-fn places<'t>(set: &ObjectSet<'t>, cluster: &Resource<'t>, pool: &Pool<'t>) -> Option<Places<'t>> {
+fn failure_domains<'t>(
+    set: &ObjectSet<'t>,
+    cluster: &Resource<'t>,
+    pool: &Pool<'t>,
+) -> Option<FailureDomains<'t>> {
     let (what, (count, node)) = match pool.spec.text_at("failureDomain").as_deref() {
         None | Some("host") => ("hosts", hosts(set, cluster)?),
         Some("zone") => {
@@ -51,7 +55,7 @@ fn places<'t>(set: &ObjectSet<'t>, cluster: &Resource<'t>, pool: &Pool<'t>) -> O
         }
         Some(_) => return None,
     };
-    Some(Places { what, count, node })
+    Some(FailureDomains { what, count, node })
 }
 
 /// Returns the number of storage hosts and the node that defines them.
@@ -85,13 +89,13 @@ fn is_apart(set: Node) -> bool {
     })
 }
 
-fn judge(
+fn evaluate(
     context: &SetContext,
     index: usize,
     pool: &Pool,
-    (cluster, places): (usize, Places),
+    (cluster, failure_domains): (usize, FailureDomains),
 ) -> Option<()> {
-    let Places { what, count, node } = places;
+    let FailureDomains { what, count, node } = failure_domains;
     let need = domains(pool)?;
     let coded = pool.spec.at("/erasureCoded/dataChunks");
     let mark = pool.spec.at("/replicated/size").or(coded)?;

@@ -10,7 +10,7 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     let is_one_node = context.cluster.nodes == Some(1);
     if let Some(count) = cluster.spec.at("/mon/count") {
         let stretched = cluster.spec.at("/mon/stretchCluster");
-        of_count(context, count, stretched, is_one_node);
+        check_count(context, count, stretched, is_one_node);
     }
     if let Some(several) = cluster.spec.flag_at("/mon/allowMultiplePerNode", true) {
         let name = &cluster.name;
@@ -23,7 +23,7 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     Some(())
 }
 
-fn of_count(
+fn check_count(
     context: &ObjectContext,
     node: Node,
     stretched: Option<Node>,

@@ -1,6 +1,6 @@
 //! Pools with too few replicas.
 
-use super::rook::{Pool, Purpose, cluster, cluster_of, clusters, over_two_sites, pools};
+use super::rook::{Pool, Purpose, cluster, cluster_of, clusters, pools, stretch_setting};
 use crate::finding::Label;
 use crate::manifest::Object;
 use crate::rule::{Anchor, SetContext, label_in};
@@ -12,7 +12,7 @@ pub(crate) fn check(context: &SetContext) {
         for pool in pools(object) {
             let cluster = cluster_of(context, &clusters, index);
             let stretched =
-                cluster.and_then(|(index, cluster)| Some((*index, over_two_sites(cluster)?)));
+                cluster.and_then(|(index, cluster)| Some((*index, stretch_setting(cluster)?)));
             replicated(context, index, &pool, stretched);
         }
         defaults(context, index, object);

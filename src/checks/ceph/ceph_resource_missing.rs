@@ -10,35 +10,35 @@ use crate::yaml::Node;
 const DAEMONS: &[(&str, i64)] = &[("mon", 1024), ("mgr", 512), ("osd", 2048)];
 
 /// The recommended memory for an OSD, in MiB.
-const ENOUGH_FOR_OSD: i64 = 4096;
+const RECOMMENDED_OSD_MIB: i64 = 4096;
 
 pub(crate) fn check(context: &ObjectContext) {
     for resource in resources(context.object) {
         match resource.kind {
-            "CephCluster" => of_cluster(context, &resource),
+            "CephCluster" => check_cluster(context, &resource),
             "CephFilesystem" => {
-                of_daemon(context, &resource, "metadataServer");
+                check_daemon(context, &resource, "metadataServer");
             }
             "CephObjectStore" => {
-                of_daemon(context, &resource, "gateway");
+                check_daemon(context, &resource, "gateway");
             }
             _ => {}
         }
     }
 }
 
-fn of_cluster<'t>(context: &ObjectContext<'_, 't>, cluster: &Resource<'t>) {
+fn check_cluster<'t>(context: &ObjectContext<'_, 't>, cluster: &Resource<'t>) {
     let (spec, name) = (cluster.spec, &cluster.name);
     let written = spec.get("resources");
-    let unasked: Vec<_> = DAEMONS
+    let without_requests: Vec<_> = DAEMONS
         .iter()
         .map(|(daemon, _)| *daemon)
-        .filter(|daemon| !asks(spec, daemon))
+        .filter(|daemon| !has_resources(spec, daemon))
         .collect();
-    if !unasked.is_empty() && !cluster.has_defaults && !is_given_requests(context) {
+    if !without_requests.is_empty() && !cluster.has_defaults && !is_given_requests(context) {
         let message = format!(
             "Ceph cluster `{name}` has no resource requests for {}",
-            unasked.join(", ")
+            without_requests.join(", ")
         );
         context
             .report(missing(spec, written, "resources"), message)
@@ -84,7 +84,7 @@ fn missing<'t>(
 }
 
 /// Whether a daemon has resources. For OSDs, they can also be set per device class or device set.
-fn asks(spec: Node, daemon: &str) -> bool {
+fn has_resources(spec: Node, daemon: &str) -> bool {
     let written = spec.entries_at("resources");
     let mut keys = written.filter_map(|entry| entry.key_text());
     let is_it = keys.any(|key| key == daemon || key.starts_with("osd-") && daemon == "osd");
@@ -104,8 +104,8 @@ fn too_little(context: &ObjectContext, daemon: &str, resources: Node, least: i64
     let value = Quantity::parse(&text).filter(|_| !placeholder::is_unknown(&text))?;
     let (case, words) = if value < mebibytes(least) {
         ("too-little", format!("Rook's minimum of {least}Mi"))
-    } else if daemon == "osd" && value < mebibytes(ENOUGH_FOR_OSD) {
-        ("tight", format!("the recommended {ENOUGH_FOR_OSD}Mi"))
+    } else if daemon == "osd" && value < mebibytes(RECOMMENDED_OSD_MIB) {
+        ("tight", format!("the recommended {RECOMMENDED_OSD_MIB}Mi"))
     } else {
         return None;
     };
@@ -116,7 +116,7 @@ fn too_little(context: &ObjectContext, daemon: &str, resources: Node, least: i64
 }
 
 /// Metadata servers and gateways.
-fn of_daemon(context: &ObjectContext, resource: &Resource, field: &'static str) -> Option<()> {
+fn check_daemon(context: &ObjectContext, resource: &Resource, field: &'static str) -> Option<()> {
     let daemon = resource.spec.get(field)?;
     if daemon.get("resources").is_some() || is_given_requests(context) {
         return None;

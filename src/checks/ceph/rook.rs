@@ -140,7 +140,7 @@ pub(super) fn cluster_of<'c, 't>(
 }
 
 /// Returns the node that makes this a stretch cluster.
-pub(super) fn over_two_sites<'t>(cluster: &Resource<'t>) -> Option<Node<'t>> {
+pub(super) fn stretch_setting<'t>(cluster: &Resource<'t>) -> Option<Node<'t>> {
     cluster.spec.at("/mon/stretchCluster")
 }
 

@@ -10,11 +10,11 @@ use crate::schema::update::Reason;
 use crate::yaml::Node;
 
 /// The new objects by kind, and by kind and name.
-type Created<'s> = FxHashMap<(&'s str, Option<&'s str>), Vec<usize>>;
+type AdmittedObject<'s> = FxHashMap<(&'s str, Option<&'s str>), Vec<usize>>;
 
 pub(crate) fn check(context: &SetContext) -> Option<()> {
     let change = context.change()?;
-    let mut created = Created::default();
+    let mut created = AdmittedObject::default();
     for index in change.created() {
         let Object { kind, name, .. } = &context.objects[index];
         for name in [None, Some(&**name)] {
@@ -69,8 +69,8 @@ fn report(context: &SetContext, (index, node): (usize, Node<'_>), lost: &[usize]
                 .next()
                 .is_some_and(|deployer| !deployer.is_release())
     };
-    let is_mild = |old| is_race(old) || is_retained(change.old, old);
-    let old = *lost.iter().min_by_key(|&&old| is_mild(old))?;
+    let is_minor = |old| is_race(old) || is_retained(change.old, old);
+    let old = *lost.iter().min_by_key(|&&old| is_minor(old))?;
     let (object, deployer) = (&change.old.objects[old], change.old.deployers(old).next()?);
     let verb = if is_race(old) {
         "might delete"
@@ -92,7 +92,7 @@ fn report(context: &SetContext, (index, node): (usize, Node<'_>), lost: &[usize]
         } else {
             "pruned"
         })
-        .severity(is_mild(old).then_some(Severity::Warning))
+        .severity(is_minor(old).then_some(Severity::Warning))
         .help(format!(
             "to keep {object}, deploy this annotation on it first:\n{}",
             deployer.protection()
@@ -104,7 +104,7 @@ fn report(context: &SetContext, (index, node): (usize, Node<'_>), lost: &[usize]
 fn cause<'t>(
     change: Change<'_, 't>,
     old: usize,
-    created: &Created<'_>,
+    created: &AdmittedObject<'_>,
 ) -> Option<(usize, Node<'t>)> {
     let deployers = || change.old.deployers(old).map(|deployer| deployer.index);
     let survivor = deployers().find_map(|old| change.new_index(old))?;

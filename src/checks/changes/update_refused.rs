@@ -31,12 +31,12 @@ fn report(context: &ObjectContext, update: &Update<'_>, refusal: &Refusal<'_>) {
             "immutable",
             format!("`{field}` of {object} cannot be changed"),
         )
-        .help(way_out(context, field)),
+        .help(replacement_hint(context, field)),
         Reason::Rule(message) => report(
             "transition-rule",
             format!("{object} cannot be updated: {message}"),
         )
-        .help(way_out(context, field)),
+        .help(replacement_hint(context, field)),
         Reason::Assigned => report(
             "assigned",
             format!("`{field}` of {object} must stay what the cluster assigned"),
@@ -64,7 +64,7 @@ fn report(context: &ObjectContext, update: &Update<'_>, refusal: &Refusal<'_>) {
 }
 
 /// How to make the change anyway, and what that costs.
-fn way_out(context: &ObjectContext, field: &str) -> String {
+fn replacement_hint(context: &ObjectContext, field: &str) -> String {
     let way = match (&*context.object.kind, field) {
         ("StatefulSet", "spec.volumeClaimTemplates") => {
             return "run `kubectl delete --cascade=orphan` on it first; pods keep running, and you must edit existing claims".into();

@@ -77,7 +77,7 @@ const HARMLESS: &[&str] = &[
 const GONE: &[(&str, u16)] = &[("PodSecurityPolicy", 25), ("SecurityContextDeny", 30)];
 
 /// Maximum number of plugins to check per list. Real lists are shorter.
-const MOST: usize = 64;
+const MAX_ITEMS: usize = 64;
 
 pub(crate) fn check(context: &SetContext) {
     for server in context.components_of(Program::ApiServer) {
@@ -100,7 +100,7 @@ pub(crate) fn check(context: &SetContext) {
         let Some(setting) = server.setting("disable-admission-plugins") else {
             continue;
         };
-        for plugin in setting.items().take(MOST) {
+        for plugin in setting.items().take(MAX_ITEMS) {
             let row = PROTECTIVE.iter().find(|(name, ..)| *name == plugin);
             if let Some((_, case, lost)) = row {
                 let message = format!("plugin `{plugin}` is disabled, so {lost}");
@@ -120,7 +120,7 @@ fn unknown(context: &SetContext, server: &Component, list: &Setting) -> Option<(
     let minor = version.map_or(u16::from(context.cluster.minor()), |version| version.minor);
     let mut found = list
         .items()
-        .take(MOST)
+        .take(MAX_ITEMS)
         .filter_map(|plugin| Some((plugin, why_unknown(plugin, minor)?)));
     let (plugin, why) = found.next()?;
     let message = format!("`kube-apiserver` cannot start: {why}");

@@ -23,7 +23,7 @@ pub(crate) fn check(context: &SetContext) {
         if let Some(told) = server.object.and_then(|index| told.get_mut(index)) {
             *told = true;
         }
-        of_server(context, server);
+        check_server(context, server);
     }
     let rest = context.indexed();
     for (index, object) in rest.filter(|(index, object)| !told[*index] && is_whole(object)) {
@@ -40,7 +40,7 @@ pub(crate) fn check(context: &SetContext) {
     }
 }
 
-fn of_server(context: &SetContext, server: &Component) {
+fn check_server(context: &SetContext, server: &Component) {
     let sink = SINKS.iter().find_map(|name| server.setting(name));
     let policy = server.setting("audit-policy-file");
     let missing = |field| Anchor::missing(server.place, field);

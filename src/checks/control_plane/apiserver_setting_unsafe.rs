@@ -5,7 +5,7 @@ use crate::rule::SetContext;
 use crate::value::duration;
 
 /// Maximum request timeout, in seconds.
-const LONGEST: f64 = 300.0;
+const MAX_TIMEOUT_SECONDS: f64 = 300.0;
 
 pub(crate) fn check(context: &SetContext) {
     let is_strict = context.params.is_set("strict");
@@ -20,7 +20,7 @@ pub(crate) fn check(context: &SetContext) {
             "allows requests longer than five minutes",
         );
         forbid(flag, flag, effect, &|it| {
-            duration::seconds(&it.value).is_none_or(|seconds| seconds > LONGEST)
+            duration::seconds(&it.value).is_none_or(|seconds| seconds > MAX_TIMEOUT_SECONDS)
         });
         let (flag, effect) = ("service-account-lookup", "accepts revoked tokens");
         forbid(flag, flag, effect, &|it| it.is_bool(false));

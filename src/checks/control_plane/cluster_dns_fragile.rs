@@ -23,20 +23,20 @@ pub(crate) fn check(context: &SetContext) {
     for &index in &servers {
         let release = Release::of(&context.objects[index]).filter(|release| release.is_whole);
         if let Some((release, values)) = release.and_then(|it| Some((it.clone(), it.values?))) {
-            of_release(context, index, &release, values);
+            check_release(context, index, &release, values);
         }
     }
-    let scaled = Scaled::of(context);
+    let scaled = AutoscaledWorkloads::of(context);
     let servers = servers
         .into_iter()
         .filter_map(|index| graph.workload(index));
     for server in servers.filter(|server| is_of_the_cluster(*server)) {
-        judge(context, &scaled, server);
+        evaluate(context, &scaled, server);
     }
 }
 
 /// Checks the values of the CoreDNS chart: <https://github.com/coredns/helm/blob/master/charts/coredns/values.yaml>.
-fn of_release(context: &SetContext, index: usize, release: &Release, values: Node) {
+fn check_release(context: &SetContext, index: usize, release: &Release, values: Node) {
     let is = |pointer: &str, wanted: &str| {
         let value = release.value(pointer);
         value.is_some_and(|value| value.text() == wanted)
@@ -85,7 +85,11 @@ fn is_of_the_cluster(server: Workload) -> bool {
             || (is_named && object.namespace.as_deref() == Some("kube-system")))
 }
 
-fn judge<'t>(context: &SetContext<'_, 't>, scaled: &Scaled<'t>, server: Workload<'_, 't>) {
+fn evaluate<'t>(
+    context: &SetContext<'_, 't>,
+    scaled: &AutoscaledWorkloads<'t>,
+    server: Workload<'_, 't>,
+) {
     let add = |case: &'static str, mark: Anchor<'_, 't>, message: &str| {
         context
             .report((server.index, mark), format!("{} {message}", server.object))
@@ -109,7 +113,10 @@ fn judge<'t>(context: &SetContext<'_, 't>, scaled: &Scaled<'t>, server: Workload
 }
 
 /// Returns the location that sets a single replica.
-fn single<'t>(scaled: &Scaled<'t>, server: Workload<'_, 't>) -> Option<Anchor<'static, 't>> {
+fn single<'t>(
+    scaled: &AutoscaledWorkloads<'t>,
+    server: Workload<'_, 't>,
+) -> Option<Anchor<'static, 't>> {
     let spec = server.object.root.get("spec")?;
     let is_scaled = scaled.by_nodes || scaled.names.contains(&server.object.name);
     match spec.get("replicas") {
@@ -119,14 +126,14 @@ fn single<'t>(scaled: &Scaled<'t>, server: Workload<'_, 't>) -> Option<Anchor<'s
 }
 
 /// The workloads that an autoscaler controls.
-struct Scaled<'t> {
+struct AutoscaledWorkloads<'t> {
     /// The targets of autoscalers.
     names: FxHashSet<Cow<'t, str>>,
     /// Whether the set has the cluster DNS autoscaler, which takes its target as an argument.
     by_nodes: bool,
 }
 
-impl<'t> Scaled<'t> {
+impl<'t> AutoscaledWorkloads<'t> {
     fn of(set: &ObjectSet<'t>) -> Self {
         let scalers = set
             .objects

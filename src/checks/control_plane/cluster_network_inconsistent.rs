@@ -6,7 +6,7 @@ use crate::rule::SetContext;
 use crate::value::Cidr;
 
 /// Maximum number of ranges per use. More occur only in hostile input or multi-cluster sets.
-const MOST: usize = 16;
+const MAX_ITEMS: usize = 16;
 
 pub(crate) fn check(context: &SetContext) {
     let ranges = of_set(context);
@@ -18,7 +18,7 @@ pub(crate) fn check(context: &SetContext) {
     };
     let (pods, services) = (of(Pods), of(Services));
     // With several clusters in one set, ranges cannot be assigned to a cluster.
-    if is_ambiguous(&pods) || is_ambiguous(&services) || ranges.len() > 8 * MOST {
+    if is_ambiguous(&pods) || is_ambiguous(&services) || ranges.len() > 8 * MAX_ITEMS {
         return;
     }
     let report = |one: &Range, other: &Range, case: &str, message: &str| {
@@ -70,7 +70,7 @@ pub(crate) fn check(context: &SetContext) {
 fn is_ambiguous(ranges: &[&Range]) -> bool {
     let mut pairs = ranges.iter().zip(ranges.iter().skip(1));
     pairs.any(|(one, other)| one.cidr.is_same_family(&other.cidr) && one.cidr != other.cidr)
-        || ranges.len() > MOST
+        || ranges.len() > MAX_ITEMS
 }
 
 /// Addresses on the node itself: NodeLocal DNSCache, the DNS of a Talos host.

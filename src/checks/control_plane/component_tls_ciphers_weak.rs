@@ -25,13 +25,13 @@ const STRONG: &[&str] = &[
 ];
 
 /// Maximum number of suites to check per list. Real lists are much shorter.
-const MOST: usize = 64;
+const MAX_ITEMS: usize = 64;
 
 pub(crate) fn check(context: &SetContext) {
     for component in context.components() {
         let settings = ["tls-cipher-suites", "cipher-suites"];
         let setting = settings.iter().find_map(|name| component.setting(name));
-        for suite in setting.into_iter().flat_map(Setting::items).take(MOST) {
+        for suite in setting.into_iter().flat_map(Setting::items).take(MAX_ITEMS) {
             if !STRONG.contains(&suite) && !placeholder::is_unknown(suite) {
                 let name = component.program.name();
                 let message = if suite.starts_with("TLS_") {

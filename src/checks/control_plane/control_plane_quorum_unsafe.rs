@@ -6,7 +6,7 @@ use crate::manifest::ClusterRole;
 use crate::rule::{Anchor, SetContext};
 
 /// Above this count, additional members only slow down writes.
-const MOST: u64 = 7;
+const MAX_MEMBERS: u64 = 7;
 
 /// A cluster with this many workers counts as production.
 const MANY_WORKERS: u64 = 3;
@@ -70,7 +70,7 @@ fn verdict(
                 even - 1
             ),
         ),
-        many if many > MOST => (
+        many if many > MAX_MEMBERS => (
             "many",
             Severity::Info,
             format!(

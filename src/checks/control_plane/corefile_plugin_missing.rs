@@ -14,13 +14,13 @@ const WANTED: [&str; 6] = ["errors", "health", "ready", "cache", "loop", "reload
 const REMOVED: [&str; 2] = ["proxy", "federation"];
 
 /// Maximum number of server blocks, and of plugins per block.
-const MOST: usize = 64;
+const MAX_ITEMS: usize = 64;
 
 pub(crate) fn check(context: &SetContext) {
     let maps = context.indexed();
     for (index, map) in maps.filter(|(_, map)| is_of_cluster_dns(map)) {
         if let Some(value) = map.root.at("/data/Corefile") {
-            judge(context, index, value);
+            evaluate(context, index, value);
         }
     }
 }
@@ -31,7 +31,7 @@ pub(super) fn is_of_cluster_dns(map: &Object) -> bool {
         && matches!(&*map.name, "coredns" | "rke2-coredns-rke2-coredns")
 }
 
-fn judge<'t>(context: &SetContext<'_, 't>, index: usize, value: Node<'t>) {
+fn evaluate<'t>(context: &SetContext<'_, 't>, index: usize, value: Node<'t>) {
     let text = value.text();
     if placeholder::is_unknown(&text) {
         return;
@@ -42,10 +42,10 @@ fn judge<'t>(context: &SetContext<'_, 't>, index: usize, value: Node<'t>) {
             .case(case);
     };
     let mut blocks = blocks(&text);
-    blocks.truncate(MOST);
+    blocks.truncate(MAX_ITEMS);
     let address = dns_address(context);
     for block in &blocks {
-        for plugin in block.plugins.iter().take(MOST) {
+        for plugin in block.plugins.iter().take(MAX_ITEMS) {
             if REMOVED.contains(&plugin.name) {
                 let name = &plugin.name;
                 add(

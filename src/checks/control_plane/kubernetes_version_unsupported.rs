@@ -12,12 +12,12 @@ pub(crate) fn check(context: &SetContext) {
         let Some((day, _)) = end.filter(|(_, end)| *end < today) else {
             continue;
         };
-        let who = match one.part {
+        let subject_text = match one.part {
             Part::ControlPlane => "the cluster runs",
             Part::Nodes => "the nodes run",
         };
         let version = &one.version;
-        let message = format!("{who} Kubernetes `{version}`, unsupported since {day}");
+        let message = format!("{subject_text} Kubernetes `{version}`, unsupported since {day}");
         context.report(one.spot, message);
     }
 }

@@ -12,7 +12,7 @@ use crate::yaml::Node;
 const CONTROL_PLANE: &str = "cluster.x-k8s.io/control-plane";
 
 /// Maximum number of health checks to compare with one group of machines.
-const MOST: usize = 64;
+const MAX_ITEMS: usize = 64;
 
 pub(crate) fn check(context: &SetContext) {
     let mut checks: FxHashMap<Cow<'_, str>, Vec<Selector<'_>>> = FxHashMap::default();
@@ -39,7 +39,7 @@ pub(crate) fn check(context: &SetContext) {
             continue;
         }
         let labels = object.root.at("/spec/template/metadata/labels");
-        let mut own = checks.get(&cluster).into_iter().flatten().take(MOST);
+        let mut own = checks.get(&cluster).into_iter().flatten().take(MAX_ITEMS);
         if !own.any(|selector| selector.matches(|key| label(object, labels, key))) {
             let place = object.root.at("/metadata/name").unwrap_or(object.root);
             let message = format!("{object} has no MachineHealthCheck");

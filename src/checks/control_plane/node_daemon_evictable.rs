@@ -13,23 +13,23 @@ pub(crate) fn check(context: &SetContext) {
         let Some(daemon) = graph.workload(index).filter(|_| seen != Some(index)) else {
             continue;
         };
-        let Some(work) = work_of(role, daemon) else {
+        let Some(function) = node_function(role, daemon) else {
             continue;
         };
         seen = Some(index);
-        judge(context, daemon, &work, &taints);
+        evaluate(context, daemon, &function, &taints);
     }
 }
 
 /// The function that a daemon provides to its node.
-struct Work {
+struct NodeFunction {
     /// Its name in messages.
     what: &'static str,
     /// Whether every node needs it, whatever its taints.
     is_everywhere: bool,
 }
 
-fn work_of(role: WorkloadRole, daemon: Workload) -> Option<Work> {
+fn node_function(role: WorkloadRole, daemon: Workload) -> Option<NodeFunction> {
     if !daemon.object.is("apps", "DaemonSet") {
         return None;
     }
@@ -42,22 +42,22 @@ fn work_of(role: WorkloadRole, daemon: Workload) -> Option<Work> {
         WorkloadRole::LoadBalancer => ("load balancing", false),
         _ => return None,
     };
-    Some(Work {
+    Some(NodeFunction {
         what,
         is_everywhere,
     })
 }
 
 /// Maximum number of taints to check per daemon.
-const MOST_TAINTS: usize = 256;
+const MAX_TAINTS: usize = 256;
 
-fn judge<'t>(
+fn evaluate<'t>(
     context: &SetContext<'_, 't>,
     daemon: Workload<'_, 't>,
-    work: &Work,
+    function: &NodeFunction,
     taints: &[Taint<'t>],
 ) {
-    let (what, pod) = (work.what, daemon.pod.spec);
+    let (what, pod) = (function.what, daemon.pod.spec);
     let case = |case, mark, message| context.report((daemon.index, mark), message).case(case);
     let lacks = |field| Anchor::missing(pod, field);
     if pod.get("priorityClassName").is_none() {
@@ -65,10 +65,10 @@ fn judge<'t>(
         let message = format!("{object} provides {what} but has no priority class");
         case("priority", lacks("priorityClassName"), message);
     }
-    if work.is_everywhere && !tolerates_all(pod) {
+    if function.is_everywhere && !tolerates_all(pod) {
         let object = &daemon.object;
         let message = format!("{object} provides {what} but does not tolerate all taints");
-        let mut taints = taints.iter().take(MOST_TAINTS);
+        let mut taints = taints.iter().take(MAX_TAINTS);
         let missed = taints.find(|taint| taint.keeps_off(pod));
         let label = missed.map(|taint| taint.spot.label("taint set here"));
         case("toleration", lacks("tolerations"), message).labels(label);
@@ -78,7 +78,7 @@ fn judge<'t>(
         .root
         .at("/spec/updateStrategy/rollingUpdate/maxUnavailable");
     let percent = most.and_then(|most| most.text().strip_suffix('%')?.parse::<u32>().ok());
-    if let (true, Some(most), Some(percent)) = (work.is_everywhere, most, percent)
+    if let (true, Some(most), Some(percent)) = (function.is_everywhere, most, percent)
         && percent > 50
     {
         let object = &daemon.object;

@@ -4,7 +4,7 @@ use std::borrow::Cow;
 
 use rustc_hash::FxHashMap;
 
-use super::versions::{Part, Wanted, of_groups, wanted};
+use super::versions::{ConfiguredVersion, Part, of_groups, wanted};
 use crate::rule::SetContext;
 use crate::span::SourceId;
 
@@ -21,21 +21,21 @@ pub(crate) fn check(context: &SetContext) {
     }
     for nodes in all.iter().filter(|one| one.part == Part::Nodes) {
         if let Some(plane) = planes.get(&whose(nodes)) {
-            judge(context, plane, nodes);
+            evaluate(context, plane, nodes);
         }
     }
     for (plane, nodes) in of_groups(context) {
-        judge(context, &plane, &nodes);
+        evaluate(context, &plane, &nodes);
     }
 }
 
 /// Returns the key that links nodes to their control plane: the cluster name or the machine's configuration.
-fn whose<'t>(one: &Wanted<'t>) -> (Option<Cow<'t, str>>, Option<SourceId>) {
+fn whose<'t>(one: &ConfiguredVersion<'t>) -> (Option<Cow<'t, str>>, Option<SourceId>) {
     let source = one.spot.source;
     (one.cluster.clone(), one.cluster.is_none().then_some(source))
 }
 
-fn judge(context: &SetContext, plane: &Wanted, nodes: &Wanted) {
+fn evaluate(context: &SetContext, plane: &ConfiguredVersion, nodes: &ConfiguredVersion) {
     let (own, main) = (nodes.version, plane.version);
     let (case, message) = if own > main {
         (

@@ -13,7 +13,7 @@ use crate::yaml::Node;
 
 /// A configured Kubernetes version.
 #[derive(Clone, Debug)]
-pub(crate) struct Wanted<'t> {
+pub(crate) struct ConfiguredVersion<'t> {
     pub(crate) version: Version,
     /// The part that runs it.
     pub(super) part: Part,
@@ -45,7 +45,7 @@ pub(super) fn end_of_life(version: Version) -> Option<(&'static str, Date)> {
 const PLACES: &[Field<Part>] = table!("cluster-versions");
 
 /// Returns every configured version, in set order.
-pub(crate) fn wanted<'t>(set: &ObjectSet<'t>) -> Vec<Wanted<'t>> {
+pub(crate) fn wanted<'t>(set: &ObjectSet<'t>) -> Vec<ConfiguredVersion<'t>> {
     let mut found = Vec::new();
     let planes = planes(set);
     for (index, object) in set.indexed() {
@@ -64,9 +64,9 @@ pub(crate) fn wanted<'t>(set: &ObjectSet<'t>) -> Vec<Wanted<'t>> {
 }
 
 /// The clusters of Cluster API by kind and name of the control plane that they name.
-type Planes<'t> = FxHashMap<(Cow<'t, str>, Cow<'t, str>), Cow<'t, str>>;
+type ControlPlaneClusters<'t> = FxHashMap<(Cow<'t, str>, Cow<'t, str>), Cow<'t, str>>;
 
-fn planes<'t>(set: &ObjectSet<'t>) -> Planes<'t> {
+fn planes<'t>(set: &ObjectSet<'t>) -> ControlPlaneClusters<'t> {
     let clusters = set
         .objects
         .iter()
@@ -81,7 +81,7 @@ fn planes<'t>(set: &ObjectSet<'t>) -> Planes<'t> {
 
 /// Returns the cluster of a Cluster API object. Nodes refer to their cluster, and a cluster refers to its control
 /// plane.
-fn cluster_of<'t>(planes: &Planes<'t>, object: &Object<'t>) -> Option<Cow<'t, str>> {
+fn cluster_of<'t>(planes: &ControlPlaneClusters<'t>, object: &Object<'t>) -> Option<Cow<'t, str>> {
     if !object.group().ends_with("cluster.x-k8s.io") {
         return None;
     }
@@ -97,7 +97,7 @@ fn cluster_of<'t>(planes: &Planes<'t>, object: &Object<'t>) -> Option<Cow<'t, st
 }
 
 /// Plans of the upgrade controller of k3s and RKE2: <https://docs.k3s.io/upgrades/automated>.
-fn of_plan<'t>(object: &Object<'t>, index: usize) -> Option<Wanted<'t>> {
+fn of_plan<'t>(object: &Object<'t>, index: usize) -> Option<ConfiguredVersion<'t>> {
     let image = object.root.at("/spec/upgrade/image")?.text();
     let is_kubernetes = image.contains("k3s-upgrade") || image.contains("rke2-upgrade");
     let node = object.root.at("/spec/version").filter(|_| is_kubernetes)?;
@@ -106,7 +106,7 @@ fn of_plan<'t>(object: &Object<'t>, index: usize) -> Option<Wanted<'t>> {
 }
 
 /// Reads the versions in Talos images, talhelper configuration and kubespray variables.
-fn of_document<'t>(source: SourceId, root: Node<'t>, found: &mut Vec<Wanted<'t>>) {
+fn of_document<'t>(source: SourceId, root: Node<'t>, found: &mut Vec<ConfiguredVersion<'t>>) {
     let is_talos = root.get("machine").is_some() && root.has_text("version", "v1alpha1");
     if is_talos {
         let images = [
@@ -133,9 +133,9 @@ fn of_text<'t>(
     cluster: Option<Cow<'t, str>>,
     source: SourceId,
     object: Option<usize>,
-) -> Option<Wanted<'t>> {
+) -> Option<ConfiguredVersion<'t>> {
     let version = version(&node.text())?;
-    Some(Wanted {
+    Some(ConfiguredVersion {
         version,
         part,
         cluster,
@@ -144,10 +144,10 @@ fn of_text<'t>(
 }
 
 /// `ghcr.io/siderolabs/kubelet:v1.34.1`.
-fn of_image<'t>(node: Node<'t>, part: Part, source: SourceId) -> Option<Wanted<'t>> {
+fn of_image<'t>(node: Node<'t>, part: Part, source: SourceId) -> Option<ConfiguredVersion<'t>> {
     let text = node.text();
     let version = version(ImageReference::parse(&text)?.tag?)?;
-    Some(Wanted {
+    Some(ConfiguredVersion {
         version,
         part,
         cluster: None,
@@ -165,7 +165,9 @@ fn version(text: &str) -> Option<Version> {
 }
 
 /// The versions of nodes in one definition that has both: eksctl's node groups.
-pub(super) fn of_groups<'t>(set: &ObjectSet<'t>) -> Vec<(Wanted<'t>, Wanted<'t>)> {
+pub(super) fn of_groups<'t>(
+    set: &ObjectSet<'t>,
+) -> Vec<(ConfiguredVersion<'t>, ConfiguredVersion<'t>)> {
     let mut found = Vec::new();
     for (index, object) in set.indexed() {
         if !object.is("eksctl.io", "ClusterConfig") {

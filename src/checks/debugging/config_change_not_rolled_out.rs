@@ -14,13 +14,13 @@ pub(crate) fn check(context: &WorkloadContext) {
     }
     let graph = context.graph();
     let namespace = context.object.namespace.as_deref();
-    let mut said = FxHashSet::default();
+    let mut reported = FxHashSet::default();
     for name in context.pod.containers().flat_map(|it| read_once(it.node)) {
         let text = name.text();
         let Some((index, _)) = graph.named(("", "ConfigMap"), namespace, &text).next() else {
             continue;
         };
-        if is_fixed(context, "ConfigMap", namespace, &text) || !said.insert(index) {
+        if is_fixed(context, "ConfigMap", namespace, &text) || !reported.insert(index) {
             continue;
         }
         let message = format!("{object} is not restarted when ConfigMap `{text}` changes");

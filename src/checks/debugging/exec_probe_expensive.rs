@@ -28,11 +28,11 @@ const HEAVY: &[&str] = &[
 
 pub(crate) fn check(context: &ContainerContext) {
     for probe in context.node.each_of(PROBES) {
-        judge(context, probe);
+        evaluate(context, probe);
     }
 }
 
-fn judge<'t>(context: &ContainerContext<'_, 't>, probe: Node<'t>) -> Option<()> {
+fn evaluate<'t>(context: &ContainerContext<'_, 't>, probe: Node<'t>) -> Option<()> {
     let words = probe.at("/exec/command")?;
     let command = Command::of(words.items().collect())?;
     let (period, timeout) = (defaults::PERIOD.of(probe)?, defaults::TIMEOUT.of(probe)?);
@@ -54,7 +54,7 @@ fn judge<'t>(context: &ContainerContext<'_, 't>, probe: Node<'t>) -> Option<()> 
         violation("heavy", Anchor::Key(probe), message);
         return Some(());
     }
-    if asks_itself(&command) {
+    if is_local_request(&command) {
         let message =
             format!("`{kind}` of container `{name}` runs a command instead of using `httpGet`");
         violation("local-request", Anchor::Key(probe), message);
@@ -119,7 +119,7 @@ const SPECIAL: &[&str] = &[
 ];
 
 /// Whether the command only sends a request to the container itself.
-fn asks_itself(command: &Command) -> bool {
+fn is_local_request(command: &Command) -> bool {
     let text = match command {
         Command::Program(words) => {
             let words: Vec<_> = words.iter().map(|word| word.text()).collect();

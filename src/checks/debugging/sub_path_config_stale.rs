@@ -13,21 +13,21 @@ pub(crate) fn check(context: &WorkloadContext) {
     }
     let containers = workload.pod.running_containers();
     for container in containers {
-        let mut said: Vec<String> = Vec::new();
+        let mut reported: Vec<String> = Vec::new();
         for mount in container.node.items_at("volumeMounts") {
             let volume = mount.text_or_empty("name");
             // Report each volume once.
-            if said.iter().any(|name| *name == volume) {
+            if reported.iter().any(|name| *name == volume) {
                 continue;
             }
-            if judge(context, container, mount).is_some() {
-                said.push(volume.into_owned());
+            if evaluate(context, container, mount).is_some() {
+                reported.push(volume.into_owned());
             }
         }
     }
 }
 
-fn judge<'c>(
+fn evaluate<'c>(
     context: &'c WorkloadContext,
     container: Container,
     mount: Node,

@@ -10,7 +10,7 @@ use crate::yaml::Node;
 
 pub(crate) fn check(context: &ObjectContext) {
     for annotation in context.annotations() {
-        of_annotation(context, annotation);
+        check_annotation(context, annotation);
     }
     let labels = node_labels(context);
     let names: Vec<_> = labels.iter().filter_map(Label::name).collect();
@@ -21,7 +21,7 @@ pub(crate) fn check(context: &ObjectContext) {
     }
 }
 
-fn of_annotation(context: &ObjectContext, annotation: Node) -> Option<()> {
+fn check_annotation(context: &ObjectContext, annotation: Node) -> Option<()> {
     let key = annotation.key_text()?;
     let row = Retired::named(ANNOTATIONS, &key)?;
     let cluster = &context.cluster;
@@ -29,7 +29,7 @@ fn of_annotation(context: &ObjectContext, annotation: Node) -> Option<()> {
     if !row.is_deprecated(cluster) || is_needed(context, case, annotation) {
         return None;
     }
-    let message = format!("`{key}` {}", row.fate(cluster));
+    let message = format!("`{key}` {}", row.status_text(cluster));
     context
         .report(Anchor::Key(annotation), message)
         .case(case)
@@ -155,7 +155,7 @@ fn of_label<'t>(
     }
     let message = match row.removed.filter(|_| row.is_removed(cluster)) {
         Some(removed) => format!("node label `{name}` was removed in Kubernetes {removed}"),
-        None => format!("node label `{name}` {}", row.fate(cluster)),
+        None => format!("node label `{name}` {}", row.status_text(cluster)),
     };
     context
         .report(mark, message)

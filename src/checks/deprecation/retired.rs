@@ -43,7 +43,7 @@ impl Retired {
     }
 
     /// Describes its status in the newest target version, as a predicate for a message.
-    pub(super) fn fate(&self, cluster: &Cluster) -> String {
+    pub(super) fn status_text(&self, cluster: &Cluster) -> String {
         let removed = self.removed.filter(|_| self.is_removed(cluster));
         match (removed, self.deprecated) {
             (Some(removed), _) => format!("is ignored since Kubernetes {removed}"),

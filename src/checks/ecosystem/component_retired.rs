@@ -41,7 +41,7 @@ const ACCOUNT: &str = "kubernetes-dashboard";
 
 pub(crate) fn check(context: &SetContext) {
     for workload in context.workloads() {
-        of_workload(context, workload);
+        check_workload(context, workload);
     }
     for (index, object) in context.indexed() {
         if let Some((case, node, message)) = of_object(object) {
@@ -52,7 +52,7 @@ pub(crate) fn check(context: &SetContext) {
     }
 }
 
-fn of_workload(context: &SetContext, workload: Workload) {
+fn check_workload(context: &SetContext, workload: Workload) {
     let mut found = false;
     for container in workload.pod.containers() {
         end_of_life(context, workload, container);

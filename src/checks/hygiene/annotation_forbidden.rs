@@ -1,12 +1,12 @@
 //! Annotations that the parameters forbid.
 
-use super::wanted::Wanted;
+use super::wanted::KeyPattern;
 use crate::rule::{Anchor, ObjectContext};
 use crate::value::{glob, placeholder};
 use crate::yaml::Node;
 
 pub(crate) fn check(context: &ObjectContext) {
-    let forbidden = Wanted::all(context.params, "forbidden");
+    let forbidden = KeyPattern::all(context.params, "forbidden");
     let template = context
         .as_workload()
         .and_then(|workload| workload.pod.metadata);
@@ -16,7 +16,7 @@ pub(crate) fn check(context: &ObjectContext) {
     let annotations = places.filter_map(|metadata| metadata.get("annotations"));
     for entry in annotations.flat_map(Node::entries) {
         let (key, value) = (entry.key_text().unwrap_or_default(), entry.text());
-        let is_meant = |one: &&Wanted| {
+        let is_meant = |one: &&KeyPattern| {
             let is_known = one.value() == "*" || !placeholder::is_unknown(&value);
             glob::matches(one.key, &key)
                 && is_known

@@ -80,7 +80,7 @@ fn name_across<'t>(
         names.insert(name, node);
         return None;
     };
-    if !is_asked_for(context, &name) {
+    if !is_targeted(context, &name) {
         return None;
     }
     let object = context.object;
@@ -91,7 +91,7 @@ fn name_across<'t>(
 }
 
 /// Whether a Service that selects the pod targets this port name.
-fn is_asked_for(context: &WorkloadContext, name: &str) -> bool {
+fn is_targeted(context: &WorkloadContext, name: &str) -> bool {
     let services = context.graph().services_of(context.workload);
     let mut ports = services
         .filter_map(|edge| context.objects[edge.from.object].root.at("/spec/ports"))

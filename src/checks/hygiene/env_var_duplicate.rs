@@ -20,15 +20,15 @@ pub(crate) fn check(context: &ContainerContext) {
         let Some((before, earlier)) = last.insert(name.clone(), (at, node)) else {
             continue;
         };
-        let takes_it_up = |variable: &Node| {
+        let refers_to_earlier = |variable: &Node| {
             let value = variable.text_or_empty("value");
             value.contains(&format!("$({name})"))
         };
         // The later entry refers to the earlier one.
-        if takes_it_up(variable) {
+        if refers_to_earlier(variable) {
             continue;
         }
-        let label = match variables[before + 1..at].iter().any(takes_it_up) {
+        let label = match variables[before + 1..at].iter().any(refers_to_earlier) {
             true => "applies only until the duplicate",
             false => "this value is ignored",
         };

@@ -27,7 +27,7 @@ const RECOMMENDED: &[&str] = &[
 pub(crate) fn check(context: &ObjectContext) {
     required::check(context, "labels", "label");
     let message = "has no `owner` label";
-    if let Some(violation) = required::unsaid(context, "labels", OWNERS, message) {
+    if let Some(violation) = required::check_default_key(context, "labels", OWNERS, message) {
         violation.case("owner");
     }
     recommended(context);

@@ -14,7 +14,7 @@ const NAMES: &[&str] = &["host", "hosts", "image", "name", "namespace", "path"];
 const PROGRAM: &str = "todo";
 
 /// Fields whose text is meant for other software.
-const OTHERS_TEXT: &[&str] = &[
+const FREE_TEXT_FIELDS: &[&str] = &[
     "annotations",
     "args",
     "binaryData",
@@ -76,12 +76,12 @@ fn walk(context: &ObjectContext, words: &Words, root: Node) {
         // A mapping has no items, and a list no entries.
         for value in node.entries().chain(node.items()) {
             let is_scalar = value.kind() == Kind::Scalar;
-            let is_looked_at = !is_scalar || words.has(&value.text()) || is_marked(&value.text());
-            if !is_looked_at || value.alias().is_some() || is_others_text(value) {
+            let is_checked = !is_scalar || words.has(&value.text()) || is_marked(&value.text());
+            if !is_checked || value.alias().is_some() || is_free_text(value) {
                 continue;
             }
             if is_scalar {
-                judge(context, words, node, value);
+                evaluate(context, words, node, value);
             } else {
                 pending.push(value);
             }
@@ -89,9 +89,9 @@ fn walk(context: &ObjectContext, words: &Words, root: Node) {
     }
 }
 
-fn is_others_text(value: Node) -> bool {
+fn is_free_text(value: Node) -> bool {
     let key = value.key_text().unwrap_or_default();
-    !key.is_empty() && OTHERS_TEXT.contains(&&*key)
+    !key.is_empty() && FREE_TEXT_FIELDS.contains(&&*key)
 }
 
 /// Whether the text has a template character. Most values are too short to benefit from a vectorized search.
@@ -100,7 +100,7 @@ fn is_marked(text: &str) -> bool {
 }
 
 /// Reports a placeholder scalar. List items are named after their list.
-fn judge(context: &ObjectContext, words: &Words, parent: Node, node: Node) -> Option<()> {
+fn evaluate(context: &ObjectContext, words: &Words, parent: Node, node: Node) -> Option<()> {
     let text = node.as_str()?;
     let (is_word, is_marked) = (words.has(&text), is_marked(&text));
     let key = node.key_text().or_else(|| parent.key_text())?;

@@ -6,15 +6,15 @@ use crate::rule::{Diagnostic, ObjectContext};
 use crate::yaml::Node;
 
 /// Maximum number of workloads per Service and Services per name, to bound the work on hostile input.
-const MOST_COMPARED: usize = 64;
+const MAX_COMPARED: usize = 64;
 
 pub(crate) fn check(context: &ObjectContext) {
     if let Some(workload) = context.as_workload() {
-        of_containers(context, workload);
+        check_containers(context, workload);
     }
     match (context.object.intended_group(), &*context.object.kind) {
-        ("", "Service") => of_service(context),
-        ("networking.k8s.io", "Ingress") => of_ingress(context),
+        ("", "Service") => check_service(context),
+        ("networking.k8s.io", "Ingress") => check_ingress(context),
         _ => {}
     }
 }
@@ -46,7 +46,7 @@ fn by_number<'c>(
     is_number.then(|| context.report(node, message).case(case))
 }
 
-fn of_containers<'t>(context: &ObjectContext<'_, 't>, workload: Workload<'_, 't>) {
+fn check_containers<'t>(context: &ObjectContext<'_, 't>, workload: Workload<'_, 't>) {
     for container in workload.pod.containers() {
         let ports: Vec<_> = container.node.items_at("/ports").collect();
         let is_alone = ports.len() < 2 && !context.params.is_set("strict");
@@ -86,11 +86,11 @@ fn has(port: Node, key: &str, number: Node) -> bool {
     port.get(key).is_some_and(|own| own.text() == number.text())
 }
 
-fn of_service(context: &ObjectContext) {
+fn check_service(context: &ObjectContext) {
     let edges = context
         .graph()
         .workloads_of(context.index)
-        .take(MOST_COMPARED);
+        .take(MAX_COMPARED);
     let workloads: Vec<_> = edges
         .filter_map(|edge| context.workload(edge.to.object))
         .collect();
@@ -113,13 +113,13 @@ fn of_service(context: &ObjectContext) {
     }
 }
 
-fn of_ingress(context: &ObjectContext) {
+fn check_ingress(context: &ObjectContext) {
     let paths = context
         .node
         .items_at("/spec/rules")
         .flat_map(|rule| rule.items_at("/http/paths"));
     let services = paths.filter_map(|path| path.at("/backend/service"));
-    for service in services.take(MOST_COMPARED) {
+    for service in services.take(MAX_COMPARED) {
         let (Some(name), Some(number)) = (service.get("name"), service.at("/port/number")) else {
             continue;
         };

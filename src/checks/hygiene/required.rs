@@ -1,6 +1,6 @@
 //! Shared checks for required labels and annotations.
 
-use super::wanted::Wanted;
+use super::wanted::KeyPattern;
 use crate::rule::{Anchor, Diagnostic, ObjectContext};
 use crate::yaml::Node;
 
@@ -8,7 +8,7 @@ use crate::yaml::Node;
 ///
 /// `field` is `labels` or `annotations`, and `what` is its singular.
 pub(super) fn check(context: &ObjectContext, field: &'static str, what: &'static str) {
-    for wanted in Wanted::all(context.params, "required") {
+    for wanted in KeyPattern::all(context.params, "required") {
         if !wanted.is_about(context.object) {
             continue;
         }
@@ -26,21 +26,21 @@ pub(super) fn check(context: &ObjectContext, field: &'static str, what: &'static
         let claims = claims.into_iter().flat_map(Node::items);
         let claims = claims.map(|claim| claim.get("metadata").unwrap_or(claim));
         for metadata in own.into_iter().chain(template).chain(claims) {
-            judge(context, metadata, field, what, wanted);
+            evaluate(context, metadata, field, what, wanted);
         }
     }
 }
 
 /// If no requirements are configured, reports a workload without a key that ends in one of `names`. The first name is
 /// the usual one.
-pub(super) fn unsaid<'c>(
+pub(super) fn check_default_key<'c>(
     context: &'c ObjectContext,
     field: &'static str,
     names: &[&'static str],
     message: &str,
 ) -> Option<Diagnostic<'c>> {
     context.as_workload()?;
-    if !Wanted::all(context.params, "required").is_empty() {
+    if !KeyPattern::all(context.params, "required").is_empty() {
         return None;
     }
     let metadata = context.node.get("metadata");
@@ -76,12 +76,12 @@ pub(super) fn missing<'f, 't>(
     Anchor::missing(parent, field)
 }
 
-fn judge<'t>(
+fn evaluate<'t>(
     context: &ObjectContext<'_, 't>,
     metadata: Node<'t>,
     field: &str,
     what: &str,
-    wanted: Wanted,
+    wanted: KeyPattern,
 ) {
     let map = metadata.get(field);
     match wanted.find(map) {

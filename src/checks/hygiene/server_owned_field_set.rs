@@ -41,11 +41,11 @@ fn fields(context: &ObjectContext, metadata: Node) -> Option<()> {
         message.push_str(&format!(", {}", others.join(", ")));
     }
     // The server silently overwrites these.
-    let is_ballast = matches!(&*first.key_text()?, "generation" | "creationTimestamp");
+    let is_overwritten = matches!(&*first.key_text()?, "generation" | "creationTimestamp");
     context
         .report(Anchor::Key(first), message)
         .case("metadata")
-        .info_if(is_ballast);
+        .info_if(is_overwritten);
     Some(())
 }
 
@@ -106,7 +106,7 @@ fn status(context: &ObjectContext) -> Option<()> {
     let status = object
         .root
         .get("status")
-        .filter(|status| status.kind() == Kind::Mapping && says_something(*status))?;
+        .filter(|status| status.kind() == Kind::Mapping && has_content(*status))?;
     if !object.is_builtin() || object.kind == "CustomResourceDefinition" {
         return None;
     }
@@ -116,10 +116,10 @@ fn status(context: &ObjectContext) -> Option<()> {
 }
 
 /// Whether the status has content. Generators write `status: {loadBalancer: {}}` and zeros.
-fn says_something(node: Node) -> bool {
+fn has_content(node: Node) -> bool {
     match node.kind() {
         Kind::Scalar => !matches!(&*node.text(), "" | "0"),
-        Kind::Mapping => node.entries().any(says_something),
-        Kind::Sequence => node.items().any(says_something),
+        Kind::Mapping => node.entries().any(has_content),
+        Kind::Sequence => node.items().any(has_content),
     }
 }

@@ -9,7 +9,7 @@ use crate::yaml::Node;
 
 /// A pattern for a label or annotation.
 #[derive(Clone, Copy)]
-pub(super) struct Wanted<'p> {
+pub(super) struct KeyPattern<'p> {
     /// A glob of its key.
     pub(super) key: &'p str,
     /// A glob for its value; `None` matches any value.
@@ -22,7 +22,7 @@ pub(super) struct Wanted<'p> {
     pub(super) on_claims: bool,
 }
 
-impl<'p> Wanted<'p> {
+impl<'p> KeyPattern<'p> {
     /// Parses a list of keys, or of mappings with `key` and optional `value`, `kinds` and `on`.
     pub(super) fn all(params: Params<'p>, list: &'p str) -> Vec<Self> {
         let of_key = |key| Self {

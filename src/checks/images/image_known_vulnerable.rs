@@ -7,7 +7,7 @@ use crate::yaml::Node;
 type Version = [u32; 3];
 
 /// A vulnerability and the affected versions.
-struct Hole {
+struct Vulnerability {
     /// Repositories, without their registry.
     repositories: &'static [&'static str],
     /// Ranges from the first affected version up to, but excluding, the first fixed version.
@@ -16,14 +16,14 @@ struct Hole {
     fixed_in: &'static str,
 }
 
-const HOLES: &[Hole] = &[
-    Hole {
+const VULNERABILITIES: &[Vulnerability] = &[
+    Vulnerability {
         repositories: &["argoproj/argocd"],
         versions: &[([0, 0, 0], [2, 1, 9]), ([2, 2, 0], [2, 2, 4])],
         cve: "CVE-2022-24348",
         fixed_in: "2.1.9, 2.2.4 and 2.3.0",
     },
-    Hole {
+    Vulnerability {
         repositories: &[
             "grafana/grafana",
             "grafana/grafana-enterprise",
@@ -33,7 +33,7 @@ const HOLES: &[Hole] = &[
         cve: "CVE-2022-39328",
         fixed_in: "9.2.4",
     },
-    Hole {
+    Vulnerability {
         repositories: &[
             "ingress-nginx/controller",
             "ingress-nginx/controller-chroot",
@@ -42,7 +42,7 @@ const HOLES: &[Hole] = &[
         cve: "CVE-2025-1974",
         fixed_in: "1.11.5 and 1.12.1",
     },
-    Hole {
+    Vulnerability {
         repositories: &["kyverno/kyverno"],
         versions: &[([1, 8, 3], [1, 8, 5])],
         cve: "CVE-2022-47633",
@@ -53,10 +53,10 @@ const HOLES: &[Hole] = &[
 pub(crate) fn check(context: &ContainerContext) -> Option<()> {
     let node = context.node.get("image")?;
     let text = node.text();
-    let (tag, hole) = hole(&text)?;
+    let (tag, vulnerability) = vulnerability(&text)?;
     let name = text.split(&format!(":{tag}")).next().unwrap_or_default();
-    let message = format!("`{name}` {tag} has {}", hole.cve);
-    let fixed_in = &hole.fixed_in;
+    let message = format!("`{name}` {tag} has {}", vulnerability.cve);
+    let fixed_in = &vulnerability.fixed_in;
     context
         .report(mark(node, &text, tag), message)
         .help(format!(
@@ -65,17 +65,20 @@ pub(crate) fn check(context: &ContainerContext) -> Option<()> {
     Some(())
 }
 
-fn hole(image: &str) -> Option<(&str, &'static Hole)> {
+fn vulnerability(image: &str) -> Option<(&str, &'static Vulnerability)> {
     let image = ImageReference::parse(image)?;
     let tag = image.tag?;
     let version = version(tag)?;
-    let hole = HOLES.iter().find(|hole| {
-        let is_meant = hole.repositories.iter().any(|name| is_of(image.path, name));
+    let vulnerability = VULNERABILITIES.iter().find(|vulnerability| {
+        let is_meant = vulnerability
+            .repositories
+            .iter()
+            .any(|name| is_of(image.path, name));
         let has_it =
             |(first, fixed_in): &(Version, Version)| (*first..*fixed_in).contains(&version);
-        is_meant && hole.versions.iter().any(has_it)
+        is_meant && vulnerability.versions.iter().any(has_it)
     })?;
-    Some((tag, hole))
+    Some((tag, vulnerability))
 }
 
 /// Whether a path is the repository or a mirror of it, such as `mirror/ghcr.io/kyverno/kyverno`.

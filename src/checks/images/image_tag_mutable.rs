@@ -1,6 +1,6 @@
 //! Images with a mutable tag or no tag.
 
-use super::official::{is_nowhere, is_official};
+use super::official::{is_local_only, is_official};
 use crate::finding::Severity;
 use crate::rule::{Anchor, Diagnostic, WorkloadContext};
 use crate::value::{ImageReference, placeholder};
@@ -17,7 +17,7 @@ pub(crate) fn check(context: &WorkloadContext) {
     }
     for container in context.pod.containers() {
         if let Some(image) = container.image
-            && let Some(violation) = judge(context, image, container.node.get("imagePullPolicy"))
+            && let Some(violation) = evaluate(context, image, container.node.get("imagePullPolicy"))
         {
             violation.container(container);
         }
@@ -26,7 +26,7 @@ pub(crate) fn check(context: &WorkloadContext) {
     for template in context.pod.spec.items_at("templates") {
         for step in template.each_of(["container", "script"]) {
             if let Some(image) = step.get("image") {
-                judge(context, image, step.get("imagePullPolicy"));
+                evaluate(context, image, step.get("imagePullPolicy"));
             }
         }
     }
@@ -34,12 +34,12 @@ pub(crate) fn check(context: &WorkloadContext) {
         if let Some(image) = volume.get("image")
             && let Some(reference) = image.get("reference")
         {
-            judge(context, reference, image.get("pullPolicy"));
+            evaluate(context, reference, image.get("pullPolicy"));
         }
     }
 }
 
-fn judge<'c>(
+fn evaluate<'c>(
     context: &'c WorkloadContext,
     node: Node,
     policy: Option<Node>,
@@ -51,7 +51,7 @@ fn judge<'c>(
     }
     // Without a policy, no tag and `latest` mean `Always`, and any other `IfNotPresent`:
     // <https://kubernetes.io/docs/concepts/containers/images/#imagepullpolicy-defaulting>.
-    let is_pulled_anew = match policy {
+    let is_always_pulled = match policy {
         Some(policy) => policy.text() == "Always",
         None => image.tag.is_none_or(|tag| tag == "latest"),
     };
@@ -77,10 +77,10 @@ fn judge<'c>(
     };
     // A run-once task probably wants the newest image, but not a stale cached copy.
     let is_task = context.workload.runs_once();
-    if is_nowhere(&image) || is_task && is_pulled_anew {
+    if is_local_only(&image) || is_task && is_always_pulled {
         violation.severity(Severity::Info);
     }
-    let policy = policy.filter(|_| !is_pulled_anew);
+    let policy = policy.filter(|_| !is_always_pulled);
     let keeps = |policy| context.label(policy, "nodes keep their cached copy");
     violation.labels(policy.map(keeps));
     Some(violation)

@@ -8,7 +8,7 @@ use crate::value::ImageReference;
 const OFFICIAL: &[&str] = table!("official-images");
 
 /// Whether the image is in no registry, because it is built locally or replaced by Skaffold or kustomize.
-pub(super) fn is_nowhere(image: &ImageReference) -> bool {
+pub(super) fn is_local_only(image: &ImageReference) -> bool {
     image.host.is_none() && !image.path.contains('/') && !is_official(image)
 }
 

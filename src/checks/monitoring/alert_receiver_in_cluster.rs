@@ -1,7 +1,7 @@
 //! Alerts whose receivers all run in the cluster.
 
 use super::alerting::configurations;
-use super::inside::Inside;
+use super::inside::InClusterHosts;
 use crate::rule::SetContext;
 
 pub(crate) fn check(context: &SetContext) {
@@ -17,7 +17,7 @@ pub(crate) fn check(context: &SetContext) {
     if channels.is_empty() {
         return;
     }
-    let inside = Inside::of(context);
+    let inside = InClusterHosts::of(context);
     let mut marks = Vec::new();
     for (object, channel) in channels {
         let namespace = context.objects[object].namespace.as_deref();

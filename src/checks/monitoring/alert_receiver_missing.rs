@@ -9,8 +9,8 @@ use crate::yaml::Node;
 
 pub(crate) fn check(context: &SetContext) {
     let configurations = configurations(context);
-    let is_anybody_told = configurations.iter().any(|one| !one.active().is_empty());
-    if is_anybody_told {
+    let has_active_receiver = configurations.iter().any(|one| !one.active().is_empty());
+    if has_active_receiver {
         for one in configurations.iter() {
             without_critical(context, one);
         }

@@ -204,14 +204,14 @@ impl<'t> Route<'t> {
         &'r self,
         label: &str,
         is_value: &dyn Fn(&str) -> bool,
-    ) -> Option<Selected<'r, 't>> {
+    ) -> Option<RouteMatch<'r, 't>> {
         let selects = self.matchers.iter().any(|matcher| {
             matcher.name == label
                 && matches!(&*matcher.operator, "=" | "=~")
                 && is_value(&matcher.value)
         });
         if selects {
-            return Some(Selected {
+            return Some(RouteMatch {
                 route: self,
                 receiver: self.receiver.as_deref(),
                 repeat: self.repeat.as_ref(),
@@ -219,7 +219,7 @@ impl<'t> Route<'t> {
         }
         let mut below = self.routes.iter();
         let found = below.find_map(|route| route.selecting(label, is_value))?;
-        Some(Selected {
+        Some(RouteMatch {
             route: found.route,
             receiver: found.receiver.or(self.receiver.as_deref()),
             repeat: found.repeat.or(self.repeat.as_ref()),
@@ -253,7 +253,7 @@ impl<'t> Route<'t> {
 
 /// The result of a route search.
 #[derive(Debug)]
-pub(super) struct Selected<'r, 't> {
+pub(super) struct RouteMatch<'r, 't> {
     pub(super) route: &'r Route<'t>,
     pub(super) receiver: Option<&'r str>,
     pub(super) repeat: Option<&'r (Anchor<'static, 't>, String)>,

@@ -1,7 +1,7 @@
 //! Monitoring without an external heartbeat.
 
 use super::alerting::{Alerting, Origin, configurations};
-use super::inside::Inside;
+use super::inside::InClusterHosts;
 use crate::manifest::ObjectSet;
 use crate::rule::{Anchor, Diagnostic, SetContext};
 use crate::value::duration;
@@ -24,15 +24,15 @@ const LONGEST_REPEAT: f64 = 15.0 * 60.0;
 
 pub(crate) fn check(context: &SetContext) {
     let configurations = configurations(context);
-    let told = configurations.iter().filter(|one| !one.active().is_empty());
-    let told: Vec<_> = told.collect();
-    if told.is_empty() || is_watched_otherwise(context) {
+    let configured = configurations.iter().filter(|one| !one.active().is_empty());
+    let configured: Vec<_> = configured.collect();
+    if configured.is_empty() || is_watched_otherwise(context) {
         return;
     }
-    let inside = Inside::of(context);
+    let inside = InClusterHosts::of(context);
     let mut found = Vec::new();
-    for one in &told {
-        match judge(context, one, &inside) {
+    for one in &configured {
+        match evaluate(context, one, &inside) {
             Verdict::Good => return,
             Verdict::Unrouted => {}
             Verdict::Bad(case, mark, message) => found.push((*one, case, mark, message)),
@@ -43,7 +43,10 @@ pub(crate) fn check(context: &SetContext) {
         return;
     }
     // A team's resource matches only alerts from its own namespace.
-    if let Some(one) = told.into_iter().find(|one| one.origin != Origin::Part) {
+    if let Some(one) = configured
+        .into_iter()
+        .find(|one| one.origin != Origin::Part)
+    {
         let object = &context.objects[one.object];
         violation(
             context,
@@ -61,9 +64,9 @@ pub(super) fn is_watched(set: &ObjectSet) -> bool {
     if is_watched_otherwise(set) {
         return true;
     }
-    let inside = Inside::of(set);
+    let inside = InClusterHosts::of(set);
     let all = configurations(set);
-    let mut verdicts = all.iter().map(|one| judge(set, one, &inside));
+    let mut verdicts = all.iter().map(|one| evaluate(set, one, &inside));
     verdicts.any(|verdict| matches!(verdict, Verdict::Good))
 }
 
@@ -74,7 +77,11 @@ enum Verdict<'t> {
     Bad(&'static str, Anchor<'static, 't>, String),
 }
 
-fn judge<'t>(set: &ObjectSet<'t>, one: &Alerting<'t>, inside: &Inside<'_, 't>) -> Verdict<'t> {
+fn evaluate<'t>(
+    set: &ObjectSet<'t>,
+    one: &Alerting<'t>,
+    inside: &InClusterHosts<'_, 't>,
+) -> Verdict<'t> {
     let is_always = |value: &str| {
         let name = value.to_ascii_lowercase().replace(['-', '_'], "");
         ALWAYS.iter().any(|part| name.contains(part))

@@ -9,7 +9,7 @@ use crate::manifest::{ObjectSet, Workload, host_of, service_of_host};
 use crate::yaml::Node;
 
 /// Hosts of a set's workloads that are routed from outside.
-pub(super) struct Inside<'s, 't> {
+pub(super) struct InClusterHosts<'s, 't> {
     graph: Graph<'s, 't>,
     routed: FxHashMap<Cow<'t, str>, usize>,
 }
@@ -20,7 +20,7 @@ const RELAYS: &[&str] = &[
     "signal", "sms", "smtp", "sns", "teams", "telegram",
 ];
 
-impl<'s, 't> Inside<'s, 't> {
+impl<'s, 't> InClusterHosts<'s, 't> {
     pub(super) fn of(set: &'s ObjectSet<'t>) -> Self {
         let graph = set.graph();
         let mut routed = FxHashMap::default();
@@ -42,7 +42,7 @@ impl<'s, 't> Inside<'s, 't> {
             return false;
         };
         if let Some(&workload) = self.routed.get(&*host) {
-            return !self.hands_on(workload);
+            return !self.might_forward(workload);
         }
         let Some((name, of, is_named)) = service_of_host(&host, namespace) else {
             return false;
@@ -53,14 +53,14 @@ impl<'s, 't> Inside<'s, 't> {
                 let is_here = kind.as_deref() != Some("ExternalName")
                     && service.root.at("/spec/selector").is_some();
                 let mut pods = self.graph.workloads_of(index);
-                is_here && !is_relay(name) && !pods.any(|edge| self.hands_on(edge.to.object))
+                is_here && !is_relay(name) && !pods.any(|edge| self.might_forward(edge.to.object))
             }
             None => is_named && !is_relay(name),
         }
     }
 
     /// Whether a workload has an external address to which it might forward alerts.
-    fn hands_on(&self, workload: usize) -> bool {
+    fn might_forward(&self, workload: usize) -> bool {
         let Some(workload) = self.graph.workload(workload) else {
             return true;
         };

@@ -13,8 +13,8 @@ const MESSAGE: &str = "stores metrics only in the cluster that it monitors";
 
 pub(crate) fn check(context: &SetContext) {
     use ClusterRole::{Monitoring, Tools};
-    let is_where_others_report = matches!(context.cluster.role, Some(Monitoring | Tools));
-    if is_where_others_report {
+    let is_monitoring_cluster = matches!(context.cluster.role, Some(Monitoring | Tools));
+    if is_monitoring_cluster {
         return;
     }
     let missing = |parent| Anchor::missing(parent, "remoteWrite");

@@ -38,11 +38,11 @@ pub(crate) fn check(context: &SetContext) {
             continue;
         }
         let message = match what {
-            Offer::Port(name) => format!(
+            MetricsEvidence::Port(name) => format!(
                 "metrics port `{name}` of {} is not scraped",
                 workload.object
             ),
-            Offer::Annotation => format!(
+            MetricsEvidence::Annotation => format!(
                 "the Prometheus operator ignores the scrape annotation of {}",
                 workload.object
             ),
@@ -95,7 +95,7 @@ fn covered(set: &ObjectSet) -> FxHashSet<usize> {
 }
 
 /// The evidence that a workload exposes metrics.
-enum Offer {
+enum MetricsEvidence {
     Port(String),
     Annotation,
 }
@@ -109,7 +109,7 @@ const PORTS: &[&str] = &[
     "prometheus",
 ];
 
-fn offered<'t>(workload: Workload<'_, 't>) -> Option<(Offer, Anchor<'static, 't>)> {
+fn offered<'t>(workload: Workload<'_, 't>) -> Option<(MetricsEvidence, Anchor<'static, 't>)> {
     let containers = workload.pod.containers();
     let ports = containers
         .filter_map(|container| container.node.get("ports"))
@@ -120,10 +120,10 @@ fn offered<'t>(workload: Workload<'_, 't>) -> Option<(Offer, Anchor<'static, 't>
         PORTS.contains(&&*name) || name.ends_with("-metrics")
     });
     if let Some(name) = by_name {
-        let offer = Offer::Port(name.text().into_owned());
+        let offer = MetricsEvidence::Port(name.text().into_owned());
         return Some((offer, Anchor::Value(name)));
     }
     let annotations = workload.pod.annotations()?;
     let scrape = annotations.get("prometheus.io/scrape")?;
-    (scrape.text() == "true").then_some((Offer::Annotation, Anchor::Key(scrape)))
+    (scrape.text() == "true").then_some((MetricsEvidence::Annotation, Anchor::Key(scrape)))
 }

@@ -22,7 +22,7 @@ const KINDS: &[(&str, &str)] = &[
 const SELECTING: &[&str] = &["Prometheus", "PrometheusAgent", "ThanosRuler"];
 
 /// Maximum number of selecting objects, to bound the work on hostile input.
-const MOST: usize = 32;
+const MAX_ITEMS: usize = 32;
 
 pub(crate) fn check(context: &SetContext) {
     let objects = || {
@@ -32,7 +32,7 @@ pub(crate) fn check(context: &SetContext) {
     };
     let selecting: Vec<_> = objects()
         .filter(|(_, object)| SELECTING.contains(&&*object.kind))
-        .take(MOST)
+        .take(MAX_ITEMS)
         .collect();
     // Other agents also read monitors, with their own selectors.
     let has_others = [WorkloadRole::TelemetryAgent, WorkloadRole::MetricsAgent]
@@ -61,7 +61,7 @@ pub(crate) fn check(context: &SetContext) {
         if choices.any(|choice| choice.takes(object, labels, &namespaces)) {
             continue;
         }
-        judge(context, index, object, field, &selecting);
+        evaluate(context, index, object, field, &selecting);
     }
 }
 
@@ -70,7 +70,7 @@ fn is_exporter(set: &ObjectSet, index: usize) -> bool {
     set.objects[index].name.contains("exporter")
 }
 
-fn judge<'t>(
+fn evaluate<'t>(
     context: &SetContext<'_, 't>,
     index: usize,
     object: &Object<'t>,

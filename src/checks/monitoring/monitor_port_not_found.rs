@@ -2,7 +2,7 @@
 
 use std::borrow::Cow;
 
-use super::monitors::{Monitor, Scraped, Targets, monitors};
+use super::monitors::{Monitor, ScrapeKind, Targets, monitors};
 use crate::manifest::ObjectSet;
 use crate::rule::SetContext;
 use crate::value::{near, placeholder};
@@ -23,27 +23,27 @@ pub(crate) fn check(context: &SetContext) {
             continue;
         }
         for endpoint in monitor.endpoints() {
-            judge(context, monitor, endpoint, &selected);
+            evaluate(context, monitor, endpoint, &selected);
         }
     }
 }
 
-fn judge(
+fn evaluate(
     context: &SetContext,
     monitor: &Monitor,
     endpoint: Node,
     selected: &[usize],
 ) -> Option<()> {
     let (node, names) = match (monitor.scraped, endpoint.get("port")) {
-        (Scraped::Services, Some(port)) => (port, service_ports(context, selected)),
-        (Scraped::Pods, Some(port)) => (port, pod_ports(context, selected)?),
+        (ScrapeKind::Services, Some(port)) => (port, service_ports(context, selected)),
+        (ScrapeKind::Pods, Some(port)) => (port, pod_ports(context, selected)?),
         (_, None) => {
             let target = endpoint
                 .get("targetPort")
                 .filter(|target| target.as_i64().is_none())?;
             let pods = match monitor.scraped {
-                Scraped::Services => pods_of(context, selected)?,
-                Scraped::Pods => selected.to_vec(),
+                ScrapeKind::Services => pods_of(context, selected)?,
+                ScrapeKind::Pods => selected.to_vec(),
             };
             (target, pod_ports(context, &pods)?)
         }

@@ -1,6 +1,6 @@
 //! Monitors that select nothing.
 
-use super::monitors::{Monitor, Scraped, Targets, monitors};
+use super::monitors::{Monitor, ScrapeKind, Targets, monitors};
 use crate::finding::{Confidence, ObjectName};
 use crate::manifest::graph::MissingReason;
 use crate::manifest::{Object, ObjectSet};
@@ -50,11 +50,15 @@ pub(crate) fn check(context: &SetContext) {
         {
             continue;
         }
-        judge(context, monitor, &targets);
+        evaluate(context, monitor, &targets);
     }
 }
 
-fn judge<'t>(context: &SetContext<'_, 't>, monitor: &Monitor<'_, 't>, targets: &Targets<'_, 't>) {
+fn evaluate<'t>(
+    context: &SetContext<'_, 't>,
+    monitor: &Monitor<'_, 't>,
+    targets: &Targets<'_, 't>,
+) {
     let first = targets.population(monitor).next();
     let what = monitor.scraped.words();
     let object = &context.objects[monitor.index];
@@ -99,7 +103,7 @@ fn elsewhere(set: &ObjectSet, monitor: &Monitor) -> Option<ObjectName> {
     } = monitor.object;
     let namespace = namespace.as_deref();
     let mut here = set.graph().named(("", "Service"), namespace, name);
-    let is_meant = matches!(monitor.scraped, Scraped::Services) && here.next().is_none();
+    let is_meant = matches!(monitor.scraped, ScrapeKind::Services) && here.next().is_none();
     is_meant.then(|| ObjectName {
         api_version: "v1".to_owned(),
         kind: "Service".to_owned(),

@@ -33,13 +33,13 @@ const SYSTEMS: &[(&str, &str, &str, &str)] = &[
 ];
 
 /// Maximum number of objects per kind to search for storage servers.
-const MOST_COMPARED: usize = 1024;
+const MAX_COMPARED: usize = 1024;
 
 pub(crate) fn check(context: &SetContext) {
     let mut found = Vec::new();
     for (index, object) in context.indexed() {
         if object.group() == GROUP && matches!(&*object.kind, "Prometheus" | "Alertmanager") {
-            found.extend(judge(context, index, object));
+            found.extend(evaluate(context, index, object));
         }
     }
     // An external heartbeat would detect the stall.
@@ -48,7 +48,7 @@ pub(crate) fn check(context: &SetContext) {
     }
 }
 
-fn judge<'c, 't>(
+fn evaluate<'c, 't>(
     context: &'c SetContext<'_, 't>,
     index: usize,
     object: &Object<'t>,
@@ -67,7 +67,7 @@ fn judge<'c, 't>(
         let mut servers = context
             .graph()
             .of_kind((group, kind), None)
-            .take(MOST_COMPARED);
+            .take(MAX_COMPARED);
         let server = servers
             .find(|(_, server)| server.kind != "DaemonSet" || server.name == "longhorn-manager");
         Some((server?.0, words))

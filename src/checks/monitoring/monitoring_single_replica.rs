@@ -11,11 +11,11 @@ pub(crate) fn check(context: &SetContext) {
     for (index, object) in context.indexed() {
         if object.group() == GROUP && matches!(&*object.kind, "Prometheus" | "Alertmanager") {
             let is_patched = context.graph().is_patched_at(index);
-            of_resource(context, index, object, is_patched);
+            check_resource(context, index, object, is_patched);
         }
     }
     for release in releases(context).filter(|release| !release.has_more) {
-        of_release(context, &release);
+        check_release(context, &release);
     }
     let mut seen = None;
     for &(index, role) in context.graph().roles() {
@@ -46,7 +46,7 @@ const PARTS: &[(&str, &str, &str)] = &[
     ("alertmanager", "alertmanagerSpec", "Alertmanager"),
 ];
 
-fn of_release(context: &SetContext, release: &Release) {
+fn check_release(context: &SetContext, release: &Release) {
     for (part, spec, what) in PARTS {
         let part = release.values.get(part);
         let enabled = part.and_then(|part| part.get("enabled"));
@@ -73,7 +73,7 @@ fn single(object: &Object) -> String {
     format!("{object} has a single replica and stops when its node fails")
 }
 
-fn of_resource(
+fn check_resource(
     context: &SetContext,
     index: usize,
     object: &Object,

@@ -10,7 +10,7 @@ use crate::rule::{Anchor, SetContext};
 pub(crate) fn check(context: &SetContext) {
     let is_patched = |index: usize| context.graph().is_patched_at(index);
     for (index, object) in context.indexed() {
-        of_operator(context, index, object, is_patched(index));
+        check_operator(context, index, object, is_patched(index));
     }
     for server in servers(context) {
         let mark = match server.data() {
@@ -36,13 +36,13 @@ pub(crate) fn check(context: &SetContext) {
             .info_if(writes_out);
     }
     for release in releases(context) {
-        of_release(context, &release, is_patched(release.object));
+        check_release(context, &release, is_patched(release.object));
     }
 }
 
 /// The chart also defaults to an `emptyDir`:
 /// <https://github.com/prometheus-community/helm-charts/blob/main/charts/kube-prometheus-stack/values.yaml>.
-fn of_release(context: &SetContext, release: &Release, is_patched: bool) -> Option<()> {
+fn check_release(context: &SetContext, release: &Release, is_patched: bool) -> Option<()> {
     let values = release.values;
     let spec = values.at("/prometheus/prometheusSpec");
     let has = |field: &str| spec.is_some_and(|spec| spec.get(field).is_some());
@@ -70,7 +70,7 @@ fn of_release(context: &SetContext, release: &Release, is_patched: bool) -> Opti
 }
 
 /// Checks custom resources whose storage defaults to an `emptyDir`.
-fn of_operator(
+fn check_operator(
     context: &SetContext,
     index: usize,
     object: &Object,

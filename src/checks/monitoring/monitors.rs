@@ -13,18 +13,18 @@ use crate::yaml::Node;
 pub(super) const GROUP: &str = "monitoring.coreos.com";
 
 /// Maximum number of candidates per monitor, to bound the work on hostile input.
-const MOST_COMPARED: usize = 1024;
+const MAX_COMPARED: usize = 1024;
 
 /// The kind of target that a monitor scrapes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Scraped {
+pub(super) enum ScrapeKind {
     /// Services, by their own labels.
     Services,
     /// Pods, by those of their template.
     Pods,
 }
 
-impl Scraped {
+impl ScrapeKind {
     /// Its name in messages.
     pub(super) fn words(self) -> &'static str {
         match self {
@@ -40,7 +40,7 @@ pub(super) struct Monitor<'s, 't> {
     /// Its index in the set.
     pub(super) index: usize,
     pub(super) object: &'s Object<'t>,
-    pub(super) scraped: Scraped,
+    pub(super) scraped: ScrapeKind,
     pub(super) selector: Selector<'t>,
     /// The selector's node.
     pub(super) node: Node<'t>,
@@ -65,8 +65,8 @@ pub(super) fn monitors<'s, 't>(set: &'s ObjectSet<'t>) -> Vec<Monitor<'s, 't>> {
 impl<'s, 't> Monitor<'s, 't> {
     fn of(index: usize, object: &'s Object<'t>) -> Option<Self> {
         let scraped = match &*object.kind {
-            "ServiceMonitor" if object.group() == GROUP => Scraped::Services,
-            "PodMonitor" if object.group() == GROUP => Scraped::Pods,
+            "ServiceMonitor" if object.group() == GROUP => ScrapeKind::Services,
+            "PodMonitor" if object.group() == GROUP => ScrapeKind::Pods,
             _ => return None,
         };
         let node = object.root.at("/spec/selector")?;
@@ -111,8 +111,8 @@ impl<'s, 't> Monitor<'s, 't> {
     /// Returns the scrape endpoints.
     pub(super) fn endpoints(&self) -> impl Iterator<Item = Node<'t>> + use<'t> {
         let list = match self.scraped {
-            Scraped::Services => "/spec/endpoints",
-            Scraped::Pods => "/spec/podMetricsEndpoints",
+            ScrapeKind::Services => "/spec/endpoints",
+            ScrapeKind::Pods => "/spec/podMetricsEndpoints",
         };
         self.object.root.items_at(list)
     }
@@ -155,28 +155,28 @@ impl<'s, 't> Targets<'s, 't> {
     }
 
     /// Returns the labels that a monitor matches for the object at this index.
-    pub(super) fn labels(&self, scraped: Scraped, index: usize) -> Option<Node<'t>> {
+    pub(super) fn labels(&self, scraped: ScrapeKind, index: usize) -> Option<Node<'t>> {
         match scraped {
-            Scraped::Services => self.set.objects[index].root.at("/metadata/labels"),
-            Scraped::Pods => self.set.workload(index)?.pod.labels(),
+            ScrapeKind::Services => self.set.objects[index].root.at("/metadata/labels"),
+            ScrapeKind::Pods => self.set.workload(index)?.pod.labels(),
         }
     }
 
     /// Returns the candidates in a monitor's namespaces, regardless of labels.
     pub(super) fn population(&self, monitor: &Monitor<'_, 't>) -> impl Iterator<Item = usize> {
         let all = match monitor.scraped {
-            Scraped::Services => &self.all[0],
-            Scraped::Pods => &self.all[1],
+            ScrapeKind::Services => &self.all[0],
+            ScrapeKind::Pods => &self.all[1],
         };
-        let all = all.iter().take(MOST_COMPARED).copied();
+        let all = all.iter().take(MAX_COMPARED).copied();
         all.filter(|&index| monitor.looks_into(self.set.objects[index].namespace.as_deref()))
     }
 
     /// Returns the objects that a monitor selects.
     pub(super) fn selected(&self, monitor: &Monitor<'_, 't>) -> Vec<usize> {
         let (by_label, all) = match monitor.scraped {
-            Scraped::Services => (&self.services, &self.all[0]),
-            Scraped::Pods => (&self.pods, &self.all[1]),
+            ScrapeKind::Services => (&self.services, &self.all[0]),
+            ScrapeKind::Pods => (&self.pods, &self.all[1]),
         };
         let asked = monitor.selector.equalities().map(|(key, value)| {
             let key = (Cow::Owned(key.to_owned()), Cow::Owned(value.to_owned()));
@@ -192,7 +192,7 @@ impl<'s, 't> Targets<'s, 't> {
         };
         candidates
             .iter()
-            .take(MOST_COMPARED)
+            .take(MAX_COMPARED)
             .filter(is_selected)
             .copied()
             .collect()

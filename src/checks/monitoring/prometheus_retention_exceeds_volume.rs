@@ -12,7 +12,7 @@ use crate::yaml::Node;
 pub(crate) fn check(context: &SetContext) {
     for (index, object) in context.indexed() {
         if object.is(GROUP, "Prometheus") {
-            of_operator(context, index, object);
+            check_operator(context, index, object);
         }
     }
     for server in servers(context) {
@@ -48,7 +48,7 @@ pub(crate) fn check(context: &SetContext) {
     }
 }
 
-fn of_operator(context: &SetContext, index: usize, object: &Object) -> Option<()> {
+fn check_operator(context: &SetContext, index: usize, object: &Object) -> Option<()> {
     let room = object
         .root
         .at("/spec/storage/volumeClaimTemplate/spec/resources/requests/storage")?;

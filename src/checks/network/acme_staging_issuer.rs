@@ -60,7 +60,7 @@ pub(crate) fn check(context: &SetContext) {
     };
     let served = served(context);
     for (index, object) in context.indexed() {
-        let Some((node, kind)) = asked_by(object).filter(|_| !is_marked(object)) else {
+        let Some((node, kind)) = issuer_reference(object).filter(|_| !is_marked(object)) else {
             continue;
         };
         let Some(issuer) = issuer(object, &kind, &node.text()) else {
@@ -106,7 +106,7 @@ pub(crate) fn check(context: &SetContext) {
 }
 
 /// Returns the name and kind of the issuer that an object uses.
-fn asked_by<'t>(object: &Object<'t>) -> Option<(Node<'t>, String)> {
+fn issuer_reference<'t>(object: &Object<'t>) -> Option<(Node<'t>, String)> {
     let root = object.root;
     match (object.group(), &*object.kind) {
         ("networking.k8s.io", "Ingress") | ("gateway.networking.k8s.io", "Gateway") => {

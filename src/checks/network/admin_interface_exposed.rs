@@ -43,7 +43,7 @@ const IMAGES: &[&str] = &[
 ];
 
 /// Annotations that enable authentication at a proxy.
-const ASKING: &[&str] = &[
+const AUTH_ANNOTATIONS: &[&str] = &[
     "alb.ingress.kubernetes.io/auth-type",
     "haproxy.org/auth-type",
     "ingress.kubernetes.io/auth-type",
@@ -56,7 +56,7 @@ const ASKING: &[&str] = &[
 ];
 
 /// Images of authenticating sidecars.
-const ASKING_IMAGES: &[&str] = &["kube-rbac-proxy", "oauth2-proxy"];
+const AUTH_IMAGES: &[&str] = &["kube-rbac-proxy", "oauth2-proxy"];
 
 pub(crate) fn check(context: &WorkloadContext) -> Option<()> {
     let workload = context.workload;
@@ -65,13 +65,13 @@ pub(crate) fn check(context: &WorkloadContext) -> Option<()> {
     }
     let images = || workload.pod.images();
     let extra: Vec<&str> = context.params.strings("extra").collect();
-    let is_surface = |image: &Node| is_one_of(*image, IMAGES) || is_one_of(*image, &extra);
-    let image = images().find(is_surface)?;
-    if images().any(|image| is_one_of(image, ASKING_IMAGES)) {
+    let is_admin_interface = |image: &Node| is_one_of(*image, IMAGES) || is_one_of(*image, &extra);
+    let image = images().find(is_admin_interface)?;
+    if images().any(|image| is_one_of(image, AUTH_IMAGES)) {
         return None;
     }
     let mut ways = exposures(context, workload).into_iter();
-    let exposure = ways.find(|way| !asks(context, way))?;
+    let exposure = ways.find(|way| !authenticates(context, way))?;
     let what = "has an admin interface exposed";
     violation(context, image, &exposure, what).likely();
     Some(())
@@ -84,12 +84,14 @@ fn is_one_of(image: Node, names: &[&str]) -> bool {
 }
 
 /// Whether an entry point restricts access or delegates authentication.
-fn asks(set: &ObjectSet, way: &Exposure) -> bool {
+fn authenticates(set: &ObjectSet, way: &Exposure) -> bool {
     let object = &set.objects[way.entry];
     let is_filtered = way
         .route
         .is_some_and(|route| is_filtered(set.graph(), route));
     is_filtered
-        || ASKING.iter().any(|key| object.annotation(key).is_some())
+        || AUTH_ANNOTATIONS
+            .iter()
+            .any(|key| object.annotation(key).is_some())
         || object.root.is_filled("/spec/loadBalancerSourceRanges")
 }

@@ -8,7 +8,7 @@ use crate::manifest::ObjectSet;
 use crate::yaml::Node;
 
 /// A use of a TLS Secret.
-pub(super) struct Served<'t> {
+pub(super) struct TlsUse<'t> {
     /// The Ingress or Gateway.
     pub(super) object: usize,
     /// The reference to the Secret.
@@ -21,8 +21,8 @@ pub(super) struct Served<'t> {
 pub(super) type SecretName<'t> = (Option<Cow<'t, str>>, Cow<'t, str>);
 
 /// Returns all uses, by Secret.
-pub(super) fn served<'t>(set: &ObjectSet<'t>) -> FxHashMap<SecretName<'t>, Vec<Served<'t>>> {
-    let mut found: FxHashMap<SecretName<'t>, Vec<Served<'t>>> = FxHashMap::default();
+pub(super) fn served<'t>(set: &ObjectSet<'t>) -> FxHashMap<SecretName<'t>, Vec<TlsUse<'t>>> {
+    let mut found: FxHashMap<SecretName<'t>, Vec<TlsUse<'t>>> = FxHashMap::default();
     for (index, object) in set.indexed() {
         let entries = match (object.group(), &*object.kind) {
             ("networking.k8s.io", "Ingress") => of_ingress(object.root),
@@ -32,7 +32,7 @@ pub(super) fn served<'t>(set: &ObjectSet<'t>) -> FxHashMap<SecretName<'t>, Vec<S
         for (namespace, secret, hosts) in entries {
             let namespace = namespace.or_else(|| object.namespace.clone());
             let all = found.entry((namespace, secret.text())).or_default();
-            all.push(Served {
+            all.push(TlsUse {
                 object: index,
                 secret,
                 hosts,

@@ -2,7 +2,7 @@
 //!
 //! <https://docs.cilium.io/en/stable/security/policy/intro/>
 
-use super::policy::MOST_COMPARED;
+use super::policy::MAX_COMPARED;
 use crate::manifest::graph::Graph;
 use crate::manifest::{Object, Selector, Workload};
 use crate::yaml::Node;
@@ -21,7 +21,7 @@ pub(super) fn choosing<'s, 't>(
 ) -> impl Iterator<Item = Node<'t>> {
     let of_namespace = graph.of_kind((GROUP, "CiliumNetworkPolicy"), namespace);
     let of_cluster = graph.of_kind((GROUP, CLUSTERWIDE), None);
-    let policies = of_namespace.chain(of_cluster).take(MOST_COMPARED);
+    let policies = of_namespace.chain(of_cluster).take(MAX_COMPARED);
     let specs = policies.flat_map(|(_, object)| specs(object));
     specs.filter(move |spec| chooses(*spec, workload))
 }

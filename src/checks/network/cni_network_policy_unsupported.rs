@@ -29,7 +29,7 @@ const ENGINES: &[&str] = &[
 ];
 
 /// Maximum number of workloads to search for a policy controller, to bound the work on hostile input.
-const MOST_COMPARED: usize = 1024;
+const MAX_COMPARED: usize = 1024;
 
 pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     let data = context.node.entries_at("data");
@@ -45,7 +45,7 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
         .of_kind(("networking.k8s.io", "NetworkPolicy"), None)
         .next();
     let has_other = |&kind: &(&str, &str)| graph.of_kind(kind, None).next().is_some();
-    let mut workloads = context.workloads().take(MOST_COMPARED);
+    let mut workloads = context.workloads().take(MAX_COMPARED);
     let has_engine = workloads.any(|workload| {
         let mut images = workload.pod.images();
         images.any(|image| is_engine(&image.text()))

@@ -21,7 +21,7 @@ const ADDRESS_ANNOTATIONS: &[&str] = &[
 ];
 
 /// Maximum number of workloads to compare per host port, to bound the work on hostile input.
-const MOST_COMPARED: usize = 16;
+const MAX_COMPARED: usize = 16;
 
 /// An address that must be unique in the cluster.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -42,7 +42,7 @@ pub(crate) fn check(context: &SetContext) {
         for (address, node) in of_service(service) {
             let (other, place) = *first.entry(address.clone()).or_insert((index, node));
             if other != index {
-                of_address(context, &address, (other, place), (index, node));
+                check_address(context, &address, (other, place), (index, node));
                 break;
             }
         }
@@ -101,7 +101,7 @@ fn is_address(text: &str) -> bool {
     address.is_ok_and(|address| !address.is_unspecified()) && !placeholder::is_unknown(text)
 }
 
-fn of_address(
+fn check_address(
     context: &SetContext,
     address: &Address,
     (other, place): Claim,
@@ -149,9 +149,9 @@ fn host_ports(context: &SetContext) {
                 other.is_some_and(|other| meet(workload, node, other, *place))
             });
             if let Some(&rival) = rival {
-                of_port(context, port, rival, (workload.index, node));
+                check_port(context, port, rival, (workload.index, node));
             }
-            if earlier.len() < MOST_COMPARED {
+            if earlier.len() < MAX_COMPARED {
                 earlier.push((workload.index, node));
             }
         }
@@ -218,7 +218,7 @@ fn is_apart<'t>(
     one.is_some() && other.is_some() && one != other
 }
 
-fn of_port(context: &SetContext, port: i64, (other, place): Claim, (index, node): Claim) {
+fn check_port(context: &SetContext, port: i64, (other, place): Claim, (index, node): Claim) {
     let object = &context.objects[other];
     let message = format!("host port `{port}` is already used by {object}");
     let violation = context

@@ -16,7 +16,7 @@ pub(super) struct Exposure<'s, 't> {
 }
 
 /// Maximum number of Services per workload and routes per Service, to bound the work on hostile input.
-const MOST: usize = 64;
+const MAX_ITEMS: usize = 64;
 
 /// Returns all paths. A directly exposed Service comes before its routes.
 pub(super) fn exposures<'s, 't>(
@@ -25,7 +25,7 @@ pub(super) fn exposures<'s, 't>(
 ) -> Vec<Exposure<'s, 't>> {
     let graph = set.graph();
     let mut found = Vec::new();
-    for edge in graph.services_of(workload).take(MOST) {
+    for edge in graph.services_of(workload).take(MAX_ITEMS) {
         let service = edge.from.object;
         let selects = (
             service,
@@ -39,7 +39,7 @@ pub(super) fn exposures<'s, 't>(
                 way: vec![(service, node, words), selects.clone()],
             });
         }
-        for (route, edge) in graph.routes_to(service).take(MOST) {
+        for (route, edge) in graph.routes_to(service).take(MAX_ITEMS) {
             let object = &set.objects[route.object];
             let words = format!("routed by {object}");
             found.push(Exposure {
@@ -53,7 +53,7 @@ pub(super) fn exposures<'s, 't>(
 }
 
 /// Returns the object and node that expose a Service.
-pub(super) fn way_to<'t>(set: &ObjectSet<'t>, service: usize) -> Option<(usize, Node<'t>)> {
+pub(super) fn entry_point_of<'t>(set: &ObjectSet<'t>, service: usize) -> Option<(usize, Node<'t>)> {
     if let Some((node, _)) = opened(&set.objects[service]) {
         return Some((service, node));
     }

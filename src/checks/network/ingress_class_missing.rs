@@ -17,7 +17,7 @@ const TAKES_ALL: &[&str] = &[
 const TAKES_ALL_FLAGS: &[&str] = &["watch-ingress-without-class", "empty-ingress-class"];
 
 /// Maximum number of classes and controllers, to bound the work on hostile input.
-const MOST_COMPARED: usize = 64;
+const MAX_COMPARED: usize = 64;
 
 pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     let spec = context
@@ -26,13 +26,17 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
         .filter(|_| class(context.node).is_none())?;
     let graph = context.graph();
     let kind = ("networking.k8s.io", "IngressClass");
-    let classes: Vec<_> = graph.of_kind(kind, None).take(MOST_COMPARED).collect();
+    let classes: Vec<_> = graph.of_kind(kind, None).take(MAX_COMPARED).collect();
     let (first, object) = classes.first()?;
     let takes = |(_, class): &(usize, &Object)| takes_all(class);
     // GKE's built-in controller serves them:
     // <https://cloud.google.com/kubernetes-engine/docs/concepts/ingress#controller_summary>.
     let is_gke = context.cluster.managed.as_deref() == Some("gke");
-    if is_gke || classes.iter().any(takes) || is_told(context) || graph.is_patched() {
+    if is_gke
+        || classes.iter().any(takes)
+        || has_classless_controller(context)
+        || graph.is_patched()
+    {
         return None;
     }
     let message = format!(
@@ -58,12 +62,12 @@ fn takes_all(class: &Object) -> bool {
 }
 
 /// Whether a controller in the set is configured to serve classless Ingresses.
-fn is_told(set: &ObjectSet) -> bool {
+fn has_classless_controller(set: &ObjectSet) -> bool {
     let controllers = set
         .graph()
         .with_role(crate::manifest::WorkloadRole::IngressController);
     let mut objects = controllers
-        .take(MOST_COMPARED)
+        .take(MAX_COMPARED)
         .map(|index| &set.objects[index]);
     objects.any(|object| {
         let text = object.root.raw();

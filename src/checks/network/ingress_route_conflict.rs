@@ -21,7 +21,7 @@ const SHARING: &[&str] = &[
 ];
 
 /// Maximum number of paths per object, to bound the work on hostile input.
-const MOST_PATHS: usize = 1024;
+const MAX_PATHS: usize = 1024;
 
 /// Class or Gateway, host, path and path type.
 type Key<'t> = (Cow<'t, str>, Cow<'t, str>, Cow<'t, str>, Cow<'t, str>);
@@ -124,7 +124,7 @@ fn of_route<'t>(object: &Object<'t>) -> Vec<Path<'t>> {
             let all = parents
                 .iter()
                 .flat_map(|parent| hosts.iter().map(move |host| (parent, host)));
-            for (parent, host) in all.take(MOST_PATHS.saturating_sub(found.len())) {
+            for (parent, host) in all.take(MAX_PATHS.saturating_sub(found.len())) {
                 found.push(Path {
                     key: (
                         parent.clone().into(),

@@ -3,7 +3,7 @@
 use crate::rule::ObjectContext;
 
 /// Maximum number of workloads per Service, to bound the work on hostile input.
-const MOST_COMPARED: usize = 64;
+const MAX_COMPARED: usize = 64;
 
 pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     let policy = context.node.at("/spec/internalTrafficPolicy");
@@ -11,7 +11,7 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     let edges = context
         .graph()
         .workloads_of(context.index)
-        .take(MOST_COMPARED);
+        .take(MAX_COMPARED);
     let selected: Vec<_> = edges
         .filter_map(|edge| Some((edge, context.workload(edge.to.object)?)))
         .filter(|(_, workload)| workload.is_long_running())

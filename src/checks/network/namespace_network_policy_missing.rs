@@ -1,7 +1,7 @@
 //! Namespaces without a NetworkPolicy.
 
 use super::cilium;
-use super::policy::{self, Direction, MOST_COMPARED, OTHER_POLICIES};
+use super::policy::{self, Direction, MAX_COMPARED, OTHER_POLICIES};
 use crate::manifest::Object;
 use crate::rule::ObjectContext;
 
@@ -13,7 +13,7 @@ pub(crate) fn check(context: &ObjectContext) {
     let graph = context.graph();
     let name = Some(&*object.name);
     let has_other = |&kind: &(&str, &str)| {
-        let mut policies = graph.of_kind(kind, name).take(MOST_COMPARED);
+        let mut policies = graph.of_kind(kind, name).take(MAX_COMPARED);
         policies.any(|(_, policy)| {
             policy.kind != cilium::CLUSTERWIDE || cilium::may_hold_everywhere(policy)
         })
@@ -23,7 +23,7 @@ pub(crate) fn check(context: &ObjectContext) {
     }
     let mut policies = graph
         .of_kind(("networking.k8s.io", "NetworkPolicy"), name)
-        .take(MOST_COMPARED);
+        .take(MAX_COMPARED);
     let is_strict = context.params.is_set("default-deny");
     if policies.any(|(_, policy)| !is_strict || denies_by_default(policy)) {
         return;

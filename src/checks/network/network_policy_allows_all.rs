@@ -7,9 +7,9 @@ use crate::yaml::Node;
 
 pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     let spec = context.node.get("spec")?;
-    let says_nothing = !spec.has_any(&["podSelector", "ingress", "egress"]);
+    let is_filler = !spec.has_any(&["podSelector", "ingress", "egress"]);
     let object = context.object;
-    if says_nothing && !spec.is_empty() {
+    if is_filler && !spec.is_empty() {
         let place = Anchor::missing(spec, "podSelector");
         let message =
             format!("{object} has no `podSelector` and isolates every pod in its namespace");
@@ -58,7 +58,7 @@ fn opening<'t>(rule: Node<'t>, direction: Direction) -> Option<Node<'t>> {
             let except = block.is_filled("except");
             matches!(cidr.as_deref(), Some("0.0.0.0/0" | "::/0")) && !except
         };
-        let everybody = peer.get("namespaceSelector").filter(|namespaces| {
+        let broad_subject_name = peer.get("namespaceSelector").filter(|namespaces| {
             let all =
                 Selector::new(Some(*namespaces)).is_some_and(|one| one.keys().next().is_none());
             let pods = Selector::new(peer.get("podSelector"));
@@ -67,6 +67,6 @@ fn opening<'t>(rule: Node<'t>, direction: Direction) -> Option<Node<'t>> {
         block
             .filter(is_whole)
             .and_then(|block| block.get("cidr"))
-            .or(everybody)
+            .or(broad_subject_name)
     })
 }

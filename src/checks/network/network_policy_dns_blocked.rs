@@ -1,6 +1,6 @@
 //! Egress policies that block DNS.
 
-use super::policy::{self, Direction, MOST_COMPARED, OTHER_POLICIES};
+use super::policy::{self, Direction, MAX_COMPARED, OTHER_POLICIES};
 use crate::manifest::{Object, Selector};
 use crate::rule::{Anchor, ObjectContext};
 use crate::value::placeholder;
@@ -112,7 +112,7 @@ fn is_complemented(context: &ObjectContext) -> bool {
     let mut others = graph
         .of_kind(kind, namespace)
         .filter(|(other, _)| *other != context.index)
-        .take(MOST_COMPARED);
+        .take(MAX_COMPARED);
     others.any(|(_, other)| {
         let spec = other.root.get("spec");
         let mut rules = spec
@@ -133,6 +133,6 @@ fn overlaps(
 ) -> bool {
     let mut asked = other.equalities();
     let is_wider = asked.all(|pair| own.equalities().any(|own| own == pair));
-    let mut pods = context.graph().chosen(own, namespace).take(MOST_COMPARED);
+    let mut pods = context.graph().chosen(own, namespace).take(MAX_COMPARED);
     is_wider || pods.any(|workload| policy::chooses(other, workload))
 }

@@ -1,7 +1,7 @@
 //! Workloads that no NetworkPolicy selects.
 
 use super::cilium;
-use super::policy::{self, Direction, MOST_COMPARED, OTHER_POLICIES};
+use super::policy::{self, Direction, MAX_COMPARED, OTHER_POLICIES};
 use crate::rule::WorkloadContext;
 
 pub(crate) fn check(context: &WorkloadContext) {
@@ -23,7 +23,7 @@ pub(crate) fn check(context: &WorkloadContext) {
     let of_cilium: Vec<_> = cilium::choosing(graph, namespace, workload).collect();
     let policies = graph
         .of_kind(("networking.k8s.io", "NetworkPolicy"), namespace)
-        .take(MOST_COMPARED);
+        .take(MAX_COMPARED);
     let choosing: Vec<_> = policies
         .filter(|(_, object)| {
             policy::selector(object).is_none_or(|one| policy::chooses(&one, workload))

@@ -1,6 +1,6 @@
 //! Workloads that are exposed outside the cluster.
 
-use super::exposure::{exposures, violation, way_to};
+use super::exposure::{entry_point_of, exposures, violation};
 use crate::manifest::Object;
 use crate::rule::{ObjectContext, SetContext};
 
@@ -26,7 +26,7 @@ fn unseen(context: &SetContext, service: usize) -> Option<()> {
     if graph.workloads_of(service).next().is_some() || is_dangling() {
         return None;
     }
-    let (entry, node) = way_to(context, service)?;
+    let (entry, node) = entry_point_of(context, service)?;
     let name = &context.objects[service].name;
     let opened = if entry == service {
         format!("Service `{name}` is exposed")

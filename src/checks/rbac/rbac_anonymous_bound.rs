@@ -21,31 +21,32 @@ pub(crate) fn check(context: &SetContext) {
         .filter(|it| access::is_binding(it.object))
     {
         let (context, binding) = (&context, context.object);
-        let everybody =
-            access::subjects(binding).filter_map(|bound| Some((bound, Crowd::of(bound)?)));
-        if is_for_everybody(binding) {
-            let mut anonymous = everybody.filter(|(_, crowd)| *crowd == Crowd::Anonymous);
+        let broad_subject_name =
+            access::subjects(binding).filter_map(|bound| Some((bound, BroadSubject::of(bound)?)));
+        if is_public_by_design(binding) {
+            let mut anonymous = broad_subject_name
+                .filter(|(_, broad_subject)| *broad_subject == BroadSubject::Anonymous);
             let first = anonymous.next();
             if let Some((bound, _)) = first {
-                of_kubernetes(context, binding, bound);
+                check_kubernetes(context, binding, bound);
             }
         } else {
-            for (bound, crowd) in everybody {
-                judge(context, binding, bound, crowd, &access);
+            for (bound, broad_subject) in broad_subject_name {
+                evaluate(context, binding, bound, broad_subject, &access);
             }
         }
     }
 }
 
 /// Whether the binding is built in or meant for nodes and clients without credentials.
-fn is_for_everybody(binding: &Object) -> bool {
+fn is_public_by_design(binding: &Object) -> bool {
     access::is_reserved(&binding.name)
         || binding.namespace.as_deref() == Some("kube-public")
         || PUBLIC.contains(&&*binding.root.text_or_empty("/roleRef/name"))
 }
 
 /// Reports a built-in public binding for review.
-fn of_kubernetes(context: &ObjectContext, binding: &Object, bound: Node) {
+fn check_kubernetes(context: &ObjectContext, binding: &Object, bound: Node) {
     let name = bound.get("name").unwrap_or(bound);
     let message = format!("{} `{}` allows anonymous reads", binding.kind, binding.name);
     context.report(name, message).case("built-in");
@@ -53,13 +54,13 @@ fn of_kubernetes(context: &ObjectContext, binding: &Object, bound: Node) {
 
 /// A subject that covers many users.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Crowd {
+enum BroadSubject {
     Anonymous,
     Users,
     Pods,
 }
 
-impl Crowd {
+impl BroadSubject {
     fn of(subject: Node) -> Option<Self> {
         let (kind, name) = access::who(subject);
         match (&*kind, &*name) {
@@ -81,7 +82,13 @@ impl Crowd {
     }
 }
 
-fn judge(context: &ObjectContext, binding: &Object, bound: Node, crowd: Crowd, access: &Access) {
+fn evaluate(
+    context: &ObjectContext,
+    binding: &Object,
+    bound: Node,
+    broad_subject: BroadSubject,
+    access: &Access,
+) {
     let rules = access.bound_by(binding).map(|role| access.rules(role));
     let rules: Option<Vec<_>> =
         rules.map(|rules| rules.into_iter().map(|(_, rule)| rule).collect());
@@ -92,7 +99,7 @@ fn judge(context: &ObjectContext, binding: &Object, bound: Node, crowd: Crowd, a
         return;
     }
     let (case, powerful) = match rules.as_deref() {
-        _ if crowd == Crowd::Anonymous => ("anonymous", ""),
+        _ if broad_subject == BroadSubject::Anonymous => ("anonymous", ""),
         Some(rules) if rules.iter().any(|rule| is_powerful(*rule)) => {
             ("authenticated-powerful", " powerful")
         }
@@ -106,7 +113,7 @@ fn judge(context: &ObjectContext, binding: &Object, bound: Node, crowd: Crowd, a
         "{} `{}` grants a{powerful} role to {}",
         binding.kind,
         binding.name,
-        crowd.words()
+        broad_subject.words()
     );
     let role = binding.root.at("/roleRef/name");
     context

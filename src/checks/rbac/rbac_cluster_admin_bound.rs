@@ -38,9 +38,9 @@ pub(crate) fn check(context: &SetContext) {
         }
         let is_managed = access::is_managed(binding);
         if !is_managed && (is_named || full.contains(&role)) {
-            judge(context, binding);
+            evaluate(context, binding);
         } else if !is_managed && binding.kind == "ClusterRoleBinding" {
-            of_every_namespace(context, binding);
+            check_every_namespace(context, binding);
         }
     }
 }
@@ -58,7 +58,7 @@ fn by_name(context: &ObjectContext) -> Option<()> {
 }
 
 /// Reports a cluster-wide binding of `admin` or `edit`.
-fn of_every_namespace(context: &ObjectContext, binding: &Object) -> Option<()> {
+fn check_every_namespace(context: &ObjectContext, binding: &Object) -> Option<()> {
     let role = binding.root.at("/roleRef/name")?;
     let first = access::subjects(binding).next()?;
     let name = role.text();
@@ -70,7 +70,7 @@ fn of_every_namespace(context: &ObjectContext, binding: &Object) -> Option<()> {
     Some(())
 }
 
-fn judge(context: &ObjectContext, binding: &Object) -> Option<()> {
+fn evaluate(context: &ObjectContext, binding: &Object) -> Option<()> {
     let is_cluster_wide = binding.kind == "ClusterRoleBinding";
     let scope = if is_cluster_wide {
         "the cluster"
@@ -80,7 +80,7 @@ fn judge(context: &ObjectContext, binding: &Object) -> Option<()> {
     let role = binding.root.at("/roleRef/name")?;
     let mut others = Vec::new();
     for bound in access::subjects(binding) {
-        match everybody(bound).filter(|_| is_cluster_wide) {
+        match broad_subject_name(bound).filter(|_| is_cluster_wide) {
             Some(who) => {
                 let message = format!("{who} can do anything in {scope}");
                 context
@@ -129,7 +129,7 @@ fn is_operator(subject: Node) -> bool {
 }
 
 /// Describes a subject that covers many users or pods.
-fn everybody(subject: Node) -> Option<String> {
+fn broad_subject_name(subject: Node) -> Option<String> {
     let (kind, name) = access::who(subject);
     match (&*kind, &*name) {
         ("ServiceAccount", "default") => {

@@ -19,7 +19,7 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
         context.report(name, message).case("resource-name");
         return None;
     }
-    if rule.is_beyond_us() {
+    if rule.is_undecidable() {
         return None;
     }
     if rule.misspelled_group(context).is_none() {
@@ -55,7 +55,7 @@ impl<'t> Rule<'t> {
     }
 
     /// Whether the rule covers all groups or contains a placeholder.
-    fn is_beyond_us(&self) -> bool {
+    fn is_undecidable(&self) -> bool {
         let all = self.groups.iter().chain(&self.resources).chain(&self.verbs);
         let mut all = all.map(|node| node.text());
         self.groups.iter().any(|group| group.text() == "*")
@@ -270,7 +270,7 @@ fn quoted(group: &str) -> String {
 }
 
 /// Verbs from other APIs that RBAC does not have.
-const NO_VERBS: &[&str] = &[
+const FOREIGN_VERBS: &[&str] = &[
     "add", "all", "any", "apply", "describe", "edit", "exec", "modify", "post", "put", "read",
     "remove", "view", "write",
 ];
@@ -289,7 +289,7 @@ fn unknown_verb(context: &ObjectContext, node: Node) {
             .copied()
             .filter(|known| known.len() > 1),
     );
-    let is_none = NO_VERBS.contains(&&*lower);
+    let is_none = FOREIGN_VERBS.contains(&&*lower);
     let hint: Cow<'_, str> = match meant {
         Some(meant) if !is_none => format!("; did you mean `{meant}`?").into(),
         _ if is_none => "".into(),

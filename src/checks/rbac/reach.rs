@@ -17,12 +17,12 @@ pub(super) type Account<'t> = (Cow<'t, str>, Cow<'t, str>);
 
 /// The accounts that can take over the cluster.
 pub(super) struct Reach<'t> {
-    powers: Vec<Power<'t>>,
+    powers: Vec<Takeover<'t>>,
     by_account: FxHashMap<Account<'t>, usize>,
 }
 
 /// The permission that lets an account take over the cluster.
-pub(super) struct Power<'t> {
+pub(super) struct Takeover<'t> {
     account: Account<'t>,
     /// The rule's case: `cluster-admin`, `takeover`, or `escalation` through another account.
     pub(super) case: &'static str,
@@ -59,14 +59,14 @@ impl<'t> Reach<'t> {
         };
         let mut steps: FxHashMap<Cow<'t, str>, Steps<'t>> = FxHashMap::default();
         for account in accounts(set) {
-            reach.judge(&access, account, &mut steps);
+            reach.evaluate(&access, account, &mut steps);
         }
         reach.follow(&running(set), steps);
         reach
     }
 
     /// Looks up an account. If its namespace is unknown, its name must be unique.
-    pub(super) fn power(&self, namespace: Option<&str>, name: &str) -> Option<&Power<'t>> {
+    pub(super) fn power(&self, namespace: Option<&str>, name: &str) -> Option<&Takeover<'t>> {
         let found = match namespace {
             Some(namespace) => self
                 .by_account
@@ -82,7 +82,7 @@ impl<'t> Reach<'t> {
     }
 
     /// Returns a label for each step from the account to the takeover.
-    pub(super) fn way(&self, power: &Power<'t>) -> Vec<Label> {
+    pub(super) fn way(&self, power: &Takeover<'t>) -> Vec<Label> {
         let mut way = power.steps.clone();
         let mut next = power.next;
         while let Some(power) = next
@@ -100,7 +100,7 @@ impl<'t> Reach<'t> {
     }
 
     /// Records an account's strongest direct permission, or else its possible steps.
-    fn judge(
+    fn evaluate(
         &mut self,
         access: &Access<'_, 't>,
         account: Account<'t>,
@@ -114,7 +114,7 @@ impl<'t> Reach<'t> {
         let mut taken: Vec<(Cow<'t, str>, Control, Vec<Label>)> = Vec::new();
         for (binding, _) in access.bindings(&user, &groups) {
             let is_everywhere = binding.kind == "ClusterRoleBinding";
-            for (right, labels) in rights(access, binding) {
+            for (right, labels) in permissions(access, binding) {
                 if is_everywhere {
                     let Some((case, words)) = right.takeover() else {
                         continue;
@@ -128,7 +128,7 @@ impl<'t> Reach<'t> {
             }
         }
         if let Some((case, words, labels)) = worst {
-            return self.add(Power {
+            return self.add(Takeover {
                 account,
                 case,
                 words: words.to_owned(),
@@ -150,7 +150,7 @@ impl<'t> Reach<'t> {
         }
     }
 
-    fn add(&mut self, power: Power<'t>) {
+    fn add(&mut self, power: Takeover<'t>) {
         self.by_account
             .insert(power.account.clone(), self.powers.len());
         self.powers.push(power);
@@ -178,7 +178,7 @@ impl<'t> Reach<'t> {
                 }
                 let (namespace, name) = &account;
                 pending.push_back(self.powers.len());
-                self.add(Power {
+                self.add(Takeover {
                     account: step.account,
                     case: "escalation",
                     words: format!("{} as `{namespace}/{name}`", step.words),
@@ -191,13 +191,13 @@ impl<'t> Reach<'t> {
 }
 
 /// A rule, or the permissions of a built-in role.
-enum Right<'t> {
+enum Permission<'t> {
     Rule(Node<'t>),
     Everything,
     Editing,
 }
 
-impl Right<'_> {
+impl Permission<'_> {
     fn takeover(&self) -> Option<(&'static str, &'static str)> {
         match self {
             Self::Rule(rule) => takeover(*rule),
@@ -215,7 +215,10 @@ impl Right<'_> {
 }
 
 /// Returns a binding's permissions, with labels for the binding and the rule.
-fn rights<'t>(access: &Access<'_, 't>, binding: &Object<'t>) -> Vec<(Right<'t>, Vec<Label>)> {
+fn permissions<'t>(
+    access: &Access<'_, 't>,
+    binding: &Object<'t>,
+) -> Vec<(Permission<'t>, Vec<Label>)> {
     let Some(name) = binding.root.at("/roleRef/name") else {
         return Vec::new();
     };
@@ -224,8 +227,8 @@ fn rights<'t>(access: &Access<'_, 't>, binding: &Object<'t>) -> Vec<(Right<'t>, 
         access::bound_name(binding).is_some_and(|(kind, ..)| kind == "ClusterRole");
     // <https://kubernetes.io/docs/reference/access-authn-authz/rbac/#user-facing-roles>
     let built_in = match &*name.text() {
-        "cluster-admin" => Some(Right::Everything),
-        "admin" | "edit" => Some(Right::Editing),
+        "cluster-admin" => Some(Permission::Everything),
+        "admin" | "edit" => Some(Permission::Editing),
         _ => None,
     };
     if let Some(right) = built_in.filter(|_| is_cluster_role) {
@@ -235,7 +238,7 @@ fn rights<'t>(access: &Access<'_, 't>, binding: &Object<'t>) -> Vec<(Right<'t>, 
     let rules = rules.into_iter().flatten().map(|(role, rule)| {
         let resources = rule.get("resources").unwrap_or(rule);
         let granted = label_of(role, resources, "granted here");
-        (Right::Rule(rule), vec![bound.clone(), granted])
+        (Permission::Rule(rule), vec![bound.clone(), granted])
     });
     rules.collect()
 }

@@ -14,11 +14,11 @@ pub(crate) fn check(context: &SetContext) {
     let reach = Reach::of(context);
     let accounts = Accounts::of(context);
     for pod in context.each_pod() {
-        judge(&pod, pod.workload, &reach, &accounts);
+        evaluate(&pod, pod.workload, &reach, &accounts);
     }
 }
 
-fn judge<'t>(
+fn evaluate<'t>(
     context: &ObjectContext<'_, 't>,
     workload: Workload<'_, 't>,
     reach: &Reach<'t>,

@@ -27,7 +27,7 @@ pub(crate) fn check(context: &ContainerContext) {
     if names.iter().any(|name| placeholder::is_unknown(name)) {
         return;
     }
-    let imported = Imported::of(context);
+    let imported = EnvImports::of(context);
     for (at, variable) in variables.iter().enumerate() {
         let Some(value) = variable.get("value") else {
             continue;
@@ -78,13 +78,13 @@ fn items<'t>(node: Node<'t>, list: &str) -> Vec<Node<'t>> {
 }
 
 /// The variables that a container imports with `envFrom`.
-struct Imported {
+struct EnvImports {
     /// Whether a source is unknown and might define any variable.
     is_open: bool,
     keys: Vec<String>,
 }
 
-impl Imported {
+impl EnvImports {
     fn of(context: &ContainerContext) -> Self {
         let mut found = Self {
             // Operators can inject variables into the pods of their custom resources.

@@ -1,7 +1,7 @@
 //! Gateway API routes with a missing parent or backend.
 
 use super::missing::missing;
-use super::{MOST_COMPARED, MOST_OF_A_NAME};
+use super::{MAX_COMPARED, MAX_PER_NAME};
 use crate::finding::{Confidence, Severity};
 use crate::manifest::Object;
 use crate::manifest::graph::Wanted;
@@ -17,16 +17,12 @@ pub(crate) fn check(context: &ObjectContext) {
         class(context);
         return;
     }
-    for parent in context
-        .node
-        .items_at("/spec/parentRefs")
-        .take(MOST_COMPARED)
-    {
+    for parent in context.node.items_at("/spec/parentRefs").take(MAX_COMPARED) {
         on_gateway(context, object, parent);
     }
     let rules = context.node.items_at("/spec/rules");
     let backends = rules.flat_map(|rule| rule.items_at("/backendRefs"));
-    for backend in backends.take(MOST_COMPARED) {
+    for backend in backends.take(MAX_COMPARED) {
         to_service(context, object, backend);
     }
 }
@@ -59,7 +55,7 @@ fn on_gateway<'t>(
         .or_else(|| route.namespace.clone());
     let wanted = Wanted::new((GROUP, "Gateway"), namespace.as_deref(), &name);
     let named = graph.named((GROUP, "Gateway"), namespace.as_deref(), &name);
-    let gateways: Vec<_> = named.take(MOST_OF_A_NAME).collect();
+    let gateways: Vec<_> = named.take(MAX_PER_NAME).collect();
     let [(other, gateway)] = gateways[..] else {
         // If several Gateways match, assume that one of them fits.
         let is_absent = gateways.is_empty();
@@ -74,7 +70,7 @@ fn on_gateway<'t>(
     let listeners: Vec<_> = gateway
         .root
         .items_at("/spec/listeners")
-        .take(MOST_COMPARED)
+        .take(MAX_COMPARED)
         .collect();
     let place = gateway.root.at("/spec/listeners")?;
     let section = parent.get("sectionName");
@@ -96,11 +92,11 @@ fn on_gateway<'t>(
         return Some(());
     }
     let (own, there) = (route.namespace.as_deref()?, gateway.namespace.as_deref()?);
-    let is_shut = |listener: &&Node<'t>| {
+    let is_restricted = |listener: &&Node<'t>| {
         let from = listener.text_at("/allowedRoutes/namespaces/from");
         from.is_none_or(|from| from == "Same")
     };
-    let is_out = own != there && !meant.is_empty() && meant.iter().all(is_shut);
+    let is_out = own != there && !meant.is_empty() && meant.iter().all(is_restricted);
     if is_out {
         let message =
             format!("Gateway `{name}` accepts routes only from its own namespace `{there}`");
@@ -132,7 +128,7 @@ fn to_service<'t>(
         .text_at("namespace")
         .or_else(|| route.namespace.clone());
     let named = graph.named(("", "Service"), namespace.as_deref(), &name);
-    let services: Vec<_> = named.take(MOST_OF_A_NAME).collect();
+    let services: Vec<_> = named.take(MAX_PER_NAME).collect();
     let Some((other, service)) = services.first() else {
         let wanted = Wanted::new(("", "Service"), namespace.as_deref(), &name);
         missing(context, context.index, node, wanted)?.case("backend");
@@ -190,7 +186,7 @@ fn is_granted(context: &ObjectContext, route: &Object, there: &str) -> bool {
     let graph = context.graph();
     let mut grants = graph
         .of_kind((GROUP, "ReferenceGrant"), Some(there))
-        .take(MOST_COMPARED);
+        .take(MAX_COMPARED);
     grants.any(|(_, grant)| {
         grant.root.items_at("/spec/from").any(|from| {
             let namespace = from.text_at("namespace");

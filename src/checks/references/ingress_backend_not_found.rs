@@ -1,7 +1,7 @@
 //! Ingresses that send requests to a Service, or a port of one, that does not exist.
 
 use super::missing::missing;
-use super::{MOST_COMPARED, MOST_OF_A_NAME};
+use super::{MAX_COMPARED, MAX_PER_NAME};
 use crate::manifest::Object;
 use crate::manifest::graph::Wanted;
 use crate::manifest::graph::only_redirects;
@@ -20,9 +20,9 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
         .flat_map(Node::items)
         .filter_map(|path| path.get("backend"));
     let default = spec.get("defaultBackend").or_else(|| spec.get("backend"));
-    for backend in backends.chain(default).take(MOST_COMPARED) {
+    for backend in backends.chain(default).take(MAX_COMPARED) {
         if let Some((name, port)) = named(backend) {
-            judge(context, name, port);
+            evaluate(context, name, port);
         }
     }
     Some(())
@@ -40,7 +40,7 @@ fn named(backend: Node<'_>) -> Option<(Node<'_>, Option<Node<'_>>)> {
     }
 }
 
-fn judge<'t>(
+fn evaluate<'t>(
     context: &ObjectContext<'_, 't>,
     node: Node<'t>,
     port: Option<Node<'t>>,
@@ -55,7 +55,7 @@ fn judge<'t>(
     let namespace = context.object.namespace.as_deref();
     let services: Vec<_> = graph
         .named(("", "Service"), namespace, &name)
-        .take(MOST_OF_A_NAME)
+        .take(MAX_PER_NAME)
         .collect();
     let Some((first, service)) = services.first() else {
         let wanted = Wanted::new(("", "Service"), namespace, &name);

@@ -28,7 +28,7 @@ mod unmatched;
 pub(super) mod volume_claim_ref_not_found;
 
 /// Maximum number of objects per name, to bound the work on hostile input.
-const MOST_OF_A_NAME: usize = 32;
+const MAX_PER_NAME: usize = 32;
 
 /// Maximum number of pods per Service or backends per Ingress, for the same reason.
-const MOST_COMPARED: usize = 256;
+const MAX_COMPARED: usize = 256;

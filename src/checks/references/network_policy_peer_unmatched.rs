@@ -1,6 +1,6 @@
 //! NetworkPolicy peers that match nothing.
 
-use super::MOST_COMPARED;
+use super::MAX_COMPARED;
 use super::unmatched::is_open;
 use crate::finding::Confidence;
 use crate::manifest::{Object, Selector};
@@ -22,7 +22,7 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
             .filter_map(|rule| rule.get(peers))
             .flat_map(Node::items)
     });
-    for peer in peers.take(MOST_COMPARED) {
+    for peer in peers.take(MAX_COMPARED) {
         match peer.get("namespaceSelector") {
             Some(node) => namespace(context, node),
             None => peer
@@ -63,7 +63,7 @@ fn namespace<'c, 't>(context: &'c ObjectContext<'_, 't>, node: Node<'t>) -> Opti
     let graph = context.graph();
     let mut namespaces = graph
         .of_kind(("", "Namespace"), None)
-        .take(MOST_COMPARED)
+        .take(MAX_COMPARED)
         .peekable();
     namespaces.peek()?;
     let is_given = selector.values().any(|value| GIVEN.contains(&value));

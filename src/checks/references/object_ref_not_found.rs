@@ -2,7 +2,7 @@
 
 use std::borrow::Cow;
 
-use super::MOST_COMPARED;
+use super::MAX_COMPARED;
 use super::missing::{missing, name_of};
 use crate::finding::Severity;
 use crate::manifest::Object;
@@ -11,7 +11,7 @@ use crate::rule::ObjectContext;
 use crate::yaml::Node;
 
 /// A reference to an object.
-struct Named<'t> {
+struct ObjectReference<'t> {
     /// The rule's case.
     case: &'static str,
     node: Node<'t>,
@@ -23,7 +23,7 @@ struct Named<'t> {
 /// Preinstalled StorageClasses, in addition to those with a known provisioner: AKS
 /// (<https://learn.microsoft.com/azure/aks/concepts-storage>), Docker Desktop, Longhorn, GKE
 /// (<https://cloud.google.com/kubernetes-engine/docs/concepts/persistent-volumes>), kind and minikube.
-const GIVEN_CLASSES: &[&str] = &[
+const PREINSTALLED_CLASSES: &[&str] = &[
     "default",
     "hostpath",
     "longhorn",
@@ -36,19 +36,19 @@ const CUSTOM_RESOURCE: &str = "custom-resource";
 
 pub(crate) fn check(context: &ObjectContext) {
     let pod = context.as_workload().map(|workload| workload.pod.spec);
-    for named in named(context.object, pod).into_iter().take(MOST_COMPARED) {
-        judge(context, &named);
+    for named in named(context.object, pod).into_iter().take(MAX_COMPARED) {
+        evaluate(context, &named);
     }
 }
 
-fn judge<'t>(context: &ObjectContext<'_, 't>, named: &Named<'t>) -> Option<()> {
+fn evaluate<'t>(context: &ObjectContext<'_, 't>, named: &ObjectReference<'t>) -> Option<()> {
     let name = named.node.text();
     let wanted = Wanted::new(
         (&named.group, &named.kind),
         named.namespace.as_deref(),
         &name,
     );
-    let is_given = GIVEN_CLASSES.contains(&&*name) || is_usual_class(&name);
+    let is_given = PREINSTALLED_CLASSES.contains(&&*name) || is_usual_class(&name);
     if named.kind == "StorageClass" && is_given && !context.cluster.complete {
         return None;
     }
@@ -71,7 +71,7 @@ fn judge<'t>(context: &ObjectContext<'_, 't>, named: &Named<'t>) -> Option<()> {
         return Some(());
     }
     let found = missing(context, context.index, named.node, wanted)?;
-    if let Some(kind) = twin(&named.kind) {
+    if let Some(kind) = other_scope_kind(&named.kind) {
         let other = context
             .graph()
             .named((wanted.group, kind), wanted.namespace, &name)
@@ -106,7 +106,7 @@ fn judge<'t>(context: &ObjectContext<'_, 't>, named: &Named<'t>) -> Option<()> {
 }
 
 /// Returns the cluster-scoped variant of a namespaced kind, or the reverse.
-fn twin(kind: &str) -> Option<&'static str> {
+fn other_scope_kind(kind: &str) -> Option<&'static str> {
     Some(match kind {
         "Issuer" => "ClusterIssuer",
         "ClusterIssuer" => "Issuer",
@@ -119,8 +119,8 @@ fn twin(kind: &str) -> Option<&'static str> {
 }
 
 /// Returns the object's references, except those that other rules check.
-fn named<'t>(object: &Object<'t>, pod: Option<Node<'t>>) -> Vec<Named<'t>> {
-    let places = Places { object };
+fn named<'t>(object: &Object<'t>, pod: Option<Node<'t>>) -> Vec<ObjectReference<'t>> {
+    let places = References { object };
     let mut found = Vec::new();
     if let Some(pod) = pod {
         found.extend(places.cluster_wide(
@@ -165,7 +165,7 @@ fn named<'t>(object: &Object<'t>, pod: Option<Node<'t>>) -> Vec<Named<'t>> {
     // Other rules check the references of the pod.
     let custom =
         custom_references(object).filter(|it| !pod.is_some_and(|pod| pod.holds(it.name.id())));
-    found.extend(custom.map(|reference| Named {
+    found.extend(custom.map(|reference| ObjectReference {
         case: match reference.group {
             "cert-manager.io" => "issuer",
             "external-secrets.io" => "secret-store",
@@ -181,11 +181,11 @@ fn named<'t>(object: &Object<'t>, pod: Option<Node<'t>>) -> Vec<Named<'t>> {
 }
 
 /// Collects the references of an object.
-struct Places<'o, 't> {
+struct References<'o, 't> {
     object: &'o Object<'t>,
 }
 
-impl<'t> Places<'_, 't> {
+impl<'t> References<'_, 't> {
     fn list(&self, pointer: &str) -> impl Iterator<Item = Node<'t>> + use<'t> {
         self.object.root.items_at(pointer)
     }
@@ -196,10 +196,10 @@ impl<'t> Places<'_, 't> {
         of: Node<'t>,
         pointer: &str,
         (group, kind): (&'static str, &'static str),
-    ) -> Option<Named<'t>> {
+    ) -> Option<ObjectReference<'t>> {
         // An empty name is not a reference.
         let node = of.at(pointer).filter(|node| !node.text().is_empty())?;
-        Some(Named {
+        Some(ObjectReference {
             case,
             node,
             group: group.into(),
@@ -209,9 +209,9 @@ impl<'t> Places<'_, 't> {
     }
 
     /// A Service that the API server calls.
-    fn service(&self, case: &'static str, of: Option<Node<'t>>) -> Option<Named<'t>> {
+    fn service(&self, case: &'static str, of: Option<Node<'t>>) -> Option<ObjectReference<'t>> {
         let of = of?;
-        Some(Named {
+        Some(ObjectReference {
             case,
             node: of.get("name")?,
             group: "".into(),
@@ -220,7 +220,7 @@ impl<'t> Places<'_, 't> {
         })
     }
 
-    fn of_admission(&self, out: &mut Vec<Named<'t>>) {
+    fn of_admission(&self, out: &mut Vec<ObjectReference<'t>>) {
         for webhook in self.list("/webhooks") {
             out.extend(self.service("webhook-service", webhook.at("/clientConfig/service")));
         }
@@ -238,7 +238,7 @@ impl<'t> Places<'_, 't> {
         ));
     }
 
-    fn of_core(&self, out: &mut Vec<Named<'t>>) {
+    fn of_core(&self, out: &mut Vec<ObjectReference<'t>>) {
         let root = self.object.root;
         let class = ("storage.k8s.io", "StorageClass");
         match &*self.object.kind {
@@ -258,7 +258,7 @@ impl<'t> Places<'_, 't> {
             "PersistentVolume" => {
                 let claim = root.at("/spec/claimRef");
                 out.extend(claim.and_then(|claim| {
-                    Some(Named {
+                    Some(ObjectReference {
                         case: "volume-claim",
                         node: claim.get("name")?,
                         group: "".into(),
@@ -279,7 +279,7 @@ impl<'t> Places<'_, 't> {
         }
     }
 
-    fn of_scaler(&self, out: &mut Vec<Named<'t>>) {
+    fn of_scaler(&self, out: &mut Vec<ObjectReference<'t>>) {
         for trigger in self.list("/spec/triggers") {
             if let Some(reference) = trigger.get("authenticationRef") {
                 let kind = reference.text_at("kind");
@@ -289,14 +289,14 @@ impl<'t> Places<'_, 't> {
         }
     }
 
-    fn of_application(&self, out: &mut Vec<Named<'t>>) {
+    fn of_application(&self, out: &mut Vec<ObjectReference<'t>>) {
         let project = self.object.root.at("/spec/project");
         // Argo CD creates this project.
         let project = project.filter(|project| !matches!(&*project.text(), "" | "default"));
         out.extend(project.map(|node| self.own("project", node, "argoproj.io", "AppProject")));
     }
 
-    fn of_flux(&self, out: &mut Vec<Named<'t>>) {
+    fn of_flux(&self, out: &mut Vec<ObjectReference<'t>>) {
         let sources = [
             "/spec/sourceRef",
             "/spec/chart/spec/sourceRef",
@@ -308,7 +308,7 @@ impl<'t> Places<'_, 't> {
         {
             let kind = source.text_or_empty("kind");
             let namespace = source.text_at("namespace");
-            out.extend(source.get("name").map(|node| Named {
+            out.extend(source.get("name").map(|node| ObjectReference {
                 namespace: namespace.or_else(|| self.object.namespace.clone()),
                 kind,
                 ..self.own("source", node, "source.toolkit.fluxcd.io", "")
@@ -323,10 +323,10 @@ impl<'t> Places<'_, 't> {
         of: Node<'t>,
         group: &'static str,
         kind: Cow<'t, str>,
-    ) -> Option<Named<'t>> {
+    ) -> Option<ObjectReference<'t>> {
         let is_cluster_wide = kind.starts_with("Cluster");
         let namespace = self.object.namespace.clone().filter(|_| !is_cluster_wide);
-        Some(Named {
+        Some(ObjectReference {
             kind,
             namespace,
             ..self.own(case, of.get("name")?, group, "")
@@ -339,8 +339,8 @@ impl<'t> Places<'_, 't> {
         node: Node<'t>,
         group: &'static str,
         kind: &'static str,
-    ) -> Named<'t> {
-        Named {
+    ) -> ObjectReference<'t> {
+        ObjectReference {
             case,
             node,
             group: group.into(),

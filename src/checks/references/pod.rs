@@ -1,7 +1,7 @@
 //! Shared checks for a pod's references to objects and keys.
 
 use super::missing::missing;
-use super::{MOST_COMPARED, MOST_OF_A_NAME};
+use super::{MAX_COMPARED, MAX_PER_NAME};
 use crate::manifest::Object;
 use crate::manifest::graph::{Reference, Referent, Wanted};
 use crate::rule::{Anchor, ObjectContext};
@@ -17,10 +17,10 @@ pub(super) fn check(context: &ObjectContext, to: Referent) {
     let needed = all
         .iter()
         .filter(|reference| reference.to == to && !reference.optional);
-    needed.for_each(|reference| judge(context, workload.index, reference));
+    needed.for_each(|reference| evaluate(context, workload.index, reference));
 }
 
-fn judge<'t>(context: &ObjectContext<'_, 't>, index: usize, reference: &Reference<'t>) {
+fn evaluate<'t>(context: &ObjectContext<'_, 't>, index: usize, reference: &Reference<'t>) {
     let name = reference.name.text();
     let wanted = Wanted::new(
         ("", reference.to.kind()),
@@ -30,7 +30,7 @@ fn judge<'t>(context: &ObjectContext<'_, 't>, index: usize, reference: &Referenc
     let graph = context.graph();
     let named: Vec<_> = graph
         .named((wanted.group, wanted.kind), wanted.namespace, wanted.name)
-        .take(MOST_OF_A_NAME)
+        .take(MAX_PER_NAME)
         .collect();
     let Some((first, object)) = named.first() else {
         missing(context, index, reference.name, wanted);
@@ -39,7 +39,7 @@ fn judge<'t>(context: &ObjectContext<'_, 't>, index: usize, reference: &Referenc
     let Some(mark) = data(object).next() else {
         return;
     };
-    for node in reference.keys().take(MOST_COMPARED) {
+    for node in reference.keys().take(MAX_COMPARED) {
         let key = node.text();
         let is_lacking = named.iter().all(|(_, object)| lacks(object, &key));
         let is_known = !placeholder::is_unknown(&key) && !graph.is_made(wanted);

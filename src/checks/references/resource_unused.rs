@@ -15,7 +15,7 @@ use crate::rule::{Params, SetContext};
 use crate::value::placeholder;
 
 /// Maximum number of unmounted claims to search for in other objects, to bound the work on hostile input.
-const MOST_SOUGHT: usize = 64;
+const MAX_SEARCHED: usize = 64;
 
 pub(crate) fn check(context: &SetContext) {
     if !context.graph().is_patched() {
@@ -51,9 +51,9 @@ fn claims(context: &SetContext, named: &Named) {
     let claims = context.of_kind("", "PersistentVolumeClaim");
     let unmounted = claims.filter(|(_, claim)| {
         let wanted = Wanted::new(("", &claim.kind), claim.namespace.as_deref(), &claim.name);
-        is_sought(claim) && !is_among(named, claim) && !graph.is_made(wanted)
+        is_candidate(claim) && !is_among(named, claim) && !graph.is_made(wanted)
     });
-    for (index, claim) in unmounted.take(MOST_SOUGHT) {
+    for (index, claim) in unmounted.take(MAX_SEARCHED) {
         let others = context.indexed();
         let mut others = others.filter(|(other, _)| *other != index);
         if !others.any(|(_, other)| other.root.raw().contains(&*claim.name)) {
@@ -67,7 +67,7 @@ fn claims(context: &SetContext, named: &Named) {
 fn objects(context: &SetContext, named: &Named, params: Params) {
     let sought = context.indexed();
     let sought = sought.filter(|(_, object)| {
-        is_for_others(object, params) && is_sought(object) && !is_among(named, object)
+        needs_reference(object, params) && is_candidate(object) && !is_among(named, object)
     });
     let sought: Vec<_> = sought.collect();
     if sought.is_empty() {
@@ -104,7 +104,7 @@ fn readable(set: &ObjectSet) -> Vec<&'static str> {
 }
 
 /// Whether an object has an effect only when it is referred to by name.
-fn is_for_others(object: &Object, params: Params) -> bool {
+fn needs_reference(object: &Object, params: Params) -> bool {
     let is_kind = match &*object.kind {
         "ConfigMap" => true,
         // Other Secret types are discovered by type.
@@ -132,7 +132,7 @@ fn is_for_others(object: &Object, params: Params) -> bool {
 }
 
 /// Whether the object has a known name and is not a cluster export.
-fn is_sought(claim: &Object) -> bool {
+fn is_candidate(claim: &Object) -> bool {
     !claim.name.is_empty() && !placeholder::is_unknown(&claim.name) && !claim.is_live()
 }
 

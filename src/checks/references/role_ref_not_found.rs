@@ -9,11 +9,11 @@ use crate::yaml::Node;
 const GROUP: &str = "rbac.authorization.k8s.io";
 
 /// Maximum number of subjects per binding, to bound the work on hostile input.
-const MOST_SUBJECTS: usize = 1024;
+const MAX_SUBJECTS: usize = 1024;
 
 pub(crate) fn check(context: &ObjectContext) {
     role(context);
-    let subjects = context.node.items_at("subjects").take(MOST_SUBJECTS);
+    let subjects = context.node.items_at("subjects").take(MAX_SUBJECTS);
     // Installers also bind roles for optional components.
     let is_here = |account: Node| {
         let (namespace, name) = (account.get("namespace"), account.get("name"));
@@ -45,7 +45,7 @@ pub(crate) fn check(context: &ObjectContext) {
         let is_of_platform = namespace == "kube-system" || namespace.starts_with("openshift-");
         let violation = missing(context, context.index, node, wanted);
         let violation = violation.map(|violation| match has_other || is_of_platform {
-            true => brought(violation),
+            true => lower_confidence(violation),
             false => violation,
         });
         if let Some(violation) = violation {
@@ -68,7 +68,7 @@ fn role(context: &ObjectContext) -> Option<()> {
     let wanted = Wanted::new((GROUP, &kind), namespace, &name);
     let violation = missing(context, context.index, node, wanted)?;
     if kind == "ClusterRole" {
-        brought(violation);
+        lower_confidence(violation);
         return Some(());
     }
     let graph = context.graph();
@@ -93,7 +93,7 @@ fn role(context: &ObjectContext) -> Option<()> {
 
 /// Lowers confidence for objects that other applications install, such as ClusterRoles. Their siblings in the files
 /// prove nothing.
-fn brought<'c>(violation: Diagnostic<'c>) -> Diagnostic<'c> {
+fn lower_confidence<'c>(violation: Diagnostic<'c>) -> Diagnostic<'c> {
     if violation.read(|it| it.confidence) == Confidence::Certain {
         return violation;
     }

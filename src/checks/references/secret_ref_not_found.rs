@@ -3,7 +3,7 @@
 use std::borrow::Cow;
 
 use super::missing::missing;
-use super::{MOST_COMPARED, pod};
+use super::{MAX_COMPARED, pod};
 use crate::finding::Severity;
 use crate::manifest::Object;
 use crate::manifest::graph::{MissingReason, Referent, Wanted};
@@ -13,7 +13,7 @@ use crate::yaml::Node;
 pub(crate) fn check(context: &ObjectContext) {
     pod::check(context, Referent::Secret);
     let pod = context.as_workload().map(|workload| workload.pod.spec);
-    for (case, node, namespace) in named(context.object, pod).into_iter().take(MOST_COMPARED) {
+    for (case, node, namespace) in named(context.object, pod).into_iter().take(MAX_COMPARED) {
         let wanted = Wanted {
             group: "",
             kind: "Secret",

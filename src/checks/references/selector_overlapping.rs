@@ -1,6 +1,6 @@
 //! Workloads that select each other's pods, and Services that mix two workloads.
 
-use super::MOST_COMPARED;
+use super::MAX_COMPARED;
 use super::alternatives::unless_alternatives;
 use crate::finding::Severity;
 use crate::manifest::{Selector, Workload};
@@ -34,7 +34,7 @@ fn mutual<'t>(context: &ObjectContext<'_, 't>, own: Workload<'_, 't>) -> Option<
     let namespace = own.object.namespace.as_deref();
     let chosen = context.graph().chosen(&selector, namespace);
     let mut earlier = chosen
-        .take(MOST_COMPARED)
+        .take(MAX_COMPARED)
         .filter(|other| other.index < own.index);
     let other = earlier.find(|other| {
         let selector = selector_of(*other);
@@ -92,7 +92,7 @@ fn is_same(one: Workload, other: Workload) -> bool {
 /// Reports a Service that selects two workloads with different ports.
 fn mixed(context: &ObjectContext) -> Option<()> {
     let index = context.index;
-    let edges = context.graph().workloads_of(index).take(MOST_COMPARED);
+    let edges = context.graph().workloads_of(index).take(MAX_COMPARED);
     let mut serving = edges
         .filter_map(|edge| Some((edge, context.workload(edge.to.object)?)))
         .filter(|(_, workload)| workload.is_long_running() && !has_track(*workload));

@@ -2,7 +2,7 @@
 
 use std::borrow::Cow;
 
-use super::MOST_COMPARED;
+use super::MAX_COMPARED;
 use crate::manifest::Workload;
 use crate::rule::ObjectContext;
 use crate::yaml::Node;
@@ -11,7 +11,7 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     let edges = context
         .graph()
         .workloads_of(context.index)
-        .take(MOST_COMPARED);
+        .take(MAX_COMPARED);
     let selected: Vec<_> = edges
         .filter_map(|edge| Some((edge, context.workload(edge.to.object)?)))
         .collect();
@@ -23,7 +23,7 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     }
     let finite = selected
         .iter()
-        .find(|(_, workload)| is_run_to_its_end(*workload));
+        .find(|(_, workload)| runs_to_completion(*workload));
     let (edge, workload) = finite?;
     let is_reached = !workload.is_helm_test() && has_a_port(context.node, *workload);
     let what = workload.object.to_string();
@@ -44,7 +44,7 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
 }
 
 /// Whether the workload is a Job or a release hook.
-fn is_run_to_its_end(workload: Workload) -> bool {
+fn runs_to_completion(workload: Workload) -> bool {
     matches!(&*workload.object.kind, "Job" | "CronJob") || workload.is_hook()
 }
 

@@ -2,7 +2,7 @@
 
 use std::borrow::Cow;
 
-use super::MOST_COMPARED;
+use super::MAX_COMPARED;
 use crate::finding::Severity;
 use crate::manifest::Workload;
 use crate::rule::{Diagnostic, ObjectContext};
@@ -12,7 +12,7 @@ use crate::yaml::Node;
 pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     let edges = context.graph().workloads_of(context.index);
     let selected: Vec<_> = edges
-        .take(MOST_COMPARED)
+        .take(MAX_COMPARED)
         .filter_map(|edge| Some((context.workload(edge.to.object)?, edge.to.node)))
         .filter(|(workload, _)| workload.is_long_running())
         .collect();
@@ -29,7 +29,7 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
         if is_there || text.contains("$(") || placeholder::is_unknown(&text) {
             continue;
         }
-        if let Some(violation) = judge(context, &selected, target) {
+        if let Some(violation) = evaluate(context, &selected, target) {
             violation.label(
                 (workload.index, *labels),
                 format!("the pods of {}", workload.object),
@@ -39,7 +39,7 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     Some(())
 }
 
-fn judge<'c, 't>(
+fn evaluate<'c, 't>(
     context: &'c ObjectContext<'_, 't>,
     selected: &[(Workload<'_, 't>, Node<'t>)],
     target: Node<'t>,

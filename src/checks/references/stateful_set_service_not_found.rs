@@ -30,7 +30,7 @@ pub(crate) fn check(context: &WorkloadContext) {
         return;
     };
     let label = |node| label_in(context, other, node, "Service defined here");
-    if let Some(selector) = stranger(service, context.workload) {
+    if let Some(selector) = mismatched_selector(service, context.workload) {
         let message = format!("Service `{name}` does not select the pods of {object}");
         context
             .report(node, message)
@@ -81,7 +81,7 @@ fn is_named(context: &WorkloadContext, service: &str) -> bool {
 }
 
 /// Returns the Service's selector if it does not match the workload's pods.
-fn stranger<'t>(service: &Object<'t>, workload: Workload) -> Option<Node<'t>> {
+fn mismatched_selector<'t>(service: &Object<'t>, workload: Workload) -> Option<Node<'t>> {
     let node = service.root.at("/spec/selector")?;
     let selector = Selector::of_map(Some(node))?;
     let labels = workload.pod.labels();

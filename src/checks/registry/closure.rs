@@ -15,7 +15,7 @@ use crate::rule::label_in;
 #[derive(Debug)]
 pub(super) struct Need {
     /// The workload's role, such as `the cluster DNS`, as the subject of the message.
-    pub(super) who: &'static str,
+    pub(super) subject_text: &'static str,
     /// The location that shows the dependency.
     pub(super) because: Option<Label>,
     pub(super) confidence: Confidence,
@@ -38,17 +38,17 @@ pub(super) fn need(registries: &Registries, pull: &Pull) -> Option<Need> {
 }
 
 impl Need {
-    fn certain(who: &'static str, because: Option<Label>) -> Self {
+    fn certain(subject_text: &'static str, because: Option<Label>) -> Self {
         Self {
-            who,
+            subject_text,
             because,
             confidence: Confidence::Certain,
         }
     }
 
-    fn likely(who: &'static str, because: Option<Label>) -> Self {
+    fn likely(subject_text: &'static str, because: Option<Label>) -> Self {
         Self {
-            who,
+            subject_text,
             because,
             confidence: Confidence::Likely,
         }
@@ -120,7 +120,7 @@ fn controller<'t>(
             .get("annotations")?
             .get("kubernetes.io/ingress.class")
     });
-    let told = told_class(graph.workload(object)?);
+    let told = configured_class(graph.workload(object)?);
     let confidence = match (&class, told) {
         (Some(class), Some(told)) if class.text() == told => Confidence::Certain,
         (Some(_), Some(_)) => return None,
@@ -130,14 +130,14 @@ fn controller<'t>(
     let words = format!("{} needs the controller", title(route));
     let because = label_in(graph.set, hop.end.object, node, words);
     Some(Need {
-        who: "the ingress controller",
+        subject_text: "the ingress controller",
         because: Some(because),
         confidence,
     })
 }
 
 /// The class that an ingress controller is started with: `--ingress-class=nginx`.
-fn told_class(workload: Workload) -> Option<String> {
+fn configured_class(workload: Workload) -> Option<String> {
     let containers = workload.pod.containers();
     let mut words = containers.flat_map(|container| container.node.items_at("args"));
     words.find_map(|word| {

@@ -52,7 +52,7 @@ pub(super) fn of<'s, 't>(graph: Graph<'s, 't>, registry: &Registry<'t>) -> Vec<E
 }
 
 /// Whether an entry point authenticates, restricts addresses, or delegates either.
-pub(super) fn asks(graph: Graph, exposure: &Exposure) -> bool {
+pub(super) fn authenticates(graph: Graph, exposure: &Exposure) -> bool {
     let Some((route, _)) = exposure.route else {
         // A node port is meant for the nodes. A load balancer is public unless it is restricted.
         let service = &graph.set.objects[exposure.object];

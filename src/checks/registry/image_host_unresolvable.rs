@@ -15,11 +15,11 @@ pub(crate) fn check(context: &SetContext) {
     let mirrored = std::cell::LazyCell::new(|| mirrored(context));
     let is_known = |host: &str| known.contains(host) || mirrored.contains(host);
     for image in crate::manifest::images_of_pods(context) {
-        judge(context, &image, &services, is_known);
+        evaluate(context, &image, &services, is_known);
     }
 }
 
-fn judge(
+fn evaluate(
     context: &SetContext,
     used: &crate::manifest::Image,
     services: &Services,

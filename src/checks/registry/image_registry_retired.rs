@@ -11,7 +11,7 @@ use crate::span::Location;
 use crate::value::ImageReference;
 
 /// Maximum number of additional images to label.
-const SHOWN: usize = 4;
+const MAX_LABELS: usize = 4;
 
 /// A retired prefix.
 struct Retired<'r> {
@@ -95,7 +95,7 @@ pub(crate) fn check(context: &SetContext) {
         groups[group].1.push(image);
     }
     for (which, images) in groups.iter() {
-        of_group(context, &retired[*which], images);
+        check_group(context, &retired[*which], images);
     }
 }
 
@@ -105,7 +105,7 @@ fn chart_of(template: Option<&str>) -> Option<&str> {
 }
 
 /// Reports a chart's images with the same retired prefix once.
-fn of_group<'t>(
+fn check_group<'t>(
     context: &SetContext<'_, 't>,
     retired: &Retired,
     images: &[Image<'t>],
@@ -118,7 +118,7 @@ fn of_group<'t>(
         more => format!(" ({} images)", more + 1),
     };
     let message = format!("`{prefix}` {}{more}", retired.what);
-    let labels = others.iter().take(SHOWN);
+    let labels = others.iter().take(MAX_LABELS);
     let labels =
         labels.map(|image| label_in(context, image.object, mark(image, prefix), "also affected"));
     context

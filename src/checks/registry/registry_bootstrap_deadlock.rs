@@ -7,7 +7,7 @@ use super::{closure, way};
 use crate::rule::{Diagnostic, SetContext, label_in};
 
 /// Maximum number of additional workloads to label.
-const SHOWN: usize = 4;
+const MAX_LABELS: usize = 4;
 
 pub(crate) fn check(context: &SetContext) -> Option<()> {
     let registries = Registries::of(context)?;
@@ -20,7 +20,7 @@ pub(crate) fn check(context: &SetContext) -> Option<()> {
     }
     let is_preloaded = NodeConfig::of(context).has_preloaded_images;
     for circle in cycles {
-        if let Some(violation) = of_registry(context, &registries, circle) {
+        if let Some(violation) = check_registry(context, &registries, circle) {
             violation.info_if(is_preloaded);
         }
     }
@@ -28,7 +28,7 @@ pub(crate) fn check(context: &SetContext) -> Option<()> {
 }
 
 /// Reports the first image that closes a registry's cycle.
-fn of_registry<'c, 't>(
+fn check_registry<'c, 't>(
     context: &'c SetContext<'_, 't>,
     registries: &Registries<'_, 't>,
     circle: Vec<(Pull<'t>, closure::Need)>,
@@ -37,17 +37,20 @@ fn of_registry<'c, 't>(
     let mut circle = circle.into_iter();
     let (pull, need) = circle.next()?;
     let host = host_of(&pull);
-    let message = format!("{} must run before `{host}` can serve it", need.who);
+    let message = format!(
+        "{} must run before `{host}` can serve it",
+        need.subject_text
+    );
     let mut labels = way::way(registries, &pull);
     labels.extend(need.because);
     let hops = labels.len();
-    labels.extend(circle.take(SHOWN).map(|(other, need)| {
+    labels.extend(circle.take(MAX_LABELS).map(|(other, need)| {
         let mark = host_mark(&other);
         label_in(
             set,
             other.image.object,
             mark,
-            format!("also blocks {}", need.who),
+            format!("also blocks {}", need.subject_text),
         )
     }));
     Some(

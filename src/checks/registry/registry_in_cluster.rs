@@ -11,7 +11,7 @@ use crate::rule::{Anchor, Diagnostic, SetContext, label_in};
 use crate::value::{ImageReference, placeholder};
 
 /// Maximum number of additional images to label.
-const SHOWN: usize = 4;
+const MAX_LABELS: usize = 4;
 
 pub(crate) fn check(context: &SetContext) {
     let registries = Registries::of(context);
@@ -23,7 +23,7 @@ pub(crate) fn check(context: &SetContext) {
         for mut pulls in by_registry {
             // Prefer ordinary clients. `registry-bootstrap-deadlock` reports the registry's dependencies.
             pulls.sort_by_cached_key(|pull| closure::need(registries, pull).is_some());
-            of_registry(context, registries, &pulls);
+            check_registry(context, registries, &pulls);
         }
     }
     if !context.params.is_set("assume-node-mirror") {
@@ -32,7 +32,7 @@ pub(crate) fn check(context: &SetContext) {
 }
 
 /// One violation for all images of a registry.
-fn of_registry<'t>(
+fn check_registry<'t>(
     context: &SetContext<'_, 't>,
     registries: &Registries<'_, 't>,
     pulls: &[Pull<'t>],
@@ -49,11 +49,11 @@ fn of_registry<'t>(
     let message = format!("image registry `{host}` runs in the same cluster{more}");
     let mut labels = way::way(registries, first);
     let hops = labels.len();
-    labels.extend(others.iter().take(SHOWN).map(|pull| {
+    labels.extend(others.iter().take(MAX_LABELS).map(|pull| {
         let image = &pull.image;
         label_in(set, image.object, host_mark(pull), "also pulled from there")
     }));
-    let is_mild = registry.is_mirror || registries.is_on_a_laptop;
+    let is_minor = registry.is_mirror || registries.is_on_a_laptop;
     context
         .report((first.image.object, host_mark(first)), message)
         .container(first.image.container.as_deref())
@@ -63,7 +63,7 @@ fn of_registry<'t>(
             registry.addresses[first.address].1.confidence,
             &host,
         ))
-        .info_if(is_mild);
+        .info_if(is_minor);
     Some(())
 }
 
@@ -117,7 +117,7 @@ fn loopback<'t>(context: &SetContext<'_, 't>, registries: Option<&Registries<'_,
         }
         let mark = Anchor::start_of(image.node, &image.text, host.len() + 1 + port.len());
         if let Some(&first) = by_port.get(port) {
-            if first.read(|it| it.labels.len()) < SHOWN {
+            if first.read(|it| it.labels.len()) < MAX_LABELS {
                 first.label((image.object, mark), "also pulled from there");
             }
             continue;

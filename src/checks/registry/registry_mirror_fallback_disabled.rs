@@ -21,9 +21,9 @@ pub(crate) fn check(context: &SetContext) {
     for mirror in &config.mirrors {
         let violation = match &registries {
             Some(registries) if !mirror.endpoints.is_empty() => {
-                of_endpoints(context, registries, mirror)
+                check_endpoints(context, registries, mirror)
             }
-            _ => of_embedded(context, &config, mirror),
+            _ => check_embedded(context, &config, mirror),
         };
         // One setting can affect many mirrors.
         if let Some(violation) = violation {
@@ -38,7 +38,7 @@ pub(crate) fn check(context: &SetContext) {
 }
 
 /// Reports a mirror whose endpoints are all in the cluster.
-fn of_endpoints<'c, 't>(
+fn check_endpoints<'c, 't>(
     context: &'c SetContext<'_, 't>,
     registries: &Registries<'_, 't>,
     mirror: &Mirror<'t>,
@@ -82,7 +82,7 @@ fn of_endpoints<'c, 't>(
 }
 
 /// Reports a mirror that uses only the embedded registry.
-fn of_embedded<'c>(
+fn check_embedded<'c>(
     context: &'c SetContext,
     config: &NodeConfig,
     mirror: &Mirror,

@@ -52,7 +52,7 @@ pub(crate) fn check(context: &SetContext) {
         }
         if object.is("", "ConfigMap") {
             let values = object.root.entries_at("data");
-            values.for_each(|value| of_file(context, index, value));
+            values.for_each(|value| check_file(context, index, value));
         }
     }
 }
@@ -79,7 +79,7 @@ fn turns_off(word: &str, image: &str) -> bool {
 }
 
 /// Checks Docker's `daemon.json` and BuildKit's configuration. Local registries need no verification.
-fn of_file<'t>(context: &SetContext<'_, 't>, index: usize, value: Node<'t>) {
+fn check_file<'t>(context: &SetContext<'_, 't>, index: usize, value: Node<'t>) {
     let key = value.key_text().unwrap_or_default();
     let places = match &*key {
         "daemon.json" if lists_insecure(&value.text()) => {

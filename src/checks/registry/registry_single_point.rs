@@ -24,13 +24,13 @@ pub(crate) fn check(context: &SetContext) -> Option<()> {
         .zip(first)
         .filter(|(registry, _)| !registry.is_mirror)
     {
-        of_registry(context, registry, pull, &scaled);
+        check_registry(context, registry, pull, &scaled);
     }
     Some(())
 }
 
 /// Reports the first member without redundancy. The severity is `info` if the set pulls nothing from the registry.
-fn of_registry<'t>(
+fn check_registry<'t>(
     context: &SetContext<'_, 't>,
     registry: &Registry<'t>,
     pull: Option<&Pull<'t>>,
@@ -40,17 +40,17 @@ fn of_registry<'t>(
         .members
         .iter()
         .filter_map(|&member| context.graph().workload(member));
-    let violation = members.find_map(|member| judge(context, member, scaled))?;
+    let violation = members.find_map(|member| evaluate(context, member, scaled))?;
     if let Some(pull) = pull {
         let words = format!("image pulled from `{}`", host_of(pull));
         violation.label((pull.image.object, host_mark(pull)), words);
     }
-    let is_mild = pull.is_none() && !context.cluster.complete;
-    violation.likely().info_if(is_mild);
+    let is_minor = pull.is_none() && !context.cluster.complete;
+    violation.likely().info_if(is_minor);
     Some(())
 }
 
-fn judge<'c, 't>(
+fn evaluate<'c, 't>(
     context: &'c SetContext<'_, 't>,
     workload: Workload<'_, 't>,
     scaled: &FxHashSet<(String, String)>,

@@ -11,7 +11,7 @@ use crate::yaml::Node;
 pub(crate) fn check(context: &SetContext) -> Option<()> {
     for (index, object) in context.indexed() {
         if let Some(release) = Release::of(object).filter(|release| release.is_whole) {
-            of_release(context, index, &release);
+            check_release(context, index, &release);
         }
     }
     let registries = Registries::of(context)?;
@@ -27,7 +27,7 @@ pub(crate) fn check(context: &SetContext) -> Option<()> {
         if settings.is_read_only {
             continue;
         }
-        judge(context, workload, &settings);
+        evaluate(context, workload, &settings);
     }
     Some(())
 }
@@ -41,7 +41,11 @@ const CHARTS: &[(&str, bool, &str)] = &[
 ];
 
 /// Checks the storage of an unrendered release.
-fn of_release<'t>(context: &SetContext<'_, 't>, index: usize, release: &Release<'t>) -> Option<()> {
+fn check_release<'t>(
+    context: &SetContext<'_, 't>,
+    index: usize,
+    release: &Release<'t>,
+) -> Option<()> {
     let (chart, is_on, store) = CHARTS.iter().find(|(chart, ..)| *chart == release.chart)?;
     let enabled = release.value("/persistence/enabled");
     let is_on = enabled.map_or(Some(*is_on), Node::as_bool)?;
@@ -65,7 +69,7 @@ fn of_release<'t>(context: &SetContext<'_, 't>, index: usize, release: &Release<
     Some(())
 }
 
-fn judge(context: &SetContext, workload: Workload, settings: &Settings) -> Option<()> {
+fn evaluate(context: &SetContext, workload: Workload, settings: &Settings) -> Option<()> {
     let container = settings.container;
     let name = container.name();
     let directory = settings.directory.as_deref()?;

@@ -1,6 +1,6 @@
 //! Registries without TLS, authentication or certificate verification.
 
-use super::exposure::{self, Exposure, asks, has_tunnel, is_annotated};
+use super::exposure::{self, Exposure, authenticates, has_tunnel, is_annotated};
 use super::node_config::{NodeConfig, is_loopback};
 use super::registries::{Registries, Registry};
 use super::settings::{Settings, Software};
@@ -112,7 +112,7 @@ fn no_auth<'t>(
         let mut own = exposures
             .iter()
             .filter(|exposure| exposure.member == workload.index && is_open);
-        let exposure = own.find(|exposure| !asks(graph, exposure))?;
+        let exposure = own.find(|exposure| !authenticates(graph, exposure))?;
         Some((workload, settings, exposure))
     })?;
     let name = settings.container.name();

@@ -5,7 +5,10 @@ use crate::yaml::Node;
 
 /// Whether all pods share a single-node claim, which rules out replicas and rolling updates. StatefulSet claim
 /// templates are not shared.
-pub(super) fn holds_one<'s, 't>(set: &'s ObjectSet<'t>, workload: Workload<'s, 't>) -> bool {
+pub(super) fn has_single_node_claim<'s, 't>(
+    set: &'s ObjectSet<'t>,
+    workload: Workload<'s, 't>,
+) -> bool {
     workload.pod.volumes().any(|volume| {
         if volume.get("persistentVolumeClaim").is_none() {
             return false;

@@ -14,13 +14,13 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
         let is_known = workload.object.is_builtin() || workload.object.is("argoproj.io", "Rollout");
         let of_workload = metrics.iter().filter(|_| is_known);
         for metric in of_workload {
-            judge(context, workload, metric);
+            evaluate(context, workload, metric);
         }
     }
     Some(())
 }
 
-fn judge<'t>(
+fn evaluate<'t>(
     context: &ObjectContext<'_, 't>,
     workload: Workload<'_, 't>,
     metric: &Metric<'t>,
@@ -28,7 +28,7 @@ fn judge<'t>(
     let resource = &*metric.resource;
     let of_pod = workload.pod.spec.get("resources");
     let namespace = workload.object.namespace.as_deref();
-    if metric.container.is_none() && of_pod.is_some_and(|of_pod| asks(of_pod, resource))
+    if metric.container.is_none() && of_pod.is_some_and(|of_pod| has_request(of_pod, resource))
         || context.default_request(namespace, resource).is_some()
     {
         return None;
@@ -41,7 +41,7 @@ fn judge<'t>(
         let resources = container.node.get("resources");
         is_measured
             && matches!(container.role, Role::Regular | Role::Sidecar)
-            && resources.is_none_or(|resources| !asks(resources, resource))
+            && resources.is_none_or(|resources| !has_request(resources, resource))
     });
     let without: Vec<Container<'t>> = without.collect();
     let first = without.first()?;
@@ -68,15 +68,15 @@ fn judge<'t>(
     );
     context
         .report(metric.mark, message)
-        .labels(without.iter().take(MOST_SHOWN).map(label));
+        .labels(without.iter().take(MAX_LABELS).map(label));
     Some(())
 }
 
 /// Maximum number of containers to label.
-const MOST_SHOWN: usize = 5;
+const MAX_LABELS: usize = 5;
 
 /// Whether the resources have a request or a limit, or are defined elsewhere.
-fn asks(resources: Node, resource: &str) -> bool {
+fn has_request(resources: Node, resource: &str) -> bool {
     let has = |field: &str| {
         let list = resources.get(field);
         list.is_some_and(|list| is_open(list) || list.get(resource).is_some())

@@ -76,13 +76,13 @@ fn deep_path<'c>(context: &'c ContainerContext, http: Node) -> Option<Diagnostic
         other.is_some_and(|other| other.text() == text)
     };
     let is_ready = || READY_PATHS.iter().any(|ready| ends_deep(ready)) && !is_shared();
-    let (case, severity, asks) = match is_deep {
+    let (case, severity, endpoint) = match is_deep {
         true => ("path", None, "deep health check"),
         false if is_ready() => ("readiness", Some(Severity::Info), "readiness endpoint"),
         false => return None,
     };
     let name = context.name();
-    let message = format!("liveness of container `{name}` depends on the {asks} `{text}`");
+    let message = format!("liveness of container `{name}` depends on the {endpoint} `{text}`");
     Some(
         context
             .report(path, message)

@@ -2,7 +2,7 @@
 
 use std::borrow::Cow;
 
-use super::probe::patience;
+use super::probe::failure_seconds;
 use crate::rule::{Anchor, ContainerContext};
 use crate::yaml::Node;
 
@@ -15,12 +15,12 @@ pub(crate) fn check(context: &ContainerContext) -> Option<()> {
     };
     let (liveness, restarts) = probe("livenessProbe")?;
     let (readiness, serves) = probe("readinessProbe")?;
-    let (patience, other) = (patience(liveness)?, patience(readiness)?);
-    if restarts != serves || patience > other {
+    let (failure_seconds, other) = (failure_seconds(liveness)?, failure_seconds(readiness)?);
+    if restarts != serves || failure_seconds > other {
         return None;
     }
     let case = match &restarts {
-        Handler::Exec(command) if !asks_by_grpc(command) => "exec",
+        Handler::Exec(command) if !is_grpc_client(command) => "exec",
         _ => "http-tcp-grpc",
     };
     let name = context.name();
@@ -54,7 +54,7 @@ enum Handler<'t> {
 }
 
 /// Whether the command is the gRPC health client that predates native gRPC probes.
-fn asks_by_grpc(command: &[Cow<'_, str>]) -> bool {
+fn is_grpc_client(command: &[Cow<'_, str>]) -> bool {
     let program = command
         .first()
         .map_or("", |program| program.rsplit('/').next().unwrap_or_default());

@@ -14,13 +14,13 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     let spec = context.node.get("spec")?;
     let (most, least) = (spec.get("maxUnavailable"), spec.get("minAvailable"));
     match (most, least) {
-        (Some(most), None) => none_may_go(context, most),
+        (Some(most), None) => check_zero_unavailable(context, most),
         (None, Some(least)) => {
             all_must_stay(context, least).or_else(|| too_many_must_stay(context, least))
         }
         // `pdb-threshold-missing` reports having both fields, but either might still block on its own.
         (Some(most), Some(least)) => {
-            none_may_go(context, most).or_else(|| all_must_stay(context, least))
+            check_zero_unavailable(context, most).or_else(|| all_must_stay(context, least))
         }
         (None, None) => None,
     };
@@ -28,7 +28,7 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
 }
 
 /// Reports `maxUnavailable: 0`. Any higher percentage allows one eviction.
-fn none_may_go<'c>(context: &'c ObjectContext, most: Node) -> Option<Diagnostic<'c>> {
+fn check_zero_unavailable<'c>(context: &'c ObjectContext, most: Node) -> Option<Diagnostic<'c>> {
     // The server rejects `"0"`, but the intent is the same.
     let is_nothing = |text: &str| text == "0" || share::percent(text) == Some(0);
     let is_none = most.as_i64() == Some(0) || most.as_str().is_some_and(|text| is_nothing(&text));

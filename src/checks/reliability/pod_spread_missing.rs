@@ -1,12 +1,12 @@
 //! Replicas that can all run on one node.
 
 use super::scale::{Scale, scale};
-use super::spread::{is_spread, repulsions};
+use super::spread::{anti_affinity_terms, is_spread};
 use crate::rule::{Anchor, WorkloadContext, label_in};
 
 pub(crate) fn check(context: &WorkloadContext) {
     together(context);
-    let terms = repulsions(context.pod);
+    let terms = anti_affinity_terms(context.pod);
     let object = context.object;
     for term in terms.filter(|term| term.get("topologyKey").is_none()) {
         let mark = Anchor::missing(term, "topologyKey");

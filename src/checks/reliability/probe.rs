@@ -7,6 +7,6 @@ use crate::yaml::Node;
 pub(in crate::checks) const PROBES: [&str; 3] = ["livenessProbe", "readinessProbe", "startupProbe"];
 
 /// Returns the seconds of failure before the probe acts; `None` for non-numeric values.
-pub(super) fn patience(probe: Node) -> Option<i64> {
+pub(super) fn failure_seconds(probe: Node) -> Option<i64> {
     PERIOD.of(probe)?.checked_mul(FAILURE_THRESHOLD.of(probe)?)
 }

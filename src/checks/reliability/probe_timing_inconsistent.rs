@@ -1,18 +1,21 @@
 //! Probes with overly strict or inconsistent timing.
 
-use super::probe::{PROBES, patience};
+use super::probe::{PROBES, failure_seconds};
 use crate::manifest::defaults;
 use crate::rule::{Anchor, ContainerContext, Diagnostic};
 use crate::yaml::Node;
 
 /// Minimum seconds of failure before a restart.
-const RASH: i64 = 10;
+const MIN_FAILURE_SECONDS: i64 = 10;
 
 pub(crate) fn check(context: &ContainerContext) -> Option<()> {
-    for probe in context.node.each_of(PROBES).filter(|it| asks(*it)) {
+    for probe in context.node.each_of(PROBES).filter(|it| has_handler(*it)) {
         slow(context, probe);
     }
-    let liveness = context.node.get("livenessProbe").filter(|it| asks(*it))?;
+    let liveness = context
+        .node
+        .get("livenessProbe")
+        .filter(|it| has_handler(*it))?;
     single_failure(context, liveness)
         .or_else(|| impatient(context, liveness))
         .or_else(|| before_readiness(context, liveness));
@@ -20,7 +23,7 @@ pub(crate) fn check(context: &ContainerContext) -> Option<()> {
 }
 
 /// Whether the probe has a handler. Without one, it is invalid or disabled by a chart.
-fn asks(probe: Node) -> bool {
+fn has_handler(probe: Node) -> bool {
     probe.has_any(&["httpGet", "tcpSocket", "grpc", "exec"])
 }
 
@@ -53,7 +56,8 @@ fn single_failure<'c>(context: &'c ContainerContext, liveness: Node) -> Option<D
 }
 
 fn impatient<'c>(context: &'c ContainerContext, liveness: Node) -> Option<Diagnostic<'c>> {
-    let seconds = patience(liveness).filter(|seconds| (1..RASH).contains(seconds))?;
+    let seconds =
+        failure_seconds(liveness).filter(|seconds| (1..MIN_FAILURE_SECONDS).contains(seconds))?;
     let name = context.name();
     let message =
         format!("container `{name}` is restarted after only {seconds} seconds of failed probes");
@@ -65,8 +69,11 @@ fn impatient<'c>(context: &'c ContainerContext, liveness: Node) -> Option<Diagno
 }
 
 fn before_readiness<'c>(context: &'c ContainerContext, liveness: Node) -> Option<Diagnostic<'c>> {
-    let readiness = context.node.get("readinessProbe").filter(|it| asks(*it))?;
-    let (seconds, longer) = (patience(liveness)?, patience(readiness)?);
+    let readiness = context
+        .node
+        .get("readinessProbe")
+        .filter(|it| has_handler(*it))?;
+    let (seconds, longer) = (failure_seconds(liveness)?, failure_seconds(readiness)?);
     if seconds >= longer || context.node.get("startupProbe").is_some() {
         return None;
     }

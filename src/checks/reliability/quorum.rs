@@ -35,12 +35,14 @@ fn system(container: Container) -> Option<&'static Quorum> {
     let system = SYSTEMS
         .iter()
         .find(|system| system.repositories.contains(&path))?;
-    let has_sign = system.sign.is_none_or(|sign| says(container.node, sign));
+    let has_sign = system
+        .sign
+        .is_none_or(|sign| mentions(container.node, sign));
     has_sign.then_some(system)
 }
 
 /// Whether the word is in the command line or its script, or names a variable.
-fn says(container: Node, sign: &str) -> bool {
+fn mentions(container: Node, sign: &str) -> bool {
     let list = |name: &str| container.get(name).into_iter().flat_map(Node::items);
     let mut words = list("command").chain(list("args")).map(Node::text);
     let is_there = |text: &str| {

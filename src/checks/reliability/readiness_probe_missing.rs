@@ -29,7 +29,7 @@ pub(crate) fn check(context: &ContainerContext) {
             .case(is_bare.then_some("bare-pod"))
             .info_if(is_only_pod(context))
             .labels([label]);
-    } else if !says_itself(container) && !has_services(context, context.workload) {
+    } else if !needs_no_probe(container) && !has_services(context, context.workload) {
         let message = format!("container `{name}` has no readiness probe");
         context.report(mark, message).case("service-unknown");
     }
@@ -45,7 +45,7 @@ pub(super) fn has_services(set: &ObjectSet, workload: Workload) -> bool {
 /// The name of a Service that the container serves, and the port that it sends requests to.
 fn service_of(context: &ContainerContext) -> Option<(String, Label)> {
     let container = context.node;
-    if says_itself(container) {
+    if needs_no_probe(container) {
         return None;
     }
     let services = context.graph().services_of(context.workload);
@@ -55,7 +55,7 @@ fn service_of(context: &ContainerContext) -> Option<(String, Label)> {
 }
 
 /// Whether a readiness probe is unnecessary: a startup probe delays readiness, and Prometheus retries an exporter.
-fn says_itself(container: Node) -> bool {
+fn needs_no_probe(container: Node) -> bool {
     container.get("startupProbe").is_some() || is_exporter(container)
 }
 

@@ -1,6 +1,6 @@
 //! Deployments with too few replicas.
 
-use super::claims::holds_one;
+use super::claims::has_single_node_claim;
 use super::scale::{counting, scale};
 use crate::finding::Confidence;
 use crate::rule::{Anchor, ObjectContext, label_in};
@@ -11,7 +11,7 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     let is_single = |pods: i64| (1..least).contains(&pods);
     let scale = scale(context, workload).filter(|scale| is_single(scale.least))?;
     let is_out = counting(context, workload).next().is_some()
-        || holds_one(context, workload)
+        || has_single_node_claim(context, workload)
         || workload.is_hook()
         || workload.object.is_controlled();
     if is_out {

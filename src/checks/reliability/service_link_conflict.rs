@@ -29,7 +29,7 @@ pub(crate) fn check(context: &WorkloadContext) {
         .filter(|container| container.node.get("command").is_none())
     {
         for (reader, image) in readers(container) {
-            judge(context, container, reader, image);
+            evaluate(context, container, reader, image);
         }
     }
 }
@@ -54,7 +54,7 @@ fn readers<'t>(container: Container<'t>) -> impl Iterator<Item = (&'static Reade
     })
 }
 
-fn judge<'t>(
+fn evaluate<'t>(
     context: &WorkloadContext<'_, 't>,
     container: Container<'t>,
     reader: &Reader,

@@ -10,7 +10,7 @@ use crate::yaml::{Kind, Node};
 pub(super) fn is_spread(workload: Workload<'_, '_>, counts: impl Fn(&str) -> bool) -> bool {
     let pod = workload.pod;
     let namespace = workload.object.namespace.as_deref();
-    let affinity = repulsions(pod).filter(|term| reaches(*term, namespace));
+    let affinity = anti_affinity_terms(pod).filter(|term| reaches(*term, namespace));
     let mut terms = pod
         .spec
         .items_at("topologySpreadConstraints")
@@ -24,14 +24,14 @@ pub(super) fn is_spread(workload: Workload<'_, '_>, counts: impl Fn(&str) -> boo
 }
 
 /// Maximum number of scheduler configurations to check.
-const MOST_SCHEDULERS: usize = 16;
+const MAX_SCHEDULERS: usize = 16;
 
 /// Whether the scheduler has default constraints that spread pods across nodes:
 /// <https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/#cluster-level-default-constraints>.
 pub(super) fn is_spread_by_default(set: &ObjectSet) -> bool {
     let components = set.components().iter();
     let schedulers = components.filter(|component| component.program == Program::Scheduler);
-    let keys = schedulers.take(MOST_SCHEDULERS).flat_map(|scheduler| {
+    let keys = schedulers.take(MAX_SCHEDULERS).flat_map(|scheduler| {
         let constraints = "/profiles/*/pluginConfig/*/args/defaultConstraints/*/topologyKey";
         every(scheduler.place, constraints)
     });
@@ -40,7 +40,7 @@ pub(super) fn is_spread_by_default(set: &ObjectSet) -> bool {
 }
 
 /// The terms of a pod's anti-affinity, required ones first.
-pub(super) fn repulsions<'t>(pod: &PodSpec<'t>) -> impl Iterator<Item = Node<'t>> {
+pub(super) fn anti_affinity_terms<'t>(pod: &PodSpec<'t>) -> impl Iterator<Item = Node<'t>> {
     let affinity = pod.spec.at("/affinity/podAntiAffinity");
     affinity.into_iter().flat_map(|affinity| {
         let required = affinity.items_at("requiredDuringSchedulingIgnoredDuringExecution");

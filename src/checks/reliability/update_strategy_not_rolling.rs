@@ -1,6 +1,6 @@
 //! Workloads whose pods are replaced all at once, or only by hand.
 
-use super::claims::holds_one;
+use super::claims::has_single_node_claim;
 use crate::rule::ObjectContext;
 
 pub(crate) fn check(context: &ObjectContext) -> Option<()> {
@@ -31,9 +31,10 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
         _ => return None,
     };
     // With a single-node volume, the old pod must stop first.
-    let holds_one = |workload| is_deployment && holds_one(context, workload);
+    let has_single_node_claim =
+        |workload| is_deployment && has_single_node_claim(context, workload);
     let is_out = context.params.is_set("behind-service-only") && !is_served(context);
-    if is_out || context.as_workload().is_some_and(holds_one) {
+    if is_out || context.as_workload().is_some_and(has_single_node_claim) {
         return None;
     }
     context.report(node, message).case(case);

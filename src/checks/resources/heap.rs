@@ -11,14 +11,14 @@ pub(super) struct Setting<'t> {
     /// The flag as it is written.
     pub(super) text: String,
     /// The kind of memory.
-    pub(super) what: What,
+    pub(super) what: MemoryKind,
     /// The size.
     pub(super) size: Quantity,
 }
 
 /// The kind of memory that a setting controls.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum What {
+pub(super) enum MemoryKind {
     /// The maximum heap of Java or Node.js, which also need other memory.
     Heap,
     /// Java's initial heap.
@@ -78,14 +78,14 @@ fn of_variable<'t>(name: &str, value: Node<'t>, out: &mut Vec<Setting<'t>>) {
         out.push(Setting {
             node: value,
             text: text.into_owned(),
-            what: What::SoftLimit,
+            what: MemoryKind::SoftLimit,
             size,
         });
     }
 }
 
 /// Parses a flag into its kind and size.
-type Flag = fn(&str) -> Option<(What, Quantity)>;
+type Flag = fn(&str) -> Option<(MemoryKind, Quantity)>;
 
 fn of_flags<'t>(node: Node<'t>, flag: Flag, out: &mut Vec<Setting<'t>>) {
     let first = out.len();
@@ -135,32 +135,35 @@ fn of_arguments<'t>(container: Container<'t>, out: &mut Vec<Setting<'t>>) {
 }
 
 /// <https://docs.oracle.com/en/java/javase/21/docs/specs/man/java.html>
-fn java(word: &str) -> Option<(What, Quantity)> {
+fn java(word: &str) -> Option<(MemoryKind, Quantity)> {
     if let Some(size) = word.strip_prefix("-Xmx") {
-        return Some((What::Heap, binary_size(size)?));
+        return Some((MemoryKind::Heap, binary_size(size)?));
     }
     if let Some(size) = word.strip_prefix("-Xms") {
-        return Some((What::FirstHeap, binary_size(size)?));
+        return Some((MemoryKind::FirstHeap, binary_size(size)?));
     }
     if let Some(size) = word.strip_prefix("-XX:MaxHeapSize=") {
-        return Some((What::Heap, binary_size(size)?));
+        return Some((MemoryKind::Heap, binary_size(size)?));
     }
     let percentage = word.strip_prefix("-XX:MaxRAMPercentage=")?;
     let is_number = |b: u8| b.is_ascii_digit() || b == b'.';
     let percentage = Some(percentage).filter(|it| it.bytes().all(is_number))?;
-    Some((What::Percentage, Quantity::parse(percentage)?))
+    Some((MemoryKind::Percentage, Quantity::parse(percentage)?))
 }
 
 /// <https://nodejs.org/api/cli.html#--max-old-space-sizesize-in-mib>
-fn node_js(word: &str) -> Option<(What, Quantity)> {
+fn node_js(word: &str) -> Option<(MemoryKind, Quantity)> {
     let word = word.strip_prefix("--max")?.replace('_', "-");
     let size = word.strip_prefix("-old-space-size=")?;
     let size: i64 = size.parse().ok()?;
-    Some((What::Heap, Quantity::from_units(size.checked_mul(1 << 20)?)))
+    Some((
+        MemoryKind::Heap,
+        Quantity::from_units(size.checked_mul(1 << 20)?),
+    ))
 }
 
 /// Buffers of PostgreSQL, MySQL, Redis and memcached, as arguments of their images.
-fn of_database(program: &str, before: &str, word: &str) -> Option<(What, Quantity)> {
+fn of_database(program: &str, before: &str, word: &str) -> Option<(MemoryKind, Quantity)> {
     let size = match program {
         "postgres" | "postgis" | "timescaledb" | "pgvector" => {
             let size = word
@@ -187,7 +190,7 @@ fn of_database(program: &str, before: &str, word: &str) -> Option<(What, Quantit
         }
         _ => return None,
     };
-    Some((What::Buffer, size))
+    Some((MemoryKind::Buffer, size))
 }
 
 /// `512m`, `2G`: a number and a letter for a power of 1024.

@@ -1,7 +1,7 @@
 //! Memory settings that do not fit in the container's limit.
 
 use super::amount::{Amount, amount};
-use super::heap::{Setting, What, settings};
+use super::heap::{MemoryKind, Setting, settings};
 use crate::manifest::Container;
 use crate::rule::ContainerContext;
 use crate::value::Quantity;
@@ -14,7 +14,7 @@ pub(crate) fn check(context: &ContainerContext) -> Option<()> {
         .and_then(amount)
         .filter(|limit| !limit.value.is_zero())?;
     for setting in &settings {
-        judge(context, setting, &limit);
+        evaluate(context, setting, &limit);
     }
     Some(())
 }
@@ -22,7 +22,7 @@ pub(crate) fn check(context: &ContainerContext) -> Option<()> {
 /// Java does not start if the initial heap exceeds the maximum.
 fn inverted<'t>(context: &ContainerContext<'_, 't>, settings: &[Setting<'t>]) {
     let of = |what| settings.iter().find(|setting| setting.what == what);
-    if let (Some(first), Some(most)) = (of(What::FirstHeap), of(What::Heap))
+    if let (Some(first), Some(most)) = (of(MemoryKind::FirstHeap), of(MemoryKind::Heap))
         && first.size > most.size
     {
         let message = format!(
@@ -38,26 +38,26 @@ fn inverted<'t>(context: &ContainerContext<'_, 't>, settings: &[Setting<'t>]) {
     }
 }
 
-fn judge<'t>(context: &ContainerContext<'_, 't>, setting: &Setting<'t>, limit: &Amount<'t>) {
+fn evaluate<'t>(context: &ContainerContext<'_, 't>, setting: &Setting<'t>, limit: &Amount<'t>) {
     let tight = limit.value.percent(most_of_limit(context.container));
     let is_tight = match setting.what {
-        What::Heap => {
+        MemoryKind::Heap => {
             setting.size > tight && !has_room(context.container, setting.size, limit.value)
         }
-        What::Percentage => {
+        MemoryKind::Percentage => {
             let heap = limit
                 .value
                 .percent(setting.size.as_units().unwrap_or(100).min(100));
             setting.size > Quantity::from_units(85)
                 && !has_room(context.container, heap, limit.value)
         }
-        What::FirstHeap => return,
-        What::SoftLimit | What::Buffer => false,
+        MemoryKind::FirstHeap => return,
+        MemoryKind::SoftLimit | MemoryKind::Buffer => false,
     };
     let is_over = match setting.what {
-        What::Heap | What::Buffer => setting.size >= limit.value,
-        What::SoftLimit => setting.size > limit.value,
-        What::Percentage | What::FirstHeap => false,
+        MemoryKind::Heap | MemoryKind::Buffer => setting.size >= limit.value,
+        MemoryKind::SoftLimit => setting.size > limit.value,
+        MemoryKind::Percentage | MemoryKind::FirstHeap => false,
     };
     let (case, message) = if is_over {
         (

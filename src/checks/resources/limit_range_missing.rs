@@ -1,11 +1,11 @@
 //! Namespaces that give containers no defaults.
 
-use super::unruled;
+use super::missing_policy;
 use crate::rule::{Anchor, SetContext};
 use crate::yaml::Node;
 
 pub(crate) fn check(context: &SetContext) {
-    unruled::namespaces(context, context.params, "LimitRange");
+    missing_policy::namespaces(context, context.params, "LimitRange");
     let fields: &[&str] = match context.params.is_set("strict") {
         true => &["default", "defaultRequest", "max", "min"],
         false => &["default", "defaultRequest"],

@@ -122,12 +122,12 @@ fn is_default(class: &Object) -> bool {
 }
 
 /// The highest user priority: `HighestUserDefinablePriority` in `k8s.io/kubernetes/pkg/apis/scheduling`.
-const MOST: Quantity = Quantity::from_units(1_000_000_000);
+const MAX_USER_PRIORITY: Quantity = Quantity::from_units(1_000_000_000);
 
 /// Reports a reserved priority or a high global default.
 fn priority_class(context: &SetContext, index: usize, class: &Object) -> Option<()> {
     let value = class.root.get("value").and_then(amount)?;
-    let is_reserved = value.value > MOST && !class.name.starts_with("system-");
+    let is_reserved = value.value > MAX_USER_PRIORITY && !class.name.starts_with("system-");
     let (case, message) = if is_reserved {
         let value = &value.text;
         let message = format!("{class} has the value `{value}`, above the maximum of 1000000000");

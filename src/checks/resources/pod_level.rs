@@ -40,15 +40,15 @@ fn above_limit(context: &ObjectContext, resources: Node, containers: &[Container
             else {
                 continue;
             };
-            let who = container.name();
+            let subject_text = container.name();
             let message = format!(
-                "container `{who}` has a {name} limit of `{}`, above the pod's limit of `{}`",
+                "container `{subject_text}` has a {name} limit of `{}`, above the pod's limit of `{}`",
                 limit.text, most.text
             );
             context
                 .report(limit.node, message)
                 .case("pod-limit")
-                .container(&who)
+                .container(&subject_text)
                 .label(most.node, "pod limit set here");
         }
     }

@@ -31,19 +31,23 @@ fn container_resources<'t>(context: &ObjectContext<'_, 't>, container: Container
     let Some(resources) = container.node.get("resources") else {
         return;
     };
-    let who = || format!("container `{}`", container.name());
-    compare(context, resources, who);
+    let subject_text = || format!("container `{}`", container.name());
+    compare(context, resources, subject_text);
     for (name, request) in amounts(resources.get("requests")) {
         let limits = resources.get("limits");
         let limit = limits.and_then(|limits| limits.get_written(&name));
         if limit.is_none() && is_overcommitted(&name) {
-            above_default(context, who, &name, &request);
+            above_default(context, subject_text, &name, &request);
         }
     }
 }
 
 /// Reports requests above their limit, or different from it for extended resources.
-fn compare<'t>(context: &ObjectContext<'_, 't>, resources: Node<'t>, who: impl Fn() -> String) {
+fn compare<'t>(
+    context: &ObjectContext<'_, 't>,
+    resources: Node<'t>,
+    subject_text: impl Fn() -> String,
+) {
     for (name, request) in amounts(resources.get("requests")) {
         let limits = resources.get("limits");
         let is_written = limits.is_some_and(|limits| limits.get_written(&name).is_some());
@@ -61,7 +65,11 @@ fn compare<'t>(context: &ObjectContext<'_, 't>, resources: Node<'t>, who: impl F
             }
             _ => continue,
         };
-        let message = format!("{} requests `{}` of {name}, {what}", who(), request.text);
+        let message = format!(
+            "{} requests `{}` of {name}, {what}",
+            subject_text(),
+            request.text
+        );
         context
             .report(request.node, message)
             .case(case)
@@ -72,7 +80,7 @@ fn compare<'t>(context: &ObjectContext<'_, 't>, resources: Node<'t>, who: impl F
 /// Reports a request above the namespace's default limit.
 fn above_default<'t>(
     context: &ObjectContext<'_, 't>,
-    who: impl Fn() -> String,
+    subject_text: impl Fn() -> String,
     resource: &str,
     request: &Amount<'t>,
 ) -> Option<()> {
@@ -83,7 +91,7 @@ fn above_default<'t>(
     }
     let message = format!(
         "{} requests `{}` of {resource}, above the namespace's default limit `{}`",
-        who(),
+        subject_text(),
         request.text,
         default.text
     );

@@ -13,7 +13,7 @@ pub(crate) fn check(context: &ObjectContext) {
         let Some(text) = amount::text(place.node) else {
             continue;
         };
-        let Some((case, words)) = judge(&place, &text) else {
+        let Some((case, words)) = evaluate(&place, &text) else {
             continue;
         };
         let message = format!("{} is `{text}`, {words}", place.what());
@@ -24,7 +24,7 @@ pub(crate) fn check(context: &ObjectContext) {
     }
 }
 
-fn judge(place: &Place, text: &str) -> Option<(&'static str, Cow<'static, str>)> {
+fn evaluate(place: &Place, text: &str) -> Option<(&'static str, Cow<'static, str>)> {
     let (Some(value), Some(suffix)) = (Quantity::parse(text), Quantity::suffix(text)) else {
         let instead =
             likely(text).map_or_else(String::new, |likely| format!("; did you mean `{likely}`?"));

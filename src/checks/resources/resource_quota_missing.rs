@@ -2,12 +2,12 @@
 
 use rustc_hash::FxHashMap;
 
-use super::unruled;
+use super::missing_policy;
 use crate::rule::SetContext;
 use crate::yaml::Node;
 
 pub(crate) fn check(context: &SetContext) {
-    unruled::namespaces(context, context.params, "ResourceQuota");
+    missing_policy::namespaces(context, context.params, "ResourceQuota");
     let mut by_namespace: FxHashMap<_, Vec<(usize, Node<'_>)>> = FxHashMap::default();
     for (index, object) in context.indexed() {
         if object.is("", "ResourceQuota") {

@@ -6,7 +6,7 @@ use crate::schema::validation::Topic;
 use crate::value::cron;
 
 pub(crate) fn check(context: &ObjectContext) {
-    refused::say(context, Topic::Schedule);
+    refused::report_errors(context, Topic::Schedule);
     let object = context.object;
     if !context.object.is("batch", "CronJob") {
         return;

@@ -60,54 +60,54 @@ const HOSTS: &[(&str, &str)] = &[
 const LONGEST_PATH: usize = 4096;
 
 /// Case, location and message.
-type Doubt<'t> = (&'static str, Node<'t>, String);
+type ServerWarning<'t> = (&'static str, Node<'t>, String);
 
 pub(crate) fn check(context: &ObjectContext) {
     let object = context.object;
-    let mut doubts = addresses(object);
-    doubts.extend(ignored(object));
-    doubts.extend(host_name(object));
+    let mut warnings = addresses(object);
+    warnings.extend(ignored(object));
+    warnings.extend(host_name(object));
     let spec = context.as_workload().map(|workload| workload.pod.spec);
     for volume in spec.into_iter().flat_map(|spec| every(spec, "/volumes/*")) {
-        doubts.extend(paths(volume));
+        warnings.extend(paths(volume));
     }
-    for (case, node, said) in doubts {
-        let message = format!("`{}` {said}", api::path(object.root, node));
+    for (case, node, text_of_warning) in warnings {
+        let message = format!("`{}` {text_of_warning}", api::path(object.root, node));
         context.report(node, message).case(case);
     }
 }
 
 /// Finds ambiguous addresses and networks.
-fn addresses<'t>(object: &Object<'t>) -> Vec<Doubt<'t>> {
+fn addresses<'t>(object: &Object<'t>) -> Vec<ServerWarning<'t>> {
     let of = |places: &'static [(&str, &str, &str)]| {
         let own = places
             .iter()
             .filter(|(group, kind, _)| object.is(group, kind));
         own.flat_map(|(.., pointer)| every(object.root, pointer))
     };
-    let networks = of(NETWORKS).map(|node| (node, doubt_of_network(&node.text())));
-    let addresses = of(ADDRESSES).map(|node| (node, doubt_of_address(&node.text())));
-    let doubts = networks.chain(addresses);
-    doubts
-        .filter_map(|(node, said)| Some(("address", node, said?)))
+    let networks = of(NETWORKS).map(|node| (node, network_warning(&node.text())));
+    let addresses = of(ADDRESSES).map(|node| (node, address_warning(&node.text())));
+    let warnings = networks.chain(addresses);
+    warnings
+        .filter_map(|(node, text_of_warning)| Some(("address", node, text_of_warning?)))
         .collect()
 }
 
 /// `GetWarningsForCIDR` of `k8s.io/apimachinery`.
-fn doubt_of_network(text: &str) -> Option<String> {
+fn network_warning(text: &str) -> Option<String> {
     let network = ip::parse_network(text)?;
     let (address, length) = network;
     let first = ip::first_of(network);
     if first == address {
         let (written, _) = text.split_once('/')?;
-        return doubt_of_address(written);
+        return address_warning(written);
     }
     let whole = if address.is_ipv4() { 32 } else { 128 };
     Some(format!("means `{first}/{length}`, not `{address}/{whole}`"))
 }
 
 /// `GetWarningsForIP`: leading zeros.
-fn doubt_of_address(text: &str) -> Option<String> {
+fn address_warning(text: &str) -> Option<String> {
     let address = ip::parse(text).filter(|address| address.is_ipv4())?;
     let is_plain = text == address.to_string();
     (!is_plain && !text.contains(':'))
@@ -115,7 +115,7 @@ fn doubt_of_address(text: &str) -> Option<String> {
 }
 
 /// Finds fields that the Service's type ignores (`GetWarningsForService`).
-fn ignored<'t>(object: &Object<'t>) -> Vec<Doubt<'t>> {
+fn ignored<'t>(object: &Object<'t>) -> Vec<ServerWarning<'t>> {
     let Some(spec) = object.root.get("spec").filter(|_| object.is("", "Service")) else {
         return Vec::new();
     };
@@ -143,19 +143,19 @@ fn ignored<'t>(object: &Object<'t>) -> Vec<Doubt<'t>> {
 }
 
 /// Finds a name that is valid for the object but not as a pod hostname.
-fn host_name<'t>(object: &Object<'t>) -> Option<Doubt<'t>> {
+fn host_name<'t>(object: &Object<'t>) -> Option<ServerWarning<'t>> {
     // In a cluster export, the name of a static pod is generated.
     let is_host = !object.is_live() && HOSTS.iter().any(|(group, kind)| object.is(group, kind));
     let name = object.root.at("/metadata/name").filter(|_| is_host)?;
     let text = name.text();
     let is_name = Grammar::Subdomain.fault(&text).is_none();
-    let said = Grammar::Label.fault(&text).filter(|_| is_name)?;
-    let said = format!("is used as a pod hostname, which {said}");
-    Some(("host-name", name, said))
+    let text_of_warning = Grammar::Label.fault(&text).filter(|_| is_name)?;
+    let text_of_warning = format!("is used as a pod hostname, which {text_of_warning}");
+    Some(("host-name", name, text_of_warning))
 }
 
 /// Finds keys of one volume with the same path, or with a path below another's file.
-fn paths<'t>(volume: Node<'t>) -> Vec<Doubt<'t>> {
+fn paths<'t>(volume: Node<'t>) -> Vec<ServerWarning<'t>> {
     let items = [
         "/configMap/items/*",
         "/secret/items/*",
@@ -163,7 +163,7 @@ fn paths<'t>(volume: Node<'t>) -> Vec<Doubt<'t>> {
     ];
     let items = items.iter().flat_map(|items| every(volume, items));
     let (mut files, mut folders) = (FxHashSet::default(), FxHashSet::default());
-    let mut doubts = Vec::new();
+    let mut warnings = Vec::new();
     for node in items.filter_map(|item| item.get("path")) {
         let text = node.text();
         let path = text.trim_end_matches('/');
@@ -178,11 +178,11 @@ fn paths<'t>(volume: Node<'t>) -> Vec<Doubt<'t>> {
             || folders.contains(path)
             || above.iter().any(|folder| files.contains(folder));
         if is_taken {
-            let said = "conflicts with another path";
-            doubts.push(("path", node, said.to_owned()));
+            let text_of_warning = "conflicts with another path";
+            warnings.push(("path", node, text_of_warning.to_owned()));
         }
         files.insert(path.to_owned());
         folders.extend(above);
     }
-    doubts
+    warnings
 }

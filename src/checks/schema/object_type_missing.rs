@@ -32,8 +32,8 @@ const CONTENTS: &[&str] = &[
 
 pub(crate) fn check(context: &DocumentContext) {
     let root = context.node;
-    if said(root, "apiVersion").is_some()
-        && let Some(kind) = said(root, "kind")
+    if non_empty_field(root, "apiVersion").is_some()
+        && let Some(kind) = non_empty_field(root, "kind")
     {
         if kind.text() == "List"
             && let Some(items) = root.get("items")
@@ -61,7 +61,10 @@ fn check_items(context: &DocumentContext, items: Node) {
 }
 
 fn report(context: &DocumentContext, root: Node) -> Option<()> {
-    let (known, missing) = match (said(root, "apiVersion"), said(root, "kind")) {
+    let (known, missing) = match (
+        non_empty_field(root, "apiVersion"),
+        non_empty_field(root, "kind"),
+    ) {
         (Some(_), Some(_)) => return None,
         (Some(api), None) => (api, "kind"),
         (None, Some(kind)) => (kind, "apiVersion"),
@@ -73,8 +76,8 @@ fn report(context: &DocumentContext, root: Node) -> Option<()> {
             return Some(());
         }
     };
-    let help = match (slip(root, missing), schema::current_kind(&known.text())) {
-        (Some(slip), _) => format!("rename `{slip}` to `{missing}`"),
+    let help = match (typo(root, missing), schema::current_kind(&known.text())) {
+        (Some(typo), _) => format!("rename `{typo}` to `{missing}`"),
         (None, Some(kind)) => format!("add `apiVersion: {}`", kind.api_version),
         (None, None) => format!("add `{missing}`"),
     };
@@ -101,7 +104,10 @@ fn is_manifest(context: &DocumentContext) -> bool {
         return true;
     }
     is_named(root)
-        && match (said(root, "apiVersion"), said(root, "kind")) {
+        && match (
+            non_empty_field(root, "apiVersion"),
+            non_empty_field(root, "kind"),
+        ) {
             (Some(api), _) => schema::kinds()
                 .iter()
                 .any(|kind| kind.api_version == api.text()),
@@ -113,7 +119,7 @@ fn is_manifest(context: &DocumentContext) -> bool {
 /// Whether the document has an object name.
 fn is_named(root: Node) -> bool {
     let metadata = root.get("metadata");
-    let says = |field| metadata.is_some_and(|metadata| said(metadata, field).is_some());
+    let says = |field| metadata.is_some_and(|metadata| non_empty_field(metadata, field).is_some());
     says("name") || says("generateName")
 }
 
@@ -124,13 +130,13 @@ fn is_directive(value: Node) -> bool {
 }
 
 /// Returns the field if it is a non-empty string.
-fn said<'t>(node: Node<'t>, field: &str) -> Option<Node<'t>> {
+fn non_empty_field<'t>(node: Node<'t>, field: &str) -> Option<Node<'t>> {
     node.get(field)
         .filter(|value| value.as_str().is_some_and(|text| !text.is_empty()))
 }
 
 /// Finds a misspelling of the missing key, such as `Kind` or `api_version`.
-fn slip<'t>(root: Node<'t>, missing: &str) -> Option<std::borrow::Cow<'t, str>> {
+fn typo<'t>(root: Node<'t>, missing: &str) -> Option<std::borrow::Cow<'t, str>> {
     let keys = root.entries().filter(|value| value.kind() == Kind::Scalar);
     keys.filter_map(Node::key_text)
         .filter(|key| key != missing)

@@ -8,14 +8,14 @@ use crate::span::SourceId;
 use crate::yaml::{Document, Node};
 
 /// Reports the validation errors with these topics.
-pub(super) fn say(context: &ObjectContext, topic: Topic) {
+pub(super) fn report_errors(context: &ObjectContext, topic: Topic) {
     let index = context.index;
     let refusals = context.refusals(index).iter();
     for refusal in refusals.filter(|refusal| refusal.topic == topic) {
         let is_changing = context.is_unbuilt || context.graph().is_patched_at(index);
         let may_change = (is_given(refusal) || refusal.follows) && is_changing
             || is_namespace(refusal) && context.documents.iter().any(is_kustomization);
-        if !may_change && !is_said(context.faults(index), refusal) {
+        if !may_change && !is_reportable(context.faults(index), refusal) {
             violation(context, context.object.root, &context.object.kind, refusal);
         }
     }
@@ -42,7 +42,7 @@ fn is_kustomization((_, document): &(SourceId, Document)) -> bool {
 }
 
 /// Skips values that could not be decoded, and repeated errors at one location.
-fn is_said(faults: &[Fault], refusal: &Invalid) -> bool {
+fn is_reportable(faults: &[Fault], refusal: &Invalid) -> bool {
     faults
         .iter()
         .any(|fault| match (&fault.problem, &refusal.place) {

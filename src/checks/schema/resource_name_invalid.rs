@@ -5,5 +5,5 @@ use crate::rule::ObjectContext;
 use crate::schema::validation::Topic;
 
 pub(crate) fn check(context: &ObjectContext) {
-    refused::say(context, Topic::Name);
+    refused::report_errors(context, Topic::Name);
 }

@@ -6,10 +6,10 @@ use crate::rule::{Anchor, DocumentContext};
 use crate::yaml::{Kind, Node};
 
 /// Maximum number of labels per violation.
-const SHOWN: usize = 8;
+const MAX_LABELS: usize = 8;
 
 /// The two or more values of one key, in source order.
-struct Repeated<'t> {
+struct DuplicateKey<'t> {
     values: Vec<Node<'t>>,
 }
 
@@ -22,7 +22,7 @@ pub(crate) fn check(context: &DocumentContext) {
             .case("separator");
         return;
     }
-    let (same, other): (Vec<_>, Vec<_>) = repeated.into_iter().partition(Repeated::is_same);
+    let (same, other): (Vec<_>, Vec<_>) = repeated.into_iter().partition(DuplicateKey::is_same);
     for key in other.iter() {
         replaced(context, key);
     }
@@ -30,7 +30,7 @@ pub(crate) fn check(context: &DocumentContext) {
 }
 
 /// Reports a key whose earlier values are lost.
-fn replaced(context: &DocumentContext, key: &Repeated) -> Option<()> {
+fn replaced(context: &DocumentContext, key: &DuplicateKey) -> Option<()> {
     let (&last, dropped) = key.values.split_last()?;
     let name = last.key_text().unwrap_or_default();
     let message = match dropped.len() {
@@ -40,7 +40,7 @@ fn replaced(context: &DocumentContext, key: &Repeated) -> Option<()> {
             count + 1
         ),
     };
-    let dropped = dropped.iter().take(SHOWN);
+    let dropped = dropped.iter().take(MAX_LABELS);
     context
         .report(context.location(Anchor::Key(last)), message)
         .case("other-value")
@@ -49,7 +49,7 @@ fn replaced(context: &DocumentContext, key: &Repeated) -> Option<()> {
 }
 
 /// Reports all harmless duplicates of a document once, because one template usually causes them all.
-fn merely_repeated(context: &DocumentContext, keys: &[Repeated]) -> Option<()> {
+fn merely_repeated(context: &DocumentContext, keys: &[DuplicateKey]) -> Option<()> {
     let (first, others) = keys.split_first()?;
     let &last = first.values.last()?;
     let name = last.key_text().unwrap_or_default();
@@ -65,7 +65,7 @@ fn merely_repeated(context: &DocumentContext, keys: &[Repeated]) -> Option<()> {
     let others = others
         .iter()
         .filter_map(|key| key.values.last())
-        .take(SHOWN);
+        .take(MAX_LABELS);
     let others = others.map(|value| context.label(Anchor::Key(*value), "also duplicated"));
     context
         .report(context.location(Anchor::Key(last)), message)
@@ -74,7 +74,7 @@ fn merely_repeated(context: &DocumentContext, keys: &[Repeated]) -> Option<()> {
     Some(())
 }
 
-impl Repeated<'_> {
+impl DuplicateKey<'_> {
     /// Whether all values have the same source text or string value.
     fn is_same(&self) -> bool {
         let alike = |one: Node, other: Node| {
@@ -91,7 +91,7 @@ impl Repeated<'_> {
 }
 
 /// Returns the duplicate keys in order of first occurrence.
-fn repeated<'t>(context: &DocumentContext<'_, 't>) -> Vec<Repeated<'t>> {
+fn repeated<'t>(context: &DocumentContext<'_, 't>) -> Vec<DuplicateKey<'t>> {
     let pairs = context
         .document
         .map(|document| document.duplicate_keys().collect::<Vec<_>>())
@@ -104,14 +104,14 @@ fn repeated<'t>(context: &DocumentContext<'_, 't>) -> Vec<Repeated<'t>> {
         .flat_map(|(first, later)| [first.id(), later.id()]);
     let values = values_of(context.node, &keys.collect());
     let value = |key: Node| values.get(&key.id()).copied();
-    let mut repeated: Vec<Repeated<'t>> = Vec::new();
+    let mut repeated: Vec<DuplicateKey<'t>> = Vec::new();
     let mut places: FxHashMap<u32, usize> = FxHashMap::default();
     for (first, later) in pairs {
         let (Some(first_value), Some(later_value)) = (value(first), value(later)) else {
             continue;
         };
         let place = *places.entry(first.id()).or_insert_with(|| {
-            repeated.push(Repeated {
+            repeated.push(DuplicateKey {
                 values: vec![first_value],
             });
             repeated.len() - 1
@@ -146,7 +146,7 @@ fn values_of<'t>(root: Node<'t>, keys: &FxHashSet<u32>) -> FxHashMap<u32, Node<'
 }
 
 /// The first field of a second object in the document, which repeats `kind` and `metadata`.
-fn second_object<'t>(root: Node<'t>, repeated: &[Repeated<'t>]) -> Option<Node<'t>> {
+fn second_object<'t>(root: Node<'t>, repeated: &[DuplicateKey<'t>]) -> Option<Node<'t>> {
     let again = |field| {
         let last = root.get(field)?.id();
         let key = repeated

@@ -5,7 +5,7 @@ use crate::span::{Location, SourceId};
 use crate::yaml::Document;
 
 /// Maximum number of labels per violation.
-const SHOWN: usize = 8;
+const MAX_LABELS: usize = 8;
 
 pub(crate) fn check(context: &SetContext) {
     for (source, document) in &context.documents {
@@ -23,7 +23,7 @@ fn check_document(context: &SetContext, source: SourceId, document: Document) {
         let location = Location { source, span };
         match reported.iter().find(|(other, _)| *other == what) {
             None => reported.push((what, context.report(location, what))),
-            Some((_, first)) if first.read(|it| it.labels.len()) < SHOWN => {
+            Some((_, first)) if first.read(|it| it.labels.len()) < MAX_LABELS => {
                 first.label(location, "also here");
             }
             Some(_) => {}

@@ -79,8 +79,8 @@ fn is_for_another_program(text: &str, message: &str) -> bool {
             || text.lines().any(is_comment)
             || text.contains("{{")
             || has_trailing_comma(text));
-    let is_no_json = is_called_json && !is_json;
-    (is_loose_json || is_no_json || text.contains("!!python/") || text.contains("%{"))
+    let is_invalid_json = is_called_json && !is_json;
+    (is_loose_json || is_invalid_json || text.contains("!!python/") || text.contains("%{"))
         && !text.contains("apiVersion")
 }
 

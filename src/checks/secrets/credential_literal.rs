@@ -3,7 +3,7 @@
 use rustc_hash::FxHashSet;
 
 use super::named;
-use super::shape::{self, Found};
+use super::shape::{self, Credential};
 use crate::rule::{Anchor, ObjectContext};
 use crate::yaml::{Kind, Node, base64};
 
@@ -86,7 +86,7 @@ impl<'t> Walk<'_, '_, 't> {
         }
     }
 
-    fn is_allowed(&self, text: &str, found: &Found) -> bool {
+    fn is_allowed(&self, text: &str, found: &Credential) -> bool {
         let token = text.get(found.range.clone());
         token.is_some_and(|token| {
             self.context
@@ -96,13 +96,13 @@ impl<'t> Walk<'_, '_, 't> {
         })
     }
 
-    fn add(&mut self, mark: Anchor<'_, 't>, found: &Found) {
+    fn add(&mut self, mark: Anchor<'_, 't>, found: &Credential) {
         let (object, what) = (self.context.object, &found.what);
         let message = format!("{object} contains {what} in plain text");
         self.context.report(mark, message).case(found.case);
     }
 
-    fn add_example(&mut self, mark: Anchor<'_, 't>, found: &Found) {
+    fn add_example(&mut self, mark: Anchor<'_, 't>, found: &Credential) {
         let (object, what) = (self.context.object, &found.what);
         let message = format!("{object} contains an example of {what}");
         self.context
@@ -113,6 +113,6 @@ impl<'t> Walk<'_, '_, 't> {
 }
 
 /// Returns the credential's span if it appears literally in the source, or else the whole scalar.
-fn mark<'t>(node: Node<'t>, text: &str, found: &Found) -> Anchor<'static, 't> {
+fn mark<'t>(node: Node<'t>, text: &str, found: &Credential) -> Anchor<'static, 't> {
     Anchor::text_in(node, text.get(found.range.clone()).unwrap_or_default())
 }

@@ -58,7 +58,7 @@ const REFERENCES: &[&str] = &[
 ];
 
 /// The placeholder words.
-const TO_COME: &[&str] = &[
+const DUMMY_VALUES: &[&str] = &[
     "dummy",
     "fixme",
     "insert",
@@ -100,7 +100,7 @@ pub(super) fn is_secret(text: &str) -> bool {
     text.len() >= 3
         && is_given(text)
         && !TYPES.contains(&&*lower)
-        && !TO_COME.iter().any(|word| lower.contains(word))
+        && !DUMMY_VALUES.iter().any(|word| lower.contains(word))
         && !is_number_or_duration(&lower)
         && !is_list_of_settings(text)
         && !FILE_ENDINGS.iter().any(|ending| lower.ends_with(ending))
@@ -113,7 +113,7 @@ pub(super) fn is_given(text: &str) -> bool {
     let text = text.trim();
     let lower = text.to_ascii_lowercase();
     !text.is_empty()
-        && !is_shouted(text)
+        && !is_uppercase_placeholder(text)
         && !placeholder::is_unknown(text)
         && !REFERENCES.iter().any(|start| lower.starts_with(start))
         && !CHOICES.contains(&&*lower)
@@ -123,18 +123,18 @@ pub(super) fn is_given(text: &str) -> bool {
 }
 
 /// Whether the text is a dummy such as `...` or `xxxxx` that is meant to be replaced.
-pub(super) fn is_to_come(text: &str) -> bool {
+pub(super) fn is_dummy(text: &str) -> bool {
     let lower = text.trim().to_ascii_lowercase();
-    !placeholder::is_unknown(text) && TO_COME.iter().any(|word| lower.contains(word))
+    !placeholder::is_unknown(text) && DUMMY_VALUES.iter().any(|word| lower.contains(word))
 }
 
 /// Whether the text is a PEM private key with a dummy body.
-pub(super) fn is_key_to_come(text: &str) -> bool {
-    text.contains("PRIVATE KEY-----") && is_to_come(text)
+pub(super) fn is_dummy_key(text: &str) -> bool {
+    text.contains("PRIVATE KEY-----") && is_dummy(text)
 }
 
 /// Whether the value might name a Secret (`webhook-server-cert`) or a key (`passwordSecretKey: db-password`).
-pub(super) fn may_say_where(name: &str, text: &str) -> bool {
+pub(super) fn might_be_reference(name: &str, text: &str) -> bool {
     let is_all = |is_part: fn(u8) -> bool| {
         text.bytes()
             .all(|byte| is_part(byte) || matches!(byte, b'-' | b'.'))
@@ -145,7 +145,7 @@ pub(super) fn may_say_where(name: &str, text: &str) -> bool {
 }
 
 /// Whether the text is an uppercase placeholder such as `GOOGLE_API_KEY_VAL` or `nvapi-NVKEY`.
-fn is_shouted(text: &str) -> bool {
+fn is_uppercase_placeholder(text: &str) -> bool {
     let is_large = |text: &str| {
         text.bytes()
             .all(|byte| byte.is_ascii_uppercase() || byte == b'_')

@@ -1,6 +1,6 @@
 //! Finds credentials without a prefix by the name before them: `HEROKU_API_KEY=…`.
 
-use super::shape::{Found, is_random, is_url_safe, is_uuid};
+use super::shape::{Credential, is_random, is_url_safe, is_uuid};
 
 /// A provider whose credentials have no prefix.
 struct Service {
@@ -46,10 +46,10 @@ pub(super) const HINTS: &[&str] = &[
 ];
 
 /// Maximum distance between the provider's name and the value.
-const MOST_BETWEEN: usize = 20;
+const MAX_BETWEEN: usize = 20;
 
 /// Finds a provider's name followed by an assignment of a value with the right length.
-pub(super) fn find(text: &str) -> Option<Found> {
+pub(super) fn find(text: &str) -> Option<Credential> {
     let lower = text.to_ascii_lowercase();
     SERVICES.iter().find_map(|service| {
         let mut names = lower.match_indices(service.name);
@@ -58,10 +58,10 @@ pub(super) fn find(text: &str) -> Option<Found> {
 }
 
 /// Matches a whole value whose name identifies the provider.
-pub(super) fn of(name: &str, text: &str) -> Option<Found> {
+pub(super) fn of(name: &str, text: &str) -> Option<Credential> {
     let found = find(&format!("{name}={text}"))?;
     let before = name.len() + 1;
-    (found.range.start >= before).then(|| Found {
+    (found.range.start >= before).then(|| Credential {
         range: found.range.start - before..found.range.end - before,
         ..found
     })
@@ -69,7 +69,7 @@ pub(super) fn of(name: &str, text: &str) -> Option<Found> {
 
 impl Service {
     /// Finds the credential in an assignment that continues at this offset.
-    fn behind(&self, text: &str, at: usize) -> Option<Found> {
+    fn behind(&self, text: &str, at: usize) -> Option<Credential> {
         let rest = text.get(at..)?;
         let count = |text: &str, is: fn(u8) -> bool| text.bytes().take_while(|b| is(*b)).count();
         let name = count(rest, is_of_name);
@@ -78,8 +78,8 @@ impl Service {
         let length = count(&rest[start..], self.body);
         let end = start + length;
         let is_whole = !rest[end..].starts_with(|c: char| c.is_ascii_alphanumeric());
-        let fits = self.lengths.contains(&length) && name <= MOST_BETWEEN;
-        (is_given && is_whole && fits && is_random(&rest[start..end])).then(|| Found {
+        let fits = self.lengths.contains(&length) && name <= MAX_BETWEEN;
+        (is_given && is_whole && fits && is_random(&rest[start..end])).then(|| Credential {
             case: "by-name",
             what: self.what,
             range: at + start..at + end,

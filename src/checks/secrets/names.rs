@@ -61,10 +61,10 @@ pub(super) fn is_secret_by_words(name: &str) -> bool {
         return false;
     }
     // `PASSWORD_2`, `TOKEN_VALUE`.
-    let says_nothing = |word: &&str| {
+    let is_filler = |word: &&str| {
         matches!(*word, "val" | "value") || word.bytes().all(|byte| byte.is_ascii_digit())
     };
-    let end = words.iter().rposition(|word| !says_nothing(word));
+    let end = words.iter().rposition(|word| !is_filler(word));
     match &words[..end.map_or(0, |last| last + 1)] {
         // etcd's cluster token is only an identifier.
         [.., "cluster", "token"] => false,

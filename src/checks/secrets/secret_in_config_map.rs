@@ -51,7 +51,7 @@ fn possibly(
     text: &str,
 ) -> Option<(&'static str, &'static str)> {
     let is_named = names::is_secret(key) && !is_allowed(context, key);
-    if is_named && literal::is_to_come(text) || literal::is_key_to_come(text) {
+    if is_named && literal::is_dummy(text) || literal::is_dummy_key(text) {
         Some(("to-come", "is a placeholder for a secret"))
     } else if is_named && literal::is_given(text) && !text.contains('\n') {
         Some(("any-value", "is named like a secret"))
@@ -71,7 +71,7 @@ fn is_secret(context: &ObjectContext, name: &str, text: &str) -> bool {
         && literal::is_secret(text)
         && !(is_code(text)
             || names::is_secret_by_words(text)
-            || literal::may_say_where(name, text));
+            || literal::might_be_reference(name, text));
     let is_url = !text.contains(char::is_whitespace) && literal::password_in_url(text).is_some();
     (is_named || is_url) && !is_allowed(context, name)
 }

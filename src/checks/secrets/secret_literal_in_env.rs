@@ -35,7 +35,7 @@ fn verdict(name: &str, text: &str) -> Option<(Option<&'static str>, Confidence, 
     let (case, what) = if is_secret(name, text) {
         let what = "contains a plain-text secret";
         return Some((None, Confidence::Likely, what));
-    } else if is_named && literal::is_to_come(text) || literal::is_key_to_come(text) {
+    } else if is_named && literal::is_dummy(text) || literal::is_dummy_key(text) {
         ("to-come", "is a placeholder for a secret")
     } else if may_hold && literal::is_secret(text) {
         let what = "might contain a plain-text secret";
@@ -55,7 +55,7 @@ fn allows(context: &ContainerContext, name: &str, text: &str) -> bool {
 
 fn is_secret(name: &str, text: &str) -> bool {
     let is_literal = || literal::is_secret(text) || literal::is_first_guess(name, text);
-    names::is_secret(name) && is_literal() && !literal::may_say_where(name, text)
+    names::is_secret(name) && is_literal() && !literal::might_be_reference(name, text)
         || literal::password_in_url(text).is_some()
 }
 

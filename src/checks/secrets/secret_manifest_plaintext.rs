@@ -30,7 +30,7 @@ pub(crate) fn check(context: &SetContext) -> Option<()> {
 }
 
 /// Kinds that produce a Secret without containing its plain text.
-const KEEPERS: &[&str] = &[
+const PROTECTED_KINDS: &[&str] = &[
     "BitwardenSecret",
     "ClusterExternalSecret",
     "ExternalSecret",
@@ -43,7 +43,7 @@ const KEEPERS: &[&str] = &[
 
 /// Whether the object shows that this repository protects its secrets.
 fn is_witness(object: &Object) -> bool {
-    KEEPERS.contains(&&*object.kind) || object.is("", "Secret") && is_encrypted(object)
+    PROTECTED_KINDS.contains(&&*object.kind) || object.is("", "Secret") && is_encrypted(object)
 }
 
 /// SOPS adds its metadata to the encrypted document.

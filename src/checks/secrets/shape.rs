@@ -8,7 +8,7 @@ use aho_corasick::packed;
 use super::named;
 
 /// A credential in a text.
-pub(super) struct Found {
+pub(super) struct Credential {
     /// The rule's case for the provider.
     pub(super) case: &'static str,
     /// Its description in messages.
@@ -183,14 +183,14 @@ const PEM: &str = "-----BEGIN ";
 pub(super) fn may_hold(text: &str) -> bool {
     let is_key = |at: usize| text[at + TWILIO.len()..].bytes().take(32).all(is_any_hex);
     let mut keys = memchr::memmem::find_iter(text.as_bytes(), TWILIO);
-    BEGINNINGS
+    PREFIX_SEARCHER
         .as_ref()
-        .is_none_or(|beginnings| beginnings.find(text).is_some())
+        .is_none_or(|prefixes| prefixes.find(text).is_some())
         || keys.any(is_key)
 }
 
 /// `None` if the CPU lacks the required SIMD instructions.
-static BEGINNINGS: LazyLock<Option<packed::Searcher>> = LazyLock::new(|| {
+static PREFIX_SEARCHER: LazyLock<Option<packed::Searcher>> = LazyLock::new(|| {
     let starts = SHAPES.iter().map(|shape| shape.start);
     let starts = starts.filter(|start| *start != TWILIO);
     let names = named::HINTS.iter().copied();
@@ -198,7 +198,7 @@ static BEGINNINGS: LazyLock<Option<packed::Searcher>> = LazyLock::new(|| {
 });
 
 /// The first credential of a text.
-pub(super) fn find(text: &str) -> Option<Found> {
+pub(super) fn find(text: &str) -> Option<Credential> {
     if text.len() < 20 || !may_hold(text) {
         return None;
     }
@@ -208,14 +208,14 @@ pub(super) fn find(text: &str) -> Option<Found> {
 }
 
 /// Finds the first example or dummy value in a credential format.
-pub(super) fn example(text: &str) -> Option<Found> {
+pub(super) fn example(text: &str) -> Option<Credential> {
     if text.len() < 20 || !may_hold(text) {
         return None;
     }
     of_provider(text, |body| !is_random(body))
 }
 
-fn of_provider(text: &str, is_meant: fn(&str) -> bool) -> Option<Found> {
+fn of_provider(text: &str, is_meant: fn(&str) -> bool) -> Option<Credential> {
     text.bytes().enumerate().find_map(|(at, byte)| {
         let shapes = BY_FIRST[usize::from(byte)].iter();
         shapes
@@ -236,14 +236,14 @@ static BY_FIRST: LazyLock<Vec<Vec<&Shape>>> = LazyLock::new(|| {
 
 impl Shape {
     /// The credential that begins at this byte.
-    fn at(&self, text: &str, at: usize, is_meant: fn(&str) -> bool) -> Option<Found> {
+    fn at(&self, text: &str, at: usize, is_meant: fn(&str) -> bool) -> Option<Credential> {
         let body = text.get(at..)?.strip_prefix(self.start)?;
         let before = text.as_bytes().get(at.wrapping_sub(1));
         let is_inside_a_word = before.is_some_and(|byte| byte.is_ascii_alphanumeric())
             && self.start.starts_with(|c: char| c.is_ascii_alphanumeric());
         let count = body.bytes().take_while(|byte| (self.body)(*byte)).count();
         let fits = (self.count.0..=self.count.1).contains(&count);
-        (fits && !is_inside_a_word && is_meant(&body[..count])).then(|| Found {
+        (fits && !is_inside_a_word && is_meant(&body[..count])).then(|| Credential {
             case: self.case,
             what: self.what,
             range: at..at + self.start.len() + count,
@@ -264,7 +264,7 @@ pub(super) fn is_random(body: &str) -> bool {
 const EXAMPLES: &[&str] = &["example", "placeholder", "xxxxxxxx"];
 
 /// Three parts of URL-safe Base64, the first two of which begin with `{"`.
-fn jwt(text: &str) -> Option<Found> {
+fn jwt(text: &str) -> Option<Credential> {
     memchr::memmem::find_iter(text.as_bytes(), TOKEN).find_map(|at| {
         let token = text.get(at..)?;
         let len = token.bytes().take_while(|byte| is_dotted(*byte)).count();
@@ -272,7 +272,7 @@ fn jwt(text: &str) -> Option<Found> {
         let parts: Vec<_> = token.split('.').collect();
         let is_token = matches!(parts.as_slice(), [header, claims, signature]
             if header.len() > 12 && claims.len() > 12 && claims.starts_with(TOKEN) && signature.len() > 20);
-        (is_token && is_random(token)).then(|| Found {
+        (is_token && is_random(token)).then(|| Credential {
             case: "jwt",
             what: "a signed token (JWT)",
             range: at..at + len,
@@ -281,14 +281,14 @@ fn jwt(text: &str) -> Option<Found> {
 }
 
 /// Finds an unencrypted, non-empty PEM private key.
-fn private_key(text: &str) -> Option<Found> {
+fn private_key(text: &str) -> Option<Credential> {
     memchr::memmem::find_iter(text.as_bytes(), PEM).find_map(|at| {
         let rest = text.get(at + PEM.len()..)?;
         let (kind, body) = rest.split_once("-----")?;
         let is_key = kind.len() < 40 && kind.contains("PRIVATE KEY") && !kind.contains("ENCRYPTED");
         let body = body.trim_start_matches(|c: char| c.is_whitespace() || c == '\\' || c == 'n');
         let count = body.bytes().take_while(|byte| is_base64(*byte)).count();
-        (is_key && count >= 24 && is_random(&body[..count])).then(|| Found {
+        (is_key && count >= 24 && is_random(&body[..count])).then(|| Credential {
             case: "private-key",
             what: "a private key",
             range: at..at + PEM.len() + kind.len() + "-----".len(),

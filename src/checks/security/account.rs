@@ -81,35 +81,35 @@ impl<'s, 't> Accounts<'s, 't> {
     }
 
     /// Whether the account has pods in the set and they all disable the token mount.
-    pub(super) fn is_refused_by_all(&self, name: &str, namespace: Option<&str>) -> bool {
+    pub(super) fn is_disabled_by_all_pods(&self, name: &str, namespace: Option<&str>) -> bool {
         let pods = self.pods.get(name).into_iter().flatten();
         let mut same = pods
             .filter(|(other, _)| may_be_same(other.as_deref(), namespace))
             .peekable();
-        same.peek().is_some() && same.all(|(_, pod)| says_no(pod.spec))
+        same.peek().is_some() && same.all(|(_, pod)| disables_token(pod.spec))
     }
 
     /// Whether a pod mounts its token. The pod's setting overrides the account's.
     pub(in crate::checks) fn gives_token(&self, pod: &PodSpec, namespace: Option<&str>) -> bool {
-        wants_token(pod.spec).unwrap_or_else(|| !self.keeps_its_token(&of(pod).name, namespace))
+        wants_token(pod.spec).unwrap_or_else(|| !self.disables_automount(&of(pod).name, namespace))
     }
 
     /// Whether the account disables the token mount.
-    fn keeps_its_token(&self, name: &str, namespace: Option<&str>) -> bool {
+    fn disables_automount(&self, name: &str, namespace: Option<&str>) -> bool {
         let declared = self.declared.get(name).into_iter().flatten();
         let mut same =
             declared.filter(|object| may_be_same(object.namespace.as_deref(), namespace));
-        same.any(|object| says_no(object.root))
+        same.any(|object| disables_token(object.root))
     }
 }
 
 /// Whether a pod or account sets `automountServiceAccountToken: false`.
-pub(super) fn says_no(node: Node) -> bool {
+pub(super) fn disables_token(node: Node) -> bool {
     wants_token(node) == Some(false)
 }
 
 /// Whether it explicitly sets the field to true.
-pub(super) fn says_yes(node: Node) -> bool {
+pub(super) fn enables_token(node: Node) -> bool {
     wants_token(node) == Some(true)
 }
 

@@ -10,14 +10,14 @@ use crate::value::placeholder;
 use crate::yaml::Node;
 
 /// An index of the set's CRDs and Namespaces.
-pub(super) struct Gathered<'s, 't> {
+pub(super) struct AdmissionIndex<'s, 't> {
     set: &'s ObjectSet<'t>,
     /// By group and kind: the `spec` of its definition.
     definitions: FxHashMap<(Cow<'t, str>, Cow<'t, str>), Node<'t>>,
     namespaces: FxHashMap<&'s str, &'s Object<'t>>,
 }
 
-impl<'s, 't> Gathered<'s, 't> {
+impl<'s, 't> AdmissionIndex<'s, 't> {
     pub(super) fn of(set: &'s ObjectSet<'t>) -> Self {
         let definition = |object: &Object<'t>| {
             let is_one = object.is("apiextensions.k8s.io", "CustomResourceDefinition");
@@ -37,7 +37,7 @@ impl<'s, 't> Gathered<'s, 't> {
     }
 
     /// The object as the API server sees it when it is created.
-    pub(super) fn created(&self, object: &'s Object<'t>) -> Created<'s, 't> {
+    pub(super) fn created(&self, object: &'s Object<'t>) -> AdmittedObject<'s, 't> {
         let group = object.group();
         let known = resources()
             .iter()
@@ -51,7 +51,7 @@ impl<'s, 't> Gathered<'s, 't> {
             .is_some_and(|scope| scope.text() == "Cluster");
         let namespace = object.namespace.as_deref();
         let namespace = namespace.or(self.set.cluster.namespace.as_deref());
-        Created {
+        AdmittedObject {
             object,
             resource: known.map(|known| known.name.clone()).or(plural),
             is_namespaced: !object.is_cluster_scoped() && !is_cluster,
@@ -62,7 +62,7 @@ impl<'s, 't> Gathered<'s, 't> {
 }
 
 /// An object and its API resource.
-pub(super) struct Created<'s, 't> {
+pub(super) struct AdmittedObject<'s, 't> {
     pub(super) object: &'s Object<'t>,
     /// For example `deployments`; `None` if the kind is undefined.
     pub(super) resource: Option<String>,
@@ -73,7 +73,7 @@ pub(super) struct Created<'s, 't> {
     pub(super) space: Option<&'s Object<'t>>,
 }
 
-impl<'t> Created<'_, 't> {
+impl<'t> AdmittedObject<'_, 't> {
     /// Whether the constraints certainly match the object.
     pub(super) fn is_chosen_by(&self, constraints: Node<'t>) -> bool {
         let any = |list: &str| {

@@ -2,7 +2,7 @@
 
 use serde_json::json;
 
-use super::admission_match::{Created, Gathered, chooses};
+use super::admission_match::{AdmissionIndex, AdmittedObject, chooses};
 use crate::cel::{Bindings, Budget, Expression, Truth};
 use crate::manifest::{Object, ObjectSet};
 use crate::rule::{Diagnostic, SetContext};
@@ -10,11 +10,11 @@ use crate::schema::variables;
 use crate::yaml::Node;
 
 /// Maximum number of policies, and of bindings per policy, because the work is quadratic.
-const MOST_POLICIES: usize = 64;
-const MOST_BINDINGS: usize = 16;
+const MAX_POLICIES: usize = 64;
+const MAX_BINDINGS: usize = 16;
 /// Maximum number of parameter objects to use and to search.
-const MOST_PARAMS: usize = 16;
-const MOST_CHOSEN: usize = 256;
+const MAX_PARAMS: usize = 16;
+const MAX_CHOSEN: usize = 256;
 
 /// Maximum evaluation steps per policy and object.
 const STEPS: u64 = 20_000;
@@ -24,8 +24,8 @@ pub(crate) fn check(context: &SetContext) {
     if all.is_empty() {
         return;
     }
-    let gathered = Gathered::of(context);
-    for (index, policy) in of_kind(context, "ValidatingAdmissionPolicy").take(MOST_POLICIES) {
+    let admission_index = AdmissionIndex::of(context);
+    for (index, policy) in of_kind(context, "ValidatingAdmissionPolicy").take(MAX_POLICIES) {
         let Some(policy) = Policy::read(index, policy) else {
             continue;
         };
@@ -34,7 +34,7 @@ pub(crate) fn check(context: &SetContext) {
                 && denies(binding.root)
         });
         let bindings: Vec<_> = own
-            .take(MOST_BINDINGS)
+            .take(MAX_BINDINGS)
             .map(|(_, binding)| policy.bound(context, binding))
             .collect();
         // Admission policies do not apply to policies.
@@ -42,7 +42,7 @@ pub(crate) fn check(context: &SetContext) {
             !bindings.is_empty() && object.group() != "admissionregistration.k8s.io"
         });
         for (at, object) in objects {
-            let created = gathered.created(object);
+            let created = admission_index.created(object);
             bindings
                 .iter()
                 .find_map(|bound| policy.violation(context, at, &created, bound));
@@ -145,7 +145,7 @@ impl<'t> Policy<'t> {
         &self,
         context: &'c SetContext<'_, 't>,
         at: usize,
-        created: &Created<'_, 't>,
+        created: &AdmittedObject<'_, 't>,
         bound: &Bound<'_, 't>,
     ) -> Option<Diagnostic<'c>> {
         let is_chosen = created.is_chosen_by(self.constraints)
@@ -162,10 +162,7 @@ impl<'t> Policy<'t> {
                 let there = params.iter().filter(|object| {
                     object.namespace.is_none() || object.namespace.as_deref() == namespace
                 });
-                there
-                    .take(MOST_PARAMS)
-                    .map(|object| Some(*object))
-                    .collect()
+                there.take(MAX_PARAMS).map(|object| Some(*object)).collect()
             }
         };
         let failed = params
@@ -185,7 +182,7 @@ impl<'t> Policy<'t> {
     /// Returns the failing validation and its message.
     fn failed(
         &self,
-        created: &Created<'_, 't>,
+        created: &AdmittedObject<'_, 't>,
         params: Option<&Object<'t>>,
     ) -> Option<(Node<'t>, String)> {
         let known = variables();
@@ -243,11 +240,11 @@ fn params<'s, 't>(
             }
     };
     let chosen = set.objects.iter().filter(is_chosen);
-    chosen.take(MOST_CHOSEN).collect()
+    chosen.take(MAX_CHOSEN).collect()
 }
 
 /// Returns the known parts of the request that creates the object.
-fn request(created: &Created) -> serde_json::Value {
+fn request(created: &AdmittedObject) -> serde_json::Value {
     let object = created.object;
     let (group, version) = object
         .api_version
@@ -270,7 +267,7 @@ fn request(created: &Created) -> serde_json::Value {
 /// Binds the admission variables. Values that need a cluster are unknown.
 fn bind<'v, 't: 'v>(
     bindings: &mut Bindings<'v>,
-    created: &Created<'_, 't>,
+    created: &AdmittedObject<'_, 't>,
     request: &'v serde_json::Value,
     params: Option<&Object<'t>>,
 ) {

@@ -18,16 +18,16 @@ pub(crate) fn check(context: &WorkloadContext) {
     let (case, place) = security_context::case_and_extent(context);
     for setting in settings {
         let text = setting.node.text();
-        let whom = setting.speaker(context);
+        let owner_text = setting.owner_name(context);
         let message = if matches!(&*text, "Unconfined" | "unconfined") {
-            format!("{whom} runs without AppArmor{place}")
+            format!("{owner_text} runs without AppArmor{place}")
         } else if setting
             .node
             .key_text()
             .is_some_and(|key| key.starts_with(ANNOTATION))
             && !is_profile(&text)
         {
-            format!("{whom} has the invalid AppArmor profile `{text}`")
+            format!("{owner_text} has the invalid AppArmor profile `{text}`")
         } else {
             continue;
         };

@@ -11,7 +11,11 @@ pub(crate) fn check(context: &WorkloadContext) -> Option<()> {
     let pod = context.pod;
     let of_pod = pod.spec.get("securityContext");
     let has_group = of_pod.is_some_and(|security| security.get("fsGroup").is_some());
-    if has_group || pod.containers().any(|container| hands_over(pod, container)) {
+    if has_group
+        || pod
+            .containers()
+            .any(|container| changes_owner(pod, container))
+    {
         return None;
     }
     let volumes = claimed(context.workload);
@@ -71,7 +75,7 @@ fn is_not_root(pod: &PodSpec, container: Container) -> bool {
 }
 
 /// Whether a root init container can change the owner.
-fn hands_over(pod: &PodSpec, container: Container) -> bool {
+fn changes_owner(pod: &PodSpec, container: Container) -> bool {
     let user = security_context::effective(pod, container, "/runAsUser").and_then(Node::as_i64);
     container.role == Role::Init
         && (user == Some(0) || user.is_none() && !is_not_root(pod, container))

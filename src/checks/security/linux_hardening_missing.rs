@@ -7,7 +7,7 @@ use crate::yaml::Node;
 
 pub(crate) fn check(context: &ContainerContext) {
     let container = context.container;
-    if is_walled(context.pod, container) {
+    if is_hardened(context.pod, container) {
         return;
     }
     let message =
@@ -19,7 +19,7 @@ pub(crate) fn check(context: &ContainerContext) {
     context.report(mark, message);
 }
 
-fn is_walled(pod: &PodSpec, container: Container) -> bool {
+fn is_hardened(pod: &PodSpec, container: Container) -> bool {
     let effective = |pointer| security_context::effective(pod, container, pointer);
     let is_profile = |profile: Node| profile.text() != "Unconfined";
     // Capabilities cannot be inherited from the pod.

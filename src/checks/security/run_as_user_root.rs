@@ -9,20 +9,20 @@ pub(crate) fn check(context: &WorkloadContext) {
     let pod = context.pod;
     for setting in security_context::settings(pod, "/runAsUser") {
         if setting.node.as_i64() == Some(0) {
-            judge(context, pod, setting);
+            evaluate(context, pod, setting);
         }
     }
     for setting in security_context::settings(pod, "/windowsOptions/runAsUserName") {
         let user = setting.node.text();
         if user.eq_ignore_ascii_case("ContainerAdministrator") {
-            let whom = runs(context, &setting);
-            let message = format!("{whom} as `{user}`");
+            let owner_text = runs(context, &setting);
+            let message = format!("{owner_text} as `{user}`");
             setting.violation(context, Some("windows"), message);
         }
     }
 }
 
-fn judge<'t>(
+fn evaluate<'t>(
     context: &WorkloadContext<'_, 't>,
     pod: &PodSpec<'t>,
     mut setting: Setting<'t>,
@@ -32,7 +32,7 @@ fn judge<'t>(
     }
     setting
         .counts_for
-        .retain(|container| !hands_over(*container));
+        .retain(|container| !changes_owner(*container));
     let first = setting.counts_for.first()?;
     let is_init = first.role == Role::Init
         && setting
@@ -40,13 +40,13 @@ fn judge<'t>(
             .iter()
             .all(|container| container.role == Role::Init);
     let case = security_context::milder_case(context).or(is_init.then_some("init"));
-    let whom = runs(context, &setting);
+    let owner_text = runs(context, &setting);
     let how = match case {
         Some("daemon-set") => " on every node",
         Some("user-namespace") => " inside its user namespace",
         _ => "",
     };
-    setting.violation(context, case, format!("{whom} as root{how}"));
+    setting.violation(context, case, format!("{owner_text} as root{how}"));
     Some(())
 }
 
@@ -61,8 +61,9 @@ fn contradiction<'c, 't>(
         (node.as_bool() == Some(true)).then_some(node)
     };
     let forbidding = setting.counts_for.iter().find_map(forbids)?;
-    let whom = setting.speaker(context);
-    let message = format!("{whom} cannot start with both `runAsUser: 0` and `runAsNonRoot: true`");
+    let owner_text = setting.owner_name(context);
+    let message =
+        format!("{owner_text} cannot start with both `runAsUser: 0` and `runAsNonRoot: true`");
     let violation = setting
         .violation(context, Some("contradiction"), message)
         .label(forbidding, "root forbidden here");
@@ -70,19 +71,19 @@ fn contradiction<'c, 't>(
 }
 
 fn runs(context: &WorkloadContext, setting: &Setting) -> String {
-    let whom = setting.speaker(context);
+    let owner_text = setting.owner_name(context);
     match setting.container {
-        Some(_) => format!("{whom} runs"),
-        None => format!("{whom} runs its containers"),
+        Some(_) => format!("{owner_text} runs"),
+        None => format!("{owner_text} runs its containers"),
     }
 }
 
 /// Setup commands for which an init container needs root.
-const TAKE_ROOT: &[&str] = &[
+const SETUP_COMMANDS: &[&str] = &[
     "chown", "chmod", "chgrp", "setfacl", "sysctl", "modprobe", "ulimit",
 ];
 
-fn hands_over(container: Container) -> bool {
+fn changes_owner(container: Container) -> bool {
     let words = container
         .node
         .each_of(["command", "args"])
@@ -90,5 +91,5 @@ fn hands_over(container: Container) -> bool {
     container.role == Role::Init
         && words
             .map(Node::text)
-            .any(|text| TAKE_ROOT.iter().any(|command| text.contains(command)))
+            .any(|text| SETUP_COMMANDS.iter().any(|command| text.contains(command)))
 }

@@ -19,8 +19,8 @@ pub(crate) fn check(context: &WorkloadContext) {
     let (case, place) = security_context::case_and_extent(context);
     for setting in settings {
         if matches!(&*setting.node.text(), "Unconfined" | "unconfined") {
-            let whom = setting.speaker(context);
-            let message = format!("{whom} runs without seccomp{place}");
+            let owner_text = setting.owner_name(context);
+            let message = format!("{owner_text} runs without seccomp{place}");
             setting.violation(context, case, message);
         }
     }
@@ -28,8 +28,8 @@ pub(crate) fn check(context: &WorkloadContext) {
 
 fn annotations<'t>(workload: Workload<'_, 't>) -> Vec<Setting<'t>> {
     let annotations = workload.pod.seccomp_annotations().into_iter();
-    let annotations =
-        annotations.filter(|(container, _)| container.is_none_or(security_context::has_walls));
+    let annotations = annotations
+        .filter(|(container, _)| container.is_none_or(security_context::is_unprivileged));
     let settings = annotations.map(|(container, node)| Setting {
         node,
         container,

@@ -43,11 +43,12 @@ pub(super) fn settings<'t>(pod: &PodSpec<'t>, pointer: &str) -> Vec<Setting<'t>>
 
 /// Returns the containers that are not privileged.
 pub(super) fn unprivileged<'t>(pod: &PodSpec<'t>) -> impl Iterator<Item = Container<'t>> {
-    pod.containers().filter(|container| has_walls(*container))
+    pod.containers()
+        .filter(|container| is_unprivileged(*container))
 }
 
 /// Whether the container is not privileged.
-pub(super) fn has_walls(container: Container) -> bool {
+pub(super) fn is_unprivileged(container: Container) -> bool {
     own(container, "/privileged").and_then(Node::as_bool) != Some(true)
 }
 
@@ -81,7 +82,7 @@ pub(super) fn milder_case(context: &WorkloadContext) -> Option<&'static str> {
 
 impl<'t> Setting<'t> {
     /// Names the field's owner: ``container `app` `` or ``Deployment `web` ``.
-    pub(super) fn speaker(&self, context: &WorkloadContext) -> String {
+    pub(super) fn owner_name(&self, context: &WorkloadContext) -> String {
         match self.container {
             Some(container) => container.to_string(),
             None => context.object.to_string(),

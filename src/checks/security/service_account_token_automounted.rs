@@ -54,10 +54,10 @@ fn mounts_a_token(workload: Workload) -> bool {
 fn declared(context: &ObjectContext, accounts: &Accounts) -> Option<()> {
     let object = Some(context.object).filter(|object| object.is("", "ServiceAccount"))?;
     // A custom account is meant to be used, but pods get `default` implicitly.
-    let is_meant = object.name != "default" && !account::says_yes(object.root);
+    let is_meant = object.name != "default" && !account::enables_token(object.root);
     let is_off = is_meant
-        || account::says_no(object.root)
-        || accounts.is_refused_by_all(&object.name, object.namespace.as_deref());
+        || account::disables_token(object.root)
+        || accounts.is_disabled_by_all_pods(&object.name, object.namespace.as_deref());
     let name = object.root.at("/metadata/name").filter(|_| !is_off)?;
     let message = format!(
         "ServiceAccount `{}` mounts its token in pods by default",

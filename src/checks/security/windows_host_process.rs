@@ -15,12 +15,12 @@ pub(crate) fn check(context: &WorkloadContext) {
     };
     for setting in settings {
         if setting.node.as_bool() == Some(true) {
-            let whom = setting.speaker(context);
+            let owner_text = setting.owner_name(context);
             let what = match setting.container {
                 Some(_) => "a host process",
                 None => "host processes",
             };
-            let message = format!("{whom} runs as {what} with full access to {node}");
+            let message = format!("{owner_text} runs as {what} with full access to {node}");
             setting.violation(context, case, message);
         }
     }

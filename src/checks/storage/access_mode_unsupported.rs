@@ -30,12 +30,12 @@ pub(crate) fn check(context: &ObjectContext) {
             continue;
         }
         if let Some(class) = context.graph().storage_class(claim) {
-            judge(context, spec, &class);
+            evaluate(context, spec, &class);
         }
     }
 }
 
-fn judge<'t>(
+fn evaluate<'t>(
     context: &ObjectContext<'_, 't>,
     spec: Node<'t>,
     class: &StorageClass<'t>,

@@ -1,7 +1,7 @@
 //! Claims that are deleted with their workload.
 
 use super::database::is_cache;
-use super::precious::KEEPERS;
+use super::important_data::DATA_STORE_ROLES;
 use crate::rule::{Anchor, ObjectContext};
 use crate::yaml::Node;
 
@@ -9,7 +9,7 @@ pub(crate) fn check(context: &ObjectContext) {
     let (index, object) = (context.index, context.object);
     match (object.group(), &*object.kind) {
         ("apps", "StatefulSet")
-            if context.graph().has_role(index, KEEPERS)
+            if context.graph().has_role(index, DATA_STORE_ROLES)
                 && !context.as_workload().is_some_and(is_cache) =>
         {
             stateful_set(context);

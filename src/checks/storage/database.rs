@@ -17,7 +17,7 @@ pub(super) struct Server<'t> {
     /// The data directory, or all candidates if the version is unknown.
     pub(super) directories: Vec<String>,
     /// Whether the container overrides the image's default directory.
-    pub(super) is_told: bool,
+    pub(super) is_configured: bool,
     /// Whether it reads a configuration file, which might set another directory.
     pub(super) has_settings: bool,
     mounts: Vec<Mount<'t>>,
@@ -72,12 +72,10 @@ pub(super) fn servers<'t>(context: &ObjectContext<'_, 't>) -> Vec<Server<'t>> {
         .pod
         .regular_containers()
         .filter_map(|container| Server::of(context, container));
-    servers
-        .filter(|_| !is_by_name_for_nothing(workload))
-        .collect()
+    servers.filter(|_| !has_disposable_name(workload)).collect()
 }
 
-fn is_by_name_for_nothing(workload: Workload) -> bool {
+fn has_disposable_name(workload: Workload) -> bool {
     let name = workload.object.name.to_ascii_lowercase();
     name.contains("test") || name.contains("cache")
 }
@@ -90,7 +88,7 @@ pub(super) fn is_cache(workload: Workload) -> bool {
         Some(is_without_data(database, container, &words(container)))
     };
     let mut containers = workload.pod.containers().filter_map(is_it);
-    is_by_name_for_nothing(workload) || containers.any(|is_cache| is_cache)
+    has_disposable_name(workload) || containers.any(|is_cache| is_cache)
 }
 
 impl<'t> Server<'t> {
@@ -103,10 +101,10 @@ impl<'t> Server<'t> {
         if !is_server(database, container, &words) || is_without_data(database, container, &words) {
             return None;
         }
-        let told = told(database, container, &words)?;
-        let is_told = told.is_some();
+        let configured_directory = configured_directory(database, container, &words)?;
+        let is_configured = configured_directory.is_some();
         let mounts = mounts(context, container);
-        let directories = match told {
+        let directories = match configured_directory {
             Some(directory) => vec![path::clean(&directory)],
             None => defaults(database, reference.tag),
         };
@@ -115,7 +113,7 @@ impl<'t> Server<'t> {
             container,
             image,
             directories,
-            is_told,
+            is_configured,
             has_settings: names_settings(&words) || mounts.iter().any(Mount::is_settings),
             mounts,
         })
@@ -131,7 +129,7 @@ impl<'t> Server<'t> {
     }
 
     /// The mounts whose data outlives the pod.
-    pub(super) fn lasting(&self) -> impl Iterator<Item = &Mount<'t>> {
+    pub(super) fn persistent(&self) -> impl Iterator<Item = &Mount<'t>> {
         self.mounts
             .iter()
             .filter(|mount| matches!(mount.life, VolumeLifetime::Longer))
@@ -191,14 +189,14 @@ fn is_server(database: &Database, container: Container, words: &[Cow<'_, str>]) 
 
 /// Whether the container is a cache or a member without data.
 fn is_without_data(database: &Database, container: Container, words: &[Cow<'_, str>]) -> bool {
-    let says = |what: &str| words.iter().any(|word| word.contains(what));
+    let has_text_part = |what: &str| words.iter().any(|word| word.contains(what));
     let variable = |name: &str| {
         let mut variables = container.node.items_at("env");
         variables.find(|variable| variable.get("name").is_some_and(|it| it.text() == name))
     };
     let value = |name| variable(name).map(|it: Node| it.text_or_empty("value"));
     match database.name {
-        "MongoDB" => says("arbiter") || container.name().contains("arbiter"),
+        "MongoDB" => has_text_part("arbiter") || container.name().contains("arbiter"),
         "Redis" => {
             let settings = words.windows(2).any(|pair| {
                 let (flag, value) = (pair[0].trim_start_matches('-'), pair[1].trim());
@@ -207,11 +205,14 @@ fn is_without_data(database: &Database, container: Container, words: &[Cow<'_, s
                     ("save", "" | "\"\"" | "''") | ("appendonly", "no")
                 )
             });
-            let keeps = says("--appendonly yes")
+            let keeps = has_text_part("--appendonly yes")
                 || words
                     .windows(2)
                     .any(|pair| pair[0] == "--appendonly" && pair[1] == "yes");
-            settings && !keeps || says("maxmemory-policy") || says(".conf") || says("--sentinel")
+            settings && !keeps
+                || has_text_part("maxmemory-policy")
+                || has_text_part(".conf")
+                || has_text_part("--sentinel")
         }
         "Elasticsearch" | "OpenSearch" => {
             let roles = value("node.roles").or_else(|| value("node.data"));
@@ -222,7 +223,7 @@ fn is_without_data(database: &Database, container: Container, words: &[Cow<'_, s
 }
 
 /// Returns the configured data directory; `Some(None)` if it is unset, and `None` if it is unknown.
-fn told<'t>(
+fn configured_directory<'t>(
     database: &Database,
     container: Container<'t>,
     words: &[Cow<'t, str>],
@@ -270,7 +271,7 @@ fn defaults(database: &Database, tag: Option<&str>) -> Vec<String> {
                 .into_iter()
                 .collect()
         }
-        (Directory::By(_), None) | (Directory::Told, _) => Vec::new(),
+        (Directory::By(_), None) | (Directory::Configured, _) => Vec::new(),
     }
 }
 
@@ -314,7 +315,7 @@ fn life<'t>(context: &ObjectContext<'_, 't>, volume: &str) -> VolumeLifetime<'t>
         return VolumeLifetime::Other;
     };
     let of_pod = ["emptyDir", "ephemeral"];
-    let of_nobody = [
+    let unowned = [
         "configMap",
         "csi",
         "downwardAPI",
@@ -324,9 +325,7 @@ fn life<'t>(context: &ObjectContext<'_, 't>, volume: &str) -> VolumeLifetime<'t>
     ];
     match of_pod.iter().find_map(|source| volume.get(source)) {
         Some(source) => VolumeLifetime::Pod(source),
-        None if of_nobody.iter().any(|source| volume.get(source).is_some()) => {
-            VolumeLifetime::Other
-        }
+        None if unowned.iter().any(|source| volume.get(source).is_some()) => VolumeLifetime::Other,
         None if volume.len() < 2 => VolumeLifetime::Other,
         None => VolumeLifetime::Longer,
     }

@@ -19,7 +19,7 @@ fn check_server(context: &WorkloadContext, server: &Server) -> Option<()> {
     let [directory] = server.directories.as_slice() else {
         return None;
     };
-    let mount = server.lasting().find(|mount| mount.path == *directory)?;
+    let mount = server.persistent().find(|mount| mount.path == *directory)?;
     let mut entries = server.container.node.items_at("volumeMounts");
     let entry = entries.find(|entry| entry.has_text("mountPath", &mount.node.text()))?;
     let is_root = entry.get("subPath").or(entry.get("subPathExpr")).is_none();

@@ -6,7 +6,7 @@ use crate::rule::{Anchor, WorkloadContext};
 pub(crate) fn check(context: &WorkloadContext) {
     for server in database::servers(context) {
         // `database-volume-misses-data-dir` reports a persistent volume at the wrong path.
-        if server.lasting().next().is_none() {
+        if server.persistent().next().is_none() {
             violation(context, &server);
         }
     }

@@ -1,6 +1,6 @@
 //! Facts about official database images.
 
-use Directory::{At, By, Since, Told};
+use Directory::{At, By, Configured, Since};
 
 /// A database and the location of its data.
 pub(super) struct Database {
@@ -31,7 +31,7 @@ pub(super) enum Directory {
     /// By major version; not known for others.
     By(&'static [(u32, &'static str)]),
     /// No default: it must be configured.
-    Told,
+    Configured,
 }
 
 pub(super) const DATABASES: &[Database] = table!("databases");

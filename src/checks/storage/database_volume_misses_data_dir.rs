@@ -19,10 +19,10 @@ fn beside<'c>(
     server: &Server,
     directory: &str,
 ) -> Option<Diagnostic<'c>> {
-    if server.mount_of(directory).is_some() || server.has_settings && !server.is_told {
+    if server.mount_of(directory).is_some() || server.has_settings && !server.is_configured {
         return None;
     }
-    let mount = server.lasting().next()?;
+    let mount = server.persistent().next()?;
     let (volume, name) = (&mount.volume, &server.database.name);
     let message = format!("volume `{volume}` does not cover the {name} data in `{directory}`");
     Some(violation(context, server, mount, "beside", message))
@@ -37,7 +37,11 @@ fn hidden<'c>(
     let mount = server.mount_of(directory)?;
     let own = own_volume(server, directory)?;
     let is_above = mount.path != own && path::is_at_or_below(&own, &mount.path);
-    if !is_above || server.lasting().all(|lasting| lasting.path != mount.path) {
+    if !is_above
+        || server
+            .persistent()
+            .all(|persistent| persistent.path != mount.path)
+    {
         return None;
     }
     let (volume, name) = (&mount.volume, &server.database.name);
@@ -47,7 +51,7 @@ fn hidden<'c>(
 
 /// Returns the directory that the image declares as a volume, if known.
 fn own_volume(server: &Server, directory: &str) -> Option<String> {
-    if !server.database.image_volume || server.is_told {
+    if !server.database.image_volume || server.is_configured {
         return None;
     }
     // From 18 on, the volume of PostgreSQL is the directory above those of all versions.

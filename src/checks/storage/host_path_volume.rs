@@ -4,7 +4,7 @@ use super::host_path::{self, HostPath, Owner};
 use crate::rule::WorkloadContext;
 
 /// System directories that hold no application data.
-const PLUMBING: &[&str] = &[
+const SYSTEM_PATHS: &[&str] = &[
     "/boot",
     "/dev",
     "/etc",
@@ -38,9 +38,9 @@ pub(crate) fn check(context: &WorkloadContext) {
 }
 
 fn case_of(volume: &HostPath, owner: Owner) -> Option<&'static str> {
-    let is_plumbing = volume.path == "/" || volume.is_below_any(PLUMBING.iter().copied());
+    let is_system_path = volume.path == "/" || volume.is_below_any(SYSTEM_PATHS.iter().copied());
     let writes_logs = volume.is_writable() && volume.is_below_any(["/var/log"]);
-    if is_plumbing && !(writes_logs && owner == Owner::Other) {
+    if is_system_path && !(writes_logs && owner == Owner::Other) {
         return Some(if volume.is_writable() {
             "writable"
         } else {

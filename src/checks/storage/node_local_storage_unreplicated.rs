@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
+use super::important_data::{ClassUse, DATA_STORE_ROLES, labels, members, subject_text, uses_by};
 use super::one_node::is_of;
-use super::precious::{ClassUse, KEEPERS, labels, members, uses_by, who};
 use crate::manifest::graph::{ClaimUse, StorageClass};
 use crate::manifest::{ObjectSet, VolumeTrait};
 use crate::rule::SetContext;
@@ -11,11 +11,11 @@ use crate::yaml::Node;
 
 pub(crate) fn check(context: &SetContext) {
     let mut by_name: BTreeMap<&str, Vec<ClassUse<'_, '_>>> = BTreeMap::new();
-    for used in uses_by(context, KEEPERS) {
+    for used in uses_by(context, DATA_STORE_ROLES) {
         let is_one = members(context, used).is_some_and(|count| count <= 1)
             && runs_on_one_pod(context, used);
         if let Some(class) = used.class.as_ref().filter(|_| is_one)
-            && (is_of(class, VolumeTrait::NodeLocal) || is_told_one_copy(context, class))
+            && (is_of(class, VolumeTrait::NodeLocal) || has_one_replica(context, class))
         {
             by_name.entry(&class.name).or_default().push((used, class));
         }
@@ -26,7 +26,7 @@ pub(crate) fn check(context: &SetContext) {
         };
         let message = format!(
             "class `{name}` stores the data of {} on only one node",
-            who(context, &uses)
+            subject_text(context, &uses)
         );
         let is_single = context.cluster.nodes == Some(1);
         context
@@ -53,7 +53,7 @@ fn runs_on_one_pod(set: &ObjectSet, used: &ClaimUse) -> bool {
 ///
 /// <https://longhorn.io/docs/latest/references/storage-class-parameters/>,
 /// <https://linbit.com/drbd-user-guide/linstor-guide-1_0-en/#s-kubernetes-sc-parameters>
-fn is_told_one_copy(set: &ObjectSet, class: &StorageClass) -> bool {
+fn has_one_replica(set: &ObjectSet, class: &StorageClass) -> bool {
     let count = match class.provisioner.as_deref() {
         Some("driver.longhorn.io") => ["numberOfReplicas"].as_slice(),
         Some("linstor.csi.linbit.com") => &[

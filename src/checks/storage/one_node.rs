@@ -36,7 +36,7 @@ pub(super) fn is_on_one_node(set: &ObjectSet, workload: Workload, used: &ClaimUs
 
 /// Whether the claim can bind a PersistentVolume of the set that has this trait.
 fn has_volume(set: &ObjectSet, claim: Claim, wanted: VolumeTrait) -> bool {
-    const MOST_COMPARED: usize = 100;
+    const MAX_COMPARED: usize = 100;
     let text = |spec: Node, field| spec.get(field).map(|node| node.text().into_owned());
     let (name, class) = (
         text(claim.spec, "volumeName"),
@@ -44,7 +44,7 @@ fn has_volume(set: &ObjectSet, claim: Claim, wanted: VolumeTrait) -> bool {
     );
     let volumes = set.graph().of_kind(("", "PersistentVolume"), None);
     let mut volumes = volumes
-        .take(MOST_COMPARED)
+        .take(MAX_COMPARED)
         .filter(|(_, volume)| match &name {
             Some(name) => *name == volume.name,
             None => {

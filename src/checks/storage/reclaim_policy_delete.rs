@@ -1,6 +1,6 @@
 //! StorageClasses that delete important data with its claim.
 
-use super::precious::{KEEPERS, by_class, labels, uses_by, who};
+use super::important_data::{DATA_STORE_ROLES, by_class, labels, subject_text, uses_by};
 use crate::manifest::graph::ClaimUse;
 use crate::manifest::{Object, ObjectSet};
 use crate::rule::{Anchor, SetContext};
@@ -10,11 +10,11 @@ use crate::yaml::Node;
 pub(crate) fn check(context: &SetContext) {
     let graph = context.graph();
     let is_backed_up = context.objects.iter().any(is_backup);
-    let uses = uses_by(context, KEEPERS).chain(
+    let uses = uses_by(context, DATA_STORE_ROLES).chain(
         graph
             .claim_uses()
             .iter()
-            .filter(|used| is_large(used) && !graph.has_role(used.user, KEEPERS)),
+            .filter(|used| is_large(used) && !graph.has_role(used.user, DATA_STORE_ROLES)),
     );
     for (class, uses) in by_class(uses) {
         let object = &context.objects[class];
@@ -24,12 +24,12 @@ pub(crate) fn check(context: &SetContext) {
         let message = format!(
             "StorageClass `{}` deletes the data of {} together with its claim",
             object.name,
-            who(context, &uses)
+            subject_text(context, &uses)
         );
-        let is_mild = is_backed_up || uses.iter().all(|(used, _)| has_own_backup(context, used));
+        let is_minor = is_backed_up || uses.iter().all(|(used, _)| has_own_backup(context, used));
         context
             .report((class, mark), message)
-            .case(if is_mild { "backed-up" } else { "kept-data" })
+            .case(if is_minor { "backed-up" } else { "kept-data" })
             .likely()
             .labels(labels(context, &uses));
     }

@@ -13,7 +13,7 @@ pub(crate) fn check(context: &SetContext) {
     let graph = context.graph();
     let mut first: FxHashMap<usize, (usize, End<'_>)> = FxHashMap::default();
     for used in graph.claim_uses() {
-        let Some(shared) = Shared::of(context, used) else {
+        let Some(shared) = SharedClaim::of(context, used) else {
             continue;
         };
         if let Some(several) = several(context, shared.workload) {
@@ -24,7 +24,7 @@ pub(crate) fn check(context: &SetContext) {
                     first.insert(shared.claim, (shared.workload.index, shared.name));
                 }
                 Some(&(other, name)) if other != shared.workload.index => {
-                    shared.by_two(other, name);
+                    shared.check_other_workload(other, name);
                 }
                 Some(_) => {}
             }
@@ -33,7 +33,7 @@ pub(crate) fn check(context: &SetContext) {
 }
 
 /// A single-node claim and a workload that mounts it.
-struct Shared<'s, 't> {
+struct SharedClaim<'s, 't> {
     context: &'s SetContext<'s, 't>,
     workload: Workload<'s, 't>,
     used: &'s ClaimUse<'t>,
@@ -45,7 +45,7 @@ struct Shared<'s, 't> {
 }
 
 /// The reason for having several pods.
-enum Several<'t> {
+enum ReplicaSource<'t> {
     Replicas(i64, Node<'t>),
     DaemonSet,
     Autoscaled(i64, End<'t>),
@@ -54,19 +54,19 @@ enum Several<'t> {
 fn several<'s, 't>(
     context: &'s SetContext<'s, 't>,
     workload: Workload<'s, 't>,
-) -> Option<Several<'t>> {
+) -> Option<ReplicaSource<'t>> {
     let object = workload.object;
     if object.is("apps", "DaemonSet") {
-        return Some(Several::DaemonSet);
+        return Some(ReplicaSource::DaemonSet);
     }
     let mut scalers = context.graph().autoscalers_of(workload);
     if let Some((object, node)) = scalers.find_map(|scaler| Some((scaler.index, scaler.most()?))) {
         let most = node.as_i64().filter(|most| *most > 1)?;
-        return Some(Several::Autoscaled(most, End { object, node }));
+        return Some(ReplicaSource::Autoscaled(most, End { object, node }));
     }
     let replicas = context.objects[workload.index].root.at("/spec/replicas")?;
     let count = replicas.as_i64().filter(|count| *count > 1)?;
-    Some(Several::Replicas(count, replicas))
+    Some(ReplicaSource::Replicas(count, replicas))
 }
 
 /// Whether the workload has one long-running pod.
@@ -75,7 +75,7 @@ fn is_one(workload: Workload) -> bool {
     workload.is_long_running() && replicas.is_none_or(|count| count.as_i64() == Some(1))
 }
 
-impl<'s, 't> Shared<'s, 't> {
+impl<'s, 't> SharedClaim<'s, 't> {
     fn of(context: &'s SetContext<'s, 't>, used: &'s ClaimUse<'t>) -> Option<Self> {
         let claim = used.claim.filter(|_| !is_on_file_server(context, used))?;
         let edge = claim.edge?;
@@ -90,24 +90,24 @@ impl<'s, 't> Shared<'s, 't> {
         })
     }
 
-    fn violation(&self, several: Several<'t>) {
+    fn violation(&self, several: ReplicaSource<'t>) {
         let (context, index) = (self.context, self.workload.index);
-        let (who, claim) = (&self.workload.object.name, self.name.node.text());
-        let (case, mark, who) = match &several {
-            Several::Replicas(count, node) => (
+        let (subject_text, claim) = (&self.workload.object.name, self.name.node.text());
+        let (case, mark, subject_text) = match &several {
+            ReplicaSource::Replicas(count, node) => (
                 "replicas",
                 Anchor::Value(*node),
-                format!("{count} pods of `{who}`"),
+                format!("{count} pods of `{subject_text}`"),
             ),
-            Several::DaemonSet => (
+            ReplicaSource::DaemonSet => (
                 "daemon-set",
                 Anchor::Value(self.name.node),
-                format!("the pods of `{who}` on all nodes"),
+                format!("the pods of `{subject_text}` on all nodes"),
             ),
-            Several::Autoscaled(count, _) => (
+            ReplicaSource::Autoscaled(count, _) => (
                 "autoscaled",
                 Anchor::Value(self.name.node),
-                format!("up to {count} pods of `{who}`"),
+                format!("up to {count} pods of `{subject_text}`"),
             ),
         };
         let is_one_pod = is_one_pod(self.modes);
@@ -117,26 +117,26 @@ impl<'s, 't> Shared<'s, 't> {
         };
         let mut labels = vec![self.modes_label(what)];
         match several {
-            Several::Replicas(..) => labels.insert(
+            ReplicaSource::Replicas(..) => labels.insert(
                 0,
                 label_in(context, index, self.name.node, "claim used here"),
             ),
-            Several::Autoscaled(_, End { object, node }) => {
+            ReplicaSource::Autoscaled(_, End { object, node }) => {
                 labels.push(label_in(context, object, node, "autoscaler maximum"))
             }
-            Several::DaemonSet => {}
+            ReplicaSource::DaemonSet => {}
         }
-        let is_mild = !is_one_pod && is_on_one_node(context, self.workload, self.used);
-        let message = format!("{who} share claim `{claim}`, which {what}");
+        let is_minor = !is_one_pod && is_on_one_node(context, self.workload, self.used);
+        let message = format!("{subject_text} share claim `{claim}`, which {what}");
         context
             .report((index, mark), message)
             .case(case)
-            .severity(is_mild.then_some(Severity::Warning))
+            .severity(is_minor.then_some(Severity::Warning))
             .labels(labels);
     }
 
     /// Another workload mounts the same claim.
-    fn by_two(&self, other: usize, name: End<'t>) {
+    fn check_other_workload(&self, other: usize, name: End<'t>) {
         let (context, claim) = (self.context, self.name.node.text());
         let message = format!(
             "`{}` and `{}` share claim `{claim}`, which only one node can mount",

@@ -44,7 +44,7 @@ fn violation<'c, 't>(
     }
     let is_on_one_node =
         is_on_one_node(context, workload, used) || is_on_file_server(context, used);
-    let is_mild = is_on_one_node && !is_database(context.graph(), used.user);
+    let is_minor = is_on_one_node && !is_database(context.graph(), used.user);
     let what = match is_on_one_node {
         true => "lets two pods write to",
         false => "can hang while the old pod holds",
@@ -63,7 +63,7 @@ fn violation<'c, 't>(
                 "hangs"
             })
             .likely()
-            .info_if(is_mild)
+            .info_if(is_minor)
             .label((used.user, name), "claim used here")
             .label((claim.object, modes), "only one node can mount"),
     )

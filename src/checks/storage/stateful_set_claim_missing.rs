@@ -4,10 +4,10 @@ use crate::manifest::{PodSpec, WorkloadRole};
 use crate::rule::{Anchor, WorkloadContext};
 use crate::yaml::Node;
 
-use super::precious::KEEPERS;
+use super::important_data::DATA_STORE_ROLES;
 
 /// Volume sources whose data is persistent or external.
-const LASTING: &[&str] = &[
+const PERSISTENT_SOURCES: &[&str] = &[
     "csi",
     "ephemeral",
     "hostPath",
@@ -21,14 +21,18 @@ pub(crate) fn check(context: &WorkloadContext) {
         return;
     };
     let templates = spec.get("volumeClaimTemplates");
-    let lasts = |volume: Node| LASTING.iter().any(|source| volume.get(source).is_some());
+    let lasts = |volume: Node| {
+        PERSISTENT_SOURCES
+            .iter()
+            .any(|source| volume.get(source).is_some())
+    };
     if templates.is_some_and(|templates| !templates.is_empty()) || pod.volumes().any(lasts) {
         return;
     }
     let name = &context.object.name;
     let is_cache = name.contains("cache") || name.contains("arbiter") || name.contains("mongos");
     let graph = context.graph();
-    let (case, mark, message) = if graph.has_role(context.index, KEEPERS) && !is_cache {
+    let (case, mark, message) = if graph.has_role(context.index, DATA_STORE_ROLES) && !is_cache {
         let what = match graph.has_role(context.index, &[WorkloadRole::Database]) {
             true => "a database",
             false => "a data store",

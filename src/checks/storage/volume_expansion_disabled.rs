@@ -1,12 +1,12 @@
 //! Classes whose volumes cannot grow when they are full.
 
+use super::important_data::{by_class, labels, subject_text, uses_by};
 use super::one_node::is_of;
-use super::precious::{by_class, labels, uses_by, who};
 use crate::manifest::{VolumeTrait, WorkloadRole};
 use crate::rule::{Anchor, SetContext};
 
 /// Workload roles whose data keeps growing.
-const FILLERS: &[WorkloadRole] = &[
+const GROWING_ROLES: &[WorkloadRole] = &[
     WorkloadRole::Database,
     WorkloadRole::ObjectStore,
     WorkloadRole::Prometheus,
@@ -14,7 +14,7 @@ const FILLERS: &[WorkloadRole] = &[
 ];
 
 pub(crate) fn check(context: &SetContext) {
-    for (index, uses) in by_class(uses_by(context, FILLERS)) {
+    for (index, uses) in by_class(uses_by(context, GROWING_ROLES)) {
         let class = context.objects[index].root;
         let mark = match class.get("allowVolumeExpansion") {
             None => Anchor::missing(class, "allowVolumeExpansion"),
@@ -28,7 +28,7 @@ pub(crate) fn check(context: &SetContext) {
         let message = format!(
             "StorageClass `{}` does not allow expanding the volumes of {}",
             context.objects[index].name,
-            who(context, &uses)
+            subject_text(context, &uses)
         );
         context
             .report((index, mark), message)

@@ -23,7 +23,7 @@ pub(crate) fn check(context: &WorkloadContext) {
             || placeholder::is_unknown(&name.text())
             || is_claimed(context.object.root, &name.text())
         {
-            hollow(context, volume, name);
+            check_projected(context, volume, name);
             continue;
         }
         let (mark, lacks) = match written.first() {
@@ -45,16 +45,20 @@ pub(crate) fn check(context: &WorkloadContext) {
 }
 
 /// Reports a projected source that is empty or that the API server drops.
-fn hollow<'t>(context: &WorkloadContext<'_, 't>, volume: Node<'t>, name: Node<'t>) -> Option<()> {
+fn check_projected<'t>(
+    context: &WorkloadContext<'_, 't>,
+    volume: Node<'t>,
+    name: Node<'t>,
+) -> Option<()> {
     let faults = context.faults(context.index);
     let is_dropped = |node: Node| {
         let mut dropped = faults.iter().filter(|fault| fault.node.id() == node.id());
         dropped.any(|fault| matches!(fault.problem, Problem::Dropped(_)))
     };
     let sources = volume.at("/projected/sources")?;
-    let is_hollow =
+    let is_empty_source =
         |source: &Node<'t>| source.kind() == Kind::Mapping && source.entries().all(is_dropped);
-    sources.items().find(is_hollow)?;
+    sources.items().find(is_empty_source)?;
     let name_text = name.text();
     let message = format!("projected volume `{name_text}` has an empty or unsupported source");
     context.report(name, message).case("projected");

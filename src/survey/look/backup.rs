@@ -4,7 +4,7 @@ use rustc_hash::FxHashSet;
 
 use super::hosts::without_secrets;
 use super::{SurveyBuilder, called};
-use crate::checks::backup::{self, Maker, endpoints, is_destination, makes_backups, saves_etcd};
+use crate::checks::backup::{self, Maker, backs_up_etcd, endpoints, is_destination, makes_backups};
 use crate::manifest::{Object, every};
 use crate::rule::Anchor;
 use crate::span::Location;
@@ -70,7 +70,7 @@ pub(super) fn look(notes: &mut SurveyBuilder<'_, '_, '_>) {
         let Some(why) = makes_backups(workload) else {
             continue;
         };
-        let question = if saves_etcd(workload) {
+        let question = if backs_up_etcd(workload) {
             Question::EtcdBackup
         } else {
             Question::BackupMaker

@@ -38,7 +38,7 @@ pub(super) fn check(context: &SetContext) {
         };
         let is_one_step = context.appliers.get(&context.objects[*release].source) == Some(&bringer);
         if is_one_step
-            && !skips_trial(&context.objects[bringer], object)
+            && !skips_dry_run(&context.objects[bringer], object)
             && said.insert((bringer, *release))
         {
             violation(context, index, *release, bringer);
@@ -47,7 +47,7 @@ pub(super) fn check(context: &SetContext) {
 }
 
 /// Whether Argo CD skips the dry run for unknown kinds.
-fn skips_trial(bringer: &Object, object: &Object) -> bool {
+fn skips_dry_run(bringer: &Object, object: &Object) -> bool {
     let option = "SkipDryRunOnMissingResource=true";
     let own = object.annotation("argocd.argoproj.io/sync-options");
     let mut all = bringer.root.items_at("/spec/syncPolicy/syncOptions");

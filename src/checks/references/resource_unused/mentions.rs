@@ -13,11 +13,11 @@ pub(super) struct Mentions<'n> {
 impl<'n> Mentions<'n> {
     /// Looks for all the names in one pass.
     pub(super) fn of(set: &ObjectSet, names: &FxHashSet<&'n str>) -> Self {
-        let beginnings = Beginnings::of(names);
+        let prefixes = PrefixFilter::of(names);
         let mut by_name: FxHashMap<_, [Option<usize>; 2]> = FxHashMap::default();
         for (index, object) in set.indexed() {
             let mut is_own = true;
-            let words = words(object.root.raw()).filter(|word| beginnings.has(word));
+            let words = words(object.root.raw()).filter(|word| prefixes.has(word));
             let words = words.filter_map(|word| str::from_utf8(word).ok());
             for name in words.filter_map(|word| named(word, names)) {
                 // The first occurrence is the object's own name.
@@ -55,9 +55,9 @@ fn named<'n>(word: &str, names: &FxHashSet<&'n str>) -> Option<&'n str> {
 }
 
 /// The two-character prefixes of the names, to reject most words quickly.
-struct Beginnings(Vec<bool>);
+struct PrefixFilter(Vec<bool>);
 
-impl Beginnings {
+impl PrefixFilter {
     fn of(names: &FxHashSet<&str>) -> Self {
         let mut known = vec![false; 1 << 16];
         for place in names.iter().filter_map(|name| Self::place(name.as_bytes())) {

@@ -34,7 +34,7 @@ pub(super) fn drives(registries: &Registries, registry: &Registry, object: usize
             "registry volume uses this class",
         );
         Some(Need {
-            who: "the storage driver",
+            subject_text: "the storage driver",
             because: Some(because),
             confidence,
         })

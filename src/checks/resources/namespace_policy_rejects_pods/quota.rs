@@ -20,14 +20,14 @@ pub(super) fn check(context: &SetContext, namespace: &Namespace) {
             continue;
         };
         let hard: Vec<_> = amounts(spec.get("hard")).collect();
-        let demands: Vec<_> = hard.iter().filter_map(Demand::of).collect();
+        let requirements: Vec<_> = hard.iter().filter_map(QuotaRequirement::of).collect();
         for workload in workloads(context, namespace) {
             for container in workload.pod.containers() {
-                unset(context, quota, (workload, container), &demands);
+                unset(context, quota, (workload, container), &requirements);
             }
         }
-        for demand in &demands {
-            sum(context, namespace, quota, demand);
+        for requirement in &requirements {
+            sum(context, namespace, quota, requirement);
         }
         for row in &hard {
             count(context, namespace, quota, row);
@@ -44,7 +44,7 @@ fn workloads<'s, 't>(
 }
 
 /// A quota key that every container must set.
-struct Demand<'h, 't> {
+struct QuotaRequirement<'h, 't> {
     /// The key's spelling in the quota.
     key: &'h str,
     list: &'static str,
@@ -52,7 +52,7 @@ struct Demand<'h, 't> {
     most: &'h Amount<'t>,
 }
 
-impl<'h, 't> Demand<'h, 't> {
+impl<'h, 't> QuotaRequirement<'h, 't> {
     fn of((key, most): &'h (Cow<'t, str>, Amount<'t>)) -> Option<Self> {
         let (list, resource) = match &**key {
             "cpu" | "requests.cpu" => ("requests", "cpu"),
@@ -95,21 +95,21 @@ fn unset(
     context: &SetContext,
     quota: usize,
     (workload, container): (Workload, Container),
-    demands: &[Demand],
+    requirements: &[QuotaRequirement],
 ) -> Option<()> {
     if container.role == Role::Ephemeral {
         return None;
     }
-    let unset: Vec<_> = demands
+    let unset: Vec<_> = requirements
         .iter()
-        .filter(|demand| {
-            demand.value(container.node).is_none()
-                && demand.value(workload.pod.spec).is_none()
-                && !demand.is_given(context, quota)
+        .filter(|requirement| {
+            requirement.value(container.node).is_none()
+                && requirement.value(workload.pod.spec).is_none()
+                && !requirement.is_given(context, quota)
         })
         .collect();
     let first = unset.first()?;
-    let keys: Vec<_> = unset.iter().map(|demand| demand.key).collect();
+    let keys: Vec<_> = unset.iter().map(|requirement| requirement.key).collect();
     let resources = container.node.get("resources");
     let mark = Anchor::missing(
         resources.unwrap_or(container.node),
@@ -134,7 +134,12 @@ fn unset(
 }
 
 /// Reports pods whose total exceeds the quota.
-fn sum(context: &SetContext, namespace: &Namespace, quota: usize, demand: &Demand) -> Option<()> {
+fn sum(
+    context: &SetContext,
+    namespace: &Namespace,
+    quota: usize,
+    requirement: &QuotaRequirement,
+) -> Option<()> {
     let mut total = Quantity::from_units(0);
     let mut largest: Option<(Quantity, usize)> = None;
     for workload in workloads(context, namespace) {
@@ -145,7 +150,7 @@ fn sum(context: &SetContext, namespace: &Namespace, quota: usize, demand: &Deman
         let regular = regular.filter(|it| matches!(it.role, Role::Regular | Role::Sidecar));
         let mut own = Quantity::from_units(0);
         for container in regular {
-            let value = demand.value(container.node).and_then(amount);
+            let value = requirement.value(container.node).and_then(amount);
             own = own + value.map_or(Quantity::from_units(0), |value| value.value.times(count));
         }
         total = total + own;
@@ -153,14 +158,14 @@ fn sum(context: &SetContext, namespace: &Namespace, quota: usize, demand: &Deman
             largest = Some((own, workload.index));
         }
     }
-    let (_, largest) = largest.filter(|_| total > demand.most.value)?;
+    let (_, largest) = largest.filter(|_| total > requirement.most.value)?;
     let message = format!(
         "total {} exceeds the `{}` of quota `{}`, so pods are rejected",
-        demand.key, demand.most.text, context.objects[quota].name
+        requirement.key, requirement.most.text, context.objects[quota].name
     );
     let name = context.name_of(largest);
     context
-        .report((quota, demand.most.node), message)
+        .report((quota, requirement.most.node), message)
         .case("quota-sum")
         .label((largest, name.node), "largest consumer");
     Some(())
@@ -185,7 +190,7 @@ fn count<'c, 't>(
     quota: usize,
     (key, most): &(Cow<'t, str>, Amount<'t>),
 ) -> Option<Diagnostic<'c>> {
-    let counted = Counted::of(key)?;
+    let counted = CountedResource::of(key)?;
     let objects = namespace
         .objects
         .iter()
@@ -207,13 +212,13 @@ fn count<'c, 't>(
 }
 
 /// The objects that a quota key counts.
-enum Counted {
+enum CountedResource {
     Objects(&'static Resource),
     LoadBalancers,
     NodePorts,
 }
 
-impl Counted {
+impl CountedResource {
     /// Returns `None` for other keys and for custom resources.
     fn of(key: &str) -> Option<Self> {
         let name = match key {

@@ -45,14 +45,14 @@ impl<'t> Item<'_, 't> {
             if container.role == Role::Ephemeral {
                 continue;
             }
-            let who = format!("container `{}`", container.name());
+            let subject_text = format!("container `{}`", container.name());
             let violations = self.context.reported_by(|| {
                 for list in ["requests", "limits"] {
                     for (resource, own) in amounts(resources.get(list)) {
-                        self.beyond(index, &who, list, &resource, &own);
+                        self.beyond(index, &subject_text, list, &resource, &own);
                     }
                 }
-                self.ratio(index, &who, resources);
+                self.ratio(index, &subject_text, resources);
             });
             for violation in violations {
                 violation.container(container);
@@ -70,13 +70,20 @@ impl<'t> Item<'_, 't> {
                 continue;
             };
             let name = claim.text_or_empty("/metadata/name");
-            let who = format!("claim `{name}`");
-            self.beyond(index, &who, "requests", "storage", &own);
+            let subject_text = format!("claim `{name}`");
+            self.beyond(index, &subject_text, "requests", "storage", &own);
         }
     }
 
     /// Reports an amount above the maximum or below the minimum.
-    fn beyond(&self, index: usize, who: &str, list: &str, resource: &str, own: &Amount<'t>) {
+    fn beyond(
+        &self,
+        index: usize,
+        subject_text: &str,
+        list: &str,
+        resource: &str,
+        own: &Amount<'t>,
+    ) {
         let bound = |field| amount(self.limit.get(field)?.get(resource)?);
         let above = bound("max").filter(|most| own.value > most.value);
         let below = bound("min").filter(|least| own.value < least.value);
@@ -90,7 +97,8 @@ impl<'t> Item<'_, 't> {
             _ => "requests",
         };
         let (text, name) = (&own.text, &self.context.objects[self.range].name);
-        let message = format!("{who} {what} `{text}` of {resource}, {than} of LimitRange `{name}`");
+        let message =
+            format!("{subject_text} {what} `{text}` of {resource}, {than} of LimitRange `{name}`");
         self.context
             .report((index, own.node), message)
             .case("limit-range")
@@ -98,13 +106,13 @@ impl<'t> Item<'_, 't> {
     }
 
     /// Reports an excessive limit-to-request ratio.
-    fn ratio(&self, index: usize, who: &str, resources: Node<'t>) {
+    fn ratio(&self, index: usize, subject_text: &str, resources: Node<'t>) {
         let mut ratios = amounts(self.limit.get("maxLimitRequestRatio"));
         ratios.find_map(|(resource, ratio)| {
             let of = |list| amount(resources.get(list)?.get(&resource)?);
             let (limit, request) = (of("limits")?, of("requests")?);
             let message = format!(
-                "{who} exceeds the {resource} limit-to-request ratio {} of LimitRange `{}`",
+                "{subject_text} exceeds the {resource} limit-to-request ratio {} of LimitRange `{}`",
                 ratio.text, self.context.objects[self.range].name
             );
             limit.value.is_above(ratio.value, request.value).then(|| {

@@ -11,7 +11,7 @@ use crate::rule::label_in;
 pub(super) type ClassUse<'s, 't> = (&'s ClaimUse<'t>, &'s StorageClass<'t>);
 
 /// Workload roles whose data cannot be recreated.
-pub(super) const KEEPERS: &[WorkloadRole] = &[
+pub(super) const DATA_STORE_ROLES: &[WorkloadRole] = &[
     WorkloadRole::Database,
     WorkloadRole::ObjectStore,
     WorkloadRole::Registry,
@@ -27,10 +27,10 @@ pub(super) fn uses_by<'s, 't>(
     graph
         .claim_uses()
         .iter()
-        .filter(move |used| graph.has_role(used.user, roles) && !is_by_name_for_nothing(set, used))
+        .filter(move |used| graph.has_role(used.user, roles) && !has_disposable_name(set, used))
 }
 
-fn is_by_name_for_nothing(set: &ObjectSet, used: &ClaimUse) -> bool {
+fn has_disposable_name(set: &ObjectSet, used: &ClaimUse) -> bool {
     let name = set.objects[used.user].name.to_ascii_lowercase();
     let words = ["cache", "scratch", "test", "tmp"];
     words.iter().any(|word| name.contains(word))
@@ -63,7 +63,7 @@ where
 }
 
 /// Maximum number of labels per finding.
-const MOST_LABELS: usize = 5;
+const MAX_LABELS: usize = 5;
 
 /// Labels each reference to the class.
 pub(super) fn labels<'t>(set: &ObjectSet<'t>, uses: &[ClassUse<'_, 't>]) -> Vec<Label> {
@@ -71,11 +71,11 @@ pub(super) fn labels<'t>(set: &ObjectSet<'t>, uses: &[ClassUse<'_, 't>]) -> Vec<
         let words = format!("used by `{}`", set.objects[used.user].name);
         label_in(set, class.from.object, class.from.node, words)
     };
-    uses.iter().take(MOST_LABELS).map(label).collect()
+    uses.iter().take(MAX_LABELS).map(label).collect()
 }
 
 /// Lists the users: "`orders`", or "`orders` and 2 more".
-pub(super) fn who(set: &ObjectSet, uses: &[ClassUse]) -> String {
+pub(super) fn subject_text(set: &ObjectSet, uses: &[ClassUse]) -> String {
     let mut users: Vec<usize> = uses.iter().map(|(used, _)| used.user).collect();
     users.dedup();
     match users.as_slice() {
