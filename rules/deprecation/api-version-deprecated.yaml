@@ -80,12 +80,12 @@ examples:
             schema: { openAPIV3Schema: { type: object } }
       ---
       apiVersion: example.org/v1beta1
-      #           ^^^^^^^^^^^^^^^^^^^ info: `example.org/v1beta1` Widget is deprecated by its CRD: use `example.org/v1`
+      #           ^^^^^^^^^^^^^^^^^^^ info: `example.org/v1beta1` Widget is deprecated by its CRD
       kind: Widget
       metadata: { name: a }
       ---
       apiVersion: example.org/v1alpha1
-      #           ^^^^^^^^^^^^^^^^^^^^ info: `example.org/v1alpha1` Widget is deprecated by its CRD: example.org/v1alpha1 Widget goes with release 3
+      #           ^^^^^^^^^^^^^^^^^^^^ info: `example.org/v1alpha1` Widget is deprecated by its CRD
       kind: Widget
       metadata: { name: b }
   good:

@@ -22,13 +22,13 @@ examples:
     - kubernetes: "1.31"
       text: |
         apiVersion: resource.k8s.io/v1
-        #           ^^^^^^^^^^^^^^^^^^ `resource.k8s.io/v1` ResourceClaim needs Kubernetes 1.34, but the target is 1.31
+        #           ^^^^^^^^^^^^^^^^^^ `resource.k8s.io/v1` ResourceClaim needs 1.34, not 1.31
         kind: ResourceClaim
         metadata: { name: gpu }
     - kubernetes: 1.24..1.28
       text: |
         apiVersion: admissionregistration.k8s.io/v1beta1
-        #           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ `admissionregistration.k8s.io/v1beta1` ValidatingAdmissionPolicy needs Kubernetes 1.28, but the target is 1.24
+        #           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ `admissionregistration.k8s.io/v1beta1` ValidatingAdmissionPolicy needs 1.28, not 1.24
         kind: ValidatingAdmissionPolicy
         metadata: { name: owners }
     - kubernetes: "1.35"

@@ -9,7 +9,8 @@ docs: |
   Rename or remove the key. If it is your chart, the mistake can also be in the template.
 
   The rule follows every branch of every template, including those that the current values disable. It does not report keys below
-  a value that is passed on whole, as with `toYaml`, keys that hold a YAML anchor, or the values of a missing dependency.
+  a value that is passed on whole, as with `toYaml`.
+  It also skips keys that hold a YAML anchor, and the values of a missing dependency.
 links:
   - https://github.com/helm/helm/issues/6422
 cases:

@@ -10,7 +10,8 @@ docs: |
   Fix the marked entry. `seaworthy render PATH` shows the result. Until the build works, seaworthy checks the listed files as
   they are written.
 
-  The rule does not report what only the cluster or the network can provide: remote bases, files that Git ignores, and
+  The rule skips inputs that need the cluster or the network.
+  These are remote bases, files that Git ignores, and
   ConfigMaps or Secrets that are not in the project. `--show coverage` lists those.
 links:
   - https://kubectl.docs.kubernetes.io/references/kustomize/kustomization/

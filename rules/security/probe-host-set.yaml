@@ -40,7 +40,7 @@ cases:
   loopback:
     when:
       pod: { properties: { hostNetwork: { not: { const: true } } } }
-    message: '`{value}` is a local address of the node, so container `{name}` is never asked'
+    message: '`{value}` is a local address of the node, so container `{name}` is never probed'
     assert:
       properties:
         livenessProbe: &loopback

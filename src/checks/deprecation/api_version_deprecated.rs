@@ -46,9 +46,10 @@ fn by_definition(context: &ObjectContext) -> Option<()> {
         ("", Some(other)) => format!("use `{other}`"),
         (words, _) => words.to_owned(),
     };
-    let message = format!("{what} is deprecated by its CRD: {advice}");
+    let message = format!("{what} is deprecated by its CRD");
     context
         .report(mark(object), message)
+        .help(advice)
         .case("no-removal-date");
     Some(())
 }

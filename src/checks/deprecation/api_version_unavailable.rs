@@ -21,7 +21,7 @@ pub(crate) fn check(context: &ObjectContext) {
         introduced(&object.api_version, &object.kind).filter(|first| *first > oldest)
     {
         let what = name(object);
-        let message = format!("{what} needs Kubernetes {first}, but the target is {oldest}");
+        let message = format!("{what} needs {first}, not {oldest}");
         context
             .report(mark(object), message)
             .help(older(object, oldest));

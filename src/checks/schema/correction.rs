@@ -37,7 +37,7 @@ pub(super) fn fix(context: &ObjectContext, fault: &Fault) -> Option<Fix> {
 
 /// Returns the pointer for a path such as `spec.containers[]`, if the field at `from` is only at the wrong level.
 ///
-/// In each list, the item must be the one that contains the field, or the only one.
+/// In each list, the item must contain the field or be the only item.
 fn destination(root: Node, from: &str, path: &str) -> Option<String> {
     let mut pointer = String::new();
     for segment in path.split('.') {

@@ -16,7 +16,7 @@ pub(super) struct Setting<'t> {
 
 /// Returns each effective occurrence of the field at `pointer`.
 ///
-/// Privileged containers are left out: no wall stands around them that a field could take down.
+/// Skips privileged containers, which have no restrictions to disable.
 pub(super) fn settings<'t>(pod: &PodSpec<'t>, pointer: &str) -> Vec<Setting<'t>> {
     let mut found = Vec::new();
     let mut inheriting = Vec::new();
