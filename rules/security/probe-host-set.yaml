@@ -71,7 +71,7 @@ examples:
                 port: 8080
             readinessProbe:
               tcpSocket: { host: 127.0.0.1, port: 8080 }
-              #                  ^^^^^^^^^ `127.0.0.1` is a local address of the node, so container `app` is never asked
+              #                  ^^^^^^^^^ `127.0.0.1` is a local address of the node, so container `app` is never probed
             lifecycle:
               preStop:
                 httpGet: { host: 10.0.0.5, path: /leave, port: 80 }
