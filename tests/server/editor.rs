@@ -10,6 +10,12 @@ use std::time::Duration;
 use lsp_server::Message;
 use serde_json::{Value, json};
 
+/// `SEAWORTHY_PROGRAM` selects another build, such as an optimized one for a long run.
+pub(crate) fn program() -> PathBuf {
+    std::env::var_os("SEAWORTHY_PROGRAM")
+        .map_or(env!("CARGO_BIN_EXE_seaworthy").into(), PathBuf::from)
+}
+
 pub(crate) struct Editor {
     pub(crate) root: PathBuf,
     pub(crate) server: Child,
@@ -24,7 +30,7 @@ pub(crate) struct Editor {
 
 impl Editor {
     pub(crate) fn start(root: &Path, capabilities: &Value) -> Self {
-        let mut command = Command::new(env!("CARGO_BIN_EXE_seaworthy"));
+        let mut command = Command::new(program());
         let mut server = command
             .arg("server")
             .stdin(Stdio::piped())

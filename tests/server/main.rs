@@ -9,6 +9,8 @@ mod protocol;
 #[path = "../support/random.rs"]
 mod random;
 mod random_edits;
+#[cfg(unix)]
+mod real_editors;
 #[path = "../support/mod.rs"]
 mod support;
 
@@ -16,6 +18,15 @@ use std::fs;
 use std::path::Path;
 
 use tempfile::TempDir;
+
+const TEMPLATE: &str = "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: {{ .Values.name }}
+  labels:\n    {{- toYaml .Values.labels | nindent 4 }}\ndata: {a: é, port: 8080}\n";
+
+const CHART: [(&str, &str); 3] = [
+    ("Chart.yaml", "apiVersion: v2\nname: shop\nversion: 1.0.0\n"),
+    ("values.yaml", "labels: {tier: web}\nname: shop\n"),
+    ("templates/settings.yaml", TEMPLATE),
+];
 
 /// A repository whose URI needs escapes.
 fn project(files: &[(&str, &str)]) -> TempDir {

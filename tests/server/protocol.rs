@@ -5,7 +5,7 @@ use std::fs;
 use serde_json::{Value, json};
 
 use crate::editor::Editor;
-use crate::{project, write};
+use crate::{CHART, TEMPLATE, project, write};
 
 const SETTINGS: &str =
     "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndata: {a: 😀, port: 80}\n";
@@ -184,6 +184,32 @@ fn an_unsaved_crd_applies_to_other_directories() {
     assert!(editor.pull("b/box.yaml").is_empty());
     editor.change("a/crd.yaml", &crd.replace("integer", "string"));
     editor.expect("b/box.yaml", UNQUOTED, true);
+}
+
+#[test]
+fn a_changed_value_is_marked_in_the_values_file() {
+    let project = project(&CHART);
+    let mut editor = Editor::start(project.path(), &pulling());
+    assert!(editor.pull("values.yaml").is_empty());
+    editor.open("values.yaml", "labels: {tier: web}\nname: My_Shop\n");
+    let diagnostic = &editor.pull("values.yaml")[0];
+    assert_eq!(diagnostic["range"], range(1, 6, 13));
+    assert_eq!(
+        diagnostic["relatedInformation"][0]["location"]["uri"],
+        editor.uri("templates/settings.yaml")
+    );
+}
+
+#[test]
+fn a_suppression_in_a_template_is_a_template_comment() {
+    let project = project(&CHART);
+    let mut editor = Editor::start(project.path(), &json!({}));
+    let comment =
+        "\n{{- /* seaworthy: ignore[scalar-type-ambiguous] TODO: give a reason */}}\ndata";
+    assert_eq!(
+        editor.ignore("templates/settings.yaml", TEMPLATE, 6),
+        TEMPLATE.replace("\ndata", comment)
+    );
 }
 
 #[test]

@@ -8,14 +8,16 @@ use std::time::{Duration, Instant};
 
 use serde_json::{Value, json};
 
-use crate::editor::Editor;
+use crate::editor::{Editor, program};
 use crate::random::Random;
 use crate::{project, support, write};
 
 /// `SEAWORTHY_EDIT_SECONDS=600` makes it a long run.
 #[test]
+#[expect(clippy::print_stderr, reason = "shows how far a long run got")]
 fn random_edits_give_the_findings_of_a_fresh_run() {
-    let part = if cfg!(debug_assertions) {
+    let seconds = std::env::var("SEAWORTHY_EDIT_SECONDS").map_or(0, |text| text.parse().unwrap());
+    let part = if cfg!(debug_assertions) && seconds == 0 {
         "corpus/kubernetes-examples/web"
     } else {
         "corpus"
@@ -23,7 +25,6 @@ fn random_edits_give_the_findings_of_a_fresh_run() {
     let Some(corpus) = support::shared(part) else {
         return;
     };
-    let seconds = std::env::var("SEAWORTHY_EDIT_SECONDS").map_or(0, |text| text.parse().unwrap());
     let deadline = Instant::now() + Duration::from_secs(seconds);
     // The server's files stay as they are, so it can know the edits only from the editor.
     let (unsaved, saved) = (project(&[]), project(&[]));
@@ -70,11 +71,9 @@ fn random_edits_give_the_findings_of_a_fresh_run() {
                 .is_array()
         );
         if step % 10 == 0 {
-            assert_eq!(
-                served(&mut editor, &files),
-                checked(saved.path()),
-                "step {step}"
-            );
+            eprintln!("step {step}");
+            let (served, checked) = (served(&mut editor, &files), checked(saved.path()));
+            assert_eq!(served.symmetric_difference(&checked).next(), None);
         }
         if open.len() > 8 && random.below(3) == 0 {
             open.remove(file);
@@ -126,7 +125,7 @@ fn served(editor: &mut Editor, files: &[String]) -> BTreeSet<String> {
 }
 
 fn checked(root: &Path) -> BTreeSet<String> {
-    let output = Command::new(env!("CARGO_BIN_EXE_seaworthy"))
+    let output = Command::new(program())
         .current_dir(root)
         .args(["check", "--format", "json"])
         .output();
