@@ -6,7 +6,7 @@ docs: |
   Kustomize 5 prints a warning for `bases`, `commonLabels`, `imageTags`, `patchesJson6902`, `patchesStrategicMerge`
   and `vars`. They still work in `v1beta1`, but a later API version will not have them.
 
-  Run `kustomize edit fix`, and compare the output before and after. If you replace `commonLabels` by hand, set
+  Run `seaworthy check --fix --show info` or `kustomize edit fix`. If you replace `commonLabels` by hand, set
   `includeSelectors: true`: selectors cannot change.
 links:
   - https://kubectl.docs.kubernetes.io/references/kustomize/kustomization/

@@ -51,18 +51,25 @@ pub fn check(options: &Options) -> Result<u8, Error> {
     };
     let gone = drop_existing(&mut report, options);
     if let Some(applicability) = options.fix {
-        let result = fix::compute(options, applicability, &report, &view, &mut |buffers| {
-            let options = Options {
-                buffers: buffers.clone(),
-                quiet: true,
-                ..options.clone()
-            };
-            let discovery =
-                since::discover(&options, &run.projects, &run.excludes, run.past.as_deref())?;
-            let mut report = linter.lint(&discovery, &|_| ());
-            drop_existing(&mut report, &options);
-            Ok(report)
-        })?;
+        let result = fix::compute(
+            options,
+            &run,
+            applicability,
+            &report,
+            &view,
+            &mut |buffers| {
+                let options = Options {
+                    buffers: buffers.clone(),
+                    quiet: true,
+                    ..options.clone()
+                };
+                let discovery =
+                    since::discover(&options, &run.projects, &run.excludes, run.past.as_deref())?;
+                let mut report = linter.lint(&discovery, &|_| ());
+                drop_existing(&mut report, &options);
+                Ok(report)
+            },
+        )?;
         if options.diff {
             return Ok(
                 fix::show(&result, options)?.max(verdict(options, None, discovery, &report, &view))

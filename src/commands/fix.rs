@@ -5,7 +5,8 @@ use std::fs;
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
-use super::{CLEAN, Error, FOUND, cannot_write, fail, print, terminal};
+use super::run::Run;
+use super::{CLEAN, Error, FOUND, cannot_write, fail, print, print_text, terminal};
 use crate::config::Options;
 use crate::finding::{Applicability, Report};
 use crate::fix::{ChangedFile, FixResult, Fixer, unified_diff};
@@ -15,6 +16,7 @@ use crate::source::{Buffers, confine_link, repository, resolved};
 /// Computes the fixed files in memory. `check` makes the report for other texts.
 pub(super) fn compute(
     options: &Options,
+    run: &Run,
     applicability: Applicability,
     report: &Report,
     view: &View,
@@ -29,6 +31,7 @@ pub(super) fn compute(
     let fixer = Fixer {
         buffers: &options.buffers,
         applicability,
+        find_breakage: &|buffers| find_breakage(options, run, buffers),
         is_shown: &|finding| view.hides(finding).is_none(),
         protection: &|path, text| protection(&resolved(Path::new(path)), text, &roots),
     };
@@ -41,7 +44,11 @@ pub(super) fn show(result: &FixResult, options: &Options) -> Result<u8, Error> {
         .files
         .iter()
         .map(|(path, file)| unified_diff(&visible::line(path), &file.old, &file.new));
-    print(patches.collect::<String>().as_bytes())?;
+    // The patch must keep CRLF, but not what a terminal or a CI runner would obey.
+    for (index, part) in patches.collect::<String>().split("\r\n").enumerate() {
+        print(if index == 0 { b"" } else { b"\r\n" })?;
+        print_text(part)?;
+    }
     summarize("would fix", result, options);
     Ok(if result.files.is_empty() {
         CLEAN
@@ -57,6 +64,30 @@ pub(super) fn save(result: &FixResult, options: &Options) -> Result<(), Error> {
     }
     summarize("fixed", result, options);
     Ok(())
+}
+
+/// Checks that all files of the project parse and build, and that all patches apply.
+fn find_breakage(options: &Options, run: &Run, buffers: &Buffers) -> Report {
+    let rules = [
+        "yaml-syntax-error",
+        "yaml-key-duplicate",
+        "build-failed",
+        "chart-render-failed",
+        "kustomize-patch-unmatched",
+    ];
+    let options = Options {
+        paths: [&*run.projects, &options.paths].concat(),
+        select: rules.map(String::from).into(),
+        profile: Vec::new(),
+        ignore: Vec::new(),
+        since: None,
+        buffers: buffers.clone(),
+        quiet: true,
+        ..options.clone()
+    };
+    Run::of(&options)
+        .map(|run| run.linter(&options).lint(&run.discovery, &|_| ()))
+        .unwrap_or_default()
 }
 
 /// Returns where files can be changed: in the current directory, the given paths, and their repositories.

@@ -1,5 +1,6 @@
 //! Applies the fixes of a report to buffers and checks again, until nothing changes.
 
+use std::cell::LazyCell;
 use std::collections::{BTreeMap, HashMap, HashSet};
 use std::path::Path;
 use std::sync::Arc;
@@ -25,6 +26,8 @@ pub struct Fixer<'a> {
     pub is_shown: &'a dyn Fn(&Finding) -> bool,
     /// Given the path and text of a file, why it must not be changed.
     pub protection: &'a dyn Fn(&str, &str) -> Option<&'static str>,
+    /// Finds broken files and builds that the report does not cover, because it is limited to some rules or paths.
+    pub find_breakage: &'a dyn Fn(&Buffers) -> Report,
 }
 
 /// The result of fixing. Nothing has been written.
@@ -67,13 +70,17 @@ impl Fixer<'_> {
         check: &mut dyn FnMut(&Buffers) -> Result<Report, E>,
     ) -> Result<FixResult, E> {
         let mut blocked = HashMap::new();
+        let breakage = LazyCell::new(|| (self.find_breakage)(self.buffers));
         let mut result = FixResult {
             report: report.clone(),
             ..FixResult::default()
         };
         for _ in 0..MAX_ATTEMPTS {
-            let attempt = self.attempt(report, &mut blocked, check)?;
-            let harmful = self.harmful(report, &attempt);
+            let (attempt, buffers) = self.attempt(report, &mut blocked, check)?;
+            let mut harmful = self.harmful(report, &attempt.report, &attempt.fixed);
+            if harmful.is_empty() && !attempt.files.is_empty() {
+                harmful = self.harmful(&breakage, &(self.find_breakage)(&buffers), &attempt.fixed);
+            }
             if harmful.is_empty() {
                 result = attempt;
                 break;
@@ -101,7 +108,7 @@ impl Fixer<'_> {
         report: &Report,
         blocked: &mut HashMap<Key, String>,
         check: &mut dyn FnMut(&Buffers) -> Result<Report, E>,
-    ) -> Result<FixResult, E> {
+    ) -> Result<(FixResult, Buffers), E> {
         let mut result = FixResult {
             report: report.clone(),
             ..FixResult::default()
@@ -135,7 +142,7 @@ impl Fixer<'_> {
             result.report = check(&buffers)?;
         }
         result.files.retain(|_, file| file.old != file.new);
-        Ok(result)
+        Ok((result, buffers))
     }
 
     /// Reads a file into `files`, and returns why it must not be changed.
@@ -170,7 +177,7 @@ impl Fixer<'_> {
     }
 
     /// Returns the fixes to leave out of the next attempt, each with the reason.
-    fn harmful(&self, before: &Report, attempt: &FixResult) -> Vec<(Key, String)> {
+    fn harmful(&self, before: &Report, after: &Report, applied: &[Finding]) -> Vec<(Key, String)> {
         let identity = |finding: &Finding| {
             (
                 key(finding),
@@ -178,7 +185,7 @@ impl Fixer<'_> {
                 finding.message.clone(),
             )
         };
-        let fixed: HashSet<_> = attempt.fixed.iter().map(identity).collect();
+        let fixed: HashSet<_> = applied.iter().map(identity).collect();
         let mut existing = HashMap::<_, isize>::new();
         let open = |finding: &&Finding| {
             finding.suppressed.is_none() && (finding.object.is_none() || (self.is_shown)(finding))
@@ -187,15 +194,14 @@ impl Fixer<'_> {
             *existing.entry(key(finding)).or_default() += 1;
         }
         let at_start: HashSet<_> = before.findings.iter().map(identity).collect();
-        for finding in attempt
-            .fixed
+        for finding in applied
             .iter()
             .filter(|finding| at_start.contains(&identity(finding)))
         {
             existing.entry(key(finding)).and_modify(|count| *count -= 1);
         }
         let mut harmful = Vec::new();
-        for finding in attempt.report.findings.iter().filter(open) {
+        for finding in after.findings.iter().filter(open) {
             let count = existing.entry(key(finding)).or_default();
             *count -= 1;
             // Findings without an object are syntax errors, failed builds, and patches that no longer match.
@@ -208,7 +214,7 @@ impl Fixer<'_> {
             } else if *count < 0 && matters {
                 let reason = format!("the fix leads to `{}`: {}", finding.rule, finding.message);
                 harmful.extend(
-                    suspects(finding, &attempt.fixed).map(|suspect| (key(suspect), reason.clone())),
+                    suspects(finding, applied).map(|suspect| (key(suspect), reason.clone())),
                 );
             }
         }

@@ -83,7 +83,9 @@ fn fixable(report: &Report, view: &View) -> Option<(usize, &'static str)> {
     ];
     flags.into_iter().find_map(|(applicability, flag)| {
         let open = shown(report, view).filter(|finding| finding.suppressed.is_none());
-        let fixes = open.filter_map(|finding| finding.fix.as_ref());
+        let fixes = open
+            .filter(|finding| &*finding.place.path != STDIN)
+            .filter_map(|finding| finding.fix.as_ref());
         let count = fixes
             .filter(|fix| fix.applicability == applicability)
             .count();

@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 use super::client::{Client, FIX_ALL, QUICK_FIX, Range};
 use super::workspace::{Project, Workspace};
 use super::{diagnostics, suppression};
-use crate::finding::{Applicability, Finding};
+use crate::finding::{Applicability, Finding, Report};
 use crate::fix::{self, Fixer};
 use crate::source::{Lines, resolved};
 
@@ -52,6 +52,7 @@ pub(super) fn fix_all(workspace: &mut Workspace, client: &Client, path: &Path) -
     let report = project.check(&buffers).ok()?;
     let fixer = Fixer {
         buffers: &buffers,
+        find_breakage: &|_| Report::default(),
         applicability: Applicability::Safe,
         is_shown: &|finding| client.shows(finding),
         protection: &|file, _| {
