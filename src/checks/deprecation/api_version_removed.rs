@@ -8,7 +8,8 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     let ending = Ending::of(context).filter(Ending::is_removed)?;
     let removed = ending.end.removed?;
     let message = ending.message(&format!("was removed in {} {removed}", ending.end.server));
-    let case = if is_guarded(ending.object) {
+    // seaworthy itself renders charts with the API versions of a real cluster.
+    let case = if is_guarded(ending.object) && !context.rendered.contains(&context.source) {
         Some("capabilities-guard")
     } else {
         ending.might_be_served(context).then_some("version-unknown")
