@@ -64,7 +64,7 @@ impl ScalarKind {
         match yaml::Scalar::of_plain(text) {
             yaml::Scalar::Null => Self::Null,
             yaml::Scalar::Bool(_) if text.len() < "true".len() => Self::String,
-            yaml::Scalar::Str(_) if super::emit::timestamp(text).is_none() => Self::String,
+            yaml::Scalar::Str(_) if crate::yaml::write::timestamp(text).is_none() => Self::String,
             _ => Self::Typed,
         }
     }

@@ -47,12 +47,6 @@ fn word(text: &str) -> Plain {
     }
 }
 
-/// Whether the text is a string when it is written without quotes.
-#[must_use]
-pub fn reads_as_string(text: &str) -> bool {
-    plain(text) == Plain::String
-}
-
 fn dotted(text: &str) -> Plain {
     match text {
         ".nan" | ".NaN" | ".NAN" => Plain::Float(f64::NAN),
