@@ -4,7 +4,7 @@ extern crate self as seaworthy;
 
 #[path = "../tests/oracle/invariants.rs"]
 pub mod invariants;
-#[path = "../src/span.rs"]
+#[path = "../src/span/mod.rs"]
 pub mod span;
 #[path = "../src/yaml/mod.rs"]
 pub mod yaml;

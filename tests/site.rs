@@ -23,6 +23,7 @@ const CHAPTERS: &[(&str, &[(&str, &str)])] = &[
         "Guides",
         &[
             ("Quick start", "start"),
+            ("Helm charts", "helm"),
             ("Run in CI and hooks", "ci"),
             ("Start with a baseline", "baseline"),
             ("Suppress a finding", "suppress"),

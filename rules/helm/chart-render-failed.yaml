@@ -24,7 +24,7 @@ examples:
         metadata: {name: web}
         data:
           tag: {{ .Values.image.tag }}
-        #         ^^^^^^^^^^^^^^^^^ nil pointer evaluating interface {}.tag
+        #         ^^^^^^^^^^^^^^^^^ `.Values.image` is not set, so it has no field `tag`
       files:
         Chart.yaml: |
           {apiVersion: v2, name: web, version: 1.0.0}
@@ -35,7 +35,7 @@ examples:
         metadata: {name: web}
         data:
           name: {{ .Release.Name | qoute }}
-        #                          ^^^^^ function "qoute" not defined
+        #                          ^^^^^ unknown function `qoute`; did you mean `quote`?
       files:
         Chart.yaml: |
           {apiVersion: v2, name: web, version: 1.0.0}

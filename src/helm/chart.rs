@@ -107,6 +107,12 @@ impl Chart {
         vendored.collect()
     }
 
+    /// Whether it has a `values.schema.json`.
+    #[must_use]
+    pub fn has_schema(&self) -> bool {
+        self.root.schema_file.is_some()
+    }
+
     /// Whether it only provides helpers for other charts.
     #[must_use]
     pub fn is_library(&self) -> bool {

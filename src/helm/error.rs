@@ -53,7 +53,7 @@ impl Error {
     pub fn may_need_values(&self) -> bool {
         match self.kind {
             ErrorKind::Execution => {
-                !self.message.contains("no template") && !self.message.ends_with("not defined")
+                !self.message.ends_with("not defined") && !self.message.ends_with("without end")
             }
             ErrorKind::Output => !self.message.contains("indented"),
             _ => false,
@@ -91,6 +91,12 @@ impl Error {
                 "`{}` has no matching `{{{{ end }}}}`",
                 &file.text[span.range()]
             ),
+            other if other.starts_with("function ") => {
+                let name = &file.text[span.range()];
+                let meant = super::template::Function::similar_to(name)
+                    .map(|meant| format!("; did you mean `{meant}`?"));
+                format!("unknown function `{name}`{}", meant.unwrap_or_default())
+            }
             other => other.to_owned(),
         };
         Self::new(ErrorKind::Syntax, message, Some(file.at(span)))
@@ -116,8 +122,12 @@ impl Error {
                 .collect(),
         };
         let mut places = failure.trace.iter().filter_map(|step| locate(step.source));
-        let mut error = Self::new(failure.kind, &failure.message, places.next())
-            .worded(prefix + &failure.message);
+        let mut error = Self::new(
+            failure.kind,
+            plain(failure).unwrap_or_else(|| failure.message.clone()),
+            places.next(),
+        )
+        .worded(prefix + &failure.message);
         let value = locate(failure.value).filter(|_| failure.value.role == Role::Value);
         error
             .related
@@ -128,4 +138,50 @@ impl Error {
         error.related.dedup();
         error
     }
+}
+
+/// Plain words for the most common of Go's messages.
+fn plain(failure: &Failure) -> Option<String> {
+    let message = Some(&failure.message).filter(|_| failure.kind == ErrorKind::Execution)?;
+    if let Some(field) = message.strip_prefix("nil pointer evaluating interface {}.") {
+        let expression = failure
+            .trace
+            .first()?
+            .context
+            .split_once(" at <")?
+            .1
+            .replace('>', ".");
+        let parent = Some(expression.rsplit_once(&format!(".{field}."))?.0)
+            .filter(|parent| !parent.is_empty());
+        return Some(format!(
+            "`{}` is not set, so it has no field `{field}`",
+            parent.unwrap_or(".")
+        ));
+    }
+    if message.contains(": no template ") {
+        return Some(format!(
+            "template `{}` is not defined",
+            message.split('"').nth(1)?
+        ));
+    }
+    let (_, types) = message.split_once(" value; expected ")?;
+    let name = |go_type| match go_type {
+        "string" => "a string",
+        "int" => "an `int`",
+        "int64" => "an `int64`",
+        "float64" => "a number (`float64`)",
+        "bool" => "a boolean",
+        "map[string]interface {}" => "a mapping",
+        "[]interface {}" => "a list",
+        "interface {}" => "not set",
+        other => other,
+    };
+    let (expected, found) = types
+        .split_once("; got ")
+        .unwrap_or((types, "interface {}"));
+    Some(format!(
+        "the function expects {}, but the value is {}",
+        name(expected),
+        name(found)
+    ))
 }

@@ -33,6 +33,9 @@ pub use set::SetKind;
 pub use usage::UnmatchedKey;
 pub use values::ValuesLayer;
 
+/// The text in place of something that is missing. Rules take it for a variable.
+pub const UNKNOWN: &str = "${UNKNOWN}";
+
 /// The major version of Helm whose behavior applies.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub enum HelmVersion {

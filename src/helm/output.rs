@@ -339,6 +339,16 @@ impl Problem {
             .iter()
             .any(|words| self.message.contains(words));
         let (own, before) = (inserted_in(line), inserted_in(previous));
+        // After a block, "not allowed" is about indentation only if the line looks like a continuation.
+        let depth = |start: usize| {
+            text.text[start..]
+                .bytes()
+                .take_while(|byte| *byte == b' ')
+                .count()
+        };
+        let before = before.filter(|_| {
+            own.is_some() || !self.message.contains("not allowed") || depth(line) > depth(previous)
+        });
         let is_inside_block = own == before
             && segment_at(previous).is_some_and(|segment| Some(segment.source) == own);
         let mut message = self.message;

@@ -3,12 +3,12 @@
 use std::sync::Arc;
 
 use super::context::Context;
-use super::template::{Content, Map, Role, Source, SyntaxError, Text, Written};
+use super::template::{Map, Role, Source, SyntaxError, Text, Written};
 use super::{Error, ErrorKind, FileSpan, HelmVersion, SetKind, set};
 use crate::span::Span;
-use crate::yaml::{Node, Syntax};
+use crate::yaml::Syntax;
 
-/// One source of values: a file, the inline values of a release, or a `--set`. If it is invalid, rendering reports that.
+/// One source of values: a file or a `--set`. If it is invalid, rendering reports that.
 #[derive(Clone, Debug)]
 pub struct ValuesLayer {
     pub(super) path: Option<Arc<str>>,
@@ -31,42 +31,6 @@ impl ValuesLayer {
         }
     }
 
-    /// Values inside another document: a mapping, or a string that holds YAML.
-    #[must_use]
-    pub fn node(path: &str, node: Node<'_>) -> Self {
-        let written = Written::of(node);
-        let Ok(Written {
-            span: whole,
-            content: Content::Str(text, lines),
-        }) = &written
-        else {
-            return Self {
-                path: Some(path.into()),
-                input: Input::Documents([written].into()),
-            };
-        };
-        let starts: Vec<_> = std::iter::once(0)
-            .chain(text.match_indices('\n').map(|(at, _)| at as u32 + 1))
-            .collect();
-        let outer = |offset: u32| {
-            let line = starts.partition_point(|start| *start <= offset) - 1;
-            Some(lines.get(line)? + offset - starts[line])
-                .filter(|offset| (whole.start..=whole.end).contains(offset))
-        };
-        Self::embedded(Some(path.into()), text, &|span| {
-            outer(span.start)
-                .zip(outer(span.end))
-                .map_or(*whole, |(start, end)| Span { start, end })
-        })
-    }
-
-    /// YAML that is not readable where it is written, such as the data of a Secret. All of its keys lead to `place`.
-    #[must_use]
-    pub fn text(text: &str, place: Option<FileSpan>) -> Self {
-        let (path, span) = place.map(|place| (place.path, place.span)).unzip();
-        Self::embedded(path, text, &|_| span.unwrap_or_default())
-    }
-
     /// The argument of `--set` or a similar flag, such as `a.b=1,c=2`.
     #[must_use]
     pub fn set(kind: SetKind, assignments: &str, place: Option<FileSpan>) -> Self {
@@ -84,20 +48,6 @@ impl ValuesLayer {
             Input::Set(..) => &[],
         };
         documents.iter().flatten()
-    }
-
-    fn embedded(path: Option<Arc<str>>, text: &str, outer: &impl Fn(Span) -> Span) -> Self {
-        let mut documents = Written::parse_all(text, Syntax::Yaml);
-        for document in &mut documents {
-            match document {
-                Ok(written) => written.relocate(outer),
-                Err(error) => error.span = outer(error.span),
-            }
-        }
-        Self {
-            path,
-            input: Input::Documents(documents.into()),
-        }
     }
 }
 

@@ -3,6 +3,7 @@
 use super::Linter;
 use super::source_map::{MappedText, SourceMap};
 use crate::finding::{Label, Severity, Violation};
+use crate::helm;
 use crate::manifest::{ObjectSet, pointer_to};
 use crate::render::ChartInfo;
 use crate::rule::{Rule, RuleViolation, violation_at};
@@ -56,6 +57,24 @@ pub(super) fn adjust(
             .and_then(|(object, node)| object.root.at(&pointer_to(object.root, node)));
         if rests_on_unknown(text, chart, rule, violation, node) {
             return false;
+        }
+        if !chart.incomplete.is_empty() {
+            violation.message = violation.message.replace(helm::UNKNOWN, "…");
+        }
+        if let Some(value) = node.filter(|_| *rule.id == *"chart-default-credential") {
+            // The password is what has to change, and it is usually in another file than its key.
+            violation.location.span = value.span();
+        }
+        if chart.is_authors
+            && chart.values_file.is_none()
+            && node.is_some_and(|node| is_left_blank(text, rule, node))
+        {
+            let most = if chart.expects_values || !is_error(rule, violation) {
+                Severity::Info
+            } else {
+                Severity::Warning
+            };
+            violation.severity = Some(most);
         }
         let links = text.links(violation.location.span);
         let offers_resources = || {
@@ -217,6 +236,61 @@ fn rests_on_unknown(
         || rule.id.contains("selector")
         || !violation.labels.is_empty();
     compares_objects || is_incomplete(violation.location.span) && (!is_own_value || looks_elsewhere)
+}
+
+/// Whether a field is invalid because a value is empty by default, as in the image `:latest`. A misspelled value does not count.
+fn is_left_blank(text: &MappedText<'_>, rule: &Rule, node: Node<'_>) -> bool {
+    let is_about_content = ["-invalid", "-violated", "-null", "-unpinned"]
+        .iter()
+        .any(|end| rule.id.ends_with(end));
+    let mut fields = std::iter::once(node)
+        .chain(node.entries_and_nulls())
+        .filter(|field| field.kind() == Kind::Scalar);
+    is_about_content
+        && fields.any(|field| {
+            let value = field.text();
+            let has_hole = field.is_null()
+                || value.is_empty()
+                || value.starts_with([':', '.'])
+                || value.ends_with([':', '-', '.'])
+                || value.contains("/:");
+            has_hole
+                && text
+                    .links(field.key().unwrap_or(field).span())
+                    .first()
+                    .is_some_and(|key| {
+                        // The action can be in the next line, as with `range`.
+                        let lines = text
+                            .file_text(key.location)
+                            .get(key.location.span.start as usize..)
+                            .unwrap_or_default()
+                            .split_inclusive('\n');
+                        let length: usize = lines
+                            .take(if field.is_null() { 2 } else { 1 })
+                            .map(str::len)
+                            .sum();
+                        let around = Location {
+                            span: Span::new(0, length).after(key.location.span.start),
+                            ..key.location
+                        };
+                        let mut undefined = text
+                            .rendering
+                            .warnings
+                            .iter()
+                            .filter(|warning| warning.rule == "chart-value-undefined")
+                            .map(|warning| text.locate(warning.location));
+                        let is_expected = text
+                            .rendering
+                            .chart
+                            .as_ref()
+                            .is_some_and(|chart| chart.expects_values);
+                        (key.role == OriginRole::Value || text.written(around).contains("{{"))
+                            && (is_expected
+                                || !undefined.any(|at| {
+                                    at.source == around.source && around.span.contains(at.span)
+                                }))
+                    })
+        })
 }
 
 fn empty_resources(text: &MappedText<'_>, chart: &ChartInfo) -> Violation {

@@ -26,6 +26,8 @@ pub struct ChartInfo {
     pub values_file: Option<String>,
     /// Whether the chart's own values are not enough to render it.
     pub needs_values: bool,
+    /// Whether it is rendered with defaults that are not meant to be installed alone.
+    pub expects_values: bool,
     /// The templates whose output lacks that of a missing dependency or value.
     pub incomplete: BTreeSet<Arc<str>>,
     /// The path of each dependency that others maintain, and its entry in `Chart.yaml`.
@@ -148,8 +150,8 @@ pub(super) fn of_error(
         ErrorKind::Output => {
             Some("correct the indentation, or pass the value through `quote`".to_owned())
         }
-        ErrorKind::Execution if message.starts_with("nil pointer") => {
-            Some("define the parent key in the values, or test it with `with`".to_owned())
+        ErrorKind::Execution if message.contains("is not set") => {
+            Some("define the key in the values, or test it with `with`".to_owned())
         }
         _ => None,
     };

@@ -30,8 +30,8 @@ struct Variant<'v> {
     directory: &'v str,
     values: &'v [ValuesFile],
     is_authors: bool,
-    /// Whether the project has other values for the chart, so that its defaults might be incomplete on purpose.
-    has_other_values: bool,
+    /// Whether the defaults might be incomplete on purpose, for example because the project has other values for the chart.
+    expects_values: bool,
 }
 
 impl Renderer<'_> {
@@ -113,7 +113,7 @@ impl Renderer<'_> {
             directory,
             values: &given,
             is_authors: given.is_empty(),
-            has_other_values: false,
+            expects_values: false,
         };
         if !given.is_empty() {
             return vec![self.variant(variant)];
@@ -138,9 +138,9 @@ impl Renderer<'_> {
         let is_layer = |name: String| {
             name.contains("values") && !name.starts_with("values.schema") && name != "values.yaml"
         };
-        let has_other_values = is_deployed || !tests.is_empty() || names(directory).any(is_layer);
+        let expects_values = is_deployed || !tests.is_empty() || names(directory).any(is_layer);
         let mut all = vec![self.variant(Variant {
-            has_other_values,
+            expects_values,
             ..variant
         })];
         all.par_extend(
@@ -253,7 +253,23 @@ impl Renderer<'_> {
         }
         rendering.anchor = Some(locate(&mut output, &chart.name_place()));
         rendering.output = output;
-        let needs_values = add_errors(rendering, &errors, variant);
+        // Without its dependencies, the schema that might demand values is not checked.
+        let has_unchecked_schema = chart.has_schema() && !rendering.output.gaps.is_empty();
+        let meets_null_default = errors
+            .iter()
+            .filter(|error| error.message.ends_with("is not set"))
+            .flat_map(|error| &error.place)
+            .any(|place| chart.reads_null_default(place));
+        let expects_values = variant.expects_values
+            || variant.values.is_empty() && (has_unchecked_schema || meets_null_default);
+        let needs_values = add_errors(
+            rendering,
+            &errors,
+            Variant {
+                expects_values,
+                ..variant
+            },
+        );
 
         let (warnings, locate) = (&mut rendering.warnings, &mut |place: &FileSpan| {
             locate(&mut rendering.output, place)
@@ -278,6 +294,7 @@ impl Renderer<'_> {
             is_authors: variant.is_authors,
             values_file: variant.values.last().map(|file| file.path.clone()),
             needs_values,
+            expects_values: expects_values || needs_values,
             empty_resources: chart
                 .empty_defaults("resources")
                 .into_iter()
@@ -307,7 +324,7 @@ fn add_errors(rendering: &mut Rendering, errors: &[helm::Error], variant: Varian
         variant.is_authors && matches!(error.kind, ErrorKind::Required | ErrorKind::Schema)
     };
     // Templates can rely on the values that another template or the schema demands.
-    let expects_values = variant.has_other_values || errors.iter().any(asks_for_values);
+    let expects_values = variant.expects_values || errors.iter().any(asks_for_values);
     let needs_values =
         |error: &&helm::Error| asks_for_values(error) || expects_values && error.may_need_values();
     for error in errors

@@ -86,6 +86,9 @@ impl Resource {
                 });
             }
         }
+        if let Some(chart) = &rendering.chart {
+            resources.retain(|resource| !chart.incomplete.contains(&resource.file));
+        }
         resources
     }
 

@@ -119,7 +119,7 @@ pub fn timestamp(text: &str) -> Option<String> {
     let (time, fraction) = time.split_at(time.find('.').unwrap_or(time.len()));
     let [hour, minute, second] = numbers(time, ':')?;
     let date = format!("{year:04}-{month:02}-{day:02}");
-    crate::value::Date::parse(&date)?;
+    date.parse::<jiff::civil::Date>().ok()?;
     let is_valid = hour < 24
         && minute < 60
         && second < 60

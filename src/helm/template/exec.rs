@@ -138,10 +138,10 @@ impl<'a> Engine<'a> {
         Ok(out)
     }
 
-    /// A placeholder, written so that rules take it for a variable.
     pub(super) fn unknown(&mut self, source: Source) -> Value<'a> {
         self.unknowns += 1;
-        self.heap.str("${UNKNOWN}", source.with_role(Role::Gap))
+        self.heap
+            .str(crate::helm::UNKNOWN, source.with_role(Role::Gap))
     }
 
     fn frame(&mut self, scope: &Scope<'_, 'a>, span: Span) -> u32 {

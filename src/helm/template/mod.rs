@@ -18,7 +18,7 @@ mod written;
 mod yaml;
 
 pub(super) use exec::{Engine, Frame, Unit};
-pub(super) use functions::Dialect;
+pub(super) use functions::{Dialect, Function};
 pub(super) use heap::Heap;
 pub(super) use json::to_serde;
 pub(super) use parse::{SyntaxError, parse};

@@ -63,10 +63,6 @@ impl Written {
             .unwrap_or_else(|| Ok(Self::default()))
     }
 
-    pub(crate) fn of(node: Node<'_>) -> Result<Self, SyntaxError> {
-        convert(node, 0, &mut { MAX_TEXT })
-    }
-
     pub(crate) fn entries(&self) -> &[WrittenEntry] {
         match &self.content {
             Content::Map(entries) => entries,
@@ -123,22 +119,6 @@ impl Written {
             Content::Map(_) => "object",
         };
         format!("json: cannot unmarshal {found} into Go value of type {go_type}")
-    }
-
-    /// Replaces every position.
-    pub(crate) fn relocate(&mut self, to: &impl Fn(Span) -> Span) {
-        self.span = to(self.span);
-        match &mut self.content {
-            Content::Str(_, lines) => *lines = Box::default(),
-            Content::List(items) => items.iter_mut().for_each(|item| item.relocate(to)),
-            Content::Map(entries) => {
-                for entry in entries {
-                    entry.key_span = to(entry.key_span);
-                    entry.value.relocate(to);
-                }
-            }
-            _ => {}
-        }
     }
 
     /// Converts it to a value. `document` has the sources of the text that was parsed.

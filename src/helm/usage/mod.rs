@@ -141,6 +141,27 @@ impl Chart {
         found
     }
 
+    /// Whether the line of a template at `place` reads a value that `values.yaml` sets to `null`, for users to fill.
+    #[must_use]
+    pub fn reads_null_default(&self, place: &FileSpan) -> bool {
+        let text = self.text_of(&place.path).unwrap_or_default();
+        let start = text
+            .get(..place.span.start as usize)
+            .and_then(|before| before.rfind('\n'))
+            .map_or(0, |end| end + 1);
+        let defaults = self
+            .root
+            .values
+            .iter()
+            .flat_map(ValuesLayer::documents)
+            .next();
+        reads::mentions(text[start..].lines().next().unwrap_or_default()).any(|path| {
+            let value = defaults
+                .and_then(|defaults| path.split('.').skip(1).try_fold(defaults, Written::get));
+            value.is_some_and(|value| matches!(value.content, Content::Null))
+        })
+    }
+
     fn reads(&self) -> &Reads {
         self.reads
             .get_or_init(|| super::render::with_large_stack(|| analysis::analyze(self)))

@@ -74,11 +74,7 @@ impl Reads {
 
     /// Marks each `.Values.a.b` in a text that any of the charts might pass to `tpl`.
     pub(super) fn add_mentions(&mut self, text: &str) {
-        for rest in text.split(".Values").skip(1) {
-            let path = rest
-                .split(|letter: char| !letter.is_alphanumeric() && !"._".contains(letter))
-                .next()
-                .unwrap_or_default();
+        for path in mentions(text) {
             for index in 0..self.charts.len() {
                 self.add_whole(self.charts[index], path);
             }
@@ -98,4 +94,12 @@ impl IndexMut<KeyId> for Reads {
     fn index_mut(&mut self, key: KeyId) -> &mut Key {
         &mut self.keys[key]
     }
+}
+
+/// The `.a.b` of each `.Values.a.b` in a text.
+pub(super) fn mentions(text: &str) -> impl Iterator<Item = &str> {
+    text.split(".Values").skip(1).filter_map(|rest| {
+        rest.split(|letter: char| !letter.is_alphanumeric() && !"._".contains(letter))
+            .next()
+    })
 }

@@ -38,9 +38,7 @@ pub(super) const ALL: &[Function] = &[
     function("mustFromJson", "s", |c| {
         Ok(decode(c, Syntax::Json)?.to_value(c.heap, &c.text(0)))
     }),
-    function("b64enc", "s", |c| {
-        c.ok_str(BASE64.encode(&to_bytes(c.str(0))))
-    }),
+    function("b64enc", "s", encode_base64),
     function("b32enc", "s", |c| {
         c.ok_str(BASE32.encode(&to_bytes(c.str(0))))
     }),
@@ -131,6 +129,29 @@ fn decode_map<'a>(c: &Call<'_, 'a>, syntax: Syntax) -> Outcome<'a> {
 fn decode_list<'a>(c: &Call<'_, 'a>, syntax: Syntax) -> Outcome<'a> {
     decode_as(c, syntax, c.heap.list(ListKind::Any, []))
         .or_else(|error| c.ok(c.heap.list(ListKind::Any, [c.ok_str(error)?])))
+}
+
+/// Each digit keeps the source of the bytes that it encodes.
+fn encode_base64<'a>(c: &Call<'_, 'a>) -> Outcome<'a> {
+    let (text, bytes) = (c.text(0), to_bytes(c.str(0)));
+    let digits = BASE64.encode(&bytes);
+    if text.segments.len() < 2 || bytes.len() != text.text.len() {
+        return c.ok_str(digits);
+    }
+    c.ok_text(|out| {
+        let mut start = 0;
+        for (index, segment) in text.segments.iter().enumerate() {
+            let end = match text.segments.get(index + 1) {
+                Some(next) if next.source.role > segment.source.role => {
+                    segment.end as usize * 4 / 3
+                }
+                Some(_) => (segment.end as usize * 4).div_ceil(3),
+                None => digits.len(),
+            };
+            out.push_from(&digits[start..end], segment.source);
+            start = end;
+        }
+    })
 }
 
 pub(super) fn decode_base64(text: &str) -> Result<String, String> {

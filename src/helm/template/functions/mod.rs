@@ -90,6 +90,14 @@ impl Function {
         FUNCTIONS.get(name)
     }
 
+    pub(crate) fn similar_to(name: &str) -> Option<&'static str> {
+        FUNCTIONS
+            .keys()
+            .copied()
+            .filter(|known| crate::value::near::is_typo(name, known))
+            .min()
+    }
+
     const fn only_in(self, dialect: Dialect) -> Self {
         Self {
             dialect: Some(dialect),
