@@ -1,6 +1,6 @@
 //! Findings and reports as plain data.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
@@ -426,8 +426,10 @@ pub struct Report {
 pub struct Changes {
     /// The affected objects, by the directory or cluster that names their file set.
     pub sets: BTreeMap<Arc<str>, Vec<ObjectChange>>,
-    /// Whether a part of a changed set could not be read or built.
-    pub is_incomplete: bool,
+    /// The renderings and files whose inputs changed, but whose objects are not all known.
+    pub unknown: BTreeSet<Arc<str>>,
+    /// Whether anything in the project could not be rendered.
+    pub has_gaps: bool,
 }
 
 /// What a change does to one object.
@@ -439,6 +441,8 @@ pub struct ObjectChange {
     pub object: ObjectName,
     /// The fields that differ, those with values first.
     pub fields: Vec<FieldChange>,
+    /// Whether it is a Flux or Argo CD object that deploys others.
+    pub is_deployer: bool,
     /// Whether it deploys objects that could not be rendered.
     pub has_unknown_output: bool,
 }

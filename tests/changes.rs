@@ -245,6 +245,61 @@ fn the_chart_of_a_kustomization_is_compared_and_blames_its_values() {
 }
 
 #[test]
+fn an_application_for_another_cluster_prunes_there() {
+    let application =
+        "apiVersion: argoproj.io/v1alpha1\nkind: Application\nmetadata: {name: shop}\nspec:
+  source: {repoURL: 'https://git.example/platform.git', path: shop}
+  destination: {name: production, namespace: shop}
+  syncPolicy: {automated: {prune: true}}\n";
+    Repository::new(&[("hub/shop.yaml", application), ("shop/data.yaml", CLAIM)])
+        .edit("hub/shop.yaml", "namespace: shop", "namespace: store")
+        .reports(&["error data-deleted hub/shop.yaml:6"])
+        .lists(&[
+            DELETED,
+            "changed Application `shop`",
+            "created PersistentVolumeClaim `store/data`",
+        ]);
+}
+
+#[test]
+fn new_values_for_a_missing_chart_are_not_called_no_change() {
+    let list =
+        "helmCharts: [{name: db, repo: 'https://charts.example', valuesFile: values.yaml}]\n";
+    let repository = Repository::new(&[(LIST, list), ("shop/values.yaml", "size: 1Gi\n")]);
+    let markdown = repository
+        .edit("shop/values.yaml", "1Gi", "2Gi")
+        .check("markdown", "changes");
+    assert!(
+        markdown.contains("not fully rendered: `shop`"),
+        "{markdown}"
+    );
+}
+
+#[test]
+fn removing_a_copy_of_an_object_deletes_nothing() {
+    shop()
+        .write(&[(
+            "shop/copy.yaml",
+            &CLAIM.replace("{name", "{namespace: shop, name"),
+        )])
+        .commit()
+        .git("rm --quiet shop/copy.yaml")
+        .lists(&[]);
+}
+
+/// Kubernetes 1.34 accepts this update.
+#[test]
+fn a_job_keeps_the_service_account_that_is_left_out() {
+    let job = "apiVersion: batch/v1\nkind: Job\nmetadata: {name: once}
+spec: {template: {spec: {serviceAccountName: a, restartPolicy: Never, containers: [{name: a, image: 'a:1'}]}}}\n";
+    Repository::new(&[("job.yaml", job)])
+        .edit("job.yaml", "serviceAccountName: a, ", "")
+        .reports(&[])
+        .edit("job.yaml", "a:1", "a:2")
+        .reports(&["error update-refused job.yaml:4"]);
+}
+
+#[test]
 fn a_failed_build_deletes_nothing() {
     let repository = shop();
     repository
@@ -378,16 +433,16 @@ fn a_large_change_fits_into_a_comment() {
     );
 }
 
-/// The recorded verdicts of a real API server. Without optimization, only for built-in kinds.
+/// The recorded verdicts of a real API server. Without optimization, only for the kinds that start with `S`.
 #[test]
 fn updates_are_refused_as_by_the_api_server() {
     let Some(shared) = support::shared("updates") else {
         return;
     };
-    let crds = if cfg!(debug_assertions) {
-        ""
+    let (crds, only) = if cfg!(debug_assertions) {
+        ("", "S*")
     } else {
-        "--schema-location {crds}"
+        ("--schema-location {crds}", "*")
     };
     let command = format!(
         "'{}' check --since HEAD --select changes {crds} --format json .",
@@ -395,7 +450,7 @@ fn updates_are_refused_as_by_the_api_server() {
     );
     let output = Command::new("python3")
         .arg(shared.join("score.py"))
-        .args(["--cmd", &command])
+        .args(["--only", only, "--cmd", &command])
         .output()
         .unwrap();
     let text = String::from_utf8(output.stdout).unwrap();

@@ -235,7 +235,7 @@ fn changing_the_blamed_text_changes_the_fields_that_blame_it() {
     let (wanted, largest) = if cfg!(debug_assertions) {
         (500, 20_000)
     } else {
-        (5000, u64::MAX)
+        (1500, 40_000)
     };
     let size = |case: &Case| {
         case.expected

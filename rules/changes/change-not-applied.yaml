@@ -14,6 +14,7 @@ docs: |
 links:
   - https://argo-cd.readthedocs.io/en/stable/user-guide/auto_sync/
 
+concern: function
 help: remove `suspend` when the change can be applied
 cases:
   suspended: {}

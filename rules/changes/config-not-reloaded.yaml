@@ -16,6 +16,7 @@ docs: |
 links:
   - https://kubernetes.io/docs/concepts/configuration/configmap/#mounted-configmaps-are-updated-automatically
 
+concern: function
 help: run `kubectl rollout restart`, or add a checksum annotation to the pod template
 
 examples:

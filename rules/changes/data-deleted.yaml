@@ -16,6 +16,7 @@ docs: |
 links:
   - https://fluxcd.io/flux/components/kustomize/kustomizations/#prune
 
+concern: function
 help: protect the object from pruning in an earlier commit
 cases:
   pruned: {}

@@ -15,6 +15,7 @@ docs: |
 links:
   - https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/
 
+concern: function
 help: keep the old label, or change the selector to match
 
 examples:

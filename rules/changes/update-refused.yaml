@@ -17,6 +17,7 @@ docs: |
 links:
   - https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#label-selector-updates
 
+concern: function
 help: give the object a new name, or delete it first
 cases:
   immutable: {}

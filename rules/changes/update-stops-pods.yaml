@@ -13,6 +13,7 @@ docs: |
 links:
   - https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#recreate-deployment
 
+concern: function
 help: keep at least one replica, unless the downtime is intended
 cases:
   scaled-to-zero: {}

@@ -172,7 +172,9 @@ fn check_selector(
     let rules = linter.rules.iter().enumerate();
     let mut named = rules.filter(|(_, rule)| named(rule));
     // If the rule did not run, we cannot know whether the suppression is unused.
-    let all_ran = named.all(|(rule, _)| policy.selection.has_all(rule, linter.rules));
+    let all_ran = named.all(|(index, rule)| {
+        policy.selection.has_all(index, linter.rules) && *rule.group != *super::history::RULE_GROUP
+    });
     let is_useless = !used && all_ran && !is_own_rule(text);
     is_useless.then(|| {
         violation(

@@ -5,6 +5,7 @@ use std::path::Path;
 use std::sync::Arc;
 
 use super::Linter;
+use super::history::History;
 use super::rendered::{Part, Rendered};
 use crate::config::DeclaredCluster;
 use crate::manifest::Cluster;
@@ -42,6 +43,8 @@ pub(super) enum GroupedBy {
     Unbuilt,
     /// Flux or Argo CD deploys them to one cluster.
     GitOps,
+    /// What is deployed to another cluster, together with the objects that deploy it. Only the rules about changes see it.
+    RemoteChange,
     /// The configuration declares them as a cluster.
     Cluster,
 }
@@ -127,6 +130,9 @@ impl FileSet {
                     (None, None) => own.parts.push(part.clone()),
                 }
             }
+            if !matches!(linter.history, History::None) {
+                sets.extend(remote.values().map(|remote| own.with_remote(remote, parts)));
+            }
             sets.push(own);
             sets.extend(remote.into_values());
         }
@@ -167,7 +173,10 @@ impl FileSet {
             .any(|owner| owner.has_patches());
         for set in &mut sets {
             set.may_be_patched = has_flux_patches
-                && !matches!(set.grouped_by, GroupedBy::GitOps | GroupedBy::Cluster);
+                && !matches!(
+                    set.grouped_by,
+                    GroupedBy::GitOps | GroupedBy::RemoteChange | GroupedBy::Cluster
+                );
             set.may_hold_patches = has_kustomizations;
             let values_files = set
                 .parts
@@ -195,6 +204,40 @@ impl FileSet {
             cluster,
             may_hold_patches: false,
             may_be_patched: false,
+        }
+    }
+
+    /// Whether Flux or Argo CD deploys all of it from another cluster.
+    pub(super) fn is_remote(&self) -> bool {
+        self.grouped_by == GroupedBy::GitOps
+            && !self.parts.is_empty()
+            && self
+                .parts
+                .iter()
+                .all(|part| part.unit.destination.is_some())
+    }
+
+    /// The parts of `remote`, after the files and parts of this set that lead to them. `all` are the parts of their root.
+    fn with_remote(&self, remote: &Self, all: &[Part]) -> Self {
+        let parents = remote.parts.iter().flat_map(|part| {
+            std::iter::successors(part.unit.parent, |&parent| all[parent].unit.parent)
+        });
+        let parents: std::collections::BTreeSet<usize> = parents
+            .filter(|&parent| all[parent].unit.destination.is_none())
+            .collect();
+        Self {
+            parts: parents
+                .iter()
+                .map(|&parent| &all[parent])
+                .chain(&remote.parts)
+                .cloned()
+                .collect(),
+            ..Self::new(
+                GroupedBy::RemoteChange,
+                &remote.name,
+                self.sources.clone(),
+                remote.cluster.clone(),
+            )
         }
     }
 
@@ -287,7 +330,9 @@ impl FileSet {
                 format!("each file of folder {name} alone, since some hold the same object").into()
             }
             GroupedBy::Kustomization | GroupedBy::Unbuilt => format!("kustomization {name}").into(),
-            GroupedBy::GitOps => format!("what GitOps applies from {name}").into(),
+            GroupedBy::GitOps | GroupedBy::RemoteChange => {
+                format!("what GitOps applies from {name}").into()
+            }
             GroupedBy::Chart => format!("chart {name}").into(),
             GroupedBy::Cluster => format!("cluster {name}").into(),
         }
@@ -315,7 +360,9 @@ impl FileSet {
             GroupedBy::Unbuilt => {
                 "the kustomization lists them; it is not built, so they are checked as written"
             }
-            GroupedBy::GitOps => "Flux or Argo CD deploys them to one cluster",
+            GroupedBy::GitOps | GroupedBy::RemoteChange => {
+                "Flux or Argo CD deploys them to one cluster"
+            }
             GroupedBy::Chart => "Helm installs them as one release",
             GroupedBy::Cluster => "`paths` of the cluster in `clusters` match them",
         };

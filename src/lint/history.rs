@@ -1,17 +1,20 @@
 //! For `--since` and `--diff-base`: keeps the sets of the earlier commit, and compares each set of today with its own.
 
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use rustc_hash::{FxHashMap, FxHashSet};
 
 use super::file_set::{FileSet, GroupedBy};
-use super::snapshot::{ReadToday, Snapshot, first_file, identity_hashes};
+use super::snapshot::{ReadToday, Snapshot, first_file, identity_hashes, incomplete_parts};
 use super::{Input, PlaceOf};
-use crate::finding::{Changes, ObjectChange};
+use crate::finding::{Action, Changes, ObjectChange, ObjectName};
 use crate::manifest::ObjectSet;
 use crate::manifest::change::Previous;
 use crate::source::SourceKind;
+
+/// The group of the rules that report only if there is an earlier commit.
+pub(super) const RULE_GROUP: &str = "changes";
 
 /// What a run does about the earlier commit.
 #[derive(Debug, Default)]
@@ -32,6 +35,8 @@ pub(super) struct Past {
     gone: FxHashMap<usize, AtomicBool>,
     /// The files that renderings used.
     consumed: FxHashSet<Arc<str>>,
+    /// The objects that Flux or Argo CD deployed.
+    deployed: FxHashSet<ObjectName>,
     fixed_size_classes: Arc<FxHashSet<String>>,
     changes: Mutex<Changes>,
 }
@@ -55,6 +60,7 @@ impl History {
                 .entry(set.name.clone())
                 .or_default()
                 .push(index);
+            past.deployed.extend(set.deployed.drain(..));
             past.consumed.extend(set.consumed.drain(..));
             if read(&set.first_file).is_none() {
                 past.gone.insert(index, AtomicBool::new(false));
@@ -79,6 +85,7 @@ impl History {
     ) {
         match self {
             Self::None => {}
+            _ if file_set.is_remote() => {}
             Self::Recording(sets) => {
                 let snapshot = Snapshot::new(file_set, inputs, set, place);
                 sets.lock()
@@ -106,13 +113,11 @@ impl History {
             empty.compare_with(snapshot.restore(&empty, |_| true));
             past.add(
                 &snapshot.name,
+                snapshot.grouped_by,
                 empty.change().map(|change| change.summary(|_| true)),
-                false,
             );
         }
-        Some(std::mem::take(
-            &mut *past.changes.lock().unwrap_or_else(PoisonError::into_inner),
-        ))
+        Some(std::mem::take(&mut *past.changes()))
     }
 }
 
@@ -125,16 +130,23 @@ impl Past {
         alternatives: &[ObjectSet<'t>],
     ) {
         let snapshot = self.counterpart(file_set, set);
+        let mut unknown = incomplete_parts(file_set, inputs, set);
+        self.changes().has_gaps |= !unknown.is_empty();
+        let before = snapshot.map(|old| &old.incomplete_parts);
+        unknown = before.map(|before| before ^ &unknown).unwrap_or(unknown);
+        self.changes()
+            .unknown
+            .extend(unknown.into_iter().map(|(name, _)| name));
         // A base that loses its last overlay becomes a set of its own, but is not deployed.
         let is_unchanged = snapshot.map_or_else(
             || self.consumed.contains(&first_file(file_set, inputs)),
             |old| old.is_same(inputs, set),
         );
-        if is_unchanged {
+        if is_unchanged
+            || set.is_unbuilt
+            || snapshot.is_some_and(|old| old.grouped_by == GroupedBy::Unbuilt)
+        {
             return;
-        }
-        if set.is_unbuilt || snapshot.is_some_and(|old| old.grouped_by == GroupedBy::Unbuilt) {
-            return self.add(&file_set.name, None, !file_set.parts.is_empty());
         }
         let previous = |keeps: &dyn Fn(&str) -> bool| Previous {
             fixed_size_classes: self.fixed_size_classes.clone(),
@@ -154,14 +166,10 @@ impl Past {
                 .get(set.objects[index].source.0 as usize)
                 .is_none_or(|input| !self.consumed.contains(&input.path))
         };
-        let has_failed = file_set
-            .parts
-            .iter()
-            .any(|part| part.unit.rendering.error.is_some());
         self.add(
             &file_set.name,
+            file_set.grouped_by,
             set.change().map(|change| change.summary(is_new)),
-            has_failed || set.incomplete.contains_key(&None),
         );
         for alternative in alternatives {
             if let Some(first) = alternative.objects.first() {
@@ -214,13 +222,25 @@ impl Past {
         self.sets.get(index)
     }
 
-    fn add(&self, name: &Arc<str>, objects: Option<Vec<ObjectChange>>, is_incomplete: bool) {
-        let mut changes = self.changes.lock().unwrap_or_else(PoisonError::into_inner);
-        changes
+    fn add(&self, name: &Arc<str>, grouped_by: GroupedBy, objects: Option<Vec<ObjectChange>>) {
+        let mut objects = objects.unwrap_or_default();
+        match grouped_by {
+            // They are listed with the cluster that they are in.
+            GroupedBy::RemoteChange => objects.retain(|change| !change.is_deployer),
+            // Deleting a stray copy of an object does not delete the one that Flux or Argo CD deploys.
+            GroupedBy::Folder => objects.retain(|change| {
+                change.action != Action::Deleted || !self.deployed.contains(&change.object)
+            }),
+            _ => {}
+        }
+        self.changes()
             .sets
             .entry(name.clone())
             .or_default()
-            .extend(objects.unwrap_or_default());
-        changes.is_incomplete |= is_incomplete;
+            .extend(objects);
+    }
+
+    fn changes(&self) -> MutexGuard<'_, Changes> {
+        self.changes.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }

@@ -14,9 +14,13 @@ use super::load::{as_written, describe_renderings, object_set, values_files};
 use super::object_index::ObjectIndex;
 use super::rendered::Rendered;
 use super::source_map::SourceMap;
-use super::{Input, Linter, PlaceOf, SetResult, chart_view, coverage, diagnostics, directives};
+use super::{
+    Input, Linter, PlaceOf, SetResult, chart_view, coverage, diagnostics, directives, history,
+};
 use crate::finding::{Confidence, Entry, FileSetInfo, Outcome};
+use crate::manifest::change::Deployer;
 use crate::manifest::{ChartValues, ComponentViews, ObjectSet};
+use crate::rule::engine::Engine;
 use crate::rule::{Rule, RuleViolation};
 use crate::schema::CustomKinds;
 use crate::source::SourceKind;
@@ -40,6 +44,9 @@ pub(super) fn lint(
     rendered: &Rendered<'_>,
     show: &mut Show<'_>,
 ) -> SetResult {
+    if file_set.grouped_by == GroupedBy::RemoteChange {
+        return lint_remote_change(linter, file_set, inputs, trees, custom, rendered);
+    }
     // They outlive the set, which borrows them.
     let (values, views) = (OnceCell::new(), OnceCell::new());
     let mut set = object_set(file_set, inputs, trees);
@@ -126,6 +133,49 @@ pub(super) fn lint(
             .extend(files.map(|file| (rendered.shown(file), part.name.clone())));
     }
     outcome.together = describe(name, file_set.reason(duplicate.as_ref()), &outcome.entries);
+    outcome
+}
+
+/// Runs only the rules about changes. Of the cluster that deploys the parts, only its Flux and Argo CD objects are kept.
+fn lint_remote_change(
+    linter: &Linter<'_>,
+    file_set: &FileSet,
+    inputs: &[Input],
+    trees: &[Tree],
+    custom: Arc<CustomKinds>,
+    rendered: &Rendered<'_>,
+) -> SetResult {
+    let map = SourceMap::new(rendered, &file_set.parts, inputs, file_set.sources.len());
+    let is_remote = |source| {
+        map.owner(source)
+            .is_some_and(|text| text.part.unit.destination.is_some())
+    };
+    let mut set = object_set(file_set, inputs, trees);
+    set.custom = custom;
+    set.objects
+        .retain(|object| is_remote(object.source) || Deployer::of(0, object).is_some());
+    describe_renderings(&mut set, &map);
+    let policies = linter.policies_of(inputs, &map);
+    let written = as_written(inputs, trees, &[SourceKind::Origin, SourceKind::Consumed]);
+    let builder = FindingBuilder::new(linter, inputs, trees, [&set, &written], &policies);
+    linter
+        .history
+        .visit(file_set, inputs, &set, &[], &|location| {
+            builder.place(location)
+        });
+    let mut outcome = SetResult::default();
+    if set.change().is_some() {
+        let rules = (0..linter.rules.len())
+            .filter(|&rule| *linter.rules[rule].group == *history::RULE_GROUP && linter.runs(rule));
+        let wants = |rule, found: &_| linter.wants(&policies, &set, rule, found);
+        add_findings(
+            &builder,
+            &set,
+            Engine::new(linter.rules, rules.collect()).check(&set, &wants),
+            &mut outcome,
+        );
+        outcome.used = builder.used();
+    }
     outcome
 }
 

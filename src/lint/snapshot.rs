@@ -7,6 +7,7 @@ use rustc_hash::{FxBuildHasher, FxHashMap, FxHashSet};
 
 use super::file_set::{FileSet, GroupedBy};
 use super::{Input, PlaceOf};
+use crate::finding::ObjectName;
 use crate::manifest::change::{Deployer, Previous, holds_data, identity};
 use crate::manifest::{Object, ObjectSet, objects};
 use crate::source::SourceKind;
@@ -24,6 +25,9 @@ pub(super) struct Snapshot {
     /// The files that its renderings used.
     pub(super) consumed: Vec<Arc<str>>,
     pub(super) identities: FxHashSet<u64>,
+    /// The objects that Flux or Argo CD deployed.
+    pub(super) deployed: Vec<ObjectName>,
+    pub(super) incomplete_parts: FxHashSet<(Arc<str>, u64)>,
     texts: Vec<Text>,
     manifests: Vec<Manifest>,
     appliers: FxHashMap<SourceId, usize>,
@@ -89,6 +93,13 @@ impl Snapshot {
             first_file: first_file(file_set, inputs),
             consumed: consumed.map(|input| input.path.clone()).collect(),
             identities: identity_hashes(set),
+            deployed: set
+                .objects
+                .iter()
+                .filter(|object| set.appliers.contains_key(&object.source))
+                .map(Object::full_name)
+                .collect(),
+            incomplete_parts: incomplete_parts(file_set, inputs, set),
             texts: texts.collect(),
             manifests: manifests(inputs, set, place),
             appliers: set.appliers.clone(),
@@ -183,6 +194,44 @@ pub(super) fn first_file(file_set: &FileSet, inputs: &[Input]) -> Arc<str> {
         .map(|part| &part.file)
         .or(inputs.first().map(|input| &input.path));
     first.cloned().unwrap_or_default()
+}
+
+/// The renderings with a gap or an error, and the files with a syntax error, each with a hash of what it is made of.
+pub(super) fn incomplete_parts(
+    file_set: &FileSet,
+    inputs: &[Input],
+    set: &ObjectSet<'_>,
+) -> FxHashSet<(Arc<str>, u64)> {
+    let hash = |input: &Input| FxBuildHasher.hash_one(input.text.as_deref().ok());
+    let broken = set
+        .documents
+        .iter()
+        .filter(|(_, document)| document.error().is_some());
+    let broken: FxHashSet<usize> = broken
+        .map(|(source, _)| source.0 as usize)
+        .filter(|&source| inputs[source].kind == SourceKind::Manifest)
+        .collect();
+    let mut found: FxHashSet<_> = broken
+        .iter()
+        .map(|&source| (inputs[source].path.clone(), hash(&inputs[source])))
+        .collect();
+    for (part, source) in file_set.parts.iter().zip(&set.rendered) {
+        let rendering = &part.unit.rendering;
+        if rendering.error.is_some() || !rendering.output.gaps.is_empty() {
+            // The files of a rendering follow its text.
+            let files = rendering
+                .output
+                .files
+                .iter()
+                .zip(&inputs[source.0 as usize + 1..]);
+            let read = files.filter(|(path, _)| rendering.inputs.binary_search(path).is_ok());
+            found.insert((
+                part.name.clone(),
+                read.fold(0, |all, (_, input)| hash(input).wrapping_add(all)),
+            ));
+        }
+    }
+    found
 }
 
 pub(super) fn identity_hashes(set: &ObjectSet<'_>) -> FxHashSet<u64> {

@@ -44,7 +44,7 @@ impl Job<'_> {
                 "add the flag to the build options",
             ));
         }
-        let chart = self.find_chart(directory, entry, name)?;
+        let chart = self.find_chart(directory, entry, name);
         let text = |key| entry.get(key).map(|value| value.text().to_owned());
         let defaults = Release::default();
         let release = Release {
@@ -76,22 +76,27 @@ impl Job<'_> {
             .chain(entry.items_of("additionalValuesFiles"))
         {
             if layer.is_string() {
-                install
-                    .release
-                    .values
-                    .push(self.values_file(directory, layer)?);
+                match self.values_file(directory, layer) {
+                    Ok(values) => install.release.values.push(values),
+                    // The file might be a part of the chart that is missing.
+                    Err(stop) => return Err(chart.err().unwrap_or(stop)),
+                }
             } else {
                 install.add_values(self, layer);
             }
-            if layer.is_map() && file.is_none() && entry.text_of("valuesMerge") == "merge" {
+            if layer.is_map()
+                && file.is_none()
+                && entry.text_of("valuesMerge") == "merge"
+                && let Ok(chart) = &chart
+            {
                 let path = format!("{chart}/values.yaml");
                 install.release.values.extend(
-                    self.chart_file(&chart, &path)
+                    self.chart_file(chart, &path)
                         .map(|text| ValuesLayer::file(&path, &text)),
                 );
             }
         }
-        self.install(&chart, install)
+        self.install(&chart?, install)
     }
 
     /// The chart in `chartHome`, where kustomize also keeps its downloads, or else the one from `seaworthy charts`.
@@ -117,7 +122,7 @@ impl Job<'_> {
         }
     }
 
-    fn values_file(&self, directory: &str, entry: &Value) -> Result<ValuesLayer> {
+    fn values_file(&mut self, directory: &str, entry: &Value) -> Result<ValuesLayer> {
         let written = entry.text();
         let Some(path) = paths::join(directory, written).filter(|_| !written.contains("://"))
         else {
@@ -126,16 +131,15 @@ impl Job<'_> {
                 format!("values file `{written}` is not in this project"),
             ));
         };
-        let missing = || {
-            self.error(
+        let Some(text) = self.read_text(&path) else {
+            return Err(self.error(
                 entry,
                 format!("`{path}` does not exist"),
                 "correct the path of the values file",
-            )
+            ));
         };
-        Ok(ValuesLayer::file(
-            &path,
-            &self.read_text(&path).ok_or_else(missing)?,
-        ))
+        // It is an input of the build even if the chart is not downloaded.
+        self.builder.source(&path);
+        Ok(ValuesLayer::file(&path, &text))
     }
 }

@@ -38,13 +38,27 @@ pub(super) fn markdown(changes: &Changes) -> String {
         .map(|(action, count)| format!("{count} {}", word(*action)))
         .collect();
     let mut text = "### Changes to the cluster\n\n".to_owned();
-    if changes.is_incomplete {
-        text += "Some inputs could not be built or read, so this list might be incomplete.\n\n";
+    if !changes.unknown.is_empty() {
+        let names: Vec<_> = changes
+            .unknown
+            .iter()
+            .take(MAX_OPEN_ROWS)
+            .map(|name| code(&name.replace('`', "")))
+            .collect();
+        let more = if names.len() < changes.unknown.len() {
+            " and more"
+        } else {
+            ""
+        };
+        text += &format!(
+            "This list might be incomplete. Changed, but not fully rendered: {}{more}.\n\n",
+            names.join(", ")
+        );
     }
     if rows.is_empty() {
         return text
-            + if changes.is_incomplete {
-                ""
+            + if changes.has_gaps {
+                "No changes in the objects that could be rendered.\n\n"
             } else {
                 "No object changes.\n\n"
             };

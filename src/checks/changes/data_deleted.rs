@@ -119,7 +119,11 @@ fn cause<'t>(
             .filter(|found| found.len() == 1)
             .map(|found| found[0])
     };
-    let moved = only(Some(&*outermost.name));
+    let Object { kind, name, .. } = &change.old.objects[old];
+    let twin = created
+        .get(&(&**kind, Some(&**name)))
+        .and_then(|found| found.first().copied());
+    let moved = only(Some(&*outermost.name)).or(twin);
     let (deployer, update) = (&change.new.objects[survivor], change.update(survivor));
     let lost_its_directory =
         deployer.kind == "ApplicationSet" && update.is_none() && only(None).is_none();

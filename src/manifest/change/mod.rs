@@ -182,7 +182,13 @@ impl<'t> Update<'t> {
             && object.root.at("/metadata/name").is_some()
             && !is_invalid
         {
-            refusals = update::refusals(&old, &new, object.group(), &object.kind);
+            refusals = update::refusals(
+                before.root,
+                object.root,
+                object.group(),
+                &object.kind,
+                set.cluster.minor(),
+            );
             refusals.extend(set.crds(object).failed_transitions(
                 before.root,
                 object.root,
@@ -342,12 +348,13 @@ impl<'s, 't> Change<'s, 't> {
     }
 }
 
-/// The objects of `set` without a partner in `other`, if the place where they would be in `other` is complete.
+/// The objects of `set` that `other` does not have, if the place where they would be in `other` is complete.
 fn unmatched(
     set: &ObjectSet<'_>,
     partners: &[Option<usize>],
     other: &ObjectSet<'_>,
 ) -> std::vec::IntoIter<usize> {
+    let present: FxHashSet<_> = other.objects.iter().map(identity).collect();
     let is_certain = |index| {
         let shared = set
             .deployers(index)
@@ -360,7 +367,9 @@ fn unmatched(
             .is_none_or(|reason| set.incomplete.get(&here) == Some(reason))
     };
     Vec::from_iter(
-        (0..partners.len()).filter(|&index| partners[index].is_none() && is_certain(index)),
+        (0..partners.len()).filter(|&index| {
+            !present.contains(&identity(&set.objects[index])) && is_certain(index)
+        }),
     )
     .into_iter()
 }

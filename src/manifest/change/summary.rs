@@ -18,6 +18,18 @@ const SHOWN_KEYS: [&str; 7] = [
     "storage",
 ];
 
+/// The ends of API groups whose files configure a tool and never reach a cluster.
+const TOOL_GROUPS: [&str; 8] = [
+    "backstage.io",
+    "builtin",
+    "config.k8s.io",
+    "eksctl.io",
+    "k3d.io",
+    "kind.x-k8s.io",
+    "kubeadm.k8s.io",
+    "skaffold",
+];
+
 impl Change<'_, '_> {
     /// One entry for each object that the change affects. `is_listed` filters the created ones by their index.
     #[must_use]
@@ -26,6 +38,7 @@ impl Change<'_, '_> {
             action,
             object: set.objects[index].full_name(),
             fields,
+            is_deployer: Deployer::of(index, &set.objects[index]).is_some(),
             has_unknown_output: set.incomplete.contains_key(&Some(index)),
         };
         let mut entries = Vec::new();
@@ -76,6 +89,15 @@ impl Change<'_, '_> {
             };
             entries.push(entry(self.old, old, action, Vec::new()));
         }
+        entries.retain(|entry| {
+            let group = entry
+                .object
+                .api_version
+                .split('/')
+                .next()
+                .unwrap_or_default();
+            !TOOL_GROUPS.iter().any(|tool| group.ends_with(tool))
+        });
         entries
     }
 

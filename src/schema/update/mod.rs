@@ -45,14 +45,19 @@ pub enum Reason {
     Rule(String),
 }
 
-/// The refusals of the update of a built-in object.
+/// The refusals of the update of a built-in object in Kubernetes 1.`minor`.
+///
+/// Fields that 1.34 does not store are ignored, because it is unknown whether they can change.
 #[must_use]
 pub fn refusals<'t>(
-    old: &Stored<'t>,
-    new: &Stored<'t>,
+    old: Node<'t>,
+    new: Node<'t>,
     group: &str,
     kind: &str,
+    minor: u8,
 ) -> Vec<Refusal<'t>> {
+    const VERIFIED_MINOR: u8 = 34;
+    let [old, new] = &[old, new].map(|root| Stored::new(root, minor.min(VERIFIED_MINOR)));
     let mut update = Update {
         old: Cow::Borrowed(old),
         new: Cow::Borrowed(new),
@@ -169,6 +174,13 @@ impl Update<'_, '_> {
         }
     }
 
+    /// The server copies `serviceAccount` and `serviceAccountName` into each other, so the value stays if it is left out.
+    fn account(&mut self, pod: &str) {
+        if self.new.at(&format!("{pod}.serviceAccountName")).is_none() {
+            self.allow(pod, "serviceAccountName");
+        }
+    }
+
     fn strategy(&mut self, path: &str) {
         let clears_it = self
             .new
@@ -188,6 +200,7 @@ impl Update<'_, '_> {
                 "nodeSelector tolerations schedulingGates affinity.nodeAffinity",
             );
         }
+        self.account("spec.template.spec");
         self.fixed("spec.template spec.selector spec.completionMode spec.managedBy");
         self.fixed("spec.podFailurePolicy spec.successPolicy spec.backoffLimitPerIndex");
         let number = |job: &Stored<'_>, key| job.node.get("spec")?.get(key)?.as_i64();
@@ -245,10 +258,13 @@ impl Update<'_, '_> {
             ("nodeSelector", is_gated && only_adds("spec.nodeSelector")),
             ("affinity.nodeAffinity", is_gated && narrows_terms),
             ("priority", new.at("spec.priority").is_none()),
-            // The deprecated `serviceAccount` keeps the value.
             (
-                "serviceAccountName",
-                new.at("spec.serviceAccountName").is_none(),
+                "containers.ports.hostPort",
+                new.at("spec.hostNetwork").is_some(),
+            ),
+            (
+                "containers.resources.requests initContainers.resources.requests",
+                requests(old) == requests(new),
             ),
             (
                 "serviceAccountName",
@@ -259,6 +275,7 @@ impl Update<'_, '_> {
         for (paths, _) in conditions.iter().filter(|(_, is_allowed)| *is_allowed) {
             self.allow("spec", paths);
         }
+        self.account("spec");
         self.fixed_spec();
     }
 
@@ -372,6 +389,22 @@ fn pull_policies<'t>(pod: &Stored<'t>) -> impl Iterator<Item = Option<Cow<'t, st
         .iter()
         .chain(pod.items("spec.initContainers"));
     containers.map(|container| container.node.get("imagePullPolicy").map(Node::text))
+}
+
+/// The requests of each container. In a pod, they default to the limits.
+fn requests<'t>(pod: &Stored<'t>) -> Vec<stored::Fields<'t>> {
+    let effective = |container: &Stored<'t>| {
+        ["resources.limits", "resources.requests"]
+            .iter()
+            .filter_map(|path| container.at(path)?.fields().cloned())
+            .flatten()
+            .collect()
+    };
+    pod.items("spec.containers")
+        .iter()
+        .chain(pod.items("spec.initContainers"))
+        .map(effective)
+        .collect()
 }
 
 fn is_subset<'t>(part: &Stored<'t>, whole: &Stored<'t>, path: &str) -> bool {
