@@ -27,7 +27,7 @@ const CHAPTERS: &[(&str, &[(&str, &str)])] = &[
             ("Run in CI and hooks", "ci"),
             ("Start with a baseline", "baseline"),
             ("Suppress a finding", "suppress"),
-            ("Check changes", "changed-files"),
+            ("Helm charts", "helm"), ("Kustomize, Flux and Argo CD", "kustomize-and-gitops"), ("Custom resources", "custom-resources"), ("Check changes", "changed-files"), ("Effects of a change", "cluster-changes"), ("Fixes", "fixes"),
             ("Fix findings", "fixes"),
             ("Effects on the cluster", "cluster-changes"),
             ("Editors", "editors"),
