@@ -15,7 +15,7 @@ use std::path::{Path, PathBuf};
 use seaworthy::explain::pages_of;
 use seaworthy::finding::Severity;
 use seaworthy::rule::embedded::{self, Embedded};
-use seaworthy::rule::{Default, schema};
+use seaworthy::rule::Default;
 
 /// The handwritten pages by heading, in reading order. Unlisted pages follow them.
 const CHAPTERS: &[(&str, &[(&str, &str)])] = &[
@@ -225,11 +225,9 @@ fn pages() -> Pages {
         let text = fs::read_to_string(&path).unwrap().replace("](../", "](");
         pages.insert(name, text);
     }
-    for beside in ["action.yml", "action/matcher.json", "seaworthy.schema.json"] {
+    for beside in ["action.yml", "action/matcher.json", "seaworthy.schema.json", "seaworthy-rule.schema.json"] {
         pages.insert(beside.to_owned(), fs::read_to_string(beside).unwrap());
     }
-    let of_rules = serde_json::to_string_pretty(&schema()).unwrap() + "\n";
-    pages.insert("seaworthy-rule.schema.json".to_owned(), of_rules);
     for rule in &rules {
         pages.insert(
             format!("rules/{}.md", rule.id),

@@ -276,6 +276,7 @@ mod tests {
         let node = tree.documents(text).next()?.root()?;
         let component = of(Container {
             node,
+            image: node.get("image"),
             role: Role::Regular,
         })?;
         let settings = component.settings.iter().map(|setting| {
