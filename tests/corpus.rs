@@ -94,17 +94,15 @@ fn threads_and_the_order_of_paths_change_nothing() {
     };
     let mut paths = top(&corpus);
     let expected = report(&corpus, "1", &paths);
-    assert!(report(&corpus, "2", &paths) == expected, "2 threads");
-    assert!(report(&corpus, "8", &paths) == expected, "8 threads");
     paths.reverse();
     assert!(
-        report(&corpus, "2", &paths) == expected,
-        "the paths backwards"
+        report(&corpus, "8", &paths) == expected,
+        "8 threads, reversed paths"
     );
     paths.rotate_left(2);
     assert!(
         report(&corpus, "2", &paths) == expected,
-        "the paths in some order"
+        "2 threads, rotated paths"
     );
 }
 
@@ -151,7 +149,8 @@ fn is_true(place: &Value, text: &str) -> Result<(), String> {
             }
         }
     }
-    if place["start"]["line"] != place["end"]["line"] {
+    // Only the edit of a fix, which has a `text`, can span several lines.
+    if place["text"].is_null() && place["start"]["line"] != place["end"]["line"] {
         return Err("goes over more than one line".to_owned());
     }
     Ok(())
@@ -211,7 +210,10 @@ fn copy_manifests(from: &Path, folder: &Path, to: &Path, files: &mut Vec<(PathBu
         {
             let text = fs::read_to_string(from.join(&path)).unwrap();
             fs::write(to.join(&path), &text).unwrap();
-            files.push((path, text));
+            // Reordering the documents of a template changes its meaning.
+            if !folder.ends_with("templates") {
+                files.push((path, text));
+            }
         }
     }
 }

@@ -61,7 +61,12 @@ fn commands_are_understood() {
             .filter(|block| !block.starts_with("console"))
             .flat_map(str::lines)
         {
-            for typed in commands(line) {
+            for mut typed in commands(line) {
+                // The parser requires this path to exist.
+                if let Some(flag) = typed.iter().position(|word| *word == "--schema-location") {
+                    typed[flag + 1] = "fixtures/widgets/schemas";
+                }
+
                 seen += 1;
                 if let Err(failure) = seaworthy::cli::parse(typed.iter().map(OsString::from)) {
                     wrong.push(format!("{}: {typed:?}: {failure:?}", page.display()));

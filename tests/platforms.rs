@@ -52,6 +52,9 @@ fn good_platforms_have_no_findings() {
             "concise",
             "--fail-on",
             "info",
+            // One platform uses Cluster API v1beta1, which is deprecated but still common.
+            "--ignore",
+            "api-version-deprecated/no-removal-date",
             ".",
         ];
         let ran = type_in(platform, &args);
@@ -77,7 +80,8 @@ fn surveys_describe_the_manifests() {
 
 #[test]
 fn a_complete_platform_without_findings_is_fit() {
-    let fit = "Fit for production, as far as files can say: every area was seen, and nothing wrong was found";
+    let fit =
+        "Fit for production, as far as the files show: all areas were checked without findings";
     assert_eq!(verdict("good-self-hosted"), fit);
     assert_eq!(verdict("good-managed"), fit);
     // Its charts are not rendered.

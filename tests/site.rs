@@ -14,8 +14,8 @@ use std::path::{Path, PathBuf};
 
 use seaworthy::explain::pages_of;
 use seaworthy::finding::Severity;
-use seaworthy::rule::embedded::{self, Embedded};
 use seaworthy::rule::Default;
+use seaworthy::rule::embedded::{self, Embedded};
 
 /// The handwritten pages by heading, in reading order. Unlisted pages follow them.
 const CHAPTERS: &[(&str, &[(&str, &str)])] = &[
@@ -27,7 +27,12 @@ const CHAPTERS: &[(&str, &[(&str, &str)])] = &[
             ("Run in CI and hooks", "ci"),
             ("Start with a baseline", "baseline"),
             ("Suppress a finding", "suppress"),
-            ("Helm charts", "helm"), ("Kustomize, Flux and Argo CD", "kustomize-and-gitops"), ("Custom resources", "custom-resources"), ("Check changes", "changed-files"), ("Effects of a change", "cluster-changes"), ("Fixes", "fixes"),
+            ("Helm charts", "helm"),
+            ("Kustomize, Flux and Argo CD", "kustomize-and-gitops"),
+            ("Custom resources", "custom-resources"),
+            ("Check changes", "changed-files"),
+            ("Effects of a change", "cluster-changes"),
+            ("Fixes", "fixes"),
             ("Fix findings", "fixes"),
             ("Effects on the cluster", "cluster-changes"),
             ("Editors", "editors"),
@@ -225,7 +230,12 @@ fn pages() -> Pages {
         let text = fs::read_to_string(&path).unwrap().replace("](../", "](");
         pages.insert(name, text);
     }
-    for beside in ["action.yml", "action/matcher.json", "seaworthy.schema.json", "seaworthy-rule.schema.json"] {
+    for beside in [
+        "action.yml",
+        "action/matcher.json",
+        "seaworthy.schema.json",
+        "seaworthy-rule.schema.json",
+    ] {
         pages.insert(beside.to_owned(), fs::read_to_string(beside).unwrap());
     }
     for rule in &rules {

@@ -262,12 +262,13 @@ impl<'f> Builder<'f> {
             Data::Map(_) => {}
         }
         let field = match (step.strip_suffix("[]"), blank) {
-            (Some(key), _) => value.get_mut(key).map(|list| {
-                if list.is_null() {
+            (Some(key), _) => {
+                let mut list = value.get_mut(key);
+                if let Some(list) = list.as_mut().filter(|list| list.is_null()) {
                     list.data = Data::List(Vec::new());
                 }
                 list
-            }),
+            }
             (None, Some(blank)) if rest.is_empty() => value.get_or_insert(step, blank.clone()),
             (None, Some(blank)) => value.get_or_insert(step, Value::map(blank.origin)),
             (None, None) => value.get_mut(step),

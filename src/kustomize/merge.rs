@@ -337,8 +337,7 @@ impl<'s> Merger<'_, '_, 's> {
             let (primary, _) = first[0];
             let is_twin = |other: &Value| other.text_of(primary) == item.text_of(primary);
             // With two keys, the patch is lost only where one side spells out the second key and the other does not.
-            let is_lost = *missing == primary && !changes.is_empty()
-                || *missing == primary && items.len() > 1
+            let is_lost = *missing == primary && (!changes.is_empty() || items.len() > 1)
                 || changes.iter().any(|change| {
                     is_twin(change)
                         && change.entries().len()

@@ -162,8 +162,8 @@ impl<'a> FixResolver<'a> {
         let mut roots: Vec<_> = patches
             .filter_map(|at| Some((at.source, self.document(at)?.root()?)))
             .collect();
-        if !roots.is_empty()
-            && !(self.is_one_word(in_base)
+        if !(roots.is_empty()
+            || self.is_one_word(in_base)
                 && self.is_one_word(&self.at(changes.first()?.location, changes)?))
         {
             return None;

@@ -131,7 +131,13 @@ fn checkov() {
     let only = import(&[("x.yaml", "check: CKV_K8S_16,CKV_K8S_17\n")], &["x.yaml"]);
     assert_eq!(
         lines(&only),
-        ["select:", "  - privileged-container", "  - host-pid"]
+        [
+            "select:",
+            "  - privileged-container",
+            "  - host-pid",
+            "rules:",
+            "  checkov: error"
+        ]
     );
 }
 
@@ -411,7 +417,6 @@ fn a_first_configuration() {
         .exits(0)
         .complains("created `seaworthy.yaml`")
         .complains("found 2 objects in 2 files")
-        .complains("found overlays/prod: kustomization: ")
         .complains("found chart/Chart.yaml: not fully rendered")
         .complains("`seaworthy import .kube-linter.yaml`");
     let file = disk.path().join("seaworthy.yaml");
@@ -432,9 +437,7 @@ fn a_first_configuration() {
         written.contains("\nfail-on: warning\n") && written.contains("#   - \"vendor/**\""),
         "{written}"
     );
-    init()
-        .exits(2)
-        .complains("`seaworthy.yaml` is there already");
+    init().exits(2).complains("`seaworthy.yaml` already exists");
     assert_eq!(fs::read_to_string(&file).unwrap(), written);
     seaworthy()
         .inside(disk.path())
@@ -445,7 +448,7 @@ fn a_first_configuration() {
 
 #[test]
 fn init_groups_repeated_notes() {
-    let overlay = "resources: [../../apps/a.yaml]\nimages: [{name: a, newTag: b}]\n";
+    let overlay = "resources: [../../apps/a.yaml, https://git.example/base]\n";
     let disk = folder(&[
         ("apps/a.yaml", SOUND),
         ("overlays/prod/kustomization.yaml", overlay),
@@ -454,7 +457,7 @@ fn init_groups_repeated_notes() {
     ]);
     let ran = seaworthy().inside(disk.path()).args(["init"]).run();
     ran.exits(0)
-        .complains("found overlays/prod, and 2 more like it: kustomization: ");
+        .complains("found overlays/prod/kustomization.yaml, and 2 more like it: ");
 }
 
 /// Paraphrased from a driver, a railway platform, a homelab and an observability stack.

@@ -97,7 +97,7 @@ fn ytt_templates_are_recognised_by_comments_only() {
     let select = ["--select", "host-pid", "--show", "coverage", "."];
     let ran = seaworthy().inside(folder.path()).check(select).run();
     ran.says("script.yaml:4:17: ")
-        .says("a template of ytt")
+        .says("ytt template")
         .keeps_quiet_about("template.yaml:4:17: ");
 }
 
@@ -247,7 +247,7 @@ fn every_file_is_accounted_for() {
         "a patch: only its syntax is checked\n  fixtures/overlay/production/limits.yaml",
         "values of a chart\n  fixtures/chart/values.yaml",
         "fixtures/chart/templates/service.yaml  1 object",
-        "build it: `kustomize build fixtures/overlay/production | seaworthy check -`",
+        "checked together: kustomization fixtures/overlay/production",
     ] {
         ran.says(entry);
     }

@@ -485,7 +485,9 @@ fn an_invalid_example_is_reported() {
         test(project.path(), &["p"])
     };
     let mark = "      #^^^^^^^ ConfigMap `settings` names no team\n";
-    tried(mark, "").exits(1).says("a bad example has carets");
+    tried(mark, "")
+        .exits(1)
+        .says("a bad example must have carets");
     tried("{name: settings, team: shop}", "{name: settings}")
         .exits(1)
         .says("acme-a.yaml:23: good example 1 failed")

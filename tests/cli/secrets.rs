@@ -8,63 +8,63 @@ const FORMATS: [&str; 5] = ["full", "concise", "json", "sarif", "github"];
 const SECRETS: &[(&str, &str)] = &[
     (
         "twice.yaml",
-        "apiVersion: v1\nkind: Secret\nmetadata: {name: a}\nstringData:\n  key: hunter2-one\n  key: hunter2-two\ndata: {key: aHVudGVyMg-three}\n",
+        "apiVersion: v1\nkind: Secret\nmetadata: {name: a}\nstringData:\n  key: walrus2-one\n  key: walrus2-two\ndata: {key: aHVudGVyMg-three}\n",
     ),
     (
         "flow.yaml",
-        "{apiVersion: v1, kind: Secret, metadata: {name: b, name: c}, stringData: {key: hunter2-four}}\n",
+        "{apiVersion: v1, kind: Secret, metadata: {name: b, name: c}, stringData: {key: walrus2-four}}\n",
     ),
     (
         "block.yaml",
-        "apiVersion: v1\nkind: Secret\nmetadata: {name: d}\nstringData:\n  key: |\n    hunter2-five\n    hunter2-six\n  key: x\n",
+        "apiVersion: v1\nkind: Secret\nmetadata: {name: d}\nstringData:\n  key: |\n    walrus2-five\n    walrus2-six\n  key: x\n",
     ),
     (
         "list.yaml",
-        "apiVersion: v1\nkind: List\nitems:\n- apiVersion: v1\n  kind: Secret\n  metadata: {name: e}\n  stringData: {key: hunter2-seven, key: hunter2-eight}\n",
+        "apiVersion: v1\nkind: List\nitems:\n- apiVersion: v1\n  kind: Secret\n  metadata: {name: e}\n  stringData: {key: walrus2-seven, key: walrus2-eight}\n",
     ),
     (
         "typed.yaml",
-        "apiVersion: v1\nkind: SecretList\nitems:\n- metadata: {name: e}\n  stringData: {key: hunter2-seven, key: hunter2-eight}\n",
+        "apiVersion: v1\nkind: SecretList\nitems:\n- metadata: {name: e}\n  stringData: {key: walrus2-seven, key: walrus2-eight}\n",
     ),
     (
         "applied.yaml",
-        "apiVersion: v1\nkind: Secret\nmetadata:\n  name: f\n  annotations:\n    kubectl.kubernetes.io/last-applied-configuration: '{\"stringData\":{\"key\":\"hunter2-nine\"}}'\nstringData:\n  key: x\n  key: y\n",
+        "apiVersion: v1\nkind: Secret\nmetadata:\n  name: f\n  annotations:\n    kubectl.kubernetes.io/last-applied-configuration: '{\"stringData\":{\"key\":\"walrus2-nine\"}}'\nstringData:\n  key: x\n  key: y\n",
     ),
     (
         "anchor.yaml",
-        "apiVersion: v1\nkind: Secret\nmetadata: {name: g}\nstringData: &values\n  key: hunter2-ten\n  key: &v hunter2-eleven\n  other: *v\n",
+        "apiVersion: v1\nkind: Secret\nmetadata: {name: g}\nstringData: &values\n  key: walrus2-ten\n  key: &v walrus2-eleven\n  other: *v\n",
     ),
     (
         "unclosed.yaml",
-        "apiVersion: v1\nkind: Secret\nmetadata: {name: h}\nstringData:\n  key: \"hunter2-twelve\n  other: hunter2-thirteen\n",
+        "apiVersion: v1\nkind: Secret\nmetadata: {name: h}\nstringData:\n  key: \"walrus2-twelve\n  other: walrus2-thirteen\n",
     ),
     (
         "tab.yaml",
-        "apiVersion: v1\nkind: Secret\nmetadata: {name: i}\nstringData:\n\tkey: hunter2-fourteen\n",
+        "apiVersion: v1\nkind: Secret\nmetadata: {name: i}\nstringData:\n\tkey: walrus2-fourteen\n",
     ),
     (
         "colon.yaml",
-        "apiVersion: v1\nkind: 'Secret'\nmetadata: {name: j}\nstringData:\n  key hunter2-fifteen\n  other: hunter2-sixteen: x\n",
+        "apiVersion: v1\nkind: 'Secret'\nmetadata: {name: j}\nstringData:\n  key walrus2-fifteen\n  other: walrus2-sixteen: x\n",
     ),
     (
         "broken.json",
-        "{\"kind\": \"Secret\", \"apiVersion\": \"v1\",\n \"stringData\": {\"key\": \"hunter2-seventeen\"\n \"other\": \"hunter2-eighteen\"}}\n",
+        "{\"kind\": \"Secret\", \"apiVersion\": \"v1\",\n \"stringData\": {\"key\": \"walrus2-seventeen\"\n \"other\": \"walrus2-eighteen\"}}\n",
     ),
     (
         "flow-broken.yaml",
-        "{kind: Secret, apiVersion: v1, stringData: {key: hunter2-nineteen\n",
+        "{kind: Secret, apiVersion: v1, stringData: {key: walrus2-nineteen\n",
     ),
     (
         "env.yaml",
-        "apiVersion: v1\nkind: Pod\nmetadata: {name: k}\nspec:\n  containers:\n    - name: app\n      image: registry.example/app:1.4.2\n      env:\n        - {name: DB_PASSWORD, value: hunter2-Twenty1-x7Kq}\n",
+        "apiVersion: v1\nkind: Pod\nmetadata: {name: k}\nspec:\n  containers:\n    - name: app\n      image: registry.example/app:1.4.2\n      env:\n        - {name: DB_PASSWORD, value: walrus2-Twenty1-x7Kq}\n",
     ),
     (
         "config-map.yaml",
-        "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: l}\ndata:\n  password: hunter2-Twenty2-x7Kq\n",
+        "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: l}\ndata:\n  password: walrus2-Twenty2-x7Kq\n",
     ),
     (
         "late.yaml",
-        "stringData:\n  key: \"hunter2-twenty\n  other: x\nkind: Secret\napiVersion: v1\n",
+        "stringData:\n  key: \"walrus2-twenty\n  other: x\nkind: Secret\napiVersion: v1\n",
     ),
 ];
 
@@ -91,7 +91,7 @@ fn in_no_format() {
                 "{format} says nothing about {name}"
             );
         }
-        for words in ["hunter2-", "aHVudGVyMg-"] {
+        for words in ["walrus2-", "aHVudGVyMg-"] {
             let leak = ran
                 .stdout
                 .lines()

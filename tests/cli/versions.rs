@@ -91,7 +91,10 @@ fn an_invalid_version_exits_2() {
     for (version, why) in [
         ("latest", "`latest` is not a version such as `1.34`"),
         ("1.", "`1.` is not a version such as `1.34`"),
-        ("1.30..1.28", "`1.30..1.28` begins after its end"),
+        (
+            "1.30..1.28",
+            "version range `1.30..1.28` starts after its end",
+        ),
         ("1.0..1.60000", "`1.0..1.60000` is too wide a range"),
     ] {
         let ran = seaworthy()

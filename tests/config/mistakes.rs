@@ -128,7 +128,7 @@ fn an_incomplete_override() {
     );
     one(
         "overrides:\n  - kind: Pod\n    ignore: [{rules: [a], reason: b, until: 2030-02-30}]\n",
-        "3:45-55 `2030-02-30` is no date such as `2030-12-31`",
+        "3:45-55 `2030-02-30` is not a date such as `2030-12-31`",
     );
     one(
         "overrides:\n  - label: {app: web}\n    kind: Pod\n",
@@ -274,7 +274,7 @@ fn an_invalid_version() {
     );
     one(
         "kubernetes: 1.34..1.31\n",
-        "1:13-23 `1.34..1.31` begins after its end",
+        "1:13-23 version range `1.34..1.31` starts after its end",
     );
     one(
         "kubernetes: 1.0..1.60000\n",

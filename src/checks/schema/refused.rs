@@ -76,7 +76,6 @@ fn violation(context: &ObjectContext, root: Node, kind: &str, refusal: &Invalid)
         violation
             .case("consequence")
             .help("fix the other error in this object, which causes this one");
-        return;
     }
 }
 
