@@ -30,7 +30,8 @@ help: |
       - hosts: [shop.example.com]
         secretName: shop-tls
 params:
-  ignored-hosts: ['*.cluster.local', '*.internal', '*.lan', '*.local', '*.localdomain', '*.localhost', '*.svc', '*.test', localhost]
+  ignored-hosts: ['*.cluster.local', '*.home', '*.home.arpa', '*.localtest.me', '*.nip.io', '*.sslip.io',
+    '*.internal', '*.lan', '*.local', '*.localdomain', '*.localhost', '*.svc', '*.test', localhost]
 
 examples:
   bad:

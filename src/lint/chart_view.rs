@@ -99,7 +99,15 @@ pub(super) fn adjust(
             && NOT_FOR_TESTS
                 .iter()
                 .any(|name| [&*rule.id, &*rule.group].contains(name));
+        // The author leaves a value empty that every user must set.
+        let is_left_to_user = chart.is_authors
+            && *rule.group == *"schema"
+            && links.first().is_some_and(|link| {
+                link.role == OriginRole::Value
+                    && matches!(text.written(link.location), "\"\"" | "''")
+            });
         if is_fine_in_test
+            || is_left_to_user
             || !is_own && (chart.is_authors || !is_settable) && !is_error(rule, violation)
         {
             violation.severity = Some(Severity::Info);

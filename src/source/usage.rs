@@ -20,9 +20,10 @@ pub struct FilePurpose {
 }
 
 /// Words in the names of directories whose files are not applied as they are.
-const NOT_APPLIED: [&str; 29] = [
+const NOT_APPLIED: [&str; 30] = [
     "archive",
     "archived",
+    "archives",
     "assets",
     "attic",
     "bindata",

@@ -32,7 +32,10 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     // If the name also changes, the upgrade creates a new Job.
     let own = object.name.replace(['.', '_'], "-");
     let version = text.rsplit_once('-').map_or(&*text, |(_, version)| version);
-    if own.contains(&version.trim_start_matches('v').replace(['.', '_'], "-")) {
+    // A number at the end is the revision of the release.
+    if own.ends_with("-1")
+        || own.contains(&version.trim_start_matches('v').replace(['.', '_'], "-"))
+    {
         return None;
     }
     let message = format!(

@@ -72,7 +72,9 @@ pub(crate) fn check(context: &ObjectContext) {
             .any(|pattern| matches_ending(pattern, &name));
         let is_covered = covered.iter().any(|pattern| covers(pattern, &name))
             || context.graph().serves_tls(&name);
-        if name.is_empty() || placeholder::is_unknown(&name) || is_ignored || is_covered {
+        // No certificate authority serves a name without a dot, or a top-level domain that ends in a digit.
+        let is_private = !name.contains('.') || name.ends_with(|c: char| c.is_ascii_digit());
+        if is_private || placeholder::is_unknown(&name) || is_ignored || is_covered {
             continue;
         }
         let message = format!("{} serves host `{text}` without TLS", context.object);
