@@ -242,6 +242,7 @@ fn rests_on_unknown(
     });
     let looks_elsewhere = rule.id.ends_with("-not-found")
         || rule.id.contains("selector")
+        || rule.id.starts_with("database-")
         || !violation.labels.is_empty();
     compares_objects || is_incomplete(violation.location.span) && (!is_own_value || looks_elsewhere)
 }

@@ -144,6 +144,7 @@ impl FilePurpose {
             is_unapplied: file.split('.').skip(1).any(|word| word == "golden")
                 || file.starts_with("e2e.")
                 || file.starts_with("e2e-")
+                || file.starts_with("test_")
                 || is_assertion(file)
                 || is_secret_form(file),
             is_sample: has_sample_name(file),

@@ -111,7 +111,9 @@ fn is_manifest(context: &DocumentContext) -> bool {
             (Some(api), _) => schema::kinds()
                 .iter()
                 .any(|kind| kind.api_version == api.text()),
-            (_, Some(kind)) => schema::current_kind(&kind.text()).is_some(),
+            (_, Some(kind)) => {
+                schema::current_kind(&kind.text()).is_some() && !has_foreign_neighbor(context)
+            }
             _ => has_only_fields && CONTENTS.iter().any(|pointer| root.at(pointer).is_some()),
         }
 }
@@ -144,4 +146,21 @@ fn typo<'t>(root: Node<'t>, missing: &str) -> Option<std::borrow::Cow<'t, str>> 
             let plain = key.replace(['_', '-'], "");
             plain.eq_ignore_ascii_case(missing) || near::within(key, [missing], 2).is_some()
         })
+}
+
+/// Whether the file has a document with an unknown `kind` and no `apiVersion`. Other programs also have a kind `Service`.
+fn has_foreign_neighbor(context: &DocumentContext) -> bool {
+    let first = context
+        .documents
+        .partition_point(|(source, _)| *source < context.source);
+    let own = context.documents[first..]
+        .iter()
+        .take_while(|(source, _)| *source == context.source);
+    let mut roots = own.take(32).filter_map(|(_, document)| document.root());
+    roots.any(|root| {
+        root.get("apiVersion").is_none()
+            && root
+                .text_at("kind")
+                .is_some_and(|kind| schema::current_kind(&kind).is_none())
+    })
 }
