@@ -26,6 +26,9 @@ use seaworthy::source::{self, Excludes, FilePurpose, SourceKind};
 
 const PAGE: &str = "docs/noise.md";
 
+/// The page is generated from this heading on.
+const TABLE_HEADING: &str = "## Findings by rule";
+
 /// Corpus directories, each checked like a repository.
 const PROJECTS: &[&str] = &[
     "argo-cd",
@@ -146,13 +149,13 @@ fn counts(report: &Report, rows: &mut BTreeMap<String, Row>) -> BTreeMap<String,
 }
 
 fn page(rows: &BTreeMap<String, Row>, rules: &[Rule], charts: usize) -> String {
+    let current = fs::read_to_string(PAGE).unwrap();
+    let (handwritten, _) = current.split_once(TABLE_HEADING).unwrap();
     let mut page = format!(
-        "# How often rules speak\n\n\
-         Errors and warnings of the default selection about public manifests: five projects, and what `helm template` prints of {charts}\n\
-         public charts with their own defaults. Counted are findings, right ones too: the examples of a storage system are full of what no\n\
-         production should have. A rule that hits most charts says either what most charts get wrong, or too much. `advice` is what nobody sees\n\
-         who does not ask for it.\n\n\
-         `SEAWORTHY_WRITE=1 cargo test --test noise` writes this page.\n\n"
+        "{handwritten}{TABLE_HEADING}\n\n\
+         Errors and warnings of the default rules on five public projects, and on the `helm template` output of {charts} public charts\n\
+         with default values. Correct findings are counted too. `advice` counts `info` findings, which are hidden by default.\n\n\
+         `SEAWORTHY_WRITE=1 cargo test --test noise` writes this section.\n\n"
     );
     let projects = PROJECTS.join(" | ");
     writeln!(
@@ -183,7 +186,7 @@ fn page(rows: &BTreeMap<String, Row>, rules: &[Rule], charts: usize) -> String {
         .filter(|rule| !rows.contains_key(&*rule.id));
     writeln!(
         page,
-        "\n{} more rules are on by default and say nothing there.",
+        "\n{} more rules are on by default and report nothing there.",
         quiet.count()
     )
     .unwrap();

@@ -103,8 +103,13 @@ pub(super) fn adjust(
         let is_left_to_user = chart.is_authors
             && *rule.group == *"schema"
             && links.first().is_some_and(|link| {
-                link.role == OriginRole::Value
-                    && matches!(text.written(link.location), "\"\"" | "''")
+                let written = text.written(link.location);
+                // An empty prefix, as in `{{ .Values.tenant }}-tls`.
+                let lacks_prefix = node.is_some_and(|node| {
+                    node.text().starts_with(['-', '.'])
+                        && violation.message.contains("alphanumeric")
+                });
+                lacks_prefix || link.role == OriginRole::Value && matches!(written, "\"\"" | "''")
             });
         if is_fine_in_test
             || is_left_to_user

@@ -119,7 +119,7 @@ fn write_summary(
         .iter()
         .filter(|entry| entry.outcome == Outcome::NotUnderstood && !view.show_coverage);
     for entry in unread.take(MAX_NAMED) {
-        let head = paint.severity(Severity::Warning, "not understood:");
+        let head = paint.severity(Severity::Warning, "not checked:");
         writeln!(
             out,
             "{head} {}: {}",
@@ -325,7 +325,7 @@ fn write_coverage(coverage: &Coverage, view: &View, out: &mut dyn io::Write) -> 
             Outcome::Linted => (paint.good("checked together"), &alike),
             Outcome::Nothing => ("nothing".to_owned(), reason(&entries, &alike)),
             Outcome::NotUnderstood => {
-                let words = paint.severity(Severity::Warning, "not understood");
+                let words = paint.severity(Severity::Warning, "not checked");
                 (words, reason(&entries, &alike))
             }
         };

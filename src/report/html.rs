@@ -71,7 +71,7 @@ fn write_not_understood(report: &Report, out: &mut dyn io::Write) -> io::Result<
     if entries.peek().is_none() {
         return Ok(());
     }
-    writeln!(out, "<h2>Not understood</h2>\n<ul>")?;
+    writeln!(out, "<h2>Not checked</h2>\n<ul>")?;
     for entry in entries {
         let (path, reason) = (xml::line(&entry.path), xml::prose(&entry.reason));
         writeln!(out, "<li><strong>{path}</strong>: {reason}</li>")?;

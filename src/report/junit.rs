@@ -8,7 +8,7 @@ use std::{collections::BTreeMap, io};
 use super::{View, by_file, ending, message_with_template, severity_word, title, xml};
 use crate::finding::{Entry, Finding, Outcome, Report};
 
-/// Writes a suite for every input that was checked or not understood.
+/// Writes a suite for every input that was checked or could not be checked.
 pub(super) fn write(report: &Report, view: &View, out: &mut dyn io::Write) -> io::Result<()> {
     let mut suites: BTreeMap<&str, Suite<'_>> = BTreeMap::new();
     let entries = report.coverage.entries.iter();

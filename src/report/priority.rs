@@ -9,6 +9,9 @@ use super::topic::Topic;
 /// A list of at most this many entries fits on a screen, and stays in the order of the files.
 const SHORT: usize = 10;
 
+/// The rules whose equal messages call for one decision, however many objects they concern.
+const ONE_DECISION: [&str; 2] = ["api-version-removed", "backup-target-in-cluster"];
+
 /// In a long list, merges entries that report the same about the same object in different files.
 pub(super) fn merge_copies(topics: Vec<Topic<'_>>) -> Vec<Topic<'_>> {
     if topics.len() <= SHORT {
@@ -28,7 +31,7 @@ pub(super) fn merge_copies(topics: Vec<Topic<'_>>) -> Vec<Topic<'_>> {
                 .map(|finding| (&finding.rule, finding.severity, &finding.message));
             let key = (
                 &object.kind,
-                &object.name,
+                (!ONE_DECISION.contains(&&*lead.rule)).then_some(&object.name),
                 &lead.pointer,
                 findings.collect::<Vec<_>>(),
             );

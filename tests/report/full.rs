@@ -229,11 +229,11 @@ fn ends_with_what_was_covered() {
         ),
         (
             vec![linted(2), chart()],
-            "not understood: c: a Helm chart\nno findings\nchecked 2 objects in 1 file; 1 input could not be checked (use --show coverage)",
+            "not checked: c: a Helm chart\nno findings\nchecked 2 objects in 1 file; 1 input could not be checked (use --show coverage)",
         ),
         (
             vec![linted(2), chart(), chart()],
-            "not understood: c: a Helm chart\nnot understood: c: a Helm chart\nno findings\nchecked 2 objects in 1 file; 2 inputs could not be checked (use --show coverage)",
+            "not checked: c: a Helm chart\nnot checked: c: a Helm chart\nno findings\nchecked 2 objects in 1 file; 2 inputs could not be checked (use --show coverage)",
         ),
         (
             vec![nothing()],
@@ -241,7 +241,7 @@ fn ends_with_what_was_covered() {
         ),
         (
             vec![nothing(), nothing(), chart()],
-            "not understood: c: a Helm chart\nchecked nothing; 2 files hold no Kubernetes object; 1 input could not be checked (use --show coverage)",
+            "not checked: c: a Helm chart\nchecked nothing; 2 files hold no Kubernetes object; 1 input could not be checked (use --show coverage)",
         ),
         (
             vec![stdin],
@@ -276,7 +276,7 @@ fn groups_inputs_with_the_same_help() {
     assert_eq!(
         text(Format::Full, &report, &view),
         "checked together: folder deploy\n  b.yaml  2 objects\n\n\
-         not understood: a chart: `helm template PATH | seaworthy check -`\n  a\n  c\n\n\
+         not checked: a chart: `helm template PATH | seaworthy check -`\n  a\n  c\n\n\
          no findings\nchecked 2 objects in 1 file; 2 inputs could not be checked (use --show coverage)\n"
     );
 }

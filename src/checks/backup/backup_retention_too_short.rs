@@ -9,7 +9,8 @@ use crate::yaml::Node;
 pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     let root = context.node;
     match (context.object.group(), &*context.object.kind) {
-        ("velero.io", "Schedule") => {
+        // A paused schedule is a template for manual backups.
+        ("velero.io", "Schedule") if root.flag_at("/spec/paused", true).is_none() => {
             let schedule = root.at("/spec/schedule")?;
             let ttl = root.at("/spec/template/ttl");
             let kept = ttl.map_or(Some(VELERO_TTL), length);

@@ -14,7 +14,8 @@ pub(super) fn report_errors(context: &ObjectContext, topic: Topic) {
     for refusal in refusals.filter(|refusal| refusal.topic == topic) {
         let is_changing = context.is_unbuilt || context.graph().is_patched_at(index);
         let may_change = (is_given(refusal) || refusal.follows) && is_changing
-            || is_namespace(refusal) && context.documents.iter().any(is_kustomization);
+            || is_namespace(refusal) && context.documents.iter().any(is_kustomization)
+            || extends_release(context, refusal);
         if !may_change && !is_reportable(context.faults(index), refusal) {
             violation(context, context.object.root, &context.object.kind, refusal);
         }
@@ -26,6 +27,15 @@ fn is_given(refusal: &Invalid) -> bool {
     let is_selector =
         matches!(&refusal.error, FieldErrorKind::Invalid(why) if why.starts_with("empty selector"));
     refusal.topic == Topic::Name || is_selector || matches!(refusal.place, Place::Missing(..))
+}
+
+/// Whether the object has no containers because server-side apply merges it into a workload of a Flux release.
+fn extends_release(context: &ObjectContext, refusal: &Invalid) -> bool {
+    matches!(&refusal.place, Place::Missing(_, field) if *field == "containers")
+        && context.objects.iter().any(|release| {
+            release.is("helm.toolkit.fluxcd.io", "HelmRelease")
+                && context.object.name.starts_with(&*release.name)
+        })
 }
 
 /// Whether the error is a missing namespace, which a kustomization can supply.

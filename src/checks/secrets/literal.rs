@@ -13,6 +13,7 @@ const CHOICES: &[&str] = &[
 /// Dummy values for secrets that are required but unused.
 const UNUSED: &[&str] = &[
     "empty",
+    "nil",
     "ignored",
     "not-needed",
     "not-used",
