@@ -261,7 +261,7 @@ fn a_long_list_starts_with_errors_and_shows_copies_once() {
             "---\napiVersion: v1\nkind: Pod\nmetadata: {{name: {name}}}\nspec: {{hostPID: {host_pid}, containers: [{{name: web, image: nginx}}]}}\n"
         )
     };
-    let pods = ["a", "b", "c", "d", "e", "f"]
+    let pods = ["a", "b", "c", "d", "e", "f", "g", "h", "i"]
         .map(|name| pod(name, false))
         .concat();
     let project = crate::folder(&[
@@ -280,6 +280,6 @@ fn a_long_list_starts_with_errors_and_shows_copies_once() {
         "{}",
         ran.stdout
     );
-    ran.says("(same in b.yaml:5)").says("1 error, 7 warnings");
-    check().args(["--all"]).run().says("1 error, 13 warnings");
+    ran.says("(same in b.yaml:5)").says("1 error, 10 warnings");
+    check().args(["--all"]).run().says("1 error, 19 warnings");
 }
