@@ -1,17 +1,17 @@
-//! seaworthy reads Kubernetes manifests and says whether they are fit for production.
+//! seaworthy checks Kubernetes manifests for production readiness.
 //!
-//! A module names only modules on floors below its own, and its own children; `tests/architecture.rs` keeps it so.
+//! A module uses only its own children and modules in lower layers. `tests/architecture.rs` enforces this.
 //!
-//! | floor | modules | what happens there |
+//! | layer | modules | purpose |
 //! |---|---|---|
 //! | 8 | [`cli`] [`commands`] | flags to options, options to an exit code |
-//! | 7 | [`lint`] [`survey`] [`server`] | the pipeline: sources to sets, sets to findings, findings to a report; what a platform is made of, on one page; the language server |
-//! | 6 | [`checks`] [`explain`] [`config`] [`suppress`] [`import`] | the code of rules, their pages, what the user wants, and what he told other linters |
-//! | 5 | [`render`] [`rule`] [`report`] | kustomizations, releases and applications to objects with origins; what a rule is; findings to text |
+//! | 7 | [`lint`] [`survey`] [`server`] | the pipeline: sources to sets, sets to findings, findings to a report; the production-readiness report; the language server |
+//! | 6 | [`checks`] [`explain`] [`config`] [`suppress`] [`import`] | rules written in Rust; rule pages; configuration; suppressions; importing other linters' settings |
+//! | 5 | [`render`] [`rule`] [`report`] | kustomizations, releases and applications to objects with origins; the rule format and engine; findings to text |
 //! | 4 | [`manifest`] [`kustomize`] | what the YAML means to Kubernetes; building kustomizations |
 //! | 3 | [`schema`] [`helm`] [`fix`] | the Kubernetes API as tables, and the walk over them; rendering charts; edits that keep the layout |
 //! | 2 | [`source`] [`json_schema`] [`cel`] | files to text; schemas and expressions over nodes |
-//! | 1 | [`yaml`] [`value`] [`finding`] | text to nodes with spans; the small grammars; what is said |
+//! | 1 | [`yaml`] [`value`] [`finding`] | text to nodes with spans; parsers for quantities, names and versions; the types of findings |
 //! | 0 | [`span`] | byte ranges |
 #![forbid(unsafe_code)]
 

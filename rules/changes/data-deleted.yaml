@@ -3,7 +3,7 @@ severity: error
 default: on
 since: 0.1.0
 docs: |
-  Flux and Argo CD delete the objects that leave their output. A renamed release, a new namespace, a changed value or
+  Flux and Argo CD delete objects that are no longer in their output. A renamed release, a new namespace, a changed value or
   a removed line of a kustomization can therefore delete a PersistentVolumeClaim, Namespace, CRD or database. The diff
   does not show this.
 

@@ -3,7 +3,7 @@ severity: warning
 default: on
 since: 0.1.0
 docs: |
-  With `replicas: 0` a workload stops. With the strategy `Recreate` each rollout stops all pods before it starts new
+  With `replicas: 0`, a workload stops. With the strategy `Recreate`, each rollout stops all pods before it starts new
   ones. Both are easy to miss if they come from a patch or from the values of a chart.
 
   If the downtime is intended, merge the change: the finding is reported only once. `Recreate` for a single pod with a

@@ -3,10 +3,10 @@ severity: warning
 default: on
 since: 0.1.0
 docs: |
-  Functions such as `randAlphaNum`, `genCA` and `now` return something else each time the chart is rendered. An upgrade then
+  Functions such as `randAlphaNum`, `genCA` and `now` return a new value each time the chart is rendered. An upgrade then
   replaces a generated password, while the database still expects the old one.
 
-  Take the value from the values or from an existing Secret. Hooks are not reported.
+  Set the value in a values file, or use an existing Secret. Hooks are not reported.
 
   - `secret`: a generated password changes, or any generated part of a Secret that Argo CD deploys.
   - `lookup-guarded`: the template keeps the existing value with `lookup`. This works with Helm and Flux, but not with Argo CD.

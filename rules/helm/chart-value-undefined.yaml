@@ -3,7 +3,7 @@ severity: warning
 default: opt-in
 since: 0.1.0
 docs: |
-  A value that nothing defines prints as an empty string. The field then has no value, and users of the chart cannot see from
+  An undefined value prints as an empty string. The field then has no value, and users of the chart cannot see from
   `values.yaml` that they should set it. Often the name in the template is misspelled.
 
   Add the key to `values.yaml`, or correct the template.

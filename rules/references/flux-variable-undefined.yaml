@@ -5,7 +5,7 @@ default: on
 since: 0.1.0
 docs: |
   If a Flux Kustomization has variables, Flux replaces every `${NAME}` in its objects. An undefined name becomes an empty
-  string without an error. That also hits shell scripts and dashboards that use `${NAME}` for their own purposes.
+  string without an error. This also affects shell scripts and dashboards that use `${NAME}` for their own purposes.
 
   Define the variable in `postBuild`, or give it a default: `${NAME:=value}`. To keep the text, write `$${NAME}`, or annotate
   the object with `kustomize.toolkit.fluxcd.io/substitute: disabled`.

@@ -6,8 +6,8 @@ docs: |
   A named port in a probe or hook must be in the `ports` of the same container. Names from the Service or other
   containers do not count. With an unknown name, the probe never succeeds.
 
-  Declare the port under that name, or use its existing name. Numeric ports work without a declaration and are reported
-  only by the opt-in case `numeric`.
+  Declare the port under that name, or use its existing name. Numeric ports work without a declaration and normally
+  appear only in the opt-in case `numeric`.
 
   A number is a warning (`mismatched`) if it looks like a typo of the only declared port, or if the arguments confirm
   that port.

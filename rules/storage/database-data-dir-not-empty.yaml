@@ -6,7 +6,7 @@ docs: |
   A new ext4 volume has a `lost+found` directory in its root. PostgreSQL and MySQL 5 refuse to initialize a data
   directory that is not empty, so the first pod never starts.
 
-  It is reported only if the StorageClass is known to provide block devices. Mount a subdirectory of the volume, or set
+  The rule applies only if the StorageClass is known to provide block devices. Mount a subdirectory of the volume, or set
   `PGDATA` to a subdirectory. If the volume already contains data, move the data first.
 links:
   - https://hub.docker.com/_/postgres#pgdata

@@ -41,7 +41,7 @@ pub(super) fn write_lines(report: &Report, view: &View, out: &mut dyn io::Write)
 /// The whole document.
 #[derive(Serialize)]
 struct Document<'a> {
-    /// Of this shape.
+    /// The version of the report format.
     version: u32,
     /// Sorted by path, place and rule.
     findings: Vec<FindingRow<'a>>,

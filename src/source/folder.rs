@@ -46,7 +46,7 @@ pub fn yaml_files(folder: &Path) -> Result<Vec<PathBuf>, FolderError> {
 fn failure(folder: &Path, error: &io::Error) -> FolderError {
     let cause = match error.kind() {
         io::ErrorKind::NotFound => "does not exist".to_owned(),
-        io::ErrorKind::NotADirectory => "is no folder".to_owned(),
+        io::ErrorKind::NotADirectory => "is not a directory".to_owned(),
         _ => format!("cannot be listed: {}", OsText(error)),
     };
     FolderError {

@@ -81,8 +81,8 @@ impl<'a> Lines<'a> {
 
     /// The lines of the span, and up to `context` more on either side.
     ///
-    /// What an excerpt keeps is bounded: of a line longer than 4 KiB only the part around the start of the span (`start`
-    /// then stands inside the line), of a longer span only its beginning. A context line that does not fit is left out.
+    /// The size is bounded. A line longer than 4 KiB is cut to the part around the start of the span, so `start`
+    /// is then inside the line. A longer span keeps only its beginning. A context line that does not fit is left out.
     #[must_use]
     pub fn excerpt(&self, span: Span, context: usize) -> Excerpt {
         let start = self.character_at(span.start as usize);

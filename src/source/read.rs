@@ -201,7 +201,7 @@ fn kind_of(kind: FileType) -> &'static str {
 pub(super) fn too_large(size: Option<u64>) -> ReadError {
     let limit = MAX_BYTES >> 20;
     let message = match size {
-        Some(size) => format!("is {} MiB large; at most {limit} MiB are read", size >> 20),
+        Some(size) => format!("is {} MiB; the size limit is {limit} MiB", size >> 20),
         None => format!("is larger than {limit} MiB, and not read further"),
     };
     ReadError::input(message).help("split it, or exclude it with `--exclude`")

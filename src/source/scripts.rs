@@ -112,7 +112,7 @@ impl Scripts {
     }
 }
 
-/// Of documentation, only the commands count: prose also mentions names that are wrong.
+/// In documentation, only the commands count: prose also mentions names that are wrong.
 fn read(file: &Path) -> Option<String> {
     let text = String::from_utf8(read_small(file)?).ok()?;
     let is_prose = has_extension(file, &["md"])

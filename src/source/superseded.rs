@@ -26,7 +26,7 @@ pub(super) fn mark(sources: &mut [Source]) {
     }
 }
 
-/// The path without its versions, and these; `None` for a path without one.
+/// Splits a path into its unversioned name and its version numbers. Returns `None` if it has no version.
 fn read(path: &str) -> Option<(String, Release)> {
     let mut name = String::new();
     let mut release = Release::new();

@@ -33,18 +33,18 @@ pub enum OriginRole {
 pub struct Origin {
     /// The characters to edit; its source is an index into [`RenderedText::files`].
     pub location: Location,
-    /// What stands there.
+    /// The kind of source text at that location.
     pub role: OriginRole,
     /// What this one replaced or came through: the field in the base under a patch, the template action that printed a value.
     pub previous: Option<OriginId>,
 }
 
-/// Something that could not be rendered. Nothing that it might contain is missing.
+/// Something that could not be rendered. Objects that it might contain are not reported as missing.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Gap {
     /// The entry that asks for it, such as a remote base or a dependency that was not downloaded.
     pub location: Location,
-    /// What is not there, for a reader: "remote base `https://…` is not downloaded".
+    /// The message for the user: "remote base `https://…` is not downloaded".
     pub reason: String,
 }
 
@@ -55,7 +55,7 @@ pub struct RenderedText {
     pub text: String,
     /// The files that origins point into, by their paths relative to the project's root.
     pub files: Vec<Arc<str>>,
-    /// Who wrote which part of the text.
+    /// The origin of each part of the text.
     pub origins: Origins,
     /// What could not be rendered.
     pub gaps: Vec<Gap>,
@@ -153,7 +153,7 @@ impl Origins {
         OriginId(self.all.len() as u32 - 1)
     }
 
-    /// Gives all bytes from the end of the last range up to `end` this origin; `None` for text that nobody wrote, such as separators.
+    /// Gives all bytes from the end of the last range up to `end` this origin; `None` for generated text, such as separators.
     pub fn extend_to(&mut self, end: usize, origin: Option<OriginId>) {
         let end = end as u32;
         match self.ranges.last_mut() {

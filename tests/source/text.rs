@@ -123,6 +123,6 @@ fn oversized_files_are_not_read() {
         .unwrap();
     file.set_len(MAX_BYTES + (44 << 20)).unwrap();
     let error = disk.refusal();
-    assert_eq!(error.message, "is 300 MiB large; at most 256 MiB are read");
+    assert_eq!(error.message, "is 300 MiB; the size limit is 256 MiB");
     assert_eq!(error.fault, Fault::Input);
 }

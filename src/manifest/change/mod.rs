@@ -31,7 +31,7 @@ pub struct Previous<'t> {
 #[derive(Debug)]
 pub struct Comparison<'t> {
     previous: Previous<'t>,
-    /// For each object of today its index before, and the other way round.
+    /// The old index of each new object, and the reverse.
     old_indices: Vec<Option<usize>>,
     new_indices: Vec<Option<usize>>,
     /// Sorted by `index`.
@@ -41,11 +41,11 @@ pub struct Comparison<'t> {
 /// An object that exists on both sides and differs.
 #[derive(Debug)]
 pub struct Update<'t> {
-    /// Its index in the set of today.
+    /// Its index in the new set.
     pub index: usize,
-    /// As it was.
+    /// The object before the change.
     pub old: Stored<'t>,
-    /// As it is.
+    /// The object after the change.
     pub new: Stored<'t>,
     /// The fields that differ. Never empty.
     pub differences: Vec<Difference<'t>>,
