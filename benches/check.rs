@@ -70,7 +70,7 @@ fn first_objects() {
     let text = "{apiVersion: v1, kind: Pod, metadata: {name: web}, spec: {containers: [{name: web, image: web}]}}";
     let mut tree = Tree::default();
     tree.parse(text, Syntax::Yaml);
-    let root = tree.documents(text).next().and_then(Document::root);
+    let root = tree.documents().next().and_then(Document::root);
     let root = root.expect("it is a pod");
     let first = (schema::OLDEST..=schema::NEWEST).map(|minor| {
         let cost = cpu(|| {
@@ -170,7 +170,7 @@ fn schema_checks(corpus: &Path) {
         count = 0;
         for text in &texts {
             costs[0] += cpu(|| tree.parse(text, Syntax::Yaml));
-            let documents = tree.documents(text);
+            let documents = tree.documents();
             let read = documents.filter(|document| document.error().is_none());
             let objects: Vec<_> = read
                 .flat_map(|document| objects(SourceId::default(), document, None))

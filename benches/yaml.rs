@@ -57,7 +57,7 @@ const READERS: &[(&str, Read)] = &[
     }),
     ("parse and walk", |tree, text| {
         tree.parse(text, Syntax::Yaml);
-        let roots = tree.documents(text).filter_map(Document::root);
+        let roots = tree.documents().filter_map(Document::root);
         roots.map(walk).sum()
     }),
     ("libyaml's events", |_, text| libyaml::events(text).0.len()),

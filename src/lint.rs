@@ -400,7 +400,7 @@ impl<'r> Linter<'r> {
         let sources = (0..inputs.len() as u32).map(SourceId).collect();
         let mut file_set = FileSet::new(GroupedBy::Stream, "", sources, self.default_cluster(""));
         file_set.parts = rendered.parts().cloned().collect();
-        rendered.complete(&file_set, &mut inputs);
+        rendered.complete(&file_set.sources, &file_set.parts, &mut inputs);
         let trees = TreePool::default().parse(&inputs, Vec::new());
         let custom = kinds::with_local_kinds(&inputs, &trees, &Arc::default());
         let outcome = set::lint(

@@ -246,3 +246,43 @@ fn nothing_leaks_or_exits() {
         }
     }
 }
+
+/// A module's root can define types for its children, but no children depend on each other in a circle.
+#[test]
+fn sibling_modules_have_no_cycles() {
+    let files = modules();
+    for parent in ["cel", "commands", "config", "lint"] {
+        let mut uses: BTreeMap<String, Vec<String>> = BTreeMap::new();
+        for (_, file, text) in files.iter().filter(|(module, ..)| module == parent) {
+            let Some(child) = file.iter().nth(2) else {
+                continue;
+            };
+            let child = child.to_string_lossy().replace(".rs", "");
+            let code = text.split("#[cfg(test)]").next().unwrap().lines();
+            let code: String = code
+                .filter(|line| !line.trim_start().starts_with("//"))
+                .collect();
+            // In a grandchild, `super` is the child itself.
+            let is_child = file.iter().nth(3).is_none_or(|name| name == "mod.rs");
+            let prefix = format!("crate::{parent}::");
+            let code = code.replace("super::", if is_child { &prefix } else { "" });
+            let names = code.split(&prefix).skip(1).flat_map(first_names);
+            uses.entry(child.clone())
+                .or_default()
+                .extend(names.filter(|name| *name != child));
+        }
+        assert!(uses.len() > 10, "the files of `{parent}` were not found");
+        while let Some(leaf) = uses
+            .keys()
+            .find(|name| uses[*name].iter().all(|used| !uses.contains_key(used)))
+            .cloned()
+        {
+            uses.remove(&leaf);
+        }
+        assert!(
+            uses.is_empty(),
+            "`{parent}` has a cycle among {:?}",
+            uses.keys()
+        );
+    }
+}

@@ -31,7 +31,7 @@ enum Answer {
 fn expressions() {
     let mut tree = Tree::default();
     tree.parse(OBJECT, Syntax::Json);
-    let object = tree.documents(OBJECT).next().unwrap().root().unwrap();
+    let object = tree.documents().next().unwrap().root().unwrap();
     let mut shapes = Shapes::default();
     let anything = shapes.add(Shape {
         of: ShapeKind::Anything,
@@ -88,19 +88,14 @@ fn rules_of_definitions() {
         let (mut tree, mut object) = (Tree::default(), Tree::default());
         tree.parse(&definition, Syntax::Yaml);
         object.parse(CUSTOM_OBJECT, Syntax::Yaml);
-        let root = tree.documents(&definition).next().unwrap().root().unwrap();
+        let root = tree.documents().next().unwrap().root().unwrap();
         let of = ("apiextensions.k8s.io/v1", "CustomResourceDefinition");
         if !verdict(root, of.0, of.1, MINOR + 1).refusals.is_empty() {
             return Answer::Refused;
         }
         let mut kinds = CustomKinds::default();
         kinds.add(&definition, &tree);
-        let root = object
-            .documents(CUSTOM_OBJECT)
-            .next()
-            .unwrap()
-            .root()
-            .unwrap();
+        let root = object.documents().next().unwrap().root().unwrap();
         let faults = kinds.faults(root, "example.com/v1", "Thing", MINOR);
         let said: Vec<_> = faults
             .iter()
@@ -179,7 +174,7 @@ fn deep_values_are_not_known() {
     let text = format!("{}{}", "[".repeat(900), "]".repeat(900));
     let mut tree = Tree::default();
     tree.parse(&text, Syntax::Json);
-    let object = tree.documents(&text).next().unwrap().root().unwrap();
+    let object = tree.documents().next().unwrap().root().unwrap();
     let mut shapes = Shapes::default();
     let anything = shapes.add(Shape {
         of: ShapeKind::Anything,

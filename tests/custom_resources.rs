@@ -349,7 +349,7 @@ fn a_table_finds_the_same_faults_as_its_crds() {
                 .unwrap()
                 .replace(from, to);
             tree.parse(&text, Syntax::Yaml);
-            for root in tree.documents(&text).filter_map(|it| it.root()) {
+            for root in tree.documents().filter_map(|it| it.root()) {
                 let known =
                     OperatorKind::find("ceph.rook.io/v1", &root.text_at("kind").unwrap()).unwrap();
                 let expected = describe(crds.faults(root, known.api_version, known.kind, NEWEST));

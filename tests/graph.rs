@@ -11,7 +11,7 @@ fn with_set<T>(text: &str, ask: impl FnOnce(&ObjectSet<'_>) -> T) -> T {
     let mut tree = Tree::default();
     tree.parse(text, Syntax::Yaml);
     let mut set = ObjectSet::default();
-    for document in tree.documents(text) {
+    for document in tree.documents() {
         assert!(document.error().is_none(), "{:?}", document.error());
         set.objects.extend(objects(SourceId(0), document, None));
     }

@@ -158,7 +158,7 @@ fn scalars(build: &Build) -> Vec<(String, String, Span)> {
     }
     let (mut tree, mut found) = (Tree::default(), Vec::new());
     tree.parse(&build.rendered.text, Syntax::Yaml);
-    for (index, document) in tree.documents(&build.rendered.text).enumerate() {
+    for (index, document) in tree.documents().enumerate() {
         document
             .root()
             .into_iter()

@@ -19,7 +19,7 @@ fn rules_and_bindings_grant_what_the_authorizer_does() {
     tree.parse(CLUSTER, Syntax::Yaml);
     let mut set = ObjectSet::default();
     let source = SourceId::default();
-    for document in tree.documents(CLUSTER) {
+    for document in tree.documents() {
         set.objects.extend(objects(source, document, None));
     }
     let access = Access::of(&set);
@@ -65,7 +65,7 @@ fn request(text: &str) -> Request<'_> {
 fn is_granted_by(rule: &str, request: Request<'_>) -> bool {
     let mut tree = Tree::default();
     tree.parse(rule, Syntax::Json);
-    let document = tree.documents(rule).next().unwrap();
+    let document = tree.documents().next().unwrap();
     request.is_granted_by(document.root().unwrap())
 }
 

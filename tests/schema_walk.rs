@@ -82,7 +82,7 @@ fn is_refused(object: &Value, kind: &ServedKind, minor: u8) -> bool {
     let text = object.to_string();
     let mut tree = Tree::default();
     tree.parse(&text, Syntax::Json);
-    let root = tree.documents(&text).next().unwrap().root().unwrap();
+    let root = tree.documents().next().unwrap().root().unwrap();
     let faults = verdict(root, kind.api_version, kind.kind, minor).faults;
     faults.iter().any(|fault| fault.problem.is_refused())
 }
@@ -99,7 +99,7 @@ fn objects(corpus: &Path) -> Vec<Value> {
         .filter_map(|path| fs::read_to_string(path).ok())
     {
         tree.parse(&text, Syntax::Yaml);
-        let documents = tree.documents(&text).filter(|it| it.error().is_none());
+        let documents = tree.documents().filter(|it| it.error().is_none());
         let objects = documents.filter_map(|document| read(document.root()?));
         found.extend(objects.filter(|object| kind_of(object, NEWEST).is_some()));
     }

@@ -68,7 +68,7 @@ fn is_refused(object: &Value) -> bool {
     let text = object.to_string();
     let mut tree = Tree::default();
     tree.parse(&text, Syntax::Json);
-    let root = tree.documents(&text).next().unwrap().root().unwrap();
+    let root = tree.documents().next().unwrap().root().unwrap();
     let (api, kind) = (
         object["apiVersion"].as_str().unwrap(),
         object["kind"].as_str().unwrap(),

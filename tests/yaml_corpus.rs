@@ -67,7 +67,7 @@ fn is_values_file(path: &Path) -> bool {
 fn compare_with_libyaml(tree: &mut Tree, text: &str) -> Option<String> {
     tree.parse(text, Syntax::Yaml);
     let (expected, error) = libyaml::events(text);
-    let ours = tree.documents(text).find_map(|document| document.error());
+    let ours = tree.documents().find_map(|document| document.error());
     match (ours, error) {
         (Some(_), Some(_)) => None,
         (Some(ours), None)
@@ -79,7 +79,7 @@ fn compare_with_libyaml(tree: &mut Tree, text: &str) -> Option<String> {
         }
         (Some(ours), None) => Some(format!("only we refuse it: {ours:?}")),
         (None, Some(error)) => Some(format!("only libyaml refuses it: {error}")),
-        (None, None) => difference(&of_documents(tree, text), &expected),
+        (None, None) => difference(&of_documents(tree), &expected),
     }
 }
 
@@ -158,14 +158,12 @@ fn granit_reads_the_same() {
     let mut wrong = Vec::new();
     for (path, text) in &manifests {
         tree.parse(text, Syntax::Yaml);
-        let refused = tree
-            .documents(text)
-            .any(|document| document.error().is_some());
+        let refused = tree.documents().any(|document| document.error().is_some());
         if refused {
             continue;
         }
         let lenient = tree
-            .documents(text)
+            .documents()
             .any(|document| !document.leniences().is_empty());
         let answer = match granit::ask(text) {
             Ok(answer) if !lenient => answer,
@@ -182,7 +180,7 @@ fn granit_reads_the_same() {
                 continue;
             }
         };
-        let mut mine = without_names(&of_documents(&tree, text));
+        let mut mine = without_names(&of_documents(&tree));
         let mut theirs = without_names(&answer.events);
         if !text.ends_with('\n') {
             for events in [&mut mine, &mut theirs] {
@@ -200,7 +198,7 @@ fn granit_reads_the_same() {
             .map(|span| (span.start as usize, span.end as usize))
             .collect();
         let mut scalars = Vec::new();
-        tree.documents(text)
+        tree.documents()
             .filter_map(Document::root)
             .for_each(|root| scalar_spans(root, &mut scalars));
         let problem = difference(&mine, &theirs)
@@ -246,7 +244,7 @@ fn plain_scalars() -> BTreeSet<String> {
     for (_, text) in manifests() {
         tree.parse(&text, Syntax::Yaml);
         let mut spans = Vec::new();
-        tree.documents(&text)
+        tree.documents()
             .filter(|document| document.error().is_none())
             .filter_map(Document::root)
             .for_each(|root| scalar_spans(root, &mut spans));
@@ -287,7 +285,7 @@ fn ask_go(scalars: &BTreeSet<String>) -> Option<String> {
 fn item_as_json(tree: &mut Tree, scalar: &str) -> Option<serde_json::Value> {
     let text = format!("- {scalar}");
     tree.parse(&text, Syntax::Yaml);
-    let document = tree.documents(&text).next()?;
+    let document = tree.documents().next()?;
     if document.error().is_some() {
         return None;
     }
@@ -409,13 +407,13 @@ fn mutated_manifests_get_the_same_verdict() {
         for syntax in [Syntax::Yaml, Syntax::Json] {
             tree.parse(&text, syntax);
             invariants::whole(&tree, &text);
-            invariants::scalars_again(&tree, &text);
+            invariants::scalars_again(&tree);
             invariants::bounded(&tree, &text);
             invariants::duplicates(&tree, &text);
         }
         // A section's list begins where its name does, unlike anything in YAML.
         tree.parse(&text, Syntax::Ini);
-        let mut nodes = tree.documents(&text).filter_map(Document::root);
+        let mut nodes = tree.documents().filter_map(Document::root);
         assert!(nodes.all(|root| text.get(root.span().range()) == Some(root.raw())));
     }
     assert!(wrong.is_empty(), "{}:\n{}", wrong.len(), wrong.join("\n"));

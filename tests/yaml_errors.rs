@@ -147,7 +147,7 @@ fn unmarked(marked: &str) -> (String, Span, Option<Span>) {
 fn error(text: &str, syntax: Syntax) -> Option<Error> {
     let mut tree = Tree::default();
     tree.parse(text, syntax);
-    tree.documents(text).find_map(Document::error).cloned()
+    tree.documents().find_map(Document::error).cloned()
 }
 
 #[test]
@@ -198,7 +198,7 @@ fn broken_json() {
 fn verdicts(text: &str) -> Vec<Option<String>> {
     let mut tree = Tree::default();
     tree.parse(text, Syntax::Yaml);
-    tree.documents(text)
+    tree.documents()
         .map(|document| document.error().map(|error| error.message.to_string()))
         .collect()
 }
@@ -209,18 +209,18 @@ fn neighbours_are_read() {
     let mut tree = Tree::default();
     tree.parse(text, Syntax::Yaml);
     let whole: Vec<bool> = tree
-        .documents(text)
+        .documents()
         .map(|document| document.error().is_none())
         .collect();
     assert_eq!(whole, [true, false, false, false, false, true]);
     let last = tree
-        .documents(text)
+        .documents()
         .last()
         .and_then(Document::root)
         .and_then(|root| root.get("e"));
     assert_eq!(last.and_then(Node::as_i64), Some(2));
     let spans: Vec<&str> = tree
-        .documents(text)
+        .documents()
         .map(|document| &text[document.span().range()])
         .collect();
     assert_eq!(spans[0], "a: 1\n");
@@ -233,7 +233,7 @@ fn certain_content_is_kept() {
     let text = "metadata:\n  name: web\n  labels: {app: web}\nspec:\n  a: 1\n b: 2\nlost: true\n";
     let mut tree = Tree::default();
     tree.parse(text, Syntax::Yaml);
-    let document = tree.documents(text).next().unwrap();
+    let document = tree.documents().next().unwrap();
     assert!(document.error().is_some());
     let root = document.root().unwrap();
     assert_eq!(

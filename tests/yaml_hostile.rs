@@ -70,26 +70,20 @@ fn all_cases() {
             let peak = heap::peak(|| {
                 tree = Tree::default();
                 tree.parse(&text, Syntax::Yaml);
-                std::hint::black_box(
-                    tree.documents(&text)
-                        .flat_map(Document::duplicate_keys)
-                        .count(),
-                );
+                std::hint::black_box(tree.documents().flat_map(Document::duplicate_keys).count());
             });
             if peak > 16 * text.len() + (16 << 20) {
                 wrong.push(format!("{name}: {peak} bytes for {}", text.len()));
             }
             let pods = tree
-                .documents(&text)
+                .documents()
                 .filter_map(|document| document.root())
                 .filter(|root| {
                     values(*root);
                     root.get("kind").and_then(Node::as_str).as_deref() == Some("Pod")
                 });
             let pods = pods.count();
-            let broken = tree
-                .documents(&text)
-                .any(|document| document.error().is_some());
+            let broken = tree.documents().any(|document| document.error().is_some());
             let fits = match class {
                 "odd" => !broken && (pods > 0 || text.contains("List")),
                 "nothing" => !broken && pods == 0,
@@ -131,7 +125,7 @@ fn dense_texts_are_bounded() {
         let peak = heap::peak(|| {
             let mut tree = Tree::default();
             tree.parse(&text, Syntax::Yaml);
-            let duplicates = tree.documents(&text).flat_map(Document::duplicate_keys);
+            let duplicates = tree.documents().flat_map(Document::duplicate_keys);
             assert_eq!(duplicates.count() > 0, *start == "{");
         });
         let most = 16 * text.len() + (16 << 20);
@@ -149,7 +143,7 @@ fn notes_on_a_long_line_take_linear_time() {
     ] {
         let mut tree = Tree::default();
         tree.parse(&text, Syntax::Yaml);
-        let document = tree.documents(&text).next().unwrap();
+        let document = tree.documents().next().unwrap();
         assert_eq!(document.leniences().len(), notes);
         assert_eq!(document.error().is_none(), notes > 0);
     }

@@ -7,7 +7,7 @@ use serde_json::Value;
 fn with_root<T>(text: &str, look: impl FnOnce(Node<'_>) -> T) -> T {
     let mut tree = Tree::default();
     tree.parse(text, Syntax::Yaml);
-    let document = tree.documents(text).next().expect("a document");
+    let document = tree.documents().next().expect("a document");
     assert!(document.error().is_none(), "{:?}", document.error());
     look(document.root().expect("a root"))
 }
@@ -40,7 +40,7 @@ fn json(node: Node<'_>) -> Value {
 fn read(text: &str, syntax: Syntax) -> Option<Value> {
     let mut tree = Tree::default();
     tree.parse(text, syntax);
-    let document = tree.documents(text).next()?;
+    let document = tree.documents().next()?;
     if document.error().is_some() {
         return None;
     }
@@ -152,7 +152,7 @@ fn keys_are_compared_as_strings() {
     let text = "on: 1\ntrue: 2\n\"true\": 3\n\"a\\x62\": 4\n0x10: 5\n'16': 6\n";
     let mut tree = Tree::default();
     tree.parse(text, Syntax::Yaml);
-    let document = tree.documents(text).next().unwrap();
+    let document = tree.documents().next().unwrap();
     let root = document.root().unwrap();
     assert_eq!(root.get("true").and_then(Node::as_i64), Some(3));
     assert_eq!(root.get("ab").and_then(Node::as_i64), Some(4));
@@ -175,7 +175,7 @@ fn merged_keys_are_not_duplicates() {
     let mut tree = Tree::default();
     tree.parse(text, Syntax::Yaml);
     assert!(
-        tree.documents(text)
+        tree.documents()
             .all(|document| document.duplicate_keys().next().is_none())
     );
 }
@@ -252,7 +252,7 @@ fn documents_and_comments() {
     let mut tree = Tree::default();
     tree.parse("left: over\n", Syntax::Yaml);
     tree.parse(text, Syntax::Yaml);
-    let documents: Vec<Document<'_>> = tree.documents(text).collect();
+    let documents: Vec<Document<'_>> = tree.documents().collect();
     let spans: Vec<&str> = documents
         .iter()
         .map(|document| &text[document.span().range()])
@@ -289,10 +289,7 @@ fn documents_and_comments() {
         .collect();
     assert_eq!(comments, ["# one", "# two", "# three", "# four", "# five"]);
     tree.parse("# alone\n", Syntax::Yaml);
-    assert_eq!(
-        (tree.documents("# alone\n").count(), tree.comments().len()),
-        (0, 1)
-    );
+    assert_eq!((tree.documents().count(), tree.comments().len()), (0, 1));
 }
 
 #[test]
@@ -325,7 +322,7 @@ fn json_by_its_own_rules() {
     let mut tree = Tree::default();
     tree.parse(text, Syntax::Json);
     let rest: Vec<Value> = tree
-        .documents(text)
+        .documents()
         .skip(1)
         .filter_map(Document::root)
         .map(json)
@@ -352,17 +349,14 @@ fn yaml_that_begins_like_json_can_be_json() {
     let mut tree = Tree::default();
     tree.parse(text, Syntax::Yaml);
     let documents: Vec<Value> = tree
-        .documents(text)
+        .documents()
         .filter_map(Document::root)
         .map(json)
         .collect();
     let expected: Vec<Value> =
         serde_json::from_str(r#"[{"a":"/"},{"b":1},{"c":"😀"},{"d":"e"}]"#).unwrap();
     assert_eq!(documents, expected);
-    assert!(
-        tree.documents(text)
-            .all(|document| document.error().is_none())
-    );
+    assert!(tree.documents().all(|document| document.error().is_none()));
 }
 
 #[test]
@@ -397,7 +391,7 @@ fn empty_keys_are_duplicates() {
     let text = r#"{"": a, b, '': c}"#;
     let mut tree = Tree::default();
     tree.parse(text, Syntax::Yaml);
-    let document = tree.documents(text).next().unwrap();
+    let document = tree.documents().next().unwrap();
     let pairs: Vec<(u32, u32)> = document
         .duplicate_keys()
         .map(|(first, later)| (first.span().start, later.span().start))
@@ -411,7 +405,7 @@ fn a_quoted_key_in_braces_needs_no_colon() {
     let text = r#"{"a", 'b' , c: 1}"#;
     let mut tree = Tree::default();
     tree.parse(text, Syntax::Yaml);
-    let document = tree.documents(text).next().unwrap();
+    let document = tree.documents().next().unwrap();
     assert!(document.error().is_none());
     let root = document.root().unwrap();
     let keys: Vec<&str> = root
@@ -428,7 +422,7 @@ fn a_second_tag_adds_no_entry() {
     for text in ["r: {a: !x !y 1}", "r: {a: 1, !x !y b", "r: [{!x !y a: 1}]"] {
         let mut tree = Tree::default();
         tree.parse(text, Syntax::Yaml);
-        let document = tree.documents(text).next().unwrap();
+        let document = tree.documents().next().unwrap();
         assert!(document.error().is_some(), "{text}");
         let root = document.root().unwrap();
         let inner = root.get("r").unwrap();

@@ -196,12 +196,10 @@ fn specification() {
     let mut tree = Tree::default();
     for case in &cases {
         tree.parse(&case.yaml, Syntax::Yaml);
-        let refused = tree
-            .documents(&case.yaml)
-            .any(|document| document.error().is_some());
-        let ours = (!refused).then(|| notation::as_suite(&of_documents(&tree, &case.yaml)));
+        let refused = tree.documents().any(|document| document.error().is_some());
+        let ours = (!refused).then(|| notation::as_suite(&of_documents(&tree)));
         let lenient = tree
-            .documents(&case.yaml)
+            .documents()
             .any(|document| !document.leniences().is_empty());
         if !refused && lenient == case.tree.is_some() && reason(OTHERWISE, &case.id).is_none() {
             wrong.push(format!("{}: lenient {lenient}: {:?}", case.id, case.yaml));
@@ -270,9 +268,7 @@ fn kubernetes() {
     let mut tree = Tree::default();
     for case in &cases {
         tree.parse(&case.yaml, Syntax::Yaml);
-        let error = tree
-            .documents(&case.yaml)
-            .find_map(|document| document.error());
+        let error = tree.documents().find_map(|document| document.error());
         let verdict = verdicts
             .get(case.id.as_str())
             .copied()

@@ -5,4 +5,4 @@
 use libfuzzer_sys::fuzz_target;
 use seaworthy_fuzz::{each_syntax, invariants};
 
-fuzz_target!(|bytes: &[u8]| each_syntax(bytes, invariants::scalars_again));
+fuzz_target!(|bytes: &[u8]| each_syntax(bytes, |tree, _| invariants::scalars_again(tree)));

@@ -4,8 +4,8 @@ use super::declarations::{Overload, declarations};
 use super::expression::{Entry, Expr, Item, Literal, Loop};
 use super::functions;
 use super::infer::Inference;
-use super::shape::{ShapeId, Shapes};
-use super::types::Type;
+use super::shape::Shapes;
+use super::types::{ShapeId, Type};
 
 /// The types, variables and functions that an expression can use.
 #[derive(Clone, Copy)]

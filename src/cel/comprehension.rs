@@ -3,9 +3,9 @@
 use std::cmp::Ordering;
 use std::sync::Arc;
 
-use super::eval::Evaluation;
 use super::expression::{Expr, Loop};
 use super::read;
+use super::state::Evaluation;
 use super::value::{EvalError, Outcome, Value, error, no_such_overload};
 
 impl<'e, 'v> Evaluation<'e, 'v> {

@@ -16,6 +16,7 @@ mod operators;
 mod read;
 mod semver;
 mod shape;
+mod state;
 mod syntax;
 mod time;
 mod types;
@@ -23,14 +24,14 @@ mod url;
 mod value;
 
 pub use check::Scope;
-pub use eval::Budget;
-pub use shape::{Absence, Field, ListOrder, Shape, ShapeId, ShapeKind, Shapes, escaped};
-pub use types::Type;
+pub use shape::{Absence, Field, ListOrder, Shape, ShapeKind, Shapes, escaped};
+pub use state::Budget;
+pub use types::{ShapeId, Type};
 
 use check::Mismatch;
 use data::Data;
-use eval::Evaluation;
 use expression::Expr;
+use state::Evaluation;
 use syntax::Failure;
 use value::{EvalError, Outcome, Value};
 

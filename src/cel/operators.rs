@@ -3,9 +3,9 @@
 use std::cmp::Ordering;
 use std::sync::Arc;
 
-use super::eval::Evaluation;
 use super::read;
 use super::shape::{ListOrder, ShapeKind, Shapes, field_named};
+use super::state::Evaluation;
 use super::value::{EvalError, Outcome, Value, error, no_such_overload};
 
 /// Returns whether the second argument is evaluated only if the first is empty.

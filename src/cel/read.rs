@@ -3,8 +3,9 @@
 use std::sync::LazyLock;
 
 use super::data::Data;
-use super::shape::{Absence, ShapeId, ShapeKind, Shapes, field_named};
+use super::shape::{Absence, ShapeKind, Shapes, field_named};
 use super::time::Time;
+use super::types::ShapeId;
 use super::value::{EvalError, Outcome, Value, error};
 use crate::value::{duration, placeholder};
 use crate::yaml::{Kind, Node, Scalar, base64};

@@ -2,11 +2,8 @@
 
 use rustc_hash::FxHashMap;
 
-use super::types::Type;
+use super::types::{ShapeId, Type};
 use crate::yaml::Node;
-
-/// An index into [`Shapes`].
-pub type ShapeId = usize;
 
 /// The shapes of one schema, which refer to each other by index.
 #[derive(Debug, Default)]

@@ -3,8 +3,6 @@
 use std::fmt;
 use std::sync::Arc;
 
-use super::shape::ShapeId;
-
 /// The static type of an expression.
 #[derive(Clone, Debug)]
 pub enum Type {
@@ -144,3 +142,6 @@ impl fmt::Display for Type {
         }
     }
 }
+
+/// An index into [`Shapes`].
+pub type ShapeId = usize;

@@ -6,8 +6,8 @@ use std::sync::Arc;
 
 use super::data::Data;
 use super::semver::Semver;
-use super::shape::ShapeId;
 use super::time::Time;
+use super::types::ShapeId;
 use super::url::Url;
 use crate::value::Quantity;
 

@@ -60,7 +60,7 @@ pub fn rule(rule: Embedded) -> Result<Rule, String> {
 /// Fails if its `kinds` are invalid.
 pub fn as_written(rule: Embedded) -> Result<Rule, String> {
     let check = check_of(&rule.id);
-    Rule::unread(&rule.id, &rule.group, rule.file, check).map_err(|fault| fault.message)
+    Rule::lazy(&rule.id, &rule.group, rule.file, check).map_err(|fault| fault.message)
 }
 
 /// The function of the rule with this id, if it is a coded one.

@@ -1,7 +1,8 @@
 //! `seaworthy check`: runs the rules, writes the reports and sets the exit code.
 
-use std::io::{self, BufWriter, Write};
+use std::io::Write;
 
+use super::output::write;
 use super::run::{Run, nothing_linted};
 use super::terminal::{self, Progress};
 use super::{CLEAN, Error, FOUND, cannot_write, fail, fix, since};
@@ -63,8 +64,12 @@ pub fn check(options: &Options) -> Result<u8, Error> {
                     quiet: true,
                     ..options.clone()
                 };
-                let discovery =
-                    since::discover(&options, &run.projects, &run.excludes, run.past.as_deref())?;
+                let discovery = super::run::discover(
+                    &options,
+                    &run.projects,
+                    &run.excludes,
+                    run.past.as_deref(),
+                )?;
                 let mut report = linter.lint(&discovery, &|_| ());
                 drop_existing(&mut report, &options);
                 Ok(report)
@@ -177,30 +182,6 @@ fn view(options: &Options, threshold: Option<Severity>) -> View {
         statistics: options.statistics,
         quiet: options.quiet,
     }
-}
-
-pub(super) fn write(output: &Output, report: &Report, view: &View) -> Result<(), String> {
-    let Some(file) = &output.file else {
-        let mut out = BufWriter::new(io::stdout().lock());
-        let written =
-            report::write(output.format, report, view, &mut out).and_then(|()| out.flush());
-        return match written {
-            Err(error) if error.kind() != io::ErrorKind::BrokenPipe => {
-                Err(format!("cannot write to standard output: {error}"))
-            }
-            _ => Ok(()),
-        };
-    };
-    let plain = View {
-        color: false,
-        hyperlinks: false,
-        width: 0,
-        ..view.clone()
-    };
-    let mut out =
-        BufWriter::new(source::create_file(file).map_err(|error| cannot_write(file, &error))?);
-    let written = report::write(output.format, report, &plain, &mut out).and_then(|()| out.flush());
-    written.map_err(|error| cannot_write(file, &error))
 }
 
 /// The exit code.

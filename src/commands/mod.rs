@@ -8,6 +8,7 @@ mod fix;
 mod import;
 mod init;
 mod new_rule;
+mod output;
 mod render;
 mod render_chart;
 mod resolved_rules;

@@ -1,19 +1,20 @@
 //! Prepares a run: loads the configuration and the rules, and finds the files.
 
+use std::env;
 use std::fmt::Write;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use super::resolved_rules::ResolvedRules;
 use super::rulebook::OwnRules;
-use super::{CLEAN, FOUND, fail, since};
+use super::{CLEAN, FOUND, fail};
 use super::{Error, terminal};
 use crate::config::{Configuration, Options};
 use crate::finding::{Outcome, Report};
 use crate::lint::Linter;
 use crate::rule;
 use crate::schema::{Locations, NEWEST, OLDEST};
-use crate::source::{Discovery, Excludes, GitSnapshot};
+use crate::source::{self, Discovery, Excludes, GitSnapshot};
 use crate::value::Version;
 
 /// The files, rules and settings of one run.
@@ -38,7 +39,7 @@ impl Run {
         let with_flags =
             |configuration: Configuration| with_flags(configuration, options, &schemas);
         let configuration = with_flags(Configuration::for_options(options)?);
-        let past = since::past(options)?;
+        let past = past(options)?;
         let projects = configuration.projects(options);
         let Found {
             discovery,
@@ -139,13 +140,13 @@ fn found(
     past: Option<&GitSnapshot>,
 ) -> Result<Found, Error> {
     let mut excludes = configuration.excludes(options).map_err(fail)?;
-    let mut discovery = since::discover(options, projects, &excludes, past)?;
+    let mut discovery = discover(options, projects, &excludes, past)?;
     let nested = configuration.nested(options, &discovery)?;
     if nested.iter().any(Configuration::excludes_something) {
         for own in &nested {
             excludes = own.add_excludes(excludes);
         }
-        discovery = since::discover(options, projects, &excludes, past)?;
+        discovery = discover(options, projects, &excludes, past)?;
     }
     Ok(Found {
         discovery,
@@ -185,10 +186,48 @@ pub(super) fn nothing_linted(options: &Options, discovery: &Discovery, report: &
     }
     terminal::say(message);
     // A hook passes every changed file, whatever it contains.
-    let are_hook_files = since::is_hook() && options.paths.iter().all(|path| path.is_file());
+    let are_hook_files = is_hook() && options.paths.iter().all(|path| path.is_file());
     if unread.is_none() && (options.is_default_path || are_hook_files) {
         CLEAN
     } else {
         FOUND
     }
+}
+
+/// pre-commit and prek set this variable. They stash unstaged changes, but leave untracked files in place.
+const HOOK: &str = "PRE_COMMIT";
+
+/// Whether pre-commit or prek started this run.
+pub(super) fn is_hook() -> bool {
+    env::var_os(HOOK).is_some_and(|value| value == "1")
+}
+
+/// Opens the commit to compare with.
+pub(super) fn past(options: &Options) -> Result<Option<Arc<GitSnapshot>>, Error> {
+    let past = options
+        .since
+        .as_ref()
+        .map(|since| GitSnapshot::open(since, &options.paths));
+    Ok(past.transpose().map_err(fail)?.map(Arc::new))
+}
+
+/// Finds the inputs. A hook skips untracked files, because the commit will not contain them.
+pub(super) fn discover(
+    options: &Options,
+    projects: &[PathBuf],
+    excludes: &Excludes,
+    past: Option<&GitSnapshot>,
+) -> Result<Discovery, Error> {
+    let (paths, stdin) = (&options.paths, options.stdin_filename.as_deref());
+    let discovery = match past.filter(|_| is_hook()) {
+        Some(past) => source::discover_tracked(projects, paths, excludes, past, &options.buffers),
+        None => source::discover_in(
+            projects,
+            paths,
+            excludes,
+            stdin.map(Path::new),
+            &options.buffers,
+        ),
+    };
+    discovery.map_err(fail)
 }

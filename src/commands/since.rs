@@ -1,56 +1,16 @@
 //! `--since` and `--diff-base`: checks the work tree and an earlier commit, and reports only the new findings.
 
 use std::collections::{HashMap, HashSet};
-use std::env;
-use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use super::check::write;
+use super::output::write;
 use super::run::Run;
 use super::{CLEAN, Error, fail, terminal};
 use crate::config::{self, Options};
 use crate::finding::{Changes, Confidence, Finding, Report, RuleInfo, Severity};
 use crate::lint::Linter;
 use crate::report::View;
-use crate::source::{self, Discovery, Excludes, GitSnapshot, Since};
-
-/// pre-commit and prek set this variable. They stash unstaged changes, but leave untracked files in place.
-const HOOK: &str = "PRE_COMMIT";
-
-/// Whether pre-commit or prek started this run.
-pub(super) fn is_hook() -> bool {
-    env::var_os(HOOK).is_some_and(|value| value == "1")
-}
-
-/// Opens the commit to compare with.
-pub(super) fn past(options: &Options) -> Result<Option<Arc<GitSnapshot>>, Error> {
-    let past = options
-        .since
-        .as_ref()
-        .map(|since| GitSnapshot::open(since, &options.paths));
-    Ok(past.transpose().map_err(fail)?.map(Arc::new))
-}
-
-/// Finds the inputs. A hook skips untracked files, because the commit will not contain them.
-pub(super) fn discover(
-    options: &Options,
-    projects: &[PathBuf],
-    excludes: &Excludes,
-    past: Option<&GitSnapshot>,
-) -> Result<Discovery, Error> {
-    let (paths, stdin) = (&options.paths, options.stdin_filename.as_deref());
-    let discovery = match past.filter(|_| is_hook()) {
-        Some(past) => source::discover_tracked(projects, paths, excludes, past, &options.buffers),
-        None => source::discover_in(
-            projects,
-            paths,
-            excludes,
-            stdin.map(Path::new),
-            &options.buffers,
-        ),
-    };
-    discovery.map_err(fail)
-}
+use crate::source::{self, GitSnapshot, Since};
 
 /// Writes empty reports when nothing has changed.
 pub(super) fn unchanged(options: &Options, linter: &Linter<'_>, view: &View) -> Result<u8, Error> {

@@ -53,7 +53,7 @@ impl Baseline {
         let mut tree = Tree::default();
         tree.parse(&text, Syntax::Json);
         let mut reader = Reader::new(Places::new(shown(file).into(), &text));
-        let baseline: Self = reader.root(&tree, &text).unwrap_or_default();
+        let baseline: Self = reader.root(&tree).unwrap_or_default();
         if reader.problems.is_empty() && baseline.version != Some(VERSION) {
             let message =
                 format!("unsupported baseline version; this release reads version {VERSION}");

@@ -13,9 +13,9 @@ use crate::yaml::{Document, Tree};
 
 impl Reader<'_> {
     /// Reads the single document. Returns `None` if the file is empty or has a syntax error.
-    pub(super) fn root<K: Keyed>(&mut self, tree: &Tree, text: &str) -> Option<K> {
+    pub(super) fn root<K: Keyed>(&mut self, tree: &Tree) -> Option<K> {
         self.name = K::NAME;
-        let mut documents = tree.documents(text);
+        let mut documents = tree.documents();
         let first = documents.next()?;
         for document in documents {
             self.second(document);

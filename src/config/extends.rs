@@ -3,55 +3,15 @@
 use std::env;
 use std::path::{Path, PathBuf};
 
-use serde_json::{Value, json};
-
 use super::file::Configuration;
-use super::find::{ConfigError, relative_path};
+use super::find::ConfigError;
 use super::options::Options;
-use super::places::Places;
-use super::read::{Noun, Read, Reader, mark};
-use super::values::Word;
+use super::places::{Places, relative_path};
 use crate::finding::Problem;
 use crate::source::{confine, confine_link, read_file, resolved, shown};
-use crate::yaml::{Kind, Node};
 
 /// The most files that one configuration can extend, directly or not. This bounds the work on hostile input.
 const MAX_BASES: usize = 64;
-
-/// Paths relative to the extending file. Later files take precedence.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(super) struct Extends(pub(super) Vec<Word>);
-
-impl Read for Extends {
-    fn noun() -> Noun {
-        let one = "the path of another configuration, or a list of them";
-        Noun::new(one, one)
-    }
-
-    fn schema() -> Value {
-        let one = Word::schema();
-        json!({"anyOf": [one, {"type": "array", "items": one}]})
-    }
-
-    fn read(node: Node<'_>, reader: &mut Reader<'_>) -> Option<Self> {
-        let words = if node.kind() == Kind::Sequence {
-            Vec::read(node, reader)?
-        } else {
-            let text = reader.string(node, &Self::noun().one)?.into_owned();
-            let span = mark(node);
-            vec![Word { text, span }]
-        };
-        for word in &words {
-            if word.text.contains("://") {
-                let message = format!("`{}` is not a file path", word.text);
-                reader.problem(word.span, message).help = Some(
-                    "seaworthy does not use the network; download the file and pass it with `--config`".to_owned(),
-                );
-            }
-        }
-        Some(Self(words))
-    }
-}
 
 impl Configuration {
     /// Reads a file and all files that it extends.

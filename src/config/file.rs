@@ -5,15 +5,13 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use super::cluster::DeclaredCluster;
-use super::extends::Extends;
-use super::find::relative_path;
 use super::options::Options;
 use super::overrides::Override;
-use super::places::Places;
+use super::places::{Places, relative_path};
 use super::read::{Key, Keyed, Reader, key};
 use super::roles::Roles;
 use super::setting::Setting;
-use super::values::{FailOn, Glob, RuleFolder, Table, Versions, Word};
+use super::values::{Extends, FailOn, Glob, RuleFolder, Table, Versions, Word};
 use crate::finding::{Problem, Severity};
 use crate::manifest::{Cluster, External};
 use crate::schema::Locations;
@@ -175,7 +173,7 @@ impl Configuration {
         tree.parse(&text, Syntax::Yaml);
         let mut reader = Reader::new(Places::new(name.clone(), &text));
         let folder = path.parent().unwrap_or(Path::new(""));
-        let mut configuration: Self = reader.root(&tree, &text).unwrap_or_default();
+        let mut configuration: Self = reader.root(&tree).unwrap_or_default();
         configuration.finish(folder, &mut reader);
         let mut problems = reader.problems;
         if !problems.is_empty() {

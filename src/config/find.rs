@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 
 use super::file::Configuration;
 use super::options::Options;
+use super::places::relative_path;
 use crate::finding::{Problem, ResolvedLocation};
 use crate::report::{self, View, visible};
 use crate::source::{CONFIGURATION, ReadError, nearest, resolved, shown};
@@ -89,18 +90,6 @@ pub(super) fn folder_around(path: &Path) -> PathBuf {
         return place;
     }
     place.parent().unwrap_or(&place).to_owned()
-}
-
-/// Returns `file` relative to `current`.
-pub(super) fn relative_path(current: &Path, file: &Path) -> PathBuf {
-    let mut up = PathBuf::new();
-    for folder in current.ancestors() {
-        if let Ok(rest) = file.strip_prefix(folder) {
-            return up.join(rest);
-        }
-        up.push("..");
-    }
-    file.to_owned()
 }
 
 /// How many problems are shown.

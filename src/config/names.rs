@@ -116,7 +116,10 @@ impl<'r> Names<'r> {
     /// Resolves a profile.
     pub(super) fn profile(&self, word: &str) -> Result<Vec<Part>, UnknownWord> {
         match Profile::named(word) {
-            Some(profile) => Ok(profile.parts(self)),
+            Some(profile) => {
+                let is_in = |&(rule, case): &Part| profile.contains_part(self.file(rule), case);
+                Ok(self.parts().filter(is_in).collect())
+            }
             None => Err(UnknownWord {
                 word: word.to_owned(),
                 near: near_profile(word).map(str::to_owned),

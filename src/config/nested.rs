@@ -3,8 +3,9 @@
 use std::path::{Path, PathBuf};
 
 use super::file::Configuration;
-use super::find::{ConfigError, folder_around, relative_path};
+use super::find::{ConfigError, folder_around};
 use super::options::Options;
+use super::places::relative_path;
 use crate::source::{
     CONFIGURATION, Discovery, SourceKind, is_within, nearest, repository, resolved,
 };

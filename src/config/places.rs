@@ -1,5 +1,6 @@
 //! Resolves locations in a configuration file.
 
+use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use crate::finding::{Problem, Related, ResolvedLocation};
@@ -51,4 +52,16 @@ impl<'t> Places<'t> {
             excerpt: Arc::new(self.lines.excerpt(span, CONTEXT)),
         }
     }
+}
+
+/// Returns `file` relative to `current`.
+pub(super) fn relative_path(current: &Path, file: &Path) -> PathBuf {
+    let mut up = PathBuf::new();
+    for folder in current.ancestors() {
+        if let Ok(rest) = file.strip_prefix(folder) {
+            return up.join(rest);
+        }
+        up.push("..");
+    }
+    file.to_owned()
 }

@@ -1,6 +1,5 @@
 //! Profiles: named selections, derived from the rule files.
 
-use super::names::{Names, Part};
 use crate::finding::Severity;
 use crate::rule::{Default, RuleFile};
 
@@ -109,15 +108,7 @@ impl Profile {
         parts.any(|case| self.contains_part(file, case))
     }
 
-    /// The rules and cases that run.
-    pub(super) fn parts(&self, names: &Names<'_>) -> Vec<Part> {
-        let parts = names.parts();
-        parts
-            .filter(|&(rule, case)| self.contains_part(names.file(rule), case))
-            .collect()
-    }
-
-    fn contains_part(&self, file: &RuleFile, case: Option<usize>) -> bool {
+    pub(super) fn contains_part(&self, file: &RuleFile, case: Option<usize>) -> bool {
         let own = case.map(|case| &file.cases.0[case].1);
         let is_on = || own.and_then(|own| own.default).unwrap_or(file.default) == Default::On;
         let severity = || own.and_then(|own| own.severity).unwrap_or(file.severity);

@@ -385,3 +385,38 @@ fn json_of(node: Node<'_>) -> Value {
         (_, Scalar::Str(value)) => value.into_owned().into(),
     }
 }
+
+/// Paths relative to the extending file. Later files take precedence.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(super) struct Extends(pub(super) Vec<Word>);
+
+impl Read for Extends {
+    fn noun() -> Noun {
+        let one = "the path of another configuration, or a list of them";
+        Noun::new(one, one)
+    }
+
+    fn schema() -> Value {
+        let one = Word::schema();
+        json!({"anyOf": [one, {"type": "array", "items": one}]})
+    }
+
+    fn read(node: Node<'_>, reader: &mut Reader<'_>) -> Option<Self> {
+        let words = if node.kind() == Kind::Sequence {
+            Vec::read(node, reader)?
+        } else {
+            let text = reader.string(node, &Self::noun().one)?.into_owned();
+            let span = mark(node);
+            vec![Word { text, span }]
+        };
+        for word in &words {
+            if word.text.contains("://") {
+                let message = format!("`{}` is not a file path", word.text);
+                reader.problem(word.span, message).help = Some(
+                    "seaworthy does not use the network; download the file and pass it with `--config`".to_owned(),
+                );
+            }
+        }
+        Some(Self(words))
+    }
+}

@@ -11,7 +11,7 @@ use crate::yaml::{Node, Syntax, Tree};
 pub fn of_deprecated_field(text: &str, key: Location) -> Option<Fix> {
     let mut tree = Tree::default();
     tree.parse(text, Syntax::Yaml);
-    let root = tree.documents(text).find_map(|document| document.root())?;
+    let root = tree.documents().find_map(|document| document.root())?;
     let value = descend(root, key.span).nth(1)?;
     let (old, mut fix) = (value.key_text()?, FixBuilder::at(key.source, root));
     let (new, applicability) = match &*old {

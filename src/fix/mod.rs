@@ -142,7 +142,7 @@ impl Draft {
         budget.spend(text.len())?;
         let mut tree = Tree::default();
         tree.parse(&text, Syntax::Yaml);
-        let [document] = tree.documents(&text).collect::<Vec<_>>()[..] else {
+        let [document] = tree.documents().collect::<Vec<_>>()[..] else {
             return None;
         };
         if document.error().is_some() || document.duplicate_keys().next().is_some() {
@@ -153,7 +153,7 @@ impl Draft {
     }
 
     fn layout(&self) -> Option<Layout<'_>> {
-        let root = self.tree.documents(&self.text).next()?.root()?;
+        let root = self.tree.root()?;
         Some(Layout::new(root, self.tree.comments()))
     }
 

@@ -230,7 +230,7 @@ struct Problem {
 /// The kind and the hooks of a document.
 fn read_head(tree: &mut Tree, text: &str) -> Result<(String, Vec<String>), Problem> {
     tree.parse(text, Syntax::Yaml);
-    let document = tree.documents(text).next();
+    let document = tree.documents().next();
     if let Some(error) = document.and_then(|document| document.error()) {
         return Err(Problem {
             span: error.span,

@@ -75,7 +75,7 @@ impl Imported {
         }
         let mut tree = Tree::default();
         tree.parse(text, Syntax::Yaml);
-        let document = tree.documents(text).next();
+        let document = tree.documents().next();
         if let Some(error) = document.and_then(|document| document.error().cloned()) {
             let line = file.line(error.span.start);
             return Err(format!("{name}:{line}: {}", error.message));

@@ -148,7 +148,7 @@ impl Builder<'_> {
         let mut tree = Tree::default();
         tree.parse(text, Syntax::Yaml);
         let mut values = Vec::new();
-        for document in tree.documents(text) {
+        for document in tree.documents() {
             if let Some(error) = document.error() {
                 let at = self.origin_of(error.span, reading);
                 let help = error.hint.as_deref().map(str::to_owned);

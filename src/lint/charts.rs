@@ -94,7 +94,7 @@ impl Charts {
 fn constraint(text: &str) -> Option<(String, Option<Constraint>)> {
     let mut tree = Tree::default();
     tree.parse(text, Syntax::Yaml);
-    let root = tree.documents(text).next()?.root()?;
+    let root = tree.root()?;
     let field_text = |field| root.get(field).map(|value| value.text().into_owned());
     let constraint = field_text("kubeVersion").and_then(|text| Constraint::parse(&text));
     Some((field_text("name")?, constraint))

@@ -109,7 +109,7 @@ fn files_of(example: &Example) -> Vec<File> {
 fn broken(file: &File) -> Option<String> {
     let mut tree = Tree::default();
     tree.parse(&file.text, syntax_of(&file.path));
-    let mut errors = tree.documents(&file.text).filter_map(|document| {
+    let mut errors = tree.documents().filter_map(|document| {
         let error = document.error()?;
         let line = file
             .text

@@ -5,7 +5,6 @@ use std::path::Path;
 use std::sync::Arc;
 
 use super::Linter;
-use super::history::History;
 use super::rendered::{Part, Rendered};
 use crate::config::DeclaredCluster;
 use crate::manifest::Cluster;
@@ -130,7 +129,7 @@ impl FileSet {
                     (None, None) => own.parts.push(part.clone()),
                 }
             }
-            if !matches!(linter.history, History::None) {
+            if linter.history.is_enabled() {
                 sets.extend(remote.values().map(|remote| own.with_remote(remote, parts)));
             }
             sets.push(own);

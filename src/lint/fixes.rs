@@ -224,7 +224,7 @@ impl<'a> FixResolver<'a> {
             tree.parse(self.text(at), input.syntax);
             tree
         });
-        tree.documents(self.text(at))
+        tree.documents()
             .find(|document| document.span().contains(at.span))
     }
 }

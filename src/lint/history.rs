@@ -42,6 +42,11 @@ pub(super) struct Past {
 }
 
 impl History {
+    /// Whether the run compares two revisions.
+    pub(super) fn is_enabled(&self) -> bool {
+        !matches!(self, Self::None)
+    }
+
     /// Ends the recording.
     pub(super) fn start_comparing(&mut self, read: &ReadToday<'_>) {
         let Self::Recording(sets) = std::mem::take(self) else {

@@ -36,7 +36,7 @@ pub(super) fn read(
         (input, kept.tree.map(|tree| *tree))
     };
     let (mut inputs, trees) = file_set.sources.iter().map(input).unzip();
-    rendered.complete(file_set, &mut inputs);
+    rendered.complete(&file_set.sources, &file_set.parts, &mut inputs);
     (inputs, trees)
 }
 
@@ -104,7 +104,7 @@ pub(super) fn object_set<'t>(
             set.patches.push(source);
         }
         let templates = Templates::new(text, tree);
-        for document in tree.documents(text) {
+        for document in tree.documents() {
             set.documents.push((source, document));
             if input.kind == SourceKind::Manifest && document.error().is_some() {
                 set.incomplete
@@ -146,8 +146,8 @@ pub(super) fn as_written<'t>(
 ) -> ObjectSet<'t> {
     let mut set = ObjectSet::default();
     let files = inputs.iter().zip(trees).zip((0..).map(SourceId));
-    for ((input, tree), source) in files.filter(|((input, _), _)| kinds.contains(&input.kind)) {
-        let documents = tree.documents(input.text.as_deref().unwrap_or_default());
+    for ((_, tree), source) in files.filter(|((input, _), _)| kinds.contains(&input.kind)) {
+        let documents = tree.documents();
         for document in documents.filter(|document| !is_template(document)) {
             set.documents.push((source, document));
             set.objects.extend(objects(source, document, None));

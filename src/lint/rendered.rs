@@ -5,7 +5,6 @@ use std::sync::Arc;
 
 use rustc_hash::{FxHashMap, FxHashSet};
 
-use super::file_set::FileSet;
 use super::{Input, Linter};
 use crate::render::{
     Candidate, RenderCache, Renderer, Rendering, Repositories, Resource, Root, Settings, Start,
@@ -289,18 +288,14 @@ impl<'p> Rendered<'p> {
     }
 
     /// Takes the inputs for the sources of a set, and adds those for its parts.
-    pub(super) fn complete(&self, set: &FileSet, inputs: &mut Vec<Input>) {
-        for (input, &id) in inputs.iter_mut().zip(&set.sources) {
+    pub(super) fn complete(&self, sources: &[SourceId], parts: &[Part], inputs: &mut Vec<Input>) {
+        for (input, &id) in inputs.iter_mut().zip(sources) {
             if input.kind == SourceKind::Manifest && self.is_consumed(id) {
                 input.kind = SourceKind::Consumed;
             }
         }
         let mut seen = FxHashSet::default();
-        inputs.extend(
-            set.parts
-                .iter()
-                .flat_map(|part| self.inputs(part, &mut seen)),
-        );
+        inputs.extend(parts.iter().flat_map(|part| self.inputs(part, &mut seen)));
     }
 
     /// The text of a part, followed by each file that its origins point into.

@@ -149,7 +149,7 @@ impl Snapshot {
                 tree
             });
             let documents = tree
-                .documents(&text.text)
+                .documents()
                 .filter(|document| document.error().is_none());
             for mut object in documents.flat_map(|document| objects(text.source, document, None)) {
                 if let Some((index, namespace)) = text.objects.get(&object.root.id()) {

@@ -78,8 +78,7 @@ impl<'s, 't> Access<'s, 't> {
                 found.extend(rules(role).map(|rule| (role, rule)));
                 continue;
             };
-            let selectors = aggregation.get("clusterRoleSelectors").into_iter();
-            let selectors = selectors.flat_map(Node::items);
+            let selectors = aggregation.items_at("clusterRoleSelectors");
             let selectors: Vec<_> = selectors.filter_map(|it| Selector::new(Some(it))).collect();
             let parts = self.cluster_roles.iter().filter(|part| {
                 let labels = part.root.at("/metadata/labels");
@@ -202,8 +201,7 @@ pub fn bound_name<'t>(binding: &Object<'t>) -> Option<RoleName<'t>> {
 
 /// Returns the subjects of a binding.
 pub fn subjects<'t>(binding: &Object<'t>) -> impl Iterator<Item = Node<'t>> {
-    let subjects = binding.root.get("subjects");
-    subjects.into_iter().flat_map(Node::items)
+    binding.root.items_at("subjects")
 }
 
 /// Returns the kind and name of a subject.
@@ -228,7 +226,7 @@ pub fn holders(binding: &Object<'_>) -> String {
 #[must_use]
 pub fn described(subject: Node<'_>) -> String {
     let (kind, name) = who(subject);
-    match subject.get("namespace").map(Node::text) {
+    match subject.text_at("namespace") {
         Some(namespace) if !namespace.is_empty() => format!("{kind} `{namespace}/{name}`"),
         _ => format!("{kind} `{name}`"),
     }
@@ -247,11 +245,11 @@ pub fn account<'t>(
             .clone()
             .filter(|_| binding.kind == "RoleBinding")
     };
-    let namespace = subject.get("namespace").map(Node::text).or_else(own);
+    let namespace = subject.text_at("namespace").or_else(own);
     Some((namespace.filter(|_| kind == "ServiceAccount")?, name))
 }
 
 /// Returns the rules of a role, without aggregation.
 pub fn rules<'t>(role: &Object<'t>) -> impl Iterator<Item = Node<'t>> {
-    role.root.get("rules").into_iter().flat_map(Node::items)
+    role.root.items_at("rules")
 }

@@ -110,7 +110,7 @@ impl<'t> Component<'t> {
 /// Every component of a set, in the order of its objects and then of its other documents.
 pub(super) fn of_set<'t>(set: &ObjectSet<'t>) -> Vec<Component<'t>> {
     let mut found = Vec::new();
-    for (index, object) in set.objects.iter().enumerate() {
+    for (index, object) in set.indexed() {
         if let Some(workload) = set.workload(index) {
             let containers = workload.pod.containers();
             found.extend(containers.filter_map(|container| {
@@ -121,7 +121,7 @@ pub(super) fn of_set<'t>(set: &ObjectSet<'t>) -> Vec<Component<'t>> {
                 })
             }));
         } else if object.is("", "ConfigMap") {
-            let data = object.root.get("data").into_iter().flat_map(Node::entries);
+            let data = object.root.entries_at("data");
             let at = (object.source, Some(index));
             found.extend(data.filter_map(|value| embedded::component(at, value)));
         } else {

@@ -21,7 +21,7 @@ impl<'t> Container<'t> {
     /// Its name; empty when it has none.
     #[must_use]
     pub fn name(&self) -> Cow<'t, str> {
-        self.node.get("name").map(Node::text).unwrap_or_default()
+        self.node.text_or_empty("name")
     }
 }
 

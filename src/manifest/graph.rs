@@ -159,7 +159,7 @@ pub fn shares(one: Option<&str>, other: Option<&str>) -> bool {
 
 /// Every object by kind and name.
 fn names(set: &ObjectSet<'_>) -> HashIndex {
-    let objects = set.objects.iter().enumerate();
+    let objects = set.indexed();
     let named = objects.filter(|(_, object)| !object.name.is_empty());
     HashIndex::new(named.map(|(index, object)| {
         let key: (&str, &str) = (&object.kind, &object.name);
@@ -174,5 +174,5 @@ fn text<'t>(node: Node<'t>, key: &str) -> Option<Cow<'t, str>> {
 
 /// The items of the list under a key.
 fn items<'t>(node: Node<'t>, list: &str) -> impl Iterator<Item = Node<'t>> + use<'t> {
-    node.get(list).into_iter().flat_map(Node::items)
+    node.items_at(list)
 }

@@ -25,7 +25,7 @@ pub struct Image<'t> {
 #[must_use]
 pub fn images<'t>(set: &ObjectSet<'t>) -> Vec<Image<'t>> {
     let mut found = Vec::new();
-    for (index, object) in set.objects.iter().enumerate() {
+    for (index, object) in set.indexed() {
         match set.workload(index) {
             Some(workload) => of_workload(workload, &mut found),
             None if !object.is_builtin() => of_custom(index, object, &mut found),
@@ -47,8 +47,8 @@ pub fn images_of_pods<'t>(set: &ObjectSet<'t>) -> Vec<Image<'t>> {
 
 fn of_workload<'t>(workload: Workload<'_, 't>, out: &mut Vec<Image<'t>>) {
     for container in workload.pod.containers() {
-        let policy = container.node.get("imagePullPolicy").map(Node::text);
-        out.extend(container.node.get("image").map(|node| Image {
+        let policy = container.node.text_at("imagePullPolicy");
+        out.extend(container.image.map(|node| Image {
             object: workload.index,
             container: Some(container.name()),
             node,
@@ -61,7 +61,7 @@ fn of_workload<'t>(workload: Workload<'_, 't>, out: &mut Vec<Image<'t>>) {
         .volumes()
         .filter_map(|volume| volume.get("image"))
     {
-        let policy = image.get("pullPolicy").map(Node::text);
+        let policy = image.text_at("pullPolicy");
         out.extend(image.get("reference").map(|node| Image {
             object: workload.index,
             container: None,

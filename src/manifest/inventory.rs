@@ -202,7 +202,7 @@ mod tests {
     fn machines(text: &str, syntax: Syntax) -> Option<(u64, u64, u64)> {
         let mut tree = Tree::default();
         tree.parse(text, syntax);
-        let root = tree.documents(text).next()?.root()?;
+        let root = tree.root()?;
         let inventory = Inventory::of(root)?;
         let count = |machines: Option<Machines<'_>>| machines.map_or(0, |all| all.count());
         Some((

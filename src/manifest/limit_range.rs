@@ -39,10 +39,9 @@ impl<'t> ObjectSet<'t> {
     ) -> Option<Node<'t>> {
         let ranges = self.limit_ranges(namespace).take(MAX_RANGES);
         let items = ranges.filter_map(|range| range.root.at("/spec/limits"));
-        let mut items = items.flat_map(Node::items).filter(|item| {
-            item.get("type")
-                .is_some_and(|kind| kind.text() == "Container")
-        });
+        let mut items = items
+            .flat_map(Node::items)
+            .filter(|item| item.has_text("type", "Container"));
         items.find_map(|item| {
             let mut lists = fields.iter().filter_map(|field| item.get(field));
             lists.find_map(|list| list.get(resource))

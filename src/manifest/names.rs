@@ -73,8 +73,7 @@ impl<'s, 't> Graph<'s, 't> {
 
     /// Adds each `hostPort`, and every port of a pod that uses the host network.
     fn of_host_ports(self, workload: Workload<'s, 't>, out: &mut Vec<Address<'t>>) {
-        let network = workload.pod.spec.get("hostNetwork");
-        let is_in_network = network.and_then(Node::as_bool) == Some(true);
+        let is_in_network = workload.pod.spec.is_true("hostNetwork");
         let ports = workload
             .pod
             .containers()
@@ -121,7 +120,7 @@ impl<'s, 't> Graph<'s, 't> {
         };
         for container in workload.pod.containers() {
             for variable in items(container.node, "env") {
-                let name = variable.get("name").map(Node::text).unwrap_or_default();
+                let name = variable.text_or_empty("name");
                 let value = variable
                     .get("value")
                     .filter(|_| DECLARING_VARIABLES.contains(&&*name));
@@ -226,7 +225,7 @@ fn number(node: Node<'_>, key: &str) -> Option<u16> {
 }
 
 fn items<'t>(node: Node<'t>, list: &str) -> impl Iterator<Item = Node<'t>> + use<'t> {
-    node.get(list).into_iter().flat_map(Node::items)
+    node.items_at(list)
 }
 
 /// Splits `name`, `name.namespace` or `name.namespace.svc`, as resolved from `namespace`.

@@ -137,13 +137,12 @@ impl<'t> PodChecker<'_, 't> {
 
     /// Returns whether the pod runs on Windows, which exempts it from Linux-only controls.
     fn is_for_windows(&self) -> bool {
-        let name = self.pod.spec.at("/os/name").map(Node::text);
-        self.minor >= 25 && name.as_deref() == Some("windows")
+        self.minor >= 25 && self.pod.spec.has_text("/os/name", "windows")
     }
 
     /// Returns whether the pod has a user namespace, which exempts it from some controls on root.
     fn has_own_users(&self) -> bool {
-        let shares = self.pod.spec.get("hostUsers").and_then(Node::as_bool);
+        let shares = self.pod.spec.bool_at("hostUsers");
         self.minor >= 35 && shares == Some(false)
     }
 

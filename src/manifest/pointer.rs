@@ -71,7 +71,7 @@ mod tests {
         let text = "{a: {x: {b: 1}, y: {c: 2}}, l: [{b: 3}, {b: 4}]}";
         let mut tree = Tree::default();
         tree.parse(text, Syntax::Yaml);
-        let document = tree.documents(text).next().expect("there is one");
+        let document = tree.documents().next().expect("there is one");
         let root = document.root().expect("it says something");
         for (pointer, expected) in [
             ("/a/*/b", &["1"][..]),

@@ -134,7 +134,7 @@ mod table {
 pub(super) fn roles_of(set: &ObjectSet<'_>) -> Vec<(usize, WorkloadRole)> {
     let mut found = Vec::new();
     let own = &set.cluster.roles[..];
-    for (index, object) in set.objects.iter().enumerate() {
+    for (index, object) in set.indexed() {
         let first = found.len();
         let add = |role| found.push((index, role));
         match set.workload(index) {
@@ -164,7 +164,7 @@ fn of_workload(
         workload.is_long_running() && matches!(container.role, Role::Regular | Role::Sidecar)
     });
     containers.filter_map(move |container| {
-        let image = container.node.get("image")?.text();
+        let image = container.image?.text();
         let own = own_image(&image, own);
         match own.or_else(|| role_of_image(&image))? {
             WorkloadRole::Registry if is_proxy(container.node) => Some(WorkloadRole::ImageMirror),
@@ -182,7 +182,7 @@ fn is_for_another(workload: Workload<'_, '_>, image: &str) -> bool {
     let path = ImageReference::parse(image).map(|image| image.path);
     let is_one = |proxy: &&str| path.is_some_and(|path| is_end(proxy, path));
     let is_program = |container: &Container<'_>| {
-        let image = container.node.get("image").map(Node::text);
+        let image = container.node.text_at("image");
         container.role == Role::Regular
             && image.is_some_and(|image| role_of_image(&image).is_none())
     };
@@ -359,7 +359,7 @@ fn is_segment(wanted: &str, segment: &str) -> bool {
 
 /// Returns whether a registry is configured as a pull-through cache (distribution's `proxy.remoteurl`).
 fn is_proxy(container: Node<'_>) -> bool {
-    let variables = container.get("env").into_iter().flat_map(Node::items);
+    let variables = container.items_at("env");
     let mut names = variables.filter_map(|variable| variable.get("name"));
     names.any(|name| name.text() == "REGISTRY_PROXY_REMOTEURL")
 }

@@ -34,8 +34,7 @@ impl<'t> Selector<'t> {
         let node = node.filter(|node| node.kind() == Kind::Mapping)?;
         let labels = node.get("matchLabels").into_iter().flat_map(equalities);
         let mut requirements: Vec<_> = labels.collect();
-        let expressions = node.get("matchExpressions");
-        for expression in expressions.into_iter().flat_map(Node::items) {
+        for expression in node.items_at("matchExpressions") {
             requirements.push(Requirement::new(expression)?);
         }
         Some(Self { requirements })
@@ -154,8 +153,7 @@ impl<'t> Requirement<'t> {
             "DoesNotExist" => Operator::DoesNotExist,
             _ => return None,
         };
-        let values = expression.get("values").into_iter().flat_map(Node::items);
-        let values: Vec<_> = values.map(Node::text).collect();
+        let values: Vec<_> = expression.items_at("values").map(Node::text).collect();
         let wants_values = matches!(operator, Operator::In | Operator::NotIn);
         (wants_values != values.is_empty()).then_some(Self {
             key: expression.get("key")?.text(),
@@ -190,18 +188,14 @@ mod tests {
     fn chooses(text: &str, plain: bool, labels: &[(&str, &str)]) -> bool {
         let mut tree = Tree::default();
         tree.parse(text, Syntax::Yaml);
-        let node = tree
-            .documents(text)
-            .next()
-            .and_then(|document| document.root());
+        let node = tree.root();
         let selector = if plain {
             Selector::of_map(node)
         } else {
             Selector::new(node)
         };
         let label = |key: &str| {
-            let mut labels = labels.iter();
-            let label = labels.find(|(other, _)| *other == key);
+            let label = labels.iter().find(|(other, _)| *other == key);
             label.map(|(_, value)| Cow::Borrowed(*value))
         };
         selector.is_some_and(|selector| selector.matches(label))

@@ -65,7 +65,7 @@ impl Resource {
         tree.parse(&output.text, Syntax::Yaml);
         let tree = Arc::new(tree);
         let mut resources = Vec::new();
-        let documents = tree.documents(&output.text).enumerate();
+        let documents = tree.documents().enumerate();
         for (index, document) in documents.filter(|(_, document)| document.error().is_none()) {
             let objects = objects(SourceId::default(), document, None)
                 .into_iter()
@@ -110,7 +110,7 @@ impl Resource {
     /// The mapping that holds the object.
     #[must_use]
     pub fn root(&self) -> Option<Node<'_>> {
-        let document = self.tree.document(&self.output().text, self.position.0)?;
+        let document = self.tree.document(self.position.0)?;
         Some(
             objects(SourceId::default(), document, None)
                 .get(self.position.1)?

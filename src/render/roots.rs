@@ -314,7 +314,7 @@ impl Renderer<'_> {
         let text = self.text(file);
         let mut tree = Tree::default();
         tree.parse(&text, Syntax::Yaml);
-        let Some(root) = tree.documents(&text).find_map(|document| document.root()) else {
+        let Some(root) = tree.documents().find_map(|document| document.root()) else {
             return Listing::default();
         };
         let entries = [

@@ -68,13 +68,10 @@ pub(super) fn metadata<'v>(object: &'v Value, field: &str, key: &str) -> &'v str
 pub(super) fn parse(files: &dyn ProjectFiles, text: &str, origin: OriginId) -> Option<Value> {
     let mut tree = Tree::default();
     tree.parse(text, Syntax::Yaml);
-    if tree
-        .documents(text)
-        .any(|document| document.error().is_some())
-    {
+    if tree.documents().any(|document| document.error().is_some()) {
         return None;
     }
-    let Some(root) = tree.documents(text).find_map(|document| document.root()) else {
+    let Some(root) = tree.documents().find_map(|document| document.root()) else {
         return Some(Value::plain("null", origin));
     };
     let mut value = Builder::new(files, Options::default())

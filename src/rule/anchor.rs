@@ -1,13 +1,13 @@
-//! What a rule points at.
+//! The characters that a violation marks.
 
 use crate::manifest::{Setting, written};
 use crate::span::Span;
 use crate::yaml::{Kind, Node};
 
-/// What a rule points at.
+/// The part of a node that a violation marks.
 #[derive(Clone, Copy, Debug)]
 pub enum Anchor<'f, 't> {
-    /// The key that leads to the node: the field is not wanted, or wrong as a whole.
+    /// The node's key. Use it if the whole field is unwanted or wrong.
     Key(Node<'t>),
     /// The value: a scalar itself, the key of a mapping or sequence.
     Value(Node<'t>),
@@ -60,7 +60,7 @@ impl<'f, 't> Anchor<'f, 't> {
         missing.map_or(Self::Value(node), |field| Self::missing(node, field))
     }
 
-    /// What says a setting of a component.
+    /// The place where a component's setting is written.
     #[must_use]
     pub fn of_setting(setting: &Setting<'t>) -> Self {
         match setting.span {
@@ -72,7 +72,7 @@ impl<'f, 't> Anchor<'f, 't> {
         }
     }
 
-    /// The first `len` bytes of a scalar that reads `text`; all of it where it is written with escapes.
+    /// The first `len` bytes of `text` in a scalar, or the whole scalar if it has escapes.
     #[must_use]
     pub fn start_of(node: Node<'t>, text: &str, len: usize) -> Self {
         let at = node.raw().find(text).filter(|_| len <= text.len());
@@ -125,14 +125,14 @@ impl<'f, 't> Anchor<'f, 't> {
         Self::Bytes { node, span }
     }
 
-    /// The last `len` bytes of a scalar that reads `text`; all of it where it is written with escapes.
+    /// The last `len` bytes of `text` in a scalar, or the whole scalar if it has escapes.
     #[must_use]
     pub fn end_of(node: Node<'t>, text: &str, len: usize) -> Self {
         let at = node.raw().find(text).filter(|_| len <= text.len());
         Self::part(node, at.map(|at| at + text.len() - len), len)
     }
 
-    /// A part of the text that a scalar stands for; all of the scalar where it is written otherwise.
+    /// A part of a scalar's decoded `text`, or the whole scalar if that part is not written literally.
     #[must_use]
     pub fn within(value: Node<'t>, text: &str, part: Span) -> Self {
         match written(value, text, part) {
@@ -154,8 +154,7 @@ impl<'f, 't> Anchor<'f, 't> {
 
     /// The bytes to mark, on one line.
     ///
-    /// A scalar marks itself; a mapping or sequence the key that leads to it, and without one its `name` key or its first
-    /// key; an empty value its key.
+    /// A scalar marks itself. An empty value, a mapping or a list marks its key; without one, its `name` key or first key.
     #[must_use]
     pub fn span(&self) -> Span {
         let (node, span) = match *self {

@@ -1,4 +1,4 @@
-//! The schemas and expressions of a declared rule, and what their failures say.
+//! Compiles the schemas and expressions of a declared rule, and turns their failures into violations.
 
 use std::sync::Arc;
 
@@ -8,35 +8,35 @@ use super::condition::Condition;
 use super::file::DeclaredFix;
 use super::plan::Plan;
 use super::scope::Scope;
-use super::{Anchor, Case, Fault, RuleFile, Subject, When, message};
+use super::{Anchor, Case, RuleError, RuleFile, Subject, When, message};
 use crate::finding::Violation;
 use crate::json_schema::{Failure, FailureKind, Schema};
 use crate::value::pattern::Pattern;
 use crate::value::placeholder;
 use crate::yaml::{Kind, Node};
 
-/// What a declared rule asks: its own schema and expression, and those of its cases.
+/// The assertions of a declared rule and of its cases.
 #[derive(Debug)]
 pub(super) struct Assertions {
     pub(super) all: Vec<Assertion>,
-    /// Cases that ask nothing, by their place, for what fails the rule's own question.
+    /// The index and scope of each case without an assertion. These cases classify failures of the rule's own.
     variants: Vec<(usize, Scope)>,
 }
 
 /// One schema or expression.
 #[derive(Debug)]
 pub(super) struct Assertion {
-    /// The case it belongs to, by its place; `None` for the rule's own.
+    /// The index of its case; `None` for the rule's own.
     case: Option<usize>,
     /// Where the case applies.
     scope: Option<Scope>,
-    /// What a good target satisfies, parameters put in; anything for an expression.
+    /// The schema, with parameters substituted; `true` for an expression.
     pub(super) schema: Value,
     /// Set when a plan cannot express it.
     pub(super) beyond_plan: Option<BeyondPlan>,
 }
 
-/// What judges one target at a time.
+/// An assertion that is evaluated separately for each target.
 #[derive(Debug)]
 pub(super) enum BeyondPlan {
     Schema(Box<Schema>),
@@ -44,7 +44,7 @@ pub(super) enum BeyondPlan {
 }
 
 impl BeyondPlan {
-    /// Every place at which the target is not as it should be.
+    /// Returns the places at which the target fails.
     pub(super) fn failures<'t>(&self, subject: &Subject<'_, 't>) -> Vec<Failure<'t>> {
         match self {
             Self::Schema(schema) => schema.failures(subject.node),
@@ -58,15 +58,15 @@ impl BeyondPlan {
 }
 
 impl Assertions {
-    /// Reads the schemas; `None` for a rule that has none, which is then a coded one.
-    pub(super) fn new(file: &RuleFile) -> Result<Option<Self>, Fault> {
-        check_words(file)?;
+    /// Compiles the assertions; `None` if the rule has none.
+    pub(super) fn new(file: &RuleFile) -> Result<Option<Self>, RuleError> {
+        validate_templates(file)?;
         file.fix.as_ref().map_or(Ok(()), DeclaredFix::validate)?;
         let mut assertions = Self {
             all: Vec::new(),
             variants: Vec::new(),
         };
-        for (schema, beyond_plan) in questions(file, &file.assert, &file.cel)? {
+        for (schema, beyond_plan) in compile_assertions(file, &file.assert, &file.cel)? {
             assertions.all.push(Assertion {
                 case: None,
                 scope: None,
@@ -75,17 +75,18 @@ impl Assertions {
             });
         }
         for (index, (name, case)) in file.cases.0.iter().enumerate() {
-            let below = |fault: Fault| fault.below(&place_of_case(name));
+            let below = |fault: RuleError| fault.below(&case_pointer(name));
             case.fix
                 .as_ref()
                 .map_or(Ok(()), DeclaredFix::validate)
                 .map_err(below)?;
             let scope = || Scope::of_case(case).map_err(below);
-            let questions = questions(file, &case.assert, &case.cel).map_err(below)?;
-            if questions.is_empty() {
+            let compile_assertions =
+                compile_assertions(file, &case.assert, &case.cel).map_err(below)?;
+            if compile_assertions.is_empty() {
                 assertions.variants.push((index, scope()?));
             }
-            for (schema, beyond_plan) in questions {
+            for (schema, beyond_plan) in compile_assertions {
                 assertions.all.push(Assertion {
                     case: Some(index),
                     scope: Some(scope()?),
@@ -97,7 +98,7 @@ impl Assertions {
         Ok((!assertions.all.is_empty()).then_some(assertions))
     }
 
-    /// The violation that a failure of one of the schemas is, unless what was judged is not known.
+    /// Turns a failure into a violation, unless the failing value is unknown.
     pub(super) fn violation<'t>(
         &self,
         file: &RuleFile,
@@ -114,20 +115,20 @@ impl Assertions {
         };
         let case = assertion.case.or_else(variant);
         let case = case.and_then(|index| file.cases.0.get(index));
-        Some(worded(file, case, subject, failure))
+        Some(build_violation(file, case, subject, failure))
     }
 }
 
 impl Assertion {
-    /// Whether an object of this kind can be meant.
-    pub(super) fn holds_kind(&self, subject: &Subject<'_, '_>) -> bool {
+    /// Whether it can apply to an object of this kind.
+    pub(super) fn matches_kind(&self, subject: &Subject<'_, '_>) -> bool {
         let object = subject.object.map(|(_, object)| object);
         self.scope
             .as_ref()
-            .is_none_or(|scope| scope.holds_kind(object))
+            .is_none_or(|scope| scope.matches_kind(object))
     }
 
-    /// Why an expression is neither true nor false of the target.
+    /// Why the expression cannot be evaluated on the target.
     pub(super) fn trouble(&self, subject: &Subject<'_, '_>) -> Option<String> {
         match &self.beyond_plan {
             Some(BeyondPlan::Condition(condition)) if self.holds(subject) => {
@@ -142,76 +143,76 @@ impl Assertion {
     }
 }
 
-/// What a rule or one of its cases asks of a target: that it satisfies a schema, parameters put in, and that an expression is true.
-fn questions(
+/// Compiles the `assert` and the `cel` of a rule or case.
+fn compile_assertions(
     file: &RuleFile,
     assert: &Option<Value>,
     cel: &Option<String>,
-) -> Result<Vec<(Value, Option<BeyondPlan>)>, Fault> {
-    let mut questions = Vec::new();
+) -> Result<Vec<(Value, Option<BeyondPlan>)>, RuleError> {
+    let mut compile_assertions = Vec::new();
     if let Some(schema) = assert {
-        let fault = |why| Fault::at("/assert", why);
+        let fault = |why| RuleError::at("/assert", why);
         let schema = with_params(schema, file).map_err(fault)?;
         let beyond_plan = if Plan::expresses(&schema) {
             None
         } else {
-            let why = |why| fault(format!("that is no JSON Schema: {why}"));
+            let why = |why| fault(format!("invalid JSON Schema: {why}"));
             let compiled = Schema::new(&schema).map_err(why)?;
             Some(BeyondPlan::Schema(Box::new(compiled)))
         };
-        questions.push((schema, beyond_plan));
+        compile_assertions.push((schema, beyond_plan));
     }
     if let Some(text) = cel {
-        let condition = Condition::new(text, file).map_err(|why| Fault::at("/cel", why))?;
+        let condition = Condition::new(text, file).map_err(|why| RuleError::at("/cel", why))?;
         let beyond_plan = BeyondPlan::Condition(Box::new(condition));
-        questions.push((Value::Bool(true), Some(beyond_plan)));
+        compile_assertions.push((Value::Bool(true), Some(beyond_plan)));
     }
-    Ok(questions)
+    Ok(compile_assertions)
 }
 
-/// Refuses names in braces that stand for nothing.
-fn check_words(file: &RuleFile) -> Result<(), Fault> {
-    check_words_at("", &file.message, &file.help)?;
+/// Rejects unknown placeholders.
+fn validate_templates(file: &RuleFile) -> Result<(), RuleError> {
+    validate_templates_at("", &file.message, &file.help)?;
     let mut cases = file.cases.0.iter();
     let check = |(name, case): &(String, Case)| {
-        check_words_at(&place_of_case(name), &case.message, &case.help)
+        validate_templates_at(&case_pointer(name), &case.message, &case.help)
     };
     cases.try_for_each(check)
 }
 
-fn check_words_at(
+fn validate_templates_at(
     place: &str,
     message: &Option<String>,
     help: &Option<String>,
-) -> Result<(), Fault> {
+) -> Result<(), RuleError> {
     let words = [("/message", message), ("/help", help)];
     let mut words = words
         .iter()
         .filter_map(|(name, words)| Some((name, words.as_ref()?)));
     words.try_for_each(|(name, words)| {
-        message::check(words).map_err(|why| Fault::at(*name, why).below(place))
+        message::check(words).map_err(|why| RuleError::at(*name, why).below(place))
     })
 }
 
 /// The JSON pointer to a case.
-fn place_of_case(name: &str) -> String {
+fn case_pointer(name: &str) -> String {
     format!("/cases/{}", name.replace('~', "~0").replace('/', "~1"))
 }
 
-/// Refuses what is no regular expression, in every schema of the file, parameters put in.
-pub(super) fn check_patterns(file: &RuleFile, assertions: &[Assertion]) -> Result<(), Fault> {
-    let place_of = |index: usize| place_of_case(&file.cases.0[index].0);
+/// Rejects invalid regular expressions in any schema of the file.
+pub(super) fn check_patterns(file: &RuleFile, assertions: &[Assertion]) -> Result<(), RuleError> {
+    let place_of = |index: usize| case_pointer(&file.cases.0[index].0);
     for assertion in assertions {
         let place = assertion.case.map(place_of).unwrap_or_default();
-        let checked = all_patterns_are(&assertion.schema);
-        checked.map_err(|why| Fault::at("/assert", why).below(&place))?;
+        let checked = validate_patterns(&assertion.schema);
+        checked.map_err(|why| RuleError::at("/assert", why).below(&place))?;
     }
     check_patterns_of("", file.when.as_ref())?;
     let mut cases = file.cases.0.iter();
-    cases.try_for_each(|(name, case)| check_patterns_of(&place_of_case(name), case.when.as_ref()))
+    cases.try_for_each(|(name, case)| check_patterns_of(&case_pointer(name), case.when.as_ref()))
 }
 
-fn check_patterns_of(place: &str, when: Option<&When>) -> Result<(), Fault> {
+fn check_patterns_of(place: &str, when: Option<&When>) -> Result<(), RuleError> {
     let Some(when) = when else { return Ok(()) };
     let schemas = [
         ("self", &when.this),
@@ -219,30 +220,30 @@ fn check_patterns_of(place: &str, when: Option<&When>) -> Result<(), Fault> {
         ("object", &when.object),
     ];
     for (name, schema) in schemas {
-        let checked = schema.as_ref().map_or(Ok(()), all_patterns_are);
-        checked.map_err(|why| Fault::at(format!("/when/{name}"), why).below(place))?;
+        let checked = schema.as_ref().map_or(Ok(()), validate_patterns);
+        checked.map_err(|why| RuleError::at(format!("/when/{name}"), why).below(place))?;
     }
     Ok(())
 }
 
-fn all_patterns_are(schema: &Value) -> Result<(), String> {
+fn validate_patterns(schema: &Value) -> Result<(), String> {
     if let Some(Value::String(pattern)) = schema.get("pattern") {
         Pattern::check(pattern)?;
     }
     match schema {
-        Value::Object(fields) => fields.values().try_for_each(all_patterns_are),
-        Value::Array(items) => items.iter().try_for_each(all_patterns_are),
+        Value::Object(fields) => fields.values().try_for_each(validate_patterns),
+        Value::Array(items) => items.iter().try_for_each(validate_patterns),
         _ => Ok(()),
     }
 }
 
-/// Whether something else will replace what was judged before Kubernetes sees it.
+/// Whether the failing value is substituted before Kubernetes sees it.
 fn is_unknown(failure: &Failure<'_>) -> bool {
     let names_unknown =
         |entry: Node<'_>| placeholder::is_unknown(&entry.key_text().unwrap_or_default());
     match failure.node.kind() {
         Kind::Scalar => placeholder::is_unknown(&failure.node.text()),
-        // A mapping that a substitution will fill may get the field from it.
+        // A substitution might add the field.
         Kind::Mapping => {
             matches!(failure.why, FailureKind::Missing(_))
                 && failure.node.entries().any(names_unknown)
@@ -251,8 +252,8 @@ fn is_unknown(failure: &Failure<'_>) -> bool {
     }
 }
 
-/// The failure in the rule's words, or in its case's.
-fn worded<'t>(
+/// Builds the violation with the message and help of the case or rule.
+fn build_violation<'t>(
     file: &RuleFile,
     case: Option<&(String, Case)>,
     subject: &Subject<'_, 't>,
@@ -302,7 +303,7 @@ fn with_params(schema: &Value, file: &RuleFile) -> Result<Value, String> {
                 let value = file.params.get(name);
                 value
                     .cloned()
-                    .ok_or_else(|| format!("no parameter is called `{name}`"))?
+                    .ok_or_else(|| format!("unknown parameter `{name}`"))?
             }
             _ => {
                 let fields = fields

@@ -1,4 +1,4 @@
-//! What the rules have found, as far as somebody wants to hear it.
+//! Collects violations and drops those that the configuration disables.
 
 use std::mem;
 
@@ -10,50 +10,49 @@ use crate::finding::{Label, Violation};
 use crate::manifest::ObjectSet;
 use crate::manifest::access::{self, Access};
 
-/// A violation and the rule, by its place among the rules, that found it.
+/// The index of a rule, and one of its violations.
 pub type RuleViolation = (usize, Violation);
 
-/// Whether somebody wants to hear what a rule, by its place, has found.
+/// Decides whether to keep a violation of the rule at an index.
 pub type ViolationFilter<'w> = dyn Fn(usize, &Violation) -> bool + 'w;
 
-/// What was found in a set so far.
+/// The violations of one set.
 pub(super) struct ViolationCollector<'a> {
     pub(super) rules: &'a [Rule],
-    wants: &'a ViolationFilter<'a>,
+    filter: &'a ViolationFilter<'a>,
     found: Vec<RuleViolation>,
 }
 
 impl<'a> ViolationCollector<'a> {
-    /// Nothing so far.
-    pub(super) fn new(rules: &'a [Rule], wants: &'a ViolationFilter<'a>) -> Self {
+    pub(super) fn new(rules: &'a [Rule], filter: &'a ViolationFilter<'a>) -> Self {
         Self {
             rules,
-            wants,
+            filter,
             found: Vec::new(),
         }
     }
 
-    /// Adds what a rule has found, with its help. What is found in a role is kept until its bindings have told it.
+    /// Adds a violation and its help. Those in roles are filtered later, because their bindings need them.
     pub(super) fn add(
         &mut self,
         index: usize,
         violation: Violation,
         subject: Option<&Subject<'_, '_>>,
     ) {
-        if self.is_about_roles(index) || (self.wants)(index, &violation) {
+        if self.is_about_roles(index) || (self.filter)(index, &violation) {
             let violation = self.rules[index].with_help(violation, subject);
             self.found.push((index, violation));
         }
     }
 
-    /// Whether the rule looks at what roles grant. Roles that nobody may change are not told, but who binds one is.
+    /// Whether the rule checks RBAC rules. Managed roles are not reported, but bindings to them are.
     fn is_about_roles(&self, index: usize) -> bool {
         self.rules[index].file.target == Some(Target::RbacRule)
     }
 
-    /// All of it, when every rule was asked about the set.
+    /// Returns the violations after all rules have run.
     pub(super) fn all(mut self, set: &ObjectSet<'_>) -> Vec<RuleViolation> {
-        self.tell_bindings(set);
+        self.report_bindings(set);
         let is_managed = |violation: &Violation| {
             let role = violation.object.and_then(|role| set.objects.get(role));
             role.is_some_and(access::is_managed)
@@ -61,20 +60,20 @@ impl<'a> ViolationCollector<'a> {
         let mut found = mem::take(&mut self.found);
         found.retain(|(index, violation)| {
             !self.is_about_roles(*index)
-                || !is_managed(violation) && (self.wants)(*index, violation)
+                || !is_managed(violation) && (self.filter)(*index, violation)
         });
-        // Of a large set, findings are made beside them.
+        // In a large set, this list is still alive while the findings are built.
         found.shrink_to_fit();
         found
     }
 
-    /// Tells at every binding what was found in the role that it gives, once a rule, for the rules that have a case for it.
-    fn tell_bindings(&mut self, set: &ObjectSet<'_>) {
+    /// Repeats a role's violations at its bindings, once for each rule that has a `bound` case.
+    fn report_bindings(&mut self, set: &ObjectSet<'_>) {
         let mut by_role: FxHashMap<_, Vec<usize>> = FxHashMap::default();
         for (place, (index, violation)) in self.found.iter().enumerate() {
             let rule = &self.rules[*index];
-            let is_meant = self.is_about_roles(*index) && rule.case(BOUND).is_some();
-            if let Some(role) = violation.object.filter(|_| is_meant) {
+            let applies = self.is_about_roles(*index) && rule.case(BOUND).is_some();
+            if let Some(role) = violation.object.filter(|_| applies) {
                 let role = access::name_of(&set.objects[role]);
                 by_role.entry(role).or_default().push(place);
             }
@@ -97,17 +96,17 @@ impl<'a> ViolationCollector<'a> {
             found.sort_unstable();
             found.dedup_by_key(|(rule, _)| *rule);
             for (rule, place) in found {
-                let told = at_binding(set, index, &self.found[place].1);
-                self.add(rule, told, None);
+                let violation = at_binding(set, index, &self.found[place].1);
+                self.add(rule, violation, None);
             }
         }
     }
 }
 
-/// The case of a rule about roles for what a binding gives.
+/// The case for a violation that is repeated at a binding.
 const BOUND: &str = "bound";
 
-/// What was found in a role, at the binding at `index`, which gives it to somebody.
+/// Restates a role's violation for the binding at `index`.
 fn at_binding(set: &ObjectSet<'_>, index: usize, found: &Violation) -> Violation {
     let binding = &set.objects[index];
     let name = binding.root.at("/roleRef/name").unwrap_or(binding.root);

@@ -1,4 +1,4 @@
-//! `cel`: what a good target satisfies, as an expression that may compare its fields.
+//! `cel:` of a rule: an expression that is true for a good target.
 
 use serde_json::Value;
 
@@ -6,10 +6,10 @@ use super::{RuleFile, Subject};
 use crate::cel::{Bindings, Budget, CompileError, Expression, Scope, Truth, Type};
 use crate::schema::{NEWEST, variables};
 
-/// Steps that an expression may take for one target.
+/// The evaluation budget for one target.
 const STEPS: u64 = 20_000;
 
-/// An expression that is true or false of a target, and the parameters that it may name.
+/// A boolean expression and the parameters that it can use.
 #[derive(Debug)]
 pub(super) struct Condition {
     expression: Expression,
@@ -36,24 +36,24 @@ impl Condition {
         };
         match expression.type_in(scope).map_err(why)? {
             Type::Bool | Type::Dyn => Ok(Self { expression, params }),
-            _ => Err("an expression of a rule is true or false, and this is neither".to_owned()),
+            _ => Err("the expression must be true or false".to_owned()),
         }
     }
 
-    /// Whether it is false of the target. Where a field is not there that it compares, or nobody knows its value yet, it is not.
+    /// Whether it is false for the target. Missing fields and unknown values never fail.
     pub(super) fn fails(&self, subject: &Subject<'_, '_>) -> bool {
-        self.judge(subject) == Truth::False
+        self.evaluate(subject) == Truth::False
     }
 
-    /// Why it is neither true nor false of the target, such as a field that is not there.
+    /// Why it cannot be evaluated on the target, such as a missing field.
     pub(super) fn trouble(&self, subject: &Subject<'_, '_>) -> Option<String> {
-        match self.judge(subject) {
+        match self.evaluate(subject) {
             Truth::Error(why) => Some(why),
             _ => None,
         }
     }
 
-    fn judge(&self, subject: &Subject<'_, '_>) -> Truth {
+    fn evaluate(&self, subject: &Subject<'_, '_>) -> Truth {
         let known = variables();
         let as_written = known.named("dyn");
         let mut bindings = Bindings::new(&known.shapes);
@@ -78,9 +78,7 @@ impl Condition {
 
 fn why(refusal: CompileError) -> String {
     match refusal {
-        CompileError::Refused(words) => format!("that is no expression: {words}"),
-        CompileError::Unsupported => {
-            "this expression is longer or deeper than what is read".to_owned()
-        }
+        CompileError::Refused(words) => format!("invalid expression: {words}"),
+        CompileError::Unsupported => "the expression is too long or too deeply nested".to_owned(),
     }
 }

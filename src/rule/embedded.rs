@@ -1,17 +1,17 @@
-//! The rules that come with seaworthy, as `build.rs` packed them.
+//! The built-in rules, which `build.rs` embeds.
 
 use serde::Deserialize;
 
 use super::{RuleFile, read};
 
-/// A rule's file, and where it stood.
+/// A rule file with its ID and group.
 #[derive(Clone, Debug, Deserialize)]
 pub struct Embedded {
     /// The name of the file.
     pub id: String,
-    /// The name of the folder.
+    /// The name of the directory.
     pub group: String,
-    /// The file, without the page.
+    /// The file, without documentation and examples.
     pub file: RuleFile,
 }
 
@@ -21,13 +21,13 @@ const PAGES: &[(&str, &str, &str)] = include!(concat!(env!("OUT_DIR"), "/pages.r
 /// Every rule, sorted by id.
 ///
 /// # Errors
-/// Never in a binary that was built whole: `build.rs` has read the same data.
+/// Only if the binary is damaged: `build.rs` has validated the data.
 pub fn all() -> Result<Vec<Embedded>, String> {
     let packed = include_str!(concat!(env!("OUT_DIR"), "/rules.json"));
     serde_json::from_str(packed).map_err(|error| format!("the built-in rules are damaged: {error}"))
 }
 
-/// Whether the rule with this id comes with seaworthy.
+/// Whether a built-in rule has this ID.
 #[must_use]
 pub fn has(id: &str) -> bool {
     place(id).is_ok()
@@ -40,12 +40,12 @@ pub fn at_path(path: &std::path::Path) -> Option<(&'static str, &'static str)> {
     path.parent()?.ends_with(group).then_some((group, id))
 }
 
-/// The place of a rule among the pages.
+/// The index of a rule in `PAGES`.
 fn place(id: &str) -> Result<usize, usize> {
     PAGES.binary_search_by(|(other, ..)| (*other).cmp(id))
 }
 
-/// The file of a rule, whole: with its page and its examples.
+/// Returns a rule file with its documentation and examples.
 ///
 /// # Errors
 /// When there is no such rule.

@@ -1,4 +1,4 @@
-//! All wanted rules on the objects of a set. The seam between rules and what judges their schemas.
+//! Runs the selected rules on a set.
 
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 
@@ -17,7 +17,7 @@ use crate::yaml::KeySet;
 /// API version and kind.
 type KindName = (Box<str>, Box<str>);
 
-/// The wanted rules, prepared for every kind of object that was met.
+/// The selected rules, prepared for each kind when it first occurs.
 #[derive(Debug)]
 pub struct Engine<'r> {
     rules: &'r [Rule],
@@ -35,25 +35,25 @@ struct KindRules<'r> {
 #[derive(Debug)]
 struct TargetRules<'r> {
     plan: Plan,
-    /// What each schema of the plan belongs to.
+    /// The owner of each schema in the plan.
     schemas: Vec<Declared<'r>>,
-    /// What the plan cannot express.
+    /// The assertions that the plan cannot express.
     beyond_plan: Vec<Declared<'r>>,
     coded: Vec<(usize, &'r Scope, Check)>,
 }
 
-/// One schema, and whose it is.
+/// An assertion and its rule.
 #[derive(Debug)]
 struct Declared<'r> {
-    /// The place of the rule.
+    /// The index of the rule.
     rule: usize,
     scope: &'r Scope,
     assertions: &'r Assertions,
     assertion: &'r Assertion,
 }
 
-/// What is still to be asked about the objects of one kind.
-struct Waiting<'s, 't, 'r> {
+/// The targets of one kind that are not checked yet.
+struct Batches<'s, 't, 'r> {
     rules: Arc<KindRules<'r>>,
     /// By target.
     subjects: [Vec<Subject<'s, 't>>; TARGETS],
@@ -62,11 +62,11 @@ struct Waiting<'s, 't, 'r> {
 /// How many targets there are.
 const TARGETS: usize = Target::Component as usize + 1;
 
-/// How many subjects of one kind are judged together.
-const TOGETHER: usize = 64;
+/// The number of targets that are checked together.
+const BATCH_SIZE: usize = 64;
 
 impl<'r> Engine<'r> {
-    /// Prepares the wanted rules, by their place.
+    /// Prepares the rules at these indices.
     #[must_use]
     pub fn new(rules: &'r [Rule], wanted: Vec<usize>) -> Self {
         Self {
@@ -76,48 +76,48 @@ impl<'r> Engine<'r> {
         }
     }
 
-    /// Everything the rules have to say about a set that somebody wants to hear.
+    /// Returns the violations in a set that pass the filter.
     #[must_use]
-    pub fn check(&self, set: &ObjectSet<'_>, wants: &ViolationFilter<'_>) -> Vec<RuleViolation> {
-        let mut heard = ViolationCollector::new(self.rules, wants);
+    pub fn check(&self, set: &ObjectSet<'_>, filter: &ViolationFilter<'_>) -> Vec<RuleViolation> {
+        let mut collector = ViolationCollector::new(self.rules, filter);
         let mut run = Run::default();
         let samples = one_of_each_kind(set);
-        let mut kinds: FxHashMap<_, Waiting<'_, '_, 'r>> = FxHashMap::default();
+        let mut kinds: FxHashMap<_, Batches<'_, '_, 'r>> = FxHashMap::default();
         for_each_subject(set, |subject| {
             let object = subject.object.map(|(_, object)| object);
             let name = object.map(|object| (&*object.api_version, &*object.kind));
-            let kind = kinds.entry(name).or_insert_with(|| Waiting {
+            let kind = kinds.entry(name).or_insert_with(|| Batches {
                 rules: self.rules_for(name.unwrap_or_default()),
                 subjects: Default::default(),
             });
             let slot = subject.target() as usize;
             kind.subjects[slot].push(*subject);
-            if kind.subjects[slot].len() == TOGETHER {
-                self.check_waiting(kind, slot, &samples, &mut run, &mut heard);
+            if kind.subjects[slot].len() == BATCH_SIZE {
+                self.check_batch(kind, slot, &samples, &mut run, &mut collector);
             }
         });
         for kind in kinds.values_mut() {
             for slot in 0..kind.subjects.len() {
-                self.check_waiting(kind, slot, &samples, &mut run, &mut heard);
+                self.check_batch(kind, slot, &samples, &mut run, &mut collector);
             }
         }
-        self.check_set(set, &samples, &mut heard);
-        heard.all(set)
+        self.check_set(set, &samples, &mut collector);
+        collector.all(set)
     }
 
-    /// The rules for the objects of a kind; of a document as such, for the kind without a name.
+    /// Returns the rules for a kind. Documents have the empty kind.
     fn rules_for(&self, (api_version, kind): (&str, &str)) -> Arc<KindRules<'r>> {
         let mut kinds = self.kinds.lock().unwrap_or_else(PoisonError::into_inner);
         let name = (api_version.into(), kind.into());
         kinds.entry(name).or_default().clone()
     }
 
-    /// Everything the rules about whole sets have to say.
+    /// Runs the rules that check a whole set.
     fn check_set(
         &self,
         set: &ObjectSet<'_>,
         samples: &[&Object],
-        heard: &mut ViolationCollector<'_>,
+        collector: &mut ViolationCollector<'_>,
     ) {
         let mut keys = KeySet::default();
         for documents in set.documents.chunk_by(|one, other| one.0 == other.0) {
@@ -128,9 +128,9 @@ impl<'r> Engine<'r> {
         let mut sink = Sink::default();
         for &index in &self.wanted {
             let rule = &self.rules[index];
-            let is_meant = || {
-                let holds = |it: &CompiledRule| it.scope.holds_version(&set.cluster);
-                rule.file.kubernetes.is_none() || rule.judging().is_ok_and(holds)
+            let applies = || {
+                let holds = |it: &CompiledRule| it.scope.matches_version(&set.cluster);
+                rule.file.kubernetes.is_none() || rule.compiled().is_ok_and(holds)
             };
             let context = SetContext {
                 set,
@@ -138,42 +138,40 @@ impl<'r> Engine<'r> {
                 sink: &sink,
             };
             match rule.check {
-                Some(Check::Set(check))
-                    if rule.needs.might_be_met(&keys, samples) && is_meant() =>
-                {
+                Some(Check::Set(check)) if rule.needs.might_be_met(&keys, samples) && applies() => {
                     check(&context)
                 }
-                None if !rule.file.flags.is_empty() && is_meant() => {
+                None if !rule.file.flags.is_empty() && applies() => {
                     super::flags::check(&context, &rule.file.flags)
                 }
                 _ => continue,
             }
             for violation in sink.drain() {
-                heard.add(index, violation, None);
+                collector.add(index, violation, None);
             }
         }
     }
 
-    /// Everything the rules have to say about the subjects that wait in a slot.
-    fn check_waiting<'t>(
+    /// Checks one batch and empties it.
+    fn check_batch<'t>(
         &self,
-        kind: &mut Waiting<'_, 't, 'r>,
+        kind: &mut Batches<'_, 't, 'r>,
         slot: usize,
         samples: &[&Object],
         run: &mut Run<'t>,
-        heard: &mut ViolationCollector<'_>,
+        collector: &mut ViolationCollector<'_>,
     ) {
         let subjects = &mut kind.subjects[slot];
         let Some(first) = subjects.first() else {
             return;
         };
         let rules = kind.rules.by_target[slot].get_or_init(|| self.prepare(first));
-        check_declared(rules, subjects, run, heard);
-        check_coded(rules, subjects, samples, heard);
+        check_declared(rules, subjects, run, collector);
+        check_coded(rules, subjects, samples, collector);
         subjects.clear();
     }
 
-    /// Gathers the rules that look at such targets in objects of such a kind.
+    /// Collects the rules for the subject's target and kind.
     fn prepare(&self, subject: &Subject<'_, '_>) -> TargetRules<'r> {
         let object = subject.object.map(|(_, object)| object);
         let mut schemas = Vec::new();
@@ -184,7 +182,7 @@ impl<'r> Engine<'r> {
             if rule.file.target != Some(subject.target()) || !rule.kinds.hold(object) {
                 continue;
             }
-            let Ok(CompiledRule { scope, logic }) = rule.judging() else {
+            let Ok(CompiledRule { scope, logic }) = rule.compiled() else {
                 continue;
             };
             match logic {
@@ -192,7 +190,7 @@ impl<'r> Engine<'r> {
                 Logic::Flags => {}
                 Logic::Declared(assertions) => {
                     let all = assertions.all.iter();
-                    for assertion in all.filter(|assertion| assertion.holds_kind(subject)) {
+                    for assertion in all.filter(|assertion| assertion.matches_kind(subject)) {
                         let list = if assertion.beyond_plan.is_some() {
                             &mut beyond_plan
                         } else {
@@ -212,7 +210,7 @@ impl<'r> Engine<'r> {
             .iter()
             .enumerate()
             .map(|(id, declared)| (id as u32, &declared.assertion.schema));
-        let plan = Plan::new(numbered).unwrap_or_else(|_| Plan::of_nothing());
+        let plan = Plan::new(numbered).unwrap_or_else(|_| Plan::without_checks());
         TargetRules {
             plan,
             schemas,
@@ -222,41 +220,40 @@ impl<'r> Engine<'r> {
     }
 }
 
-/// Asks what schemas and expressions ask.
+/// Evaluates schemas and expressions.
 fn check_declared<'t>(
     rules: &TargetRules<'_>,
     subjects: &[Subject<'_, 't>],
     run: &mut Run<'t>,
-    heard: &mut ViolationCollector<'_>,
+    collector: &mut ViolationCollector<'_>,
 ) {
     for subject in subjects {
-        run.judge(&rules.plan, subject.node, subject.inherited());
+        run.evaluate(&rules.plan, subject.node, subject.inherited());
         for (schema, failure) in run.failures.drain(..) {
             let declared = &rules.schemas[schema as usize];
-            if declared.scope.holds_in_kind(subject) {
-                add_failure(declared, subject, &failure, heard);
+            if declared.scope.matches_target(subject) {
+                add_failure(declared, subject, &failure, collector);
             }
         }
     }
     for declared in &rules.beyond_plan {
-        let Some(judge) = &declared.assertion.beyond_plan else {
+        let Some(matcher) = &declared.assertion.beyond_plan else {
             continue;
         };
-        let meant = |subject: &&Subject<'_, 't>| declared.scope.holds_in_kind(subject);
+        let meant = |subject: &&Subject<'_, 't>| declared.scope.matches_target(subject);
         for subject in subjects.iter().filter(meant) {
-            for failure in judge.failures(subject) {
-                add_failure(declared, subject, &failure, heard);
+            for failure in matcher.failures(subject) {
+                add_failure(declared, subject, &failure, collector);
             }
         }
     }
 }
 
-/// Adds what a failure of a schema is to its rule.
 fn add_failure<'t>(
     declared: &Declared<'_>,
     subject: &Subject<'_, 't>,
     failure: &Failure<'t>,
-    heard: &mut ViolationCollector<'_>,
+    collector: &mut ViolationCollector<'_>,
 ) {
     let Declared {
         rule,
@@ -264,26 +261,26 @@ fn add_failure<'t>(
         assertion,
         ..
     } = declared;
-    let file = &heard.rules[*rule].file;
+    let file = &collector.rules[*rule].file;
     if let Some(violation) = assertions.violation(file, assertion, subject, failure) {
-        heard.add(*rule, violation, Some(subject));
+        collector.add(*rule, violation, Some(subject));
     }
 }
 
-/// Asks one rule after the other about all subjects: the code of all rules together is larger than what a processor keeps at hand.
+/// Runs each rule on the whole batch before the next, because all rules together exceed the instruction cache.
 fn check_coded(
     rules: &TargetRules<'_>,
     subjects: &[Subject<'_, '_>],
     samples: &[&Object],
-    heard: &mut ViolationCollector<'_>,
+    collector: &mut ViolationCollector<'_>,
 ) {
     let mut sink = Sink::default();
     for (index, scope, check) in &rules.coded {
-        let rule = &heard.rules[*index];
+        let rule = &collector.rules[*index];
         let params = rule.params();
         for subject in subjects {
             let keys = subject.node.keys_of_text();
-            if rule.needs.might_be_met(keys, samples) && scope.holds_in_kind(subject) {
+            if rule.needs.might_be_met(keys, samples) && scope.matches_target(subject) {
                 check.call(
                     SetContext {
                         set: subject.set,
@@ -293,7 +290,7 @@ fn check_coded(
                     subject,
                 );
                 for violation in sink.drain() {
-                    heard.add(*index, violation, Some(subject));
+                    collector.add(*index, violation, Some(subject));
                 }
             }
         }

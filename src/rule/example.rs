@@ -3,16 +3,16 @@
 use crate::finding::Severity;
 use crate::span::Span;
 
-/// What an example says must be found at one place.
+/// A finding or label that an example expects.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Expected {
     /// The bytes marked.
     pub span: Span,
-    /// `^` for the place a finding points at, `-` for a label of it.
+    /// `^` marks a finding, and `-` a label.
     pub is_label: bool,
     /// Written in front of the message (`info: …`) when it is lower than the rule's.
     pub severity: Option<Severity>,
-    /// The message, or the label's word.
+    /// The message of the finding or label.
     pub message: String,
 }
 
@@ -30,13 +30,13 @@ pub fn expected(text: &str) -> Vec<Expected> {
     expected
 }
 
-/// Whether a line is nothing but a mark of the one above it.
+/// Whether a line only marks the line above it.
 #[must_use]
 pub fn is_mark(line: &str) -> bool {
     marks(line).is_some()
 }
 
-/// A comment of carets or dashes: columns, counted in bytes, and words.
+/// A comment with carets or dashes. Columns are in bytes.
 struct Marks<'t> {
     start: usize,
     end: usize,

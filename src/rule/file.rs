@@ -1,6 +1,6 @@
-//! The text of a rule: one YAML file, the same for a declared and a coded rule.
+//! The format of a rule file. The doc comments here are also the descriptions in its JSON Schema.
 //!
-//! `build.rs` reads this module too, so that a rule that does not load does not build.
+//! `build.rs` includes this module, so an invalid rule file fails the build.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -13,42 +13,42 @@ use serde_json::Value;
 use crate::finding::{ApiServerAction, ProblemKind, Severity};
 use crate::manifest::{Program, Role};
 
-/// A rule as its author wrote it. The id is the file's name, the group its folder's.
+/// A rule. Its ID is the name of the file, and its group the name of the directory.
 #[derive(Clone, Debug, Deserialize, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
 pub struct RuleFile {
-    /// One sentence without a full stop: what is wrong.
+    /// The title: the problem in a few words, without a full stop.
     pub summary: String,
     /// The highest severity of any of its cases.
     pub severity: Severity,
-    /// Whether it runs without being asked for.
+    /// Whether it is enabled by default.
     pub default: Default,
-    /// The version that brought it; a rule of the user's own may leave it out.
+    /// The release that added it. Optional for custom rules.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub since: String,
     /// A milder severity for a rule that is new or has become stricter.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub preview: Option<Preview>,
-    /// The page, Markdown: what happens, when it hurts, what to write instead.
+    /// The explanation, in Markdown: why it matters, when it does not, and how to fix it.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub docs: String,
     /// Where to read more.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub links: Vec<String>,
-    /// Ids of other linters that ask the same question, by linter.
+    /// The IDs of equivalent checks, by linter.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub peers: BTreeMap<String, Vec<String>>,
-    /// Ids it had before.
+    /// Earlier IDs, which still work.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub formerly: Vec<String>,
-    /// What it looks at; a coded rule without one looks at the whole set.
+    /// The target to check. A coded rule without one checks the whole set.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub target: Option<Target>,
     /// For a coded rule: keys and `group/Kind`s of which at least one must occur. Without any of them, the rule is skipped.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub needs: Vec<String>,
-    /// `group/Kind` of the object, `core` for the core group, `group/*` for all kinds of it, `!group/Kind` for all but it.
+    /// `group/Kind` of the object. `core` is the core group, `group/*` a whole group, and `!group/Kind` excludes a kind.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(test, schemars(inner(pattern("^!?[^/]+/[^/]+$"))))]
     pub kinds: Vec<String>,
@@ -58,63 +58,63 @@ pub struct RuleFile {
     /// Which workloads.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub workloads: Option<Workloads>,
-    /// Schemas that must hold.
+    /// Conditions that must be true.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub when: Option<When>,
-    /// Facts, told by code, that must not hold.
+    /// Facts that must be false.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub unless: Vec<Predicate>,
-    /// Versions of Kubernetes for which it is true: `>=1.30`, `<1.27`, or both.
+    /// The target versions of Kubernetes to which it applies: `>=1.30`, `<1.27`, or both.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub kubernetes: Option<String>,
-    /// What it says; a coded rule says it in its code.
+    /// The message of a declared rule. It can contain `{name}`, `{key}`, `{value}`, `{kind}` and `{object}`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub message: Option<String>,
-    /// What to write instead: a line of words, then YAML to paste, as it stands in the target.
+    /// How to fix it: one line, then optional YAML to paste into the target.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub help: Option<String>,
     /// The changes that resolve a finding of `assert` or `cel`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub fix: Option<DeclaredFix>,
-    /// JSON Schema (2020-12): what a good target satisfies.
+    /// A JSON Schema (2020-12) that a good target satisfies.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, schemars(extend("type" = ["object", "boolean"])))]
     pub assert: Option<Value>,
-    /// CEL: true of a good target (`self`), which it may compare with its `pod`, its `object` and `params`.
+    /// A CEL expression that is true for a good target. It can use `self`, `pod`, `object` and `params`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub cel: Option<String>,
-    /// A path of property names from the failing place; its longest existing part is marked instead of the place.
+    /// A dotted path from the failing node. Its longest existing part is marked instead.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub mark: Option<String>,
     /// Requirements for the flags of control-plane and node components, instead of `target` and `assert`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub flags: Vec<Flag>,
-    /// Settings of their own (with `assert` or `cel`) and milder variants (without), in order.
+    /// Separate assertions (with `assert` or `cel`) and milder variants (without), in order.
     #[serde(default, skip_serializing_if = "Cases::is_empty")]
     #[cfg_attr(test, schemars(with = "BTreeMap<String, Case>"))]
     pub cases: Cases,
-    /// Values a user may set, with their defaults; `{param: name}` in a schema stands for one.
+    /// Parameters and their defaults. A schema refers to one as `{param: name}`.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub params: BTreeMap<String, Value>,
-    /// General rules that keep quiet where this one speaks.
+    /// General rules whose findings this rule replaces at the same location.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub silences: Vec<String>,
-    /// Specific rules at whose places this one keeps quiet.
+    /// Specific rules whose findings replace this rule's at the same location.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub yields_to: Vec<String>,
-    /// People are shown one finding for all findings of one topic in one workload.
+    /// Findings with the same topic in one workload are shown as one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub topic: Option<String>,
-    /// What its findings are about; else its group says so.
+    /// The kind of problem. The default depends on the group.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub concern: Option<ProblemKind>,
-    /// Selections it belongs to besides its group.
+    /// The profiles that include it.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub profiles: Vec<String>,
-    /// What the API server itself does about it.
+    /// How the API server reacts to the problem.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub server: Option<ApiServerAction>,
-    /// The tests, and the second half of the page.
+    /// The examples, which are both tests and documentation.
     #[serde(default, skip_serializing_if = "Examples::is_empty")]
     pub examples: Examples,
 }
@@ -131,23 +131,23 @@ impl RuleFile {
     }
 }
 
-/// Whether something runs without being asked for.
+/// Whether it is enabled by default.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "kebab-case")]
 pub enum Default {
-    /// It runs.
+    /// Enabled by default.
     On,
     /// It is selected by id, group or profile.
     OptIn,
 }
 
-/// What a rule looks at.
+/// The thing that a rule checks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Deserialize, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "kebab-case")]
 pub enum Target {
-    /// One YAML document, whatever it holds.
+    /// Any YAML document.
     Document,
     /// One Kubernetes object.
     Object,
@@ -155,12 +155,11 @@ pub enum Target {
     Workload,
     /// The `spec` of a pod or pod template.
     Pod,
-    /// A container of a pod, of any role unless `only` says otherwise. It has what it inherits of the pod's security
-    /// context.
+    /// A container, including the settings that it inherits from the pod's security context.
     Container,
     /// One of the `rules` of a Role or ClusterRole.
     RbacRule,
-    /// A program of a control plane or of every node, as [`ComponentViews`](crate::manifest::ComponentViews) shows it.
+    /// A control-plane or node component, with its flags under `settings`.
     Component,
 }
 
@@ -169,25 +168,25 @@ pub enum Target {
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "kebab-case")]
 pub enum Workloads {
-    /// Those that run until somebody stops them: no jobs, no hooks, no pod that is not restarted.
+    /// Workloads that run until they are stopped. Excludes jobs, hooks and pods that are not restarted.
     LongRunning,
 }
 
-/// Schemas over the target and what it stands in.
+/// Conditions on the target, its pod and its object.
 #[derive(Clone, Debug, Deserialize, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
 pub struct When {
-    /// Over the target.
+    /// A schema for the target.
     #[serde(rename = "self", skip_serializing_if = "Option::is_none")]
     pub this: Option<Value>,
-    /// Over the pod's `spec`.
+    /// A schema for the pod's `spec`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub pod: Option<Value>,
-    /// Over the object.
+    /// A schema for the object.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub object: Option<Value>,
-    /// Facts, told by code, that must hold.
+    /// Facts that must be true.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub facts: Vec<Predicate>,
 }
@@ -207,19 +206,19 @@ pub enum Predicate {
     KnownHelper,
     /// A LimitRange of the namespace gives containers a default memory limit.
     LimitRangeMemoryLimit,
-    /// … a default memory request, or a default limit, which implies one.
+    /// A LimitRange sets a default memory request, or a default limit, which implies one.
     LimitRangeMemoryRequest,
-    /// … a default CPU limit.
+    /// A LimitRange sets a default CPU limit.
     LimitRangeCpuLimit,
-    /// … a default CPU request, or a default limit, which implies one.
+    /// A LimitRange sets a default CPU request, or a default limit, which implies one.
     LimitRangeCpuRequest,
     /// The cluster is declared to have one node.
     OneNode,
-    /// The cluster is declared to stand in one zone.
+    /// The cluster is declared to have one zone.
     OneZone,
     /// The set has volumes of the class, and every node reaches them.
     SharedVolumes,
-    /// A Job, or a bare pod that nobody starts again.
+    /// A Job, or a bare pod that is not restarted.
     RunsOnce,
     /// An Ingress or another route of the file set sends requests to the Service.
     Routed,
@@ -227,18 +226,17 @@ pub enum Predicate {
     StorageDriver,
     /// The container, or every regular one of the pod, is a network plugin, a load balancer or a VPN.
     NetworkTool,
-    /// An annotation gives the container a seccomp profile: older versions of Kubernetes read it, `annotation-deprecated` tells of it.
+    /// A deprecated annotation gives the container a seccomp profile.
     SeccompAnnotation,
-    /// The object stands in a folder whose name, or has a name, that marks a static pod of the control plane.
+    /// The object is a static pod of the control plane.
     StaticPod,
-    /// The role or binding is one that Kubernetes, an installer or a cloud manages itself.
+    /// Kubernetes, an installer or a cloud provider manages the role or binding.
     ManagedAccess,
 }
 
-/// One case of a rule. What it leaves out is the rule's.
+/// One case of a rule. Omitted fields come from the rule.
 ///
-/// With `assert` or `cel` it is a setting of its own. Without, it is a variant: the first variant whose scope fits a target that
-/// failed the rule's own gives the violation its name, severity and words.
+/// A case without `assert` and `cel` is a variant. If the rule's own assertion fails, the first matching variant applies.
 #[derive(Clone, Debug, Deserialize, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
@@ -246,13 +244,13 @@ pub struct Case {
     /// Not above the rule's.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub severity: Option<Severity>,
-    /// What the API server itself does about it.
+    /// How the API server reacts to the problem.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub server: Option<ApiServerAction>,
-    /// Whether it runs without being asked for.
+    /// Whether it is enabled by default.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub default: Option<Default>,
-    /// `group/Kind` of the object, `core` for the core group, `group/*` for all kinds of it, `!group/Kind` for all but it.
+    /// `group/Kind` of the object. `core` is the core group, `group/*` a whole group, and `!group/Kind` excludes a kind.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(test, schemars(inner(pattern("^!?[^/]+/[^/]+$"))))]
     pub kinds: Vec<String>,
@@ -262,32 +260,32 @@ pub struct Case {
     /// Which workloads.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub workloads: Option<Workloads>,
-    /// Schemas that must hold.
+    /// Conditions that must be true.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub when: Option<When>,
-    /// Facts, told by code, that must not hold.
+    /// Facts that must be false.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub unless: Vec<Predicate>,
-    /// Versions of Kubernetes for which it is true: `>=1.30`, `<1.27`, or both.
+    /// The target versions of Kubernetes to which it applies: `>=1.30`, `<1.27`, or both.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub kubernetes: Option<String>,
-    /// What it says.
+    /// The message.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub message: Option<String>,
-    /// What to write instead.
+    /// How to fix it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub help: Option<String>,
     /// The changes that resolve a finding of `assert` or `cel`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub fix: Option<DeclaredFix>,
-    /// What a good target satisfies.
+    /// A JSON Schema (2020-12) that a good target satisfies.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, schemars(extend("type" = ["object", "boolean"])))]
     pub assert: Option<Value>,
-    /// As in the rule.
+    /// A CEL expression that is true for a good target. It can use `self`, `pod`, `object` and `params`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub cel: Option<String>,
-    /// As in the rule.
+    /// A dotted path from the failing node. Its longest existing part is marked instead.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub mark: Option<String>,
 }
@@ -375,10 +373,10 @@ impl<'de> Deserialize<'de> for Cases {
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct Examples {
-    /// Manifests with carets under what must be found.
+    /// Manifests with carets under the expected findings.
     #[cfg_attr(test, schemars(length(min = 1)))]
     pub bad: Vec<Example>,
-    /// Manifests in which nothing must be found.
+    /// Manifests without findings.
     #[cfg_attr(test, schemars(length(min = 1)))]
     pub good: Vec<Example>,
 }
@@ -398,7 +396,7 @@ impl Examples {
 pub enum Example {
     /// The manifest.
     Text(String),
-    /// The manifest, and what else is in its folder.
+    /// The manifest with other files and settings.
     Folder(Folder),
 }
 
@@ -409,22 +407,22 @@ pub enum Example {
 pub struct Folder {
     /// The manifest.
     pub text: String,
-    /// Name of the manifest's own file, where the rule looks at it.
+    /// The path of the manifest, if it matters to the rule.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub path: Option<String>,
-    /// Other files of the folder, by name.
+    /// Other files, by path.
     #[serde(default)]
     pub files: BTreeMap<String, String>,
     /// Makes the example a change. In the earlier version of its files, each key is replaced by its value.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub was: BTreeMap<String, String>,
-    /// What the user has set of the rule.
+    /// Values for the rule's parameters.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub params: BTreeMap<String, Value>,
-    /// His `seaworthy.yaml`, of which the first cluster is the one that holds the folder.
+    /// A `seaworthy.yaml`. The files belong to its first cluster.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub config: Option<String>,
-    /// The versions of Kubernetes that it is for, as on the command line.
+    /// The target versions of Kubernetes, as on the command line.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub kubernetes: Option<String>,
 }

@@ -1,7 +1,7 @@
 //! The fix that a rule file declares.
 
 use super::file::{DeclaredChange, DeclaredFix};
-use super::{Fault, Subject};
+use super::{RuleError, Subject};
 use crate::finding::{Applicability, Fix, Operation};
 use crate::fix::FixBuilder;
 
@@ -22,11 +22,11 @@ impl DeclaredFix {
     }
 
     /// Returns the first invalid change as an error.
-    pub(super) fn validate(&self) -> Result<(), Fault> {
+    pub(super) fn validate(&self) -> Result<(), RuleError> {
         for (index, change) in self.changes.iter().enumerate() {
             change
                 .read()
-                .map_err(|why| Fault::at(format!("/fix/changes/{index}"), why))?;
+                .map_err(|why| RuleError::at(format!("/fix/changes/{index}"), why))?;
         }
         Ok(())
     }

@@ -1,7 +1,7 @@
 //! `flags:` of a rule: requirements for the flags of control-plane and node components.
 
 use super::file::{Flag, FlagValue};
-use super::{Anchor, Diagnostic, Fault, SetContext, Site};
+use super::{Anchor, Diagnostic, RuleError, SetContext, Site};
 use crate::manifest::{Component, Form, Setting};
 use crate::value::pattern::Pattern;
 
@@ -75,9 +75,9 @@ pub(super) fn check(context: &SetContext, flags: &[Flag]) {
 }
 
 /// Rejects invalid patterns, and rows with both `forbid` and `require`.
-pub(super) fn validate(flags: &[Flag]) -> Result<(), Fault> {
+pub(super) fn validate(flags: &[Flag]) -> Result<(), RuleError> {
     for (index, flag) in flags.iter().enumerate() {
-        let fault = |message| Fault::at(format!("/flags/{index}"), message);
+        let fault = |message| RuleError::at(format!("/flags/{index}"), message);
         match (&flag.forbid, &flag.require) {
             (Some(_), Some(_)) => return Err(fault("use `forbid` or `require`, not both".into())),
             (Some(FlagValue::Pattern(text)), _) | (_, Some(FlagValue::Pattern(text))) => {

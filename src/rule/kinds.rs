@@ -29,7 +29,7 @@ impl Kinds {
         Ok(kinds)
     }
 
-    /// Whether the object is one of them; without a wanted kind, any is.
+    /// Whether the object matches. Without included kinds, every kind that is not excluded does.
     pub(super) fn hold(&self, object: Option<&Object<'_>>) -> bool {
         let any = |patterns: &[Pattern]| {
             object.is_some_and(|object| patterns.iter().any(|pattern| pattern.matches(object)))
@@ -54,7 +54,7 @@ impl Pattern {
     }
 
     fn matches(&self, object: &Object<'_>) -> bool {
-        let is_meant = |kind: &str| kind.eq_ignore_ascii_case(&object.kind);
-        self.kind.as_deref().is_none_or(is_meant) && self.group == object.intended_group()
+        let applies = |kind: &str| kind.eq_ignore_ascii_case(&object.kind);
+        self.kind.as_deref().is_none_or(applies) && self.group == object.intended_group()
     }
 }

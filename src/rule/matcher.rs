@@ -1,4 +1,4 @@
-//! A schema of its own, asked on the plan where it can express the schema, else on `json_schema`.
+//! Matches a node against one schema, with a plan if possible and otherwise with `json_schema`.
 
 use serde_json::Value;
 

@@ -1,9 +1,9 @@
-//! The words of a declared rule, with the names of what failed put in.
+//! Fills the placeholders in the messages of declared rules.
 
 use super::Subject;
 use crate::yaml::{Kind, Node};
 
-/// The names that may stand in braces in `message` and `help`.
+/// The placeholders of `message` and `help`.
 pub(super) const PLACEHOLDERS: &[&str] = &["name", "key", "value", "kind", "object"];
 
 /// Checks a template when its rule is loaded.
@@ -11,7 +11,7 @@ pub(super) fn check(template: &str) -> Result<(), String> {
     for name in names(template) {
         if !PLACEHOLDERS.contains(&name) {
             return Err(format!(
-                "`{{{name}}}` is none of {}",
+                "`{{{name}}}` must be one of {}",
                 PLACEHOLDERS.join(", ")
             ));
         }
@@ -61,7 +61,7 @@ fn value_of(name: &str, subject: &Subject<'_, '_>, failing: Node<'_>) -> String 
     }
 }
 
-/// What stands in braces and looks like a name; YAML in a help text has braces of its own.
+/// Returns the placeholders of a template, but not the braces of YAML in a help text.
 fn names(template: &str) -> impl Iterator<Item = &str> {
     template.split('{').skip(1).filter_map(|rest| {
         let (name, _) = rest.split_once('}')?;

@@ -1,4 +1,4 @@
-//! What a rule is: how it is written, what it looks at, how it decides.
+//! Rules: their file format, the engine that runs them, and the contexts of coded rules.
 
 mod anchor;
 mod assert;
@@ -43,7 +43,7 @@ pub use peer_id::{canonical_peer_id, has_peer_id};
 pub use place::{
     Place, SetPlace, Site, label_at_name, label_in, label_of, origin_in, violation_at,
 };
-pub use read::{At, Fault};
+pub use read::{At, RuleError};
 pub use subject::{Subject, for_each_subject};
 
 use crate::finding::{Severity, Violation};
@@ -52,22 +52,22 @@ use kinds::Kinds;
 use needs::Needs;
 use scope::Scope;
 
-/// A rule: what it is called, what it says, how it decides.
+/// A loaded rule.
 #[derive(Debug)]
 pub struct Rule {
     /// The name of its file.
     pub id: Arc<str>,
-    /// The name of its file's folder.
+    /// The name of its file's directory.
     pub group: Arc<str>,
-    /// What its author wrote, without the page.
+    /// Its file. Built-in rules omit documentation and examples here.
     pub file: RuleFile,
     kinds: Kinds,
     needs: Needs,
     check: Option<Check>,
-    judging: OnceLock<Result<CompiledRule, Fault>>,
+    compiled: OnceLock<Result<CompiledRule, RuleError>>,
 }
 
-/// Where a rule applies and how it decides. Made when the first object that it may mean is met: most runs meet few kinds.
+/// The scope and logic of a rule. It is compiled on first use, because most runs contain few kinds.
 #[derive(Debug)]
 struct CompiledRule {
     scope: Scope,
@@ -82,60 +82,64 @@ enum Logic {
 }
 
 impl Rule {
-    /// Makes a rule of its file, and of its function if it has one.
+    /// Validates and compiles a rule, with its function if it is coded.
     ///
     /// # Errors
-    /// What is wrong with the file, in words for its author.
-    pub fn new(id: &str, group: &str, file: RuleFile, check: Option<Check>) -> Result<Self, Fault> {
-        let rule = Self::unread(id, group, file, check)?;
-        rule.judging()?;
+    /// The first problem in the file.
+    pub fn new(
+        id: &str,
+        group: &str,
+        file: RuleFile,
+        check: Option<Check>,
+    ) -> Result<Self, RuleError> {
+        let rule = Self::lazy(id, group, file, check)?;
+        rule.compiled()?;
         flags::validate(&rule.file.flags)?;
         assert::check_patterns(&rule.file, rule.assertions())?;
         Ok(rule)
     }
 
-    /// As [`Rule::new`], for a file that is known to be right: what is wrong with it would make it say nothing.
+    /// Like [`Rule::new`], for a validated file, which is compiled on first use. An invalid one reports nothing.
     ///
     /// # Errors
-    /// What is wrong with its `kinds`.
-    pub fn unread(
+    /// Invalid `kinds` or `needs`.
+    pub fn lazy(
         id: &str,
         group: &str,
         file: RuleFile,
         check: Option<Check>,
-    ) -> Result<Self, Fault> {
+    ) -> Result<Self, RuleError> {
         Ok(Self {
             id: id.into(),
             group: group.into(),
-            kinds: Kinds::new(&file.kinds).map_err(|why| Fault::at("/kinds", why))?,
-            needs: Needs::new(&file.needs).map_err(|why| Fault::at("/needs", why))?,
+            kinds: Kinds::new(&file.kinds).map_err(|why| RuleError::at("/kinds", why))?,
+            needs: Needs::new(&file.needs).map_err(|why| RuleError::at("/needs", why))?,
             check,
-            judging: OnceLock::new(),
+            compiled: OnceLock::new(),
             file,
         })
     }
 
-    fn judging(&self) -> Result<&CompiledRule, Fault> {
+    fn compiled(&self) -> Result<&CompiledRule, RuleError> {
         let read = || CompiledRule::new(&self.id, &self.file, self.check);
-        self.judging
+        self.compiled
             .get_or_init(read)
             .as_ref()
             .map_err(Clone::clone)
     }
 
     fn assertions(&self) -> &[assert::Assertion] {
-        match self.judging().map(|judging| &judging.logic) {
+        match self.compiled().map(|compiled| &compiled.logic) {
             Ok(Logic::Declared(assertions)) => &assertions.all,
             _ => &[],
         }
     }
 
-    /// What the user may set of it.
     fn params(&self) -> Params<'_> {
         Params::new(&self.file.params)
     }
 
-    /// The violation with its case's help, or the rule's, where it brings none of its own; YAML indented as the target is.
+    /// Adds the help of the case or rule if the violation has none, and indents its YAML like the target.
     pub(crate) fn with_help(
         &self,
         mut violation: Violation,
@@ -154,24 +158,24 @@ impl Rule {
         violation
     }
 
-    /// The schemas of a declared rule, parameters put in; of an expression, one that anything satisfies.
+    /// The schemas of a declared rule, with parameters substituted. An expression counts as `true`.
     pub fn schemas(&self) -> impl Iterator<Item = &serde_json::Value> {
         self.assertions().iter().map(|assertion| &assertion.schema)
     }
 
-    /// Whether a schema of it is more than a plan can express, so that each target is judged by the general engine.
+    /// Whether one of its schemas needs the slower, general validator.
     #[must_use]
     pub fn is_beyond_plan(&self) -> bool {
         let mut all = self.assertions().iter();
         all.any(|assertion| matches!(assertion.beyond_plan, Some(BeyondPlan::Schema(_))))
     }
 
-    /// Why an expression of the rule says nothing of a target that the rule is about.
+    /// Why one of its expressions cannot be evaluated on a target in its scope.
     #[must_use]
     pub fn trouble(&self, subject: &Subject<'_, '_>) -> Option<String> {
-        let judging = self.judging().ok()?;
-        let is_meant = self.file.target == Some(subject.target()) && judging.scope.holds(subject);
-        let mut assertions = self.assertions().iter().filter(|_| is_meant);
+        let compiled = self.compiled().ok()?;
+        let applies = self.file.target == Some(subject.target()) && compiled.scope.holds(subject);
+        let mut assertions = self.assertions().iter().filter(|_| applies);
         assertions.find_map(|assertion| assertion.trouble(subject))
     }
 
@@ -186,7 +190,7 @@ impl Rule {
             .map(|(_, case)| case)
     }
 
-    /// How bad a violation of it is: its own severity, else its case's, else the rule's; never above the rule's.
+    /// The severity of the violation, its case or the rule, in this order. It never exceeds the rule's.
     #[must_use]
     pub fn severity_of(&self, violation: &Violation) -> Severity {
         let case = violation.case.as_ref().and_then(|name| self.case(name));
@@ -198,7 +202,7 @@ impl Rule {
 }
 
 impl CompiledRule {
-    fn new(id: &str, file: &RuleFile, check: Option<Check>) -> Result<Self, Fault> {
+    fn new(id: &str, file: &RuleFile, check: Option<Check>) -> Result<Self, RuleError> {
         let logic = match (check, Assertions::new(file)?) {
             (None, Some(assertions)) => Logic::Declared(assertions),
             (Some(check), None) => Logic::Coded(check),
@@ -206,17 +210,17 @@ impl CompiledRule {
             (None, None) => {
                 let message =
                     format!("`{id}` has no `assert` and no `cel`, and no function has its name");
-                return Err(Fault::at("", message));
+                return Err(RuleError::at("", message));
             }
             (Some(_), Some(_)) => {
-                let message = format!("`{id}` is declared and has a function, too");
-                return Err(Fault::at("/assert", message));
+                let message = format!("`{id}` has both an assertion and a function");
+                return Err(RuleError::at("/assert", message));
             }
         };
         if matches!(logic, Logic::Declared(_)) && (file.target.is_none() || file.message.is_none())
         {
             let message = format!("`{id}` is declared and needs `target` and `message`");
-            return Err(Fault::at("", message));
+            return Err(RuleError::at("", message));
         }
         let scope = Scope::of_rule(file)?;
         Ok(Self { scope, logic })

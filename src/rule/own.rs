@@ -1,34 +1,34 @@
-//! Rules of the user's own: the same format, read from his folders when the program runs.
+//! Rules that are read from disk at run time.
 
 use std::sync::Arc;
 
 use super::embedded::Embedded;
-use super::read::{self, At, Fault};
+use super::read::{self, At, RuleError};
 use super::{Check, Rule, RuleFile};
 use crate::finding::{Problem, ResolvedLocation};
 use crate::source::Lines;
 use crate::span::Span;
 use crate::yaml::{Node, Syntax, Tree};
 
-/// The group of a rule that stands in none.
+/// The group of a rule that is not in a subdirectory.
 const GROUP: &str = "custom";
 
-/// Words of `--select` that name no rule.
-const TAKEN: [&str; 2] = ["all", "default"];
+/// Reserved words of `--select`.
+const RESERVED: [&str; 2] = ["all", "default"];
 
 /// Lines shown above and below the marked one.
 const CONTEXT: usize = 1;
 
-/// A rule of the user's.
+/// A rule that was read from disk.
 #[derive(Clone, Debug)]
 pub struct OwnRule {
     /// The name of its file.
     pub id: String,
-    /// The name of its file's folder, below the one that the user names; `custom` for a file in that one.
+    /// The name of its subdirectory, or `custom`.
     pub group: String,
-    /// The file, whole.
+    /// The file, with documentation and examples.
     pub file: RuleFile,
-    /// The path, as people read it.
+    /// The path for messages.
     pub path: Arc<str>,
     /// Whether it is used instead of the built-in rule with the same id.
     pub replaces_built_in: bool,
@@ -36,10 +36,10 @@ pub struct OwnRule {
 }
 
 impl OwnRule {
-    /// Reads a file: its path as people read it, and below the folder that the user names.
+    /// Reads a file. `path` is for messages, and `below` is relative to the rules directory.
     ///
     /// # Errors
-    /// The first thing that is wrong with it.
+    /// The first problem in the file.
     pub fn read(path: &str, below: &str, text: String) -> Result<Self, Box<Problem>> {
         Self::parse(path, name(below), text, None)
     }
@@ -65,7 +65,7 @@ impl OwnRule {
         text: String,
         check: Option<Check>,
     ) -> Result<Self, Box<Problem>> {
-        let problem = |fault: &Fault| Box::new(problem(path, &text, fault));
+        let problem = |fault: &RuleError| Box::new(problem(path, &text, fault));
         check_name(&id, "a rule").map_err(|fault| problem(&fault))?;
         check_name(&group, "a group").map_err(|fault| problem(&fault))?;
         if let Some(broken) = syntax_error(path, &text) {
@@ -73,10 +73,7 @@ impl OwnRule {
         }
         let file = read::read(&text).map_err(|fault| problem(&fault))?;
         if check.is_none() && !file.is_declared() {
-            let fault = Fault::at(
-                "",
-                "a rule needs an `assert` or a `cel`: what a good one satisfies",
-            );
+            let fault = RuleError::at("", "a rule needs an `assert`, a `cel` or `flags`");
             return Err(problem(&fault));
         }
         Rule::new(&id, &group, file.clone(), check).map_err(|fault| problem(&fault))?;
@@ -90,14 +87,14 @@ impl OwnRule {
         })
     }
 
-    /// The line of its file on which the value begins that a JSON pointer leads to.
+    /// The line of the value at a JSON pointer.
     #[must_use]
     pub fn line_of(&self, pointer: &str) -> u32 {
         let span = span_of(&self.text, pointer);
         Lines::new(&self.text).position(span.start).line
     }
 
-    /// The rule as one of all.
+    /// The rule in the same form as a built-in one.
     #[must_use]
     pub fn entry(&self) -> Embedded {
         Embedded {
@@ -107,7 +104,7 @@ impl OwnRule {
         }
     }
 
-    /// Why it cannot stand beside other rules, each known by its id, its group and its file.
+    /// Reports a name conflict with other rules, each given as ID, group and file.
     #[must_use]
     pub fn clash<'r>(
         &self,
@@ -121,36 +118,29 @@ impl OwnRule {
         let taken = names.find(|(name, _)| own.iter().any(|own| own == name));
         let words = others.flat_map(|(_, group, file)| {
             let profiles = file.profiles.iter().map(String::as_str);
-            profiles.chain([group]).chain(TAKEN)
+            profiles.chain([group]).chain(RESERVED)
         });
         let fault = match taken {
-            Some((name, id)) if name == id => Fault::at(
-                "",
-                format!("there is a rule `{id}` already"),
-            )
-            .help(
-                "give the file another name; one that begins with your organisation's stays free",
-            ),
-            Some((name, id)) => Fault::at(
-                "",
-                format!("`{name}` is what the rule `{id}` was called before"),
-            )
-            .help("give it another name"),
+            Some((name, id)) if name == id => {
+                RuleError::at("", format!("rule `{id}` already exists"))
+                    .help("rename the file, for example with your organization as a prefix")
+            }
+            Some((name, id)) => {
+                RuleError::at("", format!("`{name}` is a former ID of rule `{id}`"))
+                    .help("give it another name")
+            }
             None => {
                 let mut words = words;
                 let word = words.find(|word| self.id == *word)?;
-                Fault::at(
-                    "",
-                    format!("`{word}` is the name of a group or profile, and no rule can have it"),
-                )
-                .help("give the file another name")
+                RuleError::at("", format!("`{word}` is the name of a group or profile"))
+                    .help("rename the file")
             }
         };
         Some(problem(&self.path, &self.text, &fault))
     }
 }
 
-/// Group and id, by the path below the folder that the user names.
+/// Derives the group and ID from a path in the rules directory.
 fn name(below: &str) -> (String, String) {
     let (folder, file) = below.rsplit_once('/').unwrap_or(("", below));
     let id = file.rsplit_once('.').map_or(file, |(id, _)| id);
@@ -158,23 +148,23 @@ fn name(below: &str) -> (String, String) {
     (group.unwrap_or(GROUP).to_owned(), id.to_owned())
 }
 
-/// Names are written in lists with commas, in brackets, in addresses.
-fn check_name(name: &str, of: &str) -> Result<(), Fault> {
+/// Names must be safe in comma-separated lists, in brackets and in URLs.
+fn check_name(name: &str, of: &str) -> Result<(), RuleError> {
     let is_word = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-';
     let begins = name.starts_with(|c: char| c.is_ascii_lowercase());
     if begins && !name.ends_with('-') && name.chars().all(is_word) {
         return Ok(());
     }
     let message = format!("`{name}` cannot be the name of {of}");
-    Err(Fault::at("", message)
-        .help("use small letters, digits and dashes, such as `acme-owner-missing`"))
+    Err(RuleError::at("", message)
+        .help("use lowercase letters, digits and dashes, such as `acme-owner-missing`"))
 }
 
-/// What keeps the text from being one YAML document.
+/// Reports a text that is not exactly one YAML document.
 fn syntax_error(path: &str, text: &str) -> Option<Problem> {
     let mut tree = Tree::default();
     tree.parse(text, Syntax::Yaml);
-    let documents: Vec<_> = tree.documents(text).collect();
+    let documents: Vec<_> = tree.documents().collect();
     let broken = documents.iter().find_map(|document| document.error());
     if let Some(error) = broken {
         return Some(Problem {
@@ -196,8 +186,8 @@ fn syntax_error(path: &str, text: &str) -> Option<Problem> {
     ))
 }
 
-/// A fault, where it stands.
-fn problem(path: &str, text: &str, fault: &Fault) -> Problem {
+/// Locates an error in the text.
+fn problem(path: &str, text: &str, fault: &RuleError) -> Problem {
     let span = match &fault.at {
         At::Point(line, column) => word_at(text, *line, *column),
         At::Pointer(pointer) => span_of(text, pointer),
@@ -249,14 +239,11 @@ fn word_at(text: &str, line: usize, column: usize) -> Span {
     Span::new(before + start, before + start + length)
 }
 
-/// The key of what a pointer leads to, or of what is nearest to it; of the whole, its first key.
+/// The key at a pointer or at its nearest existing parent. For the root, the first key.
 fn span_of(text: &str, pointer: &str) -> Span {
     let mut tree = Tree::default();
     tree.parse(text, Syntax::Yaml);
-    let root = tree
-        .documents(text)
-        .next()
-        .and_then(|document| document.root());
+    let root = tree.root();
     let Some(root) = root else {
         return Span::default();
     };

@@ -1,4 +1,4 @@
-//! What a user may set of a rule.
+//! The parameters of a rule.
 
 use std::collections::BTreeMap;
 
@@ -31,7 +31,7 @@ impl<'r> Params<'r> {
         list.into_iter().flatten().filter_map(Value::as_object)
     }
 
-    /// Whether a list or mapping says anything.
+    /// Whether it is set and not empty.
     #[must_use]
     pub fn is_given(self, name: &str) -> bool {
         let value = self.0.and_then(|values| values.get(name));
@@ -42,7 +42,7 @@ impl<'r> Params<'r> {
         })
     }
 
-    /// What a mapping says of a name, in words: a string, or a number as it is written.
+    /// An entry of a mapping as text, if it is a string or a number.
     #[must_use]
     pub fn word(self, mapping: &str, name: &str) -> Option<String> {
         match self.0?.get(mapping)?.get(name)? {

@@ -1,8 +1,7 @@
-//! The schemas of many rules as one plan: every mapping of a target is walked once, however many rules look at it.
+//! Compiles many schemas into one plan, so that each mapping of a target is walked only once.
 //!
-//! A plan covers the part of JSON Schema that rules use; anything else is left to `json_schema`, which is also what the
-//! plan is held against. A path of property names becomes a number, a slot; a check belongs to a slot and is skipped
-//! when nothing stands there, which is what `properties` means.
+//! A plan covers the common part of JSON Schema; `json_schema` handles the rest and is the reference in tests.
+//! Each path of property names gets a slot. The checks of an empty slot are skipped, as `properties` requires.
 
 mod compile;
 mod names;
@@ -18,13 +17,13 @@ use crate::value::pattern::Pattern;
 /// Which schema a check came from: the caller's number for it.
 pub(super) type SchemaId = u32;
 
-/// The place of a slot in its plan.
+/// The index of a slot in its plan.
 type SlotId = u32;
 
 /// The target itself.
 const TARGET: SlotId = 0;
 
-/// Checks by the place they look at.
+/// Checks, grouped by the path that they apply to.
 #[derive(Debug)]
 pub(super) struct Plan {
     slots: Vec<Slot>,
@@ -36,7 +35,7 @@ struct Slot {
     /// The slots one property further.
     children: Names,
     checks: Vec<Check>,
-    /// What is asked of every item of a sequence that stands here.
+    /// The plan for each item of a list at this path.
     items: Option<Box<Plan>>,
 }
 
@@ -60,7 +59,7 @@ enum Op {
     OneOf(Vec<Literal>),
     /// `pattern`.
     Pattern(Pattern),
-    /// `minimum`, `maximum` and their exclusive twins.
+    /// `minimum`, `maximum` and their exclusive forms.
     Within(Bound, f64),
     /// `minLength`, `maxLength`: characters of a string.
     Length(Limit),
@@ -74,13 +73,13 @@ enum Op {
     Any(Vec<Vec<Check>>),
     /// `if`, `then`, `else`.
     If(Vec<Check>, Vec<Check>, Vec<Check>),
-    /// `items` below a keyword that may fail without harm.
+    /// `items` inside a conditional keyword.
     Each(Plan),
     /// `contains`.
     Contains(Plan),
     /// `propertyNames`.
     Keys(Plan),
-    /// `additionalProperties`: what is asked of every property but these.
+    /// `additionalProperties`: the excluded names, and the plan for all others.
     Others(Vec<Box<str>>, Plan),
 }
 

@@ -40,16 +40,16 @@ pub(super) fn holds(fact: Predicate, subject: &Subject<'_, '_>) -> bool {
     }
 }
 
-/// Whether the set has volumes of the storage class, and none of them is a part of one node.
+/// Whether the set has volumes of the storage class, and none of them is node-local.
 fn has_shared_volumes(subject: &Subject<'_, '_>) -> bool {
-    /// More volumes than anybody writes by hand.
-    const MOST_COMPARED: usize = 1024;
+    /// Bounds the work on hostile input.
+    const MAX_COMPARED: usize = 1024;
     let Some((_, class)) = subject.object else {
         return false;
     };
     let volumes = subject.set.graph().of_kind(("", "PersistentVolume"), None);
-    let mut own = volumes.take(MOST_COMPARED).filter(|(_, volume)| {
-        let of = volume.root.at("/spec/storageClassName").map(Node::text);
+    let mut own = volumes.take(MAX_COMPARED).filter(|(_, volume)| {
+        let of = volume.root.text_at("/spec/storageClassName");
         of.is_some_and(|of| *of == *class.name)
     });
     let is_shared =
@@ -70,7 +70,7 @@ fn is_for_windows(pod: Node<'_>) -> bool {
 
 fn is_network_tool(subject: &Subject<'_, '_>) -> bool {
     let is_one = |container: &Container<'_>| {
-        let image = container.node.get("image").map(Node::text);
+        let image = container.node.text_at("image");
         matches!(
             image.and_then(|image| role_of_image(&image)),
             Some(WorkloadRole::Network | WorkloadRole::LoadBalancer | WorkloadRole::Vpn)
@@ -99,7 +99,7 @@ fn has_seccomp_annotation(subject: &Subject<'_, '_>) -> bool {
 fn is_static_pod(object: &Object<'_>) -> bool {
     let labels = object.root.at("/metadata/labels");
     let label = |key: &str| labels.and_then(|labels| labels.get(key)).map(Node::text);
-    // kubeadm and its like write both.
+    // kubeadm and similar installers set both labels.
     let is_system = object.namespace.as_deref() == Some("kube-system")
         && label("tier").as_deref() == Some("control-plane")
         && label("component").is_some();
@@ -108,7 +108,7 @@ fn is_static_pod(object: &Object<'_>) -> bool {
             || object.annotation("kubernetes.io/config.source").as_deref() == Some("file"))
 }
 
-/// Images that stand beside the container that does the work, serve nothing of their own, or do nothing at all.
+/// Images of helper containers, which do not serve the application's traffic.
 const HELPERS: &[&str] = &[
     "pause",
     "kube-rbac-proxy",
@@ -138,7 +138,7 @@ fn is_known_helper(subject: &Subject<'_, '_>) -> bool {
     if container.role == Role::Sidecar {
         return true;
     }
-    let Some(image) = container.node.get("image").map(Node::text) else {
+    let Some(image) = container.node.text_at("image") else {
         return false;
     };
     let name = ImageReference::parse(&image)

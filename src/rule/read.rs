@@ -1,15 +1,15 @@
-//! From the text of a rule to what it says, and what is wrong with it where. The only module that names `serde_yaml`.
+//! Parses a rule file and explains its errors. Only this module uses `serde_yaml`.
 
 use super::RuleFile;
 use crate::value::near::nearest;
 
-/// What is wrong with a rule.
+/// An error in a rule file.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{message}")]
-pub struct Fault {
+pub struct RuleError {
     /// One line, lower case, names in backticks.
     pub message: String,
-    /// The way out.
+    /// How to fix it.
     pub help: Option<String>,
     /// Where in its file.
     pub at: At,
@@ -18,14 +18,14 @@ pub struct Fault {
 /// A place in the file of a rule.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum At {
-    /// The value that a JSON pointer (RFC 6901) leads to; the whole where it is empty.
+    /// The value at a JSON pointer (RFC 6901).
     Pointer(String),
     /// A line, and a character of it; both from 1.
     Point(usize, usize),
 }
 
-impl Fault {
-    /// Something wrong with the value that a JSON pointer leads to.
+impl RuleError {
+    /// An error in the value at a JSON pointer.
     pub(super) fn at(pointer: impl Into<String>, message: impl Into<String>) -> Self {
         Self {
             message: message.into(),
@@ -41,7 +41,7 @@ impl Fault {
         }
     }
 
-    /// The same, in a value that a pointer leads to.
+    /// Prefixes the error's pointer.
     pub(super) fn below(self, pointer: &str) -> Self {
         match self.at {
             At::Pointer(own) => Self {
@@ -53,12 +53,12 @@ impl Fault {
     }
 }
 
-/// What the text of a rule says.
-pub(super) fn read(text: &str) -> Result<RuleFile, Fault> {
+/// Parses a rule file.
+pub(super) fn read(text: &str) -> Result<RuleFile, RuleError> {
     serde_yaml::from_str(text).map_err(|error| fault(&error))
 }
 
-fn fault(error: &serde_yaml::Error) -> Fault {
+fn fault(error: &serde_yaml::Error) -> RuleError {
     let words = error.to_string();
     let (words, at) = match error.location() {
         Some(place) => {
@@ -69,24 +69,24 @@ fn fault(error: &serde_yaml::Error) -> Fault {
         }
         None => (&*words, At::Pointer(String::new())),
     };
-    let (message, help) = in_our_words(words);
-    Fault { message, help, at }
+    let (message, help) = rewrite_error(words);
+    RuleError { message, help, at }
 }
 
-/// What `serde` says, and a suggestion where it knows the words that may stand there.
-fn in_our_words(words: &str) -> (String, Option<String>) {
-    let said = [
+/// Rewrites an error of `serde`, with a suggestion if it lists the valid names.
+fn rewrite_error(words: &str) -> (String, Option<String>) {
+    let prefix = [
         "unknown field `",
         "unknown variant `",
         "missing field `",
         "duplicate field `",
     ];
-    let found = said.iter().find_map(|said| {
-        let (path, rest) = words.split_once(said)?;
+    let found = prefix.iter().find_map(|prefix| {
+        let (path, rest) = words.split_once(prefix)?;
         let (word, rest) = rest.split_once('`')?;
-        Some((*said, path.trim_end_matches(": "), word, rest))
+        Some((*prefix, path.trim_end_matches(": "), word, rest))
     });
-    let Some((said, path, word, rest)) = found else {
+    let Some((prefix, path, word, rest)) = found else {
         return (of_type(words), None);
     };
     let of = if path.is_empty() {
@@ -102,18 +102,18 @@ fn in_our_words(words: &str) -> (String, Option<String>) {
             .collect::<Vec<_>>()
             .join(", ")
     };
-    match said {
+    match prefix {
         "unknown field `" => (
             format!("{of} has no key `{word}`"),
             near.or_else(|| Some(format!("the keys are {}", all()))),
         ),
-        "unknown variant `" => (format!("`{word}` is none of {}", all()), near),
-        "missing field `" => (format!("{of} has no `{word}`, and needs one"), None),
-        _ => (format!("`{word}` is there twice"), None),
+        "unknown variant `" => (format!("`{word}` must be one of {}", all()), near),
+        "missing field `" => (format!("{of} has no `{word}`"), None),
+        _ => (format!("duplicate key `{word}`"), None),
     }
 }
 
-/// What `serde` says of a value of the wrong type.
+/// Rewrites a type error of `serde`.
 fn of_type(words: &str) -> String {
     if words.contains("untagged enum Example") {
         return "an example is a text, or a mapping with `text`".to_owned();

@@ -2,11 +2,11 @@
 
 use super::kinds::Kinds;
 use super::matcher::SchemaMatcher;
-use super::{Case, Fault, Predicate, RuleFile, Subject, When, Workloads, predicate};
+use super::{Case, Predicate, RuleError, RuleFile, Subject, When, Workloads, predicate};
 use crate::manifest::{Cluster, Object, Role};
 use crate::value::version::Bounds;
 
-/// Everything that must hold before a target is judged.
+/// The conditions under which a target is checked.
 #[derive(Debug)]
 pub(super) struct Scope {
     kinds: Kinds,
@@ -21,7 +21,7 @@ pub(super) struct Scope {
 }
 
 impl Scope {
-    pub(super) fn of_rule(file: &RuleFile) -> Result<Self, Fault> {
+    pub(super) fn of_rule(file: &RuleFile) -> Result<Self, RuleError> {
         let scope = Self::new(
             &file.kinds,
             &file.only,
@@ -32,7 +32,7 @@ impl Scope {
         scope.of_versions(file.kubernetes.as_deref())
     }
 
-    pub(super) fn of_case(case: &Case) -> Result<Self, Fault> {
+    pub(super) fn of_case(case: &Case) -> Result<Self, RuleError> {
         let scope = Self::new(
             &case.kinds,
             &case.only,
@@ -49,13 +49,13 @@ impl Scope {
         workloads: Option<Workloads>,
         when: Option<&When>,
         unless: &[Predicate],
-    ) -> Result<Self, Fault> {
+    ) -> Result<Self, RuleError> {
         let schema = |name: &str, pick: fn(&When) -> Option<&serde_json::Value>| {
-            let judge = when.and_then(pick).map(SchemaMatcher::new).transpose();
-            judge.map_err(|why| Fault::at(format!("/when/{name}"), why))
+            let matcher = when.and_then(pick).map(SchemaMatcher::new).transpose();
+            matcher.map_err(|why| RuleError::at(format!("/when/{name}"), why))
         };
         Ok(Self {
-            kinds: Kinds::new(kinds).map_err(|why| Fault::at("/kinds", why))?,
+            kinds: Kinds::new(kinds).map_err(|why| RuleError::at("/kinds", why))?,
             only: only.to_vec(),
             workloads,
             unless: unless.to_vec(),
@@ -67,14 +67,14 @@ impl Scope {
         })
     }
 
-    fn of_versions(self, bounds: Option<&str>) -> Result<Self, Fault> {
+    fn of_versions(self, bounds: Option<&str>) -> Result<Self, RuleError> {
         let kubernetes = bounds.map(str::parse).transpose();
-        let kubernetes = kubernetes.map_err(|why| Fault::at("/kubernetes", why))?;
+        let kubernetes = kubernetes.map_err(|why| RuleError::at("/kubernetes", why))?;
         Ok(Self { kubernetes, ..self })
     }
 
-    /// Whether a version of Kubernetes that the cluster may have is meant.
-    pub(super) fn holds_version(&self, cluster: &Cluster) -> bool {
+    /// Whether it applies to one of the target versions.
+    pub(super) fn matches_version(&self, cluster: &Cluster) -> bool {
         self.kubernetes.is_none_or(|bounds| {
             let newest = [cluster.newest()];
             let versions = if cluster.is_pinned() {
@@ -86,20 +86,20 @@ impl Scope {
         })
     }
 
-    /// Whether an object of this kind can be meant.
-    pub(super) fn holds_kind(&self, object: Option<&Object<'_>>) -> bool {
+    /// Whether it applies to objects of this kind.
+    pub(super) fn matches_kind(&self, object: Option<&Object<'_>>) -> bool {
         self.kinds.hold(object)
     }
 
-    /// Whether all of it holds. What a schema looks at must be there: a pod schema never holds outside a workload.
+    /// Whether all conditions are true. A pod schema is false outside a workload.
     pub(super) fn holds(&self, subject: &Subject<'_, '_>) -> bool {
-        self.kinds.hold(subject.object.map(|(_, object)| object)) && self.holds_in_kind(subject)
+        self.kinds.hold(subject.object.map(|(_, object)| object)) && self.matches_target(subject)
     }
 
-    /// As [`Self::holds`], for a target in an object whose kind is known to be meant.
-    pub(super) fn holds_in_kind(&self, subject: &Subject<'_, '_>) -> bool {
-        self.holds_version(&subject.set.cluster)
-            && self.holds_role(subject)
+    /// Like [`Self::holds`], if the kind is already known to match.
+    pub(super) fn matches_target(&self, subject: &Subject<'_, '_>) -> bool {
+        self.matches_version(&subject.set.cluster)
+            && self.matches_role(subject)
             && (self.workloads.is_none()
                 || subject
                     .workload
@@ -112,17 +112,17 @@ impl Scope {
                 .facts
                 .iter()
                 .all(|&fact| predicate::holds(fact, subject))
-            && self.holds_schemas(subject)
+            && self.matches_schemas(subject)
     }
 
-    fn holds_role(&self, subject: &Subject<'_, '_>) -> bool {
+    fn matches_role(&self, subject: &Subject<'_, '_>) -> bool {
         self.only.is_empty()
             || subject
                 .container
                 .is_some_and(|container| self.only.contains(&container.role))
     }
 
-    fn holds_schemas(&self, subject: &Subject<'_, '_>) -> bool {
+    fn matches_schemas(&self, subject: &Subject<'_, '_>) -> bool {
         let pod = subject.workload.map(|workload| workload.pod.spec);
         let object = subject.object.map(|(_, object)| object.root);
         let nodes = [

@@ -1,4 +1,4 @@
-//! What a rule is asked about.
+//! Lists the targets of a set.
 
 use std::borrow::Cow;
 use std::iter;
@@ -13,7 +13,7 @@ use crate::span::SourceId;
 use crate::yaml::Document;
 use crate::yaml::Node;
 
-/// One target, and everything it stands in.
+/// A target with its set, object and workload.
 #[derive(Clone, Copy, Debug)]
 pub struct Subject<'s, 't> {
     /// The set.
@@ -24,7 +24,7 @@ pub struct Subject<'s, 't> {
     pub node: Node<'t>,
     /// The document, for a document target.
     pub document: Option<&'s Document<'t>>,
-    /// The object, and where it stands in the set.
+    /// The object and its index in the set.
     pub object: Option<(usize, &'s Object<'t>)>,
     /// The workload, for a target in one.
     pub workload: Option<Workload<'s, 't>>,
@@ -35,13 +35,13 @@ pub struct Subject<'s, 't> {
     target: Target,
 }
 
-/// Calls `ask` with every target of the set, in the order of its objects.
-pub fn for_each_subject<'s, 't>(set: &'s ObjectSet<'t>, mut ask: impl FnMut(&Subject<'s, 't>)) {
+/// Calls `visit` with every target of the set, in the order of its objects.
+pub fn for_each_subject<'s, 't>(set: &'s ObjectSet<'t>, mut visit: impl FnMut(&Subject<'s, 't>)) {
     for (source, document) in &set.documents {
         let Some(node) = document.root() else {
             continue;
         };
-        ask(&Subject {
+        visit(&Subject {
             set,
             source: *source,
             node,
@@ -66,9 +66,9 @@ pub fn for_each_subject<'s, 't>(set: &'s ObjectSet<'t>, mut ask: impl FnMut(&Sub
             component: None,
             target: Target::Object,
         };
-        ask(&subject);
+        visit(&subject);
         for rule in rbac_rules(object) {
-            ask(&Subject {
+            visit(&Subject {
                 target: Target::RbacRule,
                 node: rule,
                 ..subject
@@ -79,13 +79,13 @@ pub fn for_each_subject<'s, 't>(set: &'s ObjectSet<'t>, mut ask: impl FnMut(&Sub
                 workload: Some(workload),
                 ..subject
             };
-            in_workload(subject, workload, &mut seen, &mut ask);
+            in_workload(subject, workload, &mut seen, &mut visit);
         }
     }
-    components(set, &mut ask);
+    components(set, &mut visit);
 }
 
-fn components<'s, 't>(set: &'s ObjectSet<'t>, ask: &mut impl FnMut(&Subject<'s, 't>)) {
+fn components<'s, 't>(set: &'s ObjectSet<'t>, visit: &mut impl FnMut(&Subject<'s, 't>)) {
     let Some(views) = set.component_views else {
         return;
     };
@@ -94,7 +94,7 @@ fn components<'s, 't>(set: &'s ObjectSet<'t>, ask: &mut impl FnMut(&Subject<'s, 
             continue;
         };
         let object = component.object;
-        ask(&Subject {
+        visit(&Subject {
             set,
             source: component.source,
             node,
@@ -116,31 +116,30 @@ fn rbac_rules<'t>(object: &Object<'t>) -> impl Iterator<Item = Node<'t>> {
     rules.into_iter().flat_map(Node::items)
 }
 
-/// Pods and containers that have been asked about, by source and node: through aliases one of them can stand in thousands
-/// of places, and would be found wanting at the same bytes in each.
+/// The visited pods and containers. Aliases can repeat one thousands of times, always with the same findings.
 type Seen = FxHashSet<(SourceId, u32)>;
 
 fn in_workload<'s, 't>(
     object: Subject<'s, 't>,
     workload: Workload<'s, 't>,
     seen: &mut Seen,
-    ask: &mut impl FnMut(&Subject<'s, 't>),
+    visit: &mut impl FnMut(&Subject<'s, 't>),
 ) {
-    ask(&Subject {
+    visit(&Subject {
         target: Target::Workload,
         ..object
     });
     if !seen.insert((object.source, workload.pod.spec.id())) {
         return;
     }
-    ask(&Subject {
+    visit(&Subject {
         target: Target::Pod,
         node: workload.pod.spec,
         ..object
     });
     for container in workload.pod.containers() {
         if seen.insert((object.source, container.node.id())) {
-            ask(&Subject {
+            visit(&Subject {
                 target: Target::Container,
                 node: container.node,
                 container: Some(container),
@@ -174,14 +173,14 @@ impl<'s, 't> Subject<'s, 't> {
         }
     }
 
-    /// The pod's security context, of which a container inherits what it does not say itself. Of an empty one there is nothing to inherit.
+    /// The pod's security context that a container inherits, unless it is empty.
     pub(super) fn inherited(&self) -> Option<Node<'t>> {
         self.container?;
         let context = self.workload?.pod.spec.get("securityContext");
         context.filter(|context| !context.is_empty())
     }
 
-    /// A help text whose YAML, all lines but the first, is indented as the target's own keys are.
+    /// Indents the YAML of a help text, which starts on its second line, like the target's keys.
     #[must_use]
     pub fn indented(&self, help: &str) -> String {
         let Some((words, yaml)) = help.trim_end().split_once('\n') else {
@@ -224,12 +223,12 @@ impl<'s, 't> Subject<'s, 't> {
         }
     }
 
-    /// The setting of a component that a node of its view stands for.
+    /// The setting that a node of a component's view represents.
     pub(super) fn setting(&self, node: Node<'_>) -> Option<&'s Setting<'t>> {
         self.component?.setting(&node.key_text()?)
     }
 
-    /// What a mark in the view of a component stands for.
+    /// Maps an anchor in a component's view to the place where it is written.
     fn written<'f>(&self, mark: Anchor<'f, 't>) -> Anchor<'f, 't> {
         let Some(component) = self.component else {
             return mark;

@@ -136,7 +136,7 @@ impl CustomKinds {
 
     /// Adds the CRDs of a parsed text.
     pub fn add(&mut self, text: &str, tree: &Tree) {
-        for document in tree.documents(text) {
+        for document in tree.documents() {
             self.add_document(text, document);
         }
     }
@@ -249,7 +249,7 @@ impl CustomKind {
     fn lowered(&self) -> Option<Schemas> {
         let mut tree = Tree::default();
         tree.parse(&self.text, Syntax::Yaml);
-        let mut documents = tree.documents(&self.text);
+        let mut documents = tree.documents();
         documents.find_map(|document| {
             let mut versions = versions(document).into_iter();
             let (_, version) = versions.find(|(name, _)| *name == self.name)?;

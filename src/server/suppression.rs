@@ -36,7 +36,7 @@ pub(super) fn comment(path: &Path, text: &str, finding: &Finding) -> Option<Comm
         let mut tree = Tree::default();
         tree.parse(text, Syntax::Yaml);
         let document = tree
-            .documents(text)
+            .documents()
             .find(|document| document.span().contains(span))?;
         let root = document.root().filter(|root| root.kind() != Kind::Scalar)?;
         if document.error().is_some()

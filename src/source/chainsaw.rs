@@ -27,7 +27,7 @@ fn partial_files(test: &Source) -> Vec<PathBuf> {
     let text = test.read().unwrap_or_default();
     let mut tree = Tree::default();
     tree.parse(&text, Syntax::Yaml);
-    let roots = tree.documents(&text).filter_map(|document| document.root());
+    let roots = tree.documents().filter_map(|document| document.root());
     let operations = roots
         .flat_map(|root| root.items_at("/spec/steps"))
         .flat_map(|step| step.items_at("try"));

@@ -117,7 +117,7 @@ impl Kustomizations {
         };
         let mut tree = Tree::default();
         tree.parse(&text, Syntax::Yaml);
-        let Some(root) = tree.documents(&text).find_map(|document| document.root()) else {
+        let Some(root) = tree.documents().find_map(|document| document.root()) else {
             return true;
         };
         if root

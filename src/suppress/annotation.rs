@@ -59,8 +59,10 @@ impl Annotation<'_> {
             }
             let (list, rest) = line.split_at(wording::list_length(line));
             let (until, reason) = wording::reason(rest.strip_prefix(':').unwrap_or(rest));
-            let directive = self.directive(list, &reason, None);
-            marks.push(Directive { until, ..directive });
+            marks.push(Directive {
+                until,
+                ..self.directive(list, &reason, None)
+            });
         }
     }
 

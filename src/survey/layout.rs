@@ -50,8 +50,7 @@ pub(super) fn draw(dependencies: &DependencyGraph) -> Drawing {
     for arrow in &mut arrows {
         arrow.is_in_cycle = mutual(arrow.from, arrow.to);
     }
-    let layers = layers(parts.len(), &arrows);
-    let columns = columns(&layers, &arrows);
+    let columns = columns(&layers(parts.len(), &arrows), &arrows);
     let rows = columns.iter().map(Vec::len).max().unwrap_or_default();
     let mut nodes: Vec<_> = parts
         .into_iter()

@@ -128,13 +128,12 @@ fn full_name(object: &Object<'_>) -> String {
 
 /// Records a gap for each chart that was not rendered.
 fn unrendered(notes: &mut SurveyBuilder<'_, '_, '_>) {
-    for (index, object) in notes.set.objects.iter().enumerate() {
+    for (index, object) in notes.set.indexed() {
         let Some(chart) = chart_of(object) else {
             continue;
         };
-        let role = notes.role_of(index);
         let gap = Gap {
-            area: role.map_or(Area::Workloads, area_of),
+            area: notes.role_of(index).map_or(Area::Workloads, area_of),
             text: format!(
                 "chart `{}` of {} `{}` was not rendered; only its values were read",
                 chart_name(object).unwrap_or_default(),

@@ -93,7 +93,7 @@ mod tests {
         let text = "; first\nlost\n[all]\nnode1 ip=10.0.0.1 # main\n\n[etcd:children]\r\nkube_control_plane\r\n[none]\n[wéb:vars]\nport = 22\n";
         let mut tree = Tree::default();
         tree.parse(text, Syntax::Ini);
-        let document = tree.documents(text).next().expect("there is one");
+        let document = tree.documents().next().expect("there is one");
         let root = document.root().expect("it says something");
         let sections = root.items().flat_map(Node::entries).map(|section| {
             let lines: Vec<_> = section.items().map(Node::text).collect();
@@ -121,7 +121,7 @@ mod tests {
         for text in ["", "\n", "node1\n", "[\n]\n"] {
             let mut tree = Tree::default();
             tree.parse(text, Syntax::Ini);
-            let document = tree.documents(text).next().expect("there is one");
+            let document = tree.documents().next().expect("there is one");
             assert!(document.root().is_none(), "{text}");
         }
     }

@@ -76,8 +76,8 @@ mod tests {
                 tree
             };
             let (first, second) = (parse(one), parse(other));
-            let first = first.documents(one).next().and_then(Document::root);
-            let second = second.documents(other).next().and_then(Document::root);
+            let first = first.documents().next().and_then(Document::root);
+            let second = second.documents().next().and_then(Document::root);
             let is_same = first
                 .zip(second)
                 .map(|(one, other)| one.is_equivalent(other));

@@ -193,28 +193,28 @@ fn an_invalid_rule_is_reported_with_its_location() {
             "warning",
             "warnin",
             ":2:11",
-            "`warnin` is none of",
+            "`warnin` must be one of",
             "did you mean `warning`?",
         ),
         (
             "target: object",
             "target: objects",
             ":6:9",
-            "`objects` is none of",
+            "`objects` must be one of",
             "did you mean `object`?",
         ),
         (
             "{teams: [shop]}",
             "{}",
             ":9:1",
-            "no parameter is called `teams`",
+            "unknown parameter `teams`",
             "",
         ),
         (
             "`{object}`",
             "`{obejct}`",
             ":8:1",
-            "`{obejct}` is none of",
+            "`{obejct}` must be one of",
             "",
         ),
         (
@@ -228,14 +228,14 @@ fn an_invalid_rule_is_reported_with_its_location() {
             "required: [team]",
             "required: 7",
             ":9:1",
-            "that is no JSON Schema",
+            "invalid JSON Schema",
             "",
         ),
         (
             "required: [team]",
             "$ref: https://acme.example/x",
             ":9:1",
-            "that is no JSON Schema",
+            "invalid JSON Schema",
             "",
         ),
         (
@@ -268,7 +268,7 @@ fn an_invalid_rule_is_reported_with_its_location() {
     let (before, rest) = RULE.split_once("assert:\n").unwrap();
     let (_, examples) = rest.split_once("examples:\n").unwrap();
     let without = format!("{before}examples:\n{examples}");
-    refused("acme-a.yaml", &without).complains("a rule needs an `assert` or a `cel`");
+    refused("acme-a.yaml", &without).complains("a rule needs an `assert`, a `cel` or `flags`");
 }
 
 #[test]
@@ -276,11 +276,11 @@ fn an_invalid_expression_is_reported() {
     let (before, rest) = RULE.split_once("assert:\n").unwrap();
     let (_, examples) = rest.split_once("examples:\n").unwrap();
     for (cel, says) in [
-        ("self.a ==", "that is no expression: "),
+        ("self.a ==", "invalid expression: "),
         ("sefl.a == 1", "undeclared reference to `sefl`"),
         ("self.a.startsWith(1)", "startsWith"),
         ("params.tems.size() > 0", "undeclared reference to `params`"),
-        ("'team'", "an expression of a rule is true or false"),
+        ("'team'", "the expression must be true or false"),
     ] {
         let text = format!("{before}cel: \"{cel}\"\nexamples:\n{examples}");
         let ran = refused("acme-a.yaml", &text);
@@ -360,8 +360,8 @@ fn all_invalid_files_are_reported_together() {
 #[test]
 fn an_id_must_be_valid_and_unused() {
     refused("host-pid.yaml", RULE)
-        .complains("there is a rule `host-pid` already")
-        .complains("give the file another name");
+        .complains("rule `host-pid` already exists")
+        .complains("rename the file");
     refused("security.yaml", RULE).complains("`security` is the name of a group or profile");
     refused("all.yaml", RULE).complains("`all` is the name of a group");
     refused("Acme Team.yaml", RULE).complains("`Acme Team` cannot be the name of a rule");
@@ -374,7 +374,7 @@ fn an_id_must_be_valid_and_unused() {
     let ran = check(&twice, ["a.yaml", "--rules", "p", "--rules", "q"]);
     ran.exits(2)
         .complains("q/acme-a.yaml:1:1")
-        .complains("there is a rule `acme-a` already");
+        .complains("rule `acme-a` already exists");
 }
 
 #[test]
@@ -539,7 +539,7 @@ fn a_generated_rule_passes_its_examples() {
         .complains("`Acme` cannot be the name of a rule");
     new(&["host-pid"])
         .exits(2)
-        .complains("there is a rule `host-pid` already");
+        .complains("rule `host-pid` already exists");
     let other = new(&["acme-other", "--rules", "more"]);
     other.exits(0).complains("set `custom-rules: [more]`");
     let nowhere = folder(&[]);

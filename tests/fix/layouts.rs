@@ -111,7 +111,7 @@ fn new_text_follows_the_style_around_it() {
 fn changed(text: &str, document: usize, pointer: &str, operation: Operation) -> Option<String> {
     let mut tree = Tree::default();
     tree.parse(text, Syntax::Yaml);
-    let document = tree.documents(text).nth(document).unwrap();
+    let document = tree.documents().nth(document).unwrap();
     let mut builder = FixBuilder::at(SourceId(0), document.root().unwrap());
     let changes = builder
         .change(pointer, operation)

@@ -287,7 +287,7 @@ fn scalars(text: &str) -> Vec<Range<usize>> {
     let mut tree = Tree::default();
     tree.parse(text, Syntax::Yaml);
     let (mut pending, mut found): (Vec<Node<'_>>, _) = (
-        tree.documents(text)
+        tree.documents()
             .filter_map(|document| document.root())
             .collect(),
         Vec::new(),

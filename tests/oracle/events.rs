@@ -48,10 +48,10 @@ pub(crate) fn shared() -> Option<PathBuf> {
     Some(path)
 }
 
-/// Returns the events of `text`.
-pub(crate) fn of_documents(tree: &Tree, text: &str) -> Vec<Event> {
+/// Returns the events of all documents.
+pub(crate) fn of_documents(tree: &Tree) -> Vec<Event> {
     let mut events = Vec::new();
-    for document in tree.documents(text) {
+    for document in tree.documents() {
         events.push(Event::DocumentStart);
         match document.root() {
             Some(root) => of_node(root, &mut events),

@@ -12,7 +12,7 @@ pub fn whole(tree: &Tree, text: &str) {
             "a comment begins with #"
         );
     }
-    for document in tree.documents(text) {
+    for document in tree.documents() {
         assert!(
             text.get(document.span().range()).is_some(),
             "documents are whole characters"
@@ -64,9 +64,9 @@ fn whole_node(node: Node<'_>, text: &str) {
 const BREAKS: [char; 5] = ['\n', '\r', '\u{85}', '\u{2028}', '\u{2029}'];
 
 /// The bytes of a scalar alone, read again, are that scalar.
-pub fn scalars_again(tree: &Tree, text: &str) {
+pub fn scalars_again(tree: &Tree) {
     let mut again = Tree::default();
-    for document in tree.documents(text) {
+    for document in tree.documents() {
         each_node(document, &mut |node, in_flow| {
             if node.kind() == Kind::Scalar && !node.span().is_empty() {
                 scalar_again(&mut again, node, in_flow);
@@ -98,7 +98,7 @@ fn scalar_again(again: &mut Tree, node: Node<'_>, in_flow: bool) {
     };
     let mut found_in = |text: &str, syntax, place: fn(Node<'_>) -> Option<Node<'_>>| {
         again.parse(text, syntax);
-        let root = again.documents(text).find_map(Document::root);
+        let root = again.documents().find_map(Document::root);
         root.and_then(place).is_some_and(same)
     };
     let first_key: fn(Node<'_>) -> Option<Node<'_>> = |root| root.entries_written().next()?.key();
@@ -129,7 +129,7 @@ fn same_scalar(one: &Scalar<'_>, other: &Scalar<'_>) -> bool {
 pub fn bounded(tree: &Tree, text: &str) {
     // go-yaml lets aliases supply nearly all of 400,000 values, but only a tenth of 4,000,000.
     const MOST: usize = 5_000_000;
-    for document in tree.documents(text) {
+    for document in tree.documents() {
         // For an invalid document, only positions are checked.
         if document.error().is_some() {
             continue;
@@ -151,7 +151,7 @@ pub fn bounded(tree: &Tree, text: &str) {
 
 /// The duplicate keys match those from a pairwise comparison.
 pub fn duplicates(tree: &Tree, text: &str) {
-    for document in tree.documents(text) {
+    for document in tree.documents() {
         let mut expected = Vec::new();
         each_node(document, &mut |node, _| {
             let mut first = HashMap::new();

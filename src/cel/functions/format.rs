@@ -2,7 +2,7 @@
 
 use super::convert::{double_text, duration_text};
 use super::strings::quoted;
-use crate::cel::eval::Evaluation;
+use crate::cel::state::Evaluation;
 use crate::cel::value::{EvalError, Outcome, Value, error};
 use crate::value::{Date, Grammar};
 use crate::yaml::base64;

@@ -2,7 +2,7 @@
 
 use std::cmp::Ordering;
 
-use crate::cel::eval::Evaluation;
+use crate::cel::state::Evaluation;
 use crate::cel::value::{EvalError, Outcome, Value, error, no_such_overload};
 
 /// Upper limit for the length of a generated range.

@@ -9,8 +9,8 @@ mod strings;
 mod times;
 
 use super::declarations::declarations;
-use super::eval::{Evaluation, value_of};
 use super::expression::Literal;
+use super::state::{Evaluation, value_of};
 use super::types::Type;
 use super::value::{EvalError, Outcome, Value, error, no_such_overload};
 use crate::value::pattern::Pattern;

@@ -1,6 +1,6 @@
 //! Functions of strings: the standard ones, the strings extension of `cel-go`, and Kubernetes' regex library.
 
-use crate::cel::eval::Budget;
+use crate::cel::state::Budget;
 use crate::cel::value::{EvalError, Outcome, Value, error};
 use crate::value::pattern::Pattern;
 

@@ -145,10 +145,7 @@ mod tests {
     fn with_root<T>(text: &str, check_flags: impl FnOnce(Node<'_>) -> T) -> T {
         let mut tree = Tree::default();
         tree.parse(text, Syntax::Yaml);
-        let root = tree
-            .documents(text)
-            .next()
-            .and_then(|document| document.root());
+        let root = tree.root();
         check_flags(root.expect("the text says something"))
     }
 

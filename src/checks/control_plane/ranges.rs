@@ -99,10 +99,7 @@ fn flannel<'t>(
     let text = value.text();
     let mut tree = Tree::default();
     tree.parse(&text, Syntax::Yaml);
-    let root = tree
-        .documents(&text)
-        .next()
-        .and_then(|document| document.root());
+    let root = tree.root();
     if let Some(network) = root.and_then(|root| root.get("Network")) {
         let spot = Site::new(source, object, Anchor::within(value, &text, network.span()));
         push(Use::Plugin, &network.text(), spot, found);

@@ -135,7 +135,7 @@ fn in_text<'t>(
     };
     let mut tree = Tree::default();
     tree.parse(&text, Syntax::Yaml);
-    let document = tree.documents(&text).next()?;
+    let document = tree.documents().next()?;
     let root = document.root().filter(|_| document.error().is_none())?;
     let at = |node: Node| match is_encoded {
         true => Anchor::Value(value),

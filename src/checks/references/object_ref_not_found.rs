@@ -5,8 +5,8 @@ use std::borrow::Cow;
 use super::MAX_COMPARED;
 use super::missing::{missing, name_of};
 use crate::finding::Severity;
-use crate::manifest::Object;
 use crate::manifest::graph::{Wanted, custom_references, is_usual_class};
+use crate::manifest::{Object, every};
 use crate::rule::ObjectContext;
 use crate::yaml::Node;
 
@@ -120,47 +120,23 @@ fn other_scope_kind(kind: &str) -> Option<&'static str> {
 
 /// Returns the object's references, except those that other rules check.
 fn named<'t>(object: &Object<'t>, pod: Option<Node<'t>>) -> Vec<ObjectReference<'t>> {
-    let places = References { object };
     let mut found = Vec::new();
-    if let Some(pod) = pod {
-        found.extend(places.cluster_wide(
-            "class",
-            pod,
-            "/priorityClassName",
-            ("scheduling.k8s.io", "PriorityClass"),
-        ));
-        found.extend(places.cluster_wide(
-            "class",
-            pod,
-            "/runtimeClassName",
-            ("node.k8s.io", "RuntimeClass"),
-        ));
+    for field in FIELDS {
+        let is_listed =
+            (field.kind == object.kind || field.kind == "*") && field.group == object.group();
+        let root = if field.kind == "PodSpec" {
+            pod
+        } else {
+            is_listed.then_some(object.root)
+        };
+        if let Some(root) = root {
+            let nodes = every(root, field.pointer).into_iter();
+            found.extend(nodes.filter_map(|node| field.read(object, node)));
+        }
     }
-    match (object.group(), &*object.kind) {
-        ("admissionregistration.k8s.io", _) => places.of_admission(&mut found),
-        ("apiregistration.k8s.io", "APIService") => {
-            found.extend(places.service("api-service", object.root.at("/spec/service")));
-        }
-        ("apiextensions.k8s.io", "CustomResourceDefinition") => {
-            let service = object
-                .root
-                .at("/spec/conversion/webhook/clientConfig/service");
-            found.extend(places.service("crd-conversion", service));
-        }
-        ("" | "apps", _) => places.of_core(&mut found),
-        ("networking.k8s.io", "Ingress") => {
-            let class = ("networking.k8s.io", "IngressClass");
-            found.extend(places.cluster_wide(
-                "class",
-                object.root,
-                "/spec/ingressClassName",
-                class,
-            ));
-        }
-        ("keda.sh", "ScaledObject" | "ScaledJob") => places.of_scaler(&mut found),
-        ("argoproj.io", "Application") => places.of_application(&mut found),
-        ("kustomize.toolkit.fluxcd.io" | "helm.toolkit.fluxcd.io", _) => places.of_flux(&mut found),
-        _ => {}
+    // A claim for a static volume can use a class name that does not exist.
+    if found.first().is_some_and(|it| it.case == "claim-volume") {
+        found.truncate(1);
     }
     // Other rules check the references of the pod.
     let custom =
@@ -180,172 +156,55 @@ fn named<'t>(object: &Object<'t>, pod: Option<Node<'t>>) -> Vec<ObjectReference<
     found
 }
 
-/// Collects the references of an object.
-struct References<'o, 't> {
-    object: &'o Object<'t>,
+const FIELDS: &[ReferenceField] = table!("references");
+
+/// A field that refers to another object. `tables/checks/references.yaml` describes the columns.
+struct ReferenceField {
+    case: &'static str,
+    group: &'static str,
+    kind: &'static str,
+    pointer: &'static str,
+    to: &'static str,
+    form: Form,
 }
 
-impl<'t> References<'_, 't> {
-    fn list(&self, pointer: &str) -> impl Iterator<Item = Node<'t>> + use<'t> {
-        self.object.root.items_at(pointer)
-    }
+/// How a reference is written.
+enum Form {
+    /// The name of a cluster-scoped object.
+    ClusterName,
+    /// The name of an object in the same namespace.
+    LocalName,
+    /// A mapping with `name` and `namespace`.
+    Qualified,
+    /// A mapping with `name`, and optionally `kind` and `namespace`.
+    Typed,
+}
 
-    fn cluster_wide(
-        &self,
-        case: &'static str,
-        of: Node<'t>,
-        pointer: &str,
-        (group, kind): (&'static str, &'static str),
-    ) -> Option<ObjectReference<'t>> {
-        // An empty name is not a reference.
-        let node = of.at(pointer).filter(|node| !node.text().is_empty())?;
-        Some(ObjectReference {
-            case,
+impl ReferenceField {
+    fn read<'t>(&self, object: &Object<'t>, field: Node<'t>) -> Option<ObjectReference<'t>> {
+        let (group, kind) = self.to.split_once('/')?;
+        let (mut kind, own) = (Cow::from(kind), object.namespace.clone());
+        let (node, namespace) = match self.form {
+            Form::ClusterName => (field, None),
+            Form::LocalName => (field, own),
+            Form::Qualified => (field.get("name")?, Some(field.text_at("namespace")?)),
+            Form::Typed => {
+                kind = field.text_at("kind").unwrap_or(kind);
+                let namespace = field.text_at("namespace").or(own);
+                (
+                    field.get("name")?,
+                    namespace.filter(|_| !kind.starts_with("Cluster")),
+                )
+            }
+        };
+        // Argo CD creates the project `default`.
+        let is_given = kind == "AppProject" && node.text() == "default";
+        (!is_given && !node.text().is_empty()).then_some(ObjectReference {
+            case: self.case,
             node,
             group: group.into(),
-            kind: kind.into(),
-            namespace: None,
-        })
-    }
-
-    /// A Service that the API server calls.
-    fn service(&self, case: &'static str, of: Option<Node<'t>>) -> Option<ObjectReference<'t>> {
-        let of = of?;
-        Some(ObjectReference {
-            case,
-            node: of.get("name")?,
-            group: "".into(),
-            kind: "Service".into(),
-            namespace: Some(of.get("namespace")?.text()),
-        })
-    }
-
-    fn of_admission(&self, out: &mut Vec<ObjectReference<'t>>) {
-        for webhook in self.list("/webhooks") {
-            out.extend(self.service("webhook-service", webhook.at("/clientConfig/service")));
-        }
-        let policy = match &*self.object.kind {
-            "ValidatingAdmissionPolicyBinding" => "ValidatingAdmissionPolicy",
-            "MutatingAdmissionPolicyBinding" => "MutatingAdmissionPolicy",
-            _ => return,
-        };
-        let kind = ("admissionregistration.k8s.io", policy);
-        out.extend(self.cluster_wide(
-            "admission-policy-binding",
-            self.object.root,
-            "/spec/policyName",
-            kind,
-        ));
-    }
-
-    fn of_core(&self, out: &mut Vec<ObjectReference<'t>>) {
-        let root = self.object.root;
-        let class = ("storage.k8s.io", "StorageClass");
-        match &*self.object.kind {
-            "PersistentVolumeClaim" => {
-                let volume = ("", "PersistentVolume");
-                out.extend(self.cluster_wide("claim-volume", root, "/spec/volumeName", volume));
-                // A static volume can use a class name that does not exist.
-                if out.is_empty() {
-                    out.extend(self.cluster_wide("class", root, "/spec/storageClassName", class));
-                }
-            }
-            "StatefulSet" => {
-                for claim in self.list("/spec/volumeClaimTemplates") {
-                    out.extend(self.cluster_wide("class", claim, "/spec/storageClassName", class));
-                }
-            }
-            "PersistentVolume" => {
-                let claim = root.at("/spec/claimRef");
-                out.extend(claim.and_then(|claim| {
-                    Some(ObjectReference {
-                        case: "volume-claim",
-                        node: claim.get("name")?,
-                        group: "".into(),
-                        kind: "PersistentVolumeClaim".into(),
-                        namespace: Some(claim.get("namespace")?.text()),
-                    })
-                }));
-            }
-            "Secret" => {
-                let account = root.at("/metadata/annotations");
-                let account = account.and_then(|all| all.get("kubernetes.io/service-account.name"));
-                out.extend(
-                    account
-                        .map(|node| self.own("token-secret-account", node, "", "ServiceAccount")),
-                );
-            }
-            _ => {}
-        }
-    }
-
-    fn of_scaler(&self, out: &mut Vec<ObjectReference<'t>>) {
-        for trigger in self.list("/spec/triggers") {
-            if let Some(reference) = trigger.get("authenticationRef") {
-                let kind = reference.text_at("kind");
-                let kind = kind.unwrap_or("TriggerAuthentication".into());
-                out.extend(self.scoped("scale-trigger", reference, "keda.sh", kind));
-            }
-        }
-    }
-
-    fn of_application(&self, out: &mut Vec<ObjectReference<'t>>) {
-        let project = self.object.root.at("/spec/project");
-        // Argo CD creates this project.
-        let project = project.filter(|project| !matches!(&*project.text(), "" | "default"));
-        out.extend(project.map(|node| self.own("project", node, "argoproj.io", "AppProject")));
-    }
-
-    fn of_flux(&self, out: &mut Vec<ObjectReference<'t>>) {
-        let sources = [
-            "/spec/sourceRef",
-            "/spec/chart/spec/sourceRef",
-            "/spec/chartRef",
-        ];
-        for source in sources
-            .iter()
-            .filter_map(|pointer| self.object.root.at(pointer))
-        {
-            let kind = source.text_or_empty("kind");
-            let namespace = source.text_at("namespace");
-            out.extend(source.get("name").map(|node| ObjectReference {
-                namespace: namespace.or_else(|| self.object.namespace.clone()),
-                kind,
-                ..self.own("source", node, "source.toolkit.fluxcd.io", "")
-            }));
-        }
-    }
-
-    /// Reads a reference under `of` whose kind decides whether it is namespaced.
-    fn scoped(
-        &self,
-        case: &'static str,
-        of: Node<'t>,
-        group: &'static str,
-        kind: Cow<'t, str>,
-    ) -> Option<ObjectReference<'t>> {
-        let is_cluster_wide = kind.starts_with("Cluster");
-        let namespace = self.object.namespace.clone().filter(|_| !is_cluster_wide);
-        Some(ObjectReference {
             kind,
             namespace,
-            ..self.own(case, of.get("name")?, group, "")
         })
-    }
-
-    fn own(
-        &self,
-        case: &'static str,
-        node: Node<'t>,
-        group: &'static str,
-        kind: &'static str,
-    ) -> ObjectReference<'t> {
-        ObjectReference {
-            case,
-            node,
-            group: group.into(),
-            kind: kind.into(),
-            namespace: self.object.namespace.clone(),
-        }
     }
 }

@@ -43,7 +43,7 @@ impl Written {
         tree.parse(text, syntax);
         let mut room = MAX_TEXT;
         let documents = tree
-            .documents(text)
+            .documents()
             .filter_map(|document| match document.error() {
                 Some(error) => Some(Err(SyntaxError::new(error.span, yaml_error(text, error)))),
                 None => document.root().map(|root| convert(root, 0, &mut room)),

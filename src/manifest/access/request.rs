@@ -30,8 +30,7 @@ impl Request<'_> {
     #[must_use]
     pub fn is_granted_by(self, rule: Node<'_>) -> bool {
         let has = |list: &str, fits: &dyn Fn(&str) -> bool| {
-            let items = rule.get(list).into_iter().flat_map(Node::items);
-            items.map(Node::text).any(|item| fits(&item))
+            rule.items_at(list).map(Node::text).any(|item| fits(&item))
         };
         let lists = |list, word: &str| has(list, &|item| item == "*" || item == word);
         match self {

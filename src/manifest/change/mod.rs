@@ -114,7 +114,7 @@ impl<'t> Comparison<'t> {
                     .or_default()
                     .push(old);
             }
-            for (index, object) in set.objects.iter().enumerate() {
+            for (index, object) in set.indexed() {
                 if old_indices[index].is_none()
                     && let Some(old) = open
                         .get_mut(&(identity(object), text(object)))

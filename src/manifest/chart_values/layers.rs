@@ -218,8 +218,7 @@ impl<'s, 't> Index<'s, 't> {
             .take(MAX_COMPARED)
             .find_map(|config| content(config));
         let secrets = object.root.at("/spec/valuesSecrets");
-        let settings = object.root.at("/spec/set").into_iter();
-        let settings = settings.flat_map(Node::entries).map(|value| {
+        let settings = object.root.entries_at("/spec/set").map(|value| {
             Layer::Setting(Setting {
                 path: value.key_text().unwrap_or_default(),
                 source: object.source,
@@ -261,7 +260,7 @@ impl<'s, 't> Index<'s, 't> {
                 source: object.source,
                 node: value.or_else(|| parameter.get("path")).unwrap_or(parameter),
                 text: is_known.then(|| value.map(Node::text).unwrap_or_default()),
-                is_string: parameter.get("forceString").and_then(Node::as_bool) == Some(true),
+                is_string: parameter.is_true("forceString"),
             }))
         };
         let settings = items("parameters").filter_map(|one| setting(one, true));

@@ -76,7 +76,7 @@ impl Value {
         let text = scalar.text();
         let mut tree = Tree::default();
         tree.parse(&text, Syntax::Yaml);
-        let Some(document) = tree.documents(&text).next() else {
+        let Some(document) = tree.documents().next() else {
             return Some(None);
         };
         if document.error().is_some() {

@@ -43,10 +43,7 @@ pub(super) fn of(container: Container<'_>) -> Option<Component<'_>> {
 
 /// Fast check whether the first word or the image might belong to a component.
 fn may_start(container: Node<'_>) -> bool {
-    let mut items = ["command", "args"]
-        .into_iter()
-        .filter_map(|list| container.get(list))
-        .flat_map(Node::items);
+    let mut items = container.each_of(["command", "args"]).flat_map(Node::items);
     let Some(first) = items.next() else {
         return false;
     };
@@ -191,8 +188,7 @@ fn of_image(container: Node<'_>) -> Option<Program> {
         return None;
     }
     let image = container.get("image")?.text();
-    let path = ImageReference::parse(&image)?.path;
-    let name = path.rsplit('/').next()?;
+    let name = ImageReference::parse(&image)?.path.rsplit('/').next()?;
     let name = name.strip_suffix("-amd64").unwrap_or(name);
     Program::named(name).filter(|_| container.get("args").is_some())
 }
@@ -244,7 +240,7 @@ fn flag_of(program: Program, word: &str) -> Option<&str> {
 
 /// etcd also reads `--auto-tls` from `ETCD_AUTO_TLS`. Flags take precedence.
 fn variables(container: Node<'_>) -> Vec<Setting<'_>> {
-    let variables = container.get("env").into_iter().flat_map(Node::items);
+    let variables = container.items_at("env");
     let settings = variables.filter_map(|variable| {
         let written = variable.get("name")?.text();
         let name = written.strip_prefix("ETCD_")?.to_ascii_lowercase();
@@ -273,7 +269,7 @@ mod tests {
     fn configured(text: &str) -> Option<(Program, Vec<ParsedSetting>, bool)> {
         let mut tree = Tree::default();
         tree.parse(text, Syntax::Yaml);
-        let node = tree.documents(text).next()?.root()?;
+        let node = tree.root()?;
         let component = of(Container {
             node,
             image: node.get("image"),

@@ -44,8 +44,7 @@ fn read<'t>(value: Node<'t>) -> Option<(Program, Vec<Setting<'t>>)> {
     let text = value.text();
     let mut tree = Tree::default();
     tree.parse(&text, Syntax::Yaml);
-    let documents = tree.documents(&text);
-    let roots = documents.filter_map(|document| document.root());
+    let roots = tree.documents().filter_map(|document| document.root());
     let (program, root) = roots
         .filter_map(|root| Some((program_of(&root.get("kind")?.text())?, root)))
         .next()?;

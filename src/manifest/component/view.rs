@@ -19,7 +19,6 @@ type Key = (SourceId, u32, Program);
 
 #[derive(Debug)]
 struct View {
-    text: String,
     tree: Tree,
 }
 
@@ -42,7 +41,7 @@ impl ComponentViews {
     #[must_use]
     pub fn root(&self, component: &Component<'_>) -> Option<Node<'_>> {
         let view = self.0.get(&key(component))?;
-        view.tree.documents(&view.text).next()?.root()
+        view.tree.root()
     }
 }
 
@@ -70,7 +69,7 @@ impl View {
         .to_string();
         let mut tree = Tree::default();
         tree.parse(&text, Syntax::Json);
-        Self { text, tree }
+        Self { tree }
     }
 }
 

@@ -168,7 +168,7 @@ impl<'t> Autoscaler<'_, 't> {
 
 /// Indexes autoscalers by target.
 fn by_target(set: &ObjectSet<'_>) -> HashIndex {
-    let objects = set.objects.iter().enumerate();
+    let objects = set.indexed();
     let targets = objects.filter_map(|(index, object)| {
         let (_, target) = target_of(object)?;
         Some((index, object.namespace.as_deref(), target))

@@ -73,10 +73,7 @@ fn under(pairs: &[(u32, u32)], first: usize) -> impl Iterator<Item = usize> + us
 
 impl Budgets {
     fn of(set: &ObjectSet<'_>) -> Self {
-        let budgets = || {
-            let objects = set.objects.iter().enumerate();
-            objects.filter(|(_, object)| object.is("policy", "PodDisruptionBudget"))
-        };
+        let budgets = || set.of_kind("policy", "PodDisruptionBudget");
         let by_namespace =
             budgets().map(|(index, budget)| (index, budget.namespace.as_deref(), ()));
         let by_namespace = HashIndex::new(by_namespace);

@@ -79,7 +79,7 @@ impl<'s, 't> Graph<'s, 't> {
         workloads.find_map(|workload| {
             let own = |key: &str| pods::label(workload, key);
             let (key, wanted) = selector.only_failing(own)?;
-            let labels = workload.pod.metadata?.get("labels")?;
+            let labels = workload.pod.labels()?;
             let node = labels.get(key)?;
             let is_there = shares(workload.object.namespace.as_deref(), namespace);
             let found = NearMiss {
@@ -119,10 +119,10 @@ impl<'s, 't> Graph<'s, 't> {
     fn by_namespace(self) -> &'s HashIndex {
         self.index.by_namespace.get_or_init(|| {
             let workloads = self.set.workloads();
-            HashIndex::new(workloads.map(|workload| {
-                let namespace = workload.object.namespace.as_deref();
-                (workload.index, namespace, ())
-            }))
+            HashIndex::new(
+                workloads
+                    .map(|workload| (workload.index, workload.object.namespace.as_deref(), ())),
+            )
         })
     }
 }

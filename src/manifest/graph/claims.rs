@@ -156,7 +156,7 @@ impl<'s, 't> Graph<'s, 't> {
 impl<'t> Uses<'t> {
     fn of(graph: Graph<'_, 't>) -> Self {
         let mut all = Vec::new();
-        for (index, object) in graph.set.objects.iter().enumerate() {
+        for (index, object) in graph.set.indexed() {
             match graph.workload(index) {
                 Some(workload) => of_workload(graph, workload, &mut all),
                 None => all.extend(of_operator(graph, index, object)),
@@ -217,10 +217,8 @@ pub fn is_usual_class(name: &str) -> bool {
 /// The claim that a StatefulSet makes for a volume mount.
 fn template<'t>(workload: Workload<'_, 't>, volume: &str) -> Option<Claim<'t>> {
     let mut templates = templates(workload);
-    let template = templates.find(|template| {
-        let name = template.at("/metadata/name").map(Node::text);
-        name.as_deref() == Some(volume)
-    })?;
+    let template =
+        templates.find(|template| template.text_at("/metadata/name").as_deref() == Some(volume))?;
     claim_of_template(workload, template)
 }
 
@@ -244,8 +242,7 @@ const DEFAULT_CLASS: [&str; 2] = [
 ];
 
 fn default_classes(set: &ObjectSet<'_>) -> Vec<usize> {
-    let objects = set.objects.iter().enumerate();
-    let classes = objects.filter(|(_, object)| object.is("storage.k8s.io", "StorageClass"));
+    let classes = set.of_kind("storage.k8s.io", "StorageClass");
     let defaults = classes.filter(|(_, class)| is_default_class(class));
     defaults.map(|(index, _)| index).collect()
 }

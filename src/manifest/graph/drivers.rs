@@ -35,25 +35,17 @@ pub fn drives(driver: Workload<'_, '_>, class: &str) -> Option<Confidence> {
         .collect();
     let mut likely = false;
     for container in driver.pod.containers() {
-        let lists = ["args", "command"]
-            .into_iter()
-            .filter_map(|list| container.node.get(list));
+        let lists = container.node.each_of(["args", "command"]);
         let mut arguments = lists.flat_map(Node::items).chain(
             container
                 .node
-                .get("env")
-                .into_iter()
-                .flat_map(Node::items)
+                .items_at("env")
                 .filter_map(|variable| variable.get("value")),
         );
         if class.contains('.') && arguments.any(|argument| argument.text().contains(class)) {
             return Some(Confidence::Certain);
         }
-        let image = container
-            .node
-            .get("image")
-            .map(Node::text)
-            .unwrap_or_default();
+        let image = container.node.text_or_empty("image");
         likely |= words.iter().any(|word| image.contains(word));
     }
     likely.then_some(Confidence::Likely)

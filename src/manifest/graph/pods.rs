@@ -84,10 +84,7 @@ impl<'s, 't> Graph<'s, 't> {
 
     fn selection(self, service: usize, workload: Workload<'_, 't>) -> Edge<'t> {
         let root = self.set.objects[service].root;
-        let labels = workload
-            .pod
-            .metadata
-            .and_then(|metadata| metadata.get("labels"));
+        let labels = workload.pod.labels();
         Edge {
             from: End {
                 object: service,
@@ -103,8 +100,7 @@ impl<'s, 't> Graph<'s, 't> {
 
 impl<'t> Selectors<'t> {
     fn new(set: &ObjectSet<'t>) -> Self {
-        let objects = set.objects.iter().enumerate();
-        let services = objects.filter(|(_, object)| object.is("", "Service"));
+        let services = set.of_kind("", "Service");
         let selectors: Vec<_> = services
             .filter_map(|(index, service)| Some((index, selector_of(service)?)))
             .collect();
@@ -142,9 +138,7 @@ fn labelled(set: &ObjectSet<'_>) -> HashIndex {
 /// An `ExternalName` Service ignores its selector.
 fn selector_of<'t>(service: &Object<'t>) -> Option<Selector<'t>> {
     let spec = service.root.get("spec")?;
-    let is_alias = spec
-        .get("type")
-        .is_some_and(|kind| kind.text() == "ExternalName");
+    let is_alias = spec.has_text("type", "ExternalName");
     Selector::of_map(spec.get("selector").filter(|_| !is_alias))
 }
 
@@ -168,7 +162,7 @@ pub(super) fn label<'t>(workload: Workload<'_, 't>, key: &str) -> Option<Cow<'t,
 
 /// Returns the labels of the template, or those of the selector if there is no template.
 fn written<'t>(workload: Workload<'_, 't>) -> Option<Node<'t>> {
-    let labels = workload.pod.metadata.and_then(|it| it.get("labels"));
+    let labels = workload.pod.labels();
     let asked = || workload.object.root.at("/spec/selector/matchLabels");
     labels.or_else(|| asked().filter(|_| !workload.pod.is_written()))
 }

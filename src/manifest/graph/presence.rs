@@ -184,50 +184,33 @@ impl<'s, 't> Graph<'s, 't> {
     pub fn existing(self, mut visit: impl FnMut(Wanted<'_>)) {
         for workload in self.set.workloads() {
             for label in pods::labels(workload) {
-                visit(Wanted {
-                    group: "",
-                    kind: "Pod",
-                    namespace: workload.object.namespace.as_deref(),
-                    name: &pods_with(&label.0, &label.1),
-                });
+                visit(Wanted::new(
+                    ("", "Pod"),
+                    workload.object.namespace.as_deref(),
+                    &pods_with(&label.0, &label.1),
+                ));
             }
         }
         let stores = self
             .with_role(WorkloadRole::ObjectStore)
             .filter_map(|index| self.workload(index));
         for address in stores.flat_map(|store| self.addresses(store)) {
-            visit(Wanted {
-                group: "",
-                kind: OBJECT_STORE_HOST,
-                namespace: None,
-                name: &address.host,
-            });
+            visit(Wanted::new(("", OBJECT_STORE_HOST), None, &address.host));
         }
         for object in &self.set.objects {
             let namespace = object.namespace.as_deref();
-            visit(Wanted {
-                group: object.intended_group(),
-                kind: &object.kind,
+            visit(Wanted::new(
+                (object.intended_group(), &object.kind),
                 namespace,
-                name: &object.name,
-            });
+                &object.name,
+            ));
             for (kind, name) in products::of_object(object) {
-                visit(Wanted {
-                    group: "",
-                    kind,
-                    namespace,
-                    name: &name,
-                });
+                visit(Wanted::new(("", kind), namespace, &name));
             }
         }
         for (_, document) in &self.set.documents {
             for (kind, name) in products::of_kustomization(*document) {
-                visit(Wanted {
-                    group: "",
-                    kind,
-                    namespace: None,
-                    name: &name,
-                });
+                visit(Wanted::new(("", kind), None, &name));
             }
         }
     }
@@ -336,7 +319,7 @@ pub fn pods_with(key: &str, value: &str) -> String {
 
 impl ObjectLookup {
     fn of(set: &ObjectSet<'_>) -> Self {
-        let objects = || set.objects.iter().enumerate();
+        let objects = || set.indexed();
         let by_kind = objects().map(|(index, object)| {
             let key: (&str, &str) = (object.intended_group(), &object.kind);
             (index, object.namespace.as_deref(), key)

@@ -69,8 +69,7 @@ pub(super) fn may_make_anything(object: &Object<'_>) -> bool {
         let mut plain = PLAIN_KINDS.iter().filter_map(|name| name.split_once('/'));
         plain.any(|(group, kind)| object.is(group, kind))
     };
-    let group = object.group();
-    !object.is_builtin() && !group.ends_with("istio.io") && !is_named()
+    !object.is_builtin() && !object.group().ends_with("istio.io") && !is_named()
 }
 
 /// Groups whose objects configure a controller, which creates nothing that other objects refer to.
@@ -113,7 +112,7 @@ pub(super) fn open_namespace<'t>(object: &Object<'t>) -> Option<Option<Cow<'t, s
 /// <https://infisical.com/docs/integrations/platforms/kubernetes/overview> and <https://github.com/bitwarden/sm-kubernetes>.
 pub(super) fn of_object<'t>(object: &Object<'t>) -> Vec<Product<'t>> {
     let root = object.root;
-    let at = |pointer: &str| root.at(pointer).map(Node::text);
+    let at = |pointer: &str| root.text_at(pointer);
     let or_own = |name: Option<Cow<'t, str>>| Some(name.unwrap_or_else(|| object.name.clone()));
     let secret = match (object.group(), &*object.kind) {
         ("external-secrets.io", "ExternalSecret") => or_own(at("/spec/target/name")),
@@ -179,10 +178,7 @@ const MAX_CLAIMS: i64 = 16;
 /// The claims of a StatefulSet: template, set and ordinal, with dashes between.
 fn of_stateful_set<'t>(object: &Object<'t>) -> Vec<Product<'t>> {
     let root = object.root;
-    let replicas = root
-        .at("/spec/replicas")
-        .and_then(Node::as_i64)
-        .unwrap_or(1);
+    let replicas = root.int_at("/spec/replicas").unwrap_or(1);
     let templates = root.get("spec").into_iter();
     let templates = templates.flat_map(|spec| items(spec, "volumeClaimTemplates"));
     let names = templates.filter_map(|template| template.at("/metadata/name"));

@@ -173,7 +173,7 @@ fn reference<'t>(source: Node<'t>, name: &str, to: Referent) -> Option<Reference
         name: source.get(name)?,
         key: source.get("key"),
         items: source.get("items"),
-        optional: source.get("optional").and_then(Node::as_bool) == Some(true),
+        optional: source.is_true("optional"),
     })
 }
 

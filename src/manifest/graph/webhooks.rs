@@ -17,7 +17,7 @@ pub struct Webhook<'t> {
 
 /// Every webhook of a set, in its order.
 pub fn webhooks<'s, 't>(set: &'s ObjectSet<'t>) -> impl Iterator<Item = Webhook<'t>> + use<'s, 't> {
-    let configurations = set.objects.iter().enumerate().filter(|(_, object)| {
+    let configurations = set.indexed().filter(|(_, object)| {
         object.group() == "admissionregistration.k8s.io"
             && object.kind.ends_with("WebhookConfiguration")
     });

@@ -78,7 +78,7 @@ pub(super) fn host_path(checker: &mut PodChecker) {
     }
     for volume in checker.pod.volumes() {
         if let Some(node) = volume.get("hostPath") {
-            let name = volume.get("name").map(Node::text).unwrap_or_default();
+            let name = volume.text_or_empty("name");
             let what = format!("volume `{name}` is a `hostPath`");
             checker.forbid(None, node, what);
         }
@@ -87,11 +87,7 @@ pub(super) fn host_path(checker: &mut PodChecker) {
 
 pub(super) fn host_ports(checker: &mut PodChecker) {
     for container in checker.pod.containers() {
-        let ports = container
-            .node
-            .get("ports")
-            .into_iter()
-            .flat_map(Node::items);
+        let ports = container.node.items_at("ports");
         for node in ports.filter_map(|port| port.get("hostPort")) {
             if node.as_i64() != Some(0) {
                 let what = format!("{container} uses host port `{}`", node.text());
@@ -130,8 +126,7 @@ const APPARMOR: &str = "container.apparmor.security.beta.kubernetes.io/";
 
 pub(super) fn apparmor(checker: &mut PodChecker) {
     profiles(checker, "/appArmorProfile", "AppArmor");
-    let annotations = annotations(checker);
-    let about = annotations.into_iter().flat_map(Node::entries);
+    let about = annotations(checker).into_iter().flat_map(Node::entries);
     let about = about.filter(|it| it.key_text().unwrap_or_default().starts_with(APPARMOR));
     for node in about.collect::<Vec<_>>() {
         let profile = node.text();
@@ -143,7 +138,7 @@ pub(super) fn apparmor(checker: &mut PodChecker) {
 }
 
 fn annotations<'t>(checker: &PodChecker<'_, 't>) -> Option<Node<'t>> {
-    checker.pod.metadata?.get("annotations")
+    checker.pod.annotations()
 }
 
 fn is_profile_of_annotation(profile: &str) -> bool {
@@ -155,7 +150,7 @@ pub(super) fn profiles(checker: &mut PodChecker, pointer: &str, name: &str) {
     for (container, profile) in checker.settings(pointer) {
         let node = profile.get("type").unwrap_or(profile);
         if !is_profile(profile) {
-            let kind = profile.get("type").map(Node::text).unwrap_or_default();
+            let kind = profile.text_or_empty("type");
             let who = owner_name(container);
             checker.forbid(
                 container,
@@ -168,7 +163,7 @@ pub(super) fn profiles(checker: &mut PodChecker, pointer: &str, name: &str) {
 
 /// Returns whether a profile confines the container.
 pub(super) fn is_profile(profile: Node<'_>) -> bool {
-    let kind = profile.get("type").map(Node::text);
+    let kind = profile.text_at("type");
     matches!(kind.as_deref(), Some("RuntimeDefault" | "Localhost"))
 }
 
@@ -244,8 +239,7 @@ const SYSCTLS: &[(&str, u8)] = &[
 ];
 
 pub(super) fn sysctls(checker: &mut PodChecker) {
-    let sysctls = checker.pod.spec.at("/securityContext/sysctls");
-    let names = sysctls.into_iter().flat_map(Node::items);
+    let names = checker.pod.spec.items_at("/securityContext/sysctls");
     for node in names.filter_map(|sysctl| sysctl.get("name")) {
         let name = node.text();
         let mut allowed = SYSCTLS.iter().filter(|(_, since)| *since <= checker.minor);

@@ -2,7 +2,6 @@
 
 use super::{PodChecker, Setting, baseline, owner_name};
 use crate::manifest::Container;
-use crate::yaml::Node;
 
 /// The allowed volume types.
 const VOLUMES: &[&str] = &[
@@ -27,7 +26,7 @@ pub(super) fn volumes(checker: &mut PodChecker) {
         let Some(source) = sources.find(|it| it.key_text().as_deref() != Some("name")) else {
             continue;
         };
-        let name = volume.get("name").map(Node::text).unwrap_or_default();
+        let name = volume.text_or_empty("name");
         let kind = source.key_text().unwrap_or_default();
         checker.forbid(
             None,
@@ -114,8 +113,7 @@ pub(super) fn seccomp(checker: &mut PodChecker) {
         return;
     }
     baseline::profiles(checker, "/seccompProfile", "seccomp");
-    let settings = checker.settings("/seccompProfile");
-    for container in without_setting(checker, &settings) {
+    for container in without_setting(checker, &checker.settings("/seccompProfile")) {
         let what = format!("{container} has no seccomp profile");
         checker.miss(container, "securityContext/seccompProfile", what);
     }

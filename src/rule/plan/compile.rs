@@ -10,7 +10,7 @@ impl Plan {
     /// A plan of these schemas.
     ///
     /// # Errors
-    /// What of a schema a plan cannot express.
+    /// The first keyword that a plan cannot express.
     pub(in crate::rule) fn new<'v>(
         schemas: impl IntoIterator<Item = (SchemaId, &'v Value)>,
     ) -> Result<Self, String> {
@@ -27,8 +27,8 @@ impl Plan {
         Self::empty().add(0, schema).is_ok()
     }
 
-    /// A plan of no schema.
-    pub(in crate::rule) fn of_nothing() -> Self {
+    /// An empty plan.
+    pub(in crate::rule) fn without_checks() -> Self {
         Self::empty()
     }
 
@@ -82,7 +82,7 @@ impl Plan {
 struct Compiler<'p> {
     plan: &'p mut Plan,
     id: SchemaId,
-    /// Whether what is being compiled holds in any case, so that `items` can share the walk of all other schemas.
+    /// Whether the current schema is unconditional, so that `items` can share the walk with other schemas.
     is_shared: bool,
 }
 
@@ -208,7 +208,7 @@ impl Compiler<'_> {
         Ok(Op::Others(known, Plan::of(self.id, value)?))
     }
 
-    /// Checks that stand together and are asked only when their keyword says so.
+    /// Compiles checks that run only as part of their keyword.
     fn group(&mut self, at: SlotId, schema: &Value) -> Result<Vec<Check>> {
         let mut checks = Vec::new();
         let outer = std::mem::replace(&mut self.is_shared, false);

@@ -1,11 +1,11 @@
-//! Property names to slots, one probe a name.
+//! Maps property names to slots with one probe.
 
 use super::SlotId;
 
-/// A hash table without collisions: it is grown until every name has a place of its own.
+/// A hash table that grows until it has no collisions.
 #[derive(Debug, Default)]
 pub(super) struct Names {
-    /// By place; a name that is nobody's place is empty.
+    /// The buckets. Unused ones have an empty name.
     table: Vec<(Box<str>, SlotId)>,
     listed: Vec<(Box<str>, SlotId)>,
 }
@@ -63,7 +63,7 @@ impl Names {
     }
 }
 
-/// A place from the length and both ends of a name.
+/// Hashes the length and both ends of a name.
 fn place(name: &str, size: usize) -> usize {
     let bytes = name.as_bytes();
     let (head, tail) = match (bytes.first_chunk(), bytes.last_chunk()) {

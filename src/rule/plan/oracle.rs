@@ -11,7 +11,7 @@ use crate::json_schema::{Failure, FailureKind, Schema};
 use crate::rule::{Rule, embedded};
 use crate::yaml::{Node, Syntax, Tree};
 
-/// Documents to judge; the weekly run sets more.
+/// The number of documents to check. The weekly run raises it.
 fn wanted() -> usize {
     let set = env::var("SEAWORTHY_ORACLE_DOCUMENTS").ok();
     set.and_then(|count| count.parse().ok()).unwrap_or(4_000)
@@ -44,7 +44,7 @@ fn plan_and_json_schema_agree() {
         };
         tree.parse(&text, Syntax::Yaml);
         for document in tree
-            .documents(&text)
+            .documents()
             .filter(|document| document.error().is_none())
         {
             let Some(root) = document.root() else {
@@ -62,7 +62,7 @@ fn plan_and_json_schema_agree() {
 /// Compares the failures at one node; returns how many there were.
 fn compare(plan: &Plan, oracles: &[Schema], target: Node<'_>, text: &str) -> usize {
     let mut run = Run::default();
-    run.judge(plan, target, None);
+    run.evaluate(plan, target, None);
     let ours: BTreeSet<_> = run
         .failures
         .iter()
@@ -90,7 +90,7 @@ fn place(schema: u32, failure: &Failure<'_>) -> (u32, u32, String) {
     (schema, failure.node.id(), why)
 }
 
-/// The root, and everything one would call a container or a pod.
+/// The root, and every container and pod.
 fn targets(root: Node<'_>) -> Vec<Node<'_>> {
     let mut targets = vec![root];
     for pointer in [
@@ -139,7 +139,7 @@ fn schemas() -> Vec<Value> {
     clippy::print_stderr,
     reason = "a test that has less to look at says so"
 )]
-/// Small manifests: real ones where they are at hand, and one of ours.
+/// Small manifests: real ones if they are available, and a built-in one.
 fn texts() -> Vec<String> {
     let root =
         env::var_os("SEAWORTHY_SHARED").map_or_else(|| PathBuf::from("../shared"), PathBuf::from);

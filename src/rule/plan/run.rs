@@ -1,4 +1,4 @@
-//! A plan asked about a target.
+//! Evaluates a plan on a target.
 
 use std::borrow::Cow;
 
@@ -6,12 +6,12 @@ use super::{Bound, Check, Literal, Op, Plan, SchemaId, SlotId, TARGET, Types};
 use crate::json_schema::{Failure, FailureKind};
 use crate::yaml::{Kind, Node, Scalar};
 
-/// What is used again from target to target.
+/// Buffers that are reused for each target.
 #[derive(Debug, Default)]
 pub(in crate::rule) struct Run<'t> {
-    /// What stands at each slot of the plans that are being asked, one plan on the other.
+    /// The values of the slots, as a stack of the plans being evaluated.
     values: Vec<Option<Place<'t>>>,
-    /// The security context that the next target inherits of.
+    /// The pod's security context, which the next target inherits.
     inherited: Option<Node<'t>>,
     /// Every failure, with the schema it breaks.
     pub(in crate::rule) failures: Vec<(SchemaId, Failure<'t>)>,
@@ -28,13 +28,12 @@ const INHERITED: &[&str] = &[
     "windowsOptions",
 ];
 
-/// What is judged: a node, or a key, which is text whatever it looks like.
+/// A node or a key. A key is always a string.
 #[derive(Clone, Copy, Debug)]
 struct Place<'t> {
     node: Node<'t>,
     is_key: bool,
-    /// Set for the container itself where its security context would stand, if the pod's stands in for it: all that can
-    /// be said of it is which fields are missing.
+    /// Whether this is a container in place of its missing security context. Only missing fields are reported then.
     is_stand_in: bool,
 }
 
@@ -49,19 +48,19 @@ impl<'t> Place<'t> {
 }
 
 impl<'t> Run<'t> {
-    /// Judges one target, which may inherit of a pod's security context; failures are added.
-    pub(in crate::rule) fn judge(
+    /// Checks a target, which can inherit a pod's security context, and records the failures.
+    pub(in crate::rule) fn evaluate(
         &mut self,
         plan: &Plan,
         node: Node<'t>,
         inherited: Option<Node<'t>>,
     ) {
         self.inherited = inherited;
-        self.judge_part(plan, node);
+        self.evaluate_part(plan, node);
     }
 
-    fn judge_part(&mut self, plan: &Plan, node: Node<'t>) {
-        self.judge_place(plan, Place::of(node));
+    fn evaluate_part(&mut self, plan: &Plan, node: Node<'t>) {
+        self.evaluate_place(plan, Place::of(node));
     }
 
     /// Whether a target satisfies the plan.
@@ -69,7 +68,7 @@ impl<'t> Run<'t> {
         self.fits(plan, Place::of(node))
     }
 
-    fn judge_place(&mut self, plan: &Plan, target: Place<'t>) {
+    fn evaluate_place(&mut self, plan: &Plan, target: Place<'t>) {
         let base = self.load(plan, target);
         for (index, slot) in plan.slots.iter().enumerate() {
             let Some(place) = self.values[base + index] else {
@@ -80,14 +79,14 @@ impl<'t> Run<'t> {
             }
             if let Some(items) = &slot.items {
                 for item in place.node.items() {
-                    self.judge_part(items, item);
+                    self.evaluate_part(items, item);
                 }
             }
         }
         self.values.truncate(base);
     }
 
-    /// Finds what stands at each slot.
+    /// Fills the slots.
     fn load(&mut self, plan: &Plan, target: Place<'t>) -> usize {
         let base = self.values.len();
         self.values.resize(base + plan.slots.len(), None);
@@ -103,7 +102,7 @@ impl<'t> Run<'t> {
 
     /// Fills the slots of the security context that the container leaves empty with the pod's.
     ///
-    /// A container without one of its own has an empty one then: what it lacks is missing from the container itself.
+    /// If the container has no security context, missing fields are reported at the container.
     fn inherit(&mut self, plan: &Plan, base: usize, context: Node<'t>) {
         let Some(slot) = plan.slots[TARGET as usize].children.get("securityContext") else {
             return;
@@ -127,7 +126,7 @@ impl<'t> Run<'t> {
         }));
     }
 
-    /// Deep as the schemas are, never as the document is.
+    /// The recursion is bounded by the depth of the schemas, not of the document.
     fn walk(&mut self, plan: &Plan, slot: SlotId, base: usize, node: Node<'t>) {
         let children = &plan.slots[slot as usize].children;
         if children.is_empty() || node.kind() != Kind::Mapping {
@@ -159,10 +158,10 @@ impl<'t> Run<'t> {
             Op::Each(plan) => place
                 .node
                 .items()
-                .for_each(|item| self.judge_part(plan, item)),
+                .for_each(|item| self.evaluate_part(plan, item)),
             Op::Others(known, plan) => {
                 for entry in others(place.node, known) {
-                    self.judge_part(plan, entry);
+                    self.evaluate_part(plan, entry);
                 }
             }
             Op::Keys(plan) => {
@@ -193,7 +192,7 @@ impl<'t> Run<'t> {
         self.failures.push((check.schema, Failure { node, why }));
     }
 
-    /// Whether all checks hold of what stands at their slots.
+    /// Whether all checks pass.
     fn all(&mut self, checks: &[Check], base: usize) -> bool {
         checks
             .iter()
@@ -203,7 +202,7 @@ impl<'t> Run<'t> {
             })
     }
 
-    /// Whether a target fits a plan, without saying where it does not.
+    /// Whether a target satisfies a plan. Records no failures.
     fn fits(&mut self, plan: &Plan, target: Place<'t>) -> bool {
         let base = self.load(plan, target);
         let fits = plan.slots.iter().enumerate().all(|(index, slot)| {
@@ -288,7 +287,7 @@ impl<'t> Run<'t> {
     }
 }
 
-/// The entries of a mapping, of anything else none.
+/// The entries of a mapping; none for other nodes.
 fn entries(node: Node<'_>) -> impl Iterator<Item = Node<'_>> {
     let mapping = (node.kind() == Kind::Mapping).then_some(node);
     mapping.into_iter().flat_map(Node::entries)
@@ -366,7 +365,7 @@ mod tests {
     use crate::rule::plan::Plan;
     use crate::yaml::{Node, Syntax, Tree};
 
-    /// Each container, and what a rule about the user it runs as finds wrong with it.
+    /// Each container, and the expected failure of a rule about its user.
     const PODS: &[(&str, Option<&str>)] = &[
         (
             "{containers: [{name: a}]}",
@@ -408,17 +407,13 @@ mod tests {
         for (text, expected) in PODS {
             let mut tree = Tree::default();
             tree.parse(text, Syntax::Yaml);
-            let pod = tree
-                .documents(text)
-                .next()
-                .and_then(|document| document.root())
-                .unwrap();
+            let pod = tree.root().unwrap();
             let container = pod
                 .get("containers")
                 .and_then(|containers| containers.items().next())
                 .unwrap();
             let mut run = Run::default();
-            run.judge(&plan, container, pod.get("securityContext"));
+            run.evaluate(&plan, container, pod.get("securityContext"));
             let found = run.failures.first().map(|(_, failure)| match &failure.why {
                 FailureKind::Missing(field) => {
                     let name = failure.node.get("name").map(Node::text).unwrap_or_default();

@@ -184,7 +184,7 @@ impl Schema {
     pub(super) fn from_row(text: &str) -> Option<Self> {
         let mut tree = Tree::default();
         tree.parse(text, Syntax::Json);
-        let root = tree.documents(text).next()?.root()?;
+        let root = tree.root()?;
         let mut lowering = Lowering {
             is_row: true,
             ..Lowering::default()

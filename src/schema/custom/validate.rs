@@ -416,7 +416,7 @@ impl<'s, 't> Validator<'s, 't> {
             };
             let (text, mut tree) = (default.to_string(), Tree::default());
             tree.parse(&text, Syntax::Yaml);
-            let value = tree.documents(&text).find_map(|document| document.root());
+            let value = tree.documents().find_map(|document| document.root());
             if value.is_some_and(|value| !self.matches(value, *schema, Mode::Values(field))) {
                 self.refuse(
                     node,

@@ -270,9 +270,7 @@ pub(super) fn api_service<'t>(validator: &mut Validator<'t>, root: Node<'t>) {
         return;
     };
     let (group, version) = (text(spec, "group"), text(spec, "version"));
-    if let Some(name) = root
-        .get("metadata")
-        .and_then(|metadata| metadata.get("name"))
+    if let Some(name) = root.at("/metadata/name")
         && name.text() != format!("{version}.{group}")
     {
         validator.topic = Topic::Name;
@@ -347,8 +345,7 @@ pub(super) fn review<'t>(validator: &mut Validator<'t>, root: Node<'t>) {
         );
     }
     let is_local = validator.kind == "LocalSubjectAccessReview";
-    let metadata = root.get("metadata");
-    let named = metadata.into_iter().flat_map(Node::entries);
+    let named = root.entries_at("metadata");
     for value in named.filter(|value| !super::read::is_zero(*value)) {
         let is_namespace = value.key_text().is_some_and(|key| key == "namespace");
         if !(is_local && is_namespace) {

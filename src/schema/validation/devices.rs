@@ -291,9 +291,7 @@ fn device<'t>(validator: &mut Validator<'t>, device: Node<'t>) {
         .root
         .get("spec")
         .is_some_and(|spec| flag(spec, "perDeviceNodeSelection"));
-    let places = ["nodeName", "nodeSelector", "allNodes"]
-        .into_iter()
-        .filter_map(|field| inner.get(field));
+    let places = inner.each_of(["nodeName", "nodeSelector", "allNodes"]);
     for place in places.filter(|_| !is_own) {
         validator.forbidden(
             place,

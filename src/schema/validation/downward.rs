@@ -8,14 +8,12 @@ use crate::yaml::Node;
 
 /// Validates `valueFrom`.
 pub(super) fn env_var_source<'t>(validator: &mut Validator<'t>, from: Node<'t>) {
-    let mut sources = [
+    let mut sources = from.each_of([
         "fieldRef",
         "resourceFieldRef",
         "configMapKeyRef",
         "secretKeyRef",
-    ]
-    .iter()
-    .filter_map(|kind| from.get(kind));
+    ]);
     if sources.next().is_none() {
         validator.invalid(from, "must specify one of: `fieldRef`, `resourceFieldRef`, `configMapKeyRef` or `secretKeyRef`");
     }

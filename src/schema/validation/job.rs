@@ -14,10 +14,7 @@ pub(super) fn job<'t>(validator: &mut Validator<'t>, root: Node<'t>) {
         return;
     };
     selector(validator, spec);
-    let Some(name) = root
-        .get("metadata")
-        .and_then(|metadata| metadata.get("name"))
-    else {
+    let Some(name) = root.at("/metadata/name") else {
         return;
     };
     let completions = int(spec, "completions").unwrap_or(0);
@@ -49,9 +46,7 @@ fn selector<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
         }
         return;
     }
-    let metadata = spec
-        .get("template")
-        .and_then(|template| template.get("metadata"));
+    let metadata = spec.at("/template/metadata");
     match selector {
         None => validator.required(spec, "selector", ""),
         Some(selector) if meta::selects(selector, metadata) == Some(false) => {
@@ -297,9 +292,7 @@ pub(super) fn job_template<'t>(validator: &mut Validator<'t>, template: Node<'t>
 
 /// `ValidateCronJobCreate`: job names add 11 characters.
 pub(super) fn cron_job<'t>(validator: &mut Validator<'t>, root: Node<'t>) {
-    if let Some(name) = root
-        .get("metadata")
-        .and_then(|metadata| metadata.get("name"))
+    if let Some(name) = root.at("/metadata/name")
         && name.text().len() > 52
     {
         validator.topic = Topic::Name;

@@ -114,12 +114,11 @@ fn walk<'t>(validator: &mut Validator<'t>, root: Node<'t>, definition: &'static 
                 (name != "status" || node.id() != root.id())
                     && !NOT_VALIDATED.contains(&(definition.name, name))
             };
-            let Some(field) =
+            if let Some(field) =
                 field.filter(|field| is_judged(field.name) && field.is_kept(validator.minor))
-            else {
-                continue;
-            };
-            below(value, field.of, &mut pending);
+            {
+                below(value, field.of, &mut pending);
+            }
         }
         pending.get_mut(start..).unwrap_or_default().reverse();
     }

@@ -25,9 +25,7 @@ pub(super) fn hook(definition: &str) -> Option<Hook> {
 }
 
 fn ingress<'t>(validator: &mut Validator<'t>, root: Node<'t>) {
-    let class = root
-        .get("spec")
-        .and_then(|spec| spec.get("ingressClassName"));
+    let class = root.at("/spec/ingressClassName");
     let Some(metadata) = root.get("metadata") else {
         return;
     };

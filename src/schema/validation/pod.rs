@@ -111,10 +111,7 @@ pub(super) fn spec<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
         claims: list(spec, "resourceClaims")
             .map(|claim| text(claim, "name").into_owned())
             .collect(),
-        has_host_users: spec
-            .get("hostUsers")
-            .and_then(Node::as_bool)
-            .unwrap_or(true),
+        has_host_users: spec.bool_at("hostUsers").unwrap_or(true),
         restart_policy: text(spec, "restartPolicy"),
         spec,
     };

@@ -19,12 +19,12 @@ pub(super) fn known<'t>(node: Node<'t>, field: &str) -> Option<Cow<'t, str>> {
 
 /// The integer of a field.
 pub(super) fn int(node: Node<'_>, field: &str) -> Option<i64> {
-    node.get(field).and_then(Node::as_i64)
+    node.int_at(field)
 }
 
 /// Returns the boolean of a field; `false` if it is absent.
 pub(super) fn flag(node: Node<'_>, field: &str) -> bool {
-    node.get(field).and_then(Node::as_bool).unwrap_or(false)
+    node.bool_at(field).unwrap_or(false)
 }
 
 /// Returns whether a field is set.
@@ -57,7 +57,7 @@ pub(super) fn is_blank(item: Node<'_>) -> bool {
 
 /// The items of a field.
 pub(super) fn list<'t>(node: Node<'t>, field: &str) -> impl Iterator<Item = Node<'t>> {
-    node.get(field).into_iter().flat_map(Node::items)
+    node.items_at(field)
 }
 
 /// Returns the entries of a field, including nulls, which are zero values in a map.

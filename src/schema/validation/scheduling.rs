@@ -275,10 +275,7 @@ pub(super) fn node<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
 
 /// `ValidateRuntimeClass`.
 pub(super) fn runtime_class<'t>(validator: &mut Validator<'t>, root: Node<'t>) {
-    if let Some(fixed) = root
-        .get("overhead")
-        .and_then(|overhead| overhead.get("podFixed"))
-    {
+    if let Some(fixed) = root.at("/overhead/podFixed") {
         resources::amounts(validator, fixed, resources::container_name);
     }
     let mut seen = FxHashSet::default();

@@ -6,8 +6,7 @@ use crate::yaml::Node;
 
 /// Validates the security contexts of a pod and its containers together.
 pub(super) fn pod<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
-    let context = spec.get("securityContext");
-    if let Some(context) = context {
+    if let Some(context) = spec.get("securityContext") {
         sysctls(validator, spec, context);
     }
     match spec.get("os").map(|os| text(os, "name")).as_deref() {
@@ -168,11 +167,7 @@ fn host_process<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
 
 /// `ValidateSecurityContext`.
 pub(super) fn container<'t>(validator: &mut Validator<'t>, context: Node<'t>) {
-    if context
-        .get("allowPrivilegeEscalation")
-        .and_then(Node::as_bool)
-        != Some(false)
-    {
+    if context.bool_at("allowPrivilegeEscalation") != Some(false) {
         return;
     }
     if flag(context, "privileged") {

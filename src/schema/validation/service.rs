@@ -269,9 +269,7 @@ fn traffic<'t>(validator: &mut Validator<'t>, spec: Node<'t>, kind: &str) {
 }
 
 fn affinity<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
-    let config = spec
-        .get("sessionAffinityConfig")
-        .and_then(|config| config.get("clientIP"));
+    let config = spec.at("/sessionAffinityConfig/clientIP");
     let timeout = config.and_then(|config| config.get("timeoutSeconds"));
     if text(spec, "sessionAffinity") == "ClientIP"
         && let Some(timeout) = timeout

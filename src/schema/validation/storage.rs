@@ -144,9 +144,7 @@ fn access_modes<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
 /// `ValidatePersistentVolumeClaimSpec`.
 pub(super) fn claim_spec<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
     access_modes(validator, spec);
-    let requests = spec
-        .get("resources")
-        .and_then(|resources| resources.get("requests"));
+    let requests = spec.at("/resources/requests");
     match requests.and_then(|requests| requests.get_written("storage")) {
         None => {
             let (parent, field) = match (requests, spec.get("resources")) {

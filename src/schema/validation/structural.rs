@@ -93,9 +93,8 @@ impl<'t> Parts<'t> {
     /// Fast path for most defaults: a scalar of the right type without other constraints.
     fn plainly_fit(&self, default: Node<'_>) -> bool {
         let is_asked = self.has_checks || self.has_more || self.has_logic || self.pattern.is_some();
-        let of = self.of.map(Node::text).unwrap_or_default();
         !is_asked
-            && match &*of {
+            && match &*self.of.map(Node::text).unwrap_or_default() {
                 "boolean" => default.as_bool().is_some(),
                 "integer" => default.as_i64().is_some(),
                 "string" => default.is_str(),

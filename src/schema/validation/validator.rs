@@ -184,8 +184,10 @@ impl<'t> Validator<'t> {
 
     /// Reports a field that is empty or does not follow the grammar.
     pub(super) fn grammar(&mut self, parent: Node<'t>, field: &'static str, grammar: Grammar) {
-        let text = super::read::text(parent, field);
-        match (parent.get(field), grammar.fault(&text)) {
+        match (
+            parent.get(field),
+            grammar.fault(&super::read::text(parent, field)),
+        ) {
             (_, None) => {}
             (Some(node), Some(why)) => self.invalid(node, why),
             (None, Some(_)) => self.required(parent, field, ""),

@@ -246,8 +246,7 @@ pub(super) fn azure_disk<'t>(validator: &mut Validator<'t>, source: Node<'t>) {
     let Some(uri) = source.get("diskURI") else {
         return;
     };
-    let kind = text(source, "kind");
-    let start = match &*kind {
+    let start = match &*text(source, "kind") {
         "Managed" => "/subscriptions/",
         "" | "Shared" | "Dedicated" => "https://",
         _ => return,
@@ -291,9 +290,7 @@ pub(super) fn projected<'t>(validator: &mut Validator<'t>, volume: Node<'t>) {
         {
             validator.forbidden(other, "may not specify more than 1 volume type per source");
         }
-        let listed = ["secret", "configMap", "downwardAPI"]
-            .into_iter()
-            .filter_map(|kind| source.get(kind));
+        let listed = source.each_of(["secret", "configMap", "downwardAPI"]);
         let files = listed
             .flat_map(|source| list(source, "items"))
             .filter_map(|item| item.get("path"));

@@ -169,10 +169,7 @@ fn selector<'t>(validator: &mut Validator<'t>, spec: Node<'t>, kind: &str) {
         return;
     }
     meta::refuse_whole(validator, selector);
-    let metadata = spec
-        .get("template")
-        .and_then(|template| template.get("metadata"));
-    if meta::selects(selector, metadata) == Some(false) {
+    if meta::selects(selector, spec.at("/template/metadata")) == Some(false) {
         mismatch(validator, spec);
     }
 }

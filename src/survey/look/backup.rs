@@ -10,7 +10,7 @@ use crate::rule::Anchor;
 use crate::span::Location;
 use crate::survey::area::Question;
 use crate::value::placeholder;
-use crate::yaml::{Kind, Node};
+use crate::yaml::Kind;
 
 /// Fields that name a bucket, beside the endpoints that the rules know.
 ///
@@ -42,7 +42,7 @@ pub(super) fn look(notes: &mut SurveyBuilder<'_, '_, '_>) {
     let set = notes.set;
     let endpoints = endpoints(set);
     let known: FxHashSet<usize> = endpoints.iter().map(|end| end.object).collect();
-    for (index, object) in set.objects.iter().enumerate() {
+    for (index, object) in set.indexed() {
         if let Some(maker) = backup::maker(object) {
             let name = notes.graph.name_of(index).node;
             let off = match maker {
@@ -53,7 +53,7 @@ pub(super) fn look(notes: &mut SurveyBuilder<'_, '_, '_>) {
             notes.add(Question::BackupMaker, text, index, name);
         }
         // <https://longhorn.io/docs/latest/snapshots-and-backups/scheduling-backups-and-snapshots/>
-        let task = object.root.at("/spec/task").map(Node::text);
+        let task = object.root.text_at("/spec/task");
         let is_backup = task.is_some_and(|task| task.starts_with("backup"));
         if object.is("longhorn.io", "RecurringJob") && is_backup {
             let name = notes.graph.name_of(index).node;
@@ -91,7 +91,7 @@ pub(super) fn look(notes: &mut SurveyBuilder<'_, '_, '_>) {
 /// Records installers that back up etcd by default: <https://kops.sigs.k8s.io/operations/etcd_backup_restore_encryption/>,
 /// <https://docs.rke2.io/datastore/backup_restore>.
 fn of_installers(notes: &mut SurveyBuilder<'_, '_, '_>) {
-    for (index, object) in notes.set.objects.iter().enumerate() {
+    for (index, object) in notes.set.indexed() {
         let root = object.root;
         let (who, node) = match (object.group(), &*object.kind) {
             ("kops.k8s.io", "Cluster") => {
@@ -103,8 +103,7 @@ fn of_installers(notes: &mut SurveyBuilder<'_, '_, '_>) {
                 ("kops", store)
             }
             ("provisioning.cattle.io", "Cluster") => {
-                let off = root.at("/spec/rkeConfig/etcd/disableSnapshots");
-                let is_off = off.and_then(Node::as_bool) == Some(true);
+                let is_off = root.is_true("/spec/rkeConfig/etcd/disableSnapshots");
                 let etcd = root.at("/spec/rkeConfig").filter(|_| !is_off);
                 ("Rancher", etcd)
             }
@@ -131,12 +130,13 @@ const SNAPSHOTS: &[&str] = &["etcd-s3-endpoint", "etcd-s3-bucket"];
 /// Records the etcd snapshot settings of node configurations.
 fn snapshots(notes: &mut SurveyBuilder<'_, '_, '_>) {
     for (source, root) in notes.set.plain_documents() {
-        if root.get("etcd-s3").and_then(Node::as_bool) != Some(true) {
+        if root.bool_at("etcd-s3") != Some(true) {
             continue;
         }
         let found = SNAPSHOTS.iter().filter_map(|key| root.get(key)).next();
-        let node = found.or_else(|| root.get("etcd-s3"));
-        let Some(node) = node else { continue };
+        let Some(node) = found.or_else(|| root.get("etcd-s3")) else {
+            continue;
+        };
         let to = match found {
             Some(node) => format!("`{}`", without_secrets(&node.text())),
             None => "a bucket".to_owned(),

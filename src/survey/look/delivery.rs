@@ -43,7 +43,7 @@ const APPLIERS: &[(&str, &str, &str)] = &[
 
 pub(super) fn look(notes: &mut SurveyBuilder<'_, '_, '_>) {
     notes.add_by_role(Question::Applier, &[WorkloadRole::Gitops]);
-    for (index, object) in notes.set.objects.iter().enumerate() {
+    for (index, object) in notes.set.indexed() {
         let mut tools = APPLIERS.iter();
         if let Some((.., tool)) = tools.find(|(group, kind, _)| object.is(group, kind)) {
             let name = notes.graph.name_of(index).node;

@@ -32,8 +32,7 @@ impl<'s, 't> Hosts<'s, 't> {
             for address in addresses.into_iter().flatten() {
                 // A short name means this Service in its own namespace only; `localhost` means any node.
                 if address.host.contains('.') {
-                    let first = address.hops.first();
-                    let route = first.filter(|hop| hop.via == HopKind::Host);
+                    let route = address.hops.first().filter(|hop| hop.via == HopKind::Host);
                     let reached = HostTarget {
                         object: index,
                         route: route.map(|hop| hop.end.object),
@@ -82,8 +81,7 @@ impl<'s, 't> Hosts<'s, 't> {
 
 /// Removes the user, password and query, which can contain tokens.
 pub(super) fn without_secrets(url: &str) -> String {
-    let url = url.trim();
-    let url = url.split(['?', '#']).next().unwrap_or_default();
+    let url = url.trim().split(['?', '#']).next().unwrap_or_default();
     let Some((scheme, rest)) = url.split_once("://") else {
         return url.to_owned();
     };

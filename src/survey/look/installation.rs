@@ -137,7 +137,7 @@ const DEFINITIONS: &[Definition] = &[
 ];
 
 pub(super) fn look(notes: &mut SurveyBuilder<'_, '_, '_>) {
-    for (index, object) in notes.set.objects.iter().enumerate() {
+    for (index, object) in notes.set.indexed() {
         of_object(notes, index, object);
     }
     for (source, root) in notes.set.plain_documents() {

@@ -58,10 +58,7 @@ fn receivers<'t>(notes: &mut SurveyBuilder<'_, '_, 't>, alerting: &Alerting<'t>)
 /// Workloads that leave a message when they end: the kubelet keeps the last lines of the log with
 /// `terminationMessagePolicy: FallbackToLogsOnError`.
 fn termination_messages(notes: &mut SurveyBuilder<'_, '_, '_>) {
-    let tells = |node: Node<'_>| {
-        let policy = node.get("terminationMessagePolicy").map(Node::text);
-        policy.as_deref() == Some("FallbackToLogsOnError")
-    };
+    let tells = |node: Node<'_>| node.has_text("terminationMessagePolicy", "FallbackToLogsOnError");
     let mut locations = Vec::new();
     for workload in notes.set.workloads() {
         let mut containers = workload.pod.containers();

@@ -13,10 +13,9 @@ use crate::yaml::Node;
 
 pub(super) fn look(notes: &mut SurveyBuilder<'_, '_, '_>) {
     let set = notes.set;
-    for (index, object) in set.objects.iter().enumerate() {
+    for (index, object) in set.indexed() {
         if object.is("storage.k8s.io", "StorageClass") {
-            let provisioner = object.root.get("provisioner").map(Node::text);
-            let by = provisioner.unwrap_or_default();
+            let by = object.root.text_or_empty("provisioner");
             let default = if is_default_class(object) {
                 ", the default"
             } else {
@@ -63,7 +62,7 @@ const CLASSES: &[&str] = &[
 
 /// Returns the storage classes that chart values define, as release index and name.
 fn classes_of_values<'t>(set: &ObjectSet<'t>) -> Vec<(usize, Node<'t>)> {
-    let objects = set.objects.iter().enumerate();
+    let objects = set.indexed();
     let releases =
         objects.filter_map(|(index, object)| Some((index, Release::of(object)?.values?)));
     let classes = releases.flat_map(|(index, values)| {
@@ -96,7 +95,7 @@ fn classes_of_charts(notes: &mut SurveyBuilder<'_, '_, '_>) {
 
 /// Records unmounted claims, which a chart might mount, and then mounted claims.
 fn claims(notes: &mut SurveyBuilder<'_, '_, '_>) {
-    for (index, object) in notes.set.objects.iter().enumerate() {
+    for (index, object) in notes.set.indexed() {
         let is_claim = object.is("", "PersistentVolumeClaim");
         if !is_claim || notes.graph.uses_of(index).next().is_some() {
             continue;
@@ -164,7 +163,7 @@ fn ceph<'t>(notes: &mut SurveyBuilder<'_, '_, 't>, index: usize, resource: &Reso
     let Resource {
         kind, name, spec, ..
     } = resource;
-    let at = |pointer: &str| spec.at(pointer).map(Node::text);
+    let at = |pointer: &str| spec.text_at(pointer);
     let (question, how) = match *kind {
         "CephCluster" => {
             let count = at("/mon/count").unwrap_or(Cow::Borrowed("3"));
@@ -183,7 +182,7 @@ fn kept(spec: Node<'_>) -> String {
         pools.items().next()
     });
     let data = data.unwrap_or(spec);
-    let size = data.at("/replicated/size").map(Node::text);
+    let size = data.text_at("/replicated/size");
     let chunks = |name: &str| {
         data.at(&format!("/erasureCoded/{name}Chunks"))
             .map(Node::text)

@@ -27,7 +27,7 @@ pub(super) fn look(notes: &mut SurveyBuilder<'_, '_, '_>) {
 /// Records chart releases, which run something even if they are not rendered.
 fn releases(notes: &mut SurveyBuilder<'_, '_, '_>) {
     let mut locations = Vec::new();
-    for (index, object) in notes.set.objects.iter().enumerate() {
+    for (index, object) in notes.set.indexed() {
         if let Some(chart) = chart_of(object) {
             locations.push(notes.spot(index, Anchor::Value(chart)));
         }
@@ -38,7 +38,7 @@ fn releases(notes: &mut SurveyBuilder<'_, '_, '_>) {
 }
 
 fn hostnames(notes: &mut SurveyBuilder<'_, '_, '_>) {
-    for (index, object) in notes.set.objects.iter().enumerate() {
+    for (index, object) in notes.set.indexed() {
         if !object.is("", "Service") {
             continue;
         }

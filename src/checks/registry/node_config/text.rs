@@ -30,7 +30,7 @@ fn registries<'t>(
     let mut tree = Tree::default();
     tree.parse(&text, Syntax::Yaml);
     let Some(document) = tree
-        .documents(&text)
+        .documents()
         .next()
         .filter(|document| document.error().is_none())
     else {

@@ -22,7 +22,7 @@ impl Stored {
     pub(super) fn read(text: &str) -> Option<Self> {
         let mut tree = Tree::default();
         tree.parse(text, Syntax::Yaml);
-        let document = tree.documents(text).next()?;
+        let document = tree.documents().next()?;
         let root = document.root().filter(|_| document.error().is_none())?;
         let storage = root.get("storage")?;
         let string = |pointer| root.at(pointer).map(|node: Node| node.text().into_owned());

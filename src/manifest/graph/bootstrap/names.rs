@@ -8,7 +8,6 @@ use crate::manifest::graph::{End, Graph, Referent, items};
 use crate::manifest::{
     Address, AddressBook, Hop, HopKind, Object, Workload, WorkloadRole, addresses_of_release,
 };
-use crate::yaml::Node;
 
 /// An index of objects by address.
 #[derive(Debug)]
@@ -191,7 +190,7 @@ fn configured<'s, 't>(graph: Graph<'s, 't>, workload: Workload<'s, 't>) -> Vec<E
         let lists = ["command", "args"];
         let words = lists.iter().flat_map(|list| items(container.node, list));
         let variables = items(container.node, "env").filter(|variable| {
-            let name = variable.get("name").map(Node::text).unwrap_or_default();
+            let name = variable.text_or_empty("name");
             !SENDING.iter().any(|part| name.contains(part))
         });
         let values = variables.filter_map(|variable| variable.get("value"));
@@ -208,9 +207,10 @@ fn configured<'s, 't>(graph: Graph<'s, 't>, workload: Workload<'s, 't>) -> Vec<E
             continue;
         };
         let object = edge.to.object;
-        let data = graph.set.objects[object].root.get("data").into_iter();
         found.extend(
-            data.flat_map(Node::entries)
+            graph.set.objects[object]
+                .root
+                .entries_at("data")
                 .map(|node| End { object, node }),
         );
     }

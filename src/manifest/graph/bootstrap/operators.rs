@@ -15,8 +15,7 @@ pub(super) fn find(bootstrap: &mut Bootstrap<'_, '_>) {
         if !workload.is_long_running() {
             continue;
         }
-        let images = workload.pod.containers();
-        for image in images.filter_map(|container| container.node.get("image")) {
+        for image in workload.pod.images() {
             for group in operated_groups(&image.text()) {
                 let known = operators.entry(group).or_default();
                 if known.len() < MAX_COUNT && known.last() != Some(&workload.index) {
@@ -28,7 +27,7 @@ pub(super) fn find(bootstrap: &mut Bootstrap<'_, '_>) {
     if operators.is_empty() {
         return;
     }
-    for (index, object) in graph.set.objects.iter().enumerate() {
+    for (index, object) in graph.set.indexed() {
         let Some(operators) = operators.get(object.group()) else {
             continue;
         };

@@ -7,7 +7,7 @@ use crate::yaml::Node;
 
 pub(super) fn find<'t>(bootstrap: &mut Bootstrap<'_, 't>) {
     let graph = bootstrap.graph;
-    for (index, object) in graph.set.objects.iter().enumerate() {
+    for (index, object) in graph.set.indexed() {
         match graph.workload(index) {
             Some(workload) if workload.is_long_running() => of_workload(bootstrap, workload),
             Some(_) => {}
@@ -86,8 +86,7 @@ fn needs_named<'t>(
     namespace: Option<&str>,
 ) {
     let name = from.node.text();
-    let found = bootstrap.graph.named(kind, namespace, &name).next();
-    if let Some((to, _)) = found {
+    if let Some((to, _)) = bootstrap.graph.named(kind, namespace, &name).next() {
         bootstrap.needs(need, from, to);
     }
 }
@@ -143,7 +142,7 @@ fn of_resource<'t>(bootstrap: &mut Bootstrap<'_, 't>, index: usize, object: &Obj
     match (group, kind) {
         ("external-secrets.io", "ExternalSecret") => {
             for store in stores(object) {
-                let kind = store.get("kind").map(Node::text);
+                let kind = store.text_at("kind");
                 let kind = kind.as_deref().unwrap_or("SecretStore");
                 needs(
                     Need::Store,
@@ -156,7 +155,7 @@ fn of_resource<'t>(bootstrap: &mut Bootstrap<'_, 't>, index: usize, object: &Obj
             of_store(bootstrap, index, object);
         }
         ("cert-manager.io", "Certificate") => {
-            let kind = object.root.at("/spec/issuerRef/kind").map(Node::text);
+            let kind = object.root.text_at("/spec/issuerRef/kind");
             let kind = ("cert-manager.io", kind.as_deref().unwrap_or("Issuer"));
             needs(
                 Need::Certificate,
@@ -205,15 +204,14 @@ fn of_store<'t>(bootstrap: &mut Bootstrap<'_, 't>, index: usize, object: &Object
         object: index,
         node,
     };
-    let provider = object.root.at("/spec/provider").into_iter();
-    for one in provider.flat_map(Node::entries) {
+    for one in object.root.entries_at("/spec/provider") {
         let servers = PROVIDERS.iter().filter_map(|key| one.get(key));
         for server in servers.filter(|server| server.as_str().is_some()) {
             bootstrap.needs_server(Need::Server, end(server), namespace);
         }
         let references = every(one, "/auth/*").into_iter();
         for reference in references.chain(every(one, "/auth/*/*")) {
-            let of = reference.get("namespace").map(Node::text);
+            let of = reference.text_at("namespace");
             let of = of.as_deref().or(namespace);
             if let Some(name) = reference.get("name").filter(|_| of.is_some()) {
                 needs_secret(bootstrap, end(name), of);

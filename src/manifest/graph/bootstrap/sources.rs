@@ -11,8 +11,7 @@ const HELM: &str = "helm.toolkit.fluxcd.io";
 const SOURCE: &str = "source.toolkit.fluxcd.io";
 
 pub(super) fn find(bootstrap: &mut Bootstrap<'_, '_>) {
-    let graph = bootstrap.graph;
-    for (index, object) in graph.set.objects.iter().enumerate() {
+    for (index, object) in bootstrap.graph.set.indexed() {
         match (object.group(), &*object.kind) {
             (HELM, "HelmRelease") => {
                 reads(
@@ -28,8 +27,7 @@ pub(super) fn find(bootstrap: &mut Bootstrap<'_, '_>) {
                 waits(bootstrap, index, object);
             }
             (SOURCE, _) => {
-                let urls = ["/spec/url", "/spec/endpoint"];
-                let urls = urls.iter().filter_map(|pointer| object.root.at(pointer));
+                let urls = object.root.each_of(["/spec/url", "/spec/endpoint"]);
                 for node in urls {
                     let from = End {
                         object: index,
@@ -60,8 +58,9 @@ fn reads<'t>(
     object: &Object<'t>,
     pointers: &[&str],
 ) {
-    let named = pointers.iter().find_map(|pointer| object.root.at(pointer));
-    let Some(named) = named else { return };
+    let Some(named) = pointers.iter().find_map(|pointer| object.root.at(pointer)) else {
+        return;
+    };
     let text = |key| named.get(key).map(Node::text);
     let (Some(node), Some(kind)) = (named.get("name"), text("kind")) else {
         return;
@@ -91,7 +90,7 @@ fn waits<'t>(bootstrap: &mut Bootstrap<'_, 't>, index: usize, object: &Object<'t
         let Some(node) = before.get("name") else {
             continue;
         };
-        let namespace = before.get("namespace").map(Node::text);
+        let namespace = before.text_at("namespace");
         let namespace = namespace.or_else(|| object.namespace.clone());
         let name = node.text();
         let kind = (object.group(), &*object.kind);

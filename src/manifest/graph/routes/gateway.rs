@@ -18,8 +18,7 @@ struct Listener<'t> {
 pub(super) fn hosts<'t>(graph: Graph<'_, 't>, index: usize) -> Vec<Host<'t>> {
     let route = &graph.set.objects[index];
     let listeners = listeners(graph, index);
-    let own = route.root.at("/spec/hostnames");
-    let own: Vec<_> = own.into_iter().flat_map(Node::items).collect();
+    let own: Vec<_> = route.root.items_at("/spec/hostnames").collect();
     if own.is_empty() {
         let named = listeners.iter().filter_map(|listener| {
             let hostname = listener.node.get("hostname")?;

@@ -113,9 +113,9 @@ impl<'t> Router<'_, 't> {
             .filter_map(|entry| entry.text_at("name"));
         names.any(
             |name| match graph.cluster_wide((self.object.group(), "Middleware"), &name) {
-                Some((_, middleware)) => ["/spec/redirectScheme", "/spec/redirectRegex"]
-                    .iter()
-                    .any(|pointer| middleware.root.at(pointer).is_some()),
+                Some((_, middleware)) => middleware
+                    .root
+                    .has_any(&["/spec/redirectScheme", "/spec/redirectRegex"]),
                 None => name.contains("https") || name.contains("redirect"),
             },
         )

@@ -75,14 +75,10 @@ fn meant<'t>(
     let namespace = workload.object.namespace.as_deref();
     let kind = reference.to.kind();
     let mut written = notes.graph.named(("", kind), namespace, &name);
-    written.next().map(|(index, _)| index).or_else(|| {
-        notes.graph.maker(Wanted {
-            group: "",
-            kind,
-            namespace,
-            name: &name,
-        })
-    })
+    written
+        .next()
+        .map(|(index, _)| index)
+        .or_else(|| notes.graph.maker(Wanted::new(("", kind), namespace, &name)))
 }
 
 /// From a custom resource to its operator, if there is exactly one.
@@ -110,7 +106,7 @@ const MAX_COUNT: usize = 32;
 /// From routes to the workloads behind their Services, and to the controller if there is exactly one.
 pub(super) fn routes(notes: &SurveyBuilder<'_, '_, '_>, map: &mut Map) {
     let controller = only(notes, WorkloadRole::IngressController);
-    for (index, object) in notes.set.objects.iter().enumerate() {
+    for (index, object) in notes.set.indexed() {
         if !object.is("", "Service") {
             continue;
         }
@@ -138,7 +134,7 @@ const SOURCES: &[&str] = &[
 
 /// From Flux objects to their sources and dependencies.
 pub(super) fn sources(notes: &SurveyBuilder<'_, '_, '_>, map: &mut Map) {
-    for (index, object) in notes.set.objects.iter().enumerate() {
+    for (index, object) in notes.set.indexed() {
         if !object.group().ends_with(".toolkit.fluxcd.io") {
             continue;
         }
@@ -146,12 +142,11 @@ pub(super) fn sources(notes: &SurveyBuilder<'_, '_, '_>, map: &mut Map) {
             let Some(reference) = object.root.at(pointer) else {
                 continue;
             };
-            let kind = reference.get("kind").map(Node::text).unwrap_or_default();
+            let kind = reference.text_or_empty("kind");
             let kind = ("source.toolkit.fluxcd.io", &*kind);
             connect(notes, map, (index, object), kind, reference, Reason::Source);
         }
-        let before = object.root.at("/spec/dependsOn");
-        for reference in before.into_iter().flat_map(Node::items) {
+        for reference in object.root.items_at("/spec/dependsOn") {
             let own = (object.group(), &*object.kind);
             connect(notes, map, (index, object), own, reference, Reason::Order);
         }
@@ -169,11 +164,10 @@ fn connect<'t>(
     let Some(name) = reference.get("name") else {
         return;
     };
-    let namespace = reference.get("namespace").map(Node::text);
+    let namespace = reference.text_at("namespace");
     let namespace = namespace.or_else(|| object.namespace.clone());
     let text = name.text();
-    let mut found = notes.graph.named(kind, namespace.as_deref(), &text);
-    if let Some((other, _)) = found.next() {
+    if let Some((other, _)) = notes.graph.named(kind, namespace.as_deref(), &text).next() {
         let (from, to) = (map.object(notes, index), map.object(notes, other));
         map.need(from, to, reason, notes.spot(index, Anchor::Value(name)));
     }
@@ -186,7 +180,7 @@ pub(super) fn classes(notes: &SurveyBuilder<'_, '_, '_>, map: &mut Map) {
         .with_role(WorkloadRole::Storage)
         .take(MAX_COUNT)
         .collect();
-    for (index, object) in notes.set.objects.iter().enumerate() {
+    for (index, object) in notes.set.indexed() {
         if !object.is("storage.k8s.io", "StorageClass") || !map.objects.contains_key(&index) {
             continue;
         }
@@ -222,7 +216,7 @@ fn driver(
         let workload = notes.graph.workload(index);
         let containers = workload.into_iter().flat_map(|one| one.pod.containers());
         let mut lists = containers.flat_map(|container| {
-            let of = move |list| container.node.get(list).into_iter().flat_map(Node::items);
+            let of = move |list| container.node.items_at(list);
             let variables = of("env").filter_map(|variable| variable.get("value"));
             of("args").chain(of("command")).chain(variables)
         });
