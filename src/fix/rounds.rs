@@ -89,7 +89,7 @@ impl Fixer<'_> {
         }
         let skipped = self.fixable(&result.report).map(|(finding, _)| {
             let reason = blocked.get(&key(finding)).map_or(
-                "too many fixes conflict; fix fewer files or rules at once",
+                "too many fixes for one run; run again, or fix fewer files at once",
                 String::as_str,
             );
             (finding.clone(), reason.to_owned())
