@@ -67,12 +67,10 @@ pub(super) fn read_values(file: &Path) -> Result<String, Error> {
 
 /// Prints the error as Helm does, so that scripts can use either program.
 fn refuse(error: &helm::Error) -> u8 {
-    let help = if error.kind == ErrorKind::MissingDependency {
-        "; run `seaworthy charts` for the commands that download them"
-    } else {
-        ""
-    };
-    let text = format!("Error: {error}{help}\n");
+    if error.kind == ErrorKind::MissingDependency {
+        super::terminal::say("`seaworthy charts` prints the commands that download dependencies");
+    }
+    let text = format!("Error: {error}\n");
     // There is no other way to report a failed write.
     let _ = LogSafe::new(&mut std::io::stderr(), Format::Full)
         .write_all(visible::lines(&text).as_bytes());

@@ -1,7 +1,7 @@
 //! Why a chart does not render.
 
 use super::FileSpan;
-use super::template::{Failure, Role, Source, SyntaxError};
+use super::template::{Data, Failure, Role, Source, SyntaxError, Value};
 
 pub(super) const OVER_LIMIT: &str = "rendering exceeds the limits for time and memory";
 
@@ -81,6 +81,56 @@ impl Error {
             helm_text: helm_text.into(),
             ..self
         }
+    }
+
+    pub(super) fn of_missing(names: &[&str], is_v3: bool) -> Self {
+        let message = format!(
+            "found in Chart.yaml, but missing in charts/ directory: {}",
+            names.join(", ")
+        );
+        let (an, quote) = if is_v3 { ("An", '`') } else { ("an", '\'') };
+        let helm_text = format!(
+            "{an} error occurred while checking for chart dependencies. \
+             You may need to run {quote}helm dependency build{quote} to fetch missing dependencies: {message}"
+        );
+        Self::new(ErrorKind::MissingDependency, message, None).worded(helm_text)
+    }
+
+    pub(super) fn of_schema(
+        chart: &str,
+        path: &[String],
+        problem: &str,
+        value: Value<'_>,
+        place: Option<FileSpan>,
+    ) -> Self {
+        let found = match value.data {
+            Data::Nil => "null",
+            Data::Bool(_) => "boolean",
+            Data::Str(_) => "string",
+            Data::List(_) => "array",
+            Data::Map(_) => "object",
+            _ => "number",
+        };
+        let (at, words) = match (problem, path, problem.strip_prefix("is not of type ")) {
+            ("is required", [parent @ .., key], _) => (parent, format!("missing property '{key}'")),
+            ("is not allowed", [parent @ .., key], _) => {
+                (parent, format!("additional properties '{key}' not allowed"))
+            }
+            (_, _, Some(wanted)) => (
+                path,
+                format!("got {found}, want {}", wanted.trim_matches('"')),
+            ),
+            _ => (path, problem.to_owned()),
+        };
+        let pointer: String = at.iter().flat_map(|key| ["/", key.as_str()]).collect();
+        let subject = if path.is_empty() {
+            "the values document".to_owned()
+        } else {
+            format!("value `{}`", path.join("."))
+        };
+        Self::new(ErrorKind::Schema, format!("{subject} {problem}"), place).worded(format!(
+            "values don't meet the specifications of the schema(s) in the following chart(s):\n{chart}:\n- at '{pointer}': {words}"
+        ))
     }
 
     pub(super) fn of_syntax(error: &SyntaxError, name: &str, file: &super::files::File) -> Self {

@@ -130,14 +130,7 @@ impl<'a> Run<'_, 'a> {
             .map(|dependency| dependency.remote.name.as_str())
             .collect();
         if !missing.is_empty() && !chart.allows_gaps {
-            return Err(Error::new(
-                ErrorKind::MissingDependency,
-                format!(
-                    "found in Chart.yaml, but missing in charts/ directory: {}",
-                    missing.join(", ")
-                ),
-                None,
-            ));
+            return Err(Error::of_missing(&missing, context.is_v3()));
         }
         let shared = [
             ("Release", context.release_object()?),
@@ -312,24 +305,14 @@ impl<'a> Run<'_, 'a> {
                 };
                 (value, source) = (next, next.source);
             }
-            let subject = if path.is_empty() {
-                "the values document".to_owned()
-            } else {
-                format!("value `{}`", path.join("."))
-            };
-            let helm_text = format!(
-                "values don't meet the specifications of the schema(s) in the following chart(s):\n{}:\n- at '/{}': {problem}",
+            let error = Error::of_schema(
                 instance.name,
-                path.join("/")
+                &path,
+                &problem,
+                value,
+                context.locate(source),
             );
-            self.rendering.errors.push(
-                Error::new(
-                    ErrorKind::Schema,
-                    format!("{subject} {problem}"),
-                    context.locate(source),
-                )
-                .worded(helm_text),
-            );
+            self.rendering.errors.push(error);
         }
     }
 

@@ -261,7 +261,8 @@ impl Renderer<'_> {
             .flat_map(|error| &error.place)
             .any(|place| chart.reads_null_default(place));
         let expects_values = variant.expects_values
-            || variant.values.is_empty() && (has_unchecked_schema || meets_null_default);
+            || variant.is_authors && has_unchecked_schema
+            || variant.values.is_empty() && meets_null_default;
         let needs_values = add_errors(
             rendering,
             &errors,
