@@ -82,6 +82,7 @@ fn every_file_is_a_rule(rules: &[Rule]) -> Result<(), Failed> {
 
 /// Rules that are not in the catalogue of other linters' checks, with the reason.
 const OWN: &[(&str, &str)] = &[
+    ("chart-value-unused", "no other linter has it"),
     ("build-failed", "others do not build"),
     (
         "flux-variable-undefined",

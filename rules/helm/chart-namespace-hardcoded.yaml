@@ -27,6 +27,20 @@ examples:
       files:
         Chart.yaml: |
           {apiVersion: v2, name: web, version: 1.0.0}
+    - path: templates/web.yaml
+      text: |
+        apiVersion: rbac.authorization.k8s.io/v1
+        kind: RoleBinding
+        metadata: {name: web}
+        roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: web}
+        subjects:
+          - kind: ServiceAccount
+            name: {{ .Release.Name }}
+            namespace: shop
+        #              ^^^^ RoleBinding `web` has the fixed namespace `shop`
+      files:
+        Chart.yaml: |
+          {apiVersion: v2, name: web, version: 1.0.0}
   good:
     - path: templates/web.yaml
       text: |

@@ -29,6 +29,21 @@ examples:
           {apiVersion: v2, name: web, version: 1.0.0}
         values.yaml: |
           logLevel: info
+    - path: templates/web.yaml
+      text: |
+        apiVersion: v1
+        kind: ConfigMap
+        metadata: {name: web}
+        data:
+          {{- with .Values.database }}
+          user: {{ .user | quote }}
+        #          ^^^^^ `database.user` is not defined in `values.yaml`
+          {{- end }}
+      files:
+        Chart.yaml: |
+          {apiVersion: v2, name: web, version: 1.0.0}
+        values.yaml: |
+          database: {host: db}
   good:
     - path: templates/web.yaml
       text: |

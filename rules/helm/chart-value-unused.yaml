@@ -38,6 +38,22 @@ examples:
           metadata: {name: web}
           data:
             tag: {{ .Values.image.tag | default "v1" }}
+    - path: ci/debug-values.yaml
+      text: |
+        server:
+          level: debug
+        # ^^^^^ `server.level` has no effect; did you mean `server.log.level`?
+      files:
+        Chart.yaml: |
+          {apiVersion: v2, name: web, version: 1.0.0}
+        templates/web.yaml: |
+          apiVersion: v1
+          kind: ConfigMap
+          metadata: {name: web}
+          data:
+            level: {{ .Values.server.log.level }}
+        values.yaml: |
+          server: {log: {level: info}}
   good:
     - path: values.yaml
       text: |

@@ -151,14 +151,14 @@ fn a_chart_that_needs_values_is_1_and_says_what_to_type() {
 }
 
 #[test]
-fn a_chart_next_to_valid_manifests_exits_0() {
+fn a_chart_that_needs_values_next_to_valid_manifests_exits_0() {
     let both = folder(&[
         ("checkout.yaml", SOUND),
         (
             "chart/Chart.yaml",
             "apiVersion: v2\nname: web\nversion: 1.0.0\n",
         ),
-        ("chart/templates/web.yaml", "name: {{ .Release.Name }}\n"),
+        ("chart/templates/web.yaml", "{{ fail \"set host\" }}\n"),
     ]);
     let ran = seaworthy().inside(both.path()).check(["."]).run();
     ran.exits(0)
