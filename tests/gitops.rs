@@ -1,4 +1,10 @@
 //! `seaworthy render` against the recorded answers of Flux and Argo CD.
+//!
+//! The scorer next to the cases does the same with this `--cmd`:
+//!
+//! ```text
+//! seaworthy render {dir}/{render} --root {dir} --cluster {cluster} --controller {options} --repository https://git.example/other.git=other-repo
+//! ```
 #![expect(
     clippy::unwrap_used,
     reason = "a helper that fails is a test that fails"

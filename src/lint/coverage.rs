@@ -53,10 +53,15 @@ pub(super) fn of_set(
     let built: rustc_hash::FxHashSet<_> = built
         .filter_map(|text| set.appliers.get(&text.source))
         .collect();
+    // A file is one input for each rendering that uses it. Its objects are counted in the first.
+    let mut first_inputs = rustc_hash::FxHashMap::default();
     for (index, object) in set.objects.iter().enumerate() {
         let file = map
             .owner(object.source)
             .map_or(object.source, |text| text.file_of(object.root));
+        let file = *first_inputs
+            .entry(&inputs[file.0 as usize].path)
+            .or_insert(file);
         let stats = &mut all_stats[file.0 as usize];
         stats.objects += 1;
         stats.live += usize::from(object.is_live());

@@ -445,7 +445,8 @@ fn one_cluster_can_deploy_a_base_twice() {
         ":latest # seaworthy: ignore[image-tag-mutable] nightly",
     );
     check(&[&files[..], &[("base/web.yaml", &web)]].concat(), ".")
-        .keeps_quiet_about("image-tag-mutable");
+        .keeps_quiet_about("image-tag-mutable")
+        .says("4 objects in 2 files");
 }
 
 #[test]
