@@ -77,28 +77,8 @@ impl FileSet {
             let start = rendered.shown(&root.files[0]);
             let mut remote = BTreeMap::new();
             for part in parts {
-                let directory = part
-                    .unit
-                    .rendering
-                    .directory
-                    .as_ref()
-                    .map(|directory| rendered.project.shown(directory));
-                let paths = [
-                    part.unit.destination.is_none().then_some(&*start),
-                    directory.as_deref(),
-                    part.unit.destination.is_none().then_some(&*part.file),
-                ];
-                let holders = |path: &str| {
-                    (0..linter.clusters.len())
-                        .filter(|&index| linter.clusters[index].holds(Path::new(path)))
-                        .collect::<Vec<_>>()
-                };
                 match (
-                    paths
-                        .into_iter()
-                        .flatten()
-                        .map(holders)
-                        .find(|found| !found.is_empty()),
+                    declared_clusters(linter, rendered, &start, part),
                     &part.unit.destination,
                 ) {
                     // The renderings of a chart are alternatives, so they only take the settings of the cluster.
@@ -367,6 +347,33 @@ impl FileSet {
         };
         reason.to_owned()
     }
+}
+
+/// The indexes of the declared clusters that a part belongs to: by its starting point, its directory, or the file of its owner.
+fn declared_clusters(
+    linter: &Linter<'_>,
+    rendered: &Rendered<'_>,
+    start: &str,
+    part: &Part,
+) -> Option<Vec<usize>> {
+    let directory = part.unit.rendering.directory.as_ref();
+    let directory = directory.map(|directory| rendered.project.shown(directory));
+    let is_local = part.unit.destination.is_none();
+    let paths = [
+        is_local.then_some(start),
+        directory.as_deref(),
+        is_local.then_some(&*part.file),
+    ];
+    let holders = |path: &str| {
+        (0..linter.clusters.len())
+            .filter(|&index| linter.clusters[index].holds(Path::new(path)))
+            .collect::<Vec<_>>()
+    };
+    paths
+        .into_iter()
+        .flatten()
+        .map(holders)
+        .find(|found| !found.is_empty())
 }
 
 fn mark_taken(sets: &[FileSet], is_free: &mut [bool]) {
