@@ -125,7 +125,7 @@ impl Case {
             .collect()
     }
 
-    fn build(&self, files: &Files) -> Build {
+    fn build(&self, files: &Files, keep_order: bool) -> Build {
         let load_anywhere = self.args.iter().any(|flag| flag == "LoadRestrictionsNone");
         let directory = format!("{}/{}", self.dir, self.root);
         kustomize::build(
@@ -133,7 +133,7 @@ impl Case {
             directory.trim_end_matches("/."),
             Options {
                 load_anywhere,
-                ..Options::default()
+                keep_order,
             },
         )
     }
@@ -183,7 +183,7 @@ fn output_and_refusals_are_those_of_kustomize() {
         ..Files::default()
     };
     let differs = |case: &Case| {
-        let build = case.build(&files);
+        let build = case.build(&files, false);
         let output = (build.error.is_none() && build.rendered.gaps.is_empty())
             .then_some(build.rendered.text);
         output != case.expected.as_ref().map(|path| files.text(path))
@@ -248,7 +248,8 @@ fn changing_the_blamed_text_changes_the_fields_that_blame_it() {
     while tried < wanted {
         files.texts.clear();
         let case = &cases[random.below(cases.len())];
-        let build = case.build(&files);
+        // Sorting would move an object whose identity is changed.
+        let build = case.build(&files, true);
         let before = scalars(&build);
         // Most fields come straight from a base. Every second sample is one that an overlay wrote.
         let is_written = |span| origins(&build, span).len() > 1;
@@ -265,7 +266,7 @@ fn changing_the_blamed_text_changes_the_fields_that_blame_it() {
             continue;
         };
         files.texts.insert(path.to_string(), changed);
-        let after = scalars(&case.build(&files));
+        let after = scalars(&case.build(&files, true));
         // The build now fails, or a patch no longer applies: the fields cannot be compared.
         if !before
             .iter()

@@ -25,7 +25,7 @@ pub struct Builder<'f> {
     pub(super) options: Options,
     pub(super) output: RenderedText,
     sources: FxHashMap<Arc<str>, SourceId>,
-    notes: Vec<Note>,
+    pub(super) notes: Vec<Note>,
     noted: FxHashSet<Location>,
 
     /// For the origin of a mapping, the keys that patches removed from it.

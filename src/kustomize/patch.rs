@@ -8,6 +8,9 @@ use super::resource::{Id, Resource, name_of};
 use super::{Builder, Error, Result, Value};
 use crate::span::OriginRole;
 
+/// After this many notes, unmatched patches get no suggestion: each one compares all names.
+const MAX_EXPLAINED: usize = 50;
+
 impl Builder<'_> {
     /// Applies an entry of `patches`.
     pub(super) fn patch(
@@ -152,7 +155,12 @@ impl Builder<'_> {
                 .or(target.get("kind"))
                 .unwrap_or(target);
             let mistake = self.error(at.origin, format!("patch for {wanted} matches no object"));
-            let mistake = explain_mismatch(mistake, wanted, &set.resources);
+            let compared = if self.notes.len() < MAX_EXPLAINED {
+                &set.resources[..]
+            } else {
+                &[]
+            };
+            let mistake = explain_mismatch(mistake, wanted, compared);
             // A target without a name can be a policy for objects that are added later.
             if mistake.help.is_some()
                 || !wanted.name.is_empty() && !wanted.name.contains(['*', '+'])

@@ -143,6 +143,12 @@ impl Resource {
         previous.chain([id])
     }
 
+    /// The first name, if it changed, and the current one.
+    pub(super) fn names(&self) -> impl Iterator<Item = &str> {
+        let first = self.history.first().map(|[.., name]| name.as_str());
+        first.into_iter().chain([self.name().text()])
+    }
+
     pub(super) fn original_id(&self) -> Id<'_> {
         self.ids().next().unwrap_or_default()
     }

@@ -94,6 +94,12 @@ impl Selector {
 
     /// As the `target` of a patch: name and namespace can each be the first or the current one.
     fn targets(&self, resource: &Resource) -> bool {
+        // Most objects fail on the name, which is cheap to compare.
+        if let Some(Some(name)) = self.parts.last()
+            && !resource.names().any(|own| name.matches(own))
+        {
+            return false;
+        }
         let (first, id) = (
             resource.original_id().effective(),
             resource.id().effective(),
