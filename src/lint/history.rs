@@ -35,7 +35,7 @@ pub(super) struct Past {
     gone: FxHashMap<usize, AtomicBool>,
     /// The files that renderings used.
     consumed: FxHashSet<Arc<str>>,
-    /// The objects that Flux or Argo CD deployed.
+    /// The objects that were rendered.
     deployed: FxHashSet<ObjectName>,
     fixed_size_classes: Arc<FxHashSet<String>>,
     changes: Mutex<Changes>,
@@ -194,11 +194,21 @@ impl Past {
             .flatten()
             .copied();
         let is_folder = |grouped_by| grouped_by == GroupedBy::Folder;
-        let same = named.clone().find(|&index| {
-            is_folder(self.sets[index].grouped_by) == is_folder(file_set.grouped_by)
-        });
+        let own = identity_hashes(set);
+        // A chart and what Argo CD deploys from its directory have the same name.
+        let same = named
+            .clone()
+            .filter(|&index| {
+                is_folder(self.sets[index].grouped_by) == is_folder(file_set.grouped_by)
+            })
+            .max_by_key(|&index| {
+                let old = &self.sets[index];
+                (
+                    old.grouped_by == file_set.grouped_by,
+                    old.identities.intersection(&own).count(),
+                )
+            });
         let index = same.or_else(|| {
-            let own = identity_hashes(set);
             let moved = self.gone.keys().copied().filter(|&index| {
                 is_folder(self.sets[index].grouped_by) == is_folder(file_set.grouped_by)
             });
@@ -232,7 +242,7 @@ impl Past {
         match grouped_by {
             // They are listed with the cluster that they are in.
             GroupedBy::RemoteChange => objects.retain(|change| !change.is_deployer),
-            // Deleting a stray copy of an object does not delete the one that Flux or Argo CD deploys.
+            // Deleting a stray copy of an object does not delete the one that is rendered.
             GroupedBy::Folder => objects.retain(|change| {
                 change.action != Action::Deleted || !self.deployed.contains(&change.object)
             }),

@@ -25,7 +25,7 @@ pub(super) struct Snapshot {
     /// The files that its renderings used.
     pub(super) consumed: Vec<Arc<str>>,
     pub(super) identities: FxHashSet<u64>,
-    /// The objects that Flux or Argo CD deployed.
+    /// The objects that were rendered.
     pub(super) deployed: Vec<ObjectName>,
     pub(super) incomplete_parts: FxHashSet<(Arc<str>, u64)>,
     texts: Vec<Text>,
@@ -96,7 +96,7 @@ impl Snapshot {
             deployed: set
                 .objects
                 .iter()
-                .filter(|object| set.appliers.contains_key(&object.source))
+                .filter(|object| set.rendered.binary_search(&object.source).is_ok())
                 .map(Object::full_name)
                 .collect(),
             incomplete_parts: incomplete_parts(file_set, inputs, set),
