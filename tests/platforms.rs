@@ -87,7 +87,7 @@ fn a_complete_platform_without_findings_is_fit() {
     // Its charts are not rendered.
     let open = verdict("homelab-gitops");
     assert!(
-        open.starts_with("Nothing wrong was found, and questions are open"),
+        open.starts_with("No findings, but open questions"),
         "{open}"
     );
     let bad = verdict("bad");
