@@ -5,7 +5,7 @@ const path = require("node:path");
 const vscode = require("vscode");
 const { LanguageClient } = require("vscode-languageclient/node");
 
-const INSTALL = "pipx install seaworthy";
+const INSTALL = "cargo install --locked --path .";
 
 let client;
 let restarting = Promise.resolve();
@@ -84,7 +84,7 @@ function findProgram(configured) {
 async function explainInstallation(configured) {
   const message = configured
     ? `The setting seaworthy.path is "${configured}", which is not a file.`
-    : `seaworthy is not installed. Run "${INSTALL}", then the command "seaworthy: Restart Server".`;
+    : `seaworthy is not installed. Run "${INSTALL}" in a clone of its repository, then the command "seaworthy: Restart Server".`;
   const choice = await vscode.window.showWarningMessage(message, "Copy Install Command", "Set Path");
   if (choice === "Set Path") await vscode.commands.executeCommand("workbench.action.openSettings", "seaworthy.path");
   else if (choice) await vscode.env.clipboard.writeText(INSTALL);

@@ -63,7 +63,7 @@ pub(super) struct Check {
     #[arg(long, value_name = "X.Y,..", value_delimiter = ',', value_parser = versions)]
     kubernetes_version: Vec<config::Versions>,
 
-    /// Take the schemas of custom kinds from a folder, a file, or a path with `{{.ResourceKind}}` and the like, as kubeconform does.
+    /// Load CRDs or JSON Schemas from a file, a directory, or a kubeconform template such as `{{.ResourceKind}}.json`.
     #[arg(long, value_name = "PATH")]
     schema_location: Vec<Location>,
 

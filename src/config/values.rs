@@ -24,7 +24,7 @@ pub struct Word {
 
 impl Read for Word {
     fn noun() -> Noun {
-        Noun::new("a word", "words")
+        Noun::new("a name", "names")
     }
 
     fn schema() -> Value {
@@ -32,7 +32,7 @@ impl Read for Word {
     }
 
     fn read(node: Node<'_>, reader: &mut Reader<'_>) -> Option<Self> {
-        let text = reader.string(node, "a word")?.into_owned();
+        let text = reader.string(node, "a name")?.into_owned();
         let span = mark(node);
         Some(Self { text, span })
     }
@@ -159,7 +159,7 @@ pub struct RuleFolder(pub Word);
 
 impl Read for RuleFolder {
     fn noun() -> Noun {
-        Noun::new("a folder", "folders")
+        Noun::new("a directory", "directories")
     }
 
     fn schema() -> Value {
@@ -167,7 +167,7 @@ impl Read for RuleFolder {
     }
 
     fn read(node: Node<'_>, reader: &mut Reader<'_>) -> Option<Self> {
-        let text = reader.string(node, "a folder")?.into_owned();
+        let text = reader.string(node, "a directory")?.into_owned();
         let span = mark(node);
         Some(Self(Word { text, span }))
     }

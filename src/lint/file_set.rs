@@ -304,9 +304,9 @@ impl FileSet {
         let name = &self.name;
         match grouped_by {
             GroupedBy::Stream => "one stream".into(),
-            GroupedBy::Folder => format!("folder {name}").into(),
+            GroupedBy::Folder => format!("directory {name}").into(),
             GroupedBy::Alternative => {
-                format!("each file of folder {name} alone, since some hold the same object").into()
+                format!("each file in {name} separately").into()
             }
             GroupedBy::Kustomization | GroupedBy::Unbuilt => format!("kustomization {name}").into(),
             GroupedBy::GitOps | GroupedBy::RemoteChange => {

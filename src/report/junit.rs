@@ -82,7 +82,7 @@ fn write_suite(path: &str, suite: &Suite<'_>, out: &mut dyn io::Write) -> io::Re
             Some(entry) => writeln!(
                 out,
                 "><skipped message=\"{}\"/></testcase>",
-                xml::line(&format!("not linted: {}", entry.reason))
+                xml::line(&format!("not checked: {}", entry.reason))
             )?,
             None => writeln!(out, "/>")?,
         }

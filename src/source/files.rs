@@ -150,7 +150,7 @@ fn committed_bytes(past: &GitSnapshot, path: &Path) -> Result<Vec<u8>, ReadError
             }
             Ok(bytes)
         }
-        Target::Held(..) => Err(ReadError::input("is a folder, not a regular file")),
+        Target::Held(..) => Err(ReadError::input("is a directory, not a regular file")),
         Target::Outside(path) => file_bytes(&path),
     }
 }

@@ -339,5 +339,5 @@ fn root_of(paths: &[PathBuf], current: &Path) -> Result<PathBuf, GitError> {
             }
         }
     }
-    root.ok_or_else(|| GitError::new("no paths to check", "name files or folders"))
+    root.ok_or_else(|| GitError::new("no paths to check", "pass files or directories"))
 }

@@ -180,7 +180,7 @@ fn kind_of(kind: FileType) -> &'static str {
     use std::os::unix::fs::FileTypeExt as _;
 
     match kind {
-        _ if kind.is_dir() => "a folder",
+        _ if kind.is_dir() => "a directory",
         _ if kind.is_fifo() => "a named pipe",
         _ if kind.is_socket() => "a socket",
         _ if kind.is_char_device() => "a character device",
@@ -192,7 +192,7 @@ fn kind_of(kind: FileType) -> &'static str {
 #[cfg(not(unix))]
 fn kind_of(kind: FileType) -> &'static str {
     if kind.is_dir() {
-        "a folder"
+        "a directory"
     } else {
         "something else"
     }

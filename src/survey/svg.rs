@@ -36,7 +36,7 @@ pub(super) fn write(
     writeln!(
         out,
         "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{width}\" height=\"{height}\" viewBox=\"0 0 {width} {height}\" \
-         role=\"group\" aria-labelledby=\"graph-title\">\n<title id=\"graph-title\">What needs what</title>"
+         role=\"group\" aria-labelledby=\"graph-title\">\n<title id=\"graph-title\">Dependencies</title>"
     )?;
     writeln!(out, "<defs>{}{}</defs>", tip("tip"), tip("tip-cycle"))?;
     for arrow in &drawing.arrows {

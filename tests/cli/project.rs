@@ -91,7 +91,7 @@ fn report_and_exit_code_cover_only_the_requested_paths() {
         .keeps_quiet_about("b/");
     let coverage = said(&files, &["a/web.yaml", "--show", "coverage"]);
     coverage
-        .says("checked together: folder a\n  a/web.yaml  1 object\n")
+        .says("checked together: directory a\n  a/web.yaml  1 object\n")
         .keeps_quiet_about("bad.yaml")
         .keeps_quiet_about("chart");
     said(&files, &[])
@@ -135,7 +135,7 @@ fn from_a_directory_below_the_root() {
     ];
     let ran = check(&disk, "apps/web").args(["."]).args(select).run();
     ran.exits(0)
-        .says("folder .\n  keeper.yaml  1 object\n  web.yaml")
+        .says("directory .\n  keeper.yaml  1 object\n  web.yaml")
         .keeps_quiet_about("robot");
     let ran = check(&disk, "apps")
         .args(["web/web.yaml", "../apps/web/keeper.yaml"])

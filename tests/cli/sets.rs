@@ -255,10 +255,10 @@ fn file_sets_are_explained() {
         .keeps_quiet_about("seaworthy.yaml")
         .says("one set: cluster shop\n  because `paths` of the cluster in `clusters` match them\n  - shop/a/one.yaml\n  - shop/b/one.yaml\n\n")
         .says(kustomization)
-        .says("one set: folder plain\n  because they are in one directory")
+        .says("one set: directory plain\n  because they are in one directory")
         .says("\n  - plain/one.yaml\n\n")
         .says(
-            "one set: each file of folder either alone, since some hold the same object\n  because `either/a.yaml` and `either/b.yaml` both define ConfigMap `one`, so they are alternatives\n  - either/a.yaml\n  - \
+            "one set: each file in either separately\n  because `either/a.yaml` and `either/b.yaml` both define ConfigMap `one`, so they are alternatives\n  - either/a.yaml\n  - \
              either/b.yaml\n\n",
         );
     // The explanation covers the file's whole set.
@@ -330,7 +330,7 @@ fn each_flux_cluster_is_one_set() {
              infrastructure/accounts/account.yaml\n\n",
         )
         .says("one set: what GitOps applies from clusters/two\n")
-        .says("one set: folder elsewhere\n");
+        .says("one set: directory elsewhere\n");
 }
 
 /// The pod is in the namespace that Flux puts it into, where the account is not.
@@ -476,7 +476,7 @@ spec:
 "
         )
     };
-    let apart = "checked together: folder apps/old/prod";
+    let apart = "checked together: directory apps/old/prod";
     let is_apart = |more: &str| {
         let folder = folder(&[
             ("argocd/apps.yaml", &of(more)),

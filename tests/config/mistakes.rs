@@ -50,7 +50,7 @@ fn an_unknown_key_without_a_value() {
 fn a_scalar_in_place_of_a_list() {
     one(
         "select: all\n",
-        "1:9-12 `select` is a string, not a list of words | write `select: [all]`",
+        "1:9-12 `select` is a string, not a list of names | write `select: [all]`",
     );
     one(
         "exclude: \"vendor/**\"\n",
@@ -62,7 +62,7 @@ fn a_scalar_in_place_of_a_list() {
 fn a_collection_in_place_of_something_else_is_marked_at_its_key() {
     one(
         "ignore:\n  a: 1\n  b: 2\n",
-        "1:1-7 `ignore` is a mapping, not a list of words",
+        "1:1-7 `ignore` is a mapping, not a list of names",
     );
     one(
         "rules: [a]\n",
@@ -75,7 +75,7 @@ fn a_collection_in_place_of_something_else_is_marked_at_its_key() {
     );
     one(
         "select: [[a]]\n",
-        "1:10-13 an item of `select` is a list, not a word",
+        "1:10-13 an item of `select` is a list, not a name",
     );
     one(
         "- select\n",
@@ -148,11 +148,11 @@ fn a_mistake_of_many_lines_is_marked_in_its_first() {
 fn a_value_with_an_unintended_yaml_type() {
     one(
         "ignore: [on]\n",
-        "1:10-12 an item of `ignore` is a boolean, not a word | quote it: `\"on\"`",
+        "1:10-12 an item of `ignore` is a boolean, not a name | quote it: `\"on\"`",
     );
     one(
         "clusters:\n  - {name: 12, paths: [x]}\n",
-        "2:12-14 `name` is a number, not a word | quote it: `\"12\"`",
+        "2:12-14 `name` is a number, not a name | quote it: `\"12\"`",
     );
 }
 
@@ -214,7 +214,7 @@ fn a_boolean_in_quotes() {
 fn a_cluster_without_name_or_paths() {
     one(
         "clusters:\n  - paths: [x]\n",
-        "2:5-10 the cluster has no `name` | add `name`, a word",
+        "2:5-10 the cluster has no `name` | add `name`, a name",
     );
     one(
         "clusters:\n  - role: tools\n    name: a\n",

@@ -218,7 +218,7 @@ fn results_cover_every_input() {
         "{junit}"
     );
     assert!(
-        junit.contains(r#"<skipped message="not linted: a Helm chart"/>"#),
+        junit.contains(r#"<skipped message="not checked: a Helm chart"/>"#),
         "{junit}"
     );
     assert!(!junit.contains("d.txt"), "{junit}");

@@ -275,7 +275,7 @@ fn groups_inputs_with_the_same_help() {
     };
     assert_eq!(
         text(Format::Full, &report, &view),
-        "checked together: folder deploy\n  b.yaml  2 objects\n\n\
+        "checked together: directory deploy\n  b.yaml  2 objects\n\n\
          not checked: a chart: `helm template PATH | seaworthy check -`\n  a\n  c\n\n\
          no findings\nchecked 2 objects in 1 file; 2 inputs could not be checked (use --show coverage)\n"
     );

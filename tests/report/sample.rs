@@ -136,7 +136,7 @@ pub(crate) fn object(
 pub(crate) fn entry(path: &str, outcome: Outcome, objects: usize, reason: &str) -> Entry {
     Entry {
         without_schema: 0,
-        set: "folder deploy".into(),
+        set: "directory deploy".into(),
         path: path.into(),
         outcome,
         reason: reason.to_owned(),
