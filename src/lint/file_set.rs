@@ -305,9 +305,7 @@ impl FileSet {
         match grouped_by {
             GroupedBy::Stream => "one stream".into(),
             GroupedBy::Folder => format!("directory {name}").into(),
-            GroupedBy::Alternative => {
-                format!("each file in {name} separately").into()
-            }
+            GroupedBy::Alternative => format!("each file in {name} separately").into(),
             GroupedBy::Kustomization | GroupedBy::Unbuilt => format!("kustomization {name}").into(),
             GroupedBy::GitOps | GroupedBy::RemoteChange => {
                 format!("what GitOps applies from {name}").into()
