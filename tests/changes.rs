@@ -470,3 +470,17 @@ fn updates_are_refused_as_by_the_api_server() {
         "{text}"
     );
 }
+
+#[test]
+fn removing_a_duplicate_that_broke_the_build_deletes_nothing() {
+    let flux = "apiVersion: kustomize.toolkit.fluxcd.io/v1\nkind: Kustomization\nmetadata: {name: flux-system, namespace: flux-system}\nspec: {interval: 1m, path: ./apps, prune: true, sourceRef: {kind: GitRepository, name: flux-system}}\n";
+    let namespace = "apiVersion: v1\nkind: Namespace\nmetadata: {name: shop}\n";
+    let repository = Repository::new(&[
+        ("flux/sync.yaml", flux),
+        ("apps/a/namespace.yaml", namespace),
+        ("apps/b/namespace.yaml", namespace),
+    ]);
+    repository
+        .git("rm --quiet apps/b/namespace.yaml")
+        .lists(&[]);
+}

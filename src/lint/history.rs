@@ -6,7 +6,9 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use rustc_hash::{FxHashMap, FxHashSet};
 
 use super::file_set::{FileSet, GroupedBy};
-use super::snapshot::{ReadToday, Snapshot, first_file, identity_hashes, incomplete_parts};
+use super::snapshot::{
+    ReadToday, Snapshot, first_file, identity_hashes, incomplete_parts, rendered_objects,
+};
 use super::{Input, PlaceOf};
 use crate::finding::{Action, Changes, ObjectChange, ObjectName};
 use crate::manifest::ObjectSet;
@@ -37,6 +39,8 @@ pub(super) struct Past {
     consumed: FxHashSet<Arc<str>>,
     /// The objects that were rendered.
     deployed: FxHashSet<ObjectName>,
+    /// The objects that are rendered today.
+    still_deployed: Mutex<FxHashSet<ObjectName>>,
     fixed_size_classes: Arc<FxHashSet<String>>,
     changes: Mutex<Changes>,
 }
@@ -122,7 +126,20 @@ impl History {
                 empty.change().map(|change| change.summary(|_| true)),
             );
         }
-        Some(std::mem::take(&mut *past.changes()))
+        let mut changes = std::mem::take(&mut *past.changes());
+        // If the build failed before, its files formed a directory. Removing a duplicate there deletes nothing.
+        let deployed = past.still_deployed();
+        for (name, objects) in &mut changes.sets {
+            let mut before = past.by_name.get(name).into_iter().flatten().peekable();
+            if before.peek().is_some()
+                && before.all(|&index| past.sets[index].grouped_by == GroupedBy::Folder)
+            {
+                objects.retain(|change| {
+                    change.action != Action::Deleted || !deployed.contains(&change.object)
+                });
+            }
+        }
+        Some(changes)
     }
 }
 
@@ -134,6 +151,7 @@ impl Past {
         set: &ObjectSet<'t>,
         alternatives: &[ObjectSet<'t>],
     ) {
+        self.still_deployed().extend(rendered_objects(set));
         let snapshot = self.counterpart(file_set, set);
         let mut unknown = incomplete_parts(file_set, inputs, set);
         self.changes().has_gaps |= !unknown.is_empty();
@@ -253,6 +271,12 @@ impl Past {
             .entry(name.clone())
             .or_default()
             .extend(objects);
+    }
+
+    fn still_deployed(&self) -> MutexGuard<'_, FxHashSet<ObjectName>> {
+        self.still_deployed
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner)
     }
 
     fn changes(&self) -> MutexGuard<'_, Changes> {

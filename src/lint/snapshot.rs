@@ -93,12 +93,7 @@ impl Snapshot {
             first_file: first_file(file_set, inputs),
             consumed: consumed.map(|input| input.path.clone()).collect(),
             identities: identity_hashes(set),
-            deployed: set
-                .objects
-                .iter()
-                .filter(|object| set.rendered.binary_search(&object.source).is_ok())
-                .map(Object::full_name)
-                .collect(),
+            deployed: rendered_objects(set),
             incomplete_parts: incomplete_parts(file_set, inputs, set),
             texts: texts.collect(),
             manifests: manifests(inputs, set, place),
@@ -306,4 +301,13 @@ fn content(text: &str, kind: &str) -> (u64, usize) {
             .filter(declares)
             .count(),
     )
+}
+
+/// Returns the objects that a chart, kustomization or GitOps controller produced.
+pub(super) fn rendered_objects(set: &ObjectSet<'_>) -> Vec<ObjectName> {
+    set.objects
+        .iter()
+        .filter(|object| set.rendered.binary_search(&object.source).is_ok())
+        .map(Object::full_name)
+        .collect()
 }
