@@ -95,7 +95,7 @@ fn an_invalid_version_exits_2() {
             "1.30..1.28",
             "version range `1.30..1.28` starts after its end",
         ),
-        ("1.0..1.60000", "`1.0..1.60000` is too wide a range"),
+        ("1.0..1.60000", "version range `1.0..1.60000` is too wide"),
     ] {
         let ran = seaworthy()
             .check(["--kubernetes-version", version, "fixtures/shop"])

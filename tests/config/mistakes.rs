@@ -278,11 +278,11 @@ fn an_invalid_version() {
     );
     one(
         "kubernetes: 1.0..1.60000\n",
-        "1:13-25 `1.0..1.60000` is too wide a range",
+        "1:13-25 version range `1.0..1.60000` is too wide",
     );
     one(
         "kubernetes: 1.30..2.1\n",
-        "1:13-22 `1.30..2.1` is too wide a range",
+        "1:13-22 version range `1.30..2.1` is too wide",
     );
     one(
         "kubernetes: {min: 1.30}\n",
