@@ -143,5 +143,5 @@ impl fmt::Display for Type {
     }
 }
 
-/// An index into [`Shapes`].
+/// An index into `Shapes`.
 pub type ShapeId = usize;

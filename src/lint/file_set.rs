@@ -9,7 +9,7 @@ use super::rendered::{Part, Rendered};
 use crate::config::DeclaredCluster;
 use crate::manifest::Cluster;
 use crate::render::{Root, Start};
-use crate::source::{Discovery, SourceKind};
+use crate::source::{Discovery, Folder, SourceKind};
 use crate::span::SourceId;
 
 /// A set before its texts are read.
@@ -116,31 +116,10 @@ impl FileSet {
             sets.extend(remote.into_values());
         }
         mark_taken(&sets, &mut is_free);
-        for folder in &discovery.folders {
-            let is_stream = matches!(folder.sources[..], [id] if discovery[id].is_stdin());
-            let sources = folder
-                .sources
-                .iter()
-                .copied()
-                .filter(|id| is_free[id.0 as usize])
-                .collect();
-            let cluster = linter.default_cluster(
-                folder
-                    .sources
-                    .first()
-                    .map_or(&folder.path, |&id| &discovery[id].path),
-            );
-            sets.push(Self::new(
-                if is_stream {
-                    GroupedBy::Stream
-                } else {
-                    GroupedBy::Folder
-                },
-                &folder.path,
-                sources,
-                cluster,
-            ));
-        }
+        let directories = discovery.folders.iter();
+        sets.extend(
+            directories.map(|folder| Self::of_directory(linter, discovery, folder, &is_free)),
+        );
         sets.retain(|set| !set.sources.is_empty() || !set.parts.is_empty());
         let has_kustomizations = discovery
             .sources
@@ -167,6 +146,38 @@ impl FileSet {
             set.sources.dedup();
         }
         sets
+    }
+
+    /// The files of a directory that no other set has taken.
+    fn of_directory(
+        linter: &Linter<'_>,
+        discovery: &Discovery,
+        folder: &Folder,
+        is_free: &[bool],
+    ) -> Self {
+        let is_stream = matches!(folder.sources[..], [id] if discovery[id].is_stdin());
+        let sources = folder
+            .sources
+            .iter()
+            .copied()
+            .filter(|id| is_free[id.0 as usize])
+            .collect();
+        let cluster = linter.default_cluster(
+            folder
+                .sources
+                .first()
+                .map_or(&folder.path, |&id| &discovery[id].path),
+        );
+        Self::new(
+            if is_stream {
+                GroupedBy::Stream
+            } else {
+                GroupedBy::Folder
+            },
+            &folder.path,
+            sources,
+            cluster,
+        )
     }
 
     pub(super) fn new(
