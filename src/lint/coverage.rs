@@ -204,7 +204,7 @@ fn outcome_of(kind: SourceKind, stats: &FileStats, text: &str) -> (Outcome, Stri
         (SourceKind::Values, _) => nothing("values of a chart"),
         (SourceKind::Kustomization, _) => nothing("a kustomization"),
         (SourceKind::Configuration, _) => nothing("the configuration of seaworthy"),
-        (SourceKind::Patch, _) => nothing("a patch: only its syntax is checked"),
+        (SourceKind::Patch, _) => nothing("a patch: checked with the objects that it changes"),
         (SourceKind::Manifest, FileStats { objects: 1.., .. }) => (Outcome::Linted, remarks(stats)),
         (SourceKind::Manifest, FileStats { settings: 1.., .. }) => (
             Outcome::Linted,
