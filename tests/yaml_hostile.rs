@@ -122,9 +122,11 @@ fn dense_texts_are_bounded() {
     };
     for (start, again, end) in DENSE {
         let text = format!("{start}{}{end}", again.repeat(length / again.len()));
+        // As in a run, the tree shares the text instead of copying it.
+        let text = std::sync::Arc::<str>::from(text);
         let peak = heap::peak(|| {
             let mut tree = Tree::default();
-            tree.parse(&text, Syntax::Yaml);
+            tree.parse_shared(&text, Syntax::Yaml);
             let duplicates = tree.documents().flat_map(Document::duplicate_keys);
             assert_eq!(duplicates.count() > 0, *start == "{");
         });

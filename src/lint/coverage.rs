@@ -146,7 +146,7 @@ fn entry(input: &Input, tree: &Tree, stats: &FileStats, why: &Arc<str>) -> Entry
         Err(error) => (Outcome::NotUnderstood, error.message.clone()),
         Ok(text) if is_ytt_template(text, tree) => (
             Outcome::NotUnderstood,
-            "ytt template: run `ytt -f PATH | seaworthy check -`".to_owned(),
+            "ytt templates are not understood: run `ytt -f PATH | seaworthy check -`".to_owned(),
         ),
         Ok(text) if is_helmfile(&input.path, text) => (
             Outcome::NotUnderstood,
