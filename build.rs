@@ -40,7 +40,7 @@ mod operators;
 #[path = "tables/peers.rs"]
 mod peers;
 #[expect(dead_code, reason = "only the hash is used here")]
-#[path = "src/schema/places.rs"]
+#[path = "src/schema/name_index.rs"]
 mod place_of_name;
 #[path = "schemas/places.rs"]
 mod places;
@@ -196,9 +196,9 @@ fn without_page(mut rule: file::RuleFile) -> file::RuleFile {
 }
 
 /// The text of each file in a directory, by file name.
-fn read_files(folder: &Path) -> Result<BTreeMap<String, String>, Box<dyn Error>> {
+fn read_files(directory: &Path) -> Result<BTreeMap<String, String>, Box<dyn Error>> {
     let mut files = BTreeMap::new();
-    for file in fs::read_dir(folder)? {
+    for file in fs::read_dir(directory)? {
         let path = file?.path();
         let name = path.file_name().unwrap_or_default().to_string_lossy();
         files.insert(name.into_owned(), fs::read_to_string(&path)?);

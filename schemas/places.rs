@@ -1,4 +1,4 @@
-//! Generates the hash index of a sorted table, which `src/schema/places.rs` reads.
+//! Generates the hash index of a sorted table, which `src/schema/name_index.rs` reads.
 
 use crate::place_of_name::hash;
 

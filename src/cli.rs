@@ -80,7 +80,7 @@ pub fn parse(arguments: impl IntoIterator<Item = OsString>) -> Result<Request, F
             rules,
             command,
         } => match command {
-            Some(OfRules::New { id, rules }) => Request::NewRule(id, rules.into()),
+            Some(RulesCommand::New { id, rules }) => Request::NewRule(id, rules.into()),
             None => Request::Rules(format.into(), rules.into()),
         },
         Command::Test { paths, rules } => Request::Test(paths, rules.into()),
@@ -253,7 +253,7 @@ enum Command {
         rules: RuleSource,
 
         #[command(subcommand)]
-        command: Option<OfRules>,
+        command: Option<RulesCommand>,
     },
     /// Test rules against their examples.
     #[command(after_help = AFTER_TEST)]
@@ -279,7 +279,7 @@ enum Command {
 }
 
 #[derive(Debug, Subcommand)]
-enum OfRules {
+enum RulesCommand {
     /// Create a custom rule in the first directory of `--rules` or `custom-rules`.
     New {
         /// The rule ID, such as `acme-owner-missing`.
@@ -431,7 +431,7 @@ impl From<RuleSource> for config::RuleSource {
         Self {
             config: source.config,
             no_config: source.no_config,
-            folders: source.rules,
+            directories: source.rules,
         }
     }
 }

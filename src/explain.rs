@@ -6,7 +6,7 @@ use serde_json::Value;
 
 use crate::report::{rule_url, severity_word};
 use crate::rule::embedded::{self, Embedded};
-use crate::rule::{Default, Example, OwnRule, RuleFile, has_peer_id};
+use crate::rule::{CustomRule, Default, Example, RuleFile, has_peer_id};
 use crate::value::near::nearest;
 
 /// Returns the Markdown pages for a rule ID, `id/case`, a former ID or another linter's ID.
@@ -14,7 +14,7 @@ use crate::value::near::nearest;
 /// # Errors
 ///
 /// When no rule matches.
-pub fn pages_of(word: &str, own: &[OwnRule]) -> Result<String, String> {
+pub fn pages_of(word: &str, own: &[CustomRule]) -> Result<String, String> {
     let pages: Vec<_> = whole(word, own)?.iter().map(page).collect();
     Ok(pages.join("\n---\n\n"))
 }
@@ -24,7 +24,7 @@ pub fn pages_of(word: &str, own: &[OwnRule]) -> Result<String, String> {
 /// # Errors
 ///
 /// When no rule matches.
-pub fn json_of(word: &str, own: &[OwnRule]) -> Result<String, String> {
+pub fn json_of(word: &str, own: &[CustomRule]) -> Result<String, String> {
     let rules = whole(word, own)?;
     let rules = rules.iter().map(|rule| {
         let mut row = serde_json::json!({"id": rule.id, "group": rule.group});
@@ -69,11 +69,11 @@ pub fn url(id: &str, file: &RuleFile) -> Option<String> {
 }
 
 /// Loads the matching rules with their pages and examples.
-fn whole(word: &str, own: &[OwnRule]) -> Result<Vec<Embedded>, String> {
+fn whole(word: &str, own: &[CustomRule]) -> Result<Vec<Embedded>, String> {
     let mut rules = embedded::all()?;
     let is_on_disk = |id: &str| own.iter().any(|rule| rule.id == id);
     rules.retain(|rule| !is_on_disk(&rule.id));
-    rules.extend(own.iter().map(OwnRule::entry));
+    rules.extend(own.iter().map(CustomRule::entry));
     let named = named(&rules, word).into_iter().map(|rule| {
         let is_built_in = !is_on_disk(&rule.id);
         let file = is_built_in.then(|| embedded::whole(&rule.id)).transpose()?;
@@ -178,7 +178,7 @@ fn help(page: &mut String, file: &RuleFile) {
 fn examples(page: &mut String, title: &str, example: Option<&Example>) {
     let text = match example {
         Some(Example::Text(text)) => text,
-        Some(Example::Folder(folder)) => &folder.text,
+        Some(Example::Detailed(details)) => &details.text,
         None => return,
     };
     let _ = writeln!(page, "## {title}\n\n```yaml\n{}\n```\n", text.trim_end());

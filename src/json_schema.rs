@@ -65,7 +65,7 @@ impl Schema {
     /// Returns all failures, each with an optional message that follows the field name.
     #[must_use]
     pub fn failures_with_messages<'t>(&self, node: Node<'t>) -> Vec<(Failure<'t>, Option<String>)> {
-        if self.holds(node) {
+        if self.matches(node) {
             return Vec::new();
         }
         let errors = self.0.iter_errors(View::Node(node));
@@ -79,14 +79,14 @@ impl Schema {
 
     /// Returns whether the node is valid.
     #[must_use]
-    pub fn holds(&self, node: Node<'_>) -> bool {
+    pub fn matches(&self, node: Node<'_>) -> bool {
         self.0.is_valid(View::Node(node))
     }
 
     /// Returns all failures.
     #[must_use]
     pub fn failures<'t>(&self, node: Node<'t>) -> Vec<Failure<'t>> {
-        if self.holds(node) {
+        if self.matches(node) {
             return Vec::new();
         }
         let errors = self.0.iter_errors(View::Node(node));

@@ -95,7 +95,7 @@ pub struct Input {
     /// Its kind, judging by its name and location.
     pub kind: SourceKind,
     /// Whether it is meant for production.
-    pub usage: FilePurpose,
+    pub purpose: FilePurpose,
     /// How it is parsed.
     pub syntax: Syntax,
     /// The text, or why it cannot be read.
@@ -151,12 +151,12 @@ impl<'r> Linter<'r> {
     /// Creates a linter for the rules that a policy selects.
     #[must_use]
     pub fn new(rules: &'r [Rule], policy: impl Into<Policy>) -> Self {
-        Self::governed(rules, vec![policy.into()])
+        Self::with_policies(rules, vec![policy.into()])
     }
 
     /// Creates a linter with several policies. The first one applies to files that no other one covers.
     #[must_use]
-    pub fn governed(rules: &'r [Rule], policies: Vec<Policy>) -> Self {
+    pub fn with_policies(rules: &'r [Rule], policies: Vec<Policy>) -> Self {
         let has = |rule| move |policy: &Policy| policy.selection.has(rule, rules);
         let wanted = (0..rules.len()).filter(|&rule| policies.iter().any(has(rule)));
         let wanted: Vec<_> = wanted.collect();
@@ -193,7 +193,7 @@ impl<'r> Linter<'r> {
 
     /// Adds the rules that have other parameters for some files or objects.
     #[must_use]
-    pub fn varied(mut self, variants: &'r [Variant]) -> Self {
+    pub fn with_variants(mut self, variants: &'r [Variant]) -> Self {
         self.variants = variants.iter().map(VariantEngine::new).collect();
         self
     }
@@ -207,8 +207,8 @@ impl<'r> Linter<'r> {
 
     /// Looks in this directory for the chart whose output is on standard input, to read its `kubeVersion`.
     #[must_use]
-    pub fn finding_charts_in(mut self, folder: &Path) -> Self {
-        self.charts_in = Some(folder.to_owned());
+    pub fn finding_charts_in(mut self, directory: &Path) -> Self {
+        self.charts_in = Some(directory.to_owned());
         self
     }
 
@@ -368,7 +368,7 @@ impl<'r> Linter<'r> {
                     id: SourceId(id),
                     path: source.path.clone(),
                     kind: source.kind,
-                    purpose: source.usage,
+                    purpose: source.purpose,
                 };
                 Some((
                     source.project_path.clone()?,

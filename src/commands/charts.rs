@@ -16,7 +16,7 @@ pub fn charts(options: &Options) -> Result<u8, Error> {
     let project = &*run.discovery.project;
     let renderings = run.linter(options).renderings(&run.discovery);
     let unusable = |chart: &RemoteChart| {
-        terminal::say(format_args!(
+        terminal::print_stderr(format_args!(
             "cannot download chart `{}` from `{}`",
             chart.name, chart.repository
         ))
@@ -65,7 +65,7 @@ pub fn charts(options: &Options) -> Result<u8, Error> {
         sections.entry(comment).or_default().insert(command);
     }
     if sections.is_empty() {
-        terminal::say("no charts to download");
+        terminal::print_stderr("no charts to download");
         return print(b"");
     }
     let root = project.shown("");

@@ -90,7 +90,7 @@ pub fn check(options: &Options) -> Result<u8, Error> {
     let has_gaps =
         configuration.fails_on_gaps() && report.coverage.count(Outcome::NotUnderstood) > 0;
     if has_gaps {
-        terminal::say("`fail-on-gaps` is set, and some inputs could not be checked");
+        terminal::print_stderr("`fail-on-gaps` is set, and some inputs could not be checked");
     }
     let code = if has_gaps { FOUND.max(code) } else { code };
     print_stale(&gone, options);
@@ -136,11 +136,11 @@ fn renew(
     let count = report::counted(baseline.count(), "finding");
     let standing = configuration.default_baseline(options);
     if standing.is_some_and(|standing| resolved(&standing) == resolved(file)) {
-        terminal::say(format_args!(
+        terminal::print_stderr(format_args!(
             "wrote {count} to `{shown}`; commit it, and later runs report only new findings"
         ));
     } else {
-        terminal::say(format_args!(
+        terminal::print_stderr(format_args!(
             "wrote {count} to `{shown}`; to use it, set `baseline: {shown}` in seaworthy.yaml or pass `--baseline {shown}`"
         ));
     }
@@ -154,12 +154,12 @@ fn print_stale(gone: &[Problem], options: &Options) {
     };
     for problem in gone {
         let place = &problem.place;
-        terminal::say(format_args!(
+        terminal::print_stderr(format_args!(
             "{}:{}: {}",
             place.path, place.start.line, problem.message
         ));
     }
-    terminal::say(format_args!(
+    terminal::print_stderr(format_args!(
         "run `--write-baseline` to remove stale entries from `{}`",
         first.place.path
     ));

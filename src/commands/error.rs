@@ -25,10 +25,10 @@ impl Error {
     pub fn print(self) -> u8 {
         match self {
             Self::Config(error) => terminal::show_problems(error),
-            Self::Other(message) => terminal::say(format_args!("error: {message}")),
+            Self::Other(message) => terminal::print_stderr(format_args!("error: {message}")),
             Self::UnknownRule(message) => {
-                terminal::say(format_args!("error: {message}"));
-                terminal::say("`seaworthy rules` lists every rule, group and profile");
+                terminal::print_stderr(format_args!("error: {message}"));
+                terminal::print_stderr("`seaworthy rules` lists every rule, group and profile");
             }
         }
         FAILED

@@ -1,13 +1,13 @@
 //! `seaworthy explain`: the page of a rule.
 
-use super::rulebook::{configuration, own_rules};
+use super::rulebook::{configuration, custom_rules};
 use super::{Error, print_text};
 use crate::config::{Page, RuleSource};
 use crate::explain;
 
 /// Prints the page of a rule. `word` is its ID, a former ID or another linter's ID.
 pub fn explain(word: &str, page: Page, source: &RuleSource) -> Result<u8, Error> {
-    let own = own_rules(&configuration(source)?, &source.folders)?;
+    let own = custom_rules(&configuration(source)?, &source.directories)?;
     let pages = match page {
         Page::Markdown => explain::pages_of(word, &own),
         Page::Json => explain::json_of(word, &own),

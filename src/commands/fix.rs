@@ -156,16 +156,16 @@ fn summarize(verb: &str, result: &FixResult, options: &Options) {
         counted(result.files.len(), "file"),
     );
     if counts.is_empty() {
-        terminal::say(format_args!("{verb} nothing"));
+        terminal::print_stderr(format_args!("{verb} nothing"));
     } else {
-        terminal::say(format_args!("{verb} {findings} in {files}"));
+        terminal::print_stderr(format_args!("{verb} {findings} in {files}"));
     }
     for (rule, count) in counts {
-        terminal::say(format_args!("{count:>5}  {}", visible::line(rule)));
+        terminal::print_stderr(format_args!("{count:>5}  {}", visible::line(rule)));
     }
     for (finding, reason) in &result.skipped {
         let (place, rule) = (&finding.place, &finding.rule);
-        terminal::say(visible::line(&format!(
+        terminal::print_stderr(visible::line(&format!(
             "not fixed: {}:{}: {rule}: {reason}",
             place.path, place.start.line
         )));

@@ -27,7 +27,7 @@ pub(super) const OTHERS: [&str; 11] = [
 pub fn import(importing: &ImportOptions) -> Result<u8, Error> {
     let mut files = importing.files.clone();
     if files.is_empty() && importing.kubeconform.is_none() {
-        files = there(Path::new(""));
+        files = find_configurations(Path::new(""));
     }
     if files.is_empty() && importing.kubeconform.is_none() {
         let names = OTHERS.map(|name| format!("`{name}`")).join(", ");
@@ -53,14 +53,14 @@ pub fn import(importing: &ImportOptions) -> Result<u8, Error> {
         print_text(&imported.to_string())?
     };
     for left in &imported.left {
-        terminal::say(format_args!("not converted: {left}"));
+        terminal::print_stderr(format_args!("not converted: {left}"));
     }
     Ok(code)
 }
 
 /// The configurations of other linters in a directory.
-pub(super) fn there(folder: &Path) -> Vec<PathBuf> {
-    let files = OTHERS.iter().map(|name| folder.join(name));
+pub(super) fn find_configurations(directory: &Path) -> Vec<PathBuf> {
+    let files = OTHERS.iter().map(|name| directory.join(name));
     files.filter(|file| file.is_file()).collect()
 }
 
@@ -76,6 +76,6 @@ pub(super) fn write(text: &str) -> Result<(), String> {
     }
     let [file, _] = CONFIGURATION;
     std::fs::write(file, text).map_err(|error| format!("cannot write `{file}`: {error}"))?;
-    terminal::say(format_args!("created `{file}`"));
+    terminal::print_stderr(format_args!("created `{file}`"));
     Ok(())
 }

@@ -52,7 +52,7 @@ impl ProjectSummary {
             .sources
             .iter()
             .filter_map(|source| vendored(&source.path));
-        let others = import::there(Path::new("")).into_iter();
+        let others = import::find_configurations(Path::new("")).into_iter();
         Self {
             objects: coverage.objects(),
             files: coverage.count(Outcome::Linted),
@@ -76,7 +76,7 @@ impl ProjectSummary {
             .vendored
             .iter()
             .take(LISTED)
-            .map(|folder| format!("{folder}/**"))
+            .map(|directory| format!("{directory}/**"))
             .collect();
         let vendored = if vendored.is_empty() {
             vec!["vendor/**".to_owned()]
@@ -96,7 +96,7 @@ impl ProjectSummary {
     /// Prints a summary and the next step.
     fn print_summary(&self) {
         let Self { objects, files, .. } = self;
-        terminal::say(format_args!(
+        terminal::print_stderr(format_args!(
             "found {} in {}",
             counted(*objects, "object"),
             counted(*files, "file")
@@ -108,15 +108,15 @@ impl ProjectSummary {
                 more => format!(", and {more} more like it"),
             };
             let Entry { path, reason, .. } = first;
-            terminal::say(format_args!("found {path}{more}: {reason}"));
+            terminal::print_stderr(format_args!("found {path}{more}: {reason}"));
         }
         if !self.others.is_empty() {
             let names = self.others.join(" ");
-            terminal::say(format_args!(
+            terminal::print_stderr(format_args!(
                 "found {names}: run `seaworthy import {names}` to convert it"
             ));
         }
-        terminal::say(
+        terminal::print_stderr(
             "next: run `seaworthy check`; to accept the existing findings, add `--write-baseline`",
         );
     }
@@ -137,9 +137,9 @@ fn not_understood(coverage: &Coverage) -> BTreeMap<String, Vec<Entry>> {
 
 /// Returns the third-party directory that contains a file.
 fn vendored(path: &str) -> Option<String> {
-    let (folders, _) = path.rsplit_once('/')?;
+    let (directories, _) = path.rsplit_once('/')?;
     let mut at = 0;
-    for name in folders.split('/') {
+    for name in directories.split('/') {
         at += name.len();
         if VENDORED.contains(&name) {
             return path.get(..at).map(str::to_owned);

@@ -5,11 +5,11 @@ use std::io::Write as _;
 use std::path::{Path, PathBuf};
 
 use super::rulebook::{clashes, configuration};
-use super::terminal::say;
+use super::terminal::print_stderr;
 use super::{CLEAN, Error, fail};
 use crate::config::RuleSource;
 use crate::report::schema_comment;
-use crate::rule::OwnRule;
+use crate::rule::CustomRule;
 use crate::source::shown;
 
 /// A complete rule whose examples pass.
@@ -18,38 +18,39 @@ const SKELETON: &str = include_str!("new_rule.yaml");
 /// Creates the rule in the first directory of `--rules` or `custom-rules`.
 pub fn new_rule(id: &str, source: &RuleSource) -> Result<u8, Error> {
     let configuration = configuration(source)?;
-    let named = source.folders.first().cloned();
-    let configured = || configuration.rule_folders().into_iter().next();
-    let Some(folder) = named.clone().or_else(configured) else {
+    let named = source.directories.first().cloned();
+    let configured = || configuration.rule_directories().into_iter().next();
+    let Some(directory) = named.clone().or_else(configured) else {
         let way = "pass `--rules DIR`, or set `custom-rules: [DIR]` in seaworthy.yaml";
         return Err(fail(format_args!(
             "no directory for custom rules is set: {way}"
         )));
     };
-    let file = folder.join(format!("{id}.yaml"));
+    let file = directory.join(format!("{id}.yaml"));
     let path = shown(&file);
-    let rule = OwnRule::read(&path, &format!("{id}.yaml"), SKELETON.to_owned());
+    let rule = CustomRule::read(&path, &format!("{id}.yaml"), SKELETON.to_owned());
     let rule = rule.map_err(|problem| fail(words(&problem)))?;
     if let Some(problem) = clashes(&[rule]).map_err(fail)?.first() {
         return Err(fail(words(problem)));
     }
-    write(&folder, &file).map_err(|error| fail(format_args!("cannot write `{path}`: {error}")))?;
-    say(format_args!(
+    write(&directory, &file)
+        .map_err(|error| fail(format_args!("cannot write `{path}`: {error}")))?;
+    print_stderr(format_args!(
         "created `{path}`; run `seaworthy test {path}` to test its examples"
     ));
-    let is_known = configuration.rule_folders().contains(&folder);
+    let is_known = configuration.rule_directories().contains(&directory);
     if !is_known {
-        let folder = shown(&folder);
-        say(format_args!(
-            "to enable it, set `custom-rules: [{folder}]` in seaworthy.yaml or pass `--rules {folder}`"
+        let directory = shown(&directory);
+        print_stderr(format_args!(
+            "to enable it, set `custom-rules: [{directory}]` in seaworthy.yaml or pass `--rules {directory}`"
         ));
     }
     Ok(CLEAN)
 }
 
 /// Writes the file, unless it already exists.
-fn write(folder: &Path, file: &PathBuf) -> std::io::Result<()> {
-    fs::create_dir_all(folder)?;
+fn write(directory: &Path, file: &PathBuf) -> std::io::Result<()> {
+    fs::create_dir_all(directory)?;
     let mut file = OpenOptions::new().write(true).create_new(true).open(file)?;
     write!(file, "{}{SKELETON}", schema_comment("seaworthy-rule"))
 }

@@ -36,7 +36,7 @@ pub fn render(options: &RenderOptions) -> Result<u8, Error> {
     let mut code = CLEAN;
     for rendering in &renderings {
         for gap in &rendering.output.gaps {
-            terminal::say(format_args!(
+            terminal::print_stderr(format_args!(
                 "{}: incomplete: {}",
                 position(&project, rendering, gap.location),
                 gap.reason
@@ -49,7 +49,7 @@ pub fn render(options: &RenderOptions) -> Result<u8, Error> {
                 .as_ref()
                 .map(|help| format!("\n  help: {help}"))
                 .unwrap_or_default();
-            terminal::say(format_args!(
+            terminal::print_stderr(format_args!(
                 "{}: error: {}{help}",
                 position(&project, rendering, error.location),
                 error.message

@@ -68,7 +68,9 @@ pub(super) fn read_values(file: &Path) -> Result<String, Error> {
 /// Prints the error as Helm does, so that scripts can use either program.
 fn refuse(error: &helm::Error) -> u8 {
     if error.kind == ErrorKind::MissingDependency {
-        super::terminal::say("`seaworthy charts` prints the commands that download dependencies");
+        super::terminal::print_stderr(
+            "`seaworthy charts` prints the commands that download dependencies",
+        );
     }
     let text = format!("Error: {error}\n");
     // There is no other way to report a failed write.

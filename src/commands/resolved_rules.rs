@@ -1,6 +1,6 @@
 //! Applies the configurations to the rules of a run.
 
-use super::rulebook::{self, OwnRules};
+use super::rulebook::{self, CustomRules};
 use super::{Error, fail};
 
 use crate::checks;
@@ -21,7 +21,7 @@ impl ResolvedRules {
     pub(super) fn new(
         configuration: &Configuration,
         nested: &[Configuration],
-        own: &OwnRules,
+        own: &CustomRules,
         options: &Options,
     ) -> Result<Self, Error> {
         let mut files = rulebook::files(&own.rules)?;
@@ -50,7 +50,7 @@ impl ResolvedRules {
             variants.extend(overridden(own, &own_files, index + 1)?);
             variants.extend(differing(own, own_files, &files, index + 1)?);
         }
-        let rules = made(files, configuration)?;
+        let rules = compile_all(files, configuration)?;
         let all = std::iter::once(configuration).chain(nested);
         let policies = all.map(|own| Policy::new(&rules, own, options));
         let mut policies = policies
@@ -79,7 +79,7 @@ fn overridden(
             policy,
             of: Some(of),
             places,
-            rules: made(own, configuration)?,
+            rules: compile_all(own, configuration)?,
         })
     };
     let all = configuration.overridden(files).into_iter();
@@ -103,12 +103,12 @@ fn differing(
         policy,
         of: None,
         places,
-        rules: made(own, configuration)?,
+        rules: compile_all(own, configuration)?,
     }))
 }
 
 /// Compiles rule files.
-pub(super) fn made(
+pub(super) fn compile_all(
     files: Vec<Embedded>,
     configuration: &Configuration,
 ) -> Result<Vec<Rule>, Error> {

@@ -7,9 +7,9 @@ use super::{Error, fail};
 
 use crate::config::{ConfigError, Configuration, Options, RuleSource};
 use crate::finding::Problem;
-use crate::rule::OwnRule;
+use crate::rule::CustomRule;
 use crate::rule::embedded::{self, Embedded};
-use crate::source::{FolderError, confine_link, read_file, resolved, shown, yaml_files};
+use crate::source::{DirectoryError, confine_link, read_file, resolved, shown, yaml_files};
 
 /// Loads the configuration of the current directory.
 pub(super) fn configuration(source: &RuleSource) -> Result<Configuration, Error> {
@@ -21,11 +21,11 @@ pub(super) fn configuration(source: &RuleSource) -> Result<Configuration, Error>
 }
 
 /// The file of every rule, sorted by id.
-pub(super) fn files(own: &[OwnRule]) -> Result<Vec<Embedded>, Error> {
+pub(super) fn files(own: &[CustomRule]) -> Result<Vec<Embedded>, Error> {
     let mut files = embedded::all().map_err(fail)?;
     if !own.is_empty() {
         files.retain(|built_in| own.iter().all(|rule| rule.id != built_in.id));
-        files.extend(own.iter().map(OwnRule::entry));
+        files.extend(own.iter().map(CustomRule::entry));
         files.sort_by(|left, right| left.id.cmp(&right.id));
     }
     Ok(files)
@@ -33,13 +33,13 @@ pub(super) fn files(own: &[OwnRule]) -> Result<Vec<Embedded>, Error> {
 
 /// The custom rules, and the configurations that load each one.
 #[derive(Default)]
-pub(super) struct OwnRules {
-    pub(super) rules: Vec<OwnRule>,
+pub(super) struct CustomRules {
+    pub(super) rules: Vec<CustomRule>,
     /// The rule IDs of each configuration, starting with the main one.
     known: Vec<HashSet<String>>,
 }
 
-impl OwnRules {
+impl CustomRules {
     /// Reads the `custom-rules` of each configuration, and the `--rules` directories for all of them. Reports all invalid files
     /// together.
     pub(super) fn read(
@@ -47,21 +47,21 @@ impl OwnRules {
         nested: &[Configuration],
         named: &[PathBuf],
     ) -> Result<Self, Error> {
-        let mut reading = Reading::default();
+        let mut reading = RuleLoader::default();
         let mut known = Vec::new();
         for configuration in std::iter::once(configuration).chain(nested) {
             let mut ids = HashSet::new();
-            for (index, folder) in configuration.rule_folders().iter().enumerate() {
+            for (index, directory) in configuration.rule_directories().iter().enumerate() {
                 let refused = |why| {
-                    let at_place = configuration.refused_folder(index, &why);
+                    let at_place = configuration.refused_directory(index, &why);
                     at_place.map_or_else(|| fail(&why), Error::from)
                 };
-                ids.extend(reading.ids_in(folder, false, refused)?);
+                ids.extend(reading.ids_in(directory, false, refused)?);
             }
             known.push(ids);
         }
-        for folder in named {
-            let ids = reading.ids_in(folder, true, fail)?;
+        for directory in named {
+            let ids = reading.ids_in(directory, true, fail)?;
             for known in &mut known {
                 known.extend(ids.iter().cloned());
             }
@@ -96,28 +96,28 @@ impl OwnRules {
 
 /// The rules and problems found so far.
 #[derive(Default)]
-struct Reading {
-    rules: Vec<OwnRule>,
+struct RuleLoader {
+    rules: Vec<CustomRule>,
     problems: Vec<Problem>,
     /// The rule IDs in each directory, by its resolved path.
-    folders: HashMap<PathBuf, HashSet<String>>,
+    directories: HashMap<PathBuf, HashSet<String>>,
 }
 
-impl Reading {
+impl RuleLoader {
     /// The ids of the rules in a directory, which is read once.
     fn ids_in(
         &mut self,
-        folder: &Path,
+        directory: &Path,
         can_replace: bool,
-        unreadable: impl FnOnce(FolderError) -> Error,
+        unreadable: impl FnOnce(DirectoryError) -> Error,
     ) -> Result<HashSet<String>, Error> {
-        let place = resolved(folder);
-        if let Some(ids) = self.folders.get(&place) {
+        let place = resolved(directory);
+        if let Some(ids) = self.directories.get(&place) {
             return Ok(ids.clone());
         }
         let mut ids = HashSet::new();
-        for file in yaml_files(folder).map_err(unreadable)? {
-            match own_rule(folder, &file, can_replace)? {
+        for file in yaml_files(directory).map_err(unreadable)? {
+            match own_rule(directory, &file, can_replace)? {
                 Ok(rule) => {
                     ids.insert(rule.id.clone());
                     self.rules.push(rule);
@@ -125,47 +125,47 @@ impl Reading {
                 Err(problem) => self.problems.push(*problem),
             }
         }
-        self.folders.insert(place, ids.clone());
+        self.directories.insert(place, ids.clone());
         Ok(ids)
     }
 }
 
 /// Loads the custom rules of the main configuration and the command line.
-pub(super) fn own_rules(
+pub(super) fn custom_rules(
     configuration: &Configuration,
     named: &[PathBuf],
-) -> Result<Vec<OwnRule>, Error> {
-    Ok(OwnRules::read(configuration, &[], named)?.rules)
+) -> Result<Vec<CustomRule>, Error> {
+    Ok(CustomRules::read(configuration, &[], named)?.rules)
 }
 
 /// Reads one rule file.
 ///
 /// Only the command line `can_replace` a built-in rule. In a configured directory, the same name is an accident.
 pub(super) fn own_rule(
-    folder: &Path,
+    directory: &Path,
     file: &Path,
     can_replace: bool,
-) -> Result<Result<OwnRule, Box<Problem>>, Error> {
+) -> Result<Result<CustomRule, Box<Problem>>, Error> {
     let path = shown(file);
     let text = confine_link(file)
         .and_then(|()| read_file(file))
         .map_err(|error| fail(format_args!("`{path}` {error}")))?;
-    let below = shown(file.strip_prefix(folder).unwrap_or(file));
+    let below = shown(file.strip_prefix(directory).unwrap_or(file));
     if can_replace && let Some(built_in) = embedded::at_path(&resolved(file)) {
-        return Ok(OwnRule::replacing(
+        return Ok(CustomRule::replacing(
             &path,
             built_in,
             text,
             crate::checks::check_of(built_in.1),
         ));
     }
-    Ok(OwnRule::read(&path, &below, text))
+    Ok(CustomRule::read(&path, &below, text))
 }
 
 /// Reports each rule whose ID is already taken.
-pub(super) fn clashes(rules: &[OwnRule]) -> Result<Vec<Problem>, String> {
+pub(super) fn clashes(rules: &[CustomRule]) -> Result<Vec<Problem>, String> {
     let built_in = embedded::all()?;
-    let clash = |(index, rule): (usize, &OwnRule)| {
+    let clash = |(index, rule): (usize, &CustomRule)| {
         let known = built_in
             .iter()
             .filter(|_| !rule.replaces_built_in)

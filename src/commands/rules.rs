@@ -2,7 +2,7 @@
 
 use std::fmt::Write as _;
 
-use super::rulebook::{self, configuration, own_rules};
+use super::rulebook::{self, configuration, custom_rules};
 use super::{Error, print_text, resolved_rules};
 use crate::config::{Configuration, Listing, Profile, RuleSource, profiles};
 use crate::explain;
@@ -12,8 +12,8 @@ use crate::rule::{Default, Rule};
 
 /// Writes every rule to standard output.
 pub fn rules(listing: Listing, source: &RuleSource) -> Result<u8, Error> {
-    let own = own_rules(&configuration(source)?, &source.folders)?;
-    let rules = resolved_rules::made(rulebook::files(&own)?, &Configuration::default())?;
+    let own = custom_rules(&configuration(source)?, &source.directories)?;
+    let rules = resolved_rules::compile_all(rulebook::files(&own)?, &Configuration::default())?;
     let text = match listing {
         Listing::Text => text(&rules),
         Listing::Json => json(&rules),
@@ -41,7 +41,7 @@ fn text(rules: &[Rule]) -> String {
     }
     text.push_str("\nprofiles\n");
     for profile in profiles() {
-        let count = held(&profile, rules).count();
+        let count = profile_rules(&profile, rules).count();
         let _ = writeln!(
             text,
             "{:14}  {count:3} rules  {}",
@@ -52,8 +52,8 @@ fn text(rules: &[Rule]) -> String {
 }
 
 /// The rules of a profile.
-fn held<'r>(profile: &Profile, rules: &'r [Rule]) -> impl Iterator<Item = &'r Rule> {
-    rules.iter().filter(|rule| profile.holds(&rule.file))
+fn profile_rules<'r>(profile: &Profile, rules: &'r [Rule]) -> impl Iterator<Item = &'r Rule> {
+    rules.iter().filter(|rule| profile.contains(&rule.file))
 }
 
 fn markdown(rules: &[Rule]) -> String {
@@ -72,7 +72,7 @@ fn markdown(rules: &[Rule]) -> String {
     }
     text.push_str("\n| profile | rules | what runs |\n|---|---|---|\n");
     for profile in profiles() {
-        let count = held(&profile, rules).count();
+        let count = profile_rules(&profile, rules).count();
         let _ = writeln!(text, "| `{}` | {count} | {} |", profile.name, profile.about);
     }
     text
@@ -81,7 +81,9 @@ fn markdown(rules: &[Rule]) -> String {
 fn json(rules: &[Rule]) -> String {
     let profiles: Vec<_> = profiles()
         .map(|profile| {
-            let ids: Vec<_> = held(&profile, rules).map(|rule| &*rule.id).collect();
+            let ids: Vec<_> = profile_rules(&profile, rules)
+                .map(|rule| &*rule.id)
+                .collect();
             serde_json::json!({"name": profile.name, "about": profile.about, "rules": ids})
         })
         .collect();

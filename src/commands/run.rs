@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use super::resolved_rules::ResolvedRules;
-use super::rulebook::OwnRules;
+use super::rulebook::CustomRules;
 use super::{CLEAN, FOUND, fail};
 use super::{Error, terminal};
 use crate::config::{Configuration, Options};
@@ -41,7 +41,7 @@ impl Run {
         let configuration = with_flags(Configuration::for_options(options)?);
         let past = past(options)?;
         let projects = configuration.projects(options);
-        let Found {
+        let Inputs {
             discovery,
             nested,
             excludes,
@@ -49,9 +49,9 @@ impl Run {
         let nested: Vec<_> = nested.into_iter().map(with_flags).collect();
         if !options.quiet {
             warn_unsupported(&configuration, &nested);
-            schemas.warnings.iter().for_each(terminal::say);
+            schemas.warnings.iter().for_each(terminal::print_stderr);
         }
-        let own = OwnRules::read(&configuration, &nested, &options.rules.folders)?;
+        let own = CustomRules::read(&configuration, &nested, &options.rules.directories)?;
         let resolved = ResolvedRules::new(&configuration, &nested, &own, options)?;
         if !options.values.is_empty() && discovery.charts.is_empty() {
             return Err(fail(
@@ -98,10 +98,10 @@ impl Run {
             policies,
             variants,
         } = &self.resolved;
-        let linter = Linter::governed(rules, policies.clone())
+        let linter = Linter::with_policies(rules, policies.clone())
             .with(&self.configuration.clusters)
             .with_helm(options.helm_version, &self.values)
-            .varied(variants);
+            .with_variants(variants);
         let linter = if options.isolated {
             linter
         } else {
@@ -127,7 +127,7 @@ fn with_flags(
 }
 
 /// The inputs, the configurations of subdirectories, and their combined excludes.
-struct Found {
+struct Inputs {
     discovery: Discovery,
     nested: Vec<Configuration>,
     excludes: Excludes,
@@ -138,7 +138,7 @@ fn found(
     configuration: &Configuration,
     projects: &[PathBuf],
     past: Option<&GitSnapshot>,
-) -> Result<Found, Error> {
+) -> Result<Inputs, Error> {
     let mut excludes = configuration.excludes(options).map_err(fail)?;
     let mut discovery = discover(options, projects, &excludes, past)?;
     let nested = configuration.nested(options, &discovery)?;
@@ -148,7 +148,7 @@ fn found(
         }
         discovery = discover(options, projects, &excludes, past)?;
     }
-    Ok(Found {
+    Ok(Inputs {
         discovery,
         nested,
         excludes,
@@ -168,7 +168,7 @@ fn warn_unsupported(configuration: &Configuration, nested: &[Configuration]) {
     for version in unknown {
         let nearest = version.clamp(&known[0], &known[1]);
         let words = "is not supported; using the API of";
-        terminal::say(format!("Kubernetes {version} {words} {nearest}"));
+        terminal::print_stderr(format!("Kubernetes {version} {words} {nearest}"));
     }
 }
 
@@ -184,7 +184,7 @@ pub(super) fn nothing_linted(options: &Options, discovery: &Discovery, report: &
     } else if discovery.ignored > 0 {
         message.push_str("; some files are ignored by `.gitignore` or `--exclude`");
     }
-    terminal::say(message);
+    terminal::print_stderr(message);
     // A hook passes every changed file, whatever it contains.
     let are_hook_files = is_hook() && options.paths.iter().all(|path| path.is_file());
     if unread.is_none() && (options.is_default_path || are_hook_files) {

@@ -26,7 +26,7 @@ pub(super) fn unchanged(options: &Options, linter: &Linter<'_>, view: &View) -> 
         write(output, &report, &quiet).map_err(fail)?;
     }
     if !options.quiet {
-        terminal::say(format_args!(
+        terminal::print_stderr(format_args!(
             "no manifest has changed since {}",
             name(options)
         ));
@@ -60,7 +60,7 @@ pub(super) fn keep_new(
     drop_repeated_selectors(report);
     if count > 0 && !options.quiet {
         let findings = if count == 1 { "finding" } else { "findings" };
-        terminal::say(format_args!(
+        terminal::print_stderr(format_args!(
             "{count} {findings} already existed at {}",
             name(options)
         ));

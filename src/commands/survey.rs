@@ -20,7 +20,7 @@ pub fn survey(options: &Options, format: Format, file: Option<&Path>) -> Result<
     let (report, sightings) = run.linter(options).observe(
         &run.discovery,
         &|sources| progress.advance(sources),
-        &|set, name, place| survey::look(set, name, place),
+        &|set, name, place| survey::collect(set, name, place),
     );
     progress.finish();
     let survey = Survey::of(&report, sightings, &run.switched_off());
@@ -62,7 +62,7 @@ fn write(
         .map_err(|error| fail(cannot_write(file, &error)))?;
     let assessment = &survey.assessment;
     let sentence = assessment.verdict.sentence();
-    terminal::say(format_args!("{sentence}: {}", assessment.reason));
+    terminal::print_stderr(format_args!("{sentence}: {}", assessment.reason));
     Ok(())
 }
 

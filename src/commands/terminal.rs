@@ -39,7 +39,7 @@ pub(super) fn width() -> usize {
 }
 
 /// Prints a line to standard error, without control characters or workflow commands.
-pub(super) fn say(words: impl Display) {
+pub(super) fn print_stderr(words: impl Display) {
     // Ignore write errors: there is no other way to report them.
     let _ = writeln!(stderr(), "{}", visible::lines(&words.to_string()));
 }

@@ -3,19 +3,19 @@
 use std::fmt::Write as _;
 use std::path::{Path, PathBuf};
 
-use super::rulebook::{clashes, configuration, own_rule, own_rules};
+use super::rulebook::{clashes, configuration, custom_rules, own_rule};
 
 use super::{CLEAN, Error, FOUND, fail, print_text};
 use crate::config::{ConfigError, RuleSource};
 use crate::lint::run_example;
 use crate::report::counted;
-use crate::rule::{OwnRule, Rule};
+use crate::rule::{CustomRule, Rule};
 use crate::source::yaml_files;
 
 /// Tests the rules at these paths. Without paths, it tests all custom rules.
 pub fn test(paths: &[PathBuf], source: &RuleSource) -> Result<u8, Error> {
     let rules = if paths.is_empty() {
-        own_rules(&configuration(source)?, &source.folders)?
+        custom_rules(&configuration(source)?, &source.directories)?
     } else {
         rules_at(paths)?
     };
@@ -24,12 +24,12 @@ pub fn test(paths: &[PathBuf], source: &RuleSource) -> Result<u8, Error> {
             "pass files or directories, or set `custom-rules: [DIR]` in seaworthy.yaml";
         return Err(fail(format_args!("no rule was found: {where_from}")));
     }
-    let (mut out, mut tally) = (String::new(), Tally::default());
+    let (mut out, mut tally) = (String::new(), ExampleCounts::default());
     for own in &rules {
         let rule = crate::checks::rule(own.entry());
         try_rule(own, &rule.map_err(fail)?, &mut out, &mut tally);
     }
-    let Tally { tried, wrong } = tally;
+    let ExampleCounts { tried, wrong } = tally;
     let verdict = match wrong {
         0 => "all passed".to_owned(),
         1 => "1 failed".to_owned(),
@@ -42,17 +42,17 @@ pub fn test(paths: &[PathBuf], source: &RuleSource) -> Result<u8, Error> {
 }
 
 /// The rules in these files and directories.
-fn rules_at(paths: &[PathBuf]) -> Result<Vec<OwnRule>, Error> {
+fn rules_at(paths: &[PathBuf]) -> Result<Vec<CustomRule>, Error> {
     let (mut rules, mut problems) = (Vec::new(), Vec::new());
     for path in paths {
-        let (folder, files) = if path.is_file() {
-            let folder = path.parent().unwrap_or(Path::new(""));
-            (folder, vec![path.clone()])
+        let (directory, files) = if path.is_file() {
+            let directory = path.parent().unwrap_or(Path::new(""));
+            (directory, vec![path.clone()])
         } else {
             (path.as_path(), yaml_files(path).map_err(fail)?)
         };
         for file in files {
-            match own_rule(folder, &file, true)? {
+            match own_rule(directory, &file, true)? {
                 Ok(rule) => rules.push(rule),
                 Err(problem) => problems.push(*problem),
             }
@@ -68,12 +68,12 @@ fn rules_at(paths: &[PathBuf]) -> Result<Vec<OwnRule>, Error> {
 
 /// The numbers of tested and failed examples.
 #[derive(Default)]
-struct Tally {
+struct ExampleCounts {
     tried: usize,
     wrong: usize,
 }
 
-fn try_rule(own: &OwnRule, rule: &Rule, out: &mut String, tally: &mut Tally) {
+fn try_rule(own: &CustomRule, rule: &Rule, out: &mut String, tally: &mut ExampleCounts) {
     let path = &own.path;
     if rule.is_beyond_plan() && !own.replaces_built_in {
         let why = "this rule uses JSON Schema keywords that make it slower than other rules";

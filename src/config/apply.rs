@@ -12,7 +12,7 @@ use super::setting::Setting;
 use super::values::{Param, Table, Word};
 use crate::finding::Problem;
 use crate::rule::embedded::Embedded;
-use crate::source::FolderError;
+use crate::source::DirectoryError;
 
 /// The rule and the parameter that `registries` sets.
 const ALLOWING: (&str, &str) = ("image-registry-not-allowed", "allowed");
@@ -141,9 +141,9 @@ impl Configuration {
 }
 
 impl Configuration {
-    /// Locates the error for an unreadable entry of [`Configuration::rule_folders`].
+    /// Locates the error for an unreadable entry of [`Configuration::rule_directories`].
     #[must_use]
-    pub fn refused_folder(&self, index: usize, why: &FolderError) -> Option<ConfigError> {
+    pub fn refused_directory(&self, index: usize, why: &DirectoryError) -> Option<ConfigError> {
         let (file, word) = self.rule_directory_entries().nth(index)?;
         let places = Places::new(file.path.clone(), &file.text);
         let problem = places.problem(word.span, why.to_string());

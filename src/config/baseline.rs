@@ -3,7 +3,7 @@
 //! An entry identifies a finding by rule, object, field and value, so it survives moving and reformatting. The file has one
 //! sorted line per finding, which keeps diffs readable.
 
-mod known;
+mod key;
 mod matching;
 
 use std::collections::HashSet;
@@ -20,7 +20,7 @@ use crate::report::{self, View};
 use crate::source::{confine_link, read_file, shown};
 use crate::span::Span;
 use crate::yaml::{Node, Syntax, Tree};
-use known::{FindingKey, KeyBuilder};
+use key::{FindingKey, KeyBuilder};
 
 /// The version of the file that is written and read.
 const VERSION: u32 = 1;
@@ -79,8 +79,8 @@ impl Baseline {
         let new = new.map(|finding| (keys.known(finding), finding)).collect();
         let gone = matching::suppress_matching(&self.entries, new);
         let scope = RunScope::of(report, &keys);
-        let gone = gone.into_iter().filter(|entry| scope.holds(&entry.known));
-        gone.filter_map(Entry::gone).collect()
+        let gone = gone.into_iter().filter(|entry| scope.covers(&entry.known));
+        gone.filter_map(Entry::stale_problem).collect()
     }
 
     /// Replaces the entries with the shown findings. Entries for files and rules outside this run are kept.
@@ -94,7 +94,7 @@ impl Baseline {
             place: None,
         });
         let old = self.entries.into_iter();
-        let old = old.filter(|entry| !scope.holds(&entry.known));
+        let old = old.filter(|entry| !scope.covers(&entry.known));
         let mut entries: Vec<_> = shown.chain(old).collect();
         entries.sort_by(|left, right| left.known.cmp(&right.known));
         Self { entries, ..self }
@@ -188,15 +188,15 @@ impl<'r> RunScope<'r> {
     }
 
     /// Whether the run covers an entry: its rule ran, and its file was checked or deleted.
-    fn holds(&self, known: &FindingKey) -> bool {
+    fn covers(&self, known: &FindingKey) -> bool {
         let rule = known.rule.split('/').next().unwrap_or_default();
-        let is_gone = || !self.keys.folder.join(&*known.path).exists();
+        let is_gone = || !self.keys.directory.join(&*known.path).exists();
         self.rules.contains(rule) && (self.paths.contains(&*known.path) || is_gone())
     }
 }
 
 impl Entry {
-    fn gone(&self) -> Option<Problem> {
+    fn stale_problem(&self) -> Option<Problem> {
         let FindingKey {
             rule, object, path, ..
         } = &self.known;

@@ -27,7 +27,7 @@ pub struct DeclaredCluster {
 impl DeclaredCluster {
     /// Whether the file is applied to it.
     #[must_use]
-    pub fn holds(&self, file: &Path) -> bool {
+    pub fn contains(&self, file: &Path) -> bool {
         self.files.matches(file)
     }
 }

@@ -58,13 +58,13 @@ impl Reader<'_> {
 
 impl Configuration {
     /// Compiles the globs and completes the clusters.
-    pub(super) fn finish(&mut self, folder: &Path, reader: &mut Reader<'_>) {
-        self.excluded = matcher(folder, &self.exclude, reader);
+    pub(super) fn finish(&mut self, directory: &Path, reader: &mut Reader<'_>) {
+        self.excluded = matcher(directory, &self.exclude, reader);
         for own in &mut self.overrides {
-            own.finish(|globs| matcher(folder, globs, reader));
+            own.finish(|globs| matcher(directory, globs, reader));
         }
         for declared in &mut self.clusters {
-            declared.files = matcher(folder, &declared.paths.0, reader);
+            declared.files = matcher(directory, &declared.paths.0, reader);
             let DeclaredCluster { cluster, name, .. } = declared;
             if let Some(name) = name {
                 cluster.name = name.text.as_str().into();
@@ -103,8 +103,8 @@ fn check_unique(names: &[&Word], reader: &mut Reader<'_>) {
 }
 
 /// Compiles valid globs. Together they can still exceed the matcher's size limit.
-fn matcher(folder: &Path, globs: &[Glob], reader: &mut Reader<'_>) -> Globs {
-    Globs::new(folder, globs).unwrap_or_else(|error| {
+fn matcher(directory: &Path, globs: &[Glob], reader: &mut Reader<'_>) -> Globs {
+    Globs::new(directory, globs).unwrap_or_else(|error| {
         reader.problem(Span::default(), error.to_string());
         Globs::default()
     })

@@ -44,8 +44,8 @@ impl Configuration {
                     ..places.problem(word.span, message)
                 }])
             };
-            let folder = file.parent().unwrap_or(Path::new(""));
-            let base = resolved(&folder.join(&word.text));
+            let directory = file.parent().unwrap_or(Path::new(""));
+            let base = resolved(&directory.join(&word.text));
             if let Some(first) = open.iter().position(|file| *file == base) {
                 let circle = open[first..].iter().chain([&base]);
                 let names =

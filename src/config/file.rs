@@ -11,7 +11,7 @@ use super::places::{Places, relative_path};
 use super::read::{Key, Keyed, Reader, key};
 use super::roles::Roles;
 use super::setting::Setting;
-use super::values::{Extends, FailOn, Glob, RuleFolder, Table, Versions, Word};
+use super::values::{Extends, FailOn, Glob, RuleDirectory, Table, Versions, Word};
 use crate::finding::{Problem, Severity};
 use crate::manifest::{Cluster, External};
 use crate::schema::Locations;
@@ -40,7 +40,7 @@ pub struct Configuration {
     /// Settings for some files and objects, in file order.
     pub overrides: Vec<Override>,
     /// Directories with custom rules, relative to this file.
-    pub custom_rules: Vec<RuleFolder>,
+    pub custom_rules: Vec<RuleDirectory>,
     /// The allowed image registries.
     pub registries: Vec<Arc<str>>,
     /// The paths to skip.
@@ -172,9 +172,9 @@ impl Configuration {
         let mut tree = Tree::default();
         tree.parse(&text, Syntax::Yaml);
         let mut reader = Reader::new(Places::new(name.clone(), &text));
-        let folder = path.parent().unwrap_or(Path::new(""));
+        let directory = path.parent().unwrap_or(Path::new(""));
         let mut configuration: Self = reader.root(&tree).unwrap_or_default();
-        configuration.finish(folder, &mut reader);
+        configuration.finish(directory, &mut reader);
         let mut problems = reader.problems;
         if !problems.is_empty() {
             problems.sort_by_key(|problem| problem.place.start);
@@ -271,10 +271,10 @@ impl Configuration {
 
     /// Returns the `custom-rules` directories of all files.
     #[must_use]
-    pub fn rule_folders(&self) -> Vec<PathBuf> {
+    pub fn rule_directories(&self) -> Vec<PathBuf> {
         let words = self.rule_directory_entries();
         words
-            .map(|(file, word)| file.folder().join(&word.text))
+            .map(|(file, word)| file.directory().join(&word.text))
             .collect()
     }
 
@@ -311,7 +311,11 @@ impl Configuration {
     #[must_use]
     pub fn baseline(&self, options: &Options) -> Option<PathBuf> {
         let standing = || self.default_baseline(options);
-        let new = || options.write_baseline.then(|| self.folder().join(BASELINE));
+        let new = || {
+            options
+                .write_baseline
+                .then(|| self.directory().join(BASELINE))
+        };
         options.baseline.clone().or_else(standing).or_else(new)
     }
 
@@ -320,9 +324,10 @@ impl Configuration {
     #[must_use]
     pub fn default_baseline(&self, options: &Options) -> Option<PathBuf> {
         let mut chain = self.chain().into_iter().rev();
-        let named = chain.find_map(|file| Some(file.folder().join(&file.baseline.as_ref()?.text)));
+        let named =
+            chain.find_map(|file| Some(file.directory().join(&file.baseline.as_ref()?.text)));
         let beside = || {
-            let file = self.folder().join(BASELINE);
+            let file = self.directory().join(BASELINE);
             (self.is_file() && file.exists()).then_some(file)
         };
         let above = || {
@@ -345,15 +350,15 @@ impl Configuration {
     }
 
     /// Returns the file's directory; empty for the current one.
-    pub(super) fn folder(&self) -> &Path {
+    pub(super) fn directory(&self) -> &Path {
         Path::new(&*self.path).parent().unwrap_or(Path::new(""))
     }
 
     /// Whether these paths include the whole directory of the configuration.
     #[must_use]
     pub fn is_within(&self, paths: &[PathBuf]) -> bool {
-        let folder = self.folder();
-        paths.iter().any(|path| is_within(folder, path))
+        let directory = self.directory();
+        paths.iter().any(|path| is_within(directory, path))
     }
 
     /// Returns the settings for files outside the declared clusters.

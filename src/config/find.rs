@@ -48,17 +48,17 @@ impl Configuration {
     pub fn of_run(options: &Options) -> Result<Option<Self>, ConfigError> {
         let here = env::current_dir().unwrap_or_default();
         let stdin = options.stdin_filename.as_ref().map(Path::new);
-        let folders = options.paths.iter().map(|path| match path.to_str() {
-            Some("-") => stdin.map_or_else(|| here.clone(), folder_around),
-            _ => folder_around(path),
+        let directories = options.paths.iter().map(|path| match path.to_str() {
+            Some("-") => stdin.map_or_else(|| here.clone(), directory_around),
+            _ => directory_around(path),
         });
-        let common = folders.reduce(|one, other| {
+        let common = directories.reduce(|one, other| {
             let mut above = one.ancestors();
-            let holds = |folder: &&Path| other.starts_with(folder);
+            let holds = |directory: &&Path| other.starts_with(directory);
             above.find(holds).unwrap_or(Path::new("")).to_owned()
         });
         match common {
-            Some(folder) if folder != here => match Self::find(&folder)? {
+            Some(directory) if directory != here => match Self::find(&directory)? {
                 None => Self::find(&here),
                 found => Ok(found),
             },
@@ -71,8 +71,8 @@ impl Configuration {
     /// # Errors
     ///
     /// When both files exist, or the file is invalid.
-    pub fn find(folder: &Path) -> Result<Option<Self>, ConfigError> {
-        match &nearest(folder, &CONFIGURATION)[..] {
+    pub fn find(directory: &Path) -> Result<Option<Self>, ConfigError> {
+        match &nearest(directory, &CONFIGURATION)[..] {
             [] => Ok(None),
             [file] => {
                 let current = env::current_dir().unwrap_or_default();
@@ -84,7 +84,7 @@ impl Configuration {
 }
 
 /// Resolves a path and returns its directory, or the path itself if it is one.
-pub(super) fn folder_around(path: &Path) -> PathBuf {
+pub(super) fn directory_around(path: &Path) -> PathBuf {
     let place = resolved(path);
     if place.is_dir() {
         return place;

@@ -38,4 +38,4 @@ pub use schema::{reference, schema};
 pub use selection::Selection;
 pub use setting::Setting;
 pub use severities::Severities;
-pub use values::{FailOn, Glob, Level, Namespace, Param, RuleFolder, Table, Versions, Word};
+pub use values::{FailOn, Glob, Level, Namespace, Param, RuleDirectory, Table, Versions, Word};

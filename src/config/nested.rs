@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use super::file::Configuration;
-use super::find::{ConfigError, folder_around};
+use super::find::{ConfigError, directory_around};
 use super::options::Options;
 use super::places::relative_path;
 use crate::source::{
@@ -19,15 +19,15 @@ impl Configuration {
             return Vec::new();
         }
         let current = std::env::current_dir().unwrap_or_default();
-        let own = resolved(self.folder());
+        let own = resolved(self.directory());
         let name = options.stdin_filename.as_ref().map(PathBuf::from);
         let stdin = |path: &PathBuf| path.as_os_str() == "-";
         let named = options.paths.iter().filter(|path| !stdin(path)).cloned();
         let named = named.chain(name.filter(|_| options.paths.iter().any(stdin)));
         let project = |path: PathBuf| {
-            let folder = folder_around(&path);
-            let above = || (self.is_file() && folder.starts_with(&own)).then(|| own.clone());
-            repository(&folder).map(Path::to_owned).or_else(above)
+            let directory = directory_around(&path);
+            let above = || (self.is_file() && directory.starts_with(&own)).then(|| own.clone());
+            repository(&directory).map(Path::to_owned).or_else(above)
         };
         let mut projects: Vec<_> = named.filter_map(project).collect();
         projects.sort();
@@ -65,7 +65,7 @@ impl Configuration {
         let among = sources.filter(|source| source.kind == SourceKind::Configuration);
         let among = among.map(|source| PathBuf::from(&*source.path));
         let paths = options.paths.iter().filter(|path| path.as_os_str() != "-");
-        let above = paths.flat_map(|path| nearest(&folder_around(path), &CONFIGURATION));
+        let above = paths.flat_map(|path| nearest(&directory_around(path), &CONFIGURATION));
         let above = above.map(|file| relative_path(&current, &file));
         let mut files: Vec<_> = among
             .chain(above)

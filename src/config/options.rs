@@ -88,7 +88,7 @@ pub struct RuleSource {
     /// Whether to ignore the repository's configuration files.
     pub no_config: bool,
     /// Additional directories with custom rules.
-    pub folders: Vec<PathBuf>,
+    pub directories: Vec<PathBuf>,
 }
 
 /// The options of `import`.

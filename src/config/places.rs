@@ -57,8 +57,8 @@ impl<'t> Places<'t> {
 /// Returns `file` relative to `current`.
 pub(super) fn relative_path(current: &Path, file: &Path) -> PathBuf {
     let mut up = PathBuf::new();
-    for folder in current.ancestors() {
-        if let Ok(rest) = file.strip_prefix(folder) {
+    for directory in current.ancestors() {
+        if let Ok(rest) = file.strip_prefix(directory) {
             return up.join(rest);
         }
         up.push("..");

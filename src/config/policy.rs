@@ -58,7 +58,7 @@ pub struct Policy {
     overrides: Vec<ResolvedOverride>,
     enforced: FxHashSet<Part>,
     /// The absolute directory of the configuration, if it has a file.
-    folder: Option<PathBuf>,
+    directory: Option<PathBuf>,
 }
 
 /// An override with its selectors resolved.
@@ -100,7 +100,7 @@ pub struct ViolationContext<'a, 't> {
     /// The overrides that match its file, from [`Policy::overrides_for`].
     pub overrides: &'a [usize],
     /// The purpose of its file.
-    pub usage: FilePurpose,
+    pub purpose: FilePurpose,
     /// The object.
     pub object: Option<&'a Object<'t>>,
     /// The violation.
@@ -155,9 +155,9 @@ impl Policy {
         Ok(Self {
             cluster: configuration.undeclared(),
             enforced,
-            folder: configuration
+            directory: configuration
                 .is_file()
-                .then(|| absolute(configuration.folder())),
+                .then(|| absolute(configuration.directory())),
             selection: Selection::configured(rules, configuration, options)?,
             severities: Severities::new(rules, configuration)?,
             overrides,
@@ -186,11 +186,11 @@ impl Policy {
     /// Returns the depth of the configuration's directory, if it contains the absolute path `file`.
     #[must_use]
     pub fn nearness(&self, file: &Path) -> Option<usize> {
-        match &self.folder {
+        match &self.directory {
             None => Some(0),
-            Some(folder) => file
-                .starts_with(folder)
-                .then(|| folder.components().count()),
+            Some(directory) => file
+                .starts_with(directory)
+                .then(|| directory.components().count()),
         }
     }
 
@@ -204,9 +204,9 @@ impl Policy {
 
     /// Whether the rule is enabled for this violation.
     #[must_use]
-    pub fn wants(&self, rule: usize, rules: &[Rule], about: ViolationContext<'_, '_>) -> bool {
+    pub fn enables(&self, rule: usize, rules: &[Rule], about: ViolationContext<'_, '_>) -> bool {
         let case = about.violation.case.as_deref();
-        self.selection.wants(rule, rules, case)
+        self.selection.enables(rule, rules, case)
             && self.level(part(rule, rules, case), about) != Some(Level::Off)
     }
 
@@ -226,7 +226,7 @@ impl Policy {
         if self.severities.is_set(part) || self.enforced.contains(&part) {
             return severity;
         }
-        about.usage.severity(severity, concern(&rules[rule]))
+        about.purpose.severity(severity, concern(&rules[rule]))
     }
 
     /// The highest severity that a finding of the rule can have.
@@ -272,7 +272,7 @@ impl Policy {
                 && self
                     .overrides
                     .get(*index)
-                    .is_some_and(|one| one.holds(about))
+                    .is_some_and(|one| one.matches(about))
         })
     }
 
@@ -289,7 +289,7 @@ impl Policy {
     ) -> impl Iterator<Item = &'p ResolvedOverride> {
         let for_file = about.overrides.iter();
         let for_file = for_file.filter_map(|&index| self.overrides.get(index));
-        for_file.filter(move |scoped| scoped.holds(about))
+        for_file.filter(move |scoped| scoped.matches(about))
     }
 }
 
@@ -320,7 +320,7 @@ impl ResolvedOverride {
         self
     }
 
-    fn holds(&self, about: ViolationContext<'_, '_>) -> bool {
+    fn matches(&self, about: ViolationContext<'_, '_>) -> bool {
         self.own
             .matches_object(about.object, about.violation.container.as_deref())
     }

@@ -102,7 +102,7 @@ impl Profile {
 
     /// Whether a rule runs, in part or as a whole.
     #[must_use]
-    pub fn holds(&self, file: &RuleFile) -> bool {
+    pub fn contains(&self, file: &RuleFile) -> bool {
         let cases = (0..file.cases.0.len()).map(Some);
         let mut parts = std::iter::once(None).chain(cases);
         parts.any(|case| self.contains_part(file, case))

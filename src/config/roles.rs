@@ -19,7 +19,7 @@ impl Read for Roles {
     }
 
     fn schema() -> Value {
-        let signs = Vec::<Sign>::schema();
+        let signs = Vec::<RoleMarker>::schema();
         let roles = WorkloadRole::names().map(|name| (name.to_owned(), signs.clone()));
         let roles: serde_json::Map<String, Value> = roles.collect();
         json!({"type": "object", "properties": roles, "additionalProperties": false})
@@ -39,7 +39,7 @@ impl Read for Roles {
                 reader.problem(span, format!("unknown role `{name}`")).help = help;
                 continue;
             };
-            let signs = Vec::<Sign>::read(value, reader).into_iter().flatten();
+            let signs = Vec::<RoleMarker>::read(value, reader).into_iter().flatten();
             found.extend(signs.map(|sign| CustomRole {
                 sign: sign.0.into(),
                 role,
@@ -50,9 +50,9 @@ impl Read for Roles {
 }
 
 /// An image, a chart or a kind.
-struct Sign(String);
+struct RoleMarker(String);
 
-impl Read for Sign {
+impl Read for RoleMarker {
     fn noun() -> Noun {
         Noun::new(
             "an image such as `team/registry`, a chart, or a kind such as `example.com/Registry`",

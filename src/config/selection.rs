@@ -134,7 +134,7 @@ impl Selection {
 
     /// Whether this case of the rule is enabled.
     #[must_use]
-    pub fn wants(&self, rule: usize, rules: &[Rule], case: Option<&str>) -> bool {
+    pub fn enables(&self, rule: usize, rules: &[Rule], case: Option<&str>) -> bool {
         self.chosen.contains(&part(rule, rules, case))
     }
 }

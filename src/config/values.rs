@@ -155,9 +155,9 @@ impl Read for Glob {
 
 /// A directory with custom rules, relative to the configuration.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct RuleFolder(pub Word);
+pub struct RuleDirectory(pub Word);
 
-impl Read for RuleFolder {
+impl Read for RuleDirectory {
     fn noun() -> Noun {
         Noun::new("a directory", "directories")
     }

@@ -76,7 +76,7 @@ impl Error {
     }
 
     /// Sets Helm's wording, where it differs from the message.
-    pub(super) fn worded(self, helm_text: String) -> Self {
+    pub(super) fn with_helm_wording(self, helm_text: String) -> Self {
         Self {
             helm_text: helm_text.into(),
             ..self
@@ -93,7 +93,7 @@ impl Error {
             "{an} error occurred while checking for chart dependencies. \
              You may need to run {quote}helm dependency build{quote} to fetch missing dependencies: {message}"
         );
-        Self::new(ErrorKind::MissingDependency, message, None).worded(helm_text)
+        Self::new(ErrorKind::MissingDependency, message, None).with_helm_wording(helm_text)
     }
 
     pub(super) fn of_schema(
@@ -128,7 +128,7 @@ impl Error {
         } else {
             format!("value `{}`", path.join("."))
         };
-        Self::new(ErrorKind::Schema, format!("{subject} {problem}"), place).worded(format!(
+        Self::new(ErrorKind::Schema, format!("{subject} {problem}"), place).with_helm_wording(format!(
             "values don't meet the specifications of the schema(s) in the following chart(s):\n{chart}:\n- at '{pointer}': {words}"
         ))
     }
@@ -150,7 +150,7 @@ impl Error {
             other => other.to_owned(),
         };
         Self::new(ErrorKind::Syntax, message, Some(file.at(span)))
-            .worded(format!("parse error at ({name}:{line}): {}", error.message))
+            .with_helm_wording(format!("parse error at ({name}:{line}): {}", error.message))
     }
 
     pub(super) fn of_failure(
@@ -177,7 +177,7 @@ impl Error {
             plain(failure).unwrap_or_else(|| failure.message.clone()),
             places.next(),
         )
-        .worded(prefix + &failure.message);
+        .with_helm_wording(prefix + &failure.message);
         let value = locate(failure.value).filter(|_| failure.value.role == Role::Value);
         error
             .related

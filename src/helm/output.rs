@@ -371,7 +371,7 @@ impl Problem {
             places.next().map(|(place, _)| place),
         );
         error.related.extend(places);
-        error.worded(format!(
+        error.with_helm_wording(format!(
             "YAML parse error on {}: {}",
             file.name, self.helm_text
         ))

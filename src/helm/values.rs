@@ -69,7 +69,7 @@ pub(super) fn merge_layers<'a>(
             )
         };
         let unreadable = |span, cause: &str| {
-            fail(span, format!("cannot load values: {cause}")).worded(format!(
+            fail(span, format!("cannot load values: {cause}")).with_helm_wording(format!(
                 "failed to parse {}: {cause}",
                 layer.path.as_deref().unwrap_or("values")
             ))

@@ -26,7 +26,7 @@ enum Provenance<'a> {
     Rendered(&'a RenderedText),
 }
 
-struct Reading<'a> {
+struct Reader<'a> {
     from: Provenance<'a>,
     role: OriginRole,
     dialect: Dialect,
@@ -42,7 +42,7 @@ impl Builder<'_> {
         let from = Provenance::File(self.source(path));
         self.convert(
             node,
-            &Reading {
+            &Reader {
                 from,
                 role: OriginRole::Option,
                 dialect: Dialect::Config,
@@ -64,7 +64,7 @@ impl Builder<'_> {
         let from = Provenance::Rendered(rendered);
         self.convert(
             node,
-            &Reading {
+            &Reader {
                 from,
                 role: OriginRole::Option,
                 dialect: Dialect::Config,
@@ -92,7 +92,7 @@ impl Builder<'_> {
         let from = Provenance::Rendered(rendered);
         self.parse(
             &rendered.text,
-            &Reading {
+            &Reader {
                 from,
                 role: OriginRole::Template,
                 dialect: Dialect::Object,
@@ -110,7 +110,7 @@ impl Builder<'_> {
         let from = Provenance::File(self.source(path));
         self.parse(
             text,
-            &Reading {
+            &Reader {
                 from,
                 role,
                 dialect,
@@ -136,7 +136,7 @@ impl Builder<'_> {
         let from = Provenance::Inline(location, lines.unwrap_or_default());
         self.parse(
             string.text(),
-            &Reading {
+            &Reader {
                 from,
                 role,
                 dialect,
@@ -144,7 +144,7 @@ impl Builder<'_> {
         )
     }
 
-    fn parse(&mut self, text: &str, reading: &Reading<'_>) -> Result<Vec<Value>> {
+    fn parse(&mut self, text: &str, reading: &Reader<'_>) -> Result<Vec<Value>> {
         let mut tree = Tree::default();
         tree.parse(text, Syntax::Yaml);
         let mut values = Vec::new();
@@ -164,7 +164,7 @@ impl Builder<'_> {
         Ok(values)
     }
 
-    fn convert(&mut self, node: Node<'_>, reading: &Reading<'_>, depth: usize) -> Result<Value> {
+    fn convert(&mut self, node: Node<'_>, reading: &Reader<'_>, depth: usize) -> Result<Value> {
         let origin = self.origin_of(node.span(), reading);
         self.check_depth(depth, origin)?;
         let value = match node.kind() {
@@ -221,7 +221,7 @@ impl Builder<'_> {
     fn convert_entry(
         &mut self,
         value: Node<'_>,
-        reading: &Reading<'_>,
+        reading: &Reader<'_>,
         depth: usize,
     ) -> Result<Entry> {
         let written = value.key().unwrap_or(value);
@@ -248,7 +248,7 @@ impl Builder<'_> {
     fn convert_object_entries(
         &mut self,
         node: Node<'_>,
-        reading: &Reading<'_>,
+        reading: &Reader<'_>,
         depth: usize,
     ) -> Result<Vec<Entry>> {
         let mut entries = Vec::with_capacity(node.entries_written().count());
@@ -288,7 +288,7 @@ impl Builder<'_> {
         Ok(entries)
     }
 
-    fn origin_of(&mut self, span: Span, reading: &Reading<'_>) -> OriginId {
+    fn origin_of(&mut self, span: Span, reading: &Reader<'_>) -> OriginId {
         let location = match &reading.from {
             &Provenance::File(source) => Location { source, span },
             Provenance::Inline(whole, lines) => {

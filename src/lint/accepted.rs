@@ -60,7 +60,7 @@ fn finding(
     help: Option<String>,
 ) -> Option<Finding> {
     let rule = directives::rule(linter)?;
-    let is_wanted = policy.selection.wants(rule, linter.rules, Some(case));
+    let is_wanted = policy.selection.enables(rule, linter.rules, Some(case));
     let violation = directives::violation(crate::span::Location::default(), case, message);
     let severity = policy.severities.of(rule, linter.rules, &violation);
     is_wanted.then(|| Finding {

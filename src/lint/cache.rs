@@ -52,7 +52,7 @@ impl ResultCache {
                 (
                     &input.path,
                     input.kind,
-                    input.usage,
+                    input.purpose,
                     input.text.as_ref().ok(),
                 )
             })

@@ -55,7 +55,7 @@ pub(super) fn adjust(
         let node = object
             .zip(violation.node)
             .and_then(|(object, node)| object.root.at(&pointer_to(object.root, node)));
-        if rests_on_unknown(text, chart, rule, violation, node) {
+        if depends_on_unknown(text, chart, rule, violation, node) {
             return false;
         }
         if !chart.incomplete.is_empty() {
@@ -216,7 +216,7 @@ fn prefer_editable(
 }
 
 /// In an incomplete document, only a value that is there can be wrong, and only by itself.
-fn rests_on_unknown(
+fn depends_on_unknown(
     text: &MappedText<'_>,
     chart: &ChartInfo,
     rule: &Rule,

@@ -20,12 +20,12 @@ pub(super) struct Charts {
     /// `None` if charts with this name disagree.
     known: FxHashMap<String, Option<Constraint>>,
     /// Where to look for the chart whose output is on standard input.
-    folder: Option<PathBuf>,
+    directory: Option<PathBuf>,
 }
 
 impl Charts {
     /// Reads the discovered charts.
-    pub(super) fn of(discovery: &Discovery, folder: Option<&Path>) -> Self {
+    pub(super) fn of(discovery: &Discovery, directory: Option<&Path>) -> Self {
         let mut known = FxHashMap::default();
         let charts = discovery.sources.iter();
         let charts = charts.filter(|source| source.kind == SourceKind::Chart);
@@ -37,7 +37,7 @@ impl Charts {
         }
         Self {
             known,
-            folder: folder.map(Path::to_owned),
+            directory: directory.map(Path::to_owned),
         }
     }
 
@@ -58,7 +58,7 @@ impl Charts {
         let wanted = |version: &Version| {
             constraint
                 .as_ref()
-                .is_some_and(|constraint| constraint.holds(*version))
+                .is_some_and(|constraint| constraint.contains(*version))
         };
         let versions = (OLDEST..=NEWEST).map(Version::of_minor).filter(wanted);
         let versions: Vec<_> = versions.collect();
@@ -78,11 +78,11 @@ impl Charts {
 
     /// The constraint of the chart with this name, if it is in one of the usual directories.
     fn nearby(&self, name: &str) -> Option<Constraint> {
-        let folder = self.folder.as_ref()?;
+        let directory = self.directory.as_ref()?;
         let places = [
-            folder.clone(),
-            folder.join(name),
-            folder.join("charts").join(name),
+            directory.clone(),
+            directory.join(name),
+            directory.join("charts").join(name),
         ];
         let charts = places.iter().map(|place| place.join("Chart.yaml"));
         let mut charts = charts.filter_map(|chart| constraint(&read_file(&chart).ok()?));

@@ -165,7 +165,7 @@ fn entry(input: &Input, tree: &Tree, stats: &FileStats, why: &Arc<str>) -> Entry
         }
         Ok(text) => outcome_of(input.kind, stats, text),
     };
-    let reason = match input.usage.words().filter(|_| outcome == Outcome::Linted) {
+    let reason = match input.purpose.words().filter(|_| outcome == Outcome::Linted) {
         Some(words) if reason.is_empty() => words.to_owned(),
         Some(words) => format!("{reason}; {words}"),
         None => reason,

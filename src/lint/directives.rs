@@ -160,7 +160,7 @@ fn check_selector(
     };
     let text = &word.text;
     let named = |rule: &Rule| suppress::names(text, rule);
-    if !linter.rules.iter().any(named) && !is_own_rule(text) {
+    if !linter.rules.iter().any(named) && !is_custom_rule(text) {
         let ids = linter.rules.iter().map(|rule| &*rule.id);
         let help = nearest(text, ids).map(|near| format!("did you mean `{near}`?"));
         let message = format!("unknown rule, case or group `{text}`");
@@ -175,7 +175,7 @@ fn check_selector(
     let all_ran = named.all(|(index, rule)| {
         policy.selection.has_all(index, linter.rules) && *rule.group != *super::history::RULE_GROUP
     });
-    let is_useless = !used && all_ran && !is_own_rule(text);
+    let is_useless = !used && all_ran && !is_custom_rule(text);
     is_useless.then(|| {
         violation(
             at,
@@ -186,7 +186,7 @@ fn check_selector(
 }
 
 /// Whether a selector refers to this rule, which does not report its own suppressions.
-fn is_own_rule(word: &str) -> bool {
+fn is_custom_rule(word: &str) -> bool {
     word.split('/').next() == Some(ID)
 }
 

@@ -45,7 +45,9 @@ pub fn run_example(rule: &Rule, is_bad: bool, example: &Example) -> Result<(), S
     record_past(&mut linter, example, &files);
     let mut troubles = BTreeSet::new();
     let report = linter.show_texts(files.iter().map(input).collect(), &mut |shown| {
-        for_each_subject(shown, |subject| troubles.extend(set.trouble(subject)));
+        for_each_subject(shown, |subject| {
+            troubles.extend(set.evaluation_error(subject))
+        });
     });
     let mut found = found(&report);
     expected.sort();
@@ -71,7 +73,7 @@ struct File {
 /// Checks the earlier version of an example that is a change.
 fn record_past(linter: &mut Linter<'_>, example: &Example, files: &[File]) {
     let was = match example {
-        Example::Folder(folder) if !folder.was.is_empty() => &folder.was,
+        Example::Detailed(details) if !details.was.is_empty() => &details.was,
         _ => return,
     };
     let earlier = |file: &File| Input {
@@ -95,10 +97,10 @@ fn files_of(example: &Example) -> Vec<File> {
     };
     match example {
         Example::Text(text) => vec![file(MANIFEST, text)],
-        Example::Folder(folder) => {
-            let path = folder.path.as_deref().unwrap_or(MANIFEST);
-            let others = folder.files.iter().map(|(path, text)| file(path, text));
-            std::iter::once(file(path, &folder.text))
+        Example::Detailed(details) => {
+            let path = details.path.as_deref().unwrap_or(MANIFEST);
+            let others = details.files.iter().map(|(path, text)| file(path, text));
+            std::iter::once(file(path, &details.text))
                 .chain(others)
                 .collect()
         }
@@ -126,7 +128,7 @@ fn input(file: &File) -> Input {
     Input {
         path: file.path.clone(),
         kind: SourceKind::Manifest,
-        usage: FilePurpose::default(),
+        purpose: FilePurpose::default(),
         syntax: syntax_of(&file.path),
         text: Ok(file.text.as_str().into()),
     }
@@ -134,12 +136,12 @@ fn input(file: &File) -> Input {
 
 /// The cluster that the example declares.
 fn cluster(example: &Example) -> Result<Cluster, String> {
-    let Example::Folder(folder) = example else {
+    let Example::Detailed(details) = example else {
         return Ok(Cluster::default());
     };
-    let declared = folder.config.clone().map(declared).transpose()?;
+    let declared = details.config.clone().map(declared).transpose()?;
     let mut cluster = declared.unwrap_or_default();
-    if let Some(versions) = &folder.kubernetes {
+    if let Some(versions) = &details.kubernetes {
         cluster.versions = version::range(versions)?;
     }
     Ok(cluster)
@@ -163,8 +165,8 @@ fn declared(config: String) -> Result<Cluster, String> {
 /// The rule with the parameters of the example.
 fn as_set(rule: &Rule, example: &Example) -> Result<Rule, String> {
     let mut file = rule.file.clone();
-    if let Example::Folder(folder) = example {
-        file.params.extend(folder.params.clone());
+    if let Example::Detailed(details) = example {
+        file.params.extend(details.params.clone());
     }
     let check = checks::check_of(&rule.id);
     Rule::new(&rule.id, &rule.group, file, check).map_err(|fault| fault.message)
@@ -172,7 +174,7 @@ fn as_set(rule: &Rule, example: &Example) -> Result<Rule, String> {
 
 /// A marked range and its message.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-struct Marked {
+struct MarkedRange {
     path: Arc<str>,
     span: Span,
     is_label: bool,
@@ -182,9 +184,9 @@ struct Marked {
 }
 
 /// The marks that the carets of a file expect.
-fn marked(file: &File, rule: &Rule) -> Vec<Marked> {
+fn marked(file: &File, rule: &Rule) -> Vec<MarkedRange> {
     let places = example::expected(&file.text).into_iter();
-    let marked = |place: example::Expected| Marked {
+    let marked = |place: example::Expected| MarkedRange {
         path: file.path.clone(),
         span: place.span,
         is_label: place.is_label,
@@ -195,9 +197,9 @@ fn marked(file: &File, rule: &Rule) -> Vec<Marked> {
 }
 
 /// The marks that the findings produce.
-fn found(report: &Report) -> Vec<Marked> {
+fn found(report: &Report) -> Vec<MarkedRange> {
     let of_rule = report.rules.first().map(|rule| rule.severity);
-    let marked = |place: &ResolvedLocation, message: &str, severity, is_label| Marked {
+    let marked = |place: &ResolvedLocation, message: &str, severity, is_label| MarkedRange {
         path: place.path.clone(),
         span: place.span(),
         is_label,
@@ -214,7 +216,7 @@ fn found(report: &Report) -> Vec<Marked> {
 }
 
 /// The lines around what differs, with the marks below them.
-fn difference(files: &[File], expected: &[Marked], found: &[Marked]) -> String {
+fn difference(files: &[File], expected: &[MarkedRange], found: &[MarkedRange]) -> String {
     let (mut missing, mut more) = (expected.to_vec(), found.to_vec());
     more.retain(
         |mark| match missing.iter().position(|other| other == mark) {
@@ -227,7 +229,7 @@ fn difference(files: &[File], expected: &[Marked], found: &[Marked]) -> String {
     );
     let mut shown = String::new();
     for file in files {
-        let of_file = |marks: &[Marked]| -> Vec<Marked> {
+        let of_file = |marks: &[MarkedRange]| -> Vec<MarkedRange> {
             let own = marks.iter().filter(|mark| mark.path == file.path);
             own.cloned().collect()
         };
@@ -244,9 +246,9 @@ fn difference(files: &[File], expected: &[Marked], found: &[Marked]) -> String {
 }
 
 /// Writes the diff of one file from the expected, the missing and the unexpected marks.
-fn write_file(out: &mut String, file: &File, [all, missing, more]: [&[Marked]; 3]) {
+fn write_file(out: &mut String, file: &File, [all, missing, more]: [&[MarkedRange]; 3]) {
     let lines = lines(&file.text);
-    let line_of = |mark: &Marked| {
+    let line_of = |mark: &MarkedRange| {
         let start = mark.span.start as usize;
         lines
             .partition_point(|line| line.start <= start)
@@ -269,7 +271,7 @@ fn write_file(out: &mut String, file: &File, [all, missing, more]: [&[Marked]; 3
         }
         last = Some(index);
         let _ = writeln!(out, "  {}", line.text);
-        let mut write = |sign: char, marks: &[Marked], but: &[Marked]| {
+        let mut write = |sign: char, marks: &[MarkedRange], but: &[MarkedRange]| {
             for mark in marks
                 .iter()
                 .filter(|mark| line_of(mark) == index && !but.contains(mark))
@@ -303,7 +305,7 @@ fn lines(text: &str) -> Vec<Line<'_>> {
 }
 
 /// Formats a mark as a line of carets.
-fn caret_line(line: &Line<'_>, mark: &Marked) -> String {
+fn caret_line(line: &Line<'_>, mark: &MarkedRange) -> String {
     let start = (mark.span.start as usize - line.start).min(line.text.len());
     let length = mark.span.len().min(line.text.len() - start).max(1);
     let caret = if mark.is_label { "-" } else { "^" };

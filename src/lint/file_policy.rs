@@ -48,7 +48,7 @@ pub(super) struct FilePolicy<'l> {
     pub(super) policy: &'l Policy,
     /// The overrides whose paths match the file.
     overrides: Vec<usize>,
-    usage: FilePurpose,
+    purpose: FilePurpose,
 }
 
 /// The policies of all texts of a set.
@@ -73,9 +73,9 @@ impl FilePolicy<'_> {
     ) -> ViolationContext<'a, 't> {
         ViolationContext {
             overrides: &self.overrides,
-            usage: match set.cluster.role {
+            purpose: match set.cluster.role {
                 Some(ClusterRole::Production) => FilePurpose::default(),
-                _ => self.usage,
+                _ => self.purpose,
             },
             object: violation.object.and_then(|index| set.objects.get(index)),
             violation,
@@ -105,9 +105,9 @@ impl Linter<'_> {
                 index,
                 policy,
                 overrides,
-                usage: FilePurpose {
+                purpose: FilePurpose {
                     is_vendored: is_bundle(input),
-                    ..input.usage
+                    ..input.purpose
                 },
             }
         };
@@ -118,7 +118,7 @@ impl Linter<'_> {
     }
 
     /// Whether the policy of its file enables a violation.
-    pub(super) fn wants(
+    pub(super) fn enables(
         &self,
         policies: &SetPolicies<'_>,
         set: &ObjectSet<'_>,
@@ -127,7 +127,7 @@ impl Linter<'_> {
     ) -> bool {
         let own = policies.at(violation.location);
         own.policy
-            .wants(rule, self.rules, own.about(set, violation))
+            .enables(rule, self.rules, own.about(set, violation))
     }
 
     /// Runs the enabled rules, each with the parameters that apply where it reports.
@@ -136,7 +136,7 @@ impl Linter<'_> {
         set: &ObjectSet<'_>,
         policies: &SetPolicies<'_>,
     ) -> Vec<RuleViolation> {
-        let wants = |rule: usize, found: &Violation| self.wants(policies, set, rule, found);
+        let wants = |rule: usize, found: &Violation| self.enables(policies, set, rule, found);
         let mut found = self.engine.check(set, &wants);
         if !self.variants.is_empty() {
             found.retain(|found| self.variant_at(policies, set, found).is_none());

@@ -9,7 +9,7 @@ use super::rendered::{Part, Rendered};
 use crate::config::DeclaredCluster;
 use crate::manifest::Cluster;
 use crate::render::{Root, Start};
-use crate::source::{Discovery, Folder, SourceKind};
+use crate::source::{Directory, Discovery, SourceKind};
 use crate::span::SourceId;
 
 /// A set before its texts are read.
@@ -32,7 +32,7 @@ pub(super) struct FileSet {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum GroupedBy {
     Stream,
-    Folder,
+    Directory,
     /// Two files of the directory define the same object, so each file is checked alone.
     Alternative,
     Kustomization,
@@ -116,9 +116,9 @@ impl FileSet {
             sets.extend(remote.into_values());
         }
         mark_taken(&sets, &mut is_free);
-        let directories = discovery.folders.iter();
+        let directories = discovery.directories.iter();
         sets.extend(
-            directories.map(|folder| Self::of_directory(linter, discovery, folder, &is_free)),
+            directories.map(|directory| Self::of_directory(linter, discovery, directory, &is_free)),
         );
         sets.retain(|set| !set.sources.is_empty() || !set.parts.is_empty());
         let has_kustomizations = discovery
@@ -152,29 +152,29 @@ impl FileSet {
     fn of_directory(
         linter: &Linter<'_>,
         discovery: &Discovery,
-        folder: &Folder,
+        directory: &Directory,
         is_free: &[bool],
     ) -> Self {
-        let is_stream = matches!(folder.sources[..], [id] if discovery[id].is_stdin());
-        let sources = folder
+        let is_stream = matches!(directory.sources[..], [id] if discovery[id].is_stdin());
+        let sources = directory
             .sources
             .iter()
             .copied()
             .filter(|id| is_free[id.0 as usize])
             .collect();
         let cluster = linter.default_cluster(
-            folder
+            directory
                 .sources
                 .first()
-                .map_or(&folder.path, |&id| &discovery[id].path),
+                .map_or(&directory.path, |&id| &discovery[id].path),
         );
         Self::new(
             if is_stream {
                 GroupedBy::Stream
             } else {
-                GroupedBy::Folder
+                GroupedBy::Directory
             },
-            &folder.path,
+            &directory.path,
             sources,
             cluster,
         )
@@ -238,7 +238,7 @@ impl FileSet {
     ) -> Self {
         let ids = (0..discovery.sources.len() as u32).map(SourceId);
         let sources = ids.filter(|&id| {
-            !rendered.is_consumed(id) && declared.holds(Path::new(&*discovery[id].path))
+            !rendered.is_consumed(id) && declared.contains(Path::new(&*discovery[id].path))
         });
         let cluster = Cluster {
             namespace: declared
@@ -279,24 +279,24 @@ impl FileSet {
             Start::Chart => (GroupedBy::Chart, Vec::new()),
             Start::Manifests => {
                 let first = id(&root.files[0]).unwrap_or_default();
-                let folder = discovery
-                    .folders
+                let directory = discovery
+                    .directories
                     .iter()
-                    .find(|folder| folder.sources.binary_search(&first).is_ok());
+                    .find(|directory| directory.sources.binary_search(&first).is_ok());
                 (
-                    GroupedBy::Folder,
-                    folder
-                        .map(|folder| folder.sources.clone())
+                    GroupedBy::Directory,
+                    directory
+                        .map(|directory| directory.sources.clone())
                         .unwrap_or_default(),
                 )
             }
         };
-        let directory = rendered.project.shown(root.directory());
+        let dir = rendered.project.shown(root.directory());
         // Where Flux puts its own manifests: <https://fluxcd.io/flux/installation/bootstrap/>.
-        let name = directory
+        let name = dir
             .strip_suffix("/flux-system")
             .filter(|_| is_gitops)
-            .unwrap_or(&directory);
+            .unwrap_or(&dir);
         let cluster = linter.default_cluster(&rendered.shown(&root.files[0]));
         Self::new(
             if is_gitops {
@@ -315,7 +315,7 @@ impl FileSet {
         let name = &self.name;
         match grouped_by {
             GroupedBy::Stream => "one stream".into(),
-            GroupedBy::Folder => format!("directory {name}").into(),
+            GroupedBy::Directory => format!("directory {name}").into(),
             GroupedBy::Alternative => format!("each file in {name} separately").into(),
             GroupedBy::Kustomization | GroupedBy::Unbuilt => format!("kustomization {name}").into(),
             GroupedBy::GitOps | GroupedBy::RemoteChange => {
@@ -339,7 +339,7 @@ impl FileSet {
         }
         let reason = match self.grouped_by {
             GroupedBy::Stream => "they came as one stream",
-            GroupedBy::Folder | GroupedBy::Alternative => {
+            GroupedBy::Directory | GroupedBy::Alternative => {
                 "they are in one directory, and no cluster or kustomization includes them"
             }
             GroupedBy::Kustomization => {
@@ -365,17 +365,17 @@ fn declared_clusters(
     start: &str,
     part: &Part,
 ) -> Option<Vec<usize>> {
-    let directory = part.unit.rendering.directory.as_ref();
-    let directory = directory.map(|directory| rendered.project.shown(directory));
+    let dir = part.unit.rendering.directory.as_ref();
+    let dir = dir.map(|dir| rendered.project.shown(dir));
     let is_local = part.unit.destination.is_none();
     let paths = [
         is_local.then_some(start),
-        directory.as_deref(),
+        dir.as_deref(),
         is_local.then_some(&*part.file),
     ];
     let holders = |path: &str| {
         (0..linter.clusters.len())
-            .filter(|&index| linter.clusters[index].holds(Path::new(path)))
+            .filter(|&index| linter.clusters[index].contains(Path::new(path)))
             .collect::<Vec<_>>()
     };
     paths

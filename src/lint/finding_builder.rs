@@ -203,7 +203,9 @@ impl<'a, 'r> FindingBuilder<'a, 'r> {
             .filter(|error| error.fault != crate::source::Fault::Encrypted)?;
         let finding = unread(self.linter.rules, &input.path, error);
         Some(Finding {
-            severity: input.usage.severity(finding.severity, ProblemKind::Syntax),
+            severity: input
+                .purpose
+                .severity(finding.severity, ProblemKind::Syntax),
             ..finding
         })
     }

@@ -25,12 +25,12 @@ pub(super) enum History {
     None,
     /// This run checks the earlier commit.
     Recording(Mutex<Vec<Snapshot>>),
-    Comparing(Box<Past>),
+    Comparing(Box<BaseSets>),
 }
 
 /// The sets of the earlier commit.
 #[derive(Debug, Default)]
-pub(super) struct Past {
+pub(super) struct BaseSets {
     sets: Vec<Snapshot>,
     by_name: FxHashMap<Arc<str>, Vec<usize>>,
     /// The sets whose first file no longer exists, each with whether a set of today continues it.
@@ -56,9 +56,9 @@ impl History {
         let Self::Recording(sets) = std::mem::take(self) else {
             return;
         };
-        let mut past = Past {
+        let mut past = BaseSets {
             sets: sets.into_inner().unwrap_or_else(PoisonError::into_inner),
-            ..Past::default()
+            ..BaseSets::default()
         };
         past.sets.sort_by(|one, other| {
             (&one.name, &one.first_file).cmp(&(&other.name, &other.first_file))
@@ -132,7 +132,7 @@ impl History {
         for (name, objects) in &mut changes.sets {
             let mut before = past.by_name.get(name).into_iter().flatten().peekable();
             if before.peek().is_some()
-                && before.all(|&index| past.sets[index].grouped_by == GroupedBy::Folder)
+                && before.all(|&index| past.sets[index].grouped_by == GroupedBy::Directory)
             {
                 objects.retain(|change| {
                     change.action != Action::Deleted || !deployed.contains(&change.object)
@@ -143,7 +143,7 @@ impl History {
     }
 }
 
-impl Past {
+impl BaseSets {
     fn compare<'t>(
         &'t self,
         file_set: &FileSet,
@@ -211,13 +211,13 @@ impl Past {
             .into_iter()
             .flatten()
             .copied();
-        let is_folder = |grouped_by| grouped_by == GroupedBy::Folder;
+        let is_directory = |grouped_by| grouped_by == GroupedBy::Directory;
         let own = identity_hashes(set);
         // A chart and what Argo CD deploys from its directory have the same name.
         let same = named
             .clone()
             .filter(|&index| {
-                is_folder(self.sets[index].grouped_by) == is_folder(file_set.grouped_by)
+                is_directory(self.sets[index].grouped_by) == is_directory(file_set.grouped_by)
             })
             .max_by_key(|&index| {
                 let old = &self.sets[index];
@@ -228,7 +228,7 @@ impl Past {
             });
         let index = same.or_else(|| {
             let moved = self.gone.keys().copied().filter(|&index| {
-                is_folder(self.sets[index].grouped_by) == is_folder(file_set.grouped_by)
+                is_directory(self.sets[index].grouped_by) == is_directory(file_set.grouped_by)
             });
             let likeness = |index: usize| {
                 let old = &self.sets[index];
@@ -261,7 +261,7 @@ impl Past {
             // They are listed with the cluster that they are in.
             GroupedBy::RemoteChange => objects.retain(|change| !change.is_deployer),
             // Deleting a stray copy of an object does not delete the one that is rendered.
-            GroupedBy::Folder => objects.retain(|change| {
+            GroupedBy::Directory => objects.retain(|change| {
                 change.action != Action::Deleted || !self.deployed.contains(&change.object)
             }),
             _ => {}

@@ -137,7 +137,7 @@ pub(super) fn reading(
 
 /// Whether the CRDs of a source apply only to its own set, because the cluster might not have them.
 pub(super) fn has_local_kinds(source: &Source) -> bool {
-    source.is_stdin() || source.is_chart_crd || source.usage.is_unapplied
+    source.is_stdin() || source.is_chart_crd || source.purpose.is_unapplied
 }
 
 /// Adds the CRDs that apply only to one set.

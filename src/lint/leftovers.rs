@@ -38,7 +38,7 @@ impl Leftovers {
             let source = object.source.0 as usize;
             if source >= file_set.sources.len() {
                 leftovers.built.insert(identity);
-            } else if file_set.grouped_by == GroupedBy::Folder {
+            } else if file_set.grouped_by == GroupedBy::Directory {
                 let file = leftovers
                     .unlisted
                     .entry(inputs[source].path.clone())

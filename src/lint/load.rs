@@ -29,7 +29,7 @@ pub(super) fn read(
         let input = Input {
             path: source.path.clone(),
             kind: source.kind,
-            usage: source.usage,
+            purpose: source.purpose,
             syntax: source.syntax(),
             text: kept.text.map_or_else(|| source.read().map(Arc::from), Ok),
         };

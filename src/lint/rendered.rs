@@ -129,7 +129,7 @@ impl<'p> Rendered<'p> {
                 id: SourceId(id),
                 path: input.path.clone(),
                 kind,
-                purpose: input.usage,
+                purpose: input.purpose,
             };
             let resources =
                 Resource::may_be_in(text).then(|| Resource::in_file(&input.path, text.to_string()));
@@ -307,7 +307,7 @@ impl<'p> Rendered<'p> {
         let output = Input {
             path: part.file.clone(),
             kind: SourceKind::Manifest,
-            usage: part.purpose,
+            purpose: part.purpose,
             syntax: Syntax::Yaml,
             text,
         };
@@ -320,7 +320,7 @@ impl<'p> Rendered<'p> {
             Input {
                 path: self.shown(path),
                 kind: SourceKind::Origin,
-                usage: own.map_or(part.purpose, |file| file.purpose),
+                purpose: own.map_or(part.purpose, |file| file.purpose),
                 syntax: syntax_of(path),
                 text: Ok(if seen.insert(path.clone()) {
                     self.text(rendering, path).into()

@@ -61,7 +61,7 @@ pub(super) fn lint(
     let policies = linter.policies_of(inputs, &map);
     let written = as_written(inputs, trees, &[SourceKind::Origin, SourceKind::Consumed]);
     let builder = FindingBuilder::new(linter, inputs, trees, [&set, &written], &policies);
-    let duplicate = (file_set.grouped_by == GroupedBy::Folder)
+    let duplicate = (file_set.grouped_by == GroupedBy::Directory)
         .then(|| duplicate_object(&set, inputs))
         .flatten();
     let name = file_set.title(match duplicate {
@@ -77,14 +77,14 @@ pub(super) fn lint(
     let mut revealed = diagnostics::violations(linter, &map);
     chart_view::adjust(linter, &map, &set, &mut revealed);
     revealed.extend(chart_view::hardcoded_namespaces(linter, &map, &set));
-    revealed.retain(|(rule, found)| linter.wants(&policies, &set, *rule, found));
+    revealed.retain(|(rule, found)| linter.enables(&policies, &set, *rule, found));
     add_findings(&builder, &set, revealed, &mut outcome);
     if inputs
         .iter()
         .any(|input| input.kind == SourceKind::Consumed)
     {
         let consumed = as_written(inputs, trees, &[SourceKind::Consumed]);
-        let wants = |rule, found: &_| linter.wants(&policies, &consumed, rule, found);
+        let wants = |rule, found: &_| linter.enables(&policies, &consumed, rule, found);
         add_findings(
             &builder,
             &consumed,
@@ -111,7 +111,7 @@ pub(super) fn lint(
     }
     let of_directives = directives::violations(linter, &policies, builder.marks()).into_iter();
     let of_directives =
-        of_directives.filter(|(rule, found)| linter.wants(&policies, &set, *rule, found));
+        of_directives.filter(|(rule, found)| linter.enables(&policies, &set, *rule, found));
     let of_directives = of_directives.filter_map(|found| builder.finding(&set, found));
     outcome.findings.extend(of_directives);
     // They stay until all sets are done.
@@ -167,7 +167,7 @@ fn lint_remote_change(
     if set.change().is_some() {
         let rules = (0..linter.rules.len())
             .filter(|&rule| *linter.rules[rule].group == *history::RULE_GROUP && linter.runs(rule));
-        let wants = |rule, found: &_| linter.wants(&policies, &set, rule, found);
+        let wants = |rule, found: &_| linter.enables(&policies, &set, rule, found);
         add_findings(
             &builder,
             &set,

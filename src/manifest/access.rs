@@ -131,7 +131,7 @@ impl<'s, 't> Access<'s, 't> {
 impl<'t> BindingSubject<'t> {
     /// A subject of a binding.
     fn of(binding: &Object<'t>, subject: Node<'t>) -> Option<Self> {
-        let (kind, name) = who(subject);
+        let (kind, name) = kind_and_name(subject);
         match &*kind {
             "User" => Some(Self::User(name)),
             "Group" => Some(Self::Group(name)),
@@ -206,7 +206,7 @@ pub fn subjects<'t>(binding: &Object<'t>) -> impl Iterator<Item = Node<'t>> {
 
 /// Returns the kind and name of a subject.
 #[must_use]
-pub fn who<'t>(subject: Node<'t>) -> (Cow<'t, str>, Cow<'t, str>) {
+pub fn kind_and_name<'t>(subject: Node<'t>) -> (Cow<'t, str>, Cow<'t, str>) {
     let text = |key| subject.get(key).map(Node::text).unwrap_or_default();
     (text("kind"), text("name"))
 }
@@ -225,7 +225,7 @@ pub fn holders(binding: &Object<'_>) -> String {
 /// ``ServiceAccount `ci/runner` ``, ``Group `ops` ``.
 #[must_use]
 pub fn described(subject: Node<'_>) -> String {
-    let (kind, name) = who(subject);
+    let (kind, name) = kind_and_name(subject);
     match subject.text_at("namespace") {
         Some(namespace) if !namespace.is_empty() => format!("{kind} `{namespace}/{name}`"),
         _ => format!("{kind} `{name}`"),
@@ -238,7 +238,7 @@ pub fn account<'t>(
     binding: &Object<'t>,
     subject: Node<'t>,
 ) -> Option<(Cow<'t, str>, Cow<'t, str>)> {
-    let (kind, name) = who(subject);
+    let (kind, name) = kind_and_name(subject);
     let own = || {
         binding
             .namespace

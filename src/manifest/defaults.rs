@@ -6,24 +6,24 @@ use crate::yaml::Node;
 
 /// An integer field and its default value.
 #[derive(Clone, Copy, Debug)]
-pub struct Defaulted(&'static str, i64);
+pub struct FieldDefault(&'static str, i64);
 
 /// In the `spec` of a workload.
-pub const REPLICAS: Defaulted = Defaulted("replicas", 1);
+pub const REPLICAS: FieldDefault = FieldDefault("replicas", 1);
 /// In the `spec` of a HorizontalPodAutoscaler.
-pub const MIN_REPLICAS: Defaulted = Defaulted("minReplicas", 1);
+pub const MIN_REPLICAS: FieldDefault = FieldDefault("minReplicas", 1);
 /// In the `spec` of a pod, in seconds.
-pub const GRACE_PERIOD: Defaulted = Defaulted("terminationGracePeriodSeconds", 30);
+pub const GRACE_PERIOD: FieldDefault = FieldDefault("terminationGracePeriodSeconds", 30);
 /// In a probe, in seconds.
-pub const PERIOD: Defaulted = Defaulted("periodSeconds", 10);
+pub const PERIOD: FieldDefault = FieldDefault("periodSeconds", 10);
 /// In a probe, in seconds.
-pub const TIMEOUT: Defaulted = Defaulted("timeoutSeconds", 1);
+pub const TIMEOUT: FieldDefault = FieldDefault("timeoutSeconds", 1);
 /// In a probe.
-pub const FAILURE_THRESHOLD: Defaulted = Defaulted("failureThreshold", 3);
+pub const FAILURE_THRESHOLD: FieldDefault = FieldDefault("failureThreshold", 3);
 /// The `protocol` of a port.
 pub const PROTOCOL: &str = "TCP";
 
-impl Defaulted {
+impl FieldDefault {
     /// The effective value in `parent`; `None` if the field is not an integer.
     #[must_use]
     pub fn of(self, parent: Node) -> Option<i64> {

@@ -22,13 +22,13 @@ use std::borrow::Cow;
 use std::sync::OnceLock;
 
 pub use autoscalers::{Autoscaler, Axis, ScaleTarget};
-pub use bootstrap::{Dependency, DependencyCycle, Need, Reached, Step, StepKind};
+pub use bootstrap::{AddressIndex, Dependency, DependencyCycle, Need, Step, StepKind};
 pub use choice::NearMiss;
 pub use claims::{Claim, ClaimUse, StorageClass, is_default_class, is_usual_class};
 pub use custom_references::{CustomReference, custom_references};
 pub use cycles::{Link, cycles};
 pub use drivers::drives;
-pub use presence::{MissingReason, OBJECT_STORE_HOST, Wanted, pods_with};
+pub use presence::{MissingReason, OBJECT_STORE_HOST, ObjectRef, pods_with};
 pub(super) use references::references;
 pub use references::{Reference, Referent};
 pub use routes::{Backend, Encryption, Host, Route, only_redirects};

@@ -45,7 +45,7 @@ pub fn push_field(pointer: &mut String, name: &str) {
 fn child_towards<'t>(parent: Node<'t>, id: u32, pointer: &mut String) -> Option<Node<'t>> {
     match parent.kind() {
         Kind::Mapping => {
-            let child = parent.entries_written().find(|child| child.holds(id))?;
+            let child = parent.entries_written().find(|child| child.contains(id))?;
             push_field(pointer, &child.key_text()?);
             Some(child)
         }
@@ -53,7 +53,7 @@ fn child_towards<'t>(parent: Node<'t>, id: u32, pointer: &mut String) -> Option<
             let (index, child) = parent
                 .items()
                 .enumerate()
-                .find(|(_, child)| child.holds(id))?;
+                .find(|(_, child)| child.contains(id))?;
             let _ = write!(pointer, "/{index}");
             Some(child)
         }

@@ -68,7 +68,7 @@ impl<'t> Selector<'t> {
     /// Returns whether the labels match.
     #[must_use]
     pub fn matches<'l>(&self, label: impl Fn(&str) -> Option<Cow<'l, str>>) -> bool {
-        let holds = |requirement: &Requirement<'_>| requirement.holds(label(&requirement.key));
+        let holds = |requirement: &Requirement<'_>| requirement.matches(label(&requirement.key));
         self.requirements.iter().all(holds)
     }
 
@@ -78,7 +78,7 @@ impl<'t> Selector<'t> {
         &self,
         label: impl Fn(&str) -> Option<Cow<'l, str>>,
     ) -> Option<(&str, &str)> {
-        let fails = |requirement: &&Requirement<'_>| !requirement.holds(label(&requirement.key));
+        let fails = |requirement: &&Requirement<'_>| !requirement.matches(label(&requirement.key));
         let mut failing = self.requirements.iter().filter(fails);
         let (only, None) = (failing.next()?, failing.next()) else {
             return None;
@@ -163,7 +163,7 @@ impl<'t> Requirement<'t> {
     }
 
     /// An absent label satisfies `NotIn`.
-    fn holds(&self, value: Option<Cow<'_, str>>) -> bool {
+    fn matches(&self, value: Option<Cow<'_, str>>) -> bool {
         let is_listed = || {
             value
                 .as_ref()

@@ -179,7 +179,7 @@ impl<'t> PodSpec<'t> {
     }
 
     fn new(metadata: Option<Node<'t>>, spec: Node<'t>) -> Self {
-        let mut once = Once::default();
+        let mut once = SeenNodes::default();
         let mut containers = Vec::new();
         for list in ["containers", "initContainers", "ephemeralContainers"] {
             let nodes = spec.items_at(list).filter(|node| once.is_new(*node));
@@ -189,7 +189,7 @@ impl<'t> PodSpec<'t> {
                 role: role_of(node, list),
             }));
         }
-        let mut once = Once::default();
+        let mut once = SeenNodes::default();
         let volumes = spec.items_at("volumes").filter(|node| once.is_new(*node));
         Self {
             metadata,
@@ -277,9 +277,9 @@ impl<'t> PodSpec<'t> {
 
 /// Deduplicates alias targets, so that many aliases to one node are checked once.
 #[derive(Default)]
-struct Once(FxHashSet<u32>);
+struct SeenNodes(FxHashSet<u32>);
 
-impl Once {
+impl SeenNodes {
     fn is_new(&mut self, node: Node<'_>) -> bool {
         node.kind() == Kind::Mapping && (node.alias().is_none() || self.0.insert(node.id()))
     }

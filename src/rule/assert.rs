@@ -106,11 +106,11 @@ impl Assertions {
         subject: &Subject<'_, 't>,
         failure: &Failure<'t>,
     ) -> Option<Violation> {
-        if !assertion.holds(subject) || is_unknown(failure) {
+        if !assertion.matches(subject) || is_unknown(failure) {
             return None;
         }
         let variant = || {
-            let fits = |(_, scope): &&(usize, Scope)| scope.holds(subject);
+            let fits = |(_, scope): &&(usize, Scope)| scope.matches(subject);
             self.variants.iter().find(fits).map(|(index, _)| *index)
         };
         let case = assertion.case.or_else(variant);
@@ -129,17 +129,19 @@ impl Assertion {
     }
 
     /// Why the expression cannot be evaluated on the target.
-    pub(super) fn trouble(&self, subject: &Subject<'_, '_>) -> Option<String> {
+    pub(super) fn evaluation_error(&self, subject: &Subject<'_, '_>) -> Option<String> {
         match &self.beyond_plan {
-            Some(BeyondPlan::Condition(condition)) if self.holds(subject) => {
-                condition.trouble(subject)
+            Some(BeyondPlan::Condition(condition)) if self.matches(subject) => {
+                condition.evaluation_error(subject)
             }
             _ => None,
         }
     }
 
-    fn holds(&self, subject: &Subject<'_, '_>) -> bool {
-        self.scope.as_ref().is_none_or(|scope| scope.holds(subject))
+    fn matches(&self, subject: &Subject<'_, '_>) -> bool {
+        self.scope
+            .as_ref()
+            .is_none_or(|scope| scope.matches(subject))
     }
 }
 

@@ -22,7 +22,7 @@ impl Condition {
         let params = file.params.iter();
         let params = params.map(|(name, value)| (format!("params.{name}"), value.clone()));
         let params: Vec<_> = params.collect();
-        let expression = Expression::parse(text).map_err(why)?;
+        let expression = Expression::parse(text).map_err(describe_error)?;
         let names = params.iter().map(|(name, _)| &**name);
         let names: Vec<_> = ["self", "pod", "object"]
             .into_iter()
@@ -34,7 +34,7 @@ impl Condition {
             variables: &names,
             minor: NEWEST,
         };
-        match expression.type_in(scope).map_err(why)? {
+        match expression.type_in(scope).map_err(describe_error)? {
             Type::Bool | Type::Dyn => Ok(Self { expression, params }),
             _ => Err("the expression must be true or false".to_owned()),
         }
@@ -46,9 +46,9 @@ impl Condition {
     }
 
     /// Why it cannot be evaluated on the target, such as a missing field.
-    pub(super) fn trouble(&self, subject: &Subject<'_, '_>) -> Option<String> {
+    pub(super) fn evaluation_error(&self, subject: &Subject<'_, '_>) -> Option<String> {
         match self.evaluate(subject) {
-            Truth::Error(why) => Some(why),
+            Truth::Error(describe_error) => Some(describe_error),
             _ => None,
         }
     }
@@ -76,7 +76,7 @@ impl Condition {
     }
 }
 
-fn why(refusal: CompileError) -> String {
+fn describe_error(refusal: CompileError) -> String {
     match refusal {
         CompileError::Refused(words) => format!("invalid expression: {words}"),
         CompileError::Unsupported => "the expression is too long or too deeply nested".to_owned(),

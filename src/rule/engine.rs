@@ -36,15 +36,15 @@ struct KindRules<'r> {
 struct TargetRules<'r> {
     plan: Plan,
     /// The owner of each schema in the plan.
-    schemas: Vec<Declared<'r>>,
+    schemas: Vec<RuleAssertion<'r>>,
     /// The assertions that the plan cannot express.
-    beyond_plan: Vec<Declared<'r>>,
+    beyond_plan: Vec<RuleAssertion<'r>>,
     coded: Vec<(usize, &'r Scope, Check)>,
 }
 
 /// An assertion and its rule.
 #[derive(Debug)]
-struct Declared<'r> {
+struct RuleAssertion<'r> {
     /// The index of the rule.
     rule: usize,
     scope: &'r Scope,
@@ -196,7 +196,7 @@ impl<'r> Engine<'r> {
                         } else {
                             &mut schemas
                         };
-                        list.push(Declared {
+                        list.push(RuleAssertion {
                             rule: index,
                             scope,
                             assertions,
@@ -250,12 +250,12 @@ fn check_declared<'t>(
 }
 
 fn add_failure<'t>(
-    declared: &Declared<'_>,
+    declared: &RuleAssertion<'_>,
     subject: &Subject<'_, 't>,
     failure: &Failure<'t>,
     collector: &mut ViolationCollector<'_>,
 ) {
-    let Declared {
+    let RuleAssertion {
         rule,
         assertions,
         assertion,

@@ -397,14 +397,14 @@ pub enum Example {
     /// The manifest.
     Text(String),
     /// The manifest with other files and settings.
-    Folder(Folder),
+    Detailed(DetailedExample),
 }
 
 /// A manifest with files beside it.
 #[derive(Clone, Debug, Deserialize, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
-pub struct Folder {
+pub struct DetailedExample {
     /// The manifest.
     pub text: String,
     /// The path of the manifest, if it matters to the rule.

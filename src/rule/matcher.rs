@@ -23,10 +23,10 @@ impl SchemaMatcher {
     }
 
     /// Whether the node satisfies it.
-    pub(super) fn holds(&self, node: Node<'_>) -> bool {
+    pub(super) fn matches(&self, node: Node<'_>) -> bool {
         match self {
-            Self::Plan(plan) => Run::default().holds(plan, node),
-            Self::Schema(schema) => schema.holds(node),
+            Self::Plan(plan) => Run::default().matches(plan, node),
+            Self::Schema(schema) => schema.matches(node),
         }
     }
 }

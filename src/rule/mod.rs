@@ -5,6 +5,7 @@ mod assert;
 mod collector;
 mod condition;
 mod context;
+mod custom;
 mod diagnostic;
 pub mod embedded;
 pub mod engine;
@@ -16,7 +17,6 @@ mod kinds;
 mod matcher;
 mod message;
 mod needs;
-mod own;
 mod params;
 mod peer_id;
 mod place;
@@ -33,11 +33,12 @@ pub use collector::{RuleViolation, ViolationFilter};
 pub use context::{
     Check, ContainerContext, DocumentContext, ObjectContext, SetContext, WorkloadContext,
 };
+pub use custom::CustomRule;
 pub use diagnostic::{Diagnostic, OptionalText};
 pub use file::{
-    Case, Cases, Default, Example, Examples, Folder, Predicate, RuleFile, Target, When, Workloads,
+    Case, Cases, Default, DetailedExample, Example, Examples, Predicate, RuleFile, Target, When,
+    Workloads,
 };
-pub use own::OwnRule;
 pub use params::Params;
 pub use peer_id::{canonical_peer_id, has_peer_id};
 pub use place::{
@@ -172,11 +173,11 @@ impl Rule {
 
     /// Why one of its expressions cannot be evaluated on a target in its scope.
     #[must_use]
-    pub fn trouble(&self, subject: &Subject<'_, '_>) -> Option<String> {
+    pub fn evaluation_error(&self, subject: &Subject<'_, '_>) -> Option<String> {
         let compiled = self.compiled().ok()?;
-        let applies = self.file.target == Some(subject.target()) && compiled.scope.holds(subject);
+        let applies = self.file.target == Some(subject.target()) && compiled.scope.matches(subject);
         let mut assertions = self.assertions().iter().filter(|_| applies);
-        assertions.find_map(|assertion| assertion.trouble(subject))
+        assertions.find_map(|assertion| assertion.evaluation_error(subject))
     }
 
     /// The case with this name.

@@ -128,7 +128,7 @@ enum Limit {
 }
 
 impl Limit {
-    const fn holds(self, count: usize) -> bool {
+    const fn matches(self, count: usize) -> bool {
         match self {
             Self::AtLeast(least) => count >= least,
             Self::AtMost(most) => count <= most,

@@ -8,7 +8,7 @@ use crate::value::ImageReference;
 use crate::yaml::Node;
 
 /// Whether the fact holds for the target.
-pub(super) fn holds(fact: Predicate, subject: &Subject<'_, '_>) -> bool {
+pub(super) fn matches(fact: Predicate, subject: &Subject<'_, '_>) -> bool {
     let workload = subject.workload;
     match fact {
         Predicate::HelmTest => workload.is_some_and(|workload| workload.is_helm_test()),

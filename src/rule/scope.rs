@@ -92,11 +92,11 @@ impl Scope {
     }
 
     /// Whether all conditions are true. A pod schema is false outside a workload.
-    pub(super) fn holds(&self, subject: &Subject<'_, '_>) -> bool {
+    pub(super) fn matches(&self, subject: &Subject<'_, '_>) -> bool {
         self.kinds.hold(subject.object.map(|(_, object)| object)) && self.matches_target(subject)
     }
 
-    /// Like [`Self::holds`], if the kind is already known to match.
+    /// Like [`Self::matches`], if the kind is already known to match.
     pub(super) fn matches_target(&self, subject: &Subject<'_, '_>) -> bool {
         self.matches_version(&subject.set.cluster)
             && self.matches_role(subject)
@@ -107,11 +107,11 @@ impl Scope {
             && !self
                 .unless
                 .iter()
-                .any(|&fact| predicate::holds(fact, subject))
+                .any(|&fact| predicate::matches(fact, subject))
             && self
                 .facts
                 .iter()
-                .all(|&fact| predicate::holds(fact, subject))
+                .all(|&fact| predicate::matches(fact, subject))
             && self.matches_schemas(subject)
     }
 
@@ -131,7 +131,7 @@ impl Scope {
             (&self.object, object),
         ];
         nodes.into_iter().all(|(schema, node)| match schema {
-            Some(schema) => node.is_some_and(|node| schema.holds(node)),
+            Some(schema) => node.is_some_and(|node| schema.matches(node)),
             None => true,
         })
     }

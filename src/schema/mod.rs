@@ -2,11 +2,11 @@
 
 mod correction;
 mod custom;
-mod elsewhere;
 mod filled;
 mod lifecycle;
 mod locations;
-mod places;
+mod misplaced;
+mod name_index;
 mod plain;
 mod resources;
 mod scalar;

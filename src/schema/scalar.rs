@@ -45,7 +45,7 @@ pub(super) fn fault(node: Node<'_>, of: Type) -> Option<Cow<'static, str>> {
                 "must be a time such as `2025-01-02T15:04:05.000000Z`",
             ));
         }
-        _ => format!("must be {}, not {}", wanted(of), what(&scalar)),
+        _ => format!("must be {}, not {}", describe_type(of), what(&scalar)),
     };
     Some(Cow::Owned(said))
 }
@@ -69,7 +69,7 @@ pub(super) fn unquoted(node: Node<'_>) -> Option<&'static str> {
 }
 
 /// Describes the values that a type accepts.
-pub(super) fn wanted(of: Type) -> &'static str {
+pub(super) fn describe_type(of: Type) -> &'static str {
     match of {
         Type::Any => "anything",
         Type::String | Type::Enum(_) => "a string",
@@ -81,7 +81,7 @@ pub(super) fn wanted(of: Type) -> &'static str {
         Type::IntOrString => "an integer or a string",
         Type::Quantity => "a quantity such as `500m` or `1Gi`",
         Type::Object(_) | Type::Map(_) => "a mapping",
-        Type::Either(_, other) => wanted(*other),
+        Type::Either(_, other) => describe_type(*other),
         Type::List(_) => "a list",
     }
 }

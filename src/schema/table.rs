@@ -1,6 +1,6 @@
 //! The API of every supported Kubernetes version. Generated from `schemas/kubernetes.txt` at build time.
 
-use super::places;
+use super::name_index;
 
 /// The type of a field, as the API server decodes it.
 #[derive(Clone, Copy, Debug)]
@@ -114,7 +114,7 @@ pub fn served(api_version: &str, kind: &str, minor: u8) -> Option<&'static Serve
 
 fn rows<'w>(api_version: &'w str, kind: &'w str) -> impl Iterator<Item = &'static ServedKind> + 'w {
     let is_it = move |row: &ServedKind| row.kind == kind && row.api_version == api_version;
-    let start = places::first(KIND_PLACES, kind, |row| KINDS.get(row).is_some_and(is_it));
+    let start = name_index::first(KIND_PLACES, kind, |row| KINDS.get(row).is_some_and(is_it));
     let rows = start.and_then(|start| KINDS.get(start..));
     let rows = rows.unwrap_or_default().iter();
     rows.take_while(move |row| is_it(row))
@@ -123,7 +123,7 @@ fn rows<'w>(api_version: &'w str, kind: &'w str) -> impl Iterator<Item = &'stati
 /// Whether a built-in kind of this name is cluster-scoped. No two API groups of Kubernetes disagree about a name.
 #[must_use]
 pub fn is_cluster_scoped(kind: &str) -> bool {
-    let row = places::first(KIND_PLACES, kind, |row| {
+    let row = name_index::first(KIND_PLACES, kind, |row| {
         KINDS.get(row).is_some_and(|it| it.kind == kind)
     });
     row.is_some_and(|row| KINDS[row].scope == Scope::Cluster)
@@ -185,7 +185,8 @@ impl Definition {
     #[inline]
     fn named(&self, name: &str) -> impl Iterator<Item = &'static Field> {
         let is_at = |row: usize| self.fields.get(row).is_some_and(|field| field.name == name);
-        let rest = places::first(self.places, name, is_at).and_then(|row| self.fields.get(row..));
+        let rest =
+            name_index::first(self.places, name, is_at).and_then(|row| self.fields.get(row..));
         let (first, rest) = rest.and_then(<[Field]>::split_first).unzip();
         let rest = rest.unwrap_or_default().iter();
         first

@@ -4,7 +4,7 @@ use std::borrow::Cow;
 
 use rustc_hash::FxHashSet;
 
-use super::elsewhere::{belongs_under, holds};
+use super::misplaced::{accepts, belongs_under};
 use super::plain::{self, ComplexSchemas, holds_schemas};
 use super::{Correction, Definition, Field, NEWEST, Type, scalar, served};
 use crate::value::near;
@@ -171,7 +171,7 @@ impl<'t> Walk<'_, 't> {
                 } else {
                     "a mapping"
                 };
-                let words = format!("must be {}, not {what}", scalar::wanted(of));
+                let words = format!("must be {}, not {what}", scalar::describe_type(of));
                 self.fault(node, Problem::Unreadable(words.into()));
             }
         }
@@ -344,7 +344,7 @@ impl<'t> Walk<'_, 't> {
     ) -> Option<Correction> {
         let fields = definition
             .fields(self.minor)
-            .filter(|field| holds(field.of, value.kind()));
+            .filter(|field| accepts(field.of, value.kind()));
         let key = Correction::key(name, fields.map(|field| field.name));
         let parent = belongs_under(self.root, name, value.kind(), self.minor);
         key.xor(parent.map(Correction::Parent))

@@ -169,9 +169,9 @@ impl Server<'_> {
         self.state = State::Running;
         self.client = Client::new(&params["capabilities"]);
         self.configure(&params["initializationOptions"]);
-        let mut folders = paths(&params["workspaceFolders"]);
-        folders.extend(params["rootUri"].as_str().and_then(uri::to_path));
-        self.workspace.change_folders(&folders, &[]);
+        let mut directories = paths(&params["workspaceFolders"]);
+        directories.extend(params["rootUri"].as_str().and_then(uri::to_path));
+        self.workspace.change_directories(&directories, &[]);
         json!({
             "capabilities": self.client.server_capabilities(),
             "serverInfo": {"name": "seaworthy", "version": env!("CARGO_PKG_VERSION")},
@@ -214,7 +214,7 @@ impl Server<'_> {
             "workspace/didChangeWorkspaceFolders" => {
                 let event = &params["event"];
                 self.workspace
-                    .change_folders(&paths(&event["added"]), &paths(&event["removed"]));
+                    .change_directories(&paths(&event["added"]), &paths(&event["removed"]));
             }
             "workspace/didChangeConfiguration" => self.configure(&params["settings"]),
             _ => {}

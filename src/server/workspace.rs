@@ -30,7 +30,7 @@ pub(super) struct Workspace {
     /// Errors that the user has not seen yet.
     pub(super) errors: Vec<String>,
     /// The editor's directories, each with the path by which the editor knows it.
-    folders: BTreeMap<PathBuf, PathBuf>,
+    directories: BTreeMap<PathBuf, PathBuf>,
     documents: BTreeMap<PathBuf, Document>,
     /// By what is checked: a directory, or a single file outside of any repository.
     projects: BTreeMap<PathBuf, Project>,
@@ -69,19 +69,20 @@ impl Workspace {
     pub(super) fn new(new_check: fn() -> Box<Check>) -> Self {
         Self {
             errors: Vec::new(),
-            folders: BTreeMap::new(),
+            directories: BTreeMap::new(),
             documents: BTreeMap::new(),
             projects: BTreeMap::new(),
             new_check,
         }
     }
 
-    pub(super) fn change_folders(&mut self, added: &[PathBuf], removed: &[PathBuf]) {
-        self.folders.retain(|_, folder| !removed.contains(folder));
-        self.folders.extend(
+    pub(super) fn change_directories(&mut self, added: &[PathBuf], removed: &[PathBuf]) {
+        self.directories
+            .retain(|_, directory| !removed.contains(directory));
+        self.directories.extend(
             added
                 .iter()
-                .map(|folder| (resolved(folder), folder.clone())),
+                .map(|directory| (resolved(directory), directory.clone())),
         );
     }
 
@@ -118,7 +119,7 @@ impl Workspace {
 
     /// Checks the projects that are stale, and drops those that are no longer open.
     pub(super) fn check(&mut self) {
-        let paths = self.folders.keys().chain(self.documents.keys());
+        let paths = self.directories.keys().chain(self.documents.keys());
         let roots: BTreeSet<_> = paths.map(|path| self.root(path).to_owned()).collect();
         self.projects.retain(|root, _| roots.contains(root));
         let buffers = self.buffers();
@@ -170,17 +171,17 @@ impl Workspace {
         if let Some(document) = self.documents.get(path) {
             return document.uri.clone();
         }
-        let mut folders = self.folders.iter();
-        let known =
-            folders.find_map(|(folder, known)| Some(known.join(path.strip_prefix(folder).ok()?)));
+        let mut directories = self.directories.iter();
+        let known = directories
+            .find_map(|(directory, known)| Some(known.join(path.strip_prefix(directory).ok()?)));
         uri::from_path(known.as_deref().unwrap_or(path))
     }
 
     fn root<'p>(&self, path: &'p Path) -> &'p Path {
-        let folder = path
+        let directory = path
             .ancestors()
-            .find(|above| self.folders.contains_key(*above));
-        folder.or_else(|| repository(path)).unwrap_or(path)
+            .find(|above| self.directories.contains_key(*above));
+        directory.or_else(|| repository(path)).unwrap_or(path)
     }
 }
 

@@ -11,14 +11,14 @@ use crate::yaml::{Syntax, Tree};
 /// Marks the assertions of all tests as test data.
 pub(super) fn mark(sources: &mut [Source]) {
     let is_test =
-        |source: &&Source| source.path.contains("chainsaw-test.y") && !source.usage.is_unapplied;
+        |source: &&Source| source.path.contains("chainsaw-test.y") && !source.purpose.is_unapplied;
     let partial: FxHashSet<_> = sources
         .iter()
         .filter(is_test)
         .flat_map(partial_files)
         .collect();
     for source in sources.iter_mut().filter(|_| !partial.is_empty()) {
-        source.usage.is_unapplied |= partial.contains(&lexical(Path::new(&*source.path)));
+        source.purpose.is_unapplied |= partial.contains(&lexical(Path::new(&*source.path)));
     }
 }
 

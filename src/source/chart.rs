@@ -6,7 +6,7 @@ use std::{
     sync::Arc,
 };
 
-use super::{SourceKind, files::Files, path::has_extension, walk::Found};
+use super::{SourceKind, files::Files, path::has_extension, walk::FoundFile};
 
 /// The charts of a run.
 #[derive(Debug, Default)]
@@ -39,25 +39,25 @@ impl Charts {
     }
 
     /// Records a file that was found.
-    pub(super) fn add(&mut self, found: &Found) {
+    pub(super) fn add(&mut self, found: &FoundFile) {
         if found.path.ends_with("Chart.yaml") {
-            self.is_chart(&found.folder);
+            self.is_chart(&found.directory);
         }
     }
 
     /// Records whether a directory above the searched ones is a chart.
-    pub(super) fn add_context(&mut self, folder: &Path) {
-        self.is_chart(folder);
+    pub(super) fn add_context(&mut self, directory: &Path) {
+        self.is_chart(directory);
     }
 
     /// Whether only Helm can read a file. Records the chart that the file belongs to.
-    pub(super) fn takes(&mut self, found: &Found) -> bool {
-        let folder = &found.folder;
-        let part = match self.parts.get(folder) {
+    pub(super) fn takes(&mut self, found: &FoundFile) -> bool {
+        let directory = &found.directory;
+        let part = match self.parts.get(directory) {
             Some(part) => part.clone(),
             None => {
-                let part = self.part(folder);
-                self.parts.insert(folder.clone(), part.clone());
+                let part = self.part(directory);
+                self.parts.insert(directory.clone(), part.clone());
                 part
             }
         };
@@ -76,7 +76,7 @@ impl Charts {
     }
 
     /// The kind of a file next to a `Chart.yaml`, judging by its name.
-    pub(super) fn kind_of(&mut self, found: &Found) -> Option<SourceKind> {
+    pub(super) fn kind_of(&mut self, found: &FoundFile) -> Option<SourceKind> {
         let name = found.path.file_name()?.to_str()?;
         let kind = match name {
             "Chart.yaml" | "requirements.yaml" => SourceKind::Chart,
@@ -85,27 +85,30 @@ impl Charts {
             }
             _ => return None,
         };
-        self.is_chart(&found.folder).then_some(kind)
+        self.is_chart(&found.directory).then_some(kind)
     }
 
     /// Whether a directory is the `crds/` of a chart, or below it.
-    pub(super) fn is_crds(&mut self, folder: &Path) -> bool {
-        let mut above = folder.ancestors().filter(|folder| folder.ends_with("crds"));
+    pub(super) fn is_crds(&mut self, directory: &Path) -> bool {
+        let mut above = directory
+            .ancestors()
+            .filter(|directory| directory.ends_with("crds"));
         above.any(|crds| crds.parent().is_some_and(|chart| self.is_chart(chart)))
     }
 
-    fn part(&mut self, folder: &Path) -> Option<Part> {
-        let above: Vec<&Path> = folder.ancestors().collect();
-        let templates = above.iter().rev().find_map(|folder| {
-            let parent = folder.parent()?;
-            (folder.ends_with("templates") && self.is_chart(parent)).then_some(parent)
+    fn part(&mut self, directory: &Path) -> Option<Part> {
+        let above: Vec<&Path> = directory.ancestors().collect();
+        let templates = above.iter().rev().find_map(|directory| {
+            let parent = directory.parent()?;
+            (directory.ends_with("templates") && self.is_chart(parent)).then_some(parent)
         });
         if let Some(chart) = templates {
             return Some(Part::Templates(self.rendered_with(chart)));
         }
-        let is_known = |folder: &&&Path| self.known.get(**folder).copied().unwrap_or_default();
+        let is_known =
+            |directory: &&&Path| self.known.get(**directory).copied().unwrap_or_default();
         let chart = above.iter().find(is_known)?;
-        let is_crds = folder.starts_with(chart.join("crds"));
+        let is_crds = directory.starts_with(chart.join("crds"));
         (!is_crds).then(|| Part::Files(self.rendered_with(chart)))
     }
 
@@ -123,7 +126,7 @@ impl Charts {
     }
 
     /// Whether a file outside `templates/` has actions of the template language in it.
-    fn is_template(&self, found: &Found) -> bool {
+    fn is_template(&self, found: &FoundFile) -> bool {
         let bytes = self.files.read_small(&found.path);
         let text = String::from_utf8_lossy(bytes.as_deref().unwrap_or_default());
         // Braces inside a string can belong to any other program.
@@ -137,12 +140,12 @@ impl Charts {
         })
     }
 
-    fn is_chart(&mut self, folder: &Path) -> bool {
-        if let Some(known) = self.known.get(folder) {
+    fn is_chart(&mut self, directory: &Path) -> bool {
+        if let Some(known) = self.known.get(directory) {
             return *known;
         }
-        let is_chart = self.files.is_file(&folder.join("Chart.yaml"));
-        self.known.insert(folder.to_owned(), is_chart);
+        let is_chart = self.files.is_file(&directory.join("Chart.yaml"));
+        self.known.insert(directory.to_owned(), is_chart);
         is_chart
     }
 }

@@ -8,21 +8,21 @@ use std::{
 };
 
 use super::{
-    Buffers, CONFIGURATION, Discovery, Folder, Medium, STDIN, Skipped, Source, SourceKind,
+    Buffers, CONFIGURATION, Directory, Discovery, Medium, STDIN, Skipped, Source, SourceKind,
     Unlisted, chainsaw,
     chart::Charts,
     exclude::Excludes,
     files::Files,
+    git_snapshot::GitSnapshot,
     gitignore::repository,
     kustomization::{Kustomizations, is_kustomization},
-    past::GitSnapshot,
-    path::{folder_of, shown},
+    path::{directory_of, shown},
     project::Project,
+    purpose::FilePurpose,
     read::OsText,
     scripts::Scripts,
     superseded,
-    usage::FilePurpose,
-    walk::{Found, Named, Walk},
+    walk::{FoundFile, RequestedPath, Walk},
 };
 use crate::{finding::Outcome, span::SourceId};
 
@@ -174,20 +174,23 @@ impl<'a> SearchContext<'a> {
         search.found.extend(requested.found.iter().cloned());
         search.paths.clone_from(&requested.paths);
         search.contexts.extend(requested.contexts.iter().cloned());
-        let folder = requested.stdin.as_ref().map(|stdin| stdin.folder.clone());
-        let folder = folder.unwrap_or_else(|| Path::new(STDIN).into());
-        let whole = search.classify(self, requested.stdin.clone(), &folder);
+        let directory = requested
+            .stdin
+            .as_ref()
+            .map(|stdin| stdin.directory.clone());
+        let directory = directory.unwrap_or_else(|| Path::new(STDIN).into());
+        let whole = search.classify(self, requested.stdin.clone(), &directory);
         let mut requested = requested;
         let stdin = requested.stdin.take();
         // Skipped inputs are reported only for the requested paths.
         Ok(Discovery {
             scripts: whole.scripts,
             sources: whole.sources,
-            folders: whole.folders,
+            directories: whole.directories,
             charts: whole.charts,
             project: whole.project,
             referenced: whole.referenced,
-            ..requested.classify(self, stdin, &folder)
+            ..requested.classify(self, stdin, &directory)
         })
     }
 }
@@ -198,8 +201,8 @@ struct Search {
     paths: Vec<PathBuf>,
     untracked: BTreeSet<PathBuf>,
     /// Each file once, except the one that standard input replaces.
-    found: Vec<Found>,
-    stdin: Option<Found>,
+    found: Vec<FoundFile>,
+    stdin: Option<FoundFile>,
     contexts: BTreeSet<PathBuf>,
     skipped: Vec<Skipped>,
     unlisted: Vec<Unlisted>,
@@ -255,16 +258,16 @@ impl Search {
         })
     }
 
-    fn all(&self) -> impl Iterator<Item = &Found> {
+    fn all(&self) -> impl Iterator<Item = &FoundFile> {
         self.found.iter().chain(&self.stdin)
     }
 
-    /// Classifies the files. Standard input belongs to `folder`.
+    /// Classifies the files. Standard input belongs to `directory`.
     fn classify(
         self,
         context: &SearchContext<'_>,
-        stdin: Option<Found>,
-        folder: &Path,
+        stdin: Option<FoundFile>,
+        directory: &Path,
     ) -> Discovery {
         let around = ProjectContext::of(&self.found, &self.contexts, &context.files);
         let mut project = Project::new(&self.paths, &context.files, context.excludes);
@@ -279,8 +282,8 @@ impl Search {
             classifier.add(found, |path| context.files.medium(path));
         }
         if let Some(stdin) = stdin {
-            let stdin = Found {
-                folder: folder.into(),
+            let stdin = FoundFile {
+                directory: directory.into(),
                 ..stdin
             };
             classifier.add(stdin, |_| Medium::Stdin(Arc::default()));
@@ -295,25 +298,25 @@ impl Search {
 }
 
 /// Describes standard input as a file.
-fn standard_input(walk: &mut Walk<'_>, filename: Option<&Path>, files: &Files) -> Found {
+fn standard_input(walk: &mut Walk<'_>, filename: Option<&Path>, files: &Files) -> FoundFile {
     match filename {
-        Some(name) => walk.file(Named::new(name, files)),
-        None => Found {
+        Some(name) => walk.file(RequestedPath::new(name, files)),
+        None => FoundFile {
             identity: STDIN.into(),
-            folder: Path::new(STDIN).into(),
+            directory: Path::new(STDIN).into(),
             path: STDIN.into(),
             linked: false,
             is_requested: true,
-            usage: FilePurpose::default(),
+            purpose: FilePurpose::default(),
         },
     }
 }
 
 /// Keeps each file once, preferring a path without links.
-fn distinct(mut found: Vec<Found>) -> Vec<Found> {
+fn distinct(mut found: Vec<FoundFile>) -> Vec<FoundFile> {
     // As strings: comparing paths segment by segment takes longer than walking the disk.
     found.sort_by(|a, b| {
-        let key = |found: &Found| (found.linked, shown(&found.path));
+        let key = |found: &FoundFile| (found.linked, shown(&found.path));
         let order = a.identity.as_os_str().cmp(b.identity.as_os_str());
         order.then_with(|| key(a).cmp(&key(b)))
     });
@@ -329,7 +332,7 @@ struct ProjectContext {
 
 impl ProjectContext {
     /// Reads those that were found, and those above the requested paths.
-    fn of(found: &[Found], contexts: &BTreeSet<PathBuf>, files: &Files) -> Self {
+    fn of(found: &[FoundFile], contexts: &BTreeSet<PathBuf>, files: &Files) -> Self {
         let mut charts = Charts::of(files);
         let mut kustomizations = Kustomizations::of(files);
         for found in found {
@@ -341,9 +344,9 @@ impl ProjectContext {
         for context in contexts {
             let root = repository(context).unwrap_or(context);
             let above = context.ancestors();
-            for folder in above.take_while(|folder| folder.starts_with(root)) {
-                charts.add_context(folder);
-                kustomizations.add_context(folder);
+            for directory in above.take_while(|directory| directory.starts_with(root)) {
+                charts.add_context(directory);
+                kustomizations.add_context(directory);
             }
         }
         Self {
@@ -353,7 +356,7 @@ impl ProjectContext {
     }
 
     /// The kind of a file. `Err` if it is not read, with an entry unless its chart has one.
-    fn kind_of(&mut self, found: &Found) -> Result<SourceKind, Option<Skipped>> {
+    fn kind_of(&mut self, found: &FoundFile) -> Result<SourceKind, Option<Skipped>> {
         if self.charts.takes(found) {
             return Err(None);
         }
@@ -378,27 +381,27 @@ struct Classifier {
 
 /// A source and its directory.
 struct ClassifiedFile {
-    folder: Arc<Path>,
+    directory: Arc<Path>,
     source: Source,
 }
 
 impl Classifier {
-    fn add(&mut self, found: Found, medium: impl FnOnce(PathBuf) -> Medium) {
+    fn add(&mut self, found: FoundFile, medium: impl FnOnce(PathBuf) -> Medium) {
         let path = shown(&found.path);
         match self.around.kind_of(&found) {
             Ok(kind) => {
-                let is_chart_crd = self.around.charts.is_crds(&found.folder);
+                let is_chart_crd = self.around.charts.is_crds(&found.directory);
                 let medium = medium(found.path);
                 let path = path.into();
                 self.classified.push(ClassifiedFile {
-                    folder: found.folder,
+                    directory: found.directory,
                     source: Source {
                         project_path: self.project.path_of(&found.identity).map(Arc::from),
                         path,
                         kind,
                         is_chart_crd,
                         is_requested: found.is_requested,
-                        usage: found.usage,
+                        purpose: found.purpose,
                         medium,
                     },
                 });
@@ -421,7 +424,7 @@ impl Classifier {
             .iter()
             .filter_map(|path| project.path_of(path).map(Arc::from));
         skipped.sort_by(|a, b| (&a.path, &a.reason).cmp(&(&b.path, &b.reason)));
-        let folders = folders(&classified);
+        let directories = directories(&classified);
         let mut sources: Vec<_> = classified
             .into_iter()
             .map(|classified| classified.source)
@@ -430,7 +433,7 @@ impl Classifier {
         chainsaw::mark(&mut sources);
         Discovery {
             charts: charts.collect(),
-            folders,
+            directories,
             project: Arc::new(project),
             referenced: around.kustomizations.into_referenced(),
             sources,
@@ -441,21 +444,21 @@ impl Classifier {
 }
 
 /// Groups sources by directory, however the paths to it are written.
-fn folders(classified: &[ClassifiedFile]) -> Vec<Folder> {
+fn directories(classified: &[ClassifiedFile]) -> Vec<Directory> {
     let mut ids: HashMap<&Path, Vec<SourceId>> = HashMap::new();
     for (index, classified) in classified.iter().enumerate() {
-        let folder = ids.entry(&classified.folder).or_default();
-        folder.push(SourceId(index as u32));
+        let directory = ids.entry(&classified.directory).or_default();
+        directory.push(SourceId(index as u32));
     }
-    let folder = |sources: Vec<SourceId>| {
+    let directory = |sources: Vec<SourceId>| {
         let first = &classified.get(sources.first()?.0 as usize)?.source;
         let path = match (&first.medium, &sources[..]) {
             (Medium::Stdin(_), [_]) => first.path.clone(),
-            _ => folder_of(&first.path).into(),
+            _ => directory_of(&first.path).into(),
         };
-        Some(Folder { path, sources })
+        Some(Directory { path, sources })
     };
-    let mut folders: Vec<Folder> = ids.into_values().filter_map(folder).collect();
-    folders.sort_by(|a, b| (&a.path, &a.sources).cmp(&(&b.path, &b.sources)));
-    folders
+    let mut directories: Vec<Directory> = ids.into_values().filter_map(directory).collect();
+    directories.sort_by(|a, b| (&a.path, &a.sources).cmp(&(&b.path, &b.sources)));
+    directories
 }

@@ -12,7 +12,7 @@ use walkdir::WalkDir;
 use super::{
     Buffers,
     files::Files,
-    past::{self, GitSnapshot, Target},
+    git_snapshot::{self, GitSnapshot, Target},
     read::ReadError,
     resolved,
 };
@@ -30,7 +30,7 @@ pub(super) struct Entry {
 /// The type of an entry, without following links.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Kind {
-    Folder,
+    Directory,
     Link,
     /// A regular or special file.
     File,
@@ -50,15 +50,15 @@ pub(super) enum Entries {
 }
 
 impl Entries {
-    pub(super) fn below(folder: &Path, files: &Files) -> Self {
+    pub(super) fn below(directory: &Path, files: &Files) -> Self {
         match files {
-            Files::Disk(buffers) => Self::Disk(DiskEntries::below(folder, buffers)),
-            Files::GitSnapshot(past) => Self::GitSnapshot(SnapshotEntries::below(folder, past)),
+            Files::Disk(buffers) => Self::Disk(DiskEntries::below(directory, buffers)),
+            Files::GitSnapshot(past) => Self::GitSnapshot(SnapshotEntries::below(directory, past)),
         }
     }
 
     /// Skips the contents of the directory that was returned last.
-    pub(super) fn skip_folder(&mut self) {
+    pub(super) fn skip_directory(&mut self) {
         match self {
             Self::Disk(entries) => {
                 entries.walk.skip_current_dir();
@@ -89,22 +89,22 @@ pub(super) struct DiskEntries {
 }
 
 impl DiskEntries {
-    fn below(folder: &Path, buffers: &Buffers) -> Self {
+    fn below(directory: &Path, buffers: &Buffers) -> Self {
         let mut entries = Self {
-            walk: WalkDir::new(folder).min_depth(1).into_iter(),
+            walk: WalkDir::new(directory).min_depth(1).into_iter(),
             new_files: buffers.new_files(),
             unsaved: Vec::new(),
         };
-        entries.enter(folder, 0);
+        entries.enter(directory, 0);
         entries
     }
 
-    fn enter(&mut self, folder: &Path, depth: usize) {
+    fn enter(&mut self, directory: &Path, depth: usize) {
         let files = self.new_files.iter();
-        let inside = files.filter(|file| file.parent() == Some(&resolved(folder)));
+        let inside = files.filter(|file| file.parent() == Some(&resolved(directory)));
         let names = inside.filter_map(|file| file.file_name());
         self.unsaved.extend(names.map(|name| Entry {
-            path: folder.join(name),
+            path: directory.join(name),
             depth: depth + 1,
             kind: Kind::File,
         }));
@@ -118,7 +118,7 @@ impl DiskEntries {
             Ok(entry) => on_disk(entry),
             Err(error) => return Some(Err(Unlistable::new(&error))),
         };
-        if entry.kind == Kind::Folder {
+        if entry.kind == Kind::Directory {
             self.enter(&entry.path, entry.depth);
         }
         Some(Ok(entry))
@@ -127,7 +127,7 @@ impl DiskEntries {
 
 fn on_disk(entry: walkdir::DirEntry) -> Entry {
     let kind = match entry.file_type() {
-        kind if kind.is_dir() => Kind::Folder,
+        kind if kind.is_dir() => Kind::Directory,
         kind if kind.is_symlink() => Kind::Link,
         _ => Kind::File,
     };
@@ -161,13 +161,13 @@ impl Unlistable {
 /// The entries below a directory of a commit.
 pub(super) struct SnapshotEntries {
     past: Arc<GitSnapshot>,
-    open: Vec<Open>,
+    open: Vec<OpenDirectory>,
     /// The directory that came last, and is entered next.
-    entered: Option<Open>,
+    entered: Option<OpenDirectory>,
 }
 
 /// A directory, and the names in it that are still to come.
-struct Open {
+struct OpenDirectory {
     /// As it was given, and with the links on the way resolved.
     path: PathBuf,
     place: PathBuf,
@@ -175,11 +175,11 @@ struct Open {
 }
 
 impl SnapshotEntries {
-    fn below(folder: &Path, past: &Arc<GitSnapshot>) -> Self {
-        let found = past.find(folder).ok();
+    fn below(directory: &Path, past: &Arc<GitSnapshot>) -> Self {
+        let found = past.find(directory).ok();
         let entered = found.and_then(|target| match target {
-            Target::Held(place, past::Entry::Folder(names)) => Some(Open {
-                path: folder.to_owned(),
+            Target::Tracked(place, git_snapshot::Entry::Directory(names)) => Some(OpenDirectory {
+                path: directory.to_owned(),
                 place,
                 names: names.clone().into_iter(),
             }),
@@ -207,16 +207,16 @@ impl Iterator for SnapshotEntries {
             };
             let (path, place) = (open.path.join(&name), open.place.join(&name));
             let kind = match self.past.entry(&place) {
-                Some(past::Entry::Folder(names)) => {
-                    self.entered = Some(Open {
+                Some(git_snapshot::Entry::Directory(names)) => {
+                    self.entered = Some(OpenDirectory {
                         path: path.clone(),
                         place,
                         names: names.clone().into_iter(),
                     });
-                    Kind::Folder
+                    Kind::Directory
                 }
-                Some(past::Entry::Link(..)) => Kind::Link,
-                Some(past::Entry::File(..)) => Kind::File,
+                Some(git_snapshot::Entry::Link(..)) => Kind::Link,
+                Some(git_snapshot::Entry::File(..)) => Kind::File,
                 None => continue,
             };
             return Some(Entry { path, depth, kind });

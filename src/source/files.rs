@@ -9,7 +9,7 @@ use std::{
 use super::{
     Buffers, Medium,
     decode::decode,
-    past::{Entry, GitSnapshot, Target},
+    git_snapshot::{Entry, GitSnapshot, Target},
     read::{MAX_BYTES, MAX_SMALL, ReadError, file_bytes, read_small, too_large},
 };
 
@@ -39,20 +39,20 @@ impl Files {
                     .ok_or(error)
             }),
             Self::GitSnapshot(past) => match past.find(path)? {
-                Target::Held(path, _) | Target::Outside(path) => Ok(path),
+                Target::Tracked(path, _) | Target::Outside(path) => Ok(path),
             },
         }
     }
 
     /// Whether the path leads to a directory.
-    pub(super) fn is_folder(&self, path: &Path) -> io::Result<bool> {
+    pub(super) fn is_directory(&self, path: &Path) -> io::Result<bool> {
         match self {
             Self::Disk(buffers) => fs::metadata(path)
                 .map(|metadata| metadata.is_dir())
                 .or_else(|error| buffers.get(path).map(|_| false).ok_or(error)),
             Self::GitSnapshot(past) => match past.find(path)? {
-                Target::Held(_, entry) => Ok(matches!(entry, Entry::Folder(_))),
-                Target::Outside(path) => Self::default().is_folder(&path),
+                Target::Tracked(_, entry) => Ok(matches!(entry, Entry::Directory(_))),
+                Target::Outside(path) => Self::default().is_directory(&path),
             },
         }
     }
@@ -62,7 +62,7 @@ impl Files {
         match self {
             Self::Disk(buffers) => path.is_file() || buffers.get(path).is_some(),
             Self::GitSnapshot(past) => match past.find(path) {
-                Ok(Target::Held(_, entry)) => matches!(entry, Entry::File(..)),
+                Ok(Target::Tracked(_, entry)) => matches!(entry, Entry::File(..)),
                 Ok(Target::Outside(path)) => path.is_file(),
                 Err(_) => false,
             },
@@ -115,11 +115,11 @@ impl Files {
                 .map(Vec::from)
                 .or_else(|| read_small(path)),
             Self::GitSnapshot(past) => match past.find(path).ok()? {
-                Target::Held(path, Entry::File(repository, id)) => {
+                Target::Tracked(path, Entry::File(repository, id)) => {
                     let bytes = past.content(*repository, *id, &path).ok()?;
                     (bytes.len() as u64 <= MAX_SMALL).then_some(bytes)
                 }
-                Target::Held(..) => None,
+                Target::Tracked(..) => None,
                 Target::Outside(path) => read_small(&path),
             },
         }
@@ -142,7 +142,7 @@ pub(super) fn read_committed(past: &GitSnapshot, path: &Path) -> Result<String, 
 fn committed_bytes(past: &GitSnapshot, path: &Path) -> Result<Vec<u8>, ReadError> {
     let found = past.find(path);
     match found.map_err(|error| ReadError::machine("cannot be opened", &error))? {
-        Target::Held(path, Entry::File(repository, id)) => {
+        Target::Tracked(path, Entry::File(repository, id)) => {
             let bytes = past.content(*repository, *id, &path);
             let bytes = bytes.map_err(|error| ReadError::input(error.message).help(error.help))?;
             if bytes.len() as u64 > MAX_BYTES {
@@ -150,7 +150,7 @@ fn committed_bytes(past: &GitSnapshot, path: &Path) -> Result<Vec<u8>, ReadError
             }
             Ok(bytes)
         }
-        Target::Held(..) => Err(ReadError::input("is a directory, not a regular file")),
+        Target::Tracked(..) => Err(ReadError::input("is a directory, not a regular file")),
         Target::Outside(path) => file_bytes(&path),
     }
 }

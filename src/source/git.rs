@@ -47,7 +47,7 @@ impl fmt::Display for Id {
 
 /// An entry of a tree.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Held {
+pub(super) enum TreeEntry {
     File(Id),
     Link(Id),
     /// A commit of another repository.
@@ -138,7 +138,7 @@ impl Git {
     pub(super) fn list(
         &self,
         commit: Id,
-        visit: &mut dyn FnMut(PathBuf, Held),
+        visit: &mut dyn FnMut(PathBuf, TreeEntry),
     ) -> Result<(), GitError> {
         let repository = self.store.to_thread_local();
         let incomplete = |why: gix::Error| {
@@ -152,11 +152,11 @@ impl Git {
         )];
         // Trees can share subtrees, so a few objects can describe billions of files.
         let mut left = MAX_ENTRIES + 4 * self.index.entries().len();
-        while let Some((folder, tree)) = pending.pop() {
+        while let Some((directory, tree)) = pending.pop() {
             let tree = repository.find_tree(tree).map_err(incomplete)?;
             for entry in tree.iter() {
                 left = left
-                    .checked_sub(1 + folder.as_os_str().len() / 256)
+                    .checked_sub(1 + directory.as_os_str().len() / 256)
                     .ok_or_else(|| {
                         GitError::new(
                             format!("commit {commit} has too many files"),
@@ -164,14 +164,14 @@ impl Git {
                         )
                     })?;
                 let entry = entry.map_err(incomplete)?;
-                let path = folder.join(name_of(entry.filename()));
+                let path = directory.join(name_of(entry.filename()));
                 let id = Id(entry.object_id());
                 match entry.kind() {
                     EntryKind::Tree => pending.push((path, id.0)),
-                    EntryKind::Commit => visit(path, Held::Submodule(id)),
-                    EntryKind::Link => visit(path, Held::Link(id)),
+                    EntryKind::Commit => visit(path, TreeEntry::Submodule(id)),
+                    EntryKind::Link => visit(path, TreeEntry::Link(id)),
                     EntryKind::Blob | EntryKind::BlobExecutable => {
-                        visit(path, Held::File(id));
+                        visit(path, TreeEntry::File(id));
                     }
                 }
             }
@@ -189,8 +189,8 @@ impl Git {
         match lfs_object(&blob.data) {
             None => Ok(blob.detach().data),
             Some(name) => {
-                let folder = repository.common_dir().join("lfs/objects");
-                let file = folder.join(&name[..2]).join(&name[2..4]).join(&name);
+                let directory = repository.common_dir().join("lfs/objects");
+                let file = directory.join(&name[..2]).join(&name[2..4]).join(&name);
                 fs::read(file).map_err(|_| {
                     let message = format!("object {} of Git LFS is not here", &name[..8]);
                     GitError::new(message, "fetch it: `git lfs fetch --all`")

@@ -40,23 +40,23 @@ impl TrackedFiles {
 
 impl Rules {
     /// The patterns above a directory, up to the root of its repository; `None` if the directory is ignored.
-    pub(super) fn above(folder: &Path, files: &Files) -> Option<Self> {
+    pub(super) fn above(directory: &Path, files: &Files) -> Option<Self> {
         let mut rules = Self::default();
-        if folder.join(GIT).exists() {
+        if directory.join(GIT).exists() {
             return Some(rules);
         }
-        let Some(root) = repository(folder) else {
+        let Some(root) = repository(directory) else {
             return Some(rules);
         };
         rules.enter_repository(root);
-        let mut above: Vec<&Path> = folder
+        let mut above: Vec<&Path> = directory
             .ancestors()
             .take_while(|part| *part != root)
             .collect();
         above.push(root);
         for pair in above.windows(2).rev() {
-            if let [below, folder] = *pair {
-                rules.enter(folder, files);
+            if let [below, directory] = *pair {
+                rules.enter(directory, files);
                 if rules.ignores(below, true) {
                     return None;
                 }
@@ -66,21 +66,21 @@ impl Rules {
     }
 
     /// Adds the `.gitignore` of a directory, if it has one. Like Git, does not follow a link to one.
-    pub(super) fn enter(&mut self, folder: &Path, files: &Files) {
-        self.add(folder, &folder.join(".gitignore"), files);
+    pub(super) fn enter(&mut self, directory: &Path, files: &Files) {
+        self.add(directory, &directory.join(".gitignore"), files);
     }
 
     /// Adds `.git/info/exclude` if this is the root of a repository.
     pub(super) fn enter_repository(&mut self, root: &Path) {
         let git = root.join(GIT);
         if git.exists() {
-            let file = common_folder(&git).join("info/exclude");
+            let file = common_directory(&git).join("info/exclude");
             self.add(root, &file, &Files::default());
         }
     }
 
     /// Whether Git ignores a path. Call it in the order of a walk, parents first.
-    pub(super) fn ignores(&mut self, path: &Path, is_folder: bool) -> bool {
+    pub(super) fn ignores(&mut self, path: &Path, is_directory: bool) -> bool {
         if self
             .ignored
             .as_ref()
@@ -91,24 +91,24 @@ impl Rules {
         while self
             .stack
             .last()
-            .is_some_and(|(folder, _)| !path.starts_with(folder))
+            .is_some_and(|(directory, _)| !path.starts_with(directory))
         {
             self.stack.pop();
         }
-        for (folder, patterns) in self.stack.iter().rev() {
-            let Ok(relative) = path.strip_prefix(folder) else {
+        for (directory, patterns) in self.stack.iter().rev() {
+            let Ok(relative) = path.strip_prefix(directory) else {
                 continue;
             };
-            let matched = patterns.matched(relative, is_folder);
+            let matched = patterns.matched(relative, is_directory);
             if !matched.is_none() {
-                self.ignored = (is_folder && matched.is_ignore()).then(|| path.to_owned());
+                self.ignored = (is_directory && matched.is_ignore()).then(|| path.to_owned());
                 return matched.is_ignore();
             }
         }
         false
     }
 
-    fn add(&mut self, folder: &Path, file: &Path, files: &Files) {
+    fn add(&mut self, directory: &Path, file: &Path, files: &Files) {
         let is_file = files.is_file(file) && !files.is_link(file);
         let Some(text) = is_file.then(|| files.read_small(file)).flatten() else {
             return;
@@ -116,20 +116,20 @@ impl Rules {
         if let Some(IgnorePatterns(patterns)) =
             IgnorePatterns::parse(&String::from_utf8_lossy(&text))
         {
-            self.stack.push((folder.to_owned(), patterns));
+            self.stack.push((directory.to_owned(), patterns));
         }
     }
 }
 
 /// The root of the repository that a directory is part of.
 #[must_use]
-pub fn repository(folder: &Path) -> Option<&Path> {
-    folder.ancestors().find(|above| above.join(GIT).exists())
+pub fn repository(directory: &Path) -> Option<&Path> {
+    directory.ancestors().find(|above| above.join(GIT).exists())
 }
 
 /// The directory with `info/exclude`: `.git` itself, or where it leads in a submodule or a linked work tree
 /// (gitrepository-layout(5)).
-fn common_folder(git: &Path) -> PathBuf {
+fn common_directory(git: &Path) -> PathBuf {
     let first_line = |file: &Path| {
         let text = String::from_utf8(read_small(file)?).ok()?;
         text.lines().next().map(str::to_owned)
@@ -190,7 +190,7 @@ pub(super) fn is_ignored(path: &Path) -> bool {
 
 /// The URLs of the remotes of a work tree. Opening the repository for them would also load its index.
 pub(super) fn remotes(root: &Path) -> Vec<String> {
-    let config = read_small(&common_folder(&root.join(GIT)).join("config")).unwrap_or_default();
+    let config = read_small(&common_directory(&root.join(GIT)).join("config")).unwrap_or_default();
     let config = format!("\n{}", String::from_utf8_lossy(&config));
     let lines = config
         .split("\n[")

@@ -17,7 +17,7 @@ use super::path::{lexical, shown};
 #[derive(Clone, Debug, Default)]
 pub struct Globs {
     set: GlobSet,
-    folder: PathBuf,
+    directory: PathBuf,
     current: PathBuf,
 }
 
@@ -32,16 +32,16 @@ pub struct GlobError {
 }
 
 impl Globs {
-    /// Compiles patterns that are relative to `folder`.
+    /// Compiles patterns that are relative to `directory`.
     ///
     /// # Errors
     ///
     /// The first invalid pattern.
-    pub fn new(folder: &Path, patterns: &[impl AsRef<str>]) -> Result<Self, GlobError> {
+    pub fn new(directory: &Path, patterns: &[impl AsRef<str>]) -> Result<Self, GlobError> {
         let current = env::current_dir().unwrap_or_default();
         Ok(Self {
             set: compile(patterns)?,
-            folder: lexical(&current.join(folder)),
+            directory: lexical(&current.join(directory)),
             current,
         })
     }
@@ -53,7 +53,7 @@ impl Globs {
             return false;
         }
         let path = lexical(&self.current.join(path));
-        let Ok(below) = path.strip_prefix(&self.folder) else {
+        let Ok(below) = path.strip_prefix(&self.directory) else {
             return false;
         };
         below.ancestors().any(|part| self.set.is_match(shown(part)))
@@ -128,8 +128,8 @@ fn variants(pattern: &str) -> Vec<String> {
     let glob = pattern.strip_prefix("./").unwrap_or(&pattern);
     let glob = glob.strip_suffix('/').unwrap_or(glob);
     let mut globs = vec![glob.to_owned()];
-    if let Some(folder) = glob.strip_suffix("/**") {
-        globs.push(folder.to_owned());
+    if let Some(directory) = glob.strip_suffix("/**") {
+        globs.push(directory.to_owned());
     }
     if !glob.contains('/') {
         globs.push(format!("**/{glob}"));

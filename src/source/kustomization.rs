@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 
 use super::files::Files;
 use super::path::{has_extension, lexical, shown};
-use super::walk::Found;
+use super::walk::FoundFile;
 use super::{Skipped, SourceKind};
 use crate::finding::Outcome;
 use crate::yaml::{Node, Syntax, Tree};
@@ -53,9 +53,9 @@ impl Kustomizations {
     }
 
     /// Reads a kustomization that was found. If it is unreadable, that is reported when it is read as a source.
-    pub(super) fn add(&mut self, found: &Found) {
-        if self.read(&found.folder, &found.path) {
-            self.directories.insert(found.folder.to_path_buf());
+    pub(super) fn add(&mut self, found: &FoundFile) {
+        if self.read(&found.directory, &found.path) {
+            self.directories.insert(found.directory.to_path_buf());
         }
     }
 
@@ -69,11 +69,11 @@ impl Kustomizations {
     }
 
     /// The kind that kustomizations give a file; `Err` if it is not checked as YAML.
-    pub(super) fn kind_of(&self, found: &Found) -> Option<Result<SourceKind, Skipped>> {
+    pub(super) fn kind_of(&self, found: &FoundFile) -> Option<Result<SourceKind, Skipped>> {
         if is_kustomization(&found.path) {
             return self
                 .directories
-                .contains(&*found.folder)
+                .contains(&*found.directory)
                 .then_some(Ok(SourceKind::Kustomization));
         }
         match self.referenced.get(&found.identity) {
@@ -97,15 +97,15 @@ impl Kustomizations {
     }
 
     /// Recognizes by its name a patch that is commented out, or that another tool such as kubeadm applies.
-    fn is_unlisted_patch(&self, found: &Found) -> bool {
+    fn is_unlisted_patch(&self, found: &FoundFile) -> bool {
         let stem = found.path.file_stem().unwrap_or_default().to_string_lossy();
         let is_named_patch = stem
             .split(['-', '_', '.'])
             .any(|word| word.eq_ignore_ascii_case("patch"));
-        found.folder.ends_with("patches")
+        found.directory.ends_with("patches")
             || is_named_patch
                 && found
-                    .folder
+                    .directory
                     .ancestors()
                     .any(|above| self.directories.contains(above))
     }

@@ -5,26 +5,26 @@ mod buffers;
 mod chainsaw;
 mod chart;
 mod decode;
+mod directory;
 mod discover;
 mod entries;
 mod exclude;
 mod files;
-mod folder;
 mod git;
+mod git_snapshot;
 mod gitignore;
 mod globs;
 mod kustomization;
 mod line_hash;
 mod lines;
-mod past;
 mod path;
 mod project;
 mod project_files;
+mod purpose;
 mod read;
 mod scripts;
 mod superseded;
 mod upwards;
-mod usage;
 mod walk;
 
 use std::{
@@ -38,23 +38,23 @@ use crate::{finding::Outcome, span::SourceId, yaml::Syntax};
 pub use boundary::{confine, confine_link, create_file};
 pub use buffers::Buffers;
 pub(crate) use decode::decode;
+pub use directory::{DirectoryError, yaml_files};
 pub use discover::{DiscoveryError, discover, discover_in, discover_snapshot, discover_tracked};
 pub use exclude::{ExcludeError, Excludes};
-pub use folder::{FolderError, yaml_files};
 pub use git::GitError;
+pub use git_snapshot::{GitSnapshot, Since};
 pub use gitignore::{IgnorePatterns, repository};
 pub use globs::{GlobError, Globs, PathPattern};
 pub use kustomization::is_kustomization;
 pub use line_hash::{LineHash, line_hashes};
 pub use lines::Lines;
-pub use past::{GitSnapshot, Since};
 pub use path::shown;
 pub use project::Project;
 pub use project_files::ProjectFiles;
+pub use purpose::FilePurpose;
 pub use read::{Fault, InvalidBytes, MAX_BYTES, ReadError, read_file, read_text};
 pub use scripts::Scripts;
 pub use upwards::{absolute, is_within, nearest, resolved};
-pub use usage::FilePurpose;
 
 /// The name of standard input, unless the user gives it another.
 pub const STDIN: &str = "<stdin>";
@@ -65,7 +65,7 @@ pub struct Discovery {
     /// The files to read, sorted by path. A `SourceId` is an index into it.
     pub sources: Vec<Source>,
     /// The sources by directory, sorted by path. Standard input is a directory of its own.
-    pub folders: Vec<Folder>,
+    pub directories: Vec<Directory>,
     /// The Helm charts, by their paths in [`Self::project`], without subcharts.
     pub charts: std::collections::BTreeSet<Arc<str>>,
     /// All files that rendering can read.
@@ -103,7 +103,7 @@ pub struct Source {
     /// Whether the user wants its findings. Otherwise it is only context.
     pub is_requested: bool,
     /// Whether it is meant for production.
-    pub usage: FilePurpose,
+    pub purpose: FilePurpose,
     /// Its path in [`Discovery::project`]; `None` for standard input without a name.
     pub project_path: Option<Arc<str>>,
     medium: Medium,
@@ -187,7 +187,7 @@ impl Source {
 
 /// The sources of one directory, not of those below it.
 #[derive(Clone, Debug)]
-pub struct Folder {
+pub struct Directory {
     /// As in `Source::path`; `.` for the current one.
     pub path: Arc<str>,
     /// In the order of their paths.

@@ -48,10 +48,10 @@ pub(super) fn has_extension(path: impl AsRef<Path>, extensions: &[&str]) -> bool
 }
 
 /// The directory of a displayed path; `.` for a bare name.
-pub(super) fn folder_of(shown: &str) -> &str {
+pub(super) fn directory_of(shown: &str) -> &str {
     match shown.rsplit_once('/') {
         Some(("", _)) => "/",
-        Some((folder, _)) => folder,
+        Some((directory, _)) => directory,
         None => ".",
     }
 }

@@ -238,19 +238,19 @@ impl Project {
         let directory = self
             .resolve(files, path)
             .ok()
-            .filter(|directory| files.is_folder(directory).unwrap_or_default())?;
+            .filter(|directory| files.is_directory(directory).unwrap_or_default())?;
         let (mut names, mut entries) = (BTreeSet::new(), Entries::below(&directory, files));
         while let Some(entry) = entries.next() {
             let Ok(entry) = entry else { continue };
             let is_directory = match entry.kind {
-                Kind::Folder => {
-                    entries.skip_folder();
+                Kind::Directory => {
+                    entries.skip_directory();
                     true
                 }
                 Kind::File => false,
                 Kind::Link => match files.canonicalize(&entry.path) {
                     Ok(target) if self.contains(&target) && !directory.starts_with(&target) => {
-                        files.is_folder(&target).unwrap_or_default()
+                        files.is_directory(&target).unwrap_or_default()
                     }
                     _ => continue,
                 },

@@ -22,7 +22,7 @@ pub(super) fn mark(sources: &mut [Source]) {
         }
     }
     for (index, name, release) in released {
-        sources[index].usage.is_superseded = release < newest[&name];
+        sources[index].purpose.is_superseded = release < newest[&name];
     }
 }
 

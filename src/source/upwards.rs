@@ -6,17 +6,17 @@ use std::{env, fs};
 use super::gitignore::GIT;
 use super::path::lexical;
 
-/// The files with one of these names in the nearest directory that has any, from `folder` upwards. The root of a Git work
+/// The files with one of these names in the nearest directory that has any, from `directory` upwards. The root of a Git work
 /// tree is the last directory that is looked at.
 #[must_use]
-pub fn nearest(folder: &Path, names: &[&str]) -> Vec<PathBuf> {
-    for folder in folder.ancestors() {
-        let files = names.iter().map(|name| folder.join(name));
+pub fn nearest(directory: &Path, names: &[&str]) -> Vec<PathBuf> {
+    for directory in directory.ancestors() {
+        let files = names.iter().map(|name| directory.join(name));
         // A dangling link is also found, so that reading it reports the error.
         let found: Vec<_> = files
             .filter(|file| !file.is_dir() && file.symlink_metadata().is_ok())
             .collect();
-        if !found.is_empty() || folder.join(GIT).exists() {
+        if !found.is_empty() || directory.join(GIT).exists() {
             return found;
         }
     }
@@ -37,6 +37,6 @@ pub fn absolute(path: &Path) -> PathBuf {
 
 /// Whether a path is at or below a directory, with links resolved.
 #[must_use]
-pub fn is_within(path: &Path, folder: &Path) -> bool {
-    resolved(path).starts_with(resolved(folder))
+pub fn is_within(path: &Path, directory: &Path) -> bool {
+    resolved(path).starts_with(resolved(directory))
 }

@@ -17,18 +17,18 @@ use super::{
     gitignore::{GIT, Rules, TrackedFiles, repository},
     kustomization::is_kustomization,
     path::{clean, has_extension, shown},
+    purpose::FilePurpose,
     scripts::Scripts,
-    usage::FilePurpose,
 };
 use crate::finding::Outcome;
 
 /// A file that was found.
 #[derive(Clone, Debug)]
-pub(super) struct Found {
+pub(super) struct FoundFile {
     /// Its path with all links resolved.
     pub(super) identity: PathBuf,
     /// The directory in which it was found, with links resolved.
-    pub(super) folder: Arc<Path>,
+    pub(super) directory: Arc<Path>,
     /// The path by which it was found.
     pub(super) path: PathBuf,
     /// Whether a link led to it, at the end or on the way.
@@ -36,7 +36,7 @@ pub(super) struct Found {
     /// Whether the user wants its findings.
     pub(super) is_requested: bool,
     /// Whether it is meant for production.
-    pub(super) usage: FilePurpose,
+    pub(super) purpose: FilePurpose,
 }
 
 /// A walk over several paths.
@@ -50,7 +50,7 @@ pub(super) struct Walk<'a> {
     links: Vec<(PathBuf, PathBuf)>,
     /// The directories that links can lead into: the named ones, or their repositories.
     roots: Vec<PathBuf>,
-    pub(super) found: Vec<Found>,
+    pub(super) found: Vec<FoundFile>,
     /// The directories above and around what the user named, links resolved.
     pub(super) contexts: BTreeSet<PathBuf>,
     pub(super) skipped: Vec<Skipped>,
@@ -65,7 +65,7 @@ struct Tree {
     /// As the user named it, or as the link that leads to it.
     root: PathBuf,
     /// The directories from the root down to the one being listed, links resolved.
-    folders: Vec<Arc<Path>>,
+    directories: Vec<Arc<Path>>,
     rules: Rules,
     linked: bool,
 }
@@ -78,7 +78,7 @@ enum Step {
 }
 
 /// A path that the user named.
-pub(super) struct Named {
+pub(super) struct RequestedPath {
     path: PathBuf,
     /// Links resolved; `None` if it leads nowhere.
     identity: Option<PathBuf>,
@@ -86,7 +86,7 @@ pub(super) struct Named {
     linked: bool,
 }
 
-impl Named {
+impl RequestedPath {
     pub(super) fn new(path: &Path, files: &Files) -> Self {
         let path = clean(path);
         let identity = files.canonicalize(&path).ok();
@@ -118,31 +118,31 @@ impl<'a> Walk<'a> {
 
     /// The paths that the user named, in any order: taken whatever their extension, ignored by Git or not.
     pub(super) fn named(&mut self, paths: &[PathBuf]) -> Result<(), DiscoveryError> {
-        let named = |path: &PathBuf| Named::new(path, self.files);
-        let mut paths: Vec<Named> = paths.iter().map(named).collect();
+        let named = |path: &PathBuf| RequestedPath::new(path, self.files);
+        let mut paths: Vec<RequestedPath> = paths.iter().map(named).collect();
         paths.sort_by(|a, b| (a.linked, &a.path).cmp(&(b.linked, &b.path)));
         paths.dedup_by(|a, b| a.path == b.path);
         paths.into_iter().try_for_each(|named| self.enter(named))
     }
 
     /// A named file, whether or not there is one.
-    pub(super) fn file(&mut self, named: Named) -> Found {
+    pub(super) fn file(&mut self, named: RequestedPath) -> FoundFile {
         let parent = match named.path.parent() {
             Some(parent) if !parent.as_os_str().is_empty() => parent,
             _ => Path::new("."),
         };
-        let folder = self.files.canonicalize(parent);
-        let folder = folder.unwrap_or_else(|_| parent.to_owned());
-        let place = || folder.join(named.path.file_name().unwrap_or_default());
+        let directory = self.files.canonicalize(parent);
+        let directory = directory.unwrap_or_else(|_| parent.to_owned());
+        let place = || directory.join(named.path.file_name().unwrap_or_default());
         let identity = named.identity.unwrap_or_else(place);
-        self.contexts.insert(folder.clone());
-        Found {
+        self.contexts.insert(directory.clone());
+        FoundFile {
             identity,
-            folder: folder.into(),
+            directory: directory.into(),
             path: named.path,
             linked: named.linked,
             is_requested: true,
-            usage: FilePurpose::default(),
+            purpose: FilePurpose::default(),
         }
     }
 
@@ -157,9 +157,9 @@ impl<'a> Walk<'a> {
         }
     }
 
-    fn enter(&mut self, named: Named) -> Result<(), DiscoveryError> {
-        let is_folder = self.files.is_folder(&named.path);
-        if let Err(error) = &is_folder
+    fn enter(&mut self, named: RequestedPath) -> Result<(), DiscoveryError> {
+        let is_directory = self.files.is_directory(&named.path);
+        if let Err(error) = &is_directory
             && !self.files.is_there(&named.path)
         {
             return Err(DiscoveryError::new(&named.path, error));
@@ -168,7 +168,7 @@ impl<'a> Walk<'a> {
             self.skip(&named.path, "matches an exclude pattern");
             return Ok(());
         }
-        match (is_folder, &named.identity) {
+        match (is_directory, &named.identity) {
             (Ok(true), Some(identity)) => {
                 self.roots
                     .push(repository(identity).unwrap_or(identity).to_owned());
@@ -187,32 +187,32 @@ impl<'a> Walk<'a> {
     }
 
     fn follow(&mut self, path: &Path, place: PathBuf) {
-        let found = |identity: PathBuf| Found {
-            folder: place.parent().unwrap_or(Path::new("")).into(),
+        let found = |identity: PathBuf| FoundFile {
+            directory: place.parent().unwrap_or(Path::new("")).into(),
             path: path.to_owned(),
             linked: true,
             is_requested: true,
-            usage: FilePurpose::default(),
+            purpose: FilePurpose::default(),
             identity,
         };
         let target = self.files.canonicalize(path);
-        let is_folder = target.is_ok() && self.files.is_folder(path).unwrap_or_default();
+        let is_directory = target.is_ok() && self.files.is_directory(path).unwrap_or_default();
         let is_outside = |target: &Path| !self.roots.iter().any(|root| is_inside(target, root));
         match target {
-            _ if !is_folder && !is_manifest_name(path) => {}
+            _ if !is_directory && !is_manifest_name(path) => {}
             Ok(target) if is_outside(&target) && !place.starts_with(&target) => self.skipped.push(Skipped {
                 path: shown(path).into(),
                 outcome: Outcome::NotUnderstood,
                 reason: "link leads outside the project: pass its target on the command line to check it".to_owned(),
             }),
-            Ok(target) if is_folder => self.follow_folder(path, &place, target),
+            Ok(target) if is_directory => self.follow_directory(path, &place, target),
             Ok(target) => self.found.push(found(target)),
             // Reading it reports the error.
             Err(_) => self.found.push(found(place.clone())),
         }
     }
 
-    fn follow_folder(&mut self, path: &Path, place: &Path, target: PathBuf) {
+    fn follow_directory(&mut self, path: &Path, place: &Path, target: PathBuf) {
         if place.starts_with(&target) {
             return self.skip(
                 path,
@@ -234,7 +234,7 @@ impl<'a> Walk<'a> {
         let mut entries = Entries::below(&root, self.files);
         let mut tree = Tree {
             root,
-            folders: vec![identity.into()],
+            directories: vec![identity.into()],
             rules,
             linked,
         };
@@ -242,7 +242,7 @@ impl<'a> Walk<'a> {
             match entry {
                 Ok(entry) => {
                     if self.entry(&mut tree, entry) == Step::Over {
-                        entries.skip_folder();
+                        entries.skip_directory();
                     }
                 }
                 Err(Unlistable { path, error }) => {
@@ -254,12 +254,12 @@ impl<'a> Walk<'a> {
     }
 
     fn entry(&mut self, tree: &mut Tree, entry: Entry) -> Step {
-        let is_folder = entry.kind == Kind::Folder;
-        tree.folders.truncate(entry.depth);
-        let Some(folder) = tree.folders.last().cloned() else {
+        let is_directory = entry.kind == Kind::Directory;
+        tree.directories.truncate(entry.depth);
+        let Some(directory) = tree.directories.last().cloned() else {
             return Step::In;
         };
-        let over = if is_folder { Step::Over } else { Step::In };
+        let over = if is_directory { Step::Over } else { Step::In };
         if entry.name() == GIT || entry.path.ends_with(".seaworthy/charts") {
             // The files of Git itself.
             return over;
@@ -270,27 +270,29 @@ impl<'a> Walk<'a> {
                 return Step::In;
             }
         }
-        let place = folder.join(entry.name());
+        let place = directory.join(entry.name());
         if self.excludes.omits(&entry.path, &tree.root)
-            || tree.rules.ignores(&place, is_folder) && !self.is_tracked(&place)
+            || tree.rules.ignores(&place, is_directory) && !self.is_tracked(&place)
         {
             self.ignored += 1;
             return over;
         }
         match entry.kind {
-            Kind::Folder => {
+            Kind::Directory => {
                 if !self.entered.insert(place.clone()) {
                     return Step::Over;
                 }
                 tree.rules.enter(&place, self.files);
-                tree.folders.push(place.into());
+                tree.directories.push(place.into());
             }
             Kind::Link => self.links.push((entry.path, place)),
             Kind::File if !is_manifest_name(&entry.path) => self.skip_template(&entry.path),
-            Kind::File => self.found.push(Found {
+            Kind::File => self.found.push(FoundFile {
                 identity: place,
-                folder,
-                usage: FilePurpose::of(entry.path.strip_prefix(&tree.root).unwrap_or(&entry.path)),
+                directory,
+                purpose: FilePurpose::of(
+                    entry.path.strip_prefix(&tree.root).unwrap_or(&entry.path),
+                ),
                 path: entry.path,
                 linked: tree.linked,
                 is_requested: true,

@@ -4,7 +4,7 @@ use std::io;
 
 use super::Survey;
 use super::area::Question;
-use super::chapter::{AreaReport, RuleFindings};
+use super::area_report::{AreaReport, RuleFindings};
 use super::layout;
 use super::set_survey::{Answer, SourceLine};
 use super::svg;

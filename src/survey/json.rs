@@ -5,7 +5,7 @@ use std::io;
 use serde_json::{Value, json};
 
 use super::Survey;
-use super::chapter::{AreaReport, RuleFindings};
+use super::area_report::{AreaReport, RuleFindings};
 use super::set_survey::{Answer, SourceLine};
 use crate::report::severity_word;
 

@@ -3,7 +3,7 @@
 use std::io;
 
 use super::Survey;
-use super::chapter::{AreaReport, RuleFindings};
+use super::area_report::{AreaReport, RuleFindings};
 use super::set_survey::Answer;
 use super::text::{NOTHING, locations, place};
 use super::verdict::Verdict;

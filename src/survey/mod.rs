@@ -3,13 +3,13 @@
 //! [`look`] collects the facts of each set while it is in memory. [`Survey::of`] combines them with the findings, and [`write()`]
 //! formats the page.
 
+mod answers;
 mod area;
-mod chapter;
+mod area_report;
 mod dependencies;
 mod html;
 mod json;
 mod layout;
-mod look;
 mod markdown;
 mod set_survey;
 mod svg;
@@ -20,10 +20,10 @@ use std::io;
 
 use crate::finding::{Entry, Outcome, Report};
 
+pub use answers::collect;
 pub use area::{Area, Question};
-pub use chapter::{AreaReport, Hidden, RuleFindings};
+pub use area_report::{AreaReport, HiddenCounts, RuleFindings};
 pub use dependencies::DependencyGraph;
-pub use look::look;
 pub use set_survey::{Answer, Gap, Need, Part, Reason, SetSurvey, SourceLine};
 pub use verdict::{Assessment, Verdict};
 
@@ -46,7 +46,7 @@ impl<'r> Survey<'r> {
     /// Combines the findings with the facts of each set. `off` lists default rules that the configuration disables.
     #[must_use]
     pub fn of(report: &'r Report, set_surveys: Vec<SetSurvey>, off: &[&str]) -> Self {
-        let mut unseen = unseen(report, &set_surveys);
+        let mut unseen = unchecked_inputs(report, &set_surveys);
         if !off.is_empty() {
             unseen.push(format!(
                 "rules that the configuration disables: {}",
@@ -57,7 +57,7 @@ impl<'r> Survey<'r> {
             .iter()
             .filter(|set_survey| set_survey.objects > 0);
         let covered = covered(report, sets.count());
-        let chapters = chapter::chapters(report, &set_surveys);
+        let chapters = area_report::area_reports(report, &set_surveys);
         let is_all_seen = unseen.is_empty();
         Self {
             assessment: verdict::of_all(&chapters, report.coverage.objects(), is_all_seen),
@@ -93,7 +93,7 @@ const UNBUILT: &str = "kustomization: ";
 const FEW: usize = 2;
 
 /// Lists unchecked inputs and incomplete sets.
-fn unseen(report: &Report, set_surveys: &[SetSurvey]) -> Vec<String> {
+fn unchecked_inputs(report: &Report, set_surveys: &[SetSurvey]) -> Vec<String> {
     let entries = report.coverage.entries.iter();
     let not_understood = entries.filter(|entry| entry.outcome == Outcome::NotUnderstood);
     let (unbuilt, others): (Vec<_>, Vec<_>) =

@@ -3,7 +3,7 @@
 use std::io;
 
 use super::area::Question;
-use super::chapter::{AreaReport, RuleFindings};
+use super::area_report::{AreaReport, RuleFindings};
 use super::set_survey::{Answer, SourceLine};
 use super::verdict::Verdict;
 use super::{Screen, Survey};

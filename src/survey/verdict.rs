@@ -1,7 +1,7 @@
 //! Assesses production readiness, as far as the files show it.
 
 use super::area::Question;
-use super::chapter::AreaReport;
+use super::area_report::AreaReport;
 
 /// The verdict on an area or on the whole cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

@@ -41,7 +41,7 @@ impl Constraint {
 
     /// Whether any patch release of this minor version is in the range.
     #[must_use]
-    pub fn holds(&self, version: Version) -> bool {
+    pub fn contains(&self, version: Version) -> bool {
         self.patch_release(version).is_some()
     }
 
@@ -135,7 +135,7 @@ mod tests {
         let constraint = Constraint::parse(text)?;
         let minors = 0..=40;
         let held: Vec<_> = minors
-            .filter(|&minor| constraint.holds(Version::of_minor(minor)))
+            .filter(|&minor| constraint.contains(Version::of_minor(minor)))
             .collect();
         Some((*held.first()?, *held.last()?, held.len()))
     }

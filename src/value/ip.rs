@@ -63,7 +63,7 @@ pub fn first_of((address, length): (IpAddr, u8)) -> IpAddr {
 
 /// Returns whether the network contains the address.
 #[must_use]
-pub fn holds((network, length): (IpAddr, u8), address: IpAddr) -> bool {
+pub fn contains((network, length): (IpAddr, u8), address: IpAddr) -> bool {
     IpNet::new(network, length).is_ok_and(|network| network.contains(&address))
 }
 
@@ -154,7 +154,7 @@ mod tests {
         let inside = |network: &str, address: &str| {
             parse_network(network)
                 .zip(parse(address))
-                .is_some_and(|(network, address)| holds(network, address))
+                .is_some_and(|(network, address)| contains(network, address))
         };
         assert!(
             inside("10.0.0.0/8", "10.9.9.9")

@@ -8,7 +8,9 @@ use std::borrow::Cow;
 pub fn is_unknown(text: &str) -> bool {
     // Fast path: this function is hot, and most texts contain neither character.
     match memchr::memchr2(b'{', b'<', text.as_bytes()) {
-        Some(_) if holds(text, "${", "}") || holds(text, "{{", "}}") => return true,
+        Some(_) if has_delimiters(text, "${", "}") || has_delimiters(text, "{{", "}}") => {
+            return true;
+        }
         Some(_) if is_angle_placeholder(text) => return true,
         _ => {}
     }
@@ -41,7 +43,7 @@ pub fn is_blank(text: &str) -> bool {
     // `CRON_TZ=UTC` is a setting.
     let is_word = |c: char| c.is_ascii_alphanumeric() || matches!(c, '_' | '$' | '=');
     let mut words = text.split(|c| !is_word(c));
-    is_unknown(text) || holds(text, "$(", ")") || is_braced(text) || words.any(is_variable)
+    is_unknown(text) || has_delimiters(text, "$(", ")") || is_braced(text) || words.any(is_variable)
 }
 
 /// Matches `{Your team}`, but not `{}` or `{"depth": 2}`.
@@ -102,7 +104,7 @@ pub fn or_default(text: &str) -> Cow<'_, str> {
     }
 }
 
-fn holds(text: &str, open: &str, close: &str) -> bool {
+fn has_delimiters(text: &str, open: &str, close: &str) -> bool {
     text.find(open).is_some_and(|at| text[at..].contains(close))
 }
 

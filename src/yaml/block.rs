@@ -226,7 +226,7 @@ impl Parser<'_> {
             _ => {
                 let key = self.settle(place, own)?;
                 let indent = self.top().indent;
-                match self.more_plain(start, stop, indent)? {
+                match self.continue_plain(start, stop, indent)? {
                     ScalarEnd::Line(scalar, next) => {
                         self.push_settled(key, scalar);
                         Ok(next)

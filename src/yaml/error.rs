@@ -38,14 +38,14 @@ impl Error {
     }
 
     /// Adds a cause, unless a better one is known already.
-    pub(super) fn because(mut self: Box<Self>, cause: Option<Message>) -> Box<Self> {
+    pub(super) fn with_cause(mut self: Box<Self>, cause: Option<Message>) -> Box<Self> {
         self.hint = self.hint.take().or(cause);
         self
     }
 
     /// Like `because`, for a cause that is not optional.
     pub(super) fn hint(self: Box<Self>, cause: impl Into<Message>) -> Box<Self> {
-        self.because(Some(cause.into()))
+        self.with_cause(Some(cause.into()))
     }
 
     pub(super) fn opened(mut self: Box<Self>, text: &str, at: usize) -> Box<Self> {

@@ -79,7 +79,7 @@ impl Parser<'_> {
             return Err(self.unexpected(place.start));
         }
         if !own.is_none() {
-            self.hold(place.start, own)?;
+            self.add_properties(place.start, own)?;
         }
         Ok(top.state == State::Key)
     }
@@ -118,11 +118,11 @@ impl Parser<'_> {
         if !matches!(top.state, State::Value | State::Key) {
             return Err(self.unexpected(place.start));
         }
-        self.hold(place.start, own)
+        self.add_properties(place.start, own)
     }
 
     /// Adds to the properties of the node that comes next.
-    fn hold(&mut self, p: usize, own: PendingProperties) -> Step<()> {
+    fn add_properties(&mut self, p: usize, own: PendingProperties) -> Step<()> {
         let mut held = self.held.unwrap_or_default();
         if !own.anchor.is_empty() && !held.anchor.is_empty()
             || !own.tag.is_empty() && !held.tag.is_empty()

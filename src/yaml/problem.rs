@@ -30,7 +30,7 @@ impl Parser<'_> {
             end += 1;
         }
         self.problem(p, end, message)
-            .because(hint::line(self.text, p))
+            .with_cause(hint::line(self.text, p))
     }
 
     /// An error at an indicator character.
@@ -52,8 +52,8 @@ impl Parser<'_> {
             FrameKind::Indentless | FrameKind::Mapping => "did not find expected key",
         };
         self.at_word(p, message)
-            .because(self.misplaced(p))
-            .because(self.mismatched(p))
+            .with_cause(self.misplaced(p))
+            .with_cause(self.mismatched(p))
     }
 
     /// Describes how the column of `p` differs from the surrounding lines.
@@ -102,8 +102,8 @@ impl Parser<'_> {
     pub(super) fn value_not_allowed(&self, start: usize, p: usize, key: bool) -> Box<Error> {
         let error = self
             .at_sign(p, VALUE)
-            .because(hint::line(self.text, start))
-            .because(hint::line(self.text, p));
+            .with_cause(hint::line(self.text, start))
+            .with_cause(hint::line(self.text, p));
         if newline(self.bytes, start) >= p {
             return error.hint("quote a value that contains `: `");
         }
@@ -111,7 +111,7 @@ impl Parser<'_> {
             return error.hint("a key and its `:` must be on the same line");
         }
         let indent = self.top().indent.max(0);
-        error.because(hint::missing_space(self.text, start)).hint(if key {
+        error.with_cause(hint::missing_space(self.text, start)).hint(if key {
             "the previous line has no `: `, so this line continues it".into()
         } else {
             Message::from(format!("this line is indented too far, so it continues the previous value; indent it by {indent}"))
@@ -122,8 +122,8 @@ impl Parser<'_> {
     #[cold]
     pub(super) fn not_a_key(&self, p: usize) -> Box<Error> {
         self.problem(p, newline(self.bytes, p), "could not find expected ':'")
-            .because(hint::line(self.text, p))
-            .because(hint::missing_space(self.text, p))
+            .with_cause(hint::line(self.text, p))
+            .with_cause(hint::missing_space(self.text, p))
             .hint("a key is expected at this indentation; add `: ` after it")
     }
 
@@ -142,7 +142,7 @@ impl Parser<'_> {
     pub(super) fn collection_as_key(&self, p: usize) -> Box<Error> {
         let (start, end) = hint::template(self.text, p).unwrap_or((p, p + 1));
         self.problem(start, end, "invalid map key")
-            .because(hint::line(self.text, p))
+            .with_cause(hint::line(self.text, p))
             .hint("keys must be strings in Kubernetes, not mappings or lists")
     }
 
@@ -171,9 +171,9 @@ impl Parser<'_> {
                 } else {
                     self.unexpected(p)
                 };
-                error.because(hint::quote(closer))
+                error.with_cause(hint::quote(closer))
             }
-            byte => self.at_word(p, START).because(hint::quote(byte)),
+            byte => self.at_word(p, START).with_cause(hint::quote(byte)),
         }
     }
 
@@ -223,7 +223,7 @@ impl Parser<'_> {
         let left = goes_on && !closes && self.line_column(p) <= self.top().indent;
         let error = if ends || left {
             self.at_sign(opened, message)
-                .because(hint::line(self.text, opened))
+                .with_cause(hint::line(self.text, opened))
         } else {
             self.at_word(p, message)
         };
@@ -280,6 +280,6 @@ impl Parser<'_> {
     #[cold]
     pub(super) fn nameless(&self, p: usize) -> Box<Error> {
         self.at_word(p, "did not find expected alphabetic or numeric character")
-            .because(hint::quote(self.at(p)))
+            .with_cause(hint::quote(self.at(p)))
     }
 }

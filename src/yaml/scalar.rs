@@ -13,7 +13,12 @@ impl Parser<'_> {
     /// Finds the end of a plain scalar in a block, whose first line ends at `p`.
     ///
     /// Continuation lines must be indented deeper than `indent`, the column of the enclosing block.
-    pub(super) fn more_plain(&mut self, start: usize, p: usize, indent: i32) -> Step<ScalarEnd> {
+    pub(super) fn continue_plain(
+        &mut self,
+        start: usize,
+        p: usize,
+        indent: i32,
+    ) -> Step<ScalarEnd> {
         let mut scalar = Scalar::plain(start, trimmed(self.bytes, start, p));
         let mut next = after_line_end(self.bytes, p);
         loop {

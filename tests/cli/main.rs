@@ -6,12 +6,12 @@
 )]
 
 mod baseline;
+mod custom_rules;
 mod formats;
 mod import;
 mod input;
 mod nested;
 mod overrides;
-mod own_rules;
 mod pages;
 mod project;
 mod rendering;

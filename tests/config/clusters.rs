@@ -72,7 +72,7 @@ fn all_cluster_settings() {
 #[test]
 fn the_files_of_a_cluster() {
     let read = configuration(TWO);
-    let holds = |cluster: usize, file: &str| read.clusters[cluster].holds(Path::new(file));
+    let holds = |cluster: usize, file: &str| read.clusters[cluster].contains(Path::new(file));
     assert!(holds(0, "clusters/shop/web/deployment.yaml"));
     assert!(holds(0, "./clusters/shop/web.yaml"));
     assert!(holds(0, "clusters/tools/../shop/web.yaml"));

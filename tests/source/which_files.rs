@@ -97,7 +97,10 @@ fn relative_paths_as_written_without_a_leading_dot() {
         let paths: Vec<_> = paths.iter().map(PathBuf::from).collect();
         let found = discover(&paths, &Excludes::default(), None).unwrap();
         let sources = found.sources.iter().map(|source| source.path.to_string());
-        let folders = found.folders.iter().map(|folder| folder.path.to_string());
+        let folders = found
+            .directories
+            .iter()
+            .map(|folder| folder.path.to_string());
         (sources.collect::<Vec<_>>(), folders.collect::<Vec<_>>())
     };
     let (sources, folders) = discover(&[
@@ -115,7 +118,7 @@ fn sources_are_grouped_by_directory() {
     let disk = Disk::new(&["a/x.yaml", "a/b/y.yaml", "a/z.yaml", "w.yaml"]);
     let found = disk.discover();
     let folders: Vec<_> = found
-        .folders
+        .directories
         .iter()
         .map(|folder| {
             let sources = folder.sources.iter();
@@ -155,7 +158,7 @@ fn a_path_that_does_not_exist_is_an_error_that_names_it() {
 fn an_empty_directory_is_empty() {
     let disk = Disk::new(&[]);
     let found = disk.discover();
-    assert!(found.sources.is_empty() && found.folders.is_empty() && found.skipped.is_empty());
+    assert!(found.sources.is_empty() && found.directories.is_empty() && found.skipped.is_empty());
 }
 
 #[test]
@@ -165,7 +168,7 @@ fn standard_input_is_a_directory_of_its_own_and_can_have_a_name() {
     assert_eq!(found.sources.len(), 1);
     assert!(found.sources[0].is_stdin());
     assert_eq!(&*found.sources[0].path, "<stdin>");
-    assert_eq!(&*found.folders[0].path, "<stdin>");
+    assert_eq!(&*found.directories[0].path, "<stdin>");
     let name = Path::new("./deploy/web.json");
     let found = discover(&stdin, &Excludes::default(), Some(name)).unwrap();
     assert_eq!(&*found.sources[0].path, "deploy/web.json");

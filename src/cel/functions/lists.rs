@@ -167,7 +167,7 @@ fn slice<'v>(
 fn distinct<'v>(evaluation: &mut Evaluation<'_, 'v>, list: &Value<'v>) -> Outcome<'v> {
     let mut kept: Vec<Value<'v>> = Vec::new();
     for item in evaluation.items(list)? {
-        if !holds(evaluation, &kept, &item)? {
+        if !contains(evaluation, &kept, &item)? {
             kept.push(item);
         }
     }
@@ -201,7 +201,7 @@ fn unwrapped<'v>(evaluation: &mut Evaluation<'_, 'v>, list: &Value<'v>) -> Outco
     Ok(Value::list(there.collect()))
 }
 
-fn holds<'v>(
+fn contains<'v>(
     evaluation: &mut Evaluation<'_, 'v>,
     items: &[Value<'v>],
     wanted: &Value<'v>,
@@ -221,7 +221,7 @@ fn is_subset<'v>(
 ) -> Result<bool, EvalError> {
     let items = evaluation.items(list)?;
     for item in evaluation.items(part)? {
-        if !holds(evaluation, &items, &item)? {
+        if !contains(evaluation, &items, &item)? {
             return Ok(false);
         }
     }
@@ -235,7 +235,7 @@ fn intersects<'v>(
 ) -> Outcome<'v> {
     let items = evaluation.items(list)?;
     for item in evaluation.items(other)? {
-        if holds(evaluation, &items, &item)? {
+        if contains(evaluation, &items, &item)? {
             return Ok(Value::Bool(true));
         }
     }

@@ -100,7 +100,7 @@ fn of_address<'v>(function: &str, address: IpAddr) -> Option<Outcome<'v>> {
 
 fn of_range<'v>(function: &str, range: (IpAddr, u8), rest: &[Value<'v>]) -> Option<Outcome<'v>> {
     let (own, bits) = range;
-    let holds = |address: IpAddr| ip::holds(range, address);
+    let holds = |address: IpAddr| ip::contains(range, address);
     Some(Ok(match (function, rest) {
         ("ip", []) => Value::Ip(own),
         ("prefixLength", []) => Value::Int(i64::from(bits)),

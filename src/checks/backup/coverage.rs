@@ -216,7 +216,7 @@ impl<'s, 't> Coverage<'s, 't> {
         );
         let mut schedules = self.velero.iter();
         let covers =
-            |schedule: &&Schedule<'t>| schedule.takes(namespace) && schedule.chooses(&labels);
+            |schedule: &&Schedule<'t>| schedule.takes(namespace) && schedule.selects(&labels);
         schedules.find(covers).map(|schedule| schedule.object)
     }
 

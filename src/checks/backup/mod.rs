@@ -24,4 +24,4 @@ pub(super) mod volume_backup_missing;
 pub(crate) use endpoints::endpoints;
 pub(crate) use etcd::backs_up_etcd;
 pub(crate) use jobs::makes_backups;
-pub(crate) use table::{Maker, is_destination, maker};
+pub(crate) use table::{BackupState, is_destination, maker};

@@ -56,7 +56,7 @@ pub(crate) fn is_destination(object: &Object) -> bool {
 
 /// The state of an object that creates backups.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Maker {
+pub(crate) enum BackupState {
     /// It is running.
     Active,
     /// It is paused or disabled.
@@ -64,12 +64,12 @@ pub(crate) enum Maker {
 }
 
 /// Returns the state of a schedule or of a database's own backups. etcd backups are handled separately.
-pub(crate) fn maker(object: &Object) -> Option<Maker> {
+pub(crate) fn maker(object: &Object) -> Option<BackupState> {
     let root = object.root;
     if let Some(database) = database(object) {
         let mut fields = database.section.iter().chain(database.schedules);
         let is_told = fields.any(|field| root.at(field).is_some());
-        return is_told.then_some(Maker::Active);
+        return is_told.then_some(BackupState::Active);
     }
     let is_cluster = object.group() == "provisioning.cattle.io";
     let product = product(object).filter(|_| !is_cluster && !is_destination(object))?;
@@ -77,8 +77,8 @@ pub(crate) fn maker(object: &Object) -> Option<Maker> {
         .at(product.paused)
         .filter(|_| !product.paused.is_empty());
     Some(match switch.and_then(Node::as_bool) {
-        Some(true) => Maker::Suspended,
-        _ => Maker::Active,
+        Some(true) => BackupState::Suspended,
+        _ => BackupState::Active,
     })
 }
 

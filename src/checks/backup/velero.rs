@@ -80,7 +80,7 @@ impl Schedule<'_> {
     }
 
     /// Whether the schedule selects objects with one of these label sets.
-    pub(super) fn chooses(&self, labels: &[Option<Node>]) -> bool {
+    pub(super) fn selects(&self, labels: &[Option<Node>]) -> bool {
         let matches = |selector: &Selector| {
             labels.iter().any(|labels| {
                 selector.matches(|key| labels.and_then(|labels| labels.get(key)).map(Node::text))

@@ -4,7 +4,7 @@ use super::velero::{self, Servers};
 use crate::checks::references::missing::missing;
 use crate::finding::{Confidence, Severity};
 use crate::manifest::ObjectSet;
-use crate::manifest::graph::{Wanted, shares};
+use crate::manifest::graph::{ObjectRef, shares};
 use crate::rule::{Anchor, SetContext};
 
 /// The kind that defines a backup target.
@@ -22,7 +22,7 @@ pub(crate) fn check(context: &SetContext) {
         match schedule.template.get("storageLocation") {
             Some(node) => {
                 let name = node.text();
-                let wanted = Wanted::new((LOCATION.0, LOCATION.1), namespace, &name);
+                let wanted = ObjectRef::new((LOCATION.0, LOCATION.1), namespace, &name);
                 missing(context, schedule.object, node, wanted);
             }
             None => {

@@ -116,7 +116,7 @@ fn is_lost(set: &ObjectSet, coverage: &Coverage, schedule: &Schedule, volume: &V
         .any(|word| matches!(word, "cache" | "tmp" | "scratch"));
     namespace.is_some()
         && schedule.takes(namespace)
-        && schedule.chooses(&[labels])
+        && schedule.selects(&[labels])
         && !is_annotated
         && !is_disposable
         && !by_other_schedule()

@@ -1,6 +1,6 @@
 //! Dependency cycles between platform components.
 
-use crate::checks::registry::way;
+use crate::checks::registry::labels;
 use crate::finding::{Confidence, Label, Severity};
 use crate::manifest::graph::{Dependency, DependencyCycle, Need, Step, StepKind};
 use crate::manifest::{Object, ObjectSet};
@@ -31,7 +31,7 @@ fn check_cycle<'t>(context: &SetContext<'_, 't>, circle: &DependencyCycle<'t>) -
         let steps = dependency.steps.iter().skip(usize::from(nth == 0));
         labels.extend(steps.map(|step| label(context, dependency, step)));
     }
-    let title = |index: usize| way::title(&context.objects[index]);
+    let title = |index: usize| labels::title(&context.objects[index]);
     if all.len() == 1 {
         // If an object depends directly on itself, the path ends at its name.
         let end = context.name_of(first.to);
@@ -83,22 +83,22 @@ fn mark<'t>(dependency: &Dependency<'t>, step: &Step<'t>) -> Anchor<'static, 't>
 
 fn label<'t>(set: &ObjectSet<'t>, dependency: &Dependency<'t>, step: &Step<'t>) -> Label {
     let end = step.end;
-    let object = way::title(&set.objects[end.object]);
+    let object = labels::title(&set.objects[end.object]);
     let words = match step.says {
         StepKind::Need => words(set, dependency),
         StepKind::Class => format!(
             "class provided by {}",
-            way::title(&set.objects[dependency.to])
+            labels::title(&set.objects[dependency.to])
         ),
-        StepKind::Way(via) => way::words(via, &object),
+        StepKind::Way(via) => labels::words(via, &object),
     };
     label_in(set, end.object, mark(dependency, step), words)
 }
 
 /// Describes a dependency for a label.
 fn words(set: &ObjectSet, dependency: &Dependency) -> String {
-    let from = way::title(&set.objects[dependency.from]);
-    let to = way::title(&set.objects[dependency.to]);
+    let from = labels::title(&set.objects[dependency.from]);
+    let to = labels::title(&set.objects[dependency.to]);
     match dependency.need {
         Need::Image => format!("{from} is pulled from {to}"),
         Need::Source | Need::Reads => format!("{from} is read from {to}"),
@@ -116,8 +116,8 @@ fn words(set: &ObjectSet, dependency: &Dependency) -> String {
 
 /// Suggests how to remove the cheapest dependency.
 fn help(set: &ObjectSet, cheapest: &Dependency) -> String {
-    let from = way::title(&set.objects[cheapest.from]);
-    let to = way::title(&set.objects[cheapest.to]);
+    let from = labels::title(&set.objects[cheapest.from]);
+    let to = labels::title(&set.objects[cheapest.to]);
     let way = match cheapest.need {
         Need::Image => format!("pull the image of {from} from an external registry"),
         Need::Source | Need::Reads => {

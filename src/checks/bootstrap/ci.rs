@@ -31,7 +31,7 @@ pub(super) fn part(object: &Object, workload: Option<Workload>) -> Option<Worklo
 }
 
 /// Whether an image in chart values is a runner or builder.
-pub(super) fn is_of_ci(image: Node) -> bool {
+pub(super) fn is_ci_image(image: Node) -> bool {
     let Some((_, path)) = image_of_values(image) else {
         return false;
     };

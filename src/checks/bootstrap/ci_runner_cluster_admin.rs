@@ -6,7 +6,7 @@ use rustc_hash::FxHashMap;
 
 use super::ci;
 use crate::checks::rbac::takeover::takeover;
-use crate::checks::registry::way::title;
+use crate::checks::registry::labels::title;
 use crate::finding::Severity;
 use crate::manifest::access::{self, Access};
 use crate::manifest::{ObjectSet, Release, Workload};

@@ -84,7 +84,7 @@ fn unused<'t>(set: &ObjectSet<'t>, pods: &[Option<Node<'t>>]) -> Option<Taint<'t
         words.any(|word| BUILDS.contains(&word))
     };
     let mut taints = taints(set).into_iter().filter(is_for_builds);
-    taints.find(|taint| pods.iter().flatten().all(|pod| taint.keeps_off(*pod)))
+    taints.find(|taint| pods.iter().flatten().all(|pod| taint.repels(*pod)))
 }
 
 fn beside_own_nodes<'t>(

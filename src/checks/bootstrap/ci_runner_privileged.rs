@@ -116,7 +116,7 @@ fn check_resource<'t>(context: &SetContext<'_, 't>, index: usize, object: &Objec
 fn check_values<'t>(context: &SetContext<'_, 't>, index: usize, release: &Release<'t>) {
     for containers in release.controllers() {
         let image = |container: &Node<'t>| container.get("image");
-        if !containers.iter().filter_map(image).any(ci::is_of_ci) {
+        if !containers.iter().filter_map(image).any(ci::is_ci_image) {
             continue;
         }
         for container in &containers {

@@ -3,7 +3,7 @@
 use rustc_hash::FxHashSet;
 
 use super::ci;
-use crate::checks::registry::way::title;
+use crate::checks::registry::labels::title;
 use crate::manifest::{ClusterRole, Object, Workload, WorkloadRole, host_of};
 use crate::rule::{SetContext, label_at_name};
 use crate::yaml::Node;
@@ -32,7 +32,7 @@ pub(crate) fn check(context: &SetContext) {
     let mut applications = ci::applications(context);
     applications.retain(|application| {
         let own = application.object.namespace.as_deref();
-        own.is_some_and(|own| !is_of_the_platform(own)) && !for_tools.contains(&own)
+        own.is_some_and(|own| !is_platform_namespace(own)) && !for_tools.contains(&own)
     });
     let mut told: Vec<&Object<'_>> = Vec::new();
     for &(index, role) in tools.into_iter().take(MAX_TOOLS) {
@@ -51,7 +51,7 @@ pub(crate) fn check(context: &SetContext) {
 }
 
 /// Namespaces in which the platform itself runs.
-fn is_of_the_platform(namespace: &str) -> bool {
+fn is_platform_namespace(namespace: &str) -> bool {
     namespace.starts_with("kube-")
         || namespace.ends_with("-system")
         || matches!(

@@ -5,7 +5,7 @@ mod kinds;
 use crate::checks::references::missing::missing;
 use crate::finding::{Confidence, Severity};
 use crate::manifest::Object;
-use crate::manifest::graph::{Link, Wanted, cycles};
+use crate::manifest::graph::{Link, ObjectRef, cycles};
 use crate::rule::{SetContext, label_in};
 use crate::yaml::Node;
 
@@ -56,7 +56,7 @@ fn waits<'t>(
         .named(kind, namespace.as_deref(), &name)
         .next();
     if found.is_none() {
-        let wanted = Wanted::new((kind.0, kind.1), namespace.as_deref(), &name);
+        let wanted = ObjectRef::new((kind.0, kind.1), namespace.as_deref(), &name);
         absent(context, index, node, wanted);
     }
     Some(DependsOn {
@@ -70,7 +70,7 @@ fn absent<'t>(
     context: &SetContext<'_, 't>,
     index: usize,
     node: Node<'t>,
-    wanted: Wanted,
+    wanted: ObjectRef,
 ) -> Option<()> {
     let found = missing(context, index, node, wanted)?;
     let mut others = context

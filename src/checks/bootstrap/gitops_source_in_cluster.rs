@@ -4,9 +4,9 @@ use std::borrow::Cow;
 
 use rustc_hash::{FxHashMap, FxHashSet};
 
-use crate::checks::registry::way::{title, words};
+use crate::checks::registry::labels::{title, words};
 use crate::finding::Severity;
-use crate::manifest::graph::Reached;
+use crate::manifest::graph::AddressIndex;
 use crate::manifest::{Address, Object, ObjectSet, Release, WorkloadRole, every, host_of};
 use crate::rule::{Diagnostic, SetContext, label_at_name, label_in};
 use crate::value::placeholder;
@@ -35,7 +35,7 @@ pub(crate) fn check(context: &SetContext) {
     if sources.is_empty() {
         return;
     }
-    let reached = Reached::of_all(context.graph());
+    let reached = AddressIndex::of_all(context.graph());
     for source in sources {
         let text = source.url.text();
         let namespace = context.objects[source.object].namespace.as_deref();

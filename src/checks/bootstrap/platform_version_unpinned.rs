@@ -21,7 +21,7 @@ pub(crate) fn check(context: &SetContext) {
             _ => continue,
         };
         for found in found {
-            found.told(context, index);
+            found.report(context, index);
         }
     }
     for (source, document) in &context.documents {
@@ -40,7 +40,7 @@ struct Unpinned<'t> {
 }
 
 impl<'t> Unpinned<'t> {
-    fn told(self, context: &SetContext<'_, 't>, index: usize) {
+    fn report(self, context: &SetContext<'_, 't>, index: usize) {
         context
             .report((index, self.mark), self.message)
             .case(self.case)
@@ -193,7 +193,7 @@ fn check_kustomization(context: &SetContext, source: SourceId, root: Node) {
     let items = lists
         .filter_map(|list| root.get(list))
         .flat_map(Node::items);
-    let unpinned = items.filter_map(|item| Some((item, moving(&item.as_str()?)?)));
+    let unpinned = items.filter_map(|item| Some((item, moving_revision(&item.as_str()?)?)));
     for (item, words) in unpinned {
         let site = Site::new(source, None, item);
         let message = format!(
@@ -210,7 +210,7 @@ const MOVING: &[&str] = &[
 ];
 
 /// Describes the moving revision of a URL; `None` if it is pinned or not a URL.
-fn moving(url: &str) -> Option<String> {
+fn moving_revision(url: &str) -> Option<String> {
     if placeholder::is_unknown(url) {
         return None;
     }
@@ -274,7 +274,7 @@ fn last_segment(url: &str) -> &str {
 
 #[cfg(test)]
 mod tests {
-    use super::{Version, moving, version};
+    use super::{Version, moving_revision, version};
 
     #[test]
     fn versions() {
@@ -330,7 +330,7 @@ mod tests {
             ("../base", false),
             ("https://example.com/deploy.yaml", false),
         ] {
-            assert_eq!(moving(url).is_some(), is_moving, "{url}");
+            assert_eq!(moving_revision(url).is_some(), is_moving, "{url}");
         }
     }
 }

@@ -1,6 +1,6 @@
 //! Admission webhooks whose outage blocks their own recovery.
 
-use crate::checks::registry::way::title;
+use crate::checks::registry::labels::title;
 use crate::checks::reliability::scale::scale;
 use crate::finding::{Confidence, Label, Severity};
 use crate::manifest::graph::{Graph, Webhook, webhooks};
@@ -30,7 +30,7 @@ fn evaluate<'t>(context: &SetContext<'_, 't>, webhook: &Webhook<'t>) -> Option<(
         .filter(|namespace| !namespace.is_empty() && !placeholder::is_unknown(namespace))?;
     let servers = servers(graph, &namespace, &service);
     let takes_itself = webhook.selects_namespace(graph, &namespace) == Some(true)
-        && chooses_pods_of(webhook, &servers);
+        && selects_pods_of(webhook, &servers);
     if takes_itself {
         let name = &context.objects[webhook.configuration].name;
         let message =
@@ -81,7 +81,7 @@ fn servers<'s, 't>(graph: Graph<'s, 't>, namespace: &str, service: &str) -> Vec<
 
 /// Whether the webhook intercepts its own pods. For servers outside the set, this is known only without a label
 /// selector.
-fn chooses_pods_of(webhook: &Webhook, servers: &[Workload]) -> bool {
+fn selects_pods_of(webhook: &Webhook, servers: &[Workload]) -> bool {
     webhook.node.get("objectSelector").is_none()
         || servers.iter().any(|server| webhook.selects_labels(*server))
 }

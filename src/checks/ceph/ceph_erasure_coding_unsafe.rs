@@ -13,7 +13,7 @@ pub(crate) fn check(context: &SetContext) {
             if let Some(coded) = pool.spec.get("erasureCoded") {
                 let cluster = cluster_of(context, &clusters, index);
                 let sites = cluster.and_then(|(_, cluster)| stretch_setting(cluster));
-                coding(context, index, &pool, coded, sites.is_some());
+                check_chunks(context, index, &pool, coded, sites.is_some());
             }
         }
         if object.is("storage.k8s.io", "StorageClass") {
@@ -22,7 +22,7 @@ pub(crate) fn check(context: &SetContext) {
     }
 }
 
-fn coding(
+fn check_chunks(
     context: &SetContext,
     index: usize,
     pool: &Pool,

@@ -69,7 +69,11 @@ fn hosts<'t>(set: &ObjectSet<'t>, cluster: &Resource<'t>) -> Option<(i64, Node<'
     }
     if let Some(sets) = storage.get("storageClassDeviceSets") {
         // At most one disk per host.
-        let count = |set: Node<'t>| is_apart(set).then(|| set.int_at("/count")).flatten();
+        let count = |set: Node<'t>| {
+            has_separate_hosts(set)
+                .then(|| set.int_at("/count"))
+                .flatten()
+        };
         let mut total = 0i64;
         for set in sets.items() {
             total = total.saturating_add(count(set)?);
@@ -81,7 +85,7 @@ fn hosts<'t>(set: &ObjectSet<'t>, cluster: &Resource<'t>) -> Option<(i64, Node<'
 }
 
 /// Whether each disk of a device set is on a different host.
-fn is_apart(set: Node) -> bool {
+fn has_separate_hosts(set: Node) -> bool {
     let mut constraints = set.items_at("/placement/topologySpreadConstraints");
     constraints.any(|constraint| {
         let is = |key: &str, value: &str| constraint.get(key).is_some_and(|it| it.text() == value);

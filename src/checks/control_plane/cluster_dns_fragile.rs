@@ -30,7 +30,7 @@ pub(crate) fn check(context: &SetContext) {
     let servers = servers
         .into_iter()
         .filter_map(|index| graph.workload(index));
-    for server in servers.filter(|server| is_of_the_cluster(*server)) {
+    for server in servers.filter(|server| is_cluster_dns(*server)) {
         evaluate(context, &scaled, server);
     }
 }
@@ -76,7 +76,7 @@ const ONE_POD: &str = "runs the cluster DNS with a single replica";
 const EVICTED: &str = "runs the cluster DNS without a priority class";
 
 /// Whether this is the cluster DNS. Servers for external zones have other labels and names.
-fn is_of_the_cluster(server: Workload) -> bool {
+fn is_cluster_dns(server: Workload) -> bool {
     let object = server.object;
     let label = object.root.at("/spec/template/metadata/labels/k8s-app");
     let is_named = matches!(&*object.name, "coredns" | "kube-dns" | "rke2-coredns");

@@ -1,13 +1,13 @@
 //! Unsupported Kubernetes versions.
 
-use super::versions::{Part, end_of_life, wanted};
+use super::versions::{Part, configured_versions, end_of_life};
 use crate::rule::SetContext;
 use crate::value::Date;
 
 pub(crate) fn check(context: &SetContext) {
     let today = context.params.text("today").and_then(Date::parse);
     let today = today.unwrap_or_else(Date::today);
-    for one in wanted(context) {
+    for one in configured_versions(context) {
         let end = end_of_life(one.version);
         let Some((day, _)) = end.filter(|(_, end)| *end < today) else {
             continue;

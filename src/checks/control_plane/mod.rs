@@ -42,4 +42,4 @@ mod versions;
 
 pub(crate) use members::{Unit, control_planes};
 pub(crate) use taints::{Taint, taints};
-pub(crate) use versions::wanted;
+pub(crate) use versions::configured_versions;

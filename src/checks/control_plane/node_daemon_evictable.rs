@@ -69,7 +69,7 @@ fn evaluate<'t>(
         let object = &daemon.object;
         let message = format!("{object} provides {what} but does not tolerate all taints");
         let mut taints = taints.iter().take(MAX_TAINTS);
-        let missed = taints.find(|taint| taint.keeps_off(pod));
+        let missed = taints.find(|taint| taint.repels(pod));
         let label = missed.map(|taint| taint.spot.label("taint set here"));
         case("toleration", lacks("tolerations"), message).labels(label);
     }

@@ -28,7 +28,7 @@ pub(crate) fn check(context: &SetContext) {
         if let Some(name) = workload.pod.spec.get("runtimeClassName")
             && let Some(class) = by_name.get(&name.text())
         {
-            defeated(context, *class, workload);
+            check_isolation(context, *class, workload);
         }
     }
 }
@@ -63,7 +63,7 @@ fn unscheduled(context: &SetContext, index: usize, class: &Object) {
     }
 }
 
-fn defeated(context: &SetContext, class: usize, workload: Workload) {
+fn check_isolation(context: &SetContext, class: usize, workload: Workload) {
     let pod = workload.pod.spec;
     let host = ["hostNetwork", "hostPID", "hostIPC"].into_iter();
     let host = host.filter_map(|field| pod.flag_at(field, true));

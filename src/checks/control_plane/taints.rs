@@ -81,7 +81,7 @@ impl<'t> Taint<'t> {
     }
 
     /// Whether it keeps a pod off its nodes.
-    pub(crate) fn keeps_off(&self, pod: Node) -> bool {
+    pub(crate) fn repels(&self, pod: Node) -> bool {
         self.effect != "PreferNoSchedule" && !self.is_tolerated_by(pod)
     }
 

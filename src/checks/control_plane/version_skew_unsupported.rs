@@ -4,23 +4,23 @@ use std::borrow::Cow;
 
 use rustc_hash::FxHashMap;
 
-use super::versions::{ConfiguredVersion, Part, of_groups, wanted};
+use super::versions::{ConfiguredVersion, Part, configured_versions, of_groups};
 use crate::rule::SetContext;
 use crate::span::SourceId;
 
 /// Returns how many minor versions a kubelet can lag: three since Kubernetes 1.28 (KEP-3935), two before.
-fn most_behind(control_plane: u16) -> u16 {
+fn max_skew(control_plane: u16) -> u16 {
     if control_plane >= 28 { 3 } else { 2 }
 }
 
 pub(crate) fn check(context: &SetContext) {
-    let all = wanted(context);
+    let all = configured_versions(context);
     let mut planes = FxHashMap::default();
     for plane in all.iter().filter(|one| one.part == Part::ControlPlane) {
-        planes.entry(whose(plane)).or_insert(plane);
+        planes.entry(cluster_key(plane)).or_insert(plane);
     }
     for nodes in all.iter().filter(|one| one.part == Part::Nodes) {
-        if let Some(plane) = planes.get(&whose(nodes)) {
+        if let Some(plane) = planes.get(&cluster_key(nodes)) {
             evaluate(context, plane, nodes);
         }
     }
@@ -30,7 +30,7 @@ pub(crate) fn check(context: &SetContext) {
 }
 
 /// Returns the key that links nodes to their control plane: the cluster name or the machine's configuration.
-fn whose<'t>(one: &ConfiguredVersion<'t>) -> (Option<Cow<'t, str>>, Option<SourceId>) {
+fn cluster_key<'t>(one: &ConfiguredVersion<'t>) -> (Option<Cow<'t, str>>, Option<SourceId>) {
     let source = one.spot.source;
     (one.cluster.clone(), one.cluster.is_none().then_some(source))
 }
@@ -42,7 +42,7 @@ fn evaluate(context: &SetContext, plane: &ConfiguredVersion, nodes: &ConfiguredV
             "newer",
             format!("node version `{own}` is newer than control plane version `{main}`"),
         )
-    } else if main.minor - own.minor > most_behind(main.minor) {
+    } else if main.minor - own.minor > max_skew(main.minor) {
         (
             "older",
             format!(

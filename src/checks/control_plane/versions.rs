@@ -45,7 +45,7 @@ pub(super) fn end_of_life(version: Version) -> Option<(&'static str, Date)> {
 const PLACES: &[Field<Part>] = table!("cluster-versions");
 
 /// Returns every configured version, in set order.
-pub(crate) fn wanted<'t>(set: &ObjectSet<'t>) -> Vec<ConfiguredVersion<'t>> {
+pub(crate) fn configured_versions<'t>(set: &ObjectSet<'t>) -> Vec<ConfiguredVersion<'t>> {
     let mut found = Vec::new();
     let planes = planes(set);
     for (index, object) in set.indexed() {

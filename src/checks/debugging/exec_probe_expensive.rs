@@ -46,7 +46,7 @@ fn evaluate<'t>(context: &ContainerContext<'_, 't>, probe: Node<'t>) -> Option<(
             format!("{number} seconds")
         }
     };
-    let program = heavy(&command);
+    let program = large_program(&command);
     if let Some(program) = program.filter(|_| timeout < 5 || period < 10) {
         let message = format!(
             "container `{name}` probes with `{program}` every {period}s, timeout {timeout}s"
@@ -70,7 +70,7 @@ fn evaluate<'t>(context: &ContainerContext<'_, 't>, probe: Node<'t>) -> Option<(
 }
 
 /// The large program that the command begins with.
-fn heavy(command: &Command) -> Option<String> {
+fn large_program(command: &Command) -> Option<String> {
     let first = match command {
         Command::Program(words) => words.first()?.text().into_owned(),
         Command::Script(script) => {

@@ -167,15 +167,15 @@ fn on_node<'c>(context: &'c WorkloadContext, container: Container) -> Option<Dia
         let name = mount.get("name")?.text();
         let volume = context.pod.volume(&name)?;
         let host = volume.at("/hostPath/path")?;
-        let folder = path::clean(&host.text());
+        let directory = path::clean(&host.text());
         if is_read_only(&mount)
-            || folder == "/var/log"
-            || !path::is_at_or_below(&folder, "/var/log")
+            || directory == "/var/log"
+            || !path::is_at_or_below(&directory, "/var/log")
         {
             return None;
         }
         let name = container.name();
-        let message = format!("container `{name}` logs to `{folder}` on its node");
+        let message = format!("container `{name}` logs to `{directory}` on its node");
         Some(
             context
                 .report(mount.get("mountPath")?, message)

@@ -2,7 +2,7 @@
 
 use std::borrow::Cow;
 
-use crate::manifest::graph::Wanted;
+use crate::manifest::graph::ObjectRef;
 use crate::manifest::{ObjectSet, Workload};
 use crate::yaml::Node;
 
@@ -46,7 +46,7 @@ pub(super) fn is_fixed(
     namespace: Option<&str>,
     name: &str,
 ) -> bool {
-    let wanted = Wanted {
+    let wanted = ObjectRef {
         group: "",
         kind,
         namespace,

@@ -15,7 +15,7 @@ const KUBERNETES: &str = "Kubernetes";
 const MAX_MESSAGE: usize = 90;
 
 /// An object with a deprecated or removed API, and the target versions.
-pub(super) struct Ending<'s, 't> {
+pub(super) struct OutdatedApi<'s, 't> {
     pub(super) object: &'s Object<'t>,
     pub(super) end: &'static Lifecycle,
     /// The oldest target version; `None` for the API of an operator.
@@ -23,7 +23,7 @@ pub(super) struct Ending<'s, 't> {
     newest: Option<Version>,
 }
 
-impl<'s, 't> Ending<'s, 't> {
+impl<'s, 't> OutdatedApi<'s, 't> {
     /// Returns `None` if the API is current, or if a CRD serves it.
     pub(super) fn of(context: &ObjectContext<'s, 't>) -> Option<Self> {
         let object = context.object;

@@ -1,12 +1,12 @@
 //! Objects of APIs that are deprecated but still served.
 
-use super::api::{Ending, mark, name};
+use super::api::{OutdatedApi, mark, name};
 use crate::rule::ObjectContext;
 
 pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     by_definition(context);
-    let is_meant = |ending: &Ending| ending.is_deprecated() || ending.is_removed();
-    let ending = Ending::of(context).filter(is_meant)?;
+    let is_meant = |ending: &OutdatedApi| ending.is_deprecated() || ending.is_removed();
+    let ending = OutdatedApi::of(context).filter(is_meant)?;
     let is_removed = ending.is_removed();
     let since = ending.end.deprecated?;
     // Migration is impossible until the oldest target version serves a replacement.

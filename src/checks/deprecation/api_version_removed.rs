@@ -1,11 +1,11 @@
 //! Objects of APIs that the newest version no longer serves.
 
-use super::api::{Ending, mark};
+use super::api::{OutdatedApi, mark};
 use crate::manifest::Object;
 use crate::rule::ObjectContext;
 
 pub(crate) fn check(context: &ObjectContext) -> Option<()> {
-    let ending = Ending::of(context).filter(Ending::is_removed)?;
+    let ending = OutdatedApi::of(context).filter(OutdatedApi::is_removed)?;
     let removed = ending.end.removed?;
     let message = ending.message(&format!("was removed in {} {removed}", ending.end.server));
     // seaworthy itself renders charts with the API versions of a real cluster.

@@ -1,6 +1,6 @@
 //! Well-known default passwords in charts.
 
-use super::version_label::is_of_helm;
+use super::version_label::is_helm_output;
 use crate::checks::secrets::names;
 use crate::rule::{Anchor, ObjectContext};
 use crate::yaml::base64;
@@ -35,7 +35,7 @@ const KNOWN: &[&str] = &[
 
 pub(crate) fn check(context: &ObjectContext) {
     let secret = context.object;
-    if !is_of_helm(secret) {
+    if !is_helm_output(secret) {
         return;
     }
     for (field, is_encoded) in [("data", true), ("stringData", false)] {

@@ -1,12 +1,12 @@
 //! Version labels in immutable fields.
 
-use super::version_label::{is_of_helm, unstable};
+use super::version_label::{is_helm_output, unstable};
 use crate::rule::ObjectContext;
 use crate::yaml::Node;
 
 pub(crate) fn check(context: &ObjectContext) {
     let object = context.object;
-    if !is_of_helm(object) {
+    if !is_helm_output(object) {
         return;
     }
     let root = context.node;

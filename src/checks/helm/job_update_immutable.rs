@@ -1,6 +1,6 @@
 //! Jobs whose immutable template changes with each chart version.
 
-use super::version_label::{is_of_helm, unstable};
+use super::version_label::{is_helm_output, unstable};
 use crate::rule::{ObjectContext, label_of};
 use crate::value::placeholder;
 
@@ -16,7 +16,7 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     let spec = context.node.get("spec");
     let is_removed = spec.is_some_and(|spec| spec.get("ttlSecondsAfterFinished").is_some());
     let name = context.node.at("/metadata/name")?;
-    if !is_of_helm(object) || is_hook || is_replaced || is_removed {
+    if !is_helm_output(object) || is_hook || is_replaced || is_removed {
         return None;
     }
     let entries = |pointer| context.node.entries_at(pointer);

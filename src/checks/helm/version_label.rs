@@ -10,7 +10,7 @@ use crate::yaml::Node;
 const CHART: &[&str] = &["helm.sh/chart", "chart", "app.kubernetes.io/chart"];
 
 /// Whether a source comment or label shows that Helm rendered the object.
-pub(super) fn is_of_helm(object: &Object) -> bool {
+pub(super) fn is_helm_output(object: &Object) -> bool {
     let is_managed = label(object, "app.kubernetes.io/managed-by").or(label(object, "heritage"));
     object.template.is_some()
         || label(object, "helm.sh/chart").is_some()

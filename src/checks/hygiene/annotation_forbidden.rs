@@ -1,6 +1,6 @@
 //! Annotations that the parameters forbid.
 
-use super::wanted::KeyPattern;
+use super::key_pattern::KeyPattern;
 use crate::rule::{Anchor, ObjectContext};
 use crate::value::{glob, placeholder};
 use crate::yaml::Node;

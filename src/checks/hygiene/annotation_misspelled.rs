@@ -13,7 +13,7 @@ pub(crate) fn check(context: &ObjectContext) {
 }
 
 fn key_of<'c>(context: &'c ObjectContext, annotation: Node, key: &str) -> Option<Diagnostic<'c>> {
-    let near = meant(key)?;
+    let near = closest_known(key)?;
     let message = format!("annotation `{key}` looks misspelled");
     Some(
         context
@@ -25,7 +25,7 @@ fn key_of<'c>(context: &'c ObjectContext, annotation: Node, key: &str) -> Option
 }
 
 /// Returns the known key that is closest to an unknown key.
-fn meant(key: &str) -> Option<String> {
+fn closest_known(key: &str) -> Option<String> {
     let (prefix, name) = key.split_once('/')?;
     if let Some((_, names)) = KNOWN.iter().find(|(known, _)| *known == prefix) {
         if names.contains(&name) {

@@ -1,6 +1,6 @@
 //! Kinds that the parameters forbid.
 
-use super::wanted::is_of_kind;
+use super::key_pattern::is_of_kind;
 use crate::rule::ObjectContext;
 
 pub(crate) fn check(context: &ObjectContext) {

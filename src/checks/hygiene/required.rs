@@ -1,6 +1,6 @@
 //! Shared checks for required labels and annotations.
 
-use super::wanted::KeyPattern;
+use super::key_pattern::KeyPattern;
 use crate::rule::{Anchor, Diagnostic, ObjectContext};
 use crate::yaml::Node;
 

@@ -1,7 +1,7 @@
 //! Alerts whose receivers all run in the cluster.
 
 use super::alerting::configurations;
-use super::inside::InClusterHosts;
+use super::in_cluster::InClusterHosts;
 use crate::rule::SetContext;
 
 pub(crate) fn check(context: &SetContext) {

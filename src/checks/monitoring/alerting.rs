@@ -91,7 +91,7 @@ pub(crate) fn configurations<'t>(set: &ObjectSet<'t>) -> Vec<Alerting<'t>> {
                         && object
                             .root
                             .get("data")
-                            .is_some_and(|data| data.holds(value.id()));
+                            .is_some_and(|data| data.contains(value.id()));
                     found.extend(in_text(index, of_file, value, is_encoded));
                 }
             }

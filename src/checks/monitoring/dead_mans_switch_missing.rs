@@ -1,7 +1,7 @@
 //! Monitoring without an external heartbeat.
 
 use super::alerting::{Alerting, Origin, configurations};
-use super::inside::InClusterHosts;
+use super::in_cluster::InClusterHosts;
 use crate::manifest::ObjectSet;
 use crate::rule::{Anchor, Diagnostic, SetContext};
 use crate::value::duration;

@@ -4,7 +4,7 @@ pub(super) mod alert_receiver_in_cluster;
 pub(super) mod alert_receiver_missing;
 mod alerting;
 pub(super) mod dead_mans_switch_missing;
-mod inside;
+mod in_cluster;
 pub(super) mod metrics_export_missing;
 pub(super) mod metrics_port_not_scraped;
 pub(super) mod monitor_not_selected;

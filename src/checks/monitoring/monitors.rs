@@ -96,7 +96,7 @@ impl<'s, 't> Monitor<'s, 't> {
     }
 
     /// Whether it searches a namespace. An unknown namespace might match.
-    pub(super) fn looks_into(&self, namespace: Option<&str>) -> bool {
+    pub(super) fn searches(&self, namespace: Option<&str>) -> bool {
         match &self.namespaces {
             Namespaces::Any => true,
             Namespaces::Own => shares(self.object.namespace.as_deref(), namespace),
@@ -169,7 +169,7 @@ impl<'s, 't> Targets<'s, 't> {
             ScrapeKind::Pods => &self.all[1],
         };
         let all = all.iter().take(MAX_COMPARED).copied();
-        all.filter(|&index| monitor.looks_into(self.set.objects[index].namespace.as_deref()))
+        all.filter(|&index| monitor.searches(self.set.objects[index].namespace.as_deref()))
     }
 
     /// Returns the objects that a monitor selects.
@@ -185,7 +185,7 @@ impl<'s, 't> Targets<'s, 't> {
         let candidates = asked.min_by_key(|list| list.len()).unwrap_or(all);
         let is_selected = |index: &&usize| {
             let labels = self.labels(monitor.scraped, **index);
-            monitor.looks_into(self.set.objects[**index].namespace.as_deref())
+            monitor.searches(self.set.objects[**index].namespace.as_deref())
                 && monitor
                     .selector
                     .matches(|key| labels.and_then(|labels| labels.get(key)).map(Node::text))

@@ -14,7 +14,7 @@ pub(super) const GROUP: &str = "cilium.io";
 pub(super) const CLUSTERWIDE: &str = "CiliumClusterwideNetworkPolicy";
 
 /// Returns the specs of the Cilium policies that might select a workload's pods.
-pub(super) fn choosing<'s, 't>(
+pub(super) fn selecting_specs<'s, 't>(
     graph: Graph<'s, 't>,
     namespace: Option<&'s str>,
     workload: Workload<'s, 't>,
@@ -23,12 +23,16 @@ pub(super) fn choosing<'s, 't>(
     let of_cluster = graph.of_kind((GROUP, CLUSTERWIDE), None);
     let policies = of_namespace.chain(of_cluster).take(MAX_COMPARED);
     let specs = policies.flat_map(|(_, object)| specs(object));
-    specs.filter(move |spec| chooses(*spec, workload))
+    specs.filter(move |spec| selects(*spec, workload))
 }
 
 /// Whether a policy might select all pods of a namespace.
 pub(super) fn may_hold_everywhere(policy: &Object) -> bool {
-    let closes = |spec: &Node| ["ingress", "egress"].iter().any(|way| holds(*spec, way));
+    let closes = |spec: &Node| {
+        ["ingress", "egress"]
+            .iter()
+            .any(|way| restricts(*spec, way))
+    };
     specs(policy).filter(closes).any(|spec| {
         let selector = spec.get("endpointSelector");
         let selector = selector.map(|selector| Selector::new(Some(selector)));
@@ -44,13 +48,13 @@ fn specs<'t>(policy: &Object<'t>) -> impl Iterator<Item = Node<'t>> + use<'t> {
 }
 
 /// Whether a spec restricts `ingress` or `egress`: it has that list, even if empty, and keeps default deny.
-pub(super) fn holds(spec: Node, way: &str) -> bool {
+pub(super) fn restricts(spec: Node, way: &str) -> bool {
     let denies = spec.get("enableDefaultDeny").and_then(|ways| ways.get(way));
     denies.and_then(Node::as_bool) != Some(false)
         && (spec.get(way).is_some() || spec.get(&format!("{way}Deny")).is_some())
 }
 
-fn chooses(spec: Node, workload: Workload) -> bool {
+fn selects(spec: Node, workload: Workload) -> bool {
     let Some(selector) = spec.get("endpointSelector") else {
         return false;
     };

@@ -146,7 +146,7 @@ fn host_ports(context: &SetContext) {
             let earlier = claims.entry((port, protocol)).or_default();
             let rival = earlier.iter().find(|(other, place)| {
                 let other = context.workload(*other);
-                other.is_some_and(|other| meet(workload, node, other, *place))
+                other.is_some_and(|other| share_node(workload, node, other, *place))
             });
             if let Some(&rival) = rival {
                 check_port(context, port, rival, (workload.index, node));
@@ -175,7 +175,7 @@ fn ports_of<'t>(workload: Workload<'_, 't>) -> Vec<(i64, Cow<'t, str>, Node<'t>)
 }
 
 /// Whether pods of both workloads need the port on the same node.
-fn meet<'t>(
+fn share_node<'t>(
     one: Workload<'_, 't>,
     node: Node<'t>,
     other: Workload<'_, 't>,
@@ -196,11 +196,11 @@ fn meet<'t>(
     one.index != other.index
         && (is_on_every_node(one) || is_on_every_node(other))
         && where_to(one) == where_to(other)
-        && !is_apart(one, node, other, place)
+        && !has_other_address(one, node, other, place)
 }
 
 /// Whether the two listen on different addresses of the node.
-fn is_apart<'t>(
+fn has_other_address<'t>(
     one: Workload<'_, 't>,
     node: Node<'t>,
     other: Workload<'_, 't>,
@@ -211,7 +211,7 @@ fn is_apart<'t>(
         let ports = containers.filter_map(|container| container.node.get("ports"));
         let port = ports
             .flat_map(Node::items)
-            .find(|port| port.holds(node.id()))?;
+            .find(|port| port.contains(node.id()))?;
         port.text_at("hostIP")
     };
     let (one, other) = (address(one, node), address(other, place));

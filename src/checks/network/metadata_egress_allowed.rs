@@ -12,7 +12,7 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     let spec = context
         .node
         .get("spec")
-        .filter(|spec| policy::holds(*spec, Direction::Egress))?;
+        .filter(|spec| policy::restricts(*spec, Direction::Egress))?;
     let object = context.object;
     for rule in policy::rules(spec, Direction::Egress) {
         let is_closed = rule
@@ -25,8 +25,8 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
             };
             let excepted: Vec<_> = block.items_at("except").map(Node::text).collect();
             let is_open = |address: &&&str| {
-                holds(&cidr.text(), address)
-                    && !excepted.iter().any(|except| holds(except, address))
+                contains(&cidr.text(), address)
+                    && !excepted.iter().any(|except| contains(except, address))
             };
             if let Some(address) = ADDRESSES.iter().find(is_open) {
                 let message = format!("{object} allows egress to the metadata address `{address}`");
@@ -43,7 +43,7 @@ fn is_http(port: Node) -> bool {
 }
 
 /// Whether a range contains an address.
-fn holds(cidr: &str, address: &str) -> bool {
+fn contains(cidr: &str, address: &str) -> bool {
     let both = Cidr::parse(cidr).zip(Cidr::parse(address));
     both.is_some_and(|(cidr, address)| cidr.contains(&address))
 }

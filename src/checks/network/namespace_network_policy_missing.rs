@@ -44,7 +44,7 @@ fn denies_by_default(object: &Object) -> bool {
     let Some(spec) = object.root.get("spec") else {
         return false;
     };
-    policy::holds(spec, Direction::Ingress)
+    policy::restricts(spec, Direction::Ingress)
         && policy::rules(spec, Direction::Ingress).next().is_none()
         && policy::selector(object).is_some_and(|selector| selector.keys().next().is_none())
 }

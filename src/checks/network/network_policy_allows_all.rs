@@ -16,7 +16,7 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
         context.report(place, message).case("unsaid");
     }
     for direction in [Direction::Ingress, Direction::Egress] {
-        if !policy::holds(spec, direction) {
+        if !policy::restricts(spec, direction) {
             continue;
         }
         let open = policy::rules(spec, direction).find_map(|rule| opening(rule, direction));

@@ -18,7 +18,7 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     let object = context.object;
     let is_allowed =
         || policy::rules(spec, Direction::Egress).any(|rule| allows(rule, context.object));
-    if !policy::holds(spec, Direction::Egress) || is_allowed() || is_complemented(context) {
+    if !policy::restricts(spec, Direction::Egress) || is_allowed() || is_complemented(context) {
         return None;
     }
     let tcp = policy::rules(spec, Direction::Egress).find_map(tcp_only);
@@ -134,5 +134,5 @@ fn overlaps(
     let mut asked = other.equalities();
     let is_wider = asked.all(|pair| own.equalities().any(|own| own == pair));
     let mut pods = context.graph().chosen(own, namespace).take(MAX_COMPARED);
-    is_wider || pods.any(|workload| policy::chooses(other, workload))
+    is_wider || pods.any(|workload| policy::selects(other, workload))
 }

@@ -20,13 +20,13 @@ pub(crate) fn check(context: &WorkloadContext) {
     if of_others.into_iter().any(has_other) {
         return;
     }
-    let of_cilium: Vec<_> = cilium::choosing(graph, namespace, workload).collect();
+    let of_cilium: Vec<_> = cilium::selecting_specs(graph, namespace, workload).collect();
     let policies = graph
         .of_kind(("networking.k8s.io", "NetworkPolicy"), namespace)
         .take(MAX_COMPARED);
     let choosing: Vec<_> = policies
         .filter(|(_, object)| {
-            policy::selector(object).is_none_or(|one| policy::chooses(&one, workload))
+            policy::selector(object).is_none_or(|one| policy::selects(&one, workload))
         })
         .filter_map(|(_, object)| object.root.get("spec"))
         .collect();
@@ -34,8 +34,10 @@ pub(crate) fn check(context: &WorkloadContext) {
     for direction in [Direction::Ingress, Direction::Egress] {
         let is_wanted = wanted.contains(&direction.fields().0);
         let (rules, _) = direction.fields();
-        let is_held = choosing.iter().any(|spec| policy::holds(*spec, direction))
-            || of_cilium.iter().any(|spec| cilium::holds(*spec, rules));
+        let is_held = choosing
+            .iter()
+            .any(|spec| policy::restricts(*spec, direction))
+            || of_cilium.iter().any(|spec| cilium::restricts(*spec, rules));
         if !is_wanted || is_held {
             continue;
         }

@@ -34,7 +34,7 @@ impl Direction {
 ///
 /// Without `policyTypes`, it applies to ingress, and also to egress if it has egress rules (`SetDefaults_NetworkPolicy`
 /// in the API server).
-pub(super) fn holds(spec: Node, direction: Direction) -> bool {
+pub(super) fn restricts(spec: Node, direction: Direction) -> bool {
     let types = spec.get("policyTypes").filter(|types| !types.is_empty());
     match types {
         Some(types) => types.items().any(|one| one.text() == direction.name()),
@@ -63,7 +63,7 @@ pub(super) fn selector<'t>(policy: &Object<'t>) -> Option<Selector<'t>> {
 }
 
 /// Whether a selector matches a workload's pods.
-pub(super) fn chooses(selector: &Selector, workload: Workload) -> bool {
+pub(super) fn selects(selector: &Selector, workload: Workload) -> bool {
     let labels = workload.pod.labels();
     selector.matches(|key| labels?.get(key).map(Node::text))
 }

@@ -86,7 +86,7 @@ pub(super) fn is_cluster_scoped(group: &str, name: &str) -> bool {
 }
 
 /// Returns the resource that matches a singular or a kind name.
-pub(super) fn meant(group: &str, written: &str) -> Option<&'static str> {
+pub(super) fn closest_known(group: &str, written: &str) -> Option<&'static str> {
     let mut all = resources().iter().filter(|it| it.group == group);
     let meant = all.find(|it| {
         [&*it.name, it.kind]

@@ -62,7 +62,7 @@ enum BroadSubject {
 
 impl BroadSubject {
     fn of(subject: Node) -> Option<Self> {
-        let (kind, name) = access::who(subject);
+        let (kind, name) = access::kind_and_name(subject);
         match (&*kind, &*name) {
             ("User", "system:anonymous") | ("Group", "system:unauthenticated") => {
                 Some(Self::Anonymous)

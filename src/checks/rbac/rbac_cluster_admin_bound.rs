@@ -124,13 +124,13 @@ const DEPLOYERS: [&str; 5] = [
 
 /// Whether the subject is a person or a GitOps controller.
 fn is_operator(subject: Node) -> bool {
-    let (kind, name) = access::who(subject);
+    let (kind, name) = access::kind_and_name(subject);
     kind != "ServiceAccount" || DEPLOYERS.iter().any(|deployer| name.ends_with(deployer))
 }
 
 /// Describes a subject that covers many users or pods.
 fn broad_subject_name(subject: Node) -> Option<String> {
-    let (kind, name) = access::who(subject);
+    let (kind, name) = access::kind_and_name(subject);
     match (&*kind, &*name) {
         ("ServiceAccount", "default") => {
             let namespace = subject.text_or_empty("namespace");

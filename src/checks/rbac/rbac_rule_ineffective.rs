@@ -153,7 +153,7 @@ impl<'t> Rule<'t> {
                 let mut meant = self
                     .groups
                     .iter()
-                    .filter_map(|group| built_in::meant(&group.text(), name));
+                    .filter_map(|group| built_in::closest_known(&group.text(), name));
                 let meant = meant.next()?;
                 let message = format!(
                     "{} lists the unknown resource `{name}`; did you mean `{meant}`?",

@@ -82,7 +82,7 @@ impl<'t> Reach<'t> {
     }
 
     /// Returns a label for each step from the account to the takeover.
-    pub(super) fn way(&self, power: &Takeover<'t>) -> Vec<Label> {
+    pub(super) fn path_labels(&self, power: &Takeover<'t>) -> Vec<Label> {
         let mut way = power.steps.clone();
         let mut next = power.next;
         while let Some(power) = next

@@ -37,7 +37,7 @@ fn evaluate<'t>(
         Anchor::missing(workload.pod.spec, "serviceAccountName"),
         Anchor::Value,
     );
-    let labels = reach.way(power);
+    let labels = reach.path_labels(power);
     context.report(mark, message).case(power.case).path(labels);
     Some(())
 }

@@ -4,7 +4,7 @@ use super::missing::missing;
 use super::{MAX_COMPARED, MAX_PER_NAME};
 use crate::finding::{Confidence, Severity};
 use crate::manifest::Object;
-use crate::manifest::graph::Wanted;
+use crate::manifest::graph::ObjectRef;
 use crate::rule::{ObjectContext, label_in};
 use crate::value::placeholder;
 use crate::yaml::Node;
@@ -29,7 +29,7 @@ pub(crate) fn check(context: &ObjectContext) {
 
 fn class(context: &ObjectContext) -> Option<()> {
     let node = context.node.at("/spec/gatewayClassName")?;
-    let wanted = Wanted {
+    let wanted = ObjectRef {
         group: GROUP,
         kind: "GatewayClass",
         namespace: None,
@@ -53,7 +53,7 @@ fn on_gateway<'t>(
     let namespace = parent
         .text_at("namespace")
         .or_else(|| route.namespace.clone());
-    let wanted = Wanted::new((GROUP, "Gateway"), namespace.as_deref(), &name);
+    let wanted = ObjectRef::new((GROUP, "Gateway"), namespace.as_deref(), &name);
     let named = graph.named((GROUP, "Gateway"), namespace.as_deref(), &name);
     let gateways: Vec<_> = named.take(MAX_PER_NAME).collect();
     let [(other, gateway)] = gateways[..] else {
@@ -130,7 +130,7 @@ fn to_service<'t>(
     let named = graph.named(("", "Service"), namespace.as_deref(), &name);
     let services: Vec<_> = named.take(MAX_PER_NAME).collect();
     let Some((other, service)) = services.first() else {
-        let wanted = Wanted::new(("", "Service"), namespace.as_deref(), &name);
+        let wanted = ObjectRef::new(("", "Service"), namespace.as_deref(), &name);
         missing(context, context.index, node, wanted)?.case("backend");
         return Some(());
     };

@@ -2,7 +2,7 @@
 
 use super::missing::missing;
 use crate::finding::Severity;
-use crate::manifest::graph::Wanted;
+use crate::manifest::graph::ObjectRef;
 use crate::rule::{Anchor, ObjectContext};
 use crate::yaml::Node;
 
@@ -34,7 +34,7 @@ pub(crate) fn check(context: &ObjectContext) {
     // These kinds were in `extensions` before `apps/v1`.
     let group = if group == "extensions" { "apps" } else { group };
     let name = node.text();
-    let wanted = Wanted::new((group, &kind), context.object.namespace.as_deref(), &name);
+    let wanted = ObjectRef::new((group, &kind), context.object.namespace.as_deref(), &name);
     let is_custom = group.contains('.') && !group.ends_with(".k8s.io");
     let found = missing(context, context.index, node, wanted);
     if let Some(violation) = found.filter(|_| is_custom) {

@@ -3,7 +3,7 @@
 use super::missing::missing;
 use super::{MAX_COMPARED, MAX_PER_NAME};
 use crate::manifest::Object;
-use crate::manifest::graph::Wanted;
+use crate::manifest::graph::ObjectRef;
 use crate::manifest::graph::only_redirects;
 use crate::rule::ObjectContext;
 use crate::value::placeholder;
@@ -58,7 +58,7 @@ fn evaluate<'t>(
         .take(MAX_PER_NAME)
         .collect();
     let Some((first, service)) = services.first() else {
-        let wanted = Wanted::new(("", "Service"), namespace, &name);
+        let wanted = ObjectRef::new(("", "Service"), namespace, &name);
         missing(context, context.index, node, wanted);
         return Some(());
     };

@@ -1,7 +1,7 @@
 //! Shared reporting for references to missing objects.
 
 use crate::finding::{ObjectName, Severity};
-use crate::manifest::graph::{MissingReason, Wanted};
+use crate::manifest::graph::{MissingReason, ObjectRef};
 use crate::rule::{Diagnostic, SetContext};
 use crate::value::placeholder;
 use crate::yaml::Node;
@@ -11,9 +11,9 @@ pub(in crate::checks) fn missing<'c, 't>(
     context: &'c SetContext<'_, 't>,
     index: usize,
     node: Node<'t>,
-    wanted: Wanted,
+    wanted: ObjectRef,
 ) -> Option<Diagnostic<'c>> {
-    let Wanted { kind, name, .. } = wanted;
+    let ObjectRef { kind, name, .. } = wanted;
     // `$(name)` is a variable of kustomize.
     if name.is_empty() || name.contains("$(") || placeholder::is_unknown(name) {
         return None;
@@ -62,7 +62,7 @@ pub(in crate::checks) fn missing<'c, 't>(
 }
 
 /// The wanted object by the name that reports use.
-pub(super) fn name_of(wanted: Wanted) -> ObjectName {
+pub(super) fn name_of(wanted: ObjectRef) -> ObjectName {
     let api_version = match wanted.group {
         "" => "v1".to_owned(),
         group => format!("{group}/v1"),

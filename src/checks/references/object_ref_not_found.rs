@@ -5,7 +5,7 @@ use std::borrow::Cow;
 use super::MAX_COMPARED;
 use super::missing::{missing, name_of};
 use crate::finding::Severity;
-use crate::manifest::graph::{Wanted, custom_references, is_usual_class};
+use crate::manifest::graph::{ObjectRef, custom_references, is_usual_class};
 use crate::manifest::{Object, every};
 use crate::rule::ObjectContext;
 use crate::yaml::Node;
@@ -43,7 +43,7 @@ pub(crate) fn check(context: &ObjectContext) {
 
 fn evaluate<'t>(context: &ObjectContext<'_, 't>, named: &ObjectReference<'t>) -> Option<()> {
     let name = named.node.text();
-    let wanted = Wanted::new(
+    let wanted = ObjectRef::new(
         (&named.group, &named.kind),
         named.namespace.as_deref(),
         &name,
@@ -140,7 +140,7 @@ fn named<'t>(object: &Object<'t>, pod: Option<Node<'t>>) -> Vec<ObjectReference<
     }
     // Other rules check the references of the pod.
     let custom =
-        custom_references(object).filter(|it| !pod.is_some_and(|pod| pod.holds(it.name.id())));
+        custom_references(object).filter(|it| !pod.is_some_and(|pod| pod.contains(it.name.id())));
     found.extend(custom.map(|reference| ObjectReference {
         case: match reference.group {
             "cert-manager.io" => "issuer",

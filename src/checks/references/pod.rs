@@ -3,7 +3,7 @@
 use super::missing::missing;
 use super::{MAX_COMPARED, MAX_PER_NAME};
 use crate::manifest::Object;
-use crate::manifest::graph::{Reference, Referent, Wanted};
+use crate::manifest::graph::{ObjectRef, Reference, Referent};
 use crate::rule::{Anchor, ObjectContext};
 use crate::value::placeholder;
 use crate::yaml::Node;
@@ -22,7 +22,7 @@ pub(super) fn check(context: &ObjectContext, to: Referent) {
 
 fn evaluate<'t>(context: &ObjectContext<'_, 't>, index: usize, reference: &Reference<'t>) {
     let name = reference.name.text();
-    let wanted = Wanted::new(
+    let wanted = ObjectRef::new(
         ("", reference.to.kind()),
         context.objects[index].namespace.as_deref(),
         &name,

@@ -9,7 +9,7 @@ use rustc_hash::FxHashSet;
 
 use crate::finding::{Confidence, Severity};
 use crate::manifest::access::{self, Request};
-use crate::manifest::graph::Wanted;
+use crate::manifest::graph::ObjectRef;
 use crate::manifest::{Object, ObjectSet};
 use crate::rule::{Params, SetContext};
 use crate::value::placeholder;
@@ -50,7 +50,7 @@ fn claims(context: &SetContext, named: &Named) {
     let graph = context.graph();
     let claims = context.of_kind("", "PersistentVolumeClaim");
     let unmounted = claims.filter(|(_, claim)| {
-        let wanted = Wanted::new(("", &claim.kind), claim.namespace.as_deref(), &claim.name);
+        let wanted = ObjectRef::new(("", &claim.kind), claim.namespace.as_deref(), &claim.name);
         is_candidate(claim) && !is_among(named, claim) && !graph.is_made(wanted)
     });
     for (index, claim) in unmounted.take(MAX_SEARCHED) {

@@ -2,7 +2,7 @@
 
 use super::missing::{missing, name_of};
 use crate::finding::{Confidence, Severity};
-use crate::manifest::graph::Wanted;
+use crate::manifest::graph::ObjectRef;
 use crate::rule::{Diagnostic, ObjectContext};
 use crate::yaml::Node;
 
@@ -35,7 +35,7 @@ pub(crate) fn check(context: &ObjectContext) {
         let (Some(node), Some(namespace)) = (account.get("name"), text("namespace")) else {
             continue;
         };
-        let wanted = Wanted {
+        let wanted = ObjectRef {
             group: "",
             kind: "ServiceAccount",
             namespace: Some(&namespace),
@@ -65,7 +65,7 @@ fn role(context: &ObjectContext) -> Option<()> {
         // The schema rules report other kinds.
         _ => return None,
     };
-    let wanted = Wanted::new((GROUP, &kind), namespace, &name);
+    let wanted = ObjectRef::new((GROUP, &kind), namespace, &name);
     let violation = missing(context, context.index, node, wanted)?;
     if kind == "ClusterRole" {
         lower_confidence(violation);

@@ -6,7 +6,7 @@ use super::missing::missing;
 use super::{MAX_COMPARED, pod};
 use crate::finding::Severity;
 use crate::manifest::Object;
-use crate::manifest::graph::{MissingReason, Referent, Wanted};
+use crate::manifest::graph::{MissingReason, ObjectRef, Referent};
 use crate::rule::{Diagnostic, ObjectContext};
 use crate::yaml::Node;
 
@@ -14,7 +14,7 @@ pub(crate) fn check(context: &ObjectContext) {
     pod::check(context, Referent::Secret);
     let pod = context.as_workload().map(|workload| workload.pod.spec);
     for (case, node, namespace) in named(context.object, pod).into_iter().take(MAX_COMPARED) {
-        let wanted = Wanted {
+        let wanted = ObjectRef {
             group: "",
             kind: "Secret",
             namespace: namespace.as_deref(),

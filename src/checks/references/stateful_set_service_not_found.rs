@@ -2,7 +2,7 @@
 
 use super::missing::missing;
 use crate::finding::Severity;
-use crate::manifest::graph::Wanted;
+use crate::manifest::graph::ObjectRef;
 use crate::manifest::{Object, Selector, Workload};
 use crate::rule::{Anchor, Diagnostic, WorkloadContext, label_in};
 use crate::yaml::Node;
@@ -23,7 +23,7 @@ pub(crate) fn check(context: &WorkloadContext) {
     let namespace = context.object.namespace.as_deref();
     let graph = context.graph();
     let Some((other, service)) = graph.named(("", "Service"), namespace, &name).next() else {
-        let wanted = Wanted::new(("", "Service"), namespace, &name);
+        let wanted = ObjectRef::new(("", "Service"), namespace, &name);
         if let Some(found) = missing(context, context.index, node, wanted) {
             milder(context, &name, found);
         }

@@ -3,7 +3,7 @@
 use super::missing::name_of;
 use crate::finding::Severity;
 use crate::manifest::Selector;
-use crate::manifest::graph::{MissingReason, NearMiss, Wanted, pods_with};
+use crate::manifest::graph::{MissingReason, NearMiss, ObjectRef, pods_with};
 use crate::rule::{Diagnostic, ObjectContext};
 use crate::value::placeholder;
 use crate::yaml::Node;
@@ -61,8 +61,13 @@ pub(super) fn unmatched<'c, 't>(
     }
     // Another set can have the pods, or pods with nearly this label.
     let label = graph.unknown_label(selector, namespace);
-    let pods = label
-        .map(|(key, value)| name_of(Wanted::new(("", "Pod"), namespace, &pods_with(key, value))));
+    let pods = label.map(|(key, value)| {
+        name_of(ObjectRef::new(
+            ("", "Pod"),
+            namespace,
+            &pods_with(key, value),
+        ))
+    });
     let message = format!("{object} selects no pods in the checked files");
     let diagnostic = context
         .report(node, message)

@@ -4,9 +4,9 @@ mod secrets;
 mod storage;
 mod webhooks;
 
+use super::labels::title;
 use super::registries::{Pull, Registries, Registry};
 use super::release;
-use super::way::title;
 use crate::finding::{Confidence, Label};
 use crate::manifest::{HopKind, Workload, WorkloadRole};
 use crate::rule::label_in;
@@ -62,7 +62,7 @@ fn by_role(registries: &Registries, pull: &Pull, role: WorkloadRole) -> Option<N
     match role {
         WorkloadRole::Network => Some(Need::certain("the network plugin", None)),
         WorkloadRole::KubeProxy => Some(Need::certain("kube-proxy", None)),
-        WorkloadRole::ClusterDns if is_of_the_cluster(registries, object) => {
+        WorkloadRole::ClusterDns if is_cluster_dns(registries, object) => {
             Some(Need::certain("the cluster DNS", None))
         }
         WorkloadRole::Database | WorkloadRole::ObjectStore => {
@@ -92,7 +92,7 @@ fn by_role(registries: &Registries, pull: &Pull, role: WorkloadRole) -> Option<N
 }
 
 /// Whether this is the cluster DNS, not an application's own server.
-fn is_of_the_cluster(registries: &Registries, object: usize) -> bool {
+fn is_cluster_dns(registries: &Registries, object: usize) -> bool {
     let object = &registries.graph.set.objects[object];
     let label = object.root.text_at("/metadata/labels/k8s-app");
     object.namespace.as_deref() == Some("kube-system")

@@ -3,7 +3,7 @@
 use super::node_config::NodeConfig;
 use super::registries::{Pull, Registries};
 use super::registry_in_cluster::{host_mark, host_of};
-use super::{closure, way};
+use super::{closure, labels};
 use crate::rule::{Diagnostic, SetContext, label_in};
 
 /// Maximum number of additional workloads to label.
@@ -41,7 +41,7 @@ fn check_registry<'c, 't>(
         "{} must run before `{host}` can serve it",
         need.subject_text
     );
-    let mut labels = way::way(registries, &pull);
+    let mut labels = labels::of_pull(registries, &pull);
     labels.extend(need.because);
     let hops = labels.len();
     labels.extend(circle.take(MAX_LABELS).map(|(other, need)| {

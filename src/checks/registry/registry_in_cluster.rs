@@ -4,7 +4,7 @@ use rustc_hash::FxHashMap;
 
 use super::node_config::NodeConfig;
 use super::registries::{Pull, Registries};
-use super::{closure, way};
+use super::{closure, labels};
 use crate::finding::Confidence;
 use crate::manifest::images_of_pods;
 use crate::rule::{Anchor, Diagnostic, SetContext, label_in};
@@ -47,7 +47,7 @@ fn check_registry<'t>(
         more => format!(" ({} images)", more + 1),
     };
     let message = format!("image registry `{host}` runs in the same cluster{more}");
-    let mut labels = way::way(registries, first);
+    let mut labels = labels::of_pull(registries, first);
     let hops = labels.len();
     labels.extend(others.iter().take(MAX_LABELS).map(|pull| {
         let image = &pull.image;

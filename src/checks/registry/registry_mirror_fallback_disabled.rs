@@ -2,7 +2,7 @@
 
 use super::node_config::{Mirror, NodeConfig, authority};
 use super::registries::Registries;
-use super::{prefix, way};
+use super::{labels, prefix};
 use crate::manifest::images;
 use crate::rule::{Diagnostic, SetContext};
 
@@ -70,7 +70,7 @@ fn check_endpoints<'c, 't>(
     };
     let message = format!("the in-cluster mirror{of} has no fallback{even}");
     let mut labels = vec![endpoint.label(format!("only endpoint: `{url}`"))];
-    labels.extend(way::to(registries, registry, address));
+    labels.extend(labels::to(registries, registry, address));
     let hops = labels.len();
     Some(
         context

@@ -1,10 +1,10 @@
 //! Registries without TLS, authentication or certificate verification.
 
 use super::exposure::{self, Exposure, authenticates, has_tunnel, is_annotated};
+use super::labels::{image_of, title};
 use super::node_config::{NodeConfig, is_loopback};
 use super::registries::{Registries, Registry};
 use super::settings::{Settings, Software};
-use super::way::{image_of, title};
 use crate::finding::Label;
 use crate::manifest::Workload;
 use crate::manifest::graph::{Encryption, Graph};

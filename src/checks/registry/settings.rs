@@ -6,7 +6,7 @@ use crate::manifest::graph::{Graph, Referent};
 use crate::manifest::{Container, Workload, WorkloadRole, role_of_image};
 use crate::value::{ImageReference, path};
 use crate::yaml::Node;
-use file::Stored;
+use file::FileSettings;
 
 /// The settings of one registry container.
 #[derive(Clone, Debug)]
@@ -102,13 +102,16 @@ impl<'t> Settings<'t> {
         });
         let data = map.and_then(|(_, map)| map.root.get("data"));
         let text = data.and_then(|data| data.get(file).or_else(|| data.entries().next()));
-        match text.map(Node::text).and_then(|text| Stored::read(&text)) {
+        match text
+            .map(Node::text)
+            .and_then(|text| FileSettings::read(&text))
+        {
             Some(stored) => self.apply(stored),
             None => self.is_known = false,
         }
     }
 
-    fn apply(&mut self, stored: Stored) {
+    fn apply(&mut self, stored: FileSettings) {
         self.has_auth |= stored.has_auth;
         self.has_tls |= stored.has_tls;
         self.is_proxy |= stored.is_proxy;

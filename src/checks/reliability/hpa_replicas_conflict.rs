@@ -8,7 +8,7 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     let node = scale::replicas(workload).flatten()?;
     // Skip placeholders, and cluster exports, which always have the field.
     let replicas = node.as_i64().filter(|_| !workload.object.is_live())?;
-    let autoscaler = scale::counting(context, workload).next()?;
+    let autoscaler = scale::horizontal_autoscalers(context, workload).next()?;
     let (kind, name) = (&autoscaler.object.kind, &autoscaler.object.name);
     // KEDA scales up from zero.
     if replicas == 0 && kind == "ScaledObject" {

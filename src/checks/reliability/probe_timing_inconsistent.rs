@@ -17,7 +17,7 @@ pub(crate) fn check(context: &ContainerContext) -> Option<()> {
         .get("livenessProbe")
         .filter(|it| has_handler(*it))?;
     single_failure(context, liveness)
-        .or_else(|| impatient(context, liveness))
+        .or_else(|| check_liveness_timing(context, liveness))
         .or_else(|| before_readiness(context, liveness));
     Some(())
 }
@@ -55,7 +55,10 @@ fn single_failure<'c>(context: &'c ContainerContext, liveness: Node) -> Option<D
     Some(context.report(threshold, message).case("single-failure"))
 }
 
-fn impatient<'c>(context: &'c ContainerContext, liveness: Node) -> Option<Diagnostic<'c>> {
+fn check_liveness_timing<'c>(
+    context: &'c ContainerContext,
+    liveness: Node,
+) -> Option<Diagnostic<'c>> {
     let seconds =
         failure_seconds(liveness).filter(|seconds| (1..MIN_FAILURE_SECONDS).contains(seconds))?;
     let name = context.name();

@@ -1,7 +1,7 @@
 //! Deployments with too few replicas.
 
 use super::claims::has_single_node_claim;
-use super::scale::{counting, scale};
+use super::scale::{horizontal_autoscalers, scale};
 use crate::finding::Confidence;
 use crate::rule::{Anchor, ObjectContext, label_in};
 
@@ -10,7 +10,7 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     let least = context.params.number("min")?;
     let is_single = |pods: i64| (1..least).contains(&pods);
     let scale = scale(context, workload).filter(|scale| is_single(scale.least))?;
-    let is_out = counting(context, workload).next().is_some()
+    let is_out = horizontal_autoscalers(context, workload).next().is_some()
         || has_single_node_claim(context, workload)
         || workload.is_hook()
         || workload.object.is_controlled();

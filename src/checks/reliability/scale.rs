@@ -31,7 +31,7 @@ pub(in crate::checks) fn scale<'t>(
         return Some(by(own, workload.index, replicas));
     }
     let mut lowest: Option<Scale<'t>> = None;
-    for autoscaler in counting(set, workload) {
+    for autoscaler in horizontal_autoscalers(set, workload) {
         let (least, node) = autoscaler.least()?;
         if lowest.as_ref().is_none_or(|lowest| least < lowest.least) {
             let mut found = by(least, autoscaler.index, node);
@@ -59,7 +59,7 @@ pub(super) fn replicas<'t>(workload: Workload<'_, 't>) -> Option<Option<Node<'t>
 }
 
 /// Returns the workload's horizontal autoscalers.
-pub(super) fn counting<'s, 't>(
+pub(super) fn horizontal_autoscalers<'s, 't>(
     set: &'s ObjectSet<'t>,
     workload: Workload<'s, 't>,
 ) -> impl Iterator<Item = Autoscaler<'s, 't>> {

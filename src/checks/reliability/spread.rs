@@ -19,7 +19,7 @@ pub(super) fn is_spread(workload: Workload<'_, '_>, counts: impl Fn(&str) -> boo
         || terms.any(|term| {
             let key = term.text_at("topologyKey");
             key.is_some_and(|key| counts(&key) || placeholder::is_unknown(&key))
-                && chooses(pod, term.get("labelSelector"))
+                && selects(pod, term.get("labelSelector"))
         })
 }
 
@@ -60,7 +60,7 @@ fn reaches(term: Node, namespace: Option<&str>) -> bool {
 }
 
 /// Whether a selector matches the pod, or might because of unknown values.
-pub(super) fn chooses(pod: &PodSpec, selector: Option<Node>) -> bool {
+pub(super) fn selects(pod: &PodSpec, selector: Option<Node>) -> bool {
     let Some(node) = selector else {
         return false;
     };

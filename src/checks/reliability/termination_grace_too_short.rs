@@ -38,7 +38,7 @@ fn hook(
     field: Option<Node>,
 ) -> Option<()> {
     let hook = container.node.at("/lifecycle/preStop")?;
-    let (node, seconds) = slept(hook)?;
+    let (node, seconds) = sleep_duration(hook)?;
     if seconds == 0 || seconds < grace {
         return None;
     }
@@ -59,7 +59,7 @@ fn hook(
 }
 
 /// Returns the node and duration of the hook's sleep.
-fn slept(hook: Node<'_>) -> Option<(Node<'_>, i64)> {
+fn sleep_duration(hook: Node<'_>) -> Option<(Node<'_>, i64)> {
     if let Some(seconds) = hook.at("/sleep/seconds") {
         return Some((seconds, seconds.as_i64()?));
     }

@@ -1,6 +1,6 @@
 //! Topology spread constraints that are invalid or do not select their own pods.
 
-use super::spread::chooses;
+use super::spread::selects;
 use crate::rule::{Anchor, WorkloadContext};
 use crate::value::placeholder;
 use crate::yaml::Node;
@@ -19,7 +19,7 @@ pub(crate) fn check(context: &WorkloadContext) {
             context.report(mark, message).case("selector-missing");
             continue;
         };
-        if chooses(pod, Some(selector)) {
+        if selects(pod, Some(selector)) {
             continue;
         }
         let labels = pod.labels();

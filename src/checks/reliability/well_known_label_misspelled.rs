@@ -36,7 +36,7 @@ const PLACES: &[&str] = &[
 
 pub(crate) fn check(context: &WorkloadContext) {
     for (mark, key) in keys(context.node) {
-        if let Some(near) = meant(&key) {
+        if let Some(near) = closest_known(&key) {
             let message = format!("{} uses the unknown node label `{key}`", context.object);
             context
                 .report(mark, message)
@@ -89,7 +89,7 @@ fn topology_keys(affinity: Node<'_>) -> Vec<Node<'_>> {
     terms.filter_map(|term| term.get("topologyKey")).collect()
 }
 
-fn meant(key: &str) -> Option<&'static str> {
+fn closest_known(key: &str) -> Option<&'static str> {
     if !key.contains('/') || KNOWN.contains(&key) || is_role(key) {
         return None;
     }

@@ -17,7 +17,7 @@ pub(crate) fn check(context: &SetContext) {
         let limits = object.root.items_at("/spec/limits");
         let of_containers = limits.filter(|limit| limit.has_text("type", "Container"));
         for limit in of_containers {
-            let lacking = lacking(limit, fields);
+            let lacking = missing_fields(limit, fields);
             if lacking.is_empty() {
                 continue;
             }
@@ -28,7 +28,7 @@ pub(crate) fn check(context: &SetContext) {
     }
 }
 
-fn lacking(limit: Node, fields: &[&str]) -> Vec<String> {
+fn missing_fields(limit: Node, fields: &[&str]) -> Vec<String> {
     let pairs = fields
         .iter()
         .flat_map(|field| ["cpu", "memory"].map(|resource| (field, resource)));

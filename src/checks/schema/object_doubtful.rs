@@ -162,7 +162,7 @@ fn paths<'t>(volume: Node<'t>) -> Vec<ServerWarning<'t>> {
         "/downwardAPI/items/*",
     ];
     let items = items.iter().flat_map(|items| every(volume, items));
-    let (mut files, mut folders) = (FxHashSet::default(), FxHashSet::default());
+    let (mut files, mut directories) = (FxHashSet::default(), FxHashSet::default());
     let mut warnings = Vec::new();
     for node in items.filter_map(|item| item.get("path")) {
         let text = node.text();
@@ -175,14 +175,14 @@ fn paths<'t>(volume: Node<'t>) -> Vec<ServerWarning<'t>> {
             .map(|(end, _)| path[..end].to_owned());
         let above: Vec<_> = above.collect();
         let is_taken = files.contains(path)
-            || folders.contains(path)
-            || above.iter().any(|folder| files.contains(folder));
+            || directories.contains(path)
+            || above.iter().any(|directory| files.contains(directory));
         if is_taken {
             let text_of_warning = "conflicts with another path";
             warnings.push(("path", node, text_of_warning.to_owned()));
         }
         files.insert(path.to_owned());
-        folders.extend(above);
+        directories.extend(above);
     }
     warnings
 }

@@ -26,7 +26,7 @@ pub(crate) fn check(context: &DocumentContext) {
     for key in other.iter() {
         replaced(context, key);
     }
-    merely_repeated(context, &same);
+    report_harmless(context, &same);
 }
 
 /// Reports a key whose earlier values are lost.
@@ -49,7 +49,7 @@ fn replaced(context: &DocumentContext, key: &DuplicateKey) -> Option<()> {
 }
 
 /// Reports all harmless duplicates of a document once, because one template usually causes them all.
-fn merely_repeated(context: &DocumentContext, keys: &[DuplicateKey]) -> Option<()> {
+fn report_harmless(context: &DocumentContext, keys: &[DuplicateKey]) -> Option<()> {
     let (first, others) = keys.split_first()?;
     let &last = first.values.last()?;
     let name = last.key_text().unwrap_or_default();

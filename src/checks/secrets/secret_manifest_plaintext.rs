@@ -7,7 +7,7 @@ use crate::value::placeholder;
 use crate::yaml::{Node, base64};
 
 pub(crate) fn check(context: &SetContext) -> Option<()> {
-    let witness = context.objects.iter().position(is_witness)?;
+    let witness = context.objects.iter().position(is_protected_secret)?;
     let (index, witness) = (witness, &context.objects[witness]);
     let kind = witness.root.get("kind").unwrap_or(witness.root);
     for context in context.each_object() {
@@ -42,7 +42,7 @@ const PROTECTED_KINDS: &[&str] = &[
 ];
 
 /// Whether the object shows that this repository protects its secrets.
-fn is_witness(object: &Object) -> bool {
+fn is_protected_secret(object: &Object) -> bool {
     PROTECTED_KINDS.contains(&&*object.kind) || object.is("", "Secret") && is_encrypted(object)
 }
 

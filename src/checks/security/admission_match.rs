@@ -115,7 +115,7 @@ impl<'t> AdmittedObject<'_, 't> {
     }
 
     fn has_labels(&self, selector: Option<Node<'t>>) -> bool {
-        chooses(selector, self.object.root.get("metadata"))
+        selects(selector, self.object.root.get("metadata"))
     }
 
     /// Cluster-scoped objects match every selector. A Namespace matches by its own labels.
@@ -130,12 +130,12 @@ impl<'t> AdmittedObject<'_, 't> {
             return true;
         }
         self.space
-            .is_some_and(|space| chooses(selector, space.root.get("metadata")))
+            .is_some_and(|space| selects(selector, space.root.get("metadata")))
     }
 }
 
 /// Whether a selector certainly matches this metadata. A missing selector matches everything.
-pub(super) fn chooses(selector: Option<Node>, metadata: Option<Node>) -> bool {
+pub(super) fn selects(selector: Option<Node>, metadata: Option<Node>) -> bool {
     let Some(selector) = selector else {
         return true;
     };

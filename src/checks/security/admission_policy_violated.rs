@@ -2,7 +2,7 @@
 
 use serde_json::json;
 
-use super::admission_match::{AdmissionIndex, AdmittedObject, chooses};
+use super::admission_match::{AdmissionIndex, AdmittedObject, selects};
 use crate::cel::{Bindings, Budget, Expression, Truth};
 use crate::manifest::{Object, ObjectSet};
 use crate::rule::{Diagnostic, SetContext};
@@ -80,7 +80,7 @@ struct Policy<'t> {
 }
 
 /// A binding and its candidate parameter objects.
-struct Bound<'s, 't> {
+struct Binding<'s, 't> {
     resources: Option<Node<'t>>,
     /// Taken from the binding's namespace, or else from the checked object's.
     params: Option<Vec<&'s Object<'t>>>,
@@ -130,10 +130,10 @@ impl<'t> Policy<'t> {
     }
 
     /// Resolves a binding's parameters.
-    fn bound<'s>(&self, set: &'s ObjectSet<'t>, binding: &Object<'t>) -> Bound<'s, 't> {
+    fn bound<'s>(&self, set: &'s ObjectSet<'t>, binding: &Object<'t>) -> Binding<'s, 't> {
         let kind = self.spec.get("paramKind");
         let namespace = text(binding.root, "/spec/paramRef/namespace");
-        Bound {
+        Binding {
             resources: binding.root.at("/spec/matchResources"),
             params: kind.map(|kind| params(set, kind, binding)),
             namespace: Some(namespace).filter(|namespace| !namespace.is_empty()),
@@ -146,7 +146,7 @@ impl<'t> Policy<'t> {
         context: &'c SetContext<'_, 't>,
         at: usize,
         created: &AdmittedObject<'_, 't>,
-        bound: &Bound<'_, 't>,
+        bound: &Binding<'_, 't>,
     ) -> Option<Diagnostic<'c>> {
         let is_chosen = created.is_chosen_by(self.constraints)
             && bound
@@ -235,7 +235,7 @@ fn params<'s, 't>(
         object.api_version == api_version
             && object.kind == kind
             && match selector {
-                Some(_) if name.is_empty() => chooses(selector, object.root.get("metadata")),
+                Some(_) if name.is_empty() => selects(selector, object.root.get("metadata")),
                 _ => !name.is_empty() && object.name == name,
             }
     };

@@ -294,14 +294,14 @@ fn mounts<'t>(context: &ObjectContext<'_, 't>, container: Container<'t>) -> Vec<
             Some(Mount {
                 node,
                 path: path::clean(&node.text()),
-                life: life(context, &volume),
+                life: volume_lifetime(context, &volume),
                 volume,
             })
         })
         .collect()
 }
 
-fn life<'t>(context: &ObjectContext<'_, 't>, volume: &str) -> VolumeLifetime<'t> {
+fn volume_lifetime<'t>(context: &ObjectContext<'_, 't>, volume: &str) -> VolumeLifetime<'t> {
     let Some(workload) = context.as_workload() else {
         return VolumeLifetime::Other;
     };

@@ -8,13 +8,14 @@ pub(crate) fn check(context: &WorkloadContext) {
     for server in database::servers(context) {
         // The directory is known only if the version is.
         if let [directory] = server.directories.as_slice() {
-            beside(context, &server, directory).or_else(|| hidden(context, &server, directory));
+            report_unmounted(context, &server, directory)
+                .or_else(|| hidden(context, &server, directory));
         }
     }
 }
 
 /// Reports a data directory without a mount.
-fn beside<'c>(
+fn report_unmounted<'c>(
     context: &'c WorkloadContext,
     server: &Server,
     directory: &str,

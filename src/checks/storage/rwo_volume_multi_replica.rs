@@ -16,7 +16,7 @@ pub(crate) fn check(context: &SetContext) {
         let Some(shared) = SharedClaim::of(context, used) else {
             continue;
         };
-        if let Some(several) = several(context, shared.workload) {
+        if let Some(several) = replica_source(context, shared.workload) {
             shared.violation(several);
         } else if is_one(shared.workload) {
             match first.get(&shared.claim) {
@@ -51,7 +51,7 @@ enum ReplicaSource<'t> {
     Autoscaled(i64, End<'t>),
 }
 
-fn several<'s, 't>(
+fn replica_source<'s, 't>(
     context: &'s SetContext<'s, 't>,
     workload: Workload<'s, 't>,
 ) -> Option<ReplicaSource<'t>> {

@@ -21,7 +21,7 @@ pub(crate) fn check(context: &WorkloadContext) {
     {
         match names.get(&name.text()) {
             Some(first) => {
-                twice(context, *first, name);
+                report_duplicate(context, *first, name);
             }
             None => drop(names.insert(name.text(), name)),
         }
@@ -63,7 +63,7 @@ fn mounted(container: Container<'_>) -> impl Iterator<Item = Node<'_>> {
         .filter_map(|mount| mount.get("name"))
 }
 
-fn twice(context: &WorkloadContext, first: Node, second: Node) {
+fn report_duplicate(context: &WorkloadContext, first: Node, second: Node) {
     let message = format!(
         "{} has two volumes named `{}`",
         context.object,

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, HashMap};
 use std::sync::Arc;
 
 use super::Entry;
-use super::known::FindingKey;
+use super::key::FindingKey;
 use crate::finding::{Finding, Suppression, SuppressionKind};
 
 /// Suppresses one finding per entry and returns the unused entries.

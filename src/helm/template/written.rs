@@ -213,7 +213,7 @@ fn convert(node: Node<'_>, depth: usize, room: &mut usize) -> Result<Written, Sy
                 Ok(WrittenEntry {
                     key: value.key_text().unwrap_or_default().into(),
                     key_span: value.key().map_or(span, Node::span),
-                    is_shared: value.anchor().is_some() || !node.holds(value.id()),
+                    is_shared: value.anchor().is_some() || !node.contains(value.id()),
                     value: convert(value, depth + 1, room)?,
                 })
             });

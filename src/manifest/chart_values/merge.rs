@@ -136,7 +136,7 @@ fn merged(mut own: Vec<Field>, below: Vec<Field>, budget: &mut Budget) -> Option
         .collect();
     for field in below {
         match places.get(&field.key) {
-            Some(&place) => own[place].put_over(field, budget)?,
+            Some(&place) => own[place].merge_over(field, budget)?,
             None => own.push(field),
         }
     }
@@ -151,7 +151,7 @@ fn set(mut own: Field, mut below: Vec<Field>, budget: &mut Budget) -> Option<Vec
             std::mem::swap(field, &mut own);
             let is_path = matches!(field.value.content, Content::Path(_));
             let origin = if is_path { own.origin } else { field.origin };
-            field.put_over(own, budget)?;
+            field.merge_over(own, budget)?;
             field.origin = origin;
         }
         None => below.push(own),
@@ -161,7 +161,7 @@ fn set(mut own: Field, mut below: Vec<Field>, budget: &mut Budget) -> Option<Vec
 
 impl Field {
     /// Merges this field's value over that of `below`.
-    fn put_over(&mut self, below: Self, budget: &mut Budget) -> Option<()> {
+    fn merge_over(&mut self, below: Self, budget: &mut Budget) -> Option<()> {
         let null = Value {
             origin: self.value.origin,
             content: Content::Plain("null".to_owned()),

@@ -15,7 +15,7 @@ use super::cycles::{Link, cycles, cycles_with_soft_link};
 use super::{End, Graph};
 use crate::finding::Confidence;
 use crate::manifest::HopKind;
-pub use names::Reached;
+pub use names::AddressIndex;
 
 /// The type of a dependency, ordered from easiest to hardest to remove.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
@@ -125,7 +125,7 @@ struct Bootstrap<'s, 't> {
     graph: Graph<'s, 't>,
     found: Vec<Dependency<'t>>,
     /// The addresses of all objects, computed on first use.
-    reached: OnceCell<Reached<'t>>,
+    reached: OnceCell<AddressIndex<'t>>,
 }
 
 impl<'s, 't> Bootstrap<'s, 't> {
@@ -157,8 +157,9 @@ impl<'s, 't> Bootstrap<'s, 't> {
         names::find(self, &waits, &is_awaited);
     }
 
-    fn reached(&self) -> &Reached<'t> {
-        self.reached.get_or_init(|| Reached::of_all(self.graph))
+    fn reached(&self) -> &AddressIndex<'t> {
+        self.reached
+            .get_or_init(|| AddressIndex::of_all(self.graph))
     }
 
     fn add(&mut self, dependency: Dependency<'t>) {

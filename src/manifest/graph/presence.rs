@@ -12,7 +12,7 @@ pub const OBJECT_STORE_HOST: &str = "object store host";
 
 /// The identity of a referenced object.
 #[derive(Clone, Copy, Debug)]
-pub struct Wanted<'w> {
+pub struct ObjectRef<'w> {
     /// Empty for the core group.
     pub group: &'w str,
     /// `ConfigMap`.
@@ -23,7 +23,7 @@ pub struct Wanted<'w> {
     pub name: &'w str,
 }
 
-impl<'w> Wanted<'w> {
+impl<'w> ObjectRef<'w> {
     /// The object with this group and kind, namespace and name.
     #[must_use]
     pub fn new(
@@ -75,8 +75,8 @@ pub(super) struct ObjectLookup {
 impl<'s, 't> Graph<'s, 't> {
     /// Returns the evidence that an object is missing; `None` if it is in the set, created at run time, or declared as external.
     #[must_use]
-    pub fn absence(self, wanted: Wanted<'_>) -> Option<MissingReason> {
-        let Wanted {
+    pub fn absence(self, wanted: ObjectRef<'_>) -> Option<MissingReason> {
+        let ObjectRef {
             group,
             kind,
             namespace,
@@ -102,8 +102,8 @@ impl<'s, 't> Graph<'s, 't> {
     ///
     /// Unlike [`Self::absence`], this does not assume that a custom resource creates the objects that are named after it.
     #[must_use]
-    pub fn similar_name(self, wanted: Wanted<'_>) -> Option<(usize, Cow<'t, str>)> {
-        let Wanted {
+    pub fn similar_name(self, wanted: ObjectRef<'_>) -> Option<(usize, Cow<'t, str>)> {
+        let ObjectRef {
             group,
             kind,
             namespace,
@@ -164,7 +164,7 @@ impl<'s, 't> Graph<'s, 't> {
 
     /// Returns the object that is known to create the wanted object.
     #[must_use]
-    pub fn maker(self, wanted: Wanted<'_>) -> Option<usize> {
+    pub fn maker(self, wanted: ObjectRef<'_>) -> Option<usize> {
         let products = &self.lookup().products;
         let mut makers = products.find(wanted.namespace, (wanted.kind, wanted.name));
         // The output of a kustomization's generators has no object index.
@@ -181,10 +181,10 @@ impl<'s, 't> Graph<'s, 't> {
 
     /// Visits every object that the set contains or creates. Pods are visited once per label
     /// ([`pods_with`]), because other sets look them up that way.
-    pub fn existing(self, mut visit: impl FnMut(Wanted<'_>)) {
+    pub fn existing(self, mut visit: impl FnMut(ObjectRef<'_>)) {
         for workload in self.set.workloads() {
             for label in pods::labels(workload) {
-                visit(Wanted::new(
+                visit(ObjectRef::new(
                     ("", "Pod"),
                     workload.object.namespace.as_deref(),
                     &pods_with(&label.0, &label.1),
@@ -195,22 +195,22 @@ impl<'s, 't> Graph<'s, 't> {
             .with_role(WorkloadRole::ObjectStore)
             .filter_map(|index| self.workload(index));
         for address in stores.flat_map(|store| self.addresses(store)) {
-            visit(Wanted::new(("", OBJECT_STORE_HOST), None, &address.host));
+            visit(ObjectRef::new(("", OBJECT_STORE_HOST), None, &address.host));
         }
         for object in &self.set.objects {
             let namespace = object.namespace.as_deref();
-            visit(Wanted::new(
+            visit(ObjectRef::new(
                 (object.intended_group(), &object.kind),
                 namespace,
                 &object.name,
             ));
             for (kind, name) in products::of_object(object) {
-                visit(Wanted::new(("", kind), namespace, &name));
+                visit(ObjectRef::new(("", kind), namespace, &name));
             }
         }
         for (_, document) in &self.set.documents {
             for (kind, name) in products::of_kustomization(*document) {
-                visit(Wanted::new(("", kind), None, &name));
+                visit(ObjectRef::new(("", kind), None, &name));
             }
         }
     }
@@ -251,7 +251,7 @@ impl<'s, 't> Graph<'s, 't> {
     ///
     /// A release shares its namespace with other releases, and cluster-scoped objects come from installers and providers. There,
     /// only a very similar name is evidence.
-    fn witness(self, wanted: Wanted<'_>) -> Option<usize> {
+    fn witness(self, wanted: ObjectRef<'_>) -> Option<usize> {
         let mut like = self
             .of_kind((wanted.group, wanted.kind), wanted.namespace)
             .take(MAX_COMPARED);
@@ -266,7 +266,7 @@ impl<'s, 't> Graph<'s, 't> {
         found.map(|(index, _)| index)
     }
 
-    fn is_external(self, wanted: Wanted<'_>) -> bool {
+    fn is_external(self, wanted: ObjectRef<'_>) -> bool {
         let mut all = self.set.cluster.external.iter();
         all.any(|external| external.is_of(wanted.kind, wanted.namespace, wanted.name))
     }
@@ -274,7 +274,7 @@ impl<'s, 't> Graph<'s, 't> {
     /// Returns whether an object of the set creates the wanted object, or a custom resource's name is a dash-separated prefix of
     /// its name.
     #[must_use]
-    pub fn is_made(self, wanted: Wanted<'_>) -> bool {
+    pub fn is_made(self, wanted: ObjectRef<'_>) -> bool {
         let lookup = self.lookup();
         let count = |name: &str| lookup.makers.count(wanted.namespace, name);
         let dashes = wanted.name.match_indices('-').map(|(at, _)| at);

@@ -64,7 +64,7 @@ impl<'t> Run<'t> {
     }
 
     /// Whether a target satisfies the plan.
-    pub(in crate::rule) fn holds(&mut self, plan: &Plan, node: Node<'t>) -> bool {
+    pub(in crate::rule) fn matches(&mut self, plan: &Plan, node: Node<'t>) -> bool {
         self.fits(plan, Place::of(node))
     }
 
@@ -271,9 +271,11 @@ impl<'t> Run<'t> {
             Op::Within(bound, limit) => {
                 number(place).is_none_or(|number| within(number, *bound, *limit))
             }
-            Op::Length(limit) => string(place).is_none_or(|text| limit.holds(text.chars().count())),
-            Op::Properties(limit) => node.kind() != Kind::Mapping || limit.holds(node.len()),
-            Op::Items(limit) => node.kind() != Kind::Sequence || limit.holds(node.len()),
+            Op::Length(limit) => {
+                string(place).is_none_or(|text| limit.matches(text.chars().count()))
+            }
+            Op::Properties(limit) => node.kind() != Kind::Mapping || limit.matches(node.len()),
+            Op::Items(limit) => node.kind() != Kind::Sequence || limit.matches(node.len()),
             Op::Each(plan) => self.items_fit(plan, node),
             Op::Contains(plan) => {
                 node.kind() != Kind::Sequence

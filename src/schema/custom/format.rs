@@ -52,7 +52,7 @@ impl Format {
     }
 
     /// Returns whether the text has this format, as in `k8s.io/kube-openapi/pkg/validation/strfmt`.
-    pub(super) fn holds(self, text: &str) -> bool {
+    pub(super) fn matches(self, text: &str) -> bool {
         match self {
             Self::Int32 => true,
             Self::Byte => yaml::base64(text).is_some(),

@@ -62,7 +62,7 @@ impl Rules {
         })
     }
 
-    pub(super) fn is_ruled(&self, id: Id) -> bool {
+    pub(super) fn has_rules(&self, id: Id) -> bool {
         self.is_ruled.get(id) == Some(&true)
     }
 }
@@ -91,7 +91,7 @@ pub(super) fn faults<'t>(root: Node<'t>, schemas: &Schemas, rules: &Rules) -> Ve
     };
     let mut pending = vec![(root, 0)];
     while let Some((node, id)) = pending.pop() {
-        let Some(schema) = schemas.get(id).filter(|_| rules.is_ruled(id)) else {
+        let Some(schema) = schemas.get(id).filter(|_| rules.has_rules(id)) else {
             continue;
         };
         if node.alias().is_some() && !walk.seen.insert((node.id(), id)) {

@@ -42,7 +42,7 @@ pub(super) fn refusals<'t>(
         next += 1;
         let Some(schema) = schemas
             .get(field.schema)
-            .filter(|_| rules.is_ruled(field.schema))
+            .filter(|_| rules.has_rules(field.schema))
         else {
             continue;
         };

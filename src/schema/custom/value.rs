@@ -65,7 +65,7 @@ pub(super) fn wrong_text(text: &str, checks: &Checks) -> Option<Cow<'static, str
     {
         return Some(format!("must match `{}`", pattern.text()).into());
     }
-    let format = checks.format.filter(|format| !format.holds(text))?;
+    let format = checks.format.filter(|format| !format.matches(text))?;
     Some(format!("must be {}", format.name()).into())
 }
 

@@ -2,7 +2,7 @@
 
 use super::read::{is_blank, is_zero};
 use super::validator::{Validator, words};
-use crate::schema::places;
+use crate::schema::name_index;
 use crate::value::{Grammar, Quantity, ip};
 use crate::yaml::{Kind, Node, Scalar};
 use std::cmp::Ordering;
@@ -93,7 +93,7 @@ pub(super) fn rows(name: &str, group: &str) -> &'static [Row] {
         let row: Option<&Constrained> = CONSTRAINED.get(row);
         row.is_some_and(|row| row.name == name)
     };
-    let Some(first) = places::first(PLACES, name, is_at) else {
+    let Some(first) = name_index::first(PLACES, name, is_at) else {
         return &[];
     };
     let named = CONSTRAINED.iter().skip(first);

@@ -87,7 +87,7 @@ pub(super) fn in_pod<'t>(
             validator.forbid(container, field, INIT);
         }
     } else {
-        life(validator, container, pod);
+        probes_and_hooks(validator, container, pod);
     }
     if &*pod.restart_policy == "Never" {
         for policy in
@@ -188,7 +188,7 @@ fn flag_of_host<'t>(validator: &Validator<'t>, container: Node<'t>) -> bool {
     let spec = specs
         .iter()
         .filter_map(|pointer| validator.root.at(pointer))
-        .find(|spec| spec.holds(container.id()) && has(*spec, "containers"));
+        .find(|spec| spec.contains(container.id()) && has(*spec, "containers"));
     spec.is_some_and(|spec| flag(spec, "hostNetwork"))
 }
 
@@ -282,7 +282,7 @@ fn devices<'t>(validator: &mut Validator<'t>, container: Node<'t>, pod: &Pod<'t>
 }
 
 /// Probes and hooks.
-fn life<'t>(validator: &mut Validator<'t>, container: Node<'t>, pod: &Pod<'t>) {
+fn probes_and_hooks<'t>(validator: &mut Validator<'t>, container: Node<'t>, pod: &Pod<'t>) {
     for field in ["livenessProbe", "readinessProbe", "startupProbe"] {
         let Some(probe) = container.get(field) else {
             continue;

@@ -14,7 +14,7 @@ pub(super) fn hook(definition: &str) -> Option<Hook> {
     Some(match definition {
         "DeviceClaim" => claim,
         "DeviceRequest" => request,
-        "ExactDeviceRequest" | "DeviceSubRequest" => wanted,
+        "ExactDeviceRequest" | "DeviceSubRequest" => allocation_mode,
         "DeviceConstraint" => constraint,
         "DeviceToleration" => toleration,
         "OpaqueDeviceConfiguration" => opaque,
@@ -56,7 +56,7 @@ fn claim<'t>(validator: &mut Validator<'t>, claim: Node<'t>) {
 fn request<'t>(validator: &mut Validator<'t>, request: Node<'t>) {
     if has(request, "deviceClassName") {
         // Before `v1beta2`, the fields of `exactly` were directly in the request.
-        wanted(validator, request);
+        allocation_mode(validator, request);
         return;
     }
     match (
@@ -83,7 +83,7 @@ fn request<'t>(validator: &mut Validator<'t>, request: Node<'t>) {
 }
 
 /// `validateDeviceAllocationMode`.
-fn wanted<'t>(validator: &mut Validator<'t>, request: Node<'t>) {
+fn allocation_mode<'t>(validator: &mut Validator<'t>, request: Node<'t>) {
     let count = int(request, "count").unwrap_or(0);
     match &*text(request, "allocationMode") {
         "All" if count != 0 => validator.forbid(

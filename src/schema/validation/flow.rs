@@ -97,7 +97,7 @@ const VERBS: &[&str] = &[
 ];
 
 fn verbs<'t>(validator: &mut Validator<'t>, rule: Node<'t>) {
-    if alone(validator, rule, "verbs") {
+    if check_wildcard(validator, rule, "verbs") {
         return;
     }
     for verb in list(rule, "verbs").filter(|verb| !VERBS.contains(&&*verb.text())) {
@@ -106,7 +106,7 @@ fn verbs<'t>(validator: &mut Validator<'t>, rule: Node<'t>) {
 }
 
 /// Returns whether the list contains `*`, and reports it if there are other items.
-fn alone<'t>(validator: &mut Validator<'t>, rule: Node<'t>, field: &str) -> bool {
+fn check_wildcard<'t>(validator: &mut Validator<'t>, rule: Node<'t>, field: &str) -> bool {
     let is_open = list(rule, field).any(|item| item.text() == "*");
     if is_open
         && list(rule, field).count() > 1
@@ -122,7 +122,7 @@ fn alone<'t>(validator: &mut Validator<'t>, rule: Node<'t>, field: &str) -> bool
 
 fn non_resource_rule<'t>(validator: &mut Validator<'t>, rule: Node<'t>) {
     verbs(validator, rule);
-    if alone(validator, rule, "nonResourceURLs") {
+    if check_wildcard(validator, rule, "nonResourceURLs") {
         return;
     }
     for url in list(rule, "nonResourceURLs") {
@@ -145,8 +145,8 @@ fn non_resource_rule<'t>(validator: &mut Validator<'t>, rule: Node<'t>) {
 
 fn resource_rule<'t>(validator: &mut Validator<'t>, rule: Node<'t>) {
     verbs(validator, rule);
-    alone(validator, rule, "apiGroups");
-    alone(validator, rule, "resources");
+    check_wildcard(validator, rule, "apiGroups");
+    check_wildcard(validator, rule, "resources");
     if !is_filled(rule, "namespaces") && !flag(rule, "clusterScope") {
         validator.required(
             rule,
@@ -154,7 +154,7 @@ fn resource_rule<'t>(validator: &mut Validator<'t>, rule: Node<'t>) {
             "resource rules that are not cluster scoped must supply at least one namespace",
         );
     }
-    if alone(validator, rule, "namespaces") {
+    if check_wildcard(validator, rule, "namespaces") {
         return;
     }
     for namespace in list(rule, "namespaces") {

@@ -261,7 +261,7 @@ fn peer<'t>(validator: &mut Validator<'t>, peer: Node<'t>) {
                 except,
                 "must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)",
             ),
-            Some((address, length)) if !ip::holds(network, address) || network.1 >= length => {
+            Some((address, length)) if !ip::contains(network, address) || network.1 >= length => {
                 validator.invalid(except, "must be a strict subset of `cidr`");
             }
             Some(_) => {}

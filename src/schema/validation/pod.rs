@@ -169,7 +169,7 @@ pub(super) fn lost_volumes(validator: &mut Validator<'_>) {
         for found in &validator.found {
             let id = found.place.node().id();
             let at = volumes.partition_point(|volume| volume.id() <= id);
-            let at = at.checked_sub(1).filter(|at| volumes[*at].holds(id));
+            let at = at.checked_sub(1).filter(|at| volumes[*at].contains(id));
             if let Some(is_lost) = at.and_then(|at| is_lost.get_mut(at)) {
                 *is_lost = true;
             }

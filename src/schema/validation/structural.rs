@@ -27,7 +27,7 @@ pub(super) fn root<'t>(validator: &mut Validator<'t>, schema: Node<'t>, has_stat
     }
     let mut patterns = Vec::new();
     for &ComplexSchema { schema, level, .. } in validator.others.of(schema).iter() {
-        let is_metadata = metadata.is_some_and(|metadata| metadata.holds(schema.id()));
+        let is_metadata = metadata.is_some_and(|metadata| metadata.contains(schema.id()));
         // An empty schema has no type.
         let is_one = schema.kind() == Kind::Mapping || schema.is_null();
         if is_metadata || !is_one || level == Level::Logic {
@@ -91,7 +91,7 @@ impl<'t> Parts<'t> {
     }
 
     /// Fast path for most defaults: a scalar of the right type without other constraints.
-    fn plainly_fit(&self, default: Node<'_>) -> bool {
+    fn is_trivially_valid(&self, default: Node<'_>) -> bool {
         let is_asked = self.has_checks || self.has_more || self.has_logic || self.pattern.is_some();
         !is_asked
             && match &*self.of.map(Node::text).unwrap_or_default() {
@@ -231,7 +231,7 @@ fn one<'t>(validator: &mut Validator<'t>, schema: Node<'t>, level: Level, parts:
     if let Some(default) = parts.default {
         if level == Level::Root {
             validator.forbidden(default, "must not be set at the root");
-        } else if !parts.plainly_fit(default)
+        } else if !parts.is_trivially_valid(default)
             && let Some((place, why)) = fault_of_default(schema, default, validator.minor)
         {
             validator.invalid(place, format!("the default {why}"));

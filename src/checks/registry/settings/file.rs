@@ -4,7 +4,7 @@ use crate::yaml::{Node, Syntax, Tree};
 
 /// The settings from a configuration file.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(super) struct Stored {
+pub(super) struct FileSettings {
     /// The image directory.
     pub(super) directory: Option<String>,
     /// Whether the storage is remote.
@@ -17,7 +17,7 @@ pub(super) struct Stored {
 /// Distribution's storage drivers that do not use a local directory.
 const ELSEWHERE: &[&str] = &["s3", "s3aws", "gcs", "azure", "swift", "oss"];
 
-impl Stored {
+impl FileSettings {
     /// Parses a file; `None` if it has neither format.
     pub(super) fn read(text: &str) -> Option<Self> {
         let mut tree = Tree::default();
@@ -49,22 +49,22 @@ mod tests {
             "version: 0.1\nstorage:\n  filesystem: {rootdirectory: /srv}\nhttp: {addr: ':5000'}\n";
         let zot = r#"{"storage": {"rootDirectory": "/data", "storageDriver": {"name": "s3"}}, "http": {"auth": {"htpasswd": {"path": "/x"}}}}"#;
         assert_eq!(
-            Stored::read(distribution),
-            Some(Stored {
+            FileSettings::read(distribution),
+            Some(FileSettings {
                 directory: Some("/srv".to_owned()),
-                ..Stored::default()
+                ..FileSettings::default()
             })
         );
         assert_eq!(
-            Stored::read(zot),
-            Some(Stored {
+            FileSettings::read(zot),
+            Some(FileSettings {
                 directory: Some("/data".to_owned()),
                 is_elsewhere: true,
                 has_auth: true,
-                ..Stored::default()
+                ..FileSettings::default()
             })
         );
-        assert_eq!(Stored::read("upstream: x"), None);
-        assert_eq!(Stored::read("a: [b"), None);
+        assert_eq!(FileSettings::read("upstream: x"), None);
+        assert_eq!(FileSettings::read("a: [b"), None);
     }
 }

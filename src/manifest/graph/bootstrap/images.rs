@@ -1,6 +1,6 @@
 //! Images that come from a registry of the set.
 
-use super::names::{Reached, dependency};
+use super::names::{AddressIndex, dependency};
 use super::{Bootstrap, Need};
 use crate::manifest::graph::End;
 use crate::manifest::{WorkloadRole, images};
@@ -12,7 +12,7 @@ pub(super) fn find(bootstrap: &mut Bootstrap<'_, '_>) {
     if registries.is_empty() {
         return;
     }
-    let reached = Reached::of(graph, registries.into_iter());
+    let reached = AddressIndex::of(graph, registries.into_iter());
     for image in images(graph.set) {
         let reference = ImageReference::parse(&image.text).filter(|_| !image.is_never_pulled);
         let Some((host, port)) =

@@ -11,12 +11,12 @@ use crate::manifest::{
 
 /// An index of objects by address.
 #[derive(Debug)]
-pub struct Reached<'t> {
+pub struct AddressIndex<'t> {
     places: Vec<(usize, Address<'t>)>,
     book: AddressBook<'t, usize>,
 }
 
-impl<'t> Reached<'t> {
+impl<'t> AddressIndex<'t> {
     /// Indexes all objects of the set.
     #[must_use]
     pub fn of_all(graph: Graph<'_, 't>) -> Self {

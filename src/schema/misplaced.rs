@@ -25,7 +25,7 @@ pub(super) fn belongs_under(
         if !path.is_empty()
             && definition
                 .field(name, minor)
-                .is_some_and(|field| holds(field.of, value))
+                .is_some_and(|field| accepts(field.of, value))
         {
             if found.is_some() {
                 return None;
@@ -51,7 +51,7 @@ pub(super) fn belongs_under(
     found.map(|(path, _)| path)
 }
 
-pub(super) fn holds(of: Type, value: yaml::Kind) -> bool {
+pub(super) fn accepts(of: Type, value: yaml::Kind) -> bool {
     match of {
         Type::Any => false,
         Type::Object(_) | Type::Map(_) | Type::Either(..) => value == yaml::Kind::Mapping,

@@ -23,7 +23,7 @@ pub struct AreaReport<'r> {
     /// The parts that could not be checked.
     pub gaps: Vec<Gap>,
     /// The counts of hidden findings.
-    pub hidden: Hidden,
+    pub hidden: HiddenCounts,
 }
 
 /// The findings of one rule.
@@ -41,7 +41,7 @@ pub struct RuleFindings<'r> {
 
 /// How many findings are not shown, and why.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Hidden {
+pub struct HiddenCounts {
     /// Findings with severity `info`.
     pub advice: usize,
     /// Findings with low confidence.
@@ -84,7 +84,7 @@ impl AreaReport<'_> {
     }
 }
 
-impl Hidden {
+impl HiddenCounts {
     /// Describes the counts; empty if all are zero.
     #[must_use]
     pub fn words(self) -> String {
@@ -102,14 +102,17 @@ impl Hidden {
 }
 
 /// Builds the report of every area.
-pub(super) fn chapters<'r>(report: &'r Report, set_surveys: &[SetSurvey]) -> Vec<AreaReport<'r>> {
+pub(super) fn area_reports<'r>(
+    report: &'r Report,
+    set_surveys: &[SetSurvey],
+) -> Vec<AreaReport<'r>> {
     let summaries: BTreeMap<&str, &str> = report
         .rules
         .iter()
         .map(|rule| (&*rule.id, &*rule.summary))
         .collect();
     let mut concerns: BTreeMap<(Area, &str), Vec<&Finding>> = BTreeMap::new();
-    let mut hidden: BTreeMap<Area, Hidden> = BTreeMap::new();
+    let mut hidden: BTreeMap<Area, HiddenCounts> = BTreeMap::new();
     for finding in &report.findings {
         let area = Area::of_rule(&finding.group, &finding.rule);
         match View::default().hides(finding) {
@@ -156,7 +159,7 @@ fn assemble<'r>(
     mut questions: Vec<(Question, Vec<Answer>)>,
     mut concerns: Vec<RuleFindings<'r>>,
     gaps: Vec<Gap>,
-    hidden: Hidden,
+    hidden: HiddenCounts,
 ) -> AreaReport<'r> {
     concerns.sort_by_key(|concern| {
         let worst = (Reverse(concern.severity), Reverse(concern.findings.len()));

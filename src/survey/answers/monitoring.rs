@@ -7,7 +7,7 @@ use crate::rule::Anchor;
 use crate::survey::area::Question;
 use crate::yaml::Node;
 
-pub(super) fn look(notes: &mut SurveyBuilder<'_, '_, '_>) {
+pub(super) fn collect(notes: &mut SurveyBuilder<'_, '_, '_>) {
     notes.add_by_role(
         Question::Metrics,
         &[
@@ -49,7 +49,7 @@ fn receivers<'t>(notes: &mut SurveyBuilder<'_, '_, 't>, alerting: &Alerting<'t>)
                     alerting.route.mark,
                 ),
             };
-            let spot = notes.spot(alerting.object, mark);
+            let spot = notes.source_line(alerting.object, mark);
             notes.add_at(Question::AlertTarget, text, vec![spot]);
         }
     }
@@ -64,7 +64,7 @@ fn termination_messages(notes: &mut SurveyBuilder<'_, '_, '_>) {
         let mut containers = workload.pod.containers();
         if containers.all(|container| tells(container.node)) {
             let name = notes.graph.name_of(workload.index).node;
-            locations.push(notes.spot(workload.index, Anchor::Value(name)));
+            locations.push(notes.source_line(workload.index, Anchor::Value(name)));
         }
     }
     if !locations.is_empty() {

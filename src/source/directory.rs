@@ -13,7 +13,7 @@ use super::{
 /// Why a directory cannot be listed.
 #[derive(Debug, thiserror::Error)]
 #[error("`{path}` {cause}")]
-pub struct FolderError {
+pub struct DirectoryError {
     /// As reports show it.
     pub path: String,
     /// The reason, such as `does not exist`.
@@ -24,13 +24,13 @@ pub struct FolderError {
 ///
 /// # Errors
 /// The first directory that cannot be listed.
-pub fn yaml_files(folder: &Path) -> Result<Vec<PathBuf>, FolderError> {
+pub fn yaml_files(directory: &Path) -> Result<Vec<PathBuf>, DirectoryError> {
     let mut files = Vec::new();
-    let mut pending = vec![folder.to_owned()];
-    while let Some(folder) = pending.pop() {
-        let entries = fs::read_dir(&folder).map_err(|error| failure(&folder, &error))?;
+    let mut pending = vec![directory.to_owned()];
+    while let Some(directory) = pending.pop() {
+        let entries = fs::read_dir(&directory).map_err(|error| failure(&directory, &error))?;
         for entry in entries {
-            let entry = entry.map_err(|error| failure(&folder, &error))?;
+            let entry = entry.map_err(|error| failure(&directory, &error))?;
             let path = entry.path();
             match entry.file_type() {
                 Ok(kind) if kind.is_dir() => pending.push(path),
@@ -43,14 +43,14 @@ pub fn yaml_files(folder: &Path) -> Result<Vec<PathBuf>, FolderError> {
     Ok(files)
 }
 
-fn failure(folder: &Path, error: &io::Error) -> FolderError {
+fn failure(directory: &Path, error: &io::Error) -> DirectoryError {
     let cause = match error.kind() {
         io::ErrorKind::NotFound => "does not exist".to_owned(),
         io::ErrorKind::NotADirectory => "is not a directory".to_owned(),
         _ => format!("cannot be listed: {}", OsText(error)),
     };
-    FolderError {
-        path: shown(folder),
+    DirectoryError {
+        path: shown(directory),
         cause,
     }
 }

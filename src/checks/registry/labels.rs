@@ -7,7 +7,7 @@ use crate::rule::label_in;
 use crate::yaml::Node;
 
 /// Returns labels for the route's host, the Service and the registry, in that order.
-pub(super) fn way(registries: &Registries, pull: &Pull) -> Vec<Label> {
+pub(super) fn of_pull(registries: &Registries, pull: &Pull) -> Vec<Label> {
     to(registries, pull.registry, pull.address)
 }
 

@@ -10,7 +10,7 @@ use crate::manifest::WorkloadRole;
 use crate::rule::Anchor;
 use crate::survey::set_survey::{Need, Part, Reason, SourceLine};
 
-pub(super) fn look(notes: &mut SurveyBuilder<'_, '_, '_>) {
+pub(super) fn collect(notes: &mut SurveyBuilder<'_, '_, '_>) {
     let mut map = Map::default();
     for workload in notes.set.workloads() {
         map.object(notes, workload.index);
@@ -50,7 +50,7 @@ impl Map {
             kind: object.kind.to_string(),
             name: full_name(object),
             role: notes.role_of(index).map(WorkloadRole::words),
-            spot: notes.spot(index, Anchor::Value(notes.graph.name_of(index).node)),
+            spot: notes.source_line(index, Anchor::Value(notes.graph.name_of(index).node)),
         };
         self.parts.push(part);
         self.objects.insert(index, self.parts.len() - 1);

@@ -2,7 +2,7 @@
 
 use super::{Map, SurveyBuilder, host_of_image, only};
 use crate::manifest::WorkloadRole;
-use crate::manifest::graph::{Reference, Referent, Wanted};
+use crate::manifest::graph::{ObjectRef, Reference, Referent};
 use crate::manifest::images_of_pods;
 use crate::manifest::{Object, Workload};
 use crate::rule::Anchor;
@@ -17,7 +17,7 @@ pub(super) fn images(notes: &SurveyBuilder<'_, '_, '_>, map: &mut Map) {
         };
         let name = host.rsplit_once(':').map_or(&*host, |(host, _)| host);
         let namespace = notes.set.objects[image.object].namespace.as_deref();
-        let spot = notes.spot(image.object, Anchor::Value(image.node));
+        let spot = notes.source_line(image.object, Anchor::Value(image.node));
         let to = match notes.hosts.reached(name, namespace) {
             Some(reached) => map.object(notes, reached.route.unwrap_or(reached.object)),
             None if name.ends_with(".svc") => map.other("host in this cluster", host, &spot),
@@ -33,7 +33,7 @@ pub(super) fn storage(notes: &SurveyBuilder<'_, '_, '_>, map: &mut Map) {
     for used in notes.graph.claim_uses() {
         let Some(class) = &used.class else { continue };
         let from = map.object(notes, used.user);
-        let spot = notes.spot(class.from.object, Anchor::Value(class.from.node));
+        let spot = notes.source_line(class.from.object, Anchor::Value(class.from.node));
         let to = match class.edge {
             Some(edge) => map.object(notes, edge.to.object),
             None => map.other("StorageClass", class.name.to_string(), &spot),
@@ -58,7 +58,7 @@ pub(super) fn configuration(notes: &SurveyBuilder<'_, '_, '_>, map: &mut Map) {
             };
             let from = map.object(notes, workload.index);
             let to = map.object(notes, index);
-            let spot = notes.spot(workload.index, Anchor::Value(reference.name));
+            let spot = notes.source_line(workload.index, Anchor::Value(reference.name));
             map.need(from, to, reason, spot);
             operator(notes, map, index, operators);
         }
@@ -75,10 +75,11 @@ fn meant<'t>(
     let namespace = workload.object.namespace.as_deref();
     let kind = reference.to.kind();
     let mut written = notes.graph.named(("", kind), namespace, &name);
-    written
-        .next()
-        .map(|(index, _)| index)
-        .or_else(|| notes.graph.maker(Wanted::new(("", kind), namespace, &name)))
+    written.next().map(|(index, _)| index).or_else(|| {
+        notes
+            .graph
+            .maker(ObjectRef::new(("", kind), namespace, &name))
+    })
 }
 
 /// From a custom resource to its operator, if there is exactly one.
@@ -95,7 +96,7 @@ fn operator(
     };
     if let Some(operator) = operator {
         let (from, to) = (map.object(notes, index), map.object(notes, operator));
-        let spot = notes.spot(index, Anchor::Value(notes.graph.name_of(index).node));
+        let spot = notes.source_line(index, Anchor::Value(notes.graph.name_of(index).node));
         map.need(from, to, Reason::Operator, spot);
     }
 }
@@ -112,7 +113,7 @@ pub(super) fn routes(notes: &SurveyBuilder<'_, '_, '_>, map: &mut Map) {
         }
         for (route, edge) in notes.graph.routes_to(index).take(MAX_COUNT) {
             let from = map.object(notes, route.object);
-            let spot = notes.spot(edge.from.object, Anchor::Value(edge.from.node));
+            let spot = notes.source_line(edge.from.object, Anchor::Value(edge.from.node));
             for selected in notes.graph.workloads_of(index).take(MAX_COUNT) {
                 let to = map.object(notes, selected.to.object);
                 map.need(from, to, Reason::Route, spot.clone());
@@ -169,7 +170,12 @@ fn connect<'t>(
     let text = name.text();
     if let Some((other, _)) = notes.graph.named(kind, namespace.as_deref(), &text).next() {
         let (from, to) = (map.object(notes, index), map.object(notes, other));
-        map.need(from, to, reason, notes.spot(index, Anchor::Value(name)));
+        map.need(
+            from,
+            to,
+            reason,
+            notes.source_line(index, Anchor::Value(name)),
+        );
     }
 }
 
@@ -191,7 +197,7 @@ pub(super) fn classes(notes: &SurveyBuilder<'_, '_, '_>, map: &mut Map) {
             ceph_of(notes, object).or_else(|| driver(notes, &drivers, &provisioner.text()));
         if let Some(provider) = provider {
             let (from, to) = (map.object(notes, index), map.object(notes, provider));
-            let spot = notes.spot(index, Anchor::Value(provisioner));
+            let spot = notes.source_line(index, Anchor::Value(provisioner));
             map.need(from, to, Reason::Storage, spot);
         }
     }

@@ -1,7 +1,7 @@
 //! Finds the cluster's installer and the size of its control plane.
 
 use super::{SurveyBuilder, full_name};
-use crate::checks::control_plane::{Unit, control_planes, wanted};
+use crate::checks::control_plane::{Unit, configured_versions, control_planes};
 use crate::manifest::{Inventory, Object, has_kubespray_variables, is_node_configuration};
 use crate::rule::Anchor;
 use crate::span::Location;
@@ -136,7 +136,7 @@ const DEFINITIONS: &[Definition] = &[
     ),
 ];
 
-pub(super) fn look(notes: &mut SurveyBuilder<'_, '_, '_>) {
+pub(super) fn collect(notes: &mut SurveyBuilder<'_, '_, '_>) {
     for (index, object) in notes.set.indexed() {
         of_object(notes, index, object);
     }
@@ -144,7 +144,7 @@ pub(super) fn look(notes: &mut SurveyBuilder<'_, '_, '_>) {
         let Some(tool) = tool_of(root) else { continue };
         let first = root.entries_written().next().unwrap_or(root);
         let span = Anchor::Key(first).span();
-        let spot = notes.spot_at(Location { source, span });
+        let spot = notes.source_line_at(Location { source, span });
         notes.add_at(Question::Definition, tool, vec![spot]);
     }
     if let Some(operator) = notes.set.cluster.managed.clone() {
@@ -170,9 +170,9 @@ pub(super) fn look(notes: &mut SurveyBuilder<'_, '_, '_>) {
 
 /// Records the versions in documents that are not Kubernetes objects.
 fn versions(notes: &mut SurveyBuilder<'_, '_, '_>) {
-    let asked = wanted(notes.set).into_iter();
+    let asked = configured_versions(notes.set).into_iter();
     for one in asked.filter(|one| one.spot.object.is_none()) {
-        let spot = notes.spot_at(Location {
+        let spot = notes.source_line_at(Location {
             source: one.spot.source,
             span: one.spot.mark.span(),
         });
@@ -241,7 +241,7 @@ fn members(notes: &mut SurveyBuilder<'_, '_, '_>) {
             Unit::Etcd if count == 1 => "1 etcd member".to_owned(),
             Unit::Etcd => format!("{count} etcd members"),
         };
-        let spot = notes.spot_at(Location {
+        let spot = notes.source_line_at(Location {
             source: members.spot.source,
             span: members.spot.mark.span(),
         });
@@ -254,7 +254,7 @@ fn settings(notes: &mut SurveyBuilder<'_, '_, '_>) {
         if component.settings.is_empty() {
             continue;
         }
-        let spot = notes.spot_at(Location {
+        let spot = notes.source_line_at(Location {
             source: component.source,
             span: Anchor::Value(component.place).span(),
         });

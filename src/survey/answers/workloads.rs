@@ -8,11 +8,11 @@ use crate::rule::Anchor;
 use crate::survey::area::Question;
 use crate::survey::set_survey::SourceLine;
 
-pub(super) fn look(notes: &mut SurveyBuilder<'_, '_, '_>) {
+pub(super) fn collect(notes: &mut SurveyBuilder<'_, '_, '_>) {
     let mut kinds: BTreeMap<String, Vec<SourceLine>> = BTreeMap::new();
     for workload in notes.set.workloads() {
         let name = notes.graph.name_of(workload.index).node;
-        let spot = notes.spot(workload.index, Anchor::Value(name));
+        let spot = notes.source_line(workload.index, Anchor::Value(name));
         let kind = workload.object.kind.to_string();
         kinds.entry(kind).or_default().push(spot);
     }
@@ -29,7 +29,7 @@ fn releases(notes: &mut SurveyBuilder<'_, '_, '_>) {
     let mut locations = Vec::new();
     for (index, object) in notes.set.indexed() {
         if let Some(chart) = chart_of(object) {
-            locations.push(notes.spot(index, Anchor::Value(chart)));
+            locations.push(notes.source_line(index, Anchor::Value(chart)));
         }
     }
     if !locations.is_empty() {

@@ -11,7 +11,7 @@ use std::{
 
 use super::{
     Discovery, Medium,
-    git::{Git, GitError, Held, Id},
+    git::{Git, GitError, Id, TreeEntry},
     gitignore::{GIT, repository},
     path::{has_extension, lexical, shown},
     walk::is_manifest_name,
@@ -43,7 +43,7 @@ pub struct GitSnapshot {
 #[derive(Debug)]
 pub(super) enum Entry {
     /// A directory, with the names in it.
-    Folder(Vec<OsString>),
+    Directory(Vec<OsString>),
     /// A file, with the index of its repository.
     File(usize, Id),
     /// A link, with the index of its repository.
@@ -53,7 +53,7 @@ pub(super) enum Entry {
 /// Where a path leads, links followed.
 pub(super) enum Target<'p> {
     /// To an entry of the commit.
-    Held(PathBuf, &'p Entry),
+    Tracked(PathBuf, &'p Entry),
     /// Out of the work tree. Such files are read from the disk.
     Outside(PathBuf),
 }
@@ -73,7 +73,7 @@ impl GitSnapshot {
         };
         let mut past = Self {
             repositories: vec![git],
-            entries: HashMap::from([(root, Entry::Folder(Vec::new()))]),
+            entries: HashMap::from([(root, Entry::Directory(Vec::new()))]),
             current,
             read_errors: Mutex::default(),
         };
@@ -95,9 +95,9 @@ impl GitSnapshot {
         })?;
         for (path, entry) in held {
             match entry {
-                Held::File(id) => self.put(path, Entry::File(repository, id)),
-                Held::Link(id) => self.put(path, Entry::Link(repository, id)),
-                Held::Submodule(commit) if path.join(GIT).exists() => {
+                TreeEntry::File(id) => self.put(path, Entry::File(repository, id)),
+                TreeEntry::Link(id) => self.put(path, Entry::Link(repository, id)),
+                TreeEntry::Submodule(commit) if path.join(GIT).exists() => {
                     let git = Git::open(&path)?;
                     if !git.has(commit) {
                         let name = shown(path.strip_prefix(&root).unwrap_or(&path));
@@ -109,10 +109,10 @@ impl GitSnapshot {
                         ));
                     }
                     self.repositories.push(git);
-                    self.put(path, Entry::Folder(Vec::new()));
+                    self.put(path, Entry::Directory(Vec::new()));
                     self.add(self.repositories.len() - 1, commit)?;
                 }
-                Held::Submodule(_) => {}
+                TreeEntry::Submodule(_) => {}
             }
         }
         Ok(())
@@ -129,8 +129,8 @@ impl GitSnapshot {
             return;
         };
         match self.entries.get_mut(&parent) {
-            Some(Entry::Folder(names)) => names.push(name),
-            _ => self.put(parent.clone(), Entry::Folder(vec![name])),
+            Some(Entry::Directory(names)) => names.push(name),
+            _ => self.put(parent.clone(), Entry::Directory(vec![name])),
         }
     }
 
@@ -152,7 +152,7 @@ impl GitSnapshot {
     /// Looks up a path that has no links.
     fn at(&self, path: PathBuf) -> io::Result<Target<'_>> {
         match self.entries.get(&path) {
-            Some(entry) => Ok(Target::Held(path, entry)),
+            Some(entry) => Ok(Target::Tracked(path, entry)),
             None if path.starts_with(self.root()) => Err(io::ErrorKind::NotFound.into()),
             None => match fs::canonicalize(&path)? {
                 inside if inside.starts_with(self.root()) && inside != path => self.find(&inside),
@@ -164,19 +164,19 @@ impl GitSnapshot {
     /// The path with its first link followed; `None` if there is none.
     fn first_link(&self, path: &Path) -> Option<io::Result<PathBuf>> {
         let below = path.strip_prefix(self.root()).ok()?;
-        let mut folder = self.root().to_owned();
+        let mut directory = self.root().to_owned();
         let mut names = below.components();
         while let Some(name) = names.next() {
-            let here = folder.join(name);
+            let here = directory.join(name);
             if let Some(Entry::Link(repository, id)) = self.entries.get(&here) {
                 let target = self.content(*repository, *id, &here);
                 let target = target.map_err(io::Error::other).map(|target| {
                     let target = String::from_utf8_lossy(&target).into_owned();
-                    lexical(&folder.join(target).join(names.as_path()))
+                    lexical(&directory.join(target).join(names.as_path()))
                 });
                 return Some(target);
             }
-            folder = here;
+            directory = here;
         }
         None
     }
@@ -219,13 +219,14 @@ impl GitSnapshot {
     #[must_use]
     pub fn differs(&self, now: &Discovery) -> bool {
         let is_new = |medium: &Medium| match medium {
-            Medium::Disk(_, path) => {
-                !matches!(self.find(path), Ok(Target::Held(..) | Target::Outside(_)))
-            }
+            Medium::Disk(_, path) => !matches!(
+                self.find(path),
+                Ok(Target::Tracked(..) | Target::Outside(_))
+            ),
             Medium::GitSnapshot(..) | Medium::Stdin(_) => true,
         };
         let has_changed = |(path, entry): (&PathBuf, &Entry)| match entry {
-            Entry::Folder(names) => self.is_in_chart(path) && has_other_names(path, names),
+            Entry::Directory(names) => self.is_in_chart(path) && has_other_names(path, names),
             Entry::File(..) if !self.affects_objects(path, now) => false,
             Entry::File(repository, id) => {
                 let git = &self.repositories[*repository];
@@ -267,7 +268,7 @@ impl GitSnapshot {
     pub fn had_document(&self, file: &str, byte: u32) -> bool {
         let path = Path::new(file);
         let then = match self.find(path) {
-            Ok(Target::Held(place, Entry::File(repository, id))) => {
+            Ok(Target::Tracked(place, Entry::File(repository, id))) => {
                 self.content(*repository, *id, &place).ok()
             }
             _ => None,

@@ -41,7 +41,7 @@ const APPLIERS: &[(&str, &str, &str)] = &[
     ("helm.cattle.io", "HelmChart", "the Helm controller of k3s"),
 ];
 
-pub(super) fn look(notes: &mut SurveyBuilder<'_, '_, '_>) {
+pub(super) fn collect(notes: &mut SurveyBuilder<'_, '_, '_>) {
     notes.add_by_role(Question::Applier, &[WorkloadRole::Gitops]);
     for (index, object) in notes.set.indexed() {
         let mut tools = APPLIERS.iter();

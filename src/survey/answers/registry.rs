@@ -13,7 +13,7 @@ use crate::value::ImageReference;
 /// Images without a host are Docker Hub's.
 pub(super) const DOCKER_HUB: &str = "docker.io";
 
-pub(super) fn look(notes: &mut SurveyBuilder<'_, '_, '_>) {
+pub(super) fn collect(notes: &mut SurveyBuilder<'_, '_, '_>) {
     let mut order: Vec<String> = Vec::new();
     let mut by_source: FxHashMap<String, Vec<SourceLine>> = FxHashMap::default();
     for image in images(notes.set) {
@@ -22,7 +22,7 @@ pub(super) fn look(notes: &mut SurveyBuilder<'_, '_, '_>) {
         };
         let namespace = notes.set.objects[image.object].namespace.clone();
         let text = notes.hosts.described(&host, namespace.as_deref());
-        let spot = notes.spot(image.object, Anchor::Value(image.node));
+        let spot = notes.source_line(image.object, Anchor::Value(image.node));
         let locations = by_source.entry(text.clone()).or_insert_with(|| {
             order.push(text);
             Vec::new()

@@ -78,14 +78,14 @@ impl Keyed for FindingKey {
 /// Computes identities, with paths relative to the baseline.
 pub(super) struct KeyBuilder {
     here: PathBuf,
-    pub(super) folder: PathBuf,
+    pub(super) directory: PathBuf,
 }
 
 impl KeyBuilder {
     pub(super) fn new(file: &Path) -> Self {
         let here = env::current_dir().unwrap_or_default();
-        let folder = here.join(file.parent().unwrap_or(Path::new("")));
-        Self { here, folder }
+        let directory = here.join(file.parent().unwrap_or(Path::new("")));
+        Self { here, directory }
     }
 
     pub(super) fn known(&self, finding: &Finding) -> FindingKey {
@@ -108,7 +108,7 @@ impl KeyBuilder {
         let absolute = self.here.join(path);
         shown(
             absolute
-                .strip_prefix(&self.folder)
+                .strip_prefix(&self.directory)
                 .unwrap_or(Path::new(path)),
         )
     }

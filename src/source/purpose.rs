@@ -136,10 +136,10 @@ impl FilePurpose {
             _ => None,
         });
         let names: Vec<&str> = names.collect();
-        let Some((file, folders)) = names.split_last() else {
+        let Some((file, directories)) = names.split_last() else {
             return Self::default();
         };
-        let mut usage = Self {
+        let mut purpose = Self {
             // `web.golden.yaml`, `web.tpl.yaml`; the first word is the file's own.
             is_unapplied: file.split('.').skip(1).any(|word| word == "golden")
                 || file.starts_with("e2e.")
@@ -155,43 +155,47 @@ impl FilePurpose {
                 // A file named `web-template.yaml` might be applied by mistake.
                 || file.ends_with("-ansible.yaml"),
         };
-        for (at, folder) in folders.iter().enumerate() {
-            let above = at.checked_sub(1).and_then(|above| folders.get(above));
-            let below = folders.get(at + 1).copied().unwrap_or_default();
-            usage.enter(above.copied(), folder, below);
+        for (at, directory) in directories.iter().enumerate() {
+            let above = at.checked_sub(1).and_then(|above| directories.get(above));
+            let below = directories.get(at + 1).copied().unwrap_or_default();
+            purpose.enter(above.copied(), directory, below);
         }
-        usage
+        purpose
     }
 
-    fn enter(&mut self, above: Option<&str>, folder: &str, below: &str) {
-        let has = |words: &[&str]| folder.split(['-', '_', '.']).any(|word| is_in(word, words));
-        let is_hidden = folder.starts_with('.');
+    fn enter(&mut self, above: Option<&str>, directory: &str, below: &str) {
+        let has = |words: &[&str]| {
+            directory
+                .split(['-', '_', '.'])
+                .any(|word| is_in(word, words))
+        };
+        let is_hidden = directory.starts_with('.');
         // `vendor/github.com`, as Go keeps the code of others; `vendor/nginx` may well be applied.
-        let is_of_others = folder == "vendor" && below.contains('.')
-            || is_in(folder, &["node_modules", "third_party", "third-party"]);
-        let is_test_data = is_in(folder, &["test"])
+        let is_of_others = directory == "vendor" && below.contains('.')
+            || is_in(directory, &["node_modules", "third_party", "third-party"]);
+        let is_test_data = is_in(directory, &["test"])
             && (above == Some("src") || is_in(below, &TEST_DATA))
-            || folder.starts_with(['.', '_']) && has(&["snapshot", "snapshots"])
+            || directory.starts_with(['.', '_']) && has(&["snapshot", "snapshots"])
             || has(&["test"]) && (is_hidden || has(&TEST_DATA));
         self.is_unapplied |=
-            is_of_others || is_test_data || has(&NOT_APPLIED) || folder.starts_with("testdata");
+            is_of_others || is_test_data || has(&NOT_APPLIED) || directory.starts_with("testdata");
         // An app that keeps recipes.
-        let is_app = is_in(folder, &["recipes"]) && above == Some("apps");
-        let is_samples = |end| folder.to_ascii_lowercase().ends_with(end);
+        let is_app = is_in(directory, &["recipes"]) && above == Some("apps");
+        let is_samples = |end| directory.to_ascii_lowercase().ends_with(end);
         // `.taskfiles`, but `.k8s` and `.argocd`.
         let is_hidden_deploy = ["k8s", "kube", "deploy", "argo", "flux"]
             .into_iter()
-            .any(|word| folder.contains(word));
+            .any(|word| directory.contains(word));
         self.is_sample |= is_hidden && !is_hidden_deploy
-            || is_in(folder, &NOT_PRODUCTION)
+            || is_in(directory, &NOT_PRODUCTION)
             || has(&["testing"])
-            || folder.starts_with("test-")
+            || directory.starts_with("test-")
             || has(&["local"]) && has(&["cluster", "clusters", "dev", "k8s", "kubernetes"])
-            || folder.ends_with(".template")
+            || directory.ends_with(".template")
             || has(&SAMPLES) && !is_app
             || ["examples", "samples"].into_iter().any(is_samples);
         // Where programs in Go keep their code, and the templates that they fill in.
-        let is_code = folder == "pkg";
+        let is_code = directory == "pkg";
         self.is_template |= is_hidden || is_code || has(&TEMPLATES);
     }
 
@@ -259,12 +263,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn folders_say_what_a_file_is_for() {
+    fn directories_say_what_a_file_is_for() {
         type Is = fn(FilePurpose) -> bool;
-        let kept = |usage: FilePurpose| usage.is_unapplied;
-        let tried = |usage: FilePurpose| !usage.is_unapplied && usage.is_sample;
-        let filled = |usage: FilePurpose| usage.is_template;
-        let applied = |usage: FilePurpose| usage == FilePurpose::default();
+        let kept = |purpose: FilePurpose| purpose.is_unapplied;
+        let tried = |purpose: FilePurpose| !purpose.is_unapplied && purpose.is_sample;
+        let filled = |purpose: FilePurpose| purpose.is_template;
+        let applied = |purpose: FilePurpose| purpose == FilePurpose::default();
         let cases: [(&str, Is); 45] = [
             ("tests/web.yaml", kept),
             ("pkg/inject/testdata/web.yaml", kept),
@@ -287,8 +291,8 @@ mod tests {
             ("docs/web.yaml", tried),
             ("configsamples/web.yaml", tried),
             (".taskfiles/job.yaml", tried),
-            (".k8s/web.yaml", |usage| !usage.is_sample),
-            (".argocd/web.yaml", |usage| !usage.is_sample),
+            (".k8s/web.yaml", |purpose| !purpose.is_sample),
+            (".argocd/web.yaml", |purpose| !purpose.is_sample),
             ("base/upstream/web.yaml", tried),
             ("overlays/dev/web.yaml", tried),
             ("clusters/test/web.yaml", tried),
@@ -319,18 +323,18 @@ mod tests {
 
     #[test]
     fn errors_of_samples_stay() {
-        let usage = |path| FilePurpose::of(Path::new(path));
-        let of = |path, severity| usage(path).severity(severity, ProblemKind::Function);
+        let purpose = |path| FilePurpose::of(Path::new(path));
+        let of = |path, severity| purpose(path).severity(severity, ProblemKind::Function);
         assert_eq!(of("web.yaml", Severity::Warning), Severity::Warning);
         assert_eq!(of("docs/web.yaml", Severity::Error), Severity::Error);
         assert_eq!(of("docs/web.yaml", Severity::Warning), Severity::Info);
         assert_eq!(of("tests/web.yaml", Severity::Error), Severity::Info);
-        let fitness = usage("docs/web.yaml").severity(Severity::Error, ProblemKind::Fitness);
+        let fitness = purpose("docs/web.yaml").severity(Severity::Error, ProblemKind::Fitness);
         assert_eq!(fitness, Severity::Info);
         let disclosure =
-            usage("clusters/dev/web.yaml").severity(Severity::Error, ProblemKind::Disclosure);
+            purpose("clusters/dev/web.yaml").severity(Severity::Error, ProblemKind::Disclosure);
         assert_eq!(disclosure, Severity::Error);
-        let template = usage("templates/web.yaml");
+        let template = purpose("templates/web.yaml");
         let of = |concern| template.severity(Severity::Error, concern);
         assert_eq!(of(ProblemKind::Syntax), Severity::Info);
         assert_eq!(of(ProblemKind::Function), Severity::Error);

@@ -22,7 +22,7 @@ use hosts::Hosts;
 
 /// Surveys a set. `name` describes the set, and `place` resolves its locations.
 #[must_use]
-pub fn look(
+pub fn collect(
     set: &ObjectSet<'_>,
     name: &str,
     place: &dyn Fn(Location) -> ResolvedLocation,
@@ -39,15 +39,15 @@ pub fn look(
             ..SetSurvey::default()
         },
     };
-    installation::look(&mut notes);
-    monitoring::look(&mut notes);
-    backup::look(&mut notes);
-    registry::look(&mut notes);
-    delivery::look(&mut notes);
-    storage::look(&mut notes);
-    workloads::look(&mut notes);
+    installation::collect(&mut notes);
+    monitoring::collect(&mut notes);
+    backup::collect(&mut notes);
+    registry::collect(&mut notes);
+    delivery::collect(&mut notes);
+    storage::collect(&mut notes);
+    workloads::collect(&mut notes);
     unrendered(&mut notes);
-    dependencies::look(&mut notes);
+    dependencies::collect(&mut notes);
     notes.set_survey
 }
 
@@ -63,7 +63,7 @@ struct SurveyBuilder<'a, 's, 't> {
 impl<'t> SurveyBuilder<'_, '_, 't> {
     /// Records an answer that is located in an object.
     fn add(&mut self, question: Question, text: impl Into<String>, object: usize, node: Node<'t>) {
-        let spot = self.spot(object, Anchor::Value(node));
+        let spot = self.source_line(object, Anchor::Value(node));
         self.add_at(question, text, vec![spot]);
     }
 
@@ -96,11 +96,11 @@ impl<'t> SurveyBuilder<'_, '_, 't> {
         role.map(|(_, role)| *role)
     }
 
-    fn spot(&self, object: usize, mark: Anchor<'_, 't>) -> SourceLine {
-        self.spot_at(origin_in(&self.set.objects[object], mark).location)
+    fn source_line(&self, object: usize, mark: Anchor<'_, 't>) -> SourceLine {
+        self.source_line_at(origin_in(&self.set.objects[object], mark).location)
     }
 
-    fn spot_at(&self, location: Location) -> SourceLine {
+    fn source_line_at(&self, location: Location) -> SourceLine {
         let place = (self.place)(location);
         SourceLine {
             path: place.path,
@@ -140,7 +140,7 @@ fn unrendered(notes: &mut SurveyBuilder<'_, '_, '_>) {
                 object.kind,
                 full_name(object)
             ),
-            spot: notes.spot(index, Anchor::Value(chart)),
+            spot: notes.source_line(index, Anchor::Value(chart)),
         };
         notes.set_survey.gaps.push(gap);
     }

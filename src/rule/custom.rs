@@ -21,7 +21,7 @@ const CONTEXT: usize = 1;
 
 /// A rule that was read from disk.
 #[derive(Clone, Debug)]
-pub struct OwnRule {
+pub struct CustomRule {
     /// The name of its file.
     pub id: String,
     /// The name of its subdirectory, or `custom`.
@@ -35,7 +35,7 @@ pub struct OwnRule {
     text: String,
 }
 
-impl OwnRule {
+impl CustomRule {
     /// Reads a file. `path` is for messages, and `below` is relative to the rules directory.
     ///
     /// # Errors
@@ -142,9 +142,9 @@ impl OwnRule {
 
 /// Derives the group and ID from a path in the rules directory.
 fn name(below: &str) -> (String, String) {
-    let (folder, file) = below.rsplit_once('/').unwrap_or(("", below));
+    let (directory, file) = below.rsplit_once('/').unwrap_or(("", below));
     let id = file.rsplit_once('.').map_or(file, |(id, _)| id);
-    let group = folder.rsplit('/').next().filter(|name| !name.is_empty());
+    let group = directory.rsplit('/').next().filter(|name| !name.is_empty());
     (group.unwrap_or(GROUP).to_owned(), id.to_owned())
 }
 

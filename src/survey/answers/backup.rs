@@ -4,7 +4,9 @@ use rustc_hash::FxHashSet;
 
 use super::hosts::without_secrets;
 use super::{SurveyBuilder, called};
-use crate::checks::backup::{self, Maker, backs_up_etcd, endpoints, is_destination, makes_backups};
+use crate::checks::backup::{
+    self, BackupState, backs_up_etcd, endpoints, is_destination, makes_backups,
+};
 use crate::manifest::{Object, every};
 use crate::rule::Anchor;
 use crate::span::Location;
@@ -38,7 +40,7 @@ const BUCKETS: &[(&str, &str, &str)] = &[
     ("k8up.io", "Schedule", "/spec/backend/s3/bucket"),
 ];
 
-pub(super) fn look(notes: &mut SurveyBuilder<'_, '_, '_>) {
+pub(super) fn collect(notes: &mut SurveyBuilder<'_, '_, '_>) {
     let set = notes.set;
     let endpoints = endpoints(set);
     let known: FxHashSet<usize> = endpoints.iter().map(|end| end.object).collect();
@@ -46,8 +48,8 @@ pub(super) fn look(notes: &mut SurveyBuilder<'_, '_, '_>) {
         if let Some(maker) = backup::maker(object) {
             let name = notes.graph.name_of(index).node;
             let off = match maker {
-                Maker::Suspended => ", suspended",
-                Maker::Active => "",
+                BackupState::Suspended => ", suspended",
+                BackupState::Active => "",
             };
             let text = format!("{} ({}){off}", called(object), object.group());
             notes.add(Question::BackupMaker, text, index, name);
@@ -142,7 +144,7 @@ fn snapshots(notes: &mut SurveyBuilder<'_, '_, '_>) {
             None => "a bucket".to_owned(),
         };
         let span = Anchor::Value(node).span();
-        let spot = notes.spot_at(Location { source, span });
+        let spot = notes.source_line_at(Location { source, span });
         let text = format!("k3s or RKE2 itself: snapshots to {to}");
         notes.add_at(Question::EtcdBackup, text, vec![spot]);
     }

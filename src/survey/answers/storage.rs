@@ -11,7 +11,7 @@ use crate::survey::set_survey::NO_CLASS;
 use crate::value::placeholder;
 use crate::yaml::Node;
 
-pub(super) fn look(notes: &mut SurveyBuilder<'_, '_, '_>) {
+pub(super) fn collect(notes: &mut SurveyBuilder<'_, '_, '_>) {
     let set = notes.set;
     for (index, object) in set.indexed() {
         if object.is("storage.k8s.io", "StorageClass") {
