@@ -32,11 +32,13 @@ pub(crate) mod xml;
 
 use std::{collections::BTreeMap, fmt, io, str::FromStr};
 
-use serde::Serialize;
+use serde::{Serialize, Serializer};
+use serde_json::Value;
 
 pub(crate) use self::ending::counted;
 pub(crate) use self::log_safe::LogSafe;
 use self::topic::Topic;
+
 use crate::finding::{Confidence, Finding, Problem, Report, Severity};
 
 /// The address of the documentation site: `homepage` in `Cargo.toml`. Reports have no links while it is not set.
@@ -318,4 +320,21 @@ fn relative(path: &str) -> &str {
 fn write_json(document: &impl Serialize, out: &mut dyn io::Write) -> io::Result<()> {
     serde_json::to_writer_pretty(&mut *out, document)?;
     writeln!(out)
+}
+
+/// Removes the fields of an object that are null or an empty list.
+fn without_empty(mut object: Value) -> Value {
+    if let Some(fields) = object.as_object_mut() {
+        fields.retain(|_, value| !value.is_null() && !value.as_array().is_some_and(Vec::is_empty));
+    }
+    object
+}
+
+/// A JSON value that is built while it is written, so that a large report is never in memory as a whole.
+struct Lazy<F>(F);
+
+impl<F: Fn() -> Value> Serialize for Lazy<F> {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        self.0().serialize(serializer)
+    }
 }

@@ -26,3 +26,9 @@ pub use name::Grammar;
 pub use quantity::Quantity;
 pub use semver::SemVer;
 pub use version::Version;
+
+/// Whether the text is one or more ASCII digits.
+#[must_use]
+pub fn is_digits(text: &str) -> bool {
+    !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit())
+}

@@ -1,4 +1,4 @@
-//! Paths on a node, compared as the kernel resolves them.
+//! Paths with `/` between their names, resolved without a file system.
 
 /// The path without empty, `.` and `..` segments, as Go's `path.Clean` does; `/` for the root.
 #[must_use]
@@ -9,17 +9,29 @@ pub fn clean(path: &str) -> String {
     {
         return path.to_owned();
     }
-    let mut kept: Vec<&str> = Vec::new();
-    for segment in path.split('/') {
-        match segment {
-            "" | "." => {}
-            ".." => {
-                kept.pop();
-            }
-            _ => kept.push(segment),
+    let mut names = segments(path);
+    names.retain(|name| *name != "..");
+    format!("/{}", names.join("/"))
+}
+
+/// The names of a path, with `.` and `..` resolved. A `..` remains only at the start.
+#[must_use]
+pub fn segments(path: &str) -> Vec<&str> {
+    let mut kept = Vec::new();
+    for name in path.split('/').filter(|name| !matches!(*name, "" | ".")) {
+        if name != ".." || kept.pop_if(|last| *last != "..").is_none() {
+            kept.push(name);
         }
     }
-    format!("/{}", kept.join("/"))
+    kept
+}
+
+/// Resolves `path` from a directory of the project; `None` if it leaves the project.
+#[must_use]
+pub fn join(directory: &str, path: &str) -> Option<String> {
+    let joined = [directory, path].join("/");
+    let names = segments(&joined);
+    (names.first() != Some(&"..")).then(|| names.join("/"))
 }
 
 /// Returns whether the cleaned `path` is `directory` or is inside it.
@@ -28,6 +40,12 @@ pub fn is_at_or_below(path: &str, directory: &str) -> bool {
     let directory = directory.trim_end_matches('/');
     path.strip_prefix(directory)
         .is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
+}
+
+/// The text after the last `/`.
+#[must_use]
+pub fn base_name(path: &str) -> &str {
+    path.rsplit('/').next().unwrap_or(path)
 }
 
 #[cfg(test)]

@@ -7,17 +7,18 @@
 
 mod results;
 mod rules;
-mod types;
 mod uri;
 
 use std::{cmp::Reverse, io};
 
-use self::types::{
-    Artifact, AutomationDetails, Description, Driver, Invocation, Level, Location, Log, Message,
-    Notification, OriginalUriBaseIds, Physical, ResultRow, Run, Tool,
-};
-use super::{HOME, View, fingerprint::fingerprints, write_json};
-use crate::finding::{Coverage, Entry, Finding, Outcome, Report};
+use serde::Serialize;
+use serde_json::{Value, json};
+
+use super::{HOME, Lazy, View, fingerprint::fingerprints, without_empty, write_json};
+use crate::finding::{Entry, Finding, Outcome, Report};
+
+const SCHEMA: &str =
+    "https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json";
 
 /// What GitHub takes of one run:
 /// <https://docs.github.com/en/code-security/reference/code-scanning/sarif-files/sarif-support-for-code-scanning>.
@@ -36,72 +37,68 @@ pub(super) fn write(report: &Report, view: &View, out: &mut dyn io::Write) -> io
         findings.sort_by_key(|(finding, _)| Reverse(finding.severity));
     }
     let mut results = findings
-        .into_iter()
-        .map(|(finding, fingerprint)| results::result(finding, fingerprint, report));
-    let mut runs = vec![run(report, results.by_ref().take(MAX_RESULTS))];
-    runs[0].invocations[0].tool_execution_notifications = notifications(&report.coverage);
-    while results.len() > 0 {
-        let id = format!("seaworthy/{}/", runs.len() + 1);
-        runs.push(Run {
-            automation_details: Some(AutomationDetails { id }),
-            ..run(report, results.by_ref().take(MAX_RESULTS))
-        });
-    }
-    write_json(&Log::of(runs), out)
+        .iter()
+        .map(|(finding, fingerprint)| Lazy(move || results::result(finding, fingerprint, report)));
+    let runs = (1..=findings.len().div_ceil(MAX_RESULTS).max(1)).map(|number| Run {
+        header: header(report, number),
+        results: results.by_ref().take(MAX_RESULTS).collect(),
+    });
+    let log = Log {
+        schema: SCHEMA,
+        version: "2.1.0",
+        runs: runs.collect(),
+    };
+    write_json(&log, out)
 }
 
-/// A run with these results, and without notifications.
-fn run(report: &Report, results: impl Iterator<Item = ResultRow>) -> Run {
-    let version = env!("CARGO_PKG_VERSION");
-    Run {
-        automation_details: None,
-        tool: Tool {
-            driver: Driver {
-                name: "seaworthy",
-                version,
-                semantic_version: version,
-                information_uri: HOME,
-                rules: report.rules.iter().map(rules::rule).collect(),
-            },
-        },
-        invocations: [Invocation {
-            execution_successful: report.findings.iter().all(is_of_text),
-            tool_execution_notifications: Vec::new(),
+/// The file. SARIF recommends that `version` comes before `runs`.
+#[derive(Serialize)]
+struct Log<R> {
+    #[serde(rename = "$schema")]
+    schema: &'static str,
+    version: &'static str,
+    runs: Vec<Run<R>>,
+}
+
+#[derive(Serialize)]
+struct Run<R> {
+    #[serde(flatten)]
+    header: Value,
+    results: Vec<R>,
+}
+
+/// The fields of a run except its results. Runs count from 1, and the first lists the inputs that could not be checked.
+fn header(report: &Report, number: usize) -> Value {
+    let entries = report.coverage.entries.iter();
+    let unchecked = entries.filter(|entry| number == 1 && entry.outcome == Outcome::NotUnderstood);
+    let is_unread = |finding: &Finding| (&*finding.rule, finding.case.as_deref()) == UNREAD;
+    let mut driver = without_empty(json!({
+        "name": "seaworthy",
+        "version": env!("CARGO_PKG_VERSION"),
+        "semanticVersion": env!("CARGO_PKG_VERSION"),
+        "informationUri": HOME,
+    }));
+    driver["rules"] = report.rules.iter().map(rules::rule).collect();
+    without_empty(json!({
+        // GitHub accepts one run per category, which is the text before the last slash.
+        "automationDetails": (number > 1).then(|| json!({"id": format!("seaworthy/{number}/")})),
+        "tool": {"driver": driver},
+        "invocations": [{
+            "executionSuccessful": !report.findings.iter().any(is_unread),
+            "toolExecutionNotifications": Value::from_iter(unchecked.map(notification)),
         }],
-        original_uri_base_ids: OriginalUriBaseIds {
-            root: Description {
-                description: Message::text("The directory in which seaworthy ran."),
-            },
+        // The base has no address, so the report does not reveal the local directory.
+        "originalUriBaseIds": {
+            "%SRCROOT%": {"description": {"text": "The directory in which seaworthy ran."}},
         },
-        column_kind: "utf16CodeUnits",
-        results: results.collect(),
-    }
+        "columnKind": "utf16CodeUnits",
+    }))
 }
 
-/// Only an unreadable input makes the invocation unsuccessful.
-fn is_of_text(finding: &Finding) -> bool {
-    (&*finding.rule, finding.case.as_deref()) != UNREAD
-}
-
-/// Lists the inputs that could not be checked.
-fn notifications(coverage: &Coverage) -> Vec<Notification> {
-    let entries = coverage.entries.iter();
-    let not_understood = entries.filter(|entry| entry.outcome == Outcome::NotUnderstood);
-    not_understood.map(not_understood_notification).collect()
-}
-
-fn not_understood_notification(entry: &Entry) -> Notification {
-    Notification {
-        level: Level::Warning,
-        message: Message::text(results::sentence(&format!("not checked: {}", entry.reason))),
-        locations: vec![Location {
-            id: None,
-            physical_location: Physical {
-                artifact_location: Artifact::of(&entry.path),
-                region: None,
-            },
-            logical_locations: Vec::new(),
-            message: None,
-        }],
-    }
+fn notification(entry: &Entry) -> Value {
+    json!({
+        "level": "warning",
+        "message": {"text": results::sentence(&format!("not checked: {}", entry.reason))},
+        "locations": [{"physicalLocation": {"artifactLocation": uri::artifact(&entry.path)}}],
+    })
 }

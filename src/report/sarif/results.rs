@@ -2,13 +2,13 @@
 
 use std::collections::BTreeMap;
 
-use super::types::{
-    Artifact, ArtifactChange, CodeFlow, FixRow, Level, Location, Logical, Message, Physical,
-    Region, Replacement, ResultProperties, ResultRow, Step, SuppressionRow, ThreadFlow,
-};
+use serde_json::{Value, json};
+
+use super::uri::artifact;
 use crate::finding::{
     Edit, Finding, Fix, Related, Report, ResolvedLocation, Severity, Suppression, SuppressionKind,
 };
+use crate::report::without_empty;
 
 /// The name of our fingerprint; its number changes when the hash does.
 const FINGERPRINT: &str = "seaworthy/v1";
@@ -20,45 +20,32 @@ const GITHUB_FINGERPRINT: &str = "primaryLocationLineHash";
 const MAX_RELATED: usize = 100;
 
 /// The result of a finding of this report.
-pub(super) fn result(finding: &Finding, fingerprint: String, report: &Report) -> ResultRow {
-    let related = linked(finding).map(|(id, related)| Location {
-        id: Some(id),
-        message: Some(Message::text(words(&related.message)))
-            .filter(|message| !message.text.is_empty()),
-        ..location(&related.place)
+pub(super) fn result(finding: &Finding, fingerprint: &str, report: &Report) -> Value {
+    let related = linked(finding).map(|(id, related)| {
+        let mut location = location(&related.place, &related.message);
+        location["id"] = id.into();
+        location
     });
-    ResultRow {
-        rule_id: finding.rule.to_string(),
-        rule_index: report
-            .rules
-            .binary_search_by(|rule| rule.id.cmp(&finding.rule))
-            .ok(),
-        level: level(finding.severity),
-        message: message(finding),
-        locations: [Location {
-            logical_locations: logical(finding).into_iter().collect(),
-            ..location(&finding.place)
-        }],
-        related_locations: related.collect(),
-        code_flows: code_flow(finding).into_iter().collect(),
-        partial_fingerprints: fingerprints(finding, fingerprint, report),
-        fixes: finding
-            .fix
-            .as_deref()
-            .into_iter()
-            .filter(|fix| !fix.edits.is_empty())
-            .map(fix)
-            .collect(),
-        suppressions: finding
-            .suppressed
-            .as_deref()
-            .map(suppression)
-            .into_iter()
-            .collect(),
-        properties: finding.case.as_deref().map(|case| ResultProperties {
-            case: case.to_owned(),
-        }),
-    }
+    let mut primary = location(&finding.place, "");
+    primary["logicalLocations"] = Value::from_iter(logical(finding));
+    let line_hashes = report.line_hashes.get(&finding.place.path);
+    let applicable_fix = finding.fix.as_deref().filter(|fix| !fix.edits.is_empty());
+    without_empty(json!({
+        "ruleId": *finding.rule,
+        "ruleIndex": report.rules.binary_search_by(|rule| rule.id.cmp(&finding.rule)).ok(),
+        "level": level(finding.severity),
+        "message": {"text": message(finding)},
+        "locations": [without_empty(primary)],
+        "relatedLocations": Value::from_iter(related),
+        "codeFlows": code_flow(finding).as_slice(),
+        "partialFingerprints": without_empty(json!({
+            FINGERPRINT: fingerprint,
+            GITHUB_FINGERPRINT: line_hashes.and_then(|lines| lines.get(&finding.place.start.line)),
+        })),
+        "fixes": applicable_fix.map(fix).as_slice(),
+        "suppressions": finding.suppressed.as_deref().map(suppression).as_slice(),
+        "properties": finding.case.as_deref().map(|case| json!({"case": case})),
+    }))
 }
 
 /// Numbers the related locations from 1, because some readers treat 0 as absent.
@@ -66,49 +53,21 @@ fn linked(finding: &Finding) -> impl Iterator<Item = (usize, &Related)> {
     (1..=MAX_RELATED).zip(&finding.related)
 }
 
-/// Ours, and GitHub's where it is known.
-fn fingerprints(
-    finding: &Finding,
-    fingerprint: String,
-    report: &Report,
-) -> BTreeMap<&'static str, String> {
-    let place = &finding.place;
-    let lines = report.line_hashes.get(&place.path);
-    let hash = lines.and_then(|lines| lines.get(&place.start.line));
-    let github = hash.map(|hash| (GITHUB_FINGERPRINT, hash.clone()));
-    github
-        .into_iter()
-        .chain([(FINGERPRINT, fingerprint)])
-        .collect()
-}
-
 /// Returns the chain of references that starts at the finding.
-fn code_flow(finding: &Finding) -> Option<CodeFlow> {
+fn code_flow(finding: &Finding) -> Option<Value> {
+    let step = |place, message| json!({"location": location(place, message)});
     let hops = finding.related.get(..finding.hops)?;
     let first = step(&finding.place, &finding.message);
     let others = hops.iter().map(|hop| step(&hop.place, &hop.message));
-    let flow = ThreadFlow {
-        locations: std::iter::once(first).chain(others).collect(),
-    };
-    (!hops.is_empty()).then_some(CodeFlow {
-        thread_flows: [flow],
-    })
+    let steps: Value = std::iter::once(first).chain(others).collect();
+    (!hops.is_empty()).then(|| json!({"threadFlows": [{"locations": steps}]}))
 }
 
-fn step(place: &ResolvedLocation, message: &str) -> Step {
-    Step {
-        location: Location {
-            message: Some(Message::text(words(message))).filter(|message| !message.text.is_empty()),
-            ..location(place)
-        },
-    }
-}
-
-pub(super) fn level(severity: Severity) -> Level {
+pub(super) fn level(severity: Severity) -> &'static str {
     match severity {
-        Severity::Error => Level::Error,
-        Severity::Warning => Level::Warning,
-        Severity::Info => Level::Note,
+        Severity::Error => "error",
+        Severity::Warning => "warning",
+        Severity::Info => "note",
     }
 }
 
@@ -129,7 +88,7 @@ pub(super) fn capitalised(text: &str) -> String {
 }
 
 /// Joins the message, the help and links to the related locations. GitHub shows only locations that the message links to.
-fn message(finding: &Finding) -> Message {
+fn message(finding: &Finding) -> String {
     let mut text = sentence(&crate::report::message_with_template(finding));
     if let Some(help) = &finding.help {
         let help = if help.contains('\n') {
@@ -150,7 +109,7 @@ fn message(finding: &Finding) -> Message {
             .replace(']', "\\]");
         text = format!("{text}\n\nSee [{name}]({id}).");
     }
-    Message::text(text)
+    text
 }
 
 /// Names in single quotes, and nothing that could be taken for a link.
@@ -158,31 +117,27 @@ fn words(text: &str) -> String {
     text.replace('`', "'").replace("](", "] (")
 }
 
-fn location(place: &ResolvedLocation) -> Location {
-    Location {
-        id: None,
-        physical_location: Physical {
-            artifact_location: Artifact::of(&place.path),
-            region: Some(region(place)),
-        },
-        logical_locations: Vec::new(),
-        message: None,
-    }
+/// A range of a file, with a message unless that is empty.
+fn location(place: &ResolvedLocation, message: &str) -> Value {
+    without_empty(json!({
+        "physicalLocation": {"artifactLocation": artifact(&place.path), "region": region(place)},
+        "message": (!message.is_empty()).then(|| json!({"text": words(message)})),
+    }))
 }
 
-fn region(place: &ResolvedLocation) -> Region {
-    let start = place.start;
-    let end = place.end.max(start);
-    Region {
-        start_line: start.line.max(1),
-        start_column: start.utf16.max(1),
-        end_line: end.line.max(1),
-        end_column: end.utf16.max(1),
-    }
+/// Lines and columns count from 1, and the end column is exclusive.
+fn region(place: &ResolvedLocation) -> Value {
+    let (start, end) = (place.start, place.end.max(place.start));
+    json!({
+        "startLine": start.line.max(1),
+        "startColumn": start.utf16.max(1),
+        "endLine": end.line.max(1),
+        "endColumn": end.utf16.max(1),
+    })
 }
 
 /// Returns a location that does not depend on the file: `apps/v1/Deployment/shop/web#spec.template`.
-fn logical(finding: &Finding) -> Option<Logical> {
+fn logical(finding: &Finding) -> Option<Value> {
     let object = finding.object.as_deref()?;
     let parts = [
         &object.api_version,
@@ -199,10 +154,7 @@ fn logical(finding: &Finding) -> Option<Logical> {
     if !field.is_empty() {
         name = format!("{name}#{field}");
     }
-    Some(Logical {
-        fully_qualified_name: name,
-        kind: "member",
-    })
+    Some(json!({"fullyQualifiedName": name, "kind": "member"}))
 }
 
 /// A JSON pointer as Kubernetes writes the path of a field: `spec.containers[0].image`, `metadata.labels[app.kubernetes.io/name]`.
@@ -210,7 +162,7 @@ fn field_path(pointer: &str) -> String {
     let mut path = String::new();
     for token in pointer.split('/').skip(1) {
         let token = token.replace("~1", "/").replace("~0", "~");
-        let is_index = !token.is_empty() && token.bytes().all(|byte| byte.is_ascii_digit());
+        let is_index = crate::value::is_digits(&token);
         if is_index || token.contains(['.', '/']) {
             path += &format!("[{token}]");
         } else if path.is_empty() {
@@ -222,39 +174,27 @@ fn field_path(pointer: &str) -> String {
     path
 }
 
-fn fix(fix: &Fix<Edit>) -> FixRow {
-    let mut files: BTreeMap<&str, Vec<Replacement>> = BTreeMap::new();
+fn fix(fix: &Fix<Edit>) -> Value {
+    let mut files: BTreeMap<&str, Vec<Value>> = BTreeMap::new();
     for edit in &fix.edits {
-        files
-            .entry(&edit.location.path)
-            .or_default()
-            .push(replacement(edit));
+        files.entry(&edit.location.path).or_default().push(json!({
+            "deletedRegion": region(&edit.location),
+            "insertedContent": {"text": edit.text},
+        }));
     }
-    let change = |(path, replacements)| ArtifactChange {
-        artifact_location: Artifact::of(path),
-        replacements,
-    };
-    FixRow {
-        description: Message::text(sentence(&fix.title)),
-        artifact_changes: files.into_iter().map(change).collect(),
-    }
+    let change = |(path, edits)| json!({"artifactLocation": artifact(path), "replacements": edits});
+    let changes: Value = files.into_iter().map(change).collect();
+    json!({"description": {"text": sentence(&fix.title)}, "artifactChanges": changes})
 }
 
-fn replacement(edit: &Edit) -> Replacement {
-    Replacement {
-        deleted_region: region(&edit.location),
-        inserted_content: Message::text(&edit.text),
-    }
-}
-
-fn suppression(suppression: &Suppression) -> SuppressionRow {
-    SuppressionRow {
-        kind: match suppression.kind {
+fn suppression(suppression: &Suppression) -> Value {
+    without_empty(json!({
+        "kind": match suppression.kind {
             SuppressionKind::InSource => "inSource",
             SuppressionKind::Baseline | SuppressionKind::Configuration => "external",
         },
-        status: "accepted",
-        justification: suppression.reason.clone(),
-        location: location(&suppression.place),
-    }
+        "status": "accepted",
+        "justification": Some(&suppression.reason).filter(|reason| !reason.is_empty()),
+        "location": location(&suppression.place, ""),
+    }))
 }

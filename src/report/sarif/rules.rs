@@ -1,45 +1,36 @@
 //! A rule as SARIF describes it.
 
-use super::{
-    results::{capitalised, level, sentence},
-    types::{Configuration, Message, Rule, RuleProperties},
-};
+use serde_json::{Value, json};
+
+use super::results::{capitalised, level, sentence};
 use crate::finding::{RuleInfo, Severity};
+use crate::report::without_empty;
 
 /// GitHub's limit for a description, in characters.
 const MAX_DESCRIPTION: usize = 1024;
 
 /// The descriptor of a rule that ran, whether or not it found something.
-pub(super) fn rule(rule: &RuleInfo) -> Rule {
-    Rule {
-        id: rule.id.to_string(),
-        name: pascal_case(&rule.id),
-        short_description: Message::text(shortened(&sentence(&rule.summary))),
-        full_description: Message::text(shortened(&full_description(rule))),
-        help: Message {
-            text: rule.docs.clone(),
-            markdown: Some(rule.docs.clone()),
-        },
-        help_uri: rule.url.as_deref().map(str::to_owned),
-        default_configuration: Configuration {
-            level: level(rule.severity),
-        },
-        properties: properties(rule),
-    }
+pub(super) fn rule(rule: &RuleInfo) -> Value {
+    without_empty(json!({
+        "id": *rule.id,
+        "name": pascal_case(&rule.id),
+        "shortDescription": {"text": shortened(&sentence(&rule.summary))},
+        "fullDescription": {"text": shortened(&full_description(rule))},
+        "help": {"text": rule.docs, "markdown": rule.docs},
+        "helpUri": rule.url.as_deref(),
+        "defaultConfiguration": {"level": level(rule.severity)},
+        "properties": properties(rule),
+    }))
 }
 
 /// Derives the precision from the severity: errors are provable, and `info` findings depend on the situation.
-fn properties(rule: &RuleInfo) -> RuleProperties {
+fn properties(rule: &RuleInfo) -> Value {
     let (precision, problem_severity) = match rule.severity {
         Severity::Error => ("very-high", "error"),
         Severity::Warning => ("high", "warning"),
         Severity::Info => ("medium", "recommendation"),
     };
-    RuleProperties {
-        tags: vec![rule.group.to_string()],
-        precision,
-        problem_severity,
-    }
+    json!({"tags": [*rule.group], "precision": precision, "problem.severity": problem_severity})
 }
 
 /// The first paragraph of the page.

@@ -1,62 +1,34 @@
-//! The address of a file as RFC 3986 has it.
+//! The address of a file, as RFC 3986 defines it.
 
-/// An address.
-pub(super) struct Uri {
-    /// Percent-encoded, `/` between segments, without `.` segments.
-    pub(super) text: String,
-    /// Whether it is relative and stays below the directory it is relative to.
-    pub(super) below_root: bool,
-}
+use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
+use serde_json::{Value, json};
 
-/// Converts a path of a finding. Standard input becomes `stdin`, because every result needs an address.
-pub(super) fn of(path: &str) -> Uri {
-    if path == "<stdin>" {
-        return Uri {
-            text: "stdin".to_owned(),
-            below_root: false,
-        };
-    }
-    let bytes = path.as_bytes();
-    let is_drive = matches!(bytes, [letter, b':', b'/', ..] if letter.is_ascii_alphabetic());
-    let (root, rest) = match path {
-        _ if is_drive => (format!("file:///{}", &path[..3]), &path[3..]),
-        _ if path.starts_with('/') => ("file:///".to_owned(), path),
+use crate::report::STDIN;
+use crate::value::path::segments;
+
+/// Everything except `/` and the unreserved characters of section 2.3.
+const ESCAPED: &AsciiSet = &NON_ALPHANUMERIC
+    .remove(b'/')
+    .remove(b'-')
+    .remove(b'.')
+    .remove(b'_')
+    .remove(b'~');
+
+/// The `artifactLocation` of a path. Standard input becomes `stdin`, because every result needs an address.
+pub(super) fn artifact(path: &str) -> Value {
+    let (root, rest) = match path.as_bytes() {
+        _ if path == STDIN => return json!({"uri": "stdin"}),
+        [drive, b':', b'/', ..] if drive.is_ascii_alphabetic() => {
+            (format!("file:///{}", &path[..3]), &path[3..])
+        }
+        [b'/', ..] => ("file:///".to_owned(), path),
         _ => (String::new(), path),
     };
-    let segments = normal(rest);
-    let below_root = root.is_empty() && segments.first() != Some(&"..");
-    let encoded: Vec<_> = segments.iter().map(|segment| encoded(segment)).collect();
-    Uri {
-        text: root + &encoded.join("/"),
-        below_root,
+    let names = segments(rest);
+    let uri = format!("{root}{}", utf8_percent_encode(&names.join("/"), ESCAPED));
+    if root.is_empty() && names.first() != Some(&"..") {
+        json!({"uri": uri, "uriBaseId": "%SRCROOT%"})
+    } else {
+        json!({"uri": uri})
     }
-}
-
-/// The segments without `.`, and without `..` where there is something to go up from.
-fn normal(path: &str) -> Vec<&str> {
-    let mut segments = Vec::new();
-    for segment in path.split('/') {
-        match segment {
-            "" | "." => {}
-            ".." if segments.last().is_some_and(|last| *last != "..") => {
-                segments.pop();
-            }
-            segment => segments.push(segment),
-        }
-    }
-    if segments.is_empty() {
-        segments.push("");
-    }
-    segments
-}
-
-/// Everything but the unreserved characters of RFC 3986, section 2.3.
-fn encoded(segment: &str) -> String {
-    let one = |byte: u8| match byte {
-        b'A'..=b'Z' | b'a'..=b'z' | b'0'..=b'9' | b'-' | b'.' | b'_' | b'~' => {
-            char::from(byte).to_string()
-        }
-        byte => format!("%{byte:02X}"),
-    };
-    segment.bytes().map(one).collect()
 }
