@@ -1,6 +1,7 @@
 //! Parses the command line into plain options. This is the only module that uses clap.
 
 mod check;
+mod choices;
 mod helm;
 mod render;
 
@@ -10,14 +11,13 @@ use std::path::{Path, PathBuf};
 
 use clap::builder::PossibleValuesParser;
 use clap::error::ErrorKind;
-use clap::{Args, CommandFactory, FromArgMatches, Parser, Subcommand, ValueEnum};
+use clap::{Args, CommandFactory, FromArgMatches, Parser, Subcommand};
 
-use crate::config;
+use crate::config::{self, Listing, Page};
 use crate::report::Format;
 use crate::rule::embedded;
-use crate::schema::Location;
 use crate::survey;
-use check::{AFTER_CHECK, Check, Color, versions};
+use check::{AFTER_CHECK, Check, RunFlags};
 
 /// A parsed command line.
 #[derive(Clone, Debug)]
@@ -74,14 +74,14 @@ pub fn parse(arguments: impl IntoIterator<Item = OsString>) -> Result<Request, F
             rule,
             format,
             rules,
-        } => Request::Explain(rule, format.into(), rules.into()),
+        } => Request::Explain(rule, format, rules.into()),
         Command::Rules {
             format,
             rules,
             command,
         } => match command {
             Some(RulesCommand::New { id, rules }) => Request::NewRule(id, rules.into()),
-            None => Request::Rules(format.into(), rules.into()),
+            None => Request::Rules(format, rules.into()),
         },
         Command::Test { paths, rules } => Request::Test(paths, rules.into()),
         Command::Import(import) => Request::Import(config::ImportOptions {
@@ -334,93 +334,27 @@ struct Survey {
     paths: Vec<PathBuf>,
 
     /// Output format.
-    #[arg(long, value_enum, value_name = "FORMAT", default_value_t = SurveyFormat::Text)]
-    format: SurveyFormat,
+    #[arg(long, value_enum, value_name = "FORMAT", default_value_t = survey::Format::Text)]
+    format: survey::Format,
 
     /// Write the report to a file.
     #[arg(long, short, value_name = "FILE")]
     output: Option<PathBuf>,
 
-    /// Target Kubernetes versions: `1.34`, `1.31..1.34` [default: latest supported version].
-    #[arg(long, value_name = "X.Y,..", value_delimiter = ',', value_parser = versions)]
-    kubernetes_version: Vec<config::Versions>,
-
-    /// Load CRDs or JSON Schemas from a file, a directory, or a kubeconform template such as `{{.ResourceKind}}.json`.
-    #[arg(long, value_name = "PATH")]
-    schema_location: Vec<Location>,
-
-    /// Skip paths that match this glob.
-    #[arg(long, value_name = "GLOB")]
-    exclude: Vec<String>,
-
-    /// File name to report for standard input.
-    #[arg(long, value_name = "PATH")]
-    stdin_filename: Option<String>,
-
     #[command(flatten)]
-    rules: RuleSource,
-
-    /// Number of threads; 0 uses one per CPU core.
-    #[arg(long, short, value_name = "N", default_value_t = 0)]
-    jobs: usize,
-
-    /// When to use color.
-    #[arg(long, value_enum, value_name = "WHEN", default_value_t = Color::Auto)]
-    color: Color,
-
-    /// Hide the progress bar.
-    #[arg(long)]
-    no_progress: bool,
-}
-
-#[derive(Clone, Copy, Debug, ValueEnum)]
-enum SurveyFormat {
-    /// For a terminal.
-    Text,
-    /// For a wiki or a pull request.
-    Markdown,
-    /// One self-contained file with a dependency graph.
-    Html,
-    /// For programs.
-    Json,
-}
-
-#[derive(Clone, Copy, Debug, ValueEnum)]
-enum Listing {
-    /// One line per rule.
-    Text,
-    /// For programs.
-    Json,
-    /// A table.
-    Markdown,
-}
-
-#[derive(Clone, Copy, Debug, ValueEnum)]
-enum Page {
-    /// For people.
-    Markdown,
-    /// For programs.
-    Json,
+    run: RunFlags,
 }
 
 impl Survey {
     fn into_request(self) -> Request {
         let options = config::Options {
             paths: self.paths,
-            exclude: self.exclude,
-            schemas: self.schema_location,
-            kubernetes: self.kubernetes_version.into_iter().collect(),
-            stdin_filename: self.stdin_filename,
-            rules: self.rules.into(),
-            jobs: self.jobs,
-            color: self.color.into(),
             compat: true,
-            progress: !self.no_progress,
-            ..config::Options::default()
+            ..self.run.into_options()
         };
         Request::Survey {
             options: Box::new(options),
-            format: self.format.into(),
+            format: self.format,
             file: self.output,
         }
     }
@@ -432,36 +366,6 @@ impl From<RuleSource> for config::RuleSource {
             config: source.config,
             no_config: source.no_config,
             directories: source.rules,
-        }
-    }
-}
-
-impl From<SurveyFormat> for survey::Format {
-    fn from(format: SurveyFormat) -> Self {
-        match format {
-            SurveyFormat::Text => Self::Text,
-            SurveyFormat::Markdown => Self::Markdown,
-            SurveyFormat::Html => Self::Html,
-            SurveyFormat::Json => Self::Json,
-        }
-    }
-}
-
-impl From<Listing> for config::Listing {
-    fn from(listing: Listing) -> Self {
-        match listing {
-            Listing::Text => Self::Text,
-            Listing::Json => Self::Json,
-            Listing::Markdown => Self::Markdown,
-        }
-    }
-}
-
-impl From<Page> for config::Page {
-    fn from(page: Page) -> Self {
-        match page {
-            Page::Markdown => Self::Markdown,
-            Page::Json => Self::Json,
         }
     }
 }

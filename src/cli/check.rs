@@ -2,14 +2,14 @@
 
 use std::path::PathBuf;
 
-use clap::{Args, ValueEnum};
+use clap::Args;
 
 use super::RuleSource;
-use crate::config;
-use crate::finding::{Applicability, Severity};
+use crate::config::{self, Color, FailOn, Show};
+use crate::finding::Applicability;
 use crate::report::Format;
 use crate::schema::Location;
-use crate::source::{Buffers, Since};
+use crate::source::Since;
 use crate::value::version;
 
 /// The last lines of `check --help`.
@@ -34,7 +34,7 @@ pub(super) struct Check {
     diff: bool,
 
     /// Output format [default: full on a terminal, github in GitHub Actions, otherwise concise].
-    #[arg(long, value_name = "FORMAT", value_parser = format)]
+    #[arg(long, value_name = "FORMAT")]
     format: Option<Format>,
 
     /// Write the report to a file instead of standard output: `out.txt` or `sarif=out.sarif` (repeatable; `-` is standard
@@ -59,14 +59,6 @@ pub(super) struct Check {
     #[arg(long)]
     preview: bool,
 
-    /// Target Kubernetes versions: `1.34`, `1.31..1.34` [default: latest supported version].
-    #[arg(long, value_name = "X.Y,..", value_delimiter = ',', value_parser = versions)]
-    kubernetes_version: Vec<config::Versions>,
-
-    /// Load CRDs or JSON Schemas from a file, a directory, or a kubeconform template such as `{{.ResourceKind}}.json`.
-    #[arg(long, value_name = "PATH")]
-    schema_location: Vec<Location>,
-
     /// Report only findings introduced since this commit; `HEAD` checks uncommitted changes.
     #[arg(long, value_name = "REV", conflicts_with = "write_baseline")]
     since: Option<String>,
@@ -74,10 +66,6 @@ pub(super) struct Check {
     /// Like `--since`, but compare with the merge base of this commit and `HEAD`; use `origin/main` for a pull request.
     #[arg(long, value_name = "REV", conflicts_with_all = ["since", "write_baseline"])]
     diff_base: Option<String>,
-
-    /// Skip paths that match this glob.
-    #[arg(long, value_name = "GLOB")]
-    exclude: Vec<String>,
 
     /// Exit with code 1 if a finding has this severity or higher [default: error; warning with `--since` or `--diff-base`].
     #[arg(long, value_enum, value_name = "SEVERITY")]
@@ -103,16 +91,12 @@ pub(super) struct Check {
     #[arg(long)]
     explain_set: bool,
 
-    /// File name to report for standard input.
-    #[arg(long, value_name = "PATH")]
-    stdin_filename: Option<String>,
-
     /// Exit with code 0 even if no Kubernetes objects are found.
     #[arg(long)]
     allow_empty: bool,
 
     #[command(flatten)]
-    rules: RuleSource,
+    run: RunFlags,
 
     /// Check the given paths without reading the rest of the project.
     #[arg(long)]
@@ -123,7 +107,7 @@ pub(super) struct Check {
     values: Vec<PathBuf>,
 
     /// Render charts as this major version of Helm does.
-    #[arg(long, value_name = "MAJOR", default_value = "4", value_parser = super::helm::version_parser())]
+    #[arg(long, value_name = "MAJOR", default_value = "4", value_enum)]
     helm_version: crate::helm::HelmVersion,
 
     /// Suppress the findings listed in this baseline file [default: `baseline` in the configuration, or
@@ -139,6 +123,33 @@ pub(super) struct Check {
     #[arg(long)]
     locked: bool,
 
+    /// Print only the findings.
+    #[arg(long, short)]
+    quiet: bool,
+}
+
+// The flags that `check` and `survey` share. clap would show a doc comment as the description of the command.
+#[derive(Args, Debug)]
+pub(super) struct RunFlags {
+    /// Target Kubernetes versions: `1.34`, `1.31..1.34` [default: latest supported version].
+    #[arg(long, value_name = "X.Y,..", value_delimiter = ',', value_parser = versions)]
+    kubernetes_version: Vec<config::Versions>,
+
+    /// Load CRDs or JSON Schemas from a file, a directory, or a kubeconform template such as `{{.ResourceKind}}.json`.
+    #[arg(long, value_name = "PATH")]
+    schema_location: Vec<Location>,
+
+    /// Skip paths that match this glob.
+    #[arg(long, value_name = "GLOB")]
+    exclude: Vec<String>,
+
+    /// File name to report for standard input.
+    #[arg(long, value_name = "PATH")]
+    stdin_filename: Option<String>,
+
+    #[command(flatten)]
+    rules: RuleSource,
+
     /// Number of threads; 0 uses one per CPU core.
     #[arg(long, short, value_name = "N", default_value_t = 0)]
     jobs: usize,
@@ -150,37 +161,6 @@ pub(super) struct Check {
     /// Hide the progress bar.
     #[arg(long)]
     no_progress: bool,
-
-    /// Print only the findings.
-    #[arg(long, short)]
-    quiet: bool,
-}
-
-#[derive(Clone, Copy, Debug, ValueEnum)]
-pub(super) enum FailOn {
-    Error,
-    Warning,
-    Info,
-    Never,
-}
-
-#[derive(Clone, Copy, Debug, ValueEnum)]
-enum Show {
-    /// Every input, and whether it was checked.
-    Coverage,
-    /// Findings of severity `info`.
-    Info,
-    /// Suppressed findings.
-    Suppressed,
-    /// Findings with low confidence.
-    Possible,
-}
-
-#[derive(Clone, Copy, Debug, ValueEnum)]
-pub(super) enum Color {
-    Auto,
-    Always,
-    Never,
 }
 
 /// Refuses a file that is named like a format, because the user probably forgot the file name.
@@ -192,7 +172,7 @@ fn output(text: &str) -> Result<String, String> {
     }
     if let Some((name, _)) = text.split_once('=')
         && !name.contains(['/', '\\', '.'])
-        && let Err(unknown) = format(name)
+        && let Err(unknown) = name.parse::<Format>()
     {
         return Err(format!(
             "{unknown}; for a file with this name, write `./{text}`"
@@ -201,13 +181,8 @@ fn output(text: &str) -> Result<String, String> {
     Ok(text.to_owned())
 }
 
-pub(super) fn versions(text: &str) -> Result<config::Versions, String> {
+fn versions(text: &str) -> Result<config::Versions, String> {
     version::range(text.trim()).map(config::Versions)
-}
-
-fn format(word: &str) -> Result<Format, String> {
-    word.parse()
-        .map_err(|error: crate::report::UnknownFormat| error.to_string())
 }
 
 impl Check {
@@ -215,7 +190,6 @@ impl Check {
         let format = self.format.unwrap_or_else(config::format_for_here);
         let since = self.since.map(Since::Revision);
         config::Options {
-            buffers: Buffers::default(),
             fix: self
                 .unsafe_fixes
                 .then_some(Applicability::Unsafe)
@@ -231,14 +205,9 @@ impl Check {
             profile: self.profile,
             select: self.select,
             ignore: self.ignore,
-            fail_on: self.fail_on.map(FailOn::into),
+            fail_on: self.fail_on,
             since: since.or(self.diff_base.map(Since::MergeBase)),
-            exclude: self.exclude,
-            schemas: self.schema_location,
-            kubernetes: self.kubernetes_version.into_iter().collect(),
-            show: self.show.into_iter().map(Show::into).collect(),
-            stdin_filename: self.stdin_filename,
-            rules: self.rules.into(),
+            show: self.show,
             isolated: self.isolated,
             values: self.values,
             helm_version: self.helm_version,
@@ -246,47 +215,29 @@ impl Check {
             write_baseline: self.write_baseline,
             locked: self.locked,
             preview: self.preview,
-            jobs: self.jobs,
-            color: self.color.into(),
             allow_empty: self.allow_empty,
             statistics: self.statistics,
             explain_set: self.explain_set,
             compat: !self.no_compat,
             all: self.all,
             quiet: self.quiet,
+            ..self.run.into_options()
+        }
+    }
+}
+
+impl RunFlags {
+    pub(super) fn into_options(self) -> config::Options {
+        config::Options {
+            exclude: self.exclude,
+            schemas: self.schema_location,
+            kubernetes: self.kubernetes_version.into_iter().collect(),
+            stdin_filename: self.stdin_filename,
+            rules: self.rules.into(),
+            jobs: self.jobs,
+            color: self.color,
             progress: !self.no_progress,
-        }
-    }
-}
-
-impl From<FailOn> for config::FailOn {
-    fn from(fail_on: FailOn) -> Self {
-        match fail_on {
-            FailOn::Error => Self::At(Severity::Error),
-            FailOn::Warning => Self::At(Severity::Warning),
-            FailOn::Info => Self::At(Severity::Info),
-            FailOn::Never => Self::Never,
-        }
-    }
-}
-
-impl From<Show> for config::Show {
-    fn from(show: Show) -> Self {
-        match show {
-            Show::Coverage => Self::Coverage,
-            Show::Info => Self::Info,
-            Show::Suppressed => Self::Suppressed,
-            Show::Possible => Self::Possible,
-        }
-    }
-}
-
-impl From<Color> for config::Color {
-    fn from(color: Color) -> Self {
-        match color {
-            Color::Auto => Self::Auto,
-            Color::Always => Self::Always,
-            Color::Never => Self::Never,
+            ..config::Options::default()
         }
     }
 }

@@ -3,20 +3,9 @@
 use std::path::PathBuf;
 
 use clap::Args;
-use clap::builder::{PossibleValuesParser, TypedValueParser};
 
 use crate::config::ValuesArgument;
 use crate::helm::{HelmVersion, Release, SetKind};
-
-pub(super) fn version_parser() -> impl TypedValueParser<Value = HelmVersion> {
-    PossibleValuesParser::new(["3", "4"]).map(|major| {
-        if major == "3" {
-            HelmVersion::V3
-        } else {
-            HelmVersion::V4
-        }
-    })
-}
 
 #[derive(Debug, Args)]
 #[command(next_help_heading = "Helm")]
@@ -86,7 +75,7 @@ pub(super) struct HelmFlags {
     skip_schema_validation: bool,
 
     /// Render as this major version of Helm does
-    #[arg(long, value_name = "MAJOR", default_value = "4", value_parser = version_parser())]
+    #[arg(long, value_name = "MAJOR", default_value = "4", value_enum)]
     helm_version: HelmVersion,
 }
 
