@@ -14,7 +14,6 @@ mod functions;
 mod infer;
 mod operators;
 mod read;
-mod semver;
 mod shape;
 mod state;
 mod syntax;

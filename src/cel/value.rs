@@ -5,11 +5,11 @@ use std::net::IpAddr;
 use std::sync::Arc;
 
 use super::data::Data;
-use super::semver::Semver;
 use super::time::Time;
 use super::types::ShapeId;
 use super::url::Url;
 use crate::value::Quantity;
+use crate::value::SemVer;
 
 /// A value.
 #[derive(Clone, Debug)]
@@ -38,7 +38,7 @@ pub(super) enum Value<'v> {
     Url(Arc<Url>),
     Ip(IpAddr),
     Cidr(IpAddr, u8),
-    Semver(Arc<Semver>),
+    Semver(Arc<SemVer>),
     /// A named format, `format.dns1123Label()`.
     Format(&'static str),
 }
@@ -165,7 +165,7 @@ impl<'v> Value<'v> {
             (Self::Cidr(one, bits), Self::Cidr(other, other_bits)) => {
                 one == other && bits == other_bits
             }
-            (Self::Semver(one), Self::Semver(other)) => one.precedence(other) == Ordering::Equal,
+            (Self::Semver(one), Self::Semver(other)) => one.compare(other) == Ordering::Equal,
             (Self::Format(one), Self::Format(other)) => one == other,
             (one, other) if one.holds_values() && other.holds_values() => return None,
             (one, other) => one.compare(other) == Some(Ordering::Equal),

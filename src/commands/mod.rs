@@ -47,14 +47,10 @@ const FOUND: u8 = 1;
 /// The work could not be done.
 const FAILED: u8 = 2;
 
-/// Writes to standard output. A closed pipe (`| head`) is not an error.
+/// Writes to standard output.
 pub fn print(bytes: &[u8]) -> Result<u8, Error> {
-    match write(&mut io::stdout().lock(), bytes) {
-        Ok(()) => Ok(CLEAN),
-        Err(error) => Err(fail(format_args!(
-            "cannot write to standard output: {error}"
-        ))),
-    }
+    with_stdout(|out| out.write_all(bytes)).map_err(fail)?;
+    Ok(CLEAN)
 }
 
 /// Prints text that can contain parts of an untrusted file.
@@ -65,10 +61,14 @@ fn print_text(text: &str) -> Result<u8, Error> {
     print(&safe)
 }
 
-fn write(out: &mut impl Write, bytes: &[u8]) -> io::Result<()> {
-    match out.write_all(bytes).and_then(|()| out.flush()) {
-        Err(error) if error.kind() == io::ErrorKind::BrokenPipe => Ok(()),
-        result => result,
+/// Writes to standard output through a buffer. A closed pipe (`| head`) is not an error.
+fn with_stdout(write: impl FnOnce(&mut dyn Write) -> io::Result<()>) -> Result<(), String> {
+    let mut out = io::BufWriter::new(io::stdout().lock());
+    match write(&mut out).and_then(|()| out.flush()) {
+        Err(error) if error.kind() != io::ErrorKind::BrokenPipe => {
+            Err(format!("cannot write to standard output: {error}"))
+        }
+        _ => Ok(()),
     }
 }
 

@@ -1,8 +1,8 @@
 //! Writes a report to standard output or to a file.
 
-use std::io::{self, BufWriter, Write};
+use std::io::{BufWriter, Write};
 
-use super::cannot_write;
+use super::{cannot_write, with_stdout};
 use crate::config::Output;
 use crate::finding::Report;
 use crate::report::{self, View};
@@ -10,15 +10,7 @@ use crate::source;
 
 pub(super) fn write(output: &Output, report: &Report, view: &View) -> Result<(), String> {
     let Some(file) = &output.file else {
-        let mut out = BufWriter::new(io::stdout().lock());
-        let written =
-            report::write(output.format, report, view, &mut out).and_then(|()| out.flush());
-        return match written {
-            Err(error) if error.kind() != io::ErrorKind::BrokenPipe => {
-                Err(format!("cannot write to standard output: {error}"))
-            }
-            _ => Ok(()),
-        };
+        return with_stdout(|out| report::write(output.format, report, view, out));
     };
     let plain = View {
         color: false,

@@ -1,12 +1,10 @@
 //! `seaworthy render [NAME] CHART`: prints what `helm template` prints.
 
-use std::io::Write;
 use std::path::Path;
 
 use super::{Error, FOUND, fail, print};
 use crate::config::{RenderOptions, ValuesArgument};
 use crate::helm::{self, Chart, ErrorKind, SetKind, ValuesLayer};
-use crate::report::{Format, LogSafe, visible};
 use crate::source::{Project, read_file, read_text, shown};
 
 /// `path` is the path of the chart in the project.
@@ -72,9 +70,6 @@ fn refuse(error: &helm::Error) -> u8 {
             "`seaworthy charts` prints the commands that download dependencies",
         );
     }
-    let text = format!("Error: {error}\n");
-    // There is no other way to report a failed write.
-    let _ = LogSafe::new(&mut std::io::stderr(), Format::Full)
-        .write_all(visible::lines(&text).as_bytes());
+    super::terminal::print_stderr(format_args!("Error: {error}"));
     FOUND
 }

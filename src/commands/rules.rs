@@ -6,7 +6,7 @@ use super::rulebook::{self, configuration, custom_rules};
 use super::{Error, print_text, resolved_rules};
 use crate::config::{Configuration, Listing, Profile, RuleSource, profiles};
 use crate::explain;
-use crate::finding::Severity;
+use crate::report::severity_word;
 use crate::report::visible;
 use crate::rule::{Default, Rule};
 
@@ -30,7 +30,7 @@ fn text(rules: &[Rule]) -> String {
         .unwrap_or_default();
     let mut text = String::new();
     for rule in sorted(rules) {
-        let (severity, on) = (severity(rule), default(rule));
+        let (severity, on) = (severity_word(rule.file.severity), default(rule));
         let _ = writeln!(
             text,
             "{:width$}  {:11}  {severity:7}  {on:6}  {}",
@@ -66,7 +66,7 @@ fn markdown(rules: &[Rule]) -> String {
             "| `{}` | {} | {} | {} | {summary} |",
             rule.id,
             rule.group,
-            severity(rule),
+            severity_word(rule.file.severity),
             default(rule)
         );
     }
@@ -113,14 +113,6 @@ fn sorted(rules: &[Rule]) -> Vec<&Rule> {
     let mut sorted: Vec<_> = rules.iter().collect();
     sorted.sort_by(|left, right| (&left.group, &left.id).cmp(&(&right.group, &right.id)));
     sorted
-}
-
-fn severity(rule: &Rule) -> &'static str {
-    match rule.file.severity {
-        Severity::Error => "error",
-        Severity::Warning => "warning",
-        Severity::Info => "info",
-    }
 }
 
 fn default(rule: &Rule) -> &'static str {

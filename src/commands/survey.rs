@@ -7,25 +7,31 @@ use super::run::{Run, nothing_linted};
 use super::terminal::{self, Progress};
 use super::{CLEAN, Error, FOUND, cannot_write, fail, print};
 use crate::config::Options;
-use crate::finding::Report;
+use crate::finding::Outcome;
 use crate::report::{self, LogSafe};
 use crate::source::create_file;
 use crate::survey::{self, Format, Screen, Survey, Verdict};
 
-/// Runs the command and returns the exit code.
+/// Runs the command and returns the exit code. Only errors fail a survey.
 pub fn survey(options: &Options, format: Format, file: Option<&Path>) -> Result<u8, Error> {
     crate::lint::use_threads(options.jobs).map_err(fail)?;
     let run = Run::of(options)?;
     let progress = Progress::new(options.progress, run.discovery.sources.len());
-    let (report, sightings) = run.linter(options).observe(
+    let (report, set_surveys) = run.linter(options).observe(
         &run.discovery,
         &|sources| progress.advance(sources),
         &|set, name, place| survey::collect(set, name, place),
     );
     progress.finish();
-    let survey = Survey::of(&report, sightings, &run.switched_off());
+    let survey = Survey::of(&report, set_surveys, &run.switched_off());
     write(&survey, options, format, file)?;
-    verdict(&survey, &report, options, &run)
+    if survey.assessment.verdict == Verdict::NotFit {
+        return Ok(FOUND);
+    }
+    if report.coverage.count(Outcome::Linted) == 0 {
+        return Ok(nothing_linted(options, &run.discovery, &report));
+    }
+    Ok(CLEAN)
 }
 
 fn write(
@@ -64,20 +70,4 @@ fn write(
     let sentence = assessment.verdict.sentence();
     terminal::print_stderr(format_args!("{sentence}: {}", assessment.reason));
     Ok(())
-}
-
-/// Returns the exit code. Only errors fail a survey.
-fn verdict(
-    survey: &Survey<'_>,
-    report: &Report,
-    options: &Options,
-    run: &Run,
-) -> Result<u8, Error> {
-    if survey.assessment.verdict == Verdict::NotFit {
-        return Ok(FOUND);
-    }
-    if report.coverage.count(crate::finding::Outcome::Linted) == 0 {
-        return Ok(nothing_linted(options, &run.discovery, report));
-    }
-    Ok(CLEAN)
 }

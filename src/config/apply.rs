@@ -6,13 +6,12 @@ use serde_json::Value;
 use super::file::Configuration;
 use super::find::ConfigError;
 use super::names::{Names, Part, UnknownWord};
-use super::places::Places;
 use super::read::{listed, suggestion};
 use super::setting::Setting;
 use super::values::{Param, Table, Word};
 use crate::finding::Problem;
 use crate::rule::embedded::Embedded;
-use crate::source::DirectoryError;
+use crate::source::{DirectoryError, Locator};
 
 /// The rule and the parameter that `registries` sets.
 const ALLOWING: (&str, &str) = ("image-registry-not-allowed", "allowed");
@@ -63,7 +62,7 @@ impl Configuration {
         let chain = self.chain();
         let all = chain.iter().enumerate().flat_map(|(index, file)| {
             let enforced = names.enforced(&chain[..index]);
-            let places = Places::new(file.path.clone(), &file.text);
+            let places = Locator::new(file.path.clone(), &file.text);
             let values = file.overrides.iter().map(|own| {
                 let values = of_table(&own.rules, &names, rules, &places);
                 let mut values = values.unwrap_or_default();
@@ -84,7 +83,7 @@ impl Configuration {
 
     /// Validates this file, including its overrides, and returns its top-level parameters.
     fn own_values(&self, rules: &[Embedded]) -> Result<Values, Vec<Problem>> {
-        let places = Places::new(self.path.clone(), &self.text);
+        let places = Locator::new(self.path.clone(), &self.text);
         let names = Names::of_files(rules);
         let words = self.select.iter().chain(&self.ignore).chain(&self.enforce);
         let mut problems: Vec<_> = words
@@ -114,7 +113,7 @@ impl Configuration {
     #[must_use]
     pub fn refused(&self, id: &str, formerly: &[String], why: &str) -> Option<ConfigError> {
         let (file, word) = self.params_source(id, formerly)?;
-        let places = Places::new(file.path.clone(), &file.text);
+        let places = Locator::new(file.path.clone(), &file.text);
         let message = format!("invalid parameters for `{id}`: {why}");
         Some(ConfigError::Wrong(vec![places.problem(word.span, message)]))
     }
@@ -145,7 +144,7 @@ impl Configuration {
     #[must_use]
     pub fn refused_directory(&self, index: usize, why: &DirectoryError) -> Option<ConfigError> {
         let (file, word) = self.rule_directory_entries().nth(index)?;
-        let places = Places::new(file.path.clone(), &file.text);
+        let places = Locator::new(file.path.clone(), &file.text);
         let problem = places.problem(word.span, why.to_string());
         Some(ConfigError::Wrong(vec![problem]))
     }
@@ -156,7 +155,7 @@ fn of_table(
     table: &Table<Setting>,
     names: &Names<'_>,
     rules: &[Embedded],
-    places: &Places<'_>,
+    places: &Locator<'_>,
 ) -> Result<Values, Vec<Problem>> {
     let (mut values, mut problems) = (Vec::new(), Vec::new());
     for (word, setting) in &table.0 {
@@ -182,7 +181,7 @@ fn of_table(
 fn unknown_word(
     found: Result<Vec<Part>, UnknownWord>,
     word: &Word,
-    places: &Places<'_>,
+    places: &Locator<'_>,
 ) -> Option<Problem> {
     let mut unknown = found.err()?;
     let near = unknown.near.take();
@@ -196,7 +195,7 @@ fn unknown_word(
     })
 }
 
-fn unknown_rule(names: &Names<'_>, id: &Word, places: &Places<'_>) -> Problem {
+fn unknown_rule(names: &Names<'_>, id: &Word, places: &Locator<'_>) -> Problem {
     let help = suggestion(&id.text, names.ids());
     let help = help.unwrap_or_else(|| "`seaworthy rules` lists every rule".to_owned());
     Problem {
@@ -209,7 +208,7 @@ fn unknown_rule(names: &Names<'_>, id: &Word, places: &Places<'_>) -> Problem {
 fn checked_params(
     rule: &Embedded,
     params: &Table<Param>,
-    places: &Places<'_>,
+    places: &Locator<'_>,
 ) -> Result<Vec<(String, Value)>, Vec<Problem>> {
     let (mut values, mut problems) = (Vec::new(), Vec::new());
     for (name, param) in &params.0 {
@@ -235,7 +234,7 @@ fn checked_params(
     }
 }
 
-fn unknown_param(rule: &Embedded, name: &Word, places: &Places<'_>) -> Problem {
+fn unknown_param(rule: &Embedded, name: &Word, places: &Locator<'_>) -> Problem {
     let known = rule.file.params.keys().map(String::as_str);
     let help = match suggestion(&name.text, known.clone()) {
         None if known.len() == 0 => "it has no parameters".to_owned(),

@@ -13,11 +13,10 @@ use std::path::{Path, PathBuf};
 use serde_json::Value;
 
 use super::find::ConfigError;
-use super::places::Places;
 use super::read::{Key, Keyed, Noun, Read, Reader, key, mark};
 use crate::finding::{Finding, Outcome, Problem, Report, ResolvedLocation};
 use crate::report::{self, View};
-use crate::source::{confine_link, read_file, shown};
+use crate::source::{Locator, confine_link, read_file, shown};
 use crate::span::Span;
 use crate::yaml::{Node, Syntax, Tree};
 use key::{FindingKey, KeyBuilder};
@@ -52,7 +51,7 @@ impl Baseline {
             .map_err(|error| ConfigError::of_text(file, error))?;
         let mut tree = Tree::default();
         tree.parse(&text, Syntax::Json);
-        let mut reader = Reader::new(Places::new(shown(file).into(), &text));
+        let mut reader = Reader::new(Locator::new(shown(file).into(), &text));
         let baseline: Self = reader.root(&tree).unwrap_or_default();
         if reader.problems.is_empty() && baseline.version != Some(VERSION) {
             let message =

@@ -6,9 +6,8 @@ use std::path::{Path, PathBuf};
 use super::file::Configuration;
 use super::find::ConfigError;
 use super::options::Options;
-use super::places::{Places, relative_path};
 use crate::finding::Problem;
-use crate::source::{confine, confine_link, read_file, resolved, shown};
+use crate::source::{Locator, confine, confine_link, read_file, relative_path, resolved, shown};
 
 /// The most files that one configuration can extend, directly or not. This bounds the work on hostile input.
 const MAX_BASES: usize = 64;
@@ -38,7 +37,7 @@ impl Configuration {
         own.confine_paths(file)?;
         for word in own.extends.0.clone() {
             let wrong = |message: String, help: Option<String>| {
-                let places = Places::new(own.path.clone(), &own.text);
+                let places = Locator::new(own.path.clone(), &own.text);
                 ConfigError::Wrong(vec![Problem {
                     help,
                     ..places.problem(word.span, message)
@@ -96,7 +95,7 @@ impl Configuration {
         let rules = self.custom_rules.iter().map(|directory| &directory.0);
         for path in self.extends.0.iter().chain(rules).chain(&self.baseline) {
             if let Err(error) = confine(&file.with_file_name("").join(&path.text), file) {
-                let places = Places::new(self.path.clone(), &self.text);
+                let places = Locator::new(self.path.clone(), &self.text);
                 let problem = places.problem(path.span, format!("`{}` {error}", path.text));
                 return Err(ConfigError::Wrong(vec![Problem {
                     help: error.help,

@@ -7,7 +7,6 @@ use std::sync::Arc;
 use super::cluster::DeclaredCluster;
 use super::options::Options;
 use super::overrides::Override;
-use super::places::{Places, relative_path};
 use super::read::{Key, Keyed, Reader, key};
 use super::roles::Roles;
 use super::setting::Setting;
@@ -15,9 +14,11 @@ use super::values::{Extends, FailOn, Glob, RuleDirectory, Table, Versions, Word}
 use crate::finding::{Problem, Severity};
 use crate::manifest::{Cluster, External};
 use crate::schema::Locations;
-use crate::source::{ExcludeError, Excludes, Globs, is_within, nearest, shown};
+use crate::source::{
+    ExcludeError, Excludes, Globs, Locator, is_within, nearest, relative_path, shown,
+};
 use crate::value::Version;
-use crate::yaml::{Syntax, Tree};
+use crate::yaml::Tree;
 
 /// The default name of the baseline.
 const BASELINE: &str = "seaworthy-baseline.json";
@@ -169,9 +170,8 @@ impl Configuration {
     /// Lists all problems in file order.
     pub fn read(path: &Path, text: String) -> Result<Self, Vec<Problem>> {
         let name: Arc<str> = shown(path).into();
-        let mut tree = Tree::default();
-        tree.parse(&text, Syntax::Yaml);
-        let mut reader = Reader::new(Places::new(name.clone(), &text));
+        let tree = Tree::from_yaml(&text);
+        let mut reader = Reader::new(Locator::new(name.clone(), &text));
         let directory = path.parent().unwrap_or(Path::new(""));
         let mut configuration: Self = reader.root(&tree).unwrap_or_default();
         configuration.finish(directory, &mut reader);

@@ -6,10 +6,9 @@ use std::path::{Path, PathBuf};
 
 use super::file::Configuration;
 use super::options::Options;
-use super::places::relative_path;
 use crate::finding::{Problem, ResolvedLocation};
 use crate::report::{self, View, visible};
-use crate::source::{CONFIGURATION, ReadError, nearest, resolved, shown};
+use crate::source::{CONFIGURATION, ReadError, nearest, relative_path, resolved, shown};
 
 /// The reason why a configuration cannot be used.
 #[derive(Debug, thiserror::Error)]

@@ -11,7 +11,6 @@ mod names;
 mod nested;
 mod options;
 mod overrides;
-mod places;
 mod policy;
 mod profiles;
 mod read;

@@ -5,9 +5,8 @@ use std::path::{Path, PathBuf};
 use super::file::Configuration;
 use super::find::{ConfigError, directory_around};
 use super::options::Options;
-use super::places::relative_path;
 use crate::source::{
-    CONFIGURATION, Discovery, SourceKind, is_within, nearest, repository, resolved,
+    CONFIGURATION, Discovery, SourceKind, is_within, nearest, relative_path, repository, resolved,
 };
 
 impl Configuration {

@@ -100,37 +100,31 @@ impl Keyed for Override {
 
     fn keys() -> Vec<Key<Self>> {
         vec![
-            key("paths", "The files.", |own: &mut Self| &mut own.paths),
-            key("kind", "The kinds of the objects.", |own: &mut Self| {
-                &mut own.kind
+            key("paths", "The files.", |own| &mut own.paths),
+            key("kind", "The kinds of the objects.", |own| &mut own.kind),
+            key("name", "The names of the objects.", |own| &mut own.name),
+            key("namespace", "The namespaces of the objects.", |own| {
+                &mut own.namespace
             }),
-            key("name", "The names of the objects.", |own: &mut Self| {
-                &mut own.name
-            }),
-            key(
-                "namespace",
-                "The namespaces of the objects.",
-                |own: &mut Self| &mut own.namespace,
-            ),
             key(
                 "labels",
                 "Labels that the objects must all have. Values can use `*` as a wildcard.",
-                |own: &mut Self| &mut own.labels,
+                |own| &mut own.labels,
             ),
             key(
                 "container",
                 "The names of the containers. Findings about the whole pod do not match.",
-                |own: &mut Self| &mut own.container,
+                |own| &mut own.container,
             ),
             key(
                 "rules",
                 "Works like the top-level `rules`, but cannot enable a rule.",
-                |own: &mut Self| &mut own.rules,
+                |own| &mut own.rules,
             ),
             key(
                 "ignore",
                 "The findings to suppress. `--show suppressed` lists them.",
-                |own: &mut Self| &mut own.ignore,
+                |own| &mut own.ignore,
             ),
         ]
     }
@@ -182,7 +176,7 @@ impl Keyed for Ignore {
             key(
                 "until",
                 "The last day of the suppression, such as `2030-12-31`.",
-                |own: &mut Self| &mut own.until,
+                |own| &mut own.until,
             ),
         ]
     }

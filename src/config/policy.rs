@@ -9,7 +9,6 @@ use super::file::Configuration;
 use super::names::{Names, Part, UnknownWord, part};
 use super::options::Options;
 use super::overrides::{Ignore, Override};
-use super::places::Places;
 use super::selection::Selection;
 use super::severities::{Severities, add_levels};
 use super::values::{Level, Word};
@@ -18,7 +17,7 @@ use crate::finding::{
 };
 use crate::manifest::{Cluster, Object};
 use crate::rule::Rule;
-use crate::source::{FilePurpose, absolute};
+use crate::source::{FilePurpose, Locator, absolute};
 use crate::value::Date;
 
 /// Rule groups about security and operations. Their findings do not keep an object from working.
@@ -133,7 +132,7 @@ impl Policy {
         let chain = configuration.chain();
         for (index, file) in chain.iter().enumerate() {
             let enforced = names.enforced(&chain[..index]);
-            let places = Places::new(file.path.clone(), &file.text);
+            let places = Locator::new(file.path.clone(), &file.text);
             let is_whole = file.is_within(&options.paths);
             for own in &file.overrides {
                 overrides.push(
@@ -297,7 +296,7 @@ impl ResolvedOverride {
     fn new(
         names: &Names<'_>,
         own: &Override,
-        places: &Places<'_>,
+        places: &Locator<'_>,
         is_whole: bool,
     ) -> Result<Self, UnknownWord> {
         let mut levels = FxHashMap::default();
@@ -327,7 +326,7 @@ impl ResolvedOverride {
 }
 
 impl IgnoreEntry {
-    fn new(names: &Names<'_>, ignore: &Ignore, places: &Places<'_>, is_whole: bool) -> Self {
+    fn new(names: &Names<'_>, ignore: &Ignore, places: &Locator<'_>, is_whole: bool) -> Self {
         let word = |word: &Word| {
             let found = names.find(&word.text);
             AcceptedWord {

@@ -4,8 +4,8 @@ use std::sync::Arc;
 
 use serde_json::{Value, json};
 
-use super::places::Places;
 use crate::finding::Problem;
+use crate::source::Locator;
 use crate::span::Span;
 use crate::value::near::nearest;
 use crate::yaml::{Kind, Node, Scalar};
@@ -145,7 +145,7 @@ pub(super) trait Keyed: Default {
 
 /// A file being read, and its problems so far.
 pub(super) struct Reader<'t> {
-    pub(super) places: Places<'t>,
+    pub(super) places: Locator<'t>,
     /// The file's description in messages.
     pub(super) name: &'static str,
     /// The key of the innermost list.
@@ -155,7 +155,7 @@ pub(super) struct Reader<'t> {
 }
 
 impl<'t> Reader<'t> {
-    pub(super) fn new(places: Places<'t>) -> Self {
+    pub(super) fn new(places: Locator<'t>) -> Self {
         Self {
             places,
             name: "the file",

@@ -377,12 +377,7 @@ fn json_of(node: Node<'_>) -> Value {
             Value::Object(node.entries().map(entry).collect())
         }
         (Kind::Sequence, _) => Value::Array(node.items().map(json_of).collect()),
-        (_, Scalar::Null) => Value::Null,
-        (_, Scalar::Bool(value)) => value.into(),
-        (_, Scalar::Int(value)) => value.into(),
-        (_, Scalar::UInt(value)) => value.into(),
-        (_, Scalar::Float(value)) => value.into(),
-        (_, Scalar::Str(value)) => value.into_owned().into(),
+        (_, scalar) => scalar.into(),
     }
 }
 

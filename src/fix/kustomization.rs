@@ -4,13 +4,12 @@ use super::{FixBuilder, descend};
 use crate::finding::Applicability::{Safe, Unsafe};
 use crate::finding::Fix;
 use crate::span::Location;
-use crate::yaml::{Node, Syntax, Tree};
+use crate::yaml::{Node, Tree};
 
 /// Returns the fix for the deprecated field whose key is at `key` in the text of a kustomization.
 #[must_use]
 pub fn of_deprecated_field(text: &str, key: Location) -> Option<Fix> {
-    let mut tree = Tree::default();
-    tree.parse(text, Syntax::Yaml);
+    let tree = Tree::from_yaml(text);
     let root = tree.documents().find_map(|document| document.root())?;
     let value = descend(root, key.span).nth(1)?;
     let (old, mut fix) = (value.key_text()?, FixBuilder::at(key.source, root));

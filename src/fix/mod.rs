@@ -17,7 +17,7 @@ use serde_json::Value;
 
 use crate::finding::{Change, Operation};
 use crate::span::Span;
-use crate::yaml::{Document, Node, Syntax, Tree};
+use crate::yaml::{Document, Node, Tree};
 use layout::Layout;
 
 pub use builder::FixBuilder;
@@ -140,8 +140,7 @@ impl Draft {
     /// `None` unless the text is one valid document without duplicate keys.
     fn parse(text: String, budget: &mut Budget) -> Option<Self> {
         budget.spend(text.len())?;
-        let mut tree = Tree::default();
-        tree.parse(&text, Syntax::Yaml);
+        let tree = Tree::from_yaml(&text);
         let [document] = tree.documents().collect::<Vec<_>>()[..] else {
             return None;
         };

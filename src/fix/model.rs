@@ -3,7 +3,7 @@
 use serde_json::{Map, Value};
 
 use super::Budget;
-use crate::yaml::{Kind, Node, Scalar};
+use crate::yaml::{Kind, Node};
 
 /// Deeper documents are not fixed: values are built and compared recursively.
 const MAX_DEPTH: usize = 100;
@@ -31,14 +31,7 @@ pub(super) fn value_of(node: Node<'_>, depth: usize, budget: &mut Budget) -> Opt
         }
         Kind::Scalar => budget
             .spend(node.span().len())
-            .map(|()| match node.scalar() {
-                Scalar::Null => Value::Null,
-                Scalar::Bool(value) => value.into(),
-                Scalar::Int(value) => value.into(),
-                Scalar::UInt(value) => value.into(),
-                Scalar::Float(value) => value.into(),
-                Scalar::Str(value) => value.into(),
-            }),
+            .map(|()| node.scalar().into()),
     }
 }
 

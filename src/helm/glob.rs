@@ -125,12 +125,7 @@ pub(super) fn clean_path(path: &str) -> String {
     if path.starts_with('/') {
         return crate::value::path::clean(path);
     }
-    let mut kept = Vec::new();
-    for name in path.split('/').filter(|name| !matches!(*name, "" | ".")) {
-        if name != ".." || kept.pop_if(|last| *last != "..").is_none() {
-            kept.push(name);
-        }
-    }
+    let kept = crate::value::path::segments(path);
     if kept.is_empty() {
         ".".to_owned()
     } else {

@@ -44,9 +44,9 @@ pub(super) fn read(file: &File<'_>, root: Node<'_>, peer: &Peer<'_>, into: &mut 
             into.exclude(below, "ignorePaths");
         }
     }
-    for check in root.get("customChecks").into_iter().flat_map(Node::items) {
-        let name = check.get("name").map(Node::text).unwrap_or_default();
-        let template = check.get("template").map(Node::text).unwrap_or_default();
+    for check in root.items_at("customChecks") {
+        let name = check.text_or_empty("name");
+        let template = check.text_or_empty("template");
         let words = format!("custom check `{name}` (template `{template}`): write a custom rule");
         into.leave(file, check, &words);
     }

@@ -10,8 +10,8 @@ pub(super) fn read(file: &File<'_>, root: Node<'_>, peer: &Peer<'_>, into: &mut 
         if accepted.is_empty() {
             continue;
         }
-        let name = exception.get("name").map(Node::text).unwrap_or_default();
-        for resource in exception.get("resources").into_iter().flat_map(Node::items) {
+        let name = exception.text_or_empty("name");
+        for resource in exception.items_at("resources") {
             let Some(attributes) = resource.get("attributes") else {
                 continue;
             };
@@ -34,12 +34,8 @@ fn controls(
     into: &mut Imported,
 ) -> Vec<String> {
     let mut accepted = Vec::new();
-    for policy in exception
-        .get("posturePolicies")
-        .into_iter()
-        .flat_map(Node::items)
-    {
-        match policy.get("controlID").map(Node::text) {
+    for policy in exception.items_at("posturePolicies") {
+        match policy.text_at("controlID") {
             Some(id) => {
                 accepted.extend(peer.words(&id));
                 into.unknown(file, policy, peer, &id);

@@ -12,7 +12,7 @@ mod write;
 
 use crate::rule::Default;
 use crate::rule::embedded::Embedded;
-use crate::yaml::{Node, Syntax, Tree};
+use crate::yaml::{Node, Tree};
 use peer::Peer;
 
 /// The converted settings. `Display` writes them as YAML.
@@ -73,8 +73,7 @@ impl Imported {
             trivy::lines(&file, &Peer::new("trivy", rules), self);
             return Ok(());
         }
-        let mut tree = Tree::default();
-        tree.parse(text, Syntax::Yaml);
+        let tree = Tree::from_yaml(text);
         let document = tree.documents().next();
         if let Some(error) = document.and_then(|document| document.error().cloned()) {
             let line = file.line(error.span.start);

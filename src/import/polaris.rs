@@ -6,7 +6,7 @@ use super::{File, Imported, ImportedOverride, strings};
 use crate::yaml::Node;
 
 pub(super) fn read(file: &File<'_>, root: Node<'_>, peer: &Peer<'_>, into: &mut Imported) {
-    for check in root.get("checks").into_iter().flat_map(Node::entries) {
+    for check in root.entries_at("checks") {
         let id = check.key_text().unwrap_or_default();
         let level = match &*check.text() {
             "danger" | "error" => "error",
@@ -22,10 +22,10 @@ pub(super) fn read(file: &File<'_>, root: Node<'_>, peer: &Peer<'_>, into: &mut 
         }
         into.unknown(file, check, peer, &id);
     }
-    for exemption in root.get("exemptions").into_iter().flat_map(Node::items) {
+    for exemption in root.items_at("exemptions") {
         exempt(file, exemption, peer, into);
     }
-    for check in root.get("customChecks").into_iter().flat_map(Node::entries) {
+    for check in root.entries_at("customChecks") {
         let name = check.key_text().unwrap_or_default();
         into.leave(
             file,

@@ -36,11 +36,7 @@ pub(super) fn lines(file: &File<'_>, peer: &Peer<'_>, into: &mut Imported) {
 
 pub(super) fn read(file: &File<'_>, root: Node<'_>, peer: &Peer<'_>, into: &mut Imported) {
     into.gate("trivy", GATE);
-    for entry in root
-        .get("misconfigurations")
-        .into_iter()
-        .flat_map(Node::items)
-    {
+    for entry in root.items_at("misconfigurations") {
         let text = |key: &str| entry.get(key).map(Node::text).unwrap_or_default();
         let id = text("id");
         let accepted = peer.words(&canonical_peer_id(&id));

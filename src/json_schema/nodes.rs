@@ -121,14 +121,7 @@ impl<'a> JsonNode<'a, Nodes> for View<'a> {
 
     /// `jsonschema` calls this for every error, but only names are used from the result.
     fn to_value(&self) -> Cow<'a, Value> {
-        Cow::Owned(match self.scalar() {
-            Some(Scalar::Str(text)) => text.into(),
-            Some(Scalar::Bool(value)) => value.into(),
-            Some(Scalar::Int(value)) => value.into(),
-            Some(Scalar::UInt(value)) => value.into(),
-            Some(Scalar::Float(value)) => value.into(),
-            Some(Scalar::Null) | None => Value::Null,
-        })
+        Cow::Owned(self.scalar().map_or(Value::Null, Value::from))
     }
 
     fn identity(&self) -> Option<NodeIdentity> {
@@ -195,7 +188,7 @@ pub(super) struct Mapping<'a>(Node<'a>);
 impl<'a> Object<'a, Nodes> for Mapping<'a> {
     type Node = View<'a>;
     type MemberName = Cow<'a, str>;
-    type MembersIter = Members<'a>;
+    type MembersIter = Box<dyn Iterator<Item = (Cow<'a, str>, View<'a>)> + 'a>;
 
     fn len(&self) -> usize {
         self.0.len()
@@ -205,19 +198,9 @@ impl<'a> Object<'a, Nodes> for Mapping<'a> {
         self.0.get(key).map(View::Node)
     }
 
-    fn members(&self) -> Members<'a> {
-        Members(Box::new(self.0.entries()))
-    }
-}
-
-pub(super) struct Members<'a>(Box<dyn Iterator<Item = Node<'a>> + 'a>);
-
-impl<'a> Iterator for Members<'a> {
-    type Item = (Cow<'a, str>, View<'a>);
-
-    fn next(&mut self) -> Option<Self::Item> {
-        let node = self.0.next()?;
-        Some((node.key_text().unwrap_or_default(), View::Node(node)))
+    fn members(&self) -> Self::MembersIter {
+        let member = |node: Node<'a>| (node.key_text().unwrap_or_default(), View::Node(node));
+        Box::new(self.0.entries().map(member))
     }
 }
 
@@ -226,23 +209,13 @@ pub(super) struct Sequence<'a>(Node<'a>);
 
 impl<'a> Array<'a, Nodes> for Sequence<'a> {
     type Node = View<'a>;
-    type ElementsIter = Elements<'a>;
+    type ElementsIter = Box<dyn Iterator<Item = View<'a>> + 'a>;
 
     fn len(&self) -> usize {
         self.0.len()
     }
 
-    fn elements(&self) -> Elements<'a> {
-        Elements(Box::new(self.0.items()))
-    }
-}
-
-pub(super) struct Elements<'a>(Box<dyn Iterator<Item = Node<'a>> + 'a>);
-
-impl<'a> Iterator for Elements<'a> {
-    type Item = View<'a>;
-
-    fn next(&mut self) -> Option<View<'a>> {
-        self.0.next().map(View::Node)
+    fn elements(&self) -> Self::ElementsIter {
+        Box::new(self.0.items().map(View::Node))
     }
 }

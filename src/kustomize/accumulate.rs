@@ -204,7 +204,7 @@ pub(super) fn absent_submodules(files: &dyn crate::source::ProjectFiles) -> Vec<
     String::from_utf8_lossy(&modules)
         .lines()
         .filter_map(|line| line.split_once('=').filter(|(key, _)| key.trim() == "path"))
-        .filter_map(|(_, path)| super::load::join("", path.trim()))
+        .filter_map(|(_, path)| crate::value::path::join("", path.trim()))
         .filter(|path| files.list(path).is_none_or(|names| names.is_empty()))
         .collect()
 }

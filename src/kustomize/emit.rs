@@ -59,21 +59,16 @@ pub(super) fn embedded_yaml(value: &Value) -> String {
     output.text.trim().to_owned()
 }
 
-pub(super) fn to_json(value: &Value) -> serde_json::Value {
+/// Converts a value to JSON, with the types that go-yaml gives its scalars.
+#[must_use]
+pub fn to_json(value: &Value) -> serde_json::Value {
     match &value.data {
         Data::List(items) => items.iter().map(to_json).collect(),
         Data::Map(entries) => entries
             .iter()
             .map(|entry| (&*entry.key, to_json(&entry.value)))
             .collect(),
-        Data::Scalar(_) => match resolve(value) {
-            Scalar::Null => serde_json::Value::Null,
-            Scalar::Bool(flag) => flag.into(),
-            Scalar::Int(number) => number.into(),
-            Scalar::UInt(number) => number.into(),
-            Scalar::Float(number) => number.into(),
-            Scalar::Str(text) => text.into(),
-        },
+        Data::Scalar(_) => resolve(value).into(),
     }
 }
 
@@ -157,7 +152,10 @@ impl Writer<'_> {
                     };
                     self.string(&text, style, Some(indent));
                 }
-                Scalar::Float(number) => self.push(&float(number)),
+                Scalar::Float(number) => match number.to_string() {
+                    whole if whole.parse::<u64>().is_ok() => self.push(&whole),
+                    _ => self.push(&write::float(number)),
+                },
                 _ => self.push(&to_json(value).to_string()),
             },
         }
@@ -240,18 +238,5 @@ impl Writer<'_> {
             self.new_line(if line.is_empty() { 0 } else { indent });
             self.push(line);
         }
-    }
-}
-
-/// Go's `%g` with the fewest digits.
-fn float(number: f64) -> String {
-    let scientific = format!("{number:e}");
-    let (digits, exponent) = scientific.split_once('e').unwrap_or((&scientific, "0"));
-    match exponent.parse::<i32>().unwrap_or_default() {
-        -4..6 => number.to_string(),
-        _ if number.fract() == 0.0 && number.to_string().parse::<u64>().is_ok() => {
-            number.to_string()
-        }
-        exponent => format!("{digits}e{exponent:+03}"),
     }
 }

@@ -8,10 +8,10 @@ use sha2::{Digest, Sha256};
 
 use super::accumulate::{Accumulation, Layer};
 use super::builder::VALUE_WORK;
-use super::load::base_name;
 use super::resource::{Id, Resource};
 use super::{Builder, Data, Entry, Result, Value, emit};
 use crate::span::{Location, OriginId, OriginRole, Span};
+use crate::value::path::base_name;
 
 /// One key of the generated object.
 struct Pair {
@@ -33,10 +33,7 @@ impl Builder<'_> {
                 self.extend_trails(
                     layer,
                     layer.file.origin,
-                    Id {
-                        kind,
-                        ..Id::default()
-                    },
+                    Id::of_kind(kind),
                     slice::from_mut(&mut resource),
                 )?;
                 self.absorb(resource, entry.text_of("behavior"), set)?;

@@ -4,9 +4,9 @@ use rustc_hash::FxHashSet;
 
 use super::accumulate::{Accumulation, Layer};
 use super::field_spec::{FieldSpec, Visitor};
-use super::load::base_name;
 use super::select::Matcher;
 use super::{Builder, Result, Value};
+use crate::value::path::base_name;
 
 const TAG_AND_DIGEST: &str = "(:[a-zA-Z0-9_.{}-]*)?(@sha256:[a-zA-Z0-9_.{}-]*)?$";
 

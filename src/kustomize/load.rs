@@ -7,6 +7,7 @@ use super::builder::VALUE_WORK;
 use super::parse::Dialect;
 use super::{Builder, Data, Error, FILE_NAMES, NOT_IN_GIT, Result, Value};
 use crate::span::{Location, OriginId, OriginRole, Span};
+use crate::value::path::{base_name, join};
 
 impl Builder<'_> {
     /// Reads the kustomization file of a directory without checking its fields; `None` if there is none.
@@ -195,23 +196,6 @@ impl Builder<'_> {
         }
         Ok(())
     }
-}
-
-/// `relative` seen from `directory`; `None` if it leaves the project.
-pub(super) fn join(directory: &str, relative: &str) -> Option<String> {
-    let mut segments = Vec::new();
-    for segment in directory.split('/').chain(relative.split('/')) {
-        match segment {
-            "" | "." => {}
-            ".." => _ = segments.pop()?,
-            _ => segments.push(segment),
-        }
-    }
-    Some(segments.join("/"))
-}
-
-pub(super) fn base_name(path: &str) -> &str {
-    path.rsplit('/').next().unwrap_or(path)
 }
 
 pub(super) fn is_within(path: &str, directory: &str) -> bool {

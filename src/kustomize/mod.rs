@@ -36,7 +36,7 @@ use crate::span::{Location, RenderedText, Span};
 
 pub use builder::Builder;
 pub use charts::ChartRequest;
-pub use emit::is_plain;
+pub use emit::{is_plain, to_json};
 pub use fields::is_field;
 pub use value::{Data, Entry, Scalar, ScalarKind, Value};
 

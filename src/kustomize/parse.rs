@@ -7,7 +7,7 @@ use rustc_hash::FxHashSet;
 use super::builder::VALUE_WORK;
 use super::{Builder, Data, Entry, Error, Result, ScalarKind, Value};
 use crate::span::{Gap, Location, Origin, OriginId, OriginRole, RenderedText, SourceId, Span};
-use crate::yaml::{self, Kind, Node, Style, Syntax, Tree};
+use crate::yaml::{self, Kind, Node, Style, Tree};
 
 /// Kustomize reads objects and strategic patches as YAML 1.2, and everything else as YAML 1.1.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -32,6 +32,16 @@ struct Reader<'a> {
     dialect: Dialect,
 }
 
+impl<'a> Provenance<'a> {
+    fn read_as(self, role: OriginRole, dialect: Dialect) -> Reader<'a> {
+        Reader {
+            from: self,
+            role,
+            dialect,
+        }
+    }
+}
+
 impl Builder<'_> {
     /// Copies a node of the file `path`.
     ///
@@ -40,15 +50,7 @@ impl Builder<'_> {
     /// If it is too large or too deep.
     pub fn import_node(&mut self, node: Node<'_>, path: &str) -> Result<Value> {
         let from = Provenance::File(self.source(path));
-        self.convert(
-            node,
-            &Reader {
-                from,
-                role: OriginRole::Option,
-                dialect: Dialect::Config,
-            },
-            0,
-        )
+        self.convert(node, &from.read_as(OriginRole::Option, Dialect::Config), 0)
     }
 
     /// Copies a node that was parsed from `rendered.text`, with its origins.
@@ -62,15 +64,7 @@ impl Builder<'_> {
         rendered: &RenderedText,
     ) -> Result<Value> {
         let from = Provenance::Rendered(rendered);
-        self.convert(
-            node,
-            &Reader {
-                from,
-                role: OriginRole::Option,
-                dialect: Dialect::Config,
-            },
-            0,
-        )
+        self.convert(node, &from.read_as(OriginRole::Option, Dialect::Config), 0)
     }
 
     /// Copies all documents and gaps of a rendered text, with their origins.
@@ -92,11 +86,7 @@ impl Builder<'_> {
         let from = Provenance::Rendered(rendered);
         self.parse(
             &rendered.text,
-            &Reader {
-                from,
-                role: OriginRole::Template,
-                dialect: Dialect::Object,
-            },
+            &from.read_as(OriginRole::Template, Dialect::Object),
         )
     }
 
@@ -108,14 +98,7 @@ impl Builder<'_> {
         dialect: Dialect,
     ) -> Result<Vec<Value>> {
         let from = Provenance::File(self.source(path));
-        self.parse(
-            text,
-            &Reader {
-                from,
-                role,
-                dialect,
-            },
-        )
+        self.parse(text, &from.read_as(role, dialect))
     }
 
     /// The documents in a string, with origins inside the string where its lines are found in the file.
@@ -134,23 +117,15 @@ impl Builder<'_> {
         let written = written.and_then(|bytes| str::from_utf8(bytes).ok());
         let lines = written.and_then(|written| align_lines(string.text(), written));
         let from = Provenance::Inline(location, lines.unwrap_or_default());
-        self.parse(
-            string.text(),
-            &Reader {
-                from,
-                role,
-                dialect,
-            },
-        )
+        self.parse(string.text(), &from.read_as(role, dialect))
     }
 
-    fn parse(&mut self, text: &str, reading: &Reader<'_>) -> Result<Vec<Value>> {
-        let mut tree = Tree::default();
-        tree.parse(text, Syntax::Yaml);
+    fn parse(&mut self, text: &str, reader: &Reader<'_>) -> Result<Vec<Value>> {
+        let tree = Tree::from_yaml(text);
         let mut values = Vec::new();
         for document in tree.documents() {
             if let Some(error) = document.error() {
-                let at = self.origin_of(error.span, reading);
+                let at = self.origin_of(error.span, reader);
                 let help = error.hint.as_deref().map(str::to_owned);
                 return Err(Error {
                     help,
@@ -158,17 +133,17 @@ impl Builder<'_> {
                 });
             }
             if let Some(root) = document.root().filter(|root| !root.is_null()) {
-                values.push(self.convert(root, reading, 0)?);
+                values.push(self.convert(root, reader, 0)?);
             }
         }
         Ok(values)
     }
 
-    fn convert(&mut self, node: Node<'_>, reading: &Reader<'_>, depth: usize) -> Result<Value> {
-        let origin = self.origin_of(node.span(), reading);
+    fn convert(&mut self, node: Node<'_>, reader: &Reader<'_>, depth: usize) -> Result<Value> {
+        let origin = self.origin_of(node.span(), reader);
         self.check_depth(depth, origin)?;
         let value = match node.kind() {
-            Kind::Scalar => self.convert_scalar(node, reading.dialect, origin),
+            Kind::Scalar => self.convert_scalar(node, reader.dialect, origin),
             Kind::Sequence => {
                 if node.style() == Style::Block
                     && let Some(key) = commented_merge_key(node)
@@ -177,15 +152,15 @@ impl Builder<'_> {
                 }
                 let items = node
                     .items()
-                    .map(|item| self.convert(item, reading, depth + 1));
+                    .map(|item| self.convert(item, reader, depth + 1));
                 Value::list(items.collect::<Result<_>>()?, origin)
             }
             Kind::Mapping => {
-                let entries = match reading.dialect {
-                    Dialect::Object => self.convert_object_entries(node, reading, depth)?,
+                let entries = match reader.dialect {
+                    Dialect::Object => self.convert_object_entries(node, reader, depth)?,
                     Dialect::Config => {
                         let values = node.entries_and_nulls();
-                        let entries = values.map(|value| self.convert_entry(value, reading, depth));
+                        let entries = values.map(|value| self.convert_entry(value, reader, depth));
                         entries.collect::<Result<_>>()?
                     }
                 };
@@ -221,16 +196,16 @@ impl Builder<'_> {
     fn convert_entry(
         &mut self,
         value: Node<'_>,
-        reading: &Reader<'_>,
+        reader: &Reader<'_>,
         depth: usize,
     ) -> Result<Entry> {
         let written = value.key().unwrap_or(value);
-        let origin = self.origin_of(written.span(), reading);
-        let key: Rc<str> = match reading.dialect {
+        let origin = self.origin_of(written.span(), reader);
+        let key: Rc<str> = match reader.dialect {
             Dialect::Config => value.key_text().unwrap_or_default().into(),
             Dialect::Object => written.text().into(),
         };
-        if reading.dialect == Dialect::Object
+        if reader.dialect == Dialect::Object
             && !written.is_str()
             && ScalarKind::of_plain(&key) != ScalarKind::String
         {
@@ -240,7 +215,7 @@ impl Builder<'_> {
             );
         }
         self.spend(key.len(), origin)?;
-        let value = self.convert(value, reading, depth + 1)?;
+        let value = self.convert(value, reader, depth + 1)?;
         Ok(Entry { key, origin, value })
     }
 
@@ -248,17 +223,17 @@ impl Builder<'_> {
     fn convert_object_entries(
         &mut self,
         node: Node<'_>,
-        reading: &Reader<'_>,
+        reader: &Reader<'_>,
         depth: usize,
     ) -> Result<Vec<Entry>> {
         let mut entries = Vec::with_capacity(node.entries_written().count());
         let mut merged = Vec::new();
         for value in node.entries_written() {
-            let mut entry = self.convert_entry(value, reading, depth)?;
+            let mut entry = self.convert_entry(value, reader, depth)?;
             // `{key: }` is written as `{key: ''}` on the way to the output.
             if node.style() == Style::Flow
                 && value.span().is_empty()
-                && reading.role != OriginRole::Patch
+                && reader.role != OriginRole::Patch
             {
                 entry.value = Value::string("", entry.origin);
             }
@@ -288,8 +263,8 @@ impl Builder<'_> {
         Ok(entries)
     }
 
-    fn origin_of(&mut self, span: Span, reading: &Reader<'_>) -> OriginId {
-        let location = match &reading.from {
+    fn origin_of(&mut self, span: Span, reader: &Reader<'_>) -> OriginId {
+        let location = match &reader.from {
             &Provenance::File(source) => Location { source, span },
             Provenance::Inline(whole, lines) => {
                 let offset = |offset: u32| {
@@ -309,7 +284,7 @@ impl Builder<'_> {
                 None => self.import_location(Location::default(), rendered),
             },
         };
-        self.new_origin(location, reading.role)
+        self.new_origin(location, reader.role)
     }
 
     /// Copies the origin of the first line of `span`. A value in that line wins over the template text around it.

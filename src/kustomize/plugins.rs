@@ -7,13 +7,13 @@ use super::accumulate::{Accumulation, Layer};
 use super::field_spec::FieldSpec;
 use super::fields::{PLUGIN, Strictness};
 use super::generate::{add_hashes, new_object};
-use super::load::base_name;
 use super::parse::Dialect;
 use super::patch::is_inline;
 use super::resource::{Id, Resource};
 use super::transform::Affix;
 use super::{Builder, Result, Value, emit, field_path};
 use crate::span::{OriginId, OriginRole};
+use crate::value::path::base_name;
 
 impl Builder<'_> {
     pub(super) fn run_generator_plugins(

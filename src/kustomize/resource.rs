@@ -34,6 +34,14 @@ pub(super) struct Id<'a> {
 }
 
 impl<'a> Id<'a> {
+    /// The identity of a built-in generator or transformer, which has only a kind.
+    pub(super) fn of_kind(kind: &'a str) -> Self {
+        Self {
+            kind,
+            ..Self::default()
+        }
+    }
+
     pub(super) fn of(object: &'a Value) -> Self {
         let api_version = object.text_of("apiVersion");
         let (group, version) = api_version.split_once('/').unwrap_or(("", api_version));

@@ -67,10 +67,7 @@ impl Builder<'_> {
                 self.extend_trails(
                     layer,
                     layer.file.origin,
-                    Id {
-                        kind,
-                        ..Id::default()
-                    },
+                    Id::of_kind(kind),
                     &mut set.resources,
                 )?;
             }

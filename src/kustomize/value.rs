@@ -133,7 +133,8 @@ impl Value {
     }
 
     /// The value of a key, unless it is an empty string.
-    pub(super) fn non_empty(&self, key: &str) -> Option<&Self> {
+    #[must_use]
+    pub fn non_empty(&self, key: &str) -> Option<&Self> {
         self.get(key).filter(|value| !value.text().is_empty())
     }
 

@@ -80,7 +80,7 @@ pub(super) fn adjust(
         let offers_resources = || {
             links
                 .iter()
-                .any(|link| text.file_text(link.location).contains(".resources"))
+                .any(|link| text.file(link.location).contains(".resources"))
         };
         if let Some(rank) = RESOURCES.iter().position(|id| **id == *rule.id)
             && violation.case.as_deref() != Some("priority")
@@ -275,7 +275,7 @@ fn is_left_blank(text: &MappedText<'_>, rule: &Rule, node: Node<'_>) -> bool {
                     .is_some_and(|key| {
                         // The action can be in the next line, as with `range`.
                         let lines = text
-                            .file_text(key.location)
+                            .file(key.location)
                             .get(key.location.span.start as usize..)
                             .unwrap_or_default()
                             .split_inclusive('\n');

@@ -12,7 +12,7 @@ use crate::manifest::Cluster;
 use crate::schema::{NEWEST, OLDEST};
 use crate::source::{Discovery, SourceKind, read_file};
 use crate::value::{Constraint, Version};
-use crate::yaml::{Syntax, Tree};
+use crate::yaml::Tree;
 
 /// The version constraints of the charts in a run, by name.
 #[derive(Debug, Default)]
@@ -92,8 +92,7 @@ impl Charts {
 
 /// The name and the constraint in a `Chart.yaml`.
 fn constraint(text: &str) -> Option<(String, Option<Constraint>)> {
-    let mut tree = Tree::default();
-    tree.parse(text, Syntax::Yaml);
+    let tree = Tree::from_yaml(text);
     let root = tree.root()?;
     let field_text = |field| root.get(field).map(|value| value.text().into_owned());
     let constraint = field_text("kubeVersion").and_then(|text| Constraint::parse(&text));

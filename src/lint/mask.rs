@@ -141,10 +141,8 @@ impl Masks {
             let Some(patch) = entry.get("patch") else {
                 continue;
             };
-            let is_secret = patch.raw().contains("kind: Secret")
-                || entry
-                    .at("/target/kind")
-                    .is_some_and(|kind| kind.text() == "Secret");
+            let is_secret =
+                patch.raw().contains("kind: Secret") || entry.has_text("/target/kind", "Secret");
             let data = ["stringData", " data:", "{data:", "/data"]
                 .iter()
                 .filter_map(|key| patch.raw().find(key))

@@ -264,13 +264,6 @@ impl MappedText<'_> {
         )
     }
 
-    pub(super) fn file_text(&self, location: Location) -> &str {
-        self.inputs[self.shared(location).source.0 as usize]
-            .text
-            .as_deref()
-            .unwrap_or_default()
-    }
-
     /// Whether a location is in a chart that others maintain. An archive that is checked by itself does not count.
     pub(super) fn is_downloaded(&self, location: Location) -> bool {
         let depth = |location| {

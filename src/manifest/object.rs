@@ -94,7 +94,7 @@ pub fn objects<'t>(
         match item_kind(&kind, root) {
             Some(item) => {
                 let inherited = item.map(|item| (api_version.clone(), Cow::Owned(item)));
-                let items = root.get("items").into_iter().flat_map(Node::items);
+                let items = root.items_at("items");
                 let mut items: Vec<_> = items.map(|item| (item, inherited.clone())).collect();
                 items.reverse();
                 pending.append(&mut items);
@@ -244,7 +244,7 @@ impl<'t> Object<'t> {
         let owners = self.root.at("/metadata/ownerReferences");
         let mut owners = owners.into_iter().flat_map(Node::items);
         owners.any(|owner| {
-            owner.get("controller").and_then(Node::as_bool) == Some(true)
+            owner.bool_at("controller") == Some(true)
                 && owner.get("kind").is_none_or(|kind| kind.text() != "Node")
         })
     }

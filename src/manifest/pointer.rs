@@ -64,13 +64,12 @@ fn child_towards<'t>(parent: Node<'t>, id: u32, pointer: &mut String) -> Option<
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::yaml::{Syntax, Tree};
+    use crate::yaml::Tree;
 
     #[test]
     fn every_node() {
         let text = "{a: {x: {b: 1}, y: {c: 2}}, l: [{b: 3}, {b: 4}]}";
-        let mut tree = Tree::default();
-        tree.parse(text, Syntax::Yaml);
+        let tree = Tree::from_yaml(text);
         let document = tree.documents().next().expect("there is one");
         let root = document.root().expect("it says something");
         for (pointer, expected) in [

@@ -181,13 +181,12 @@ impl<'t> Requirement<'t> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::yaml::{Syntax, Tree};
+    use crate::yaml::Tree;
 
     /// Returns whether the selector `text` matches these labels, as in `LabelSelectorAsSelector`. `plain` parses it as a Service's
     /// map.
     fn chooses(text: &str, plain: bool, labels: &[(&str, &str)]) -> bool {
-        let mut tree = Tree::default();
-        tree.parse(text, Syntax::Yaml);
+        let tree = Tree::from_yaml(text);
         let node = tree.root();
         let selector = if plain {
             Selector::of_map(node)

@@ -97,7 +97,7 @@ impl<'t> PodSpec<'t> {
     #[must_use]
     pub fn is_storage_driver(&self) -> bool {
         self.containers().any(|container| {
-            let image = container.node.get("image").map(Node::text);
+            let image = container.node.text_at("image");
             let image = image.as_deref().and_then(ImageReference::parse);
             let name = image.and_then(|image| image.path.rsplit('/').next());
             name.is_some_and(|name| CSI_HELPERS.contains(&name))
@@ -234,12 +234,6 @@ impl<'t> PodSpec<'t> {
         self.metadata?.get("labels")
     }
 
-    /// The value of one of the pod's labels.
-    #[must_use]
-    pub fn label(&self, key: &str) -> Option<std::borrow::Cow<'t, str>> {
-        self.labels()?.get(key).map(Node::text)
-    }
-
     /// The pod's `annotations`.
     #[must_use]
     pub fn annotations(&self) -> Option<Node<'t>> {
@@ -286,7 +280,7 @@ impl SeenNodes {
 }
 
 fn role_of(container: Node<'_>, list: &str) -> Role {
-    let restarts = || container.get("restartPolicy").map(Node::text).as_deref() == Some("Always");
+    let restarts = || container.text_at("restartPolicy").as_deref() == Some("Always");
     match list {
         "ephemeralContainers" => Role::Ephemeral,
         // KEP-753: an init container that is always restarted runs beside the others.

@@ -3,8 +3,9 @@
 use std::sync::Arc;
 
 use super::job::{Job, Result, Stop};
-use super::{RENDER_FAILED, chart_findings, values};
+use super::{RENDER_FAILED, chart_findings};
 use crate::helm::{self, Chart, ErrorKind, FileSpan, Release, RemoteChart, SetKind, ValuesLayer};
+use crate::kustomize::to_json;
 use crate::kustomize::{Builder, Data, Value};
 use crate::span::{Location, OriginId, Span, narrow};
 
@@ -108,7 +109,7 @@ impl InlineValues {
 
     fn write(&mut self, job: &Job<'_>, value: &Value) {
         match &value.data {
-            Data::Scalar(_) => self.push(job, &values::to_json(value).to_string(), value.origin),
+            Data::Scalar(_) => self.push(job, &to_json(value).to_string(), value.origin),
             Data::List(items) => {
                 self.push(job, "[", value.origin);
                 for (index, item) in items.iter().enumerate() {

@@ -4,24 +4,10 @@ use std::iter;
 
 use crate::kustomize::FILE_NAMES;
 use crate::source::ProjectFiles;
+pub(super) use crate::value::path::join;
 
 /// The most entries that one search visits. Links between directories can make a tree endless.
 const MAX_ENTRIES: usize = 200_000;
-
-/// Resolves `path` from `directory`; `None` if it leaves the project.
-pub(super) fn join(directory: &str, path: &str) -> Option<String> {
-    let mut names = Vec::new();
-    for name in directory.split('/').chain(path.split('/')) {
-        match name {
-            "" | "." => {}
-            ".." => {
-                names.pop()?;
-            }
-            _ => names.push(name),
-        }
-    }
-    Some(names.join("/"))
-}
 
 /// Resolves `path` from `root`, where `..` stops.
 pub(super) fn below(root: &str, path: &str) -> String {

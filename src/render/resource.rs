@@ -7,7 +7,7 @@ use std::sync::Arc;
 use super::Rendering;
 use crate::manifest::{Object, every, objects};
 use crate::span::{RenderedText, SourceId};
-use crate::yaml::{Node, Syntax, Tree};
+use crate::yaml::{Node, Tree};
 
 /// A written or rendered object. Cheap to clone.
 #[derive(Clone, Debug)]
@@ -61,8 +61,7 @@ impl Resource {
 
     pub(super) fn in_rendering(rendering: &Arc<Rendering>) -> Vec<Self> {
         let output = &rendering.output;
-        let mut tree = Tree::default();
-        tree.parse(&output.text, Syntax::Yaml);
+        let tree = Tree::from_yaml(&output.text);
         let tree = Arc::new(tree);
         let mut resources = Vec::new();
         let documents = tree.documents().enumerate();

@@ -7,7 +7,7 @@ use rayon::prelude::*;
 
 use super::walk::Walk;
 use super::{Renderer, Repositories, Resource, Unit, paths};
-use crate::yaml::{Node, Syntax, Tree};
+use crate::yaml::{Node, Tree};
 
 /// A file of the project.
 #[derive(Debug)]
@@ -312,8 +312,7 @@ impl Renderer<'_> {
 
     fn listing(&self, file: &str) -> Listing {
         let text = self.text(file);
-        let mut tree = Tree::default();
-        tree.parse(&text, Syntax::Yaml);
+        let tree = Tree::from_yaml(&text);
         let Some(root) = tree.documents().find_map(|document| document.root()) else {
             return Listing::default();
         };

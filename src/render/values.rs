@@ -1,16 +1,9 @@
 //! Operations on values that Flux and Argo CD have in common.
 
-use serde_json::Value as Json;
-
-use crate::kustomize::{Builder, Data, Entry, Options, Value};
+use crate::kustomize::{Builder, Entry, Options, Value};
 use crate::source::ProjectFiles;
 use crate::span::OriginId;
-use crate::yaml::{Syntax, Tree};
-
-/// The field with this key, unless it is absent or an empty string.
-pub(super) fn non_empty<'v>(value: &'v Value, key: &str) -> Option<&'v Value> {
-    value.get(key).filter(|field| !field.text().is_empty())
-}
+use crate::yaml::Tree;
 
 /// Appends an item to the list under a key.
 pub(super) fn append(value: &mut Value, key: &str, item: Value) {
@@ -66,8 +59,7 @@ pub(super) fn metadata<'v>(object: &'v Value, field: &str, key: &str) -> &'v str
 
 /// Parses computed text as YAML 1.1, and gives all of it one origin; `None` if it is invalid.
 pub(super) fn parse(files: &dyn ProjectFiles, text: &str, origin: OriginId) -> Option<Value> {
-    let mut tree = Tree::default();
-    tree.parse(text, Syntax::Yaml);
+    let tree = Tree::from_yaml(text);
     if tree.documents().any(|document| document.error().is_some()) {
         return None;
     }
@@ -90,21 +82,6 @@ fn set_origin(value: &mut Value, origin: OriginId) {
     for entry in value.entries_mut() {
         entry.origin = origin;
         set_origin(&mut entry.value, origin);
-    }
-}
-
-pub(super) fn to_json(value: &Value) -> Json {
-    match &value.data {
-        Data::List(items) => items.iter().map(to_json).collect(),
-        Data::Map(entries) => entries
-            .iter()
-            .map(|entry| (&*entry.key, to_json(&entry.value)))
-            .collect(),
-        Data::Scalar(_) if value.is_null() => Json::Null,
-        Data::Scalar(_) if value.is_string() => value.text().into(),
-        Data::Scalar(_) => {
-            serde_json::from_str(value.text()).unwrap_or_else(|_| value.text().into())
-        }
     }
 }
 

@@ -5,19 +5,16 @@ use std::sync::Arc;
 use super::embedded::Embedded;
 use super::read::{self, At, RuleError};
 use super::{Check, Rule, RuleFile};
-use crate::finding::{Problem, ResolvedLocation};
-use crate::source::Lines;
+use crate::finding::Problem;
+use crate::source::{Lines, Locator};
 use crate::span::Span;
-use crate::yaml::{Node, Syntax, Tree};
+use crate::yaml::{Node, Tree};
 
 /// The group of a rule that is not in a subdirectory.
 const GROUP: &str = "custom";
 
 /// Reserved words of `--select`.
 const RESERVED: [&str; 2] = ["all", "default"];
-
-/// Lines shown above and below the marked one.
-const CONTEXT: usize = 1;
 
 /// A rule that was read from disk.
 #[derive(Clone, Debug)]
@@ -162,8 +159,7 @@ fn check_name(name: &str, of: &str) -> Result<(), RuleError> {
 
 /// Reports a text that is not exactly one YAML document.
 fn syntax_error(path: &str, text: &str) -> Option<Problem> {
-    let mut tree = Tree::default();
-    tree.parse(text, Syntax::Yaml);
+    let tree = Tree::from_yaml(text);
     let documents: Vec<_> = tree.documents().collect();
     let broken = documents.iter().find_map(|document| document.error());
     if let Some(error) = broken {
@@ -199,21 +195,7 @@ fn problem(path: &str, text: &str, fault: &RuleError) -> Problem {
 }
 
 fn problem_at(path: &str, text: &str, span: Span, message: &str) -> Problem {
-    let lines = Lines::new(text);
-    let marked = text.get(span.range()).unwrap_or_default();
-    let length = marked.find(['\n', '\r']).unwrap_or(marked.len());
-    let span = Span::new(span.start as usize, span.start as usize + length);
-    Problem {
-        message: message.to_owned(),
-        help: None,
-        place: ResolvedLocation {
-            path: path.into(),
-            start: lines.position(span.start),
-            end: lines.position(span.end),
-            excerpt: Arc::new(lines.excerpt(span, CONTEXT)),
-        },
-        related: Vec::new(),
-    }
+    Locator::new(path.into(), text).problem(span, message)
 }
 
 /// The word that begins at a character of a line.
@@ -241,8 +223,7 @@ fn word_at(text: &str, line: usize, column: usize) -> Span {
 
 /// The key at a pointer or at its nearest existing parent. For the root, the first key.
 fn span_of(text: &str, pointer: &str) -> Span {
-    let mut tree = Tree::default();
-    tree.parse(text, Syntax::Yaml);
+    let tree = Tree::from_yaml(text);
     let root = tree.root();
     let Some(root) = root else {
         return Span::default();

@@ -18,7 +18,7 @@ use rustc_hash::{FxHashMap, FxHashSet};
 use super::update::Refusal;
 use super::{Fault, Problem};
 use crate::value::{Version, near};
-use crate::yaml::{Document, Kind, Node, Syntax, Tree};
+use crate::yaml::{Document, Kind, Node, Tree};
 pub(super) use compile::uncompiled;
 use lower::Schemas;
 pub use operators::{Operator, OperatorKind, ReferenceField};
@@ -247,8 +247,7 @@ impl CustomKinds {
 
 impl CustomKind {
     fn lowered(&self) -> Option<Schemas> {
-        let mut tree = Tree::default();
-        tree.parse(&self.text, Syntax::Yaml);
+        let tree = Tree::from_yaml(&self.text);
         let mut documents = tree.documents();
         documents.find_map(|document| {
             let mut versions = versions(document).into_iter();
@@ -289,8 +288,8 @@ fn declared_kind(object: Node<'_>) -> Option<(String, String)> {
 }
 
 fn deprecation(version: Node<'_>) -> Option<Box<str>> {
-    let is_deprecated = version.get("deprecated").and_then(Node::as_bool) == Some(true);
-    let words = version.get("deprecationWarning").map(Node::text);
+    let is_deprecated = version.bool_at("deprecated") == Some(true);
+    let words = version.text_at("deprecationWarning");
     is_deprecated.then(|| words.unwrap_or_default().into())
 }
 
@@ -306,8 +305,8 @@ fn versions(document: Document<'_>) -> Vec<(Name, Node<'_>)> {
         let (Some(group), Some(kind)) = (text("/group"), text("/names/kind")) else {
             continue;
         };
-        for version in spec.get("versions").into_iter().flat_map(Node::items) {
-            let is_served = version.get("served").and_then(Node::as_bool) != Some(false);
+        for version in spec.items_at("versions") {
+            let is_served = version.bool_at("served") != Some(false);
             let Some(name) = version
                 .get("name")
                 .and_then(Node::as_str)
@@ -334,10 +333,9 @@ fn completed(document: Document<'_>) -> Vec<String> {
         if object.get("kind").is_none_or(|kind| kind.text() != WEBHOOK) {
             continue;
         }
-        for webhook in object.get("webhooks").into_iter().flat_map(Node::items) {
-            let rules = webhook.get("rules").into_iter().flat_map(Node::items);
-            let groups =
-                rules.flat_map(|rule| rule.get("apiGroups").into_iter().flat_map(Node::items));
+        for webhook in object.items_at("webhooks") {
+            let rules = webhook.items_at("rules");
+            let groups = rules.flat_map(|rule| rule.items_at("apiGroups"));
             let groups: Vec<_> = groups.collect();
             let name = webhook.get("name").filter(|_| groups.is_empty());
             found.extend(
@@ -367,10 +365,7 @@ fn definition(object: Node<'_>) -> Option<Node<'_>> {
     let is_one = object.get("kind")?.as_str()? == "CustomResourceDefinition"
         && object.get("apiVersion")?.as_str()?.as_ref() == "apiextensions.k8s.io/v1";
     // `v1` forbids disabling pruning.
-    let prunes = object
-        .at("/spec/preserveUnknownFields")
-        .and_then(Node::as_bool)
-        != Some(true);
+    let prunes = object.bool_at("/spec/preserveUnknownFields") != Some(true);
     let spec = object.get("spec")?;
     (is_one && prunes).then_some(spec)
 }

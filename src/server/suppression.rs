@@ -33,8 +33,7 @@ pub(super) fn comment(path: &Path, text: &str, finding: &Finding) -> Option<Comm
         };
     } else {
         let span = finding.place.span();
-        let mut tree = Tree::default();
-        tree.parse(text, Syntax::Yaml);
+        let tree = Tree::from_yaml(text);
         let document = tree
             .documents()
             .find(|document| document.span().contains(span))?;

@@ -6,7 +6,7 @@ use rustc_hash::FxHashSet;
 
 use super::Source;
 use super::path::lexical;
-use crate::yaml::{Syntax, Tree};
+use crate::yaml::Tree;
 
 /// Marks the assertions of all tests as test data.
 pub(super) fn mark(sources: &mut [Source]) {
@@ -25,8 +25,7 @@ pub(super) fn mark(sources: &mut [Source]) {
 /// <https://kyverno.github.io/chainsaw/latest/operations/>.
 fn partial_files(test: &Source) -> Vec<PathBuf> {
     let text = test.read().unwrap_or_default();
-    let mut tree = Tree::default();
-    tree.parse(&text, Syntax::Yaml);
+    let tree = Tree::from_yaml(&text);
     let roots = tree.documents().filter_map(|document| document.root());
     let operations = roots
         .flat_map(|root| root.items_at("/spec/steps"))

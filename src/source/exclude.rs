@@ -63,7 +63,7 @@ impl Excludes {
             return false;
         }
         let from_root = path.strip_prefix(root).unwrap_or(path);
-        self.globs.is_match(Self::subject(from_root)) || self.matches(path)
+        self.globs.is_match(shown(from_root)) || self.matches(path)
     }
 
     /// Whether a path that the user named is left out, itself or by one of its parents.
@@ -78,10 +78,6 @@ impl Excludes {
 
     fn matches(&self, path: &Path) -> bool {
         let from_current = path.strip_prefix(&self.current).unwrap_or(path);
-        self.globs.is_match(Self::subject(from_current)) || self.globs.is_match(Self::subject(path))
-    }
-
-    fn subject(path: &Path) -> PathBuf {
-        PathBuf::from(shown(path))
+        self.globs.is_match(shown(from_current)) || self.globs.is_match(shown(path))
     }
 }

@@ -8,7 +8,7 @@ use super::path::{has_extension, lexical, shown};
 use super::walk::FoundFile;
 use super::{Skipped, SourceKind};
 use crate::finding::Outcome;
-use crate::yaml::{Node, Syntax, Tree};
+use crate::yaml::{Node, Tree};
 
 /// The names of the file (kustomize, `konfig.RecognizedKustomizationFileNames`).
 const NAMES: [&str; 3] = ["kustomization.yaml", "kustomization.yml", "Kustomization"];
@@ -115,8 +115,7 @@ impl Kustomizations {
         let Ok(text) = self.files.read(file) else {
             return false;
         };
-        let mut tree = Tree::default();
-        tree.parse(&text, Syntax::Yaml);
+        let tree = Tree::from_yaml(&text);
         let Some(root) = tree.documents().find_map(|document| document.root()) else {
             return true;
         };

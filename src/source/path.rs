@@ -70,3 +70,16 @@ pub(super) fn lexical(path: &Path) -> PathBuf {
     }
     lexical
 }
+
+/// Returns `file` relative to `current`.
+#[must_use]
+pub fn relative_path(current: &Path, file: &Path) -> PathBuf {
+    let mut up = PathBuf::new();
+    for directory in current.ancestors() {
+        if let Ok(rest) = file.strip_prefix(directory) {
+            return up.join(rest);
+        }
+        up.push("..");
+    }
+    file.to_owned()
+}

@@ -35,13 +35,7 @@ fn v4(text: &str) -> Option<Ipv4Addr> {
 }
 
 fn number(text: &str) -> Option<u8> {
-    let is_number = !text.is_empty() && text.bytes().all(|b| b.is_ascii_digit());
-    is_number
-        .then(|| text.trim_start_matches('0'))
-        .and_then(|digits| match digits {
-            "" => Some(0),
-            _ => digits.parse().ok(),
-        })
+    super::is_digits(text).then(|| text.parse().ok())?
 }
 
 /// Parses `10.0.0.0/8` into address and prefix length; `None` if the API server rejects it.

@@ -37,8 +37,6 @@ pub enum Grammar {
     DomainName,
     /// `IsCIdentifier`.
     Identifier,
-    /// Any text.
-    Anything,
 }
 
 const LABEL: &str = "a lowercase RFC 1123 label must consist of lower case alphanumeric characters or '-', and must start and end with an alphanumeric character";
@@ -75,7 +73,6 @@ impl Grammar {
             Self::FullyQualified => fully_qualified(text),
             Self::DomainName => domain_name(text),
             Self::Identifier => identifier(text),
-            Self::Anything => None,
         };
         message.map(Cow::Borrowed)
     }

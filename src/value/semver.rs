@@ -18,6 +18,18 @@ impl SemVer {
     /// Returns `None` if the text is not a version.
     #[must_use]
     pub fn parse(text: &str) -> Option<Self> {
+        (text.len() <= 256).then(|| Self::read(text))?
+    }
+
+    /// Accepts only the canonical form, as `github.com/blang/semver` does for CEL.
+    #[must_use]
+    pub fn parse_strict(text: &str) -> Option<Self> {
+        let overflows = |part: &str| super::is_digits(part) && part.parse::<u64>().is_err();
+        Self::read(text)
+            .filter(|it| it.to_string() == text && !it.prerelease.split('.').any(overflows))
+    }
+
+    fn read(text: &str) -> Option<Self> {
         let (rest, metadata) = suffix(text.strip_prefix('v').unwrap_or(text), '+')?;
         let (rest, prerelease) = suffix(rest, '-')?;
         let mut numbers = [0; 3];
@@ -27,7 +39,7 @@ impl SemVer {
         let has_leading_zero = prerelease
             .split('.')
             .any(|part| part.len() > 1 && part.starts_with('0') && part.parse::<u64>().is_ok());
-        (!has_leading_zero && text.len() <= 256).then(|| Self {
+        (!has_leading_zero).then(|| Self {
             numbers,
             prerelease: prerelease.to_owned(),
             metadata: metadata.to_owned(),

@@ -4,7 +4,7 @@
 #[must_use]
 pub fn percent(text: &str) -> Option<i64> {
     let digits = text.strip_suffix('%')?;
-    let is_number = !digits.is_empty() && digits.bytes().all(|byte| byte.is_ascii_digit());
+    let is_number = super::is_digits(digits);
     is_number.then(|| digits.parse().ok())?
 }
 

@@ -34,6 +34,20 @@ impl<'t> Node<'t> {
         self.text_at(path).unwrap_or_default()
     }
 
+    /// The field at a key or JSON pointer, unless its text is empty.
+    #[must_use]
+    #[inline]
+    pub fn non_empty(self, path: &str) -> Option<Self> {
+        self.lookup(path).filter(|it| !it.text().is_empty())
+    }
+
+    /// The field at a key or JSON pointer, if it has this text.
+    #[must_use]
+    #[inline]
+    pub fn with_text(self, path: &str, text: &str) -> Option<Self> {
+        self.lookup(path).filter(|it| it.text() == text)
+    }
+
     /// The integer at a key or JSON pointer.
     #[must_use]
     pub fn int_at(self, path: &str) -> Option<i64> {

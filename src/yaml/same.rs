@@ -48,7 +48,7 @@ fn by_key<'t>(mapping: Node<'t>) -> Vec<Node<'t>> {
 
 #[cfg(test)]
 mod tests {
-    use crate::yaml::{Document, Syntax, Tree};
+    use crate::yaml::{Document, Tree};
 
     #[test]
     fn formatting_is_ignored() {
@@ -70,11 +70,7 @@ mod tests {
             ("[&x {a: 1}, *x]", "[{a: 1}, {a: 1}]", true),
             (bomb.as_str(), bomb.as_str(), false),
         ] {
-            let parse = |text| {
-                let mut tree = Tree::default();
-                tree.parse(text, Syntax::Yaml);
-                tree
-            };
+            let parse = Tree::from_yaml;
             let (first, second) = (parse(one), parse(other));
             let first = first.documents().next().and_then(Document::root);
             let second = second.documents().next().and_then(Document::root);

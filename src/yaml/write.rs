@@ -227,3 +227,13 @@ pub fn compare_keys(a: &str, b: &str) -> Ordering {
     }
     parts(a).cmp(parts(b))
 }
+
+/// Formats a finite number as Go's `%g` does, with the fewest digits.
+pub fn float(number: impl std::fmt::LowerExp + ToString) -> String {
+    let scientific = format!("{number:e}");
+    let (digits, exponent) = scientific.split_once('e').unwrap_or((&scientific, "0"));
+    match exponent.parse::<i32>().unwrap_or_default() {
+        -4..6 => number.to_string(),
+        exponent => format!("{digits}e{exponent:+03}"),
+    }
+}

@@ -3,9 +3,9 @@
 use std::cmp::Ordering;
 use std::sync::Arc;
 
-use crate::cel::semver::Semver;
 use crate::cel::value::{Outcome, Value, error};
 use crate::value::Quantity;
+use crate::value::SemVer;
 
 /// Evaluates a call, or returns `None` for other functions.
 pub(super) fn call<'v>(function: &str, arguments: &[Value<'v>]) -> Option<Outcome<'v>> {
@@ -33,13 +33,13 @@ pub(super) fn call<'v>(function: &str, arguments: &[Value<'v>]) -> Option<Outcom
             _ => return None,
         },
         (function, [Value::Semver(version)]) => match function {
-            "major" => Ok(number(version.major)),
-            "minor" => Ok(number(version.minor)),
-            "patch" => Ok(number(version.patch)),
+            "major" => Ok(number(version.numbers[0])),
+            "minor" => Ok(number(version.numbers[1])),
+            "patch" => Ok(number(version.numbers[2])),
             _ => return None,
         },
         (function, [Value::Semver(one), Value::Semver(other)]) => {
-            compared(function, one.precedence(other))?
+            compared(function, one.compare(other))?
         }
         _ => return None,
     })
@@ -51,9 +51,9 @@ fn number<'v>(value: u64) -> Value<'v> {
 
 fn semver<'v>(function: &str, text: &str, is_lenient: bool) -> Outcome<'v> {
     let version = if is_lenient {
-        Semver::parse_lenient(text)
+        SemVer::parse_strict(&normalized(text))
     } else {
-        Semver::parse(text)
+        SemVer::parse_strict(text)
     };
     match (function, version) {
         ("isSemver", version) => Ok(Value::Bool(version.is_some())),
@@ -62,13 +62,22 @@ fn semver<'v>(function: &str, text: &str, is_lenient: bool) -> Outcome<'v> {
     }
 }
 
+/// Turns `v1.02` into `1.2.0`. A short version with a suffix stays invalid.
+fn normalized(text: &str) -> String {
+    let without_zeros = |part: &str| match part.trim_start_matches('0') {
+        _ if part.len() <= 1 => part.to_owned(),
+        rest if rest.starts_with(|c: char| c.is_ascii_digit()) => rest.to_owned(),
+        rest => format!("0{rest}"),
+    };
+    let text = text.strip_prefix('v').unwrap_or(text);
+    let mut parts: Vec<_> = text.splitn(3, '.').map(without_zeros).collect();
+    parts.resize(3, "0".to_owned());
+    parts.join(".")
+}
+
 fn of_quantity<'v>(function: &str, quantity: Quantity) -> Option<Outcome<'v>> {
     Some(Ok(match function {
-        "sign" => Value::Int(match quantity.sign() {
-            Ordering::Less => -1,
-            Ordering::Equal => 0,
-            Ordering::Greater => 1,
-        }),
+        "sign" => Value::Int(quantity.sign() as i64),
         "isInteger" => Value::Bool(quantity.as_units().is_some()),
         "asInteger" => match quantity.as_units() {
             Some(units) => Value::Int(units),

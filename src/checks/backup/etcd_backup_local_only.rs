@@ -79,11 +79,7 @@ fn check_job<'t>(context: &SetContext<'_, 't>, job: Workload<'_, 't>) -> Option<
         // A custom image might upload the snapshot itself.
         words.push(container.node.text_or_empty("image"));
         let variables = container.node.items_at("env");
-        words.extend(
-            variables
-                .filter_map(|variable| variable.get("name"))
-                .map(Node::text),
-        );
+        words.extend(variables.filter_map(|variable| variable.text_at("name")));
     }
     let is_between = |c: char| !c.is_ascii_alphanumeric();
     let is_sent = words.iter().any(|text| {

@@ -48,9 +48,7 @@ fn explicit<'t>(context: &SetContext<'_, 't>, one: &Definition<'t>) {
 /// kops backs up to its state store by default: <https://kops.sigs.k8s.io/operations/etcd_backup_restore_encryption/>.
 fn check_kops<'t>(context: &SetContext<'_, 't>, one: &Definition<'t>) {
     for cluster in every(one.root, "/spec/etcdClusters/*") {
-        let legacy = cluster
-            .get("provider")
-            .filter(|node| node.text() == "Legacy");
+        let legacy = cluster.with_text("provider", "Legacy");
         if let Some(node) = legacy {
             one.violation(
                 context,

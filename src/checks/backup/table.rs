@@ -140,11 +140,10 @@ pub(super) fn is_backup_image(image: &str) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::yaml::{Syntax, Tree};
+    use crate::yaml::Tree;
 
     fn with_root<T>(text: &str, check_flags: impl FnOnce(Node<'_>) -> T) -> T {
-        let mut tree = Tree::default();
-        tree.parse(text, Syntax::Yaml);
+        let tree = Tree::from_yaml(text);
         let root = tree.root();
         check_flags(root.expect("the text says something"))
     }

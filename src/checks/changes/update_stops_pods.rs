@@ -5,7 +5,7 @@ use crate::rule::SetContext;
 use crate::yaml::Node;
 
 pub(crate) fn check(context: &SetContext) -> Option<()> {
-    let stopped = |root: Node<'_>| root.at("/spec/replicas").and_then(Node::as_i64) == Some(0);
+    let stopped = |root: Node<'_>| root.int_at("/spec/replicas") == Some(0);
     for update in context
         .change()?
         .updates()

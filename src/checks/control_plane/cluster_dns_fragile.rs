@@ -190,11 +190,7 @@ fn service_at(set: &ObjectSet, upstream: &str) -> Option<usize> {
             "/spec/loadBalancerIP",
             "/spec/externalIPs/0",
         ]);
-        let annotations = service
-            .root
-            .at("/metadata/annotations")
-            .into_iter()
-            .flat_map(Node::entries);
+        let annotations = service.root.entries_at("/metadata/annotations");
         fields
             .chain(annotations)
             .any(|value| value.text() == address)

@@ -5,7 +5,7 @@ use crate::manifest::{Object, ObjectSet, Program};
 use crate::rule::{Anchor, Site};
 use crate::span::SourceId;
 use crate::value::{Cidr, placeholder};
-use crate::yaml::{Kind, Node, Syntax, Tree};
+use crate::yaml::{Kind, Node, Tree};
 
 /// The purpose of a range.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -97,8 +97,7 @@ fn flannel<'t>(
     found: &mut Vec<Range<'t>>,
 ) {
     let text = value.text();
-    let mut tree = Tree::default();
-    tree.parse(&text, Syntax::Yaml);
+    let tree = Tree::from_yaml(&text);
     let root = tree.root();
     if let Some(network) = root.and_then(|root| root.get("Network")) {
         let spot = Site::new(source, object, Anchor::within(value, &text, network.span()));

@@ -78,8 +78,14 @@ impl<'s, 't> OutdatedApi<'s, 't> {
         }
     }
 
+    /// Reports the object, with advice and a fix for the migration.
+    pub(super) fn report(&self, context: &ObjectContext, status: &str, case: Option<&str>) {
+        let diagnostic = context.report(mark(self.object), self.message(status));
+        diagnostic.case(case).help(self.help()).fix(self.fix());
+    }
+
     /// Builds a message from `status`, such as `was removed in Flux 2.7`. It names the replacement if that fits.
-    pub(super) fn message(&self, status: &str) -> String {
+    fn message(&self, status: &str) -> String {
         let message = format!("{} {status}", name(self.object));
         let Some(other) = self.replacement().map(|other| self.name_of(other)) else {
             return message;
@@ -102,7 +108,7 @@ impl<'s, 't> OutdatedApi<'s, 't> {
     }
 
     /// Names the replacement and the other required changes.
-    pub(super) fn help(&self) -> String {
+    fn help(&self) -> String {
         let later = || self.end.lasting(self.newest?).last();
         let Some(other) = self.replacement().or_else(later) else {
             return match self.end.changes {
@@ -126,7 +132,7 @@ impl<'s, 't> OutdatedApi<'s, 't> {
     }
 
     /// Migrates the object. For an operator's API that is unsafe, because the installed version might not serve the new one.
-    pub(super) fn fix(&self) -> Option<Fix> {
+    fn fix(&self) -> Option<Fix> {
         let is_same_kind =
             |other: &&Replacement| other.kind.is_empty() || other.kind == self.object.kind;
         let api = self.replacement().filter(is_same_kind)?.api_version;

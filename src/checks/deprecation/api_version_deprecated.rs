@@ -5,34 +5,30 @@ use crate::rule::ObjectContext;
 
 pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     by_definition(context);
-    let is_meant = |ending: &OutdatedApi| ending.is_deprecated() || ending.is_removed();
-    let ending = OutdatedApi::of(context).filter(is_meant)?;
-    let is_removed = ending.is_removed();
-    let since = ending.end.deprecated?;
+    let is_meant = |api: &OutdatedApi| api.is_deprecated() || api.is_removed();
+    let api = OutdatedApi::of(context).filter(is_meant)?;
+    let is_removed = api.is_removed();
+    let since = api.end.deprecated?;
     // Migration is impossible until the oldest target version serves a replacement.
-    if ending.replacement().is_none() && !ending.end.replacements.is_empty() {
+    if api.replacement().is_none() && !api.end.replacements.is_empty() {
         return None;
     }
-    let has_end = ending.end.removed.is_some();
-    if !has_end && ending.object.is_live() {
+    let has_end = api.end.removed.is_some();
+    if !has_end && api.object.is_live() {
         return None;
     }
-    let server = ending.end.server;
-    let message = ending.message(&match ending.end.removed {
+    let server = api.end.server;
+    let status = match api.end.removed {
         Some(removed) if is_removed => format!("was removed in {server} {removed}"),
         Some(removed) => format!("will be removed in {server} {removed}"),
         None => format!("is deprecated since {server} {since}"),
-    });
+    };
     let case = match has_end {
         _ if is_removed => Some("removed"),
         true => None,
         false => Some("no-removal-date"),
     };
-    context
-        .report(mark(ending.object), message)
-        .case(case)
-        .help(ending.help())
-        .fix(ending.fix());
+    api.report(context, &status, case);
     Some(())
 }
 

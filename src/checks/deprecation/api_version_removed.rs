@@ -1,24 +1,20 @@
 //! Objects of APIs that the newest version no longer serves.
 
-use super::api::{OutdatedApi, mark};
+use super::api::OutdatedApi;
 use crate::manifest::Object;
 use crate::rule::ObjectContext;
 
 pub(crate) fn check(context: &ObjectContext) -> Option<()> {
-    let ending = OutdatedApi::of(context).filter(OutdatedApi::is_removed)?;
-    let removed = ending.end.removed?;
-    let message = ending.message(&format!("was removed in {} {removed}", ending.end.server));
+    let api = OutdatedApi::of(context).filter(OutdatedApi::is_removed)?;
+    let removed = api.end.removed?;
+    let status = format!("was removed in {} {removed}", api.end.server);
     // seaworthy itself renders charts with the API versions of a real cluster.
-    let case = if is_guarded(ending.object) && !context.rendered.contains(&context.source) {
+    let case = if is_guarded(api.object) && !context.rendered.contains(&context.source) {
         Some("capabilities-guard")
     } else {
-        ending.might_be_served(context).then_some("version-unknown")
+        api.might_be_served(context).then_some("version-unknown")
     };
-    context
-        .report(mark(ending.object), message)
-        .case(case)
-        .help(ending.help())
-        .fix(ending.fix());
+    api.report(context, &status, case);
     Some(())
 }
 

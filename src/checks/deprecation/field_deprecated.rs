@@ -28,12 +28,8 @@ pub(crate) fn check(context: &ObjectContext) {
 /// Checks the alias of `serviceAccountName`. The server sets both, so equal values are fine.
 fn service_account(context: &ObjectContext) -> Option<()> {
     let spec = context.as_workload()?.pod.spec;
-    let alias = spec
-        .get("serviceAccount")
-        .filter(|alias| !alias.text().is_empty())?;
-    let name = spec
-        .get("serviceAccountName")
-        .filter(|name| !name.text().is_empty());
+    let alias = spec.non_empty("serviceAccount")?;
+    let name = spec.non_empty("serviceAccountName");
     // The server falls back to the old field.
     let severity = name.is_none().then_some(Severity::Info);
     let object = context.object;
@@ -77,9 +73,7 @@ fn rename(context: &ObjectContext, alias: Node) -> Fix {
 
 /// Deprecated in 1.24 (<https://kubernetes.io/docs/concepts/services-networking/service/#loadbalancer>).
 fn load_balancer_ip(context: &ObjectContext, spec: Node) -> Option<()> {
-    let address = spec
-        .get("loadBalancerIP")
-        .filter(|address| !address.text().is_empty())?;
+    let address = spec.non_empty("loadBalancerIP")?;
     if context.cluster.oldest() < Version::of_minor(24) {
         return None;
     }

@@ -189,10 +189,7 @@ fn flux(fix: &mut FixBuilder, root: Node, kind: &str) -> Option<Applicability> {
             .or(node.get("patchesJson6902"))
             .is_some()
     });
-    let template = root
-        .at("/spec/git/commit/messageTemplate")
-        .map(Node::text)
-        .unwrap_or_default();
+    let template = root.text_or_empty("/spec/git/commit/messageTemplate");
     if has_old_patches || template.contains(".Updated") || template.contains(".Changed.ImageResult")
     {
         return None;

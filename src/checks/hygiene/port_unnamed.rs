@@ -5,7 +5,7 @@ use crate::manifest::Workload;
 use crate::rule::{Diagnostic, ObjectContext};
 use crate::yaml::Node;
 
-/// Maximum number of workloads per Service and Services per name, to bound the work on hostile input.
+/// Maximum number of backends per Ingress, to bound the work on hostile input.
 const MAX_COMPARED: usize = 64;
 
 pub(crate) fn check(context: &ObjectContext) {
@@ -19,15 +19,15 @@ pub(crate) fn check(context: &ObjectContext) {
     }
 }
 
-/// Reports the port number at `node`. `name` is the port's name, if it has one.
+/// Reports the port number at `node`. `port` is its declaration, if there is one.
 fn by_number<'c>(
     context: &'c ObjectContext,
     case: &'static str,
     node: Node,
-    name: Option<Node>,
+    port: Option<Node>,
 ) -> Option<Diagnostic<'c>> {
     let is_number = node.text().parse::<u16>().is_ok();
-    let message = match name {
+    let message = match port.and_then(|port| port.get("name")) {
         Some(name) => format!(
             "{} refers to port `{}` by number instead of as `{}`",
             context.object,
@@ -69,12 +69,7 @@ fn check_containers<'t>(context: &ObjectContext<'_, 't>, workload: Workload<'_, 
                 continue;
             };
             let own = ports.iter().find(|port| has(**port, "containerPort", node));
-            let found = by_number(
-                context,
-                "probe",
-                node,
-                own.and_then(|port| port.get("name")),
-            );
+            let found = by_number(context, "probe", node, own.copied());
             if let Some(found) = found {
                 found.container(container);
             }
@@ -87,29 +82,16 @@ fn has(port: Node, key: &str, number: Node) -> bool {
 }
 
 fn check_service(context: &ObjectContext) {
-    let edges = context
-        .graph()
-        .workloads_of(context.index)
-        .take(MAX_COMPARED);
-    let workloads: Vec<_> = edges
-        .filter_map(|edge| context.workload(edge.to.object))
-        .collect();
+    let selected = context.graph().selected_by(context.index);
     for target in context
         .node
         .items_at("/spec/ports")
         .filter_map(|port| port.get("targetPort"))
     {
-        let containers = workloads
-            .iter()
-            .flat_map(|workload| workload.pod.containers());
+        let containers = selected.iter().flat_map(|(_, it)| it.pod.containers());
         let mut ports = containers.flat_map(|container| container.node.items_at("/ports"));
         let own = ports.find(|port| has(*port, "containerPort", target));
-        by_number(
-            context,
-            "service",
-            target,
-            own.and_then(|port| port.get("name")),
-        );
+        by_number(context, "service", target, own);
     }
 }
 
@@ -135,11 +117,6 @@ fn check_ingress(context: &ObjectContext) {
                 .items_at("/spec/ports")
                 .find(|port| has(*port, "port", number))
         });
-        by_number(
-            context,
-            "ingress",
-            number,
-            port.and_then(|port| port.get("name")),
-        );
+        by_number(context, "ingress", number, port);
     }
 }

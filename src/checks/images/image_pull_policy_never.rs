@@ -1,7 +1,6 @@
 //! Containers with `imagePullPolicy: Never`.
 
 use crate::rule::ContainerContext;
-use crate::yaml::Node;
 
 pub(crate) fn check(context: &ContainerContext) -> Option<()> {
     let policy = context.node.get("imagePullPolicy")?;
@@ -16,12 +15,6 @@ pub(crate) fn check(context: &ContainerContext) -> Option<()> {
 
 /// Whether a machine configuration of Talos in the set gives the nodes an image cache.
 fn has_image_cache(context: &ContainerContext) -> bool {
-    let mut roots = context
-        .documents
-        .iter()
-        .filter_map(|(_, document)| document.root());
-    roots.any(|root| {
-        let enabled = root.at("/machine/features/imageCache/localEnabled");
-        enabled.and_then(Node::as_bool) == Some(true)
-    })
+    let mut documents = context.plain_documents();
+    documents.any(|(_, root)| root.is_true("/machine/features/imageCache/localEnabled"))
 }

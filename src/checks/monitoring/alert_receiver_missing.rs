@@ -94,19 +94,13 @@ fn untouched(context: &SetContext) {
         "alertmanagerConfigSelector",
     ];
     let is_untouched = |values: Node| {
-        let alertmanager = values.get("alertmanager");
-        let has = |field: &str| alertmanager.is_some_and(|own| own.get(field).is_some());
-        let spec = alertmanager.and_then(|own| own.get("alertmanagerSpec"));
-        let is_off = alertmanager
-            .and_then(|own| own.get("enabled"))
-            .is_some_and(|node| node.as_bool() != Some(true));
-        !is_off
-            && !["config", "stringConfig", "tplConfig"]
-                .iter()
-                .any(|field| has(field))
-            && !elsewhere
-                .iter()
-                .any(|field| spec.is_some_and(|spec| spec.get(field).is_some()))
+        values.get("alertmanager").is_none_or(|own| {
+            let is_enabled = own.get("enabled").is_none() || own.is_true("enabled");
+            let spec = own.get("alertmanagerSpec");
+            is_enabled
+                && !own.has_any(&["config", "stringConfig", "tplConfig"])
+                && !spec.is_some_and(|spec| spec.has_any(&elsewhere))
+        })
     };
     let found =
         releases(context).filter(|release| !release.has_more && is_untouched(release.values));

@@ -6,7 +6,7 @@ use super::releases::{Release, alerting_releases};
 use crate::manifest::ObjectSet;
 use crate::rule::Anchor;
 use crate::value::placeholder;
-use crate::yaml::{Kind, Node, Syntax, Tree, base64};
+use crate::yaml::{Kind, Node, Tree, base64};
 
 /// One configuration of Alertmanager.
 #[derive(Debug)]
@@ -133,8 +133,7 @@ fn in_text<'t>(
     } else {
         value.text()
     };
-    let mut tree = Tree::default();
-    tree.parse(&text, Syntax::Yaml);
+    let tree = Tree::from_yaml(&text);
     let document = tree.documents().next()?;
     let root = document.root().filter(|_| document.error().is_none())?;
     let at = |node: Node| match is_encoded {

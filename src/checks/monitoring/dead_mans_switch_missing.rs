@@ -142,7 +142,7 @@ fn violation<'c, 't>(
 fn is_watched_otherwise(set: &ObjectSet) -> bool {
     let writes_out = set.objects.iter().any(|object| {
         let writes = object.root.items_at("/spec/remoteWrite");
-        let mut urls = writes.filter_map(|write| write.get("url")).map(Node::text);
+        let mut urls = writes.filter_map(|write| write.text_at("url"));
         object.group() == "monitoring.coreos.com" && urls.any(|url| !url.contains(".svc"))
     });
     let says_so = |text: &str| HEARTBEATS.iter().any(|word| text.contains(word));

@@ -5,7 +5,6 @@ use rustc_hash::FxHashSet;
 use super::monitors::{GROUP, Targets, monitors};
 use crate::manifest::{ObjectSet, Workload, WorkloadRole};
 use crate::rule::{Anchor, SetContext};
-use crate::yaml::Node;
 
 /// Scrapers that use annotations or their own configuration.
 const OWN_RULES: &[WorkloadRole] = &[WorkloadRole::TelemetryAgent];
@@ -111,9 +110,7 @@ const PORTS: &[&str] = &[
 
 fn offered<'t>(workload: Workload<'_, 't>) -> Option<(MetricsEvidence, Anchor<'static, 't>)> {
     let containers = workload.pod.containers();
-    let ports = containers
-        .filter_map(|container| container.node.get("ports"))
-        .flat_map(Node::items);
+    let ports = containers.flat_map(|container| container.node.items_at("ports"));
     let mut names = ports.filter_map(|port| port.get("name"));
     let by_name = names.find(|name| {
         let name = name.text();

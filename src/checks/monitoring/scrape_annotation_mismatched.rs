@@ -62,8 +62,7 @@ fn wrong_port<'s, 't>(context: &WorkloadContext<'s, 't>, workload: Workload<'s, 
     };
     let containers = workload.pod.containers();
     let ports: Vec<_> = containers
-        .filter_map(|container| container.node.get("ports"))
-        .flat_map(Node::items)
+        .flat_map(|container| container.node.items_at("ports"))
         .filter_map(|port| port.get("containerPort")?.as_i64())
         .collect();
     if ports.contains(&i64::from(number)) || INJECTED.contains(&number) {

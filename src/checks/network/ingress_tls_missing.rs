@@ -52,8 +52,7 @@ pub(crate) fn check(context: &ObjectContext) {
     }
     let covered: Vec<_> = entries
         .iter()
-        .filter_map(|entry| entry.get("hosts"))
-        .flat_map(Node::items)
+        .flat_map(|entry| entry.items_at("hosts"))
         .map(|host| host.text().to_ascii_lowercase())
         .collect();
     if covered.iter().any(|host| placeholder::is_unknown(host)) {

@@ -2,20 +2,11 @@
 
 use crate::rule::ObjectContext;
 
-/// Maximum number of workloads per Service, to bound the work on hostile input.
-const MAX_COMPARED: usize = 64;
-
 pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     let policy = context.node.at("/spec/internalTrafficPolicy");
     let node = policy.filter(|policy| policy.text() == "Local")?;
-    let edges = context
-        .graph()
-        .workloads_of(context.index)
-        .take(MAX_COMPARED);
-    let selected: Vec<_> = edges
-        .filter_map(|edge| Some((edge, context.workload(edge.to.object)?)))
-        .filter(|(_, workload)| workload.is_long_running())
-        .collect();
+    let mut selected = context.graph().selected_by(context.index);
+    selected.retain(|(_, workload)| workload.is_long_running());
     // Explicit placement, or affinity to the clients, is intentional.
     let is_on_all = selected.iter().any(|(_, workload)| {
         workload.object.kind == "DaemonSet"

@@ -34,10 +34,7 @@ pub(crate) fn check(context: &ObjectContext) {
         }
     }
     let object = context.object;
-    if !object.is("", "Service") {
-        return;
-    }
-    if serves(&object.name) {
+    if !object.is("", "Service") || serves(&object.name) {
         return;
     }
     for port in tcp(context.node.at("/spec/ports")) {

@@ -2,19 +2,12 @@
 
 use std::borrow::Cow;
 
-use super::MAX_COMPARED;
 use crate::manifest::Workload;
 use crate::rule::ObjectContext;
 use crate::yaml::Node;
 
 pub(crate) fn check(context: &ObjectContext) -> Option<()> {
-    let edges = context
-        .graph()
-        .workloads_of(context.index)
-        .take(MAX_COMPARED);
-    let selected: Vec<_> = edges
-        .filter_map(|edge| Some((edge, context.workload(edge.to.object)?)))
-        .collect();
+    let selected = context.graph().selected_by(context.index);
     if !selected
         .iter()
         .any(|(_, workload)| workload.is_long_running())
@@ -55,8 +48,7 @@ fn has_a_port(service: Node, workload: Workload) -> bool {
     let names: Vec<Cow<'_, str>> = workload
         .pod
         .containers()
-        .filter_map(|container| container.node.get("ports"))
-        .flat_map(Node::items)
+        .flat_map(|container| container.node.items_at("ports"))
         .filter_map(|port| port.text_at("name"))
         .collect();
     targets.any(|target| target.as_i64().is_some() || names.contains(&target.text()))

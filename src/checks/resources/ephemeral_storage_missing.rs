@@ -54,8 +54,7 @@ fn mounts_disk(container: Node, pod: &PodSpec) -> bool {
     let disks: Vec<_> = pod
         .volumes()
         .filter(on_disk)
-        .filter_map(|volume| volume.get("name"))
-        .map(Node::text)
+        .filter_map(|volume| volume.text_at("name"))
         .collect();
     let mounts = container.items_at("volumeMounts");
     let mut names = mounts.filter_map(|mount| mount.get("name"));

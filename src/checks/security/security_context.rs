@@ -96,13 +96,10 @@ impl<'t> Setting<'t> {
         case: Option<&str>,
         message: String,
     ) -> Diagnostic<'c> {
-        let container = self
-            .container
-            .map(|container| container.name().into_owned());
         context
             .report(self.node, message)
             .case(case)
-            .container(container)
+            .container(self.container)
     }
 }
 

@@ -1,6 +1,7 @@
 //! Commands that call `sudo`.
 
 use crate::rule::ContainerContext;
+use crate::value::path::base_name;
 use crate::yaml::Node;
 
 pub(crate) fn check(context: &ContainerContext) {
@@ -61,10 +62,6 @@ fn calling<'t>(command: &[Node<'t>]) -> Option<Node<'t>> {
     let flag = command.iter().position(is_script_flag)?;
     let script = *command.get(flag + 1)?;
     script_calls(&script.text()).then_some(script)
-}
-
-fn base_name(program: &str) -> &str {
-    program.rsplit('/').next().unwrap_or_default()
 }
 
 fn is_sudo(word: &str) -> bool {

@@ -66,8 +66,7 @@ fn data_mount<'t>(pod: &PodSpec<'t>) -> Option<Node<'t>> {
     };
     let mounts = pod
         .containers()
-        .filter_map(|container| container.node.get("volumeMounts"))
-        .flat_map(Node::items);
+        .flat_map(|container| container.node.items_at("volumeMounts"));
     let mut data = mounts.filter_map(|mount| {
         let path = mount.get("mountPath")?;
         let name = mount.get("name")?.text();

@@ -30,8 +30,7 @@ pub(crate) fn check(context: &WorkloadContext) {
         .object
         .root
         .items_at("/spec/volumeClaimTemplates")
-        .filter_map(|claim| claim.at("/metadata/name"))
-        .map(Node::text)
+        .filter_map(|claim| claim.text_at("/metadata/name"))
         .collect();
     let mut used = FxHashSet::default();
     let known: Vec<&str> = names.keys().chain(&claims).map(|name| &**name).collect();

@@ -5,7 +5,7 @@ use rustc_hash::FxHashMap;
 use super::Origin;
 use super::lines::Lines;
 use crate::span::{Location, SourceId, Span};
-use crate::yaml::{Kind, Node, Scalar, Syntax, Tree};
+use crate::yaml::{Kind, Node, Scalar, Tree};
 
 /// A value, and where it is written.
 #[derive(Debug)]
@@ -74,8 +74,7 @@ impl Value {
     ) -> Option<Option<Self>> {
         budget.pay(scalar.raw().len())?;
         let text = scalar.text();
-        let mut tree = Tree::default();
-        tree.parse(&text, Syntax::Yaml);
+        let tree = Tree::from_yaml(&text);
         let Some(document) = tree.documents().next() else {
             return Some(None);
         };

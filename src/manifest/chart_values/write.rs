@@ -3,7 +3,7 @@
 use super::merge::{Content, Field, Value};
 use super::{ChartValues, Origin, Part};
 use crate::span::Span;
-use crate::yaml::{Syntax, Tree};
+use crate::yaml::Tree;
 
 impl ChartValues {
     /// Serializes the values and parses them as one document.
@@ -15,8 +15,7 @@ impl ChartValues {
         if let Some(values) = values {
             written.value(values);
         }
-        let mut tree = Tree::default();
-        tree.parse(&written.text, Syntax::Yaml);
+        let tree = Tree::from_yaml(&written.text);
         Self { tree, ..written }
     }
 

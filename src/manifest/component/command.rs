@@ -5,6 +5,7 @@ use std::borrow::Cow;
 use super::{Component, Form, Program, Setting, name};
 use crate::manifest::Container;
 use crate::span::{SourceId, Span};
+use crate::value::path::base_name;
 use crate::value::{ImageReference, placeholder};
 use crate::yaml::Node;
 
@@ -193,10 +194,6 @@ fn of_image(container: Node<'_>) -> Option<Program> {
     Program::named(name).filter(|_| container.get("args").is_some())
 }
 
-fn base_name(word: &str) -> &str {
-    word.rsplit('/').next().unwrap_or(word)
-}
-
 /// Returns the flags up to the end of the command, and whether a placeholder might add more.
 fn flags<'t>(program: Program, words: &[Word<'t>]) -> (Vec<Setting<'t>>, bool) {
     let mut settings = Vec::new();
@@ -260,15 +257,14 @@ fn variables(container: Node<'_>) -> Vec<Setting<'_>> {
 mod tests {
     use super::*;
     use crate::manifest::Role;
-    use crate::yaml::{Syntax, Tree};
+    use crate::yaml::Tree;
 
     /// Name, value, and how it is written.
     type ParsedSetting = (String, String, String);
 
     /// Returns the component and settings of a container, and whether a placeholder might add more.
     fn configured(text: &str) -> Option<(Program, Vec<ParsedSetting>, bool)> {
-        let mut tree = Tree::default();
-        tree.parse(text, Syntax::Yaml);
+        let tree = Tree::from_yaml(text);
         let node = tree.root()?;
         let component = of(Container {
             node,

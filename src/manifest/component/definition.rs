@@ -1,9 +1,11 @@
 //! Finds component settings in cluster definitions.
 
 use super::{Component, Form, Program, embedded, setting};
+use crate::manifest::Program::{ApiServer, ControllerManager, Etcd, KubeProxy, Kubelet, Scheduler};
 use crate::manifest::{Object, every};
 use crate::span::SourceId;
 use crate::yaml::Node;
+use Style::{Arguments, Fields};
 
 /// The format of settings.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -19,198 +21,142 @@ type Places = &'static [(&'static str, Program, Style)];
 
 /// kubeadm's `ClusterConfiguration` (kubeadm.k8s.io; `extraArgs` is a mapping up to v1beta3 and a list since).
 const KUBEADM: Places = &[
-    ("/apiServer/extraArgs", Program::ApiServer, Style::Arguments),
-    (
-        "/controllerManager/extraArgs",
-        Program::ControllerManager,
-        Style::Arguments,
-    ),
-    ("/scheduler/extraArgs", Program::Scheduler, Style::Arguments),
-    ("/etcd/local/extraArgs", Program::Etcd, Style::Arguments),
+    ("/apiServer/extraArgs", ApiServer, Arguments),
+    ("/controllerManager/extraArgs", ControllerManager, Arguments),
+    ("/scheduler/extraArgs", Scheduler, Arguments),
+    ("/etcd/local/extraArgs", Etcd, Arguments),
 ];
 
 /// kubeadm's `InitConfiguration` and `JoinConfiguration`.
-const KUBEADM_NODE: Places = &[(
-    "/nodeRegistration/kubeletExtraArgs",
-    Program::Kubelet,
-    Style::Arguments,
-)];
+const KUBEADM_NODE: Places = &[("/nodeRegistration/kubeletExtraArgs", Kubelet, Arguments)];
 
 /// kops (docs/cluster_spec.md).
 const KOPS: Places = &[
-    ("/spec/kubeAPIServer", Program::ApiServer, Style::Fields),
-    (
-        "/spec/kubeControllerManager",
-        Program::ControllerManager,
-        Style::Fields,
-    ),
-    ("/spec/kubeScheduler", Program::Scheduler, Style::Fields),
-    ("/spec/kubeProxy", Program::KubeProxy, Style::Fields),
-    ("/spec/kubelet", Program::Kubelet, Style::Fields),
-    ("/spec/masterKubelet", Program::Kubelet, Style::Fields),
-    ("/spec/controlPlaneKubelet", Program::Kubelet, Style::Fields),
+    ("/spec/kubeAPIServer", ApiServer, Fields),
+    ("/spec/kubeControllerManager", ControllerManager, Fields),
+    ("/spec/kubeScheduler", Scheduler, Fields),
+    ("/spec/kubeProxy", KubeProxy, Fields),
+    ("/spec/kubelet", Kubelet, Fields),
+    ("/spec/masterKubelet", Kubelet, Fields),
+    ("/spec/controlPlaneKubelet", Kubelet, Fields),
 ];
 
 /// A node group of kops.
-const KOPS_GROUP: Places = &[("/spec/kubelet", Program::Kubelet, Style::Fields)];
+const KOPS_GROUP: Places = &[("/spec/kubelet", Kubelet, Fields)];
 
 /// EKS Anywhere (docs, "Cluster specification").
 const EKS_ANYWHERE: Places = &[
     (
         "/spec/controlPlaneConfiguration/apiServerExtraArgs",
-        Program::ApiServer,
-        Style::Arguments,
+        ApiServer,
+        Arguments,
     ),
     (
         "/spec/controlPlaneConfiguration/kubeletConfiguration",
-        Program::Kubelet,
-        Style::Fields,
+        Kubelet,
+        Fields,
     ),
     (
         "/spec/workerNodeGroupConfigurations/*/kubeletConfiguration",
-        Program::Kubelet,
-        Style::Fields,
+        Kubelet,
+        Fields,
     ),
 ];
 
 /// k0s (docs/configuration.md).
 const K0S: Places = &[
-    ("/spec/api/extraArgs", Program::ApiServer, Style::Arguments),
+    ("/spec/api/extraArgs", ApiServer, Arguments),
     (
         "/spec/controllerManager/extraArgs",
-        Program::ControllerManager,
-        Style::Arguments,
+        ControllerManager,
+        Arguments,
     ),
-    (
-        "/spec/scheduler/extraArgs",
-        Program::Scheduler,
-        Style::Arguments,
-    ),
-    (
-        "/spec/storage/etcd/extraArgs",
-        Program::Etcd,
-        Style::Arguments,
-    ),
+    ("/spec/scheduler/extraArgs", Scheduler, Arguments),
+    ("/spec/storage/etcd/extraArgs", Etcd, Arguments),
 ];
 
 /// The configuration file of k3s and RKE2, and Rancher's copy of it.
 const K3S: Places = &[
-    ("/kube-apiserver-arg", Program::ApiServer, Style::Arguments),
-    (
-        "/kube-controller-manager-arg",
-        Program::ControllerManager,
-        Style::Arguments,
-    ),
-    ("/kube-scheduler-arg", Program::Scheduler, Style::Arguments),
-    ("/etcd-arg", Program::Etcd, Style::Arguments),
-    ("/kubelet-arg", Program::Kubelet, Style::Arguments),
-    ("/kube-proxy-arg", Program::KubeProxy, Style::Arguments),
+    ("/kube-apiserver-arg", ApiServer, Arguments),
+    ("/kube-controller-manager-arg", ControllerManager, Arguments),
+    ("/kube-scheduler-arg", Scheduler, Arguments),
+    ("/etcd-arg", Etcd, Arguments),
+    ("/kubelet-arg", Kubelet, Arguments),
+    ("/kube-proxy-arg", KubeProxy, Arguments),
 ];
 
 /// `RKE2ControlPlane` (Cluster API provider RKE2).
 const RKE2_CONTROL_PLANE: Places = &[
     (
         "/spec/serverConfig/kubeAPIServer/extraArgs",
-        Program::ApiServer,
-        Style::Arguments,
+        ApiServer,
+        Arguments,
     ),
     (
         "/spec/serverConfig/kubeControllerManager/extraArgs",
-        Program::ControllerManager,
-        Style::Arguments,
+        ControllerManager,
+        Arguments,
     ),
     (
         "/spec/serverConfig/kubeScheduler/extraArgs",
-        Program::Scheduler,
-        Style::Arguments,
+        Scheduler,
+        Arguments,
     ),
     (
         "/spec/serverConfig/etcd/customConfig/extraArgs",
-        Program::Etcd,
-        Style::Arguments,
+        Etcd,
+        Arguments,
     ),
-    (
-        "/spec/agentConfig/kubelet/extraArgs",
-        Program::Kubelet,
-        Style::Arguments,
-    ),
+    ("/spec/agentConfig/kubelet/extraArgs", Kubelet, Arguments),
 ];
 
 /// A machine configuration of Talos, v1alpha1.
 const TALOS: Places = &[
-    (
-        "/cluster/apiServer/extraArgs",
-        Program::ApiServer,
-        Style::Arguments,
-    ),
+    ("/cluster/apiServer/extraArgs", ApiServer, Arguments),
     (
         "/cluster/controllerManager/extraArgs",
-        Program::ControllerManager,
-        Style::Arguments,
+        ControllerManager,
+        Arguments,
     ),
-    (
-        "/cluster/scheduler/extraArgs",
-        Program::Scheduler,
-        Style::Arguments,
-    ),
-    ("/cluster/etcd/extraArgs", Program::Etcd, Style::Arguments),
-    (
-        "/machine/kubelet/extraArgs",
-        Program::Kubelet,
-        Style::Arguments,
-    ),
-    (
-        "/machine/kubelet/extraConfig",
-        Program::Kubelet,
-        Style::Fields,
-    ),
+    ("/cluster/scheduler/extraArgs", Scheduler, Arguments),
+    ("/cluster/etcd/extraArgs", Etcd, Arguments),
+    ("/machine/kubelet/extraArgs", Kubelet, Arguments),
+    ("/machine/kubelet/extraConfig", Kubelet, Fields),
 ];
 
 /// The single-purpose documents of Talos, by kind (docs.siderolabs.com, Talos 1.14, "Reference", "Configuration", "Kubernetes").
 const TALOS_DOCUMENTS: &[(&str, Places)] = &[
     (
         "KubeAPIServerConfig",
-        &[("/extraArgs", Program::ApiServer, Style::Arguments)],
+        &[("/extraArgs", ApiServer, Arguments)],
     ),
     (
         "KubeControllerManagerConfig",
-        &[("/extraArgs", Program::ControllerManager, Style::Arguments)],
+        &[("/extraArgs", ControllerManager, Arguments)],
     ),
     (
         "KubeSchedulerConfig",
-        &[("/extraArgs", Program::Scheduler, Style::Arguments)],
+        &[("/extraArgs", Scheduler, Arguments)],
     ),
     (
         "KubeletConfig",
         &[
-            ("/extraArgs", Program::Kubelet, Style::Arguments),
-            ("/config", Program::Kubelet, Style::Fields),
+            ("/extraArgs", Kubelet, Arguments),
+            ("/config", Kubelet, Fields),
         ],
     ),
 ];
 
 /// `cluster.yml` of Rancher's RKE1.
 const RKE1: Places = &[
-    (
-        "/services/kube-api/extra_args",
-        Program::ApiServer,
-        Style::Arguments,
-    ),
+    ("/services/kube-api/extra_args", ApiServer, Arguments),
     (
         "/services/kube-controller/extra_args",
-        Program::ControllerManager,
-        Style::Arguments,
+        ControllerManager,
+        Arguments,
     ),
-    (
-        "/services/scheduler/extra_args",
-        Program::Scheduler,
-        Style::Arguments,
-    ),
-    (
-        "/services/kubelet/extra_args",
-        Program::Kubelet,
-        Style::Arguments,
-    ),
+    ("/services/scheduler/extra_args", Scheduler, Arguments),
+    ("/services/kubelet/extra_args", Kubelet, Arguments),
 ];
 
 /// Group, kind, base pointer and setting locations.
@@ -257,13 +203,9 @@ const OBJECTS: &[(&str, &str, &str, Places)] = &[
 
 /// `KThreesControlPlane` (Cluster API provider k3s).
 const KTHREES: Places = &[
-    ("/kubeAPIServerArg", Program::ApiServer, Style::Arguments),
-    (
-        "/kubeControllerManagerArgs",
-        Program::ControllerManager,
-        Style::Arguments,
-    ),
-    ("/kubeSchedulerArgs", Program::Scheduler, Style::Arguments),
+    ("/kubeAPIServerArg", ApiServer, Arguments),
+    ("/kubeControllerManagerArgs", ControllerManager, Arguments),
+    ("/kubeSchedulerArgs", Scheduler, Arguments),
 ];
 
 /// Where kinds of Cluster API hold the configuration of kubeadm.

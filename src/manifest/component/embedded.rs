@@ -4,7 +4,7 @@ use std::borrow::Cow;
 
 use super::{Component, Form, Program, Setting, setting};
 use crate::span::{SourceId, Span};
-use crate::yaml::{Kind, Node, Syntax, Tree};
+use crate::yaml::{Kind, Node, Tree};
 
 /// Returns the component for the kind of a configuration file.
 pub(super) fn program_of(kind: &str) -> Option<Program> {
@@ -42,8 +42,7 @@ const MAX_COUNT: usize = 256;
 fn read<'t>(value: Node<'t>) -> Option<(Program, Vec<Setting<'t>>)> {
     memchr::memmem::find(value.raw().as_bytes(), b"config.k8s.io")?;
     let text = value.text();
-    let mut tree = Tree::default();
-    tree.parse(&text, Syntax::Yaml);
+    let tree = Tree::from_yaml(&text);
     let roots = tree.documents().filter_map(|document| document.root());
     let (program, root) = roots
         .filter_map(|root| Some((program_of(&root.get("kind")?.text())?, root)))

@@ -2,7 +2,7 @@
 
 use super::index::HashIndex;
 use super::pods::{label, labels};
-use super::{Edge, End, Graph, shares};
+use super::{Edge, Graph, shares};
 use crate::manifest::{Object, ObjectSet, Selector, Workload};
 
 /// An index between budgets and workloads.
@@ -24,14 +24,14 @@ impl<'s, 't> Graph<'s, 't> {
     /// The budgets that protect the pods of a workload, in the order of the set: from the selector to the labels.
     pub fn budgets_of(self, workload: Workload<'s, 't>) -> impl Iterator<Item = Edge<'t>> {
         let pairs = under(&self.budgets().by_workload, workload.index);
-        pairs.map(move |budget| self.protection(budget, workload))
+        pairs.map(move |budget| self.selection(budget, workload))
     }
 
     /// The workloads whose pods a budget protects, in the order of the set: from the selector to the labels.
     pub fn budgeted(self, budget: usize) -> impl Iterator<Item = (Workload<'s, 't>, Edge<'t>)> {
         let pairs = under(&self.budgets().by_budget, budget);
         let workloads = pairs.filter_map(move |index| self.workload(index));
-        workloads.map(move |workload| (workload, self.protection(budget, workload)))
+        workloads.map(move |workload| (workload, self.selection(budget, workload)))
     }
 
     /// Returns whether the set contains any budget in the namespace.
@@ -43,22 +43,6 @@ impl<'s, 't> Graph<'s, 't> {
 
     fn budgets(self) -> &'s Budgets {
         self.index.budgets.get_or_init(|| Budgets::of(self.set))
-    }
-
-    fn protection(self, budget: usize, workload: Workload<'_, 't>) -> Edge<'t> {
-        let root = self.set.objects[budget].root;
-        let metadata = workload.pod.metadata;
-        let labels = metadata.and_then(|metadata| metadata.get("labels"));
-        Edge {
-            from: End {
-                object: budget,
-                node: root.at("/spec/selector").unwrap_or(root),
-            },
-            to: End {
-                object: workload.index,
-                node: labels.unwrap_or(workload.pod.spec),
-            },
-        }
     }
 }
 

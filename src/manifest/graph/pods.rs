@@ -61,6 +61,13 @@ impl<'s, 't> Graph<'s, 't> {
         selected.map(move |workload| self.selection(service, workload))
     }
 
+    /// Like [`Self::workloads_of`], with each workload. Returns at most 256, to bound the work on hostile input.
+    pub fn selected_by(self, service: usize) -> Vec<(Edge<'t>, Workload<'s, 't>)> {
+        let with_workload = |edge: Edge<'t>| Some((edge, self.workload(edge.to.object)?));
+        let edges = self.workloads_of(service).take(256);
+        edges.filter_map(with_workload).collect()
+    }
+
     /// Every workload under each label of its pods.
     pub(super) fn labelled(self) -> &'s HashIndex {
         self.index.labels.get_or_init(|| labelled(self.set))
@@ -82,12 +89,13 @@ impl<'s, 't> Graph<'s, 't> {
                 .all(|(key, value)| label(workload, key).is_some_and(|own| own == stem(key, value)))
     }
 
-    fn selection(self, service: usize, workload: Workload<'_, 't>) -> Edge<'t> {
-        let root = self.set.objects[service].root;
+    /// The edge from the selector of a Service or disruption budget to the labels of the pods.
+    pub(super) fn selection(self, owner: usize, workload: Workload<'_, 't>) -> Edge<'t> {
+        let root = self.set.objects[owner].root;
         let labels = workload.pod.labels();
         Edge {
             from: End {
-                object: service,
+                object: owner,
                 node: root.at("/spec/selector").unwrap_or(root),
             },
             to: End {

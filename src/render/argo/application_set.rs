@@ -2,6 +2,7 @@
 
 use super::generators;
 use crate::helm;
+use crate::kustomize::to_json;
 use crate::kustomize::{Data, Value};
 use crate::render::job::{Job, Result, Stop};
 use crate::render::values;
@@ -38,7 +39,7 @@ pub(in crate::render) fn application_set(
         }
         for parameters in generators::generate(job, engine, generator, 0)? {
             let application = application(job, engine, (metadata, spec), &template, &parameters)?;
-            output += values::to_json(&application).to_string().len();
+            output += to_json(&application).to_string().len();
             if output > MAX_OUTPUT {
                 return Err(generators::too_many(generator));
             }
@@ -134,7 +135,7 @@ impl Engine {
         template: &Value,
         parameters: &Value,
     ) -> Result<Value> {
-        let data = values::to_json(parameters);
+        let data = to_json(parameters);
         let mut rendered = template.clone();
         values::replace_strings(&mut rendered, "{{", &mut |string| {
             let text = match self.is_go {

@@ -6,7 +6,7 @@ use super::application_set::Engine;
 use crate::kustomize::{Data, Value};
 use crate::render::job::{Job, Result, Stop, data_of};
 use crate::render::paths;
-use crate::render::values::{self, non_empty};
+use crate::render::values::{self};
 use crate::source::PathPattern;
 
 pub(super) const UNKNOWN_CLUSTERS: &str = "only Argo CD knows all clusters of this ApplicationSet";
@@ -96,7 +96,7 @@ fn list(job: &Job<'_>, engine: Engine, options: &Value) -> Result<Vec<Value>> {
             "quote it, or set `goTemplate: true`",
         ));
     }
-    if let Some(text) = non_empty(options, "elementsYaml") {
+    if let Some(text) = options.non_empty("elementsYaml") {
         let parsed = values::parse(job.files, text.text(), text.origin);
         elements.extend_from_slice(
             parsed
@@ -140,7 +140,7 @@ fn git(job: &mut Job<'_>, engine: Engine, options: &Value) -> Result<Vec<Value>>
             file,
             pattern,
         );
-        if let Some(prefix) = non_empty(options, "pathParamPrefix") {
+        if let Some(prefix) = options.non_empty("pathParamPrefix") {
             let inner = std::mem::replace(&mut parameters, Value::map(prefix.origin));
             parameters.set(prefix.text(), inner);
         }

@@ -6,7 +6,6 @@ use crate::kustomize::Value;
 use crate::render::chart::Install;
 use crate::render::job::{Job, Result, Stop};
 use crate::render::paths;
-use crate::render::values::non_empty;
 use crate::source::PathPattern;
 
 /// Renders a chart from a Helm repository or registry.
@@ -16,8 +15,9 @@ pub(super) fn render_remote(
     source: &Value,
 ) -> Result<Vec<Value>> {
     let url = source.text_of("repoURL").trim_end_matches('/');
-    let (repository, name) =
-        non_empty(source, "chart").map_or_else(|| paths::split(url), |chart| (url, chart.text()));
+    let (repository, name) = source
+        .non_empty("chart")
+        .map_or_else(|| paths::split(url), |chart| (url, chart.text()));
     let remote = RemoteChart {
         repository: if repository.contains("://") {
             repository.to_owned()
@@ -61,11 +61,13 @@ pub(super) fn render(
 ) -> Result<Vec<Value>> {
     let no_options = Value::map(source.origin);
     let options = source.get("helm").unwrap_or(&no_options);
-    let namespace = non_empty(options, "namespace")
+    let namespace = options
+        .non_empty("namespace")
         .unwrap_or(&app.namespace)
         .text();
     let release = Release {
-        name: non_empty(options, "releaseName")
+        name: options
+            .non_empty("releaseName")
             .unwrap_or(app.name)
             .text()
             .to_owned(),
@@ -75,7 +77,9 @@ pub(super) fn render(
             namespace
         }
         .to_owned(),
-        kube_version: non_empty(options, "kubeVersion").map(|version| version.text().to_owned()),
+        kube_version: options
+            .non_empty("kubeVersion")
+            .map(|version| version.text().to_owned()),
         api_versions: options
             .items_of("apiVersions")
             .iter()

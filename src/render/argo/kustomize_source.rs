@@ -3,7 +3,7 @@
 use super::Application;
 use crate::kustomize::Value;
 use crate::render::job::{Job, Result};
-use crate::render::values::{self, non_empty};
+use crate::render::values::{self};
 
 pub(super) fn render(
     job: &mut Job<'_>,
@@ -24,7 +24,7 @@ pub(super) fn render(
         ));
     };
     for key in ["namePrefix", "nameSuffix", "namespace"] {
-        if let Some(value) = non_empty(options, key) {
+        if let Some(value) = options.non_empty(key) {
             kustomization.set(key, value.clone());
         }
     }

@@ -9,7 +9,7 @@ use std::collections::BTreeSet;
 
 use super::job::{Job, Result, Stop};
 use super::repositories::{Checkout, normalize};
-use super::values::{self, non_empty};
+use super::values::{self};
 use super::{Tracking, paths};
 use crate::kustomize::Value;
 use crate::source::PathPattern;
@@ -73,10 +73,10 @@ pub(super) fn application(job: &mut Job<'_>, metadata: &Value, spec: &Value) -> 
 }
 
 fn render_source(job: &mut Job<'_>, app: &Application<'_>, source: &Value) -> Result<Vec<Value>> {
-    if non_empty(source, "chart").is_some() || source.text_of("repoURL").starts_with("oci://") {
+    if source.non_empty("chart").is_some() || source.text_of("repoURL").starts_with("oci://") {
         return helm_source::render_remote(job, app, source);
     }
-    if non_empty(source, "path").is_none() && source.get("ref").is_some() {
+    if source.non_empty("path").is_none() && source.get("ref").is_some() {
         return Ok(Vec::new());
     }
     let checkout = checkout(job, source)?;
@@ -183,7 +183,9 @@ fn checkout<'a>(job: &Job<'a>, source: &Value) -> Result<&'a Checkout> {
 /// <https://argo-cd.readthedocs.io/en/stable/user-guide/directory/>
 fn read_directory(job: &mut Job<'_>, options: &Value, directory: &str) -> Result<Vec<Value>> {
     let [include, exclude] = ["include", "exclude"].map(|key| {
-        non_empty(options, key).map(|pattern| PathPattern::across_directories(pattern.text()))
+        options
+            .non_empty(key)
+            .map(|pattern| PathPattern::across_directories(pattern.text()))
     });
     let mut files = Vec::new();
     paths::walk(job.files, directory, |path, is_directory| {

@@ -8,7 +8,7 @@ mod release;
 use super::job::{Job, Result, Stop};
 use super::paths;
 use super::repositories::Checkout;
-use super::values::{self, non_empty};
+use super::values::{self};
 use crate::kustomize::{self, Data, Value};
 
 pub(super) use artifact::Artifact;
@@ -122,7 +122,7 @@ fn amend(job: &Job<'_>, kustomization: &mut Value, directory: &str, spec: &Value
         ("namePrefix", "namePrefix"),
         ("nameSuffix", "nameSuffix"),
     ] {
-        if let Some(value) = non_empty(spec, from) {
+        if let Some(value) = spec.non_empty(from) {
             kustomization.set(to, value.clone());
         }
     }

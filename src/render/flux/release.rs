@@ -7,7 +7,6 @@ use crate::kustomize::{Data, Value};
 use crate::render::chart::Install;
 use crate::render::job::{Job, Result, Stop};
 use crate::render::paths;
-use crate::render::values::non_empty;
 
 /// The longest name that Helm allows for a release.
 const MAX_NAME: usize = 53;
@@ -26,7 +25,9 @@ pub(in crate::render) fn helm_release(
         return Ok(Vec::new());
     }
     let owner = format!("HelmRelease `{}`", metadata.text_of("name"));
-    let namespace = non_empty(spec, "targetNamespace").or(metadata.get("namespace"));
+    let namespace = spec
+        .non_empty("targetNamespace")
+        .or(metadata.get("namespace"));
     let action = spec
         .get(if job.settings.upgrade {
             "upgrade"
@@ -182,7 +183,7 @@ fn add_values(job: &mut Job<'_>, spec: &Value, install: &mut Install) -> Result<
         let Some(value) = referenced_value(job, reference)? else {
             continue;
         };
-        let Some(path) = non_empty(reference, "targetPath") else {
+        let Some(path) = reference.non_empty("targetPath") else {
             install.add_values(job, &value);
             continue;
         };
@@ -228,7 +229,9 @@ fn remove_nested(inline: &mut Value, path: &str) {
 
 /// The value that an entry of `valuesFrom` refers to. An unknown single value becomes a placeholder.
 fn referenced_value(job: &mut Job<'_>, reference: &Value) -> Result<Option<Value>> {
-    let key = non_empty(reference, "valuesKey").map_or("values.yaml", Value::text);
+    let key = reference
+        .non_empty("valuesKey")
+        .map_or("values.yaml", Value::text);
     let (kind, name) = (reference.text_of("kind"), reference.text_of("name"));
     let data = job.referenced_data(reference)?;
     match data.as_ref().map(|data| data.get(key)) {

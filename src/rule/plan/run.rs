@@ -365,7 +365,7 @@ mod tests {
     use super::Run;
     use crate::json_schema::FailureKind;
     use crate::rule::plan::Plan;
-    use crate::yaml::{Node, Syntax, Tree};
+    use crate::yaml::{Node, Tree};
 
     /// Each container, and the expected failure of a rule about its user.
     const PODS: &[(&str, Option<&str>)] = &[
@@ -407,8 +407,7 @@ mod tests {
         });
         let plan = Plan::new([(0, &schema)]).unwrap();
         for (text, expected) in PODS {
-            let mut tree = Tree::default();
-            tree.parse(text, Syntax::Yaml);
+            let tree = Tree::from_yaml(text);
             let pod = tree.root().unwrap();
             let container = pod
                 .get("containers")

@@ -26,7 +26,7 @@ pub(in crate::schema) fn uncompiled<'t>(
             continue;
         };
         for rule in rules.items() {
-            let is_optional = rule.get("optionalOldSelf").and_then(Node::as_bool) == Some(true);
+            let is_optional = rule.bool_at("optionalOldSelf") == Some(true);
             let variables = super::rules::variables(&of, is_optional);
             let scope = Scope {
                 shapes: &shapes,

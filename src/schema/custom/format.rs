@@ -3,7 +3,7 @@
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr};
 
 use crate::schema::time::{is_date, is_time};
-use crate::value::duration;
+use crate::value::{duration, ip};
 use crate::yaml;
 
 /// A `format` of a schema. The API server ignores those it does not know.
@@ -79,16 +79,9 @@ fn is_worded_duration(text: &str) -> bool {
 }
 
 fn is_cidr(text: &str) -> bool {
-    let Some((address, bits)) = text.split_once('/') else {
-        return false;
-    };
-    let most = match address.parse() {
-        Ok(IpAddr::V4(_)) => 32,
-        Ok(IpAddr::V6(_)) => 128,
-        Err(_) => return false,
-    };
-    bits.bytes().all(|byte| byte.is_ascii_digit())
-        && bits.parse::<u8>().is_ok_and(|bits| bits <= most)
+    // Unlike in built-in kinds, the address cannot have leading zeros.
+    let address = text.split('/').next().unwrap_or_default();
+    address.parse::<IpAddr>().is_ok() && ip::parse_network(text).is_some()
 }
 
 /// Dashes are optional.

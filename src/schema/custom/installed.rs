@@ -58,7 +58,7 @@ pub(super) fn releases(object: Node<'_>) -> Vec<(&'static str, Version)> {
             spec.at("/ref/semver").or(spec.at("/ref/tag")),
         )],
         "Application" => {
-            let sources = spec.get("sources").into_iter().flat_map(Node::items);
+            let sources = spec.items_at("sources");
             let sources = sources.chain(spec.get("source"));
             sources
                 .map(|it| (it.get("chart"), it.get("targetRevision")))

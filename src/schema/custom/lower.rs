@@ -361,9 +361,7 @@ impl<'t> Lowering<'t> {
 }
 
 fn json_type(node: Node<'_>) -> Option<JsonType> {
-    let is_either = node
-        .get("x-kubernetes-int-or-string")
-        .and_then(Node::as_bool);
+    let is_either = node.bool_at("x-kubernetes-int-or-string");
     if is_either == Some(true) {
         return Some(JsonType::IntOrString);
     }
@@ -399,22 +397,12 @@ fn json(node: Node<'_>, deepest: u8, count: &mut usize) -> serde_json::Value {
             let items = node.items();
             Value::Array(items.map(|item| json(item, deepest - 1, count)).collect())
         }
-        Kind::Scalar => match node.scalar() {
-            Scalar::Null => Value::Null,
-            Scalar::Bool(value) => value.into(),
-            Scalar::Int(value) => value.into(),
-            Scalar::UInt(value) => value.into(),
-            Scalar::Float(value) => value.into(),
-            Scalar::Str(text) => Value::String(text.into_owned()),
-        },
+        Kind::Scalar => node.scalar().into(),
     }
 }
 
 fn list_type(node: Node<'_>) -> ListType {
-    let keys = node
-        .get("x-kubernetes-list-map-keys")
-        .into_iter()
-        .flat_map(Node::items);
+    let keys = node.items_at("x-kubernetes-list-map-keys");
     match node
         .get("x-kubernetes-list-type")
         .and_then(Node::as_str)

@@ -239,8 +239,7 @@ impl Rule {
             message: text("message"),
             message_expression: text("messageExpression"),
             field_path: text("fieldPath"),
-            has_optional_old_self: node.get("optionalOldSelf").and_then(Node::as_bool)
-                == Some(true),
+            has_optional_old_self: node.bool_at("optionalOldSelf") == Some(true),
             program: OnceLock::new(),
         })
     }

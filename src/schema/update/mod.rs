@@ -388,7 +388,7 @@ fn pull_policies<'t>(pod: &Stored<'t>) -> impl Iterator<Item = Option<Cow<'t, st
         .items("spec.containers")
         .iter()
         .chain(pod.items("spec.initContainers"));
-    containers.map(|container| container.node.get("imagePullPolicy").map(Node::text))
+    containers.map(|container| container.node.text_at("imagePullPolicy"))
 }
 
 /// The requests of each container. In a pod, they default to the limits.

@@ -1,7 +1,7 @@
 //! Webhooks, admission policies and aggregated APIs: `pkg/apis/admissionregistration/validation`.
 
 use super::expressions;
-use super::read::{flag, has, int, is_blank, is_filled, list, text};
+use super::read::{has, is_blank, is_filled, list, text};
 use super::validator::{Hook, Topic, Validator};
 use crate::value::Grammar;
 use crate::yaml::{Node, base64};
@@ -197,10 +197,7 @@ fn policy<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
 }
 
 fn param_kind<'t>(validator: &mut Validator<'t>, kind: Node<'t>) {
-    if let Some(version) = kind
-        .get("apiVersion")
-        .filter(|version| !version.text().is_empty())
-    {
+    if let Some(version) = kind.non_empty("apiVersion") {
         let text = version.text();
         let (group, name) = text
             .rsplit_once('/')
@@ -214,7 +211,7 @@ fn param_kind<'t>(validator: &mut Validator<'t>, kind: Node<'t>) {
             validator.invalid(version, why);
         }
     }
-    if let Some(name) = kind.get("kind").filter(|name| !name.text().is_empty())
+    if let Some(name) = kind.non_empty("kind")
         && let Some(why) = Grammar::ServiceLabel.fault(&name.text().to_lowercase())
     {
         validator.invalid(
@@ -287,7 +284,7 @@ pub(super) fn api_service<'t>(validator: &mut Validator<'t>, root: Node<'t>) {
             "only v1 may have an empty group and it better be legacy kube",
         );
     }
-    let is_insecure = flag(spec, "insecureSkipTLSVerify");
+    let is_insecure = spec.is_true("insecureSkipTLSVerify");
     if !has(spec, "service") {
         if is_insecure {
             validator.forbid(
@@ -363,18 +360,13 @@ pub(super) fn review<'t>(validator: &mut Validator<'t>, root: Node<'t>) {
 
 /// `validateCertificateSigningRequest`. Only the format of the request itself is checked.
 pub(super) fn signing_request<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
-    if let Some(request) = spec
-        .get("request")
-        .filter(|request| !request.text().is_empty())
+    if let Some(request) = spec.non_empty("request")
         && let Some(bytes) = base64(&request.text())
         && memchr::memmem::find(&bytes, b"-----BEGIN CERTIFICATE REQUEST-----").is_none()
     {
         validator.invalid(request, "PEM block type must be CERTIFICATE REQUEST");
     }
-    let Some(signer) = spec
-        .get("signerName")
-        .filter(|signer| !signer.text().is_empty())
-    else {
+    let Some(signer) = spec.non_empty("signerName") else {
         return;
     };
     let text = signer.text();
@@ -459,7 +451,7 @@ fn new_event<'t>(validator: &mut Validator<'t>, root: Node<'t>) {
     }
     validator.one_of(root, "type", &["Normal", "Warning"]);
     if let Some(series) = root.get("series") {
-        if int(series, "count").unwrap_or(0) < 2 {
+        if series.int_at("count").unwrap_or(0) < 2 {
             let place = series.get("count").unwrap_or(series);
             validator.invalid(place, "should be at least 2");
         }

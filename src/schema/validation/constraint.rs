@@ -244,7 +244,7 @@ fn int_or_percent<'t>(validator: &mut Validator<'t>, node: Node<'t>, constraint:
 /// The number of `25%`.
 pub(super) fn percent(text: &str) -> Option<i64> {
     let digits = text.strip_suffix('%')?;
-    let is_number = !digits.is_empty() && digits.bytes().all(|b| b.is_ascii_digit());
+    let is_number = crate::value::is_digits(digits);
     is_number.then(|| digits.parse().unwrap_or(i64::MAX))
 }
 

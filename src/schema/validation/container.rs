@@ -4,7 +4,7 @@ use std::borrow::Cow;
 
 use rustc_hash::FxHashSet;
 
-use super::read::{flag, has, int, is_filled, known, list, text};
+use super::read::{has, is_filled, known, list, text};
 use super::resources;
 use super::validator::Validator;
 use super::volume::Volumes;
@@ -102,9 +102,7 @@ pub(super) fn in_pod<'t>(
         }
     }
     if pod.has_host_users
-        && let Some(mount) = container
-            .get("securityContext")
-            .and_then(|context| context.get("procMount"))
+        && let Some(mount) = container.at("/securityContext/procMount")
         && mount.text() == "Unmasked"
     {
         validator.invalid(mount, "`hostUsers` must be false to use `Unmasked`");
@@ -138,9 +136,7 @@ fn ephemeral<'t>(validator: &mut Validator<'t>, container: Node<'t>, pod: &Pod<'
     let mut others = ["containers", "initContainers"]
         .into_iter()
         .flat_map(|field| list(pod.spec, field));
-    if let Some(target) = container
-        .get("targetContainerName")
-        .filter(|target| !target.text().is_empty())
+    if let Some(target) = container.non_empty("targetContainerName")
         && !others.any(|other| text(other, "name") == target.text())
     {
         validator.not_found(target, "no container of the pod has this name");
@@ -156,11 +152,15 @@ pub(super) fn host_ports<'t>(
     let is_host = flag_of_host(validator, container);
     for port in list(container, "ports") {
         let own = if is_host {
-            int(port, "containerPort")
+            port.int_at("containerPort")
         } else {
             None
         };
-        let Some(number) = int(port, "hostPort").filter(|number| *number != 0).or(own) else {
+        let Some(number) = port
+            .int_at("hostPort")
+            .filter(|number| *number != 0)
+            .or(own)
+        else {
             continue;
         };
         let protocol = match text(port, "protocol") {
@@ -189,23 +189,21 @@ fn flag_of_host<'t>(validator: &Validator<'t>, container: Node<'t>) -> bool {
         .iter()
         .filter_map(|pointer| validator.root.at(pointer))
         .find(|spec| spec.contains(container.id()) && has(*spec, "containers"));
-    spec.is_some_and(|spec| flag(spec, "hostNetwork"))
+    spec.is_some_and(|spec| spec.is_true("hostNetwork"))
 }
 
 fn mounts<'t>(validator: &mut Validator<'t>, container: Node<'t>, pod: &Pod<'t>) {
     let is_privileged = container
         .get("securityContext")
-        .is_some_and(|context| flag(context, "privileged"));
+        .is_some_and(|context| context.is_true("privileged"));
     let mut paths = FxHashSet::default();
     for mount in list(container, "volumeMounts") {
-        if let Some(name) = mount.get("name").filter(|name| !name.text().is_empty())
+        if let Some(name) = mount.non_empty("name")
             && pod.volumes.source(&name.text()).is_none()
         {
             validator.not_found(name, "no volume of the pod has this name");
         }
-        if let Some(path) = mount
-            .get("mountPath")
-            .filter(|path| !path.text().is_empty())
+        if let Some(path) = mount.non_empty("mountPath")
             && !paths.insert(path.text())
         {
             validator.invalid(path, "must be unique");
@@ -226,7 +224,7 @@ fn mounts<'t>(validator: &mut Validator<'t>, container: Node<'t>, pod: &Pod<'t>)
             );
         }
         if matches!(&*text(mount, "recursiveReadOnly"), "Enabled" | "IfPossible") {
-            if !flag(mount, "readOnly") {
+            if !mount.is_true("readOnly") {
                 validator.forbid(
                     mount,
                     "recursiveReadOnly",
@@ -251,7 +249,7 @@ fn devices<'t>(validator: &mut Validator<'t>, container: Node<'t>, pod: &Pod<'t>
     };
     let (mut names, mut paths) = (FxHashSet::default(), FxHashSet::default());
     for device in list(container, "volumeDevices") {
-        if let Some(name) = device.get("name").filter(|name| !name.text().is_empty()) {
+        if let Some(name) = device.non_empty("name") {
             let text = name.text();
             match pod.volumes.source(&text) {
                 None => validator.not_found(name, "no volume of the pod has this name"),
@@ -267,10 +265,7 @@ fn devices<'t>(validator: &mut Validator<'t>, container: Node<'t>, pod: &Pod<'t>
                 validator.invalid(name, "must be unique");
             }
         }
-        if let Some(path) = device
-            .get("devicePath")
-            .filter(|path| !path.text().is_empty())
-        {
+        if let Some(path) = device.non_empty("devicePath") {
             if mounted("mountPath", &path.text()) {
                 validator.invalid(path, "must not already exist as a path in volumeMounts");
             }
@@ -344,7 +339,7 @@ fn handler<'t>(
     match kind {
         "httpGet" | "tcpSocket" => port(validator, action),
         "sleep" => {
-            let seconds = int(action, "seconds").unwrap_or(0);
+            let seconds = action.int_at("seconds").unwrap_or(0);
             if seconds < 0 || seconds > pod.grace_period {
                 let limit = pod.grace_period;
                 let place = action.get("seconds").unwrap_or(action);

@@ -3,7 +3,7 @@
 use rustc_hash::FxHashSet;
 
 use super::admission::{url, url_path};
-use super::read::{flag, has, list, text};
+use super::read::{has, list, text};
 use super::structural;
 use super::validator::{Hook, Topic, Validator};
 use crate::schema::custom::uncompiled;
@@ -91,7 +91,7 @@ fn spec<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
     }
     let storage = versions
         .iter()
-        .filter(|version| flag(**version, "storage"))
+        .filter(|version| version.is_true("storage"))
         .count();
     if storage != 1 {
         match spec.get("versions") {
@@ -106,7 +106,7 @@ fn spec<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
             ),
         }
     }
-    if flag(spec, "preserveUnknownFields")
+    if spec.is_true("preserveUnknownFields")
         && let Some(preserve) = spec.get("preserveUnknownFields")
     {
         validator.invalid(preserve, "must be false");
@@ -135,7 +135,7 @@ fn names<'t>(validator: &mut Validator<'t>, names: Node<'t>) {
 fn version<'t>(validator: &mut Validator<'t>, version: Node<'t>) {
     if let Some(warning) = version.get("deprecationWarning") {
         let text = warning.text();
-        if !flag(version, "deprecated") {
+        if !version.is_true("deprecated") {
             validator.forbidden(warning, "can only be set for deprecated versions");
         } else if text.is_empty() || text.len() > 256 || text.chars().any(char::is_control) {
             validator.invalid(warning, "must be 1 to 256 printable characters");
@@ -146,10 +146,7 @@ fn version<'t>(validator: &mut Validator<'t>, version: Node<'t>) {
         .root
         .get("spec")
         .is_some_and(|spec| has(spec, "validation"));
-    let Some(schema) = version
-        .get("schema")
-        .and_then(|schema| schema.get("openAPIV3Schema"))
-    else {
+    let Some(schema) = version.at("/schema/openAPIV3Schema") else {
         if is_shared {
             return;
         }
@@ -179,7 +176,7 @@ fn version<'t>(validator: &mut Validator<'t>, version: Node<'t>) {
     }
     let mut seen = FxHashSet::default();
     for field in list(version, "selectableFields") {
-        let Some(path) = field.get("jsonPath").filter(|path| !path.text().is_empty()) else {
+        let Some(path) = field.non_empty("jsonPath") else {
             validator.required(field, "jsonPath", "");
             continue;
         };

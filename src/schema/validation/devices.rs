@@ -2,7 +2,7 @@
 
 use rustc_hash::FxHashMap;
 
-use super::read::{flag, has, int, is_filled, list, map, text};
+use super::read::{has, is_filled, list, map, text};
 use super::validator::{Hook, Validator};
 use super::volume::driver_name;
 use crate::schema::table::is_gate_enabled;
@@ -84,7 +84,7 @@ fn request<'t>(validator: &mut Validator<'t>, request: Node<'t>) {
 
 /// `validateDeviceAllocationMode`.
 fn allocation_mode<'t>(validator: &mut Validator<'t>, request: Node<'t>) {
-    let count = int(request, "count").unwrap_or(0);
+    let count = request.int_at("count").unwrap_or(0);
     match &*text(request, "allocationMode") {
         "All" if count != 0 => validator.forbid(
             request,
@@ -147,10 +147,7 @@ fn toleration<'t>(validator: &mut Validator<'t>, toleration: Node<'t>) {
 }
 
 fn opaque<'t>(validator: &mut Validator<'t>, config: Node<'t>) {
-    if let Some(driver) = config
-        .get("driver")
-        .filter(|driver| !driver.text().is_empty())
-    {
+    if let Some(driver) = config.non_empty("driver") {
         driver_name(validator, driver);
     }
     if let Some(parameters) = config
@@ -162,10 +159,7 @@ fn opaque<'t>(validator: &mut Validator<'t>, config: Node<'t>) {
 }
 
 fn slice<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
-    if let Some(driver) = spec
-        .get("driver")
-        .filter(|driver| !driver.text().is_empty())
-    {
+    if let Some(driver) = spec.non_empty("driver") {
         driver_name(validator, driver);
     }
     const PLACES: [&str; 4] = [
@@ -236,7 +230,7 @@ fn counters<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
 }
 
 fn pool<'t>(validator: &mut Validator<'t>, pool: Node<'t>) {
-    if let Some(name) = pool.get("name").filter(|name| !name.text().is_empty())
+    if let Some(name) = pool.non_empty("name")
         && let Some(why) = name
             .text()
             .split('/')
@@ -290,7 +284,7 @@ fn device<'t>(validator: &mut Validator<'t>, device: Node<'t>) {
     let is_own = validator
         .root
         .get("spec")
-        .is_some_and(|spec| flag(spec, "perDeviceNodeSelection"));
+        .is_some_and(|spec| spec.is_true("perDeviceNodeSelection"));
     let places = inner.each_of(["nodeName", "nodeSelector", "allNodes"]);
     for place in places.filter(|_| !is_own) {
         validator.forbidden(

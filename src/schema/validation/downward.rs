@@ -74,10 +74,7 @@ const CONVERTIBLE: &[&str] = &[
 
 /// A reference to a field of the pod.
 pub(super) fn field_ref<'t>(validator: &mut Validator<'t>, reference: Node<'t>) {
-    let Some(path) = reference
-        .get("fieldPath")
-        .filter(|path| !path.text().is_empty())
-    else {
+    let Some(path) = reference.non_empty("fieldPath") else {
         validator.required(reference, "fieldPath", "");
         return;
     };
@@ -144,10 +141,7 @@ pub(super) fn resource_field<'t>(
         validator.required(reference, "containerName", "");
         return;
     }
-    let Some(resource) = reference
-        .get("resource")
-        .filter(|resource| !resource.text().is_empty())
-    else {
+    let Some(resource) = reference.non_empty("resource") else {
         validator.required(reference, "resource", "");
         return;
     };

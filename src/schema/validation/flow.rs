@@ -1,6 +1,6 @@
 //! Priority and fairness of requests: `pkg/apis/flowcontrol/validation`.
 
-use super::read::{flag, has, int, is_filled, list, text};
+use super::read::{has, is_filled, list, text};
 use super::validator::{Hook, Validator};
 use crate::value::Grammar;
 use crate::yaml::Node;
@@ -147,7 +147,7 @@ fn resource_rule<'t>(validator: &mut Validator<'t>, rule: Node<'t>) {
     verbs(validator, rule);
     check_wildcard(validator, rule, "apiGroups");
     check_wildcard(validator, rule, "resources");
-    if !is_filled(rule, "namespaces") && !flag(rule, "clusterScope") {
+    if !is_filled(rule, "namespaces") && !rule.is_true("clusterScope") {
         validator.required(
             rule,
             "namespaces",
@@ -205,7 +205,8 @@ fn limit_response<'t>(validator: &mut Validator<'t>, response: Node<'t>) {
 /// The defaults are 64 queues and a hand size of 8.
 fn queuing<'t>(validator: &mut Validator<'t>, config: Node<'t>) {
     let number = |field: &str, default: i64| {
-        int(config, field)
+        config
+            .int_at(field)
             .filter(|number| *number != 0)
             .unwrap_or(default)
     };

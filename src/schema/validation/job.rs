@@ -3,7 +3,7 @@
 use rustc_hash::FxHashSet;
 
 use super::meta;
-use super::read::{flag, has, int, list, text};
+use super::read::{has, list, text};
 use super::validator::{Topic, Validator};
 use crate::value::{Grammar, cron, placeholder};
 use crate::yaml::Node;
@@ -17,10 +17,10 @@ pub(super) fn job<'t>(validator: &mut Validator<'t>, root: Node<'t>) {
     let Some(name) = root.at("/metadata/name") else {
         return;
     };
-    let completions = int(spec, "completions").unwrap_or(0);
+    let completions = spec.int_at("completions").unwrap_or(0);
     let text = name.text();
     validator.topic = Topic::Name;
-    if text.len() > 63 && !flag(spec, "manualSelector") {
+    if text.len() > 63 && !spec.is_true("manualSelector") {
         validator.invalid(
             name,
             "must be no more than 63 characters: it becomes a label of the pods",
@@ -40,7 +40,7 @@ pub(super) fn job<'t>(validator: &mut Validator<'t>, root: Node<'t>) {
 /// The API server generates the selector unless `manualSelector` is set.
 fn selector<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
     let selector = spec.get("selector");
-    if !flag(spec, "manualSelector") {
+    if !spec.is_true("manualSelector") {
         if let Some(selector) = selector.filter(|selector| !meta::is_empty(*selector)) {
             validator.invalid(selector, "`selector` not auto-generated");
         }
@@ -65,7 +65,7 @@ fn selector<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
 /// `validateJobSpec`.
 pub(super) fn job_spec<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
     let is_indexed = text(spec, "completionMode") == "Indexed";
-    let number = |field: &str| int(spec, field);
+    let number = |field: &str| spec.int_at(field);
     if has(spec, "maxFailedIndexes") && !has(spec, "backoffLimitPerIndex") {
         validator.required(
             spec,
@@ -148,11 +148,7 @@ fn indexed<'t>(
             validator.forbid(spec, "maxFailedIndexes", "must be less than or equal to 10000 when completions are above 100000 and used with backoff limit per index");
         }
     }
-    for rule in spec
-        .get("successPolicy")
-        .into_iter()
-        .flat_map(|policy| list(policy, "rules"))
-    {
+    for rule in spec.items_at("/successPolicy/rules") {
         success_rule(validator, rule, completions);
     }
 }
@@ -239,11 +235,7 @@ fn failure_policy<'t>(validator: &mut Validator<'t>, spec: Node<'t>, template: N
     let names: FxHashSet<_> = containers
         .map(|container| text(container, "name"))
         .collect();
-    for rule in spec
-        .get("podFailurePolicy")
-        .into_iter()
-        .flat_map(|policy| list(policy, "rules"))
-    {
+    for rule in spec.items_at("/podFailurePolicy/rules") {
         if text(rule, "action") == "FailIndex" && !has(spec, "backoffLimitPerIndex") {
             validator.forbid(
                 rule,
@@ -285,7 +277,7 @@ pub(super) fn job_template<'t>(validator: &mut Validator<'t>, template: Node<'t>
         return;
     };
     validator.forbid(spec, "selector", "`selector` will be auto-generated");
-    if flag(spec, "manualSelector") {
+    if spec.is_true("manualSelector") {
         validator.forbid(spec, "manualSelector", "only false is supported here");
     }
 }
@@ -304,10 +296,7 @@ pub(super) fn cron_job<'t>(validator: &mut Validator<'t>, root: Node<'t>) {
 /// `validateCronJobSpec`.
 pub(super) fn cron_job_spec<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
     validator.topic = Topic::Schedule;
-    match spec
-        .get("schedule")
-        .filter(|schedule| !schedule.text().is_empty())
-    {
+    match spec.non_empty("schedule") {
         None => validator.required(spec, "schedule", ""),
         Some(schedule) => {
             if let Some(why) = schedule.as_str().and_then(|text| cron::fault(&text)) {

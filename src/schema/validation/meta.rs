@@ -3,7 +3,7 @@
 use std::borrow::Cow;
 
 use super::constraint::grammar_of_names;
-use super::read::{entries, flag, int, is_filled, list, map, text};
+use super::read::{entries, is_filled, list, map, text};
 use super::validator::{Topic, Validator};
 use crate::schema::Scope;
 use crate::value::Grammar;
@@ -155,7 +155,7 @@ fn common<'t>(validator: &mut Validator<'t>, metadata: Node<'t>) {
                 validator.required(owner, field, "must not be empty");
             }
         }
-        let controls = flag(owner, "controller");
+        let controls = owner.is_true("controller");
         if controls && controller {
             validator.invalid(
                 owner,
@@ -175,7 +175,9 @@ fn common<'t>(validator: &mut Validator<'t>, metadata: Node<'t>) {
             validator.invalid(finalizer, why);
         }
     }
-    if int(metadata, "generation").is_some_and(|generation| generation < 0)
+    if metadata
+        .int_at("generation")
+        .is_some_and(|generation| generation < 0)
         && let Some(generation) = metadata.get("generation")
     {
         validator.invalid(generation, "must be greater than or equal to 0");

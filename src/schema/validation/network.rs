@@ -55,7 +55,7 @@ fn ingress_spec<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
 }
 
 fn ingress_rule<'t>(validator: &mut Validator<'t>, rule: Node<'t>) {
-    if let Some(host) = rule.get("host").filter(|host| !host.text().is_empty()) {
+    if let Some(host) = rule.non_empty("host") {
         self::host(validator, host, true);
     }
 }

@@ -4,7 +4,7 @@ use rustc_hash::FxHashSet;
 
 use super::container::{self, Pod, Role};
 use super::meta;
-use super::read::{flag, int, is_filled, known, list, map, text};
+use super::read::{is_filled, known, list, map, text};
 use super::resources;
 use super::scheduling;
 use super::security;
@@ -105,7 +105,8 @@ fn is_deletion_cost(text: &str) -> bool {
 pub(super) fn spec<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
     validator.pods.push(spec);
     let pod = Pod {
-        grace_period: int(spec, "terminationGracePeriodSeconds")
+        grace_period: spec
+            .int_at("terminationGracePeriodSeconds")
             .map_or(30, |seconds| if seconds < 0 { 1 } else { seconds }),
         volumes: volume::names(validator, spec),
         claims: list(spec, "resourceClaims")
@@ -149,7 +150,7 @@ fn containers<'t>(validator: &mut Validator<'t>, pod: &Pod<'t>) {
             if role == Role::Init {
                 host_ports.clear();
             }
-            if let Some(name) = container.get("name").filter(|name| !name.text().is_empty())
+            if let Some(name) = container.non_empty("name")
                 && !names.insert(name.text())
             {
                 validator.duplicate(name);
@@ -206,11 +207,11 @@ fn list_of_claims<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
 /// Checks the restrictions on pods that share host namespaces.
 fn host<'t>(validator: &mut Validator<'t>, pod: &Pod<'t>) {
     let spec = pod.spec;
-    if flag(spec, "hostNetwork") {
+    if spec.is_true("hostNetwork") {
         for port in list(spec, "containers").flat_map(|container| list(container, "ports")) {
             let (host, own) = (
-                int(port, "hostPort").unwrap_or(0),
-                int(port, "containerPort"),
+                port.int_at("hostPort").unwrap_or(0),
+                port.int_at("containerPort"),
             );
             if host != 0
                 && own.is_some_and(|own| own != host)
@@ -223,7 +224,7 @@ fn host<'t>(validator: &mut Validator<'t>, pod: &Pod<'t>) {
             }
         }
     }
-    if flag(spec, "hostPID") && flag(spec, "shareProcessNamespace") {
+    if spec.is_true("hostPID") && spec.is_true("shareProcessNamespace") {
         validator.forbid(
             spec,
             "shareProcessNamespace",
@@ -232,7 +233,7 @@ fn host<'t>(validator: &mut Validator<'t>, pod: &Pod<'t>) {
     }
     if !pod.has_host_users {
         for field in ["hostNetwork", "hostPID", "hostIPC"] {
-            if flag(spec, field) {
+            if spec.is_true(field) {
                 validator.forbid(spec, field, "when `hostUsers` is false");
             }
         }

@@ -195,11 +195,7 @@ pub(super) fn resource_quota<'t>(validator: &mut Validator<'t>, spec: Node<'t>) 
         self::scope(validator, spec, *scope);
     }
     conflicts(validator, &scopes);
-    let requirements = || {
-        spec.get("scopeSelector")
-            .into_iter()
-            .flat_map(|selector| list(selector, "matchExpressions"))
-    };
+    let requirements = || spec.items_at("/scopeSelector/matchExpressions");
     for requirement in requirements() {
         selector(validator, spec, requirement);
     }

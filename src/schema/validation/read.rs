@@ -17,16 +17,6 @@ pub(super) fn known<'t>(node: Node<'t>, field: &str) -> Option<Cow<'t, str>> {
     (!placeholder::is_unknown(&text)).then_some(text)
 }
 
-/// The integer of a field.
-pub(super) fn int(node: Node<'_>, field: &str) -> Option<i64> {
-    node.int_at(field)
-}
-
-/// Returns the boolean of a field; `false` if it is absent.
-pub(super) fn flag(node: Node<'_>, field: &str) -> bool {
-    node.bool_at(field).unwrap_or(false)
-}
-
 /// Returns whether a field is set.
 pub(super) fn has(node: Node<'_>, field: &str) -> bool {
     node.get(field).is_some()

@@ -1,6 +1,6 @@
 //! Autoscalers and disruption budgets: `pkg/apis/autoscaling/validation`, `pkg/apis/policy/validation`.
 
-use super::read::{has, int, is_filled, list, text};
+use super::read::{has, is_filled, list, text};
 use super::resources;
 use super::validator::Validator;
 use crate::schema::table::is_gate_enabled;
@@ -20,7 +20,7 @@ pub(super) fn disruption_budget<'t>(validator: &mut Validator<'t>, spec: Node<'t
 
 /// `validateHorizontalPodAutoscalerSpec`.
 pub(super) fn autoscaler<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
-    let (least, most) = (int(spec, "minReplicas"), int(spec, "maxReplicas"));
+    let (least, most) = (spec.int_at("minReplicas"), spec.int_at("maxReplicas"));
     let floor = i64::from(!is_gate_enabled("HPAScaleToZero", validator.minor));
     if let Some(node) = spec.get("minReplicas")
         && least.is_some_and(|least| least < floor)

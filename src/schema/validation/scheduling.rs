@@ -2,7 +2,7 @@
 
 use rustc_hash::FxHashSet;
 
-use super::read::{flag, has, int, is_filled, list, map, text};
+use super::read::{has, is_filled, list, map, text};
 use super::resources;
 use super::validator::Validator;
 use crate::value::Grammar;
@@ -243,10 +243,7 @@ pub(super) fn node<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
         }
     }
     // `podCIDR` wins over a list that begins with another.
-    let (first, one) = (
-        list(spec, "podCIDRs").next(),
-        spec.get("podCIDR").filter(|one| !one.text().is_empty()),
-    );
+    let (first, one) = (list(spec, "podCIDRs").next(), spec.non_empty("podCIDR"));
     let networks: Vec<_> = match (one, first) {
         (Some(one), first) if first.is_none_or(|first| first.text() != one.text()) => vec![one],
         _ => list(spec, "podCIDRs").collect(),
@@ -279,11 +276,7 @@ pub(super) fn runtime_class<'t>(validator: &mut Validator<'t>, root: Node<'t>) {
         resources::amounts(validator, fixed, resources::container_name);
     }
     let mut seen = FxHashSet::default();
-    for toleration in root
-        .get("scheduling")
-        .into_iter()
-        .flat_map(|scheduling| list(scheduling, "tolerations"))
-    {
+    for toleration in root.items_at("/scheduling/tolerations") {
         let key = ["key", "operator", "value", "effect"].map(|field| text(toleration, field));
         if !seen.insert(key) {
             validator.duplicate(toleration);
@@ -296,13 +289,13 @@ pub(super) fn priority_class<'t>(validator: &mut Validator<'t>, root: Node<'t>) 
     let Some(metadata) = root.get("metadata") else {
         return;
     };
-    let (name, value) = (text(metadata, "name"), int(root, "value").unwrap_or(0));
+    let (name, value) = (text(metadata, "name"), root.int_at("value").unwrap_or(0));
     let is_known = matches!(
         (&*name, value),
         ("system-cluster-critical", 2_000_000_000) | ("system-node-critical", 2_000_001_000)
     );
     if name.starts_with("system-") {
-        if !is_known || flag(root, "globalDefault") {
+        if !is_known || root.is_true("globalDefault") {
             validator.forbid(
                 metadata,
                 "name",

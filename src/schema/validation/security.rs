@@ -1,6 +1,6 @@
 //! Security contexts, profiles and restrictions by operating system.
 
-use super::read::{flag, is_filled, list, map, text};
+use super::read::{is_filled, list, map, text};
 use super::validator::Validator;
 use crate::yaml::Node;
 
@@ -31,14 +31,14 @@ fn sysctls<'t>(validator: &mut Validator<'t>, spec: Node<'t>, context: Node<'t>)
             validator.invalid(name, "must have at most 253 characters and match regex ^([a-z0-9]([-_a-z0-9]*[a-z0-9])?[\\./])*[a-z0-9]([-_a-z0-9]*[a-z0-9])?$");
         }
         let dotted = text.replace('/', ".");
-        if flag(spec, "hostNetwork") && dotted.starts_with("net.") {
+        if spec.is_true("hostNetwork") && dotted.starts_with("net.") {
             validator.invalid(name, "may not be specified when 'hostNetwork' is true");
         }
         let is_ipc = dotted.starts_with("kernel.shm")
             || dotted.starts_with("kernel.msg")
             || dotted == "kernel.sem"
             || dotted.starts_with("fs.mqueue.");
-        if flag(spec, "hostIPC") && is_ipc {
+        if spec.is_true("hostIPC") && is_ipc {
             validator.invalid(name, "may not be specified when 'hostIPC' is true");
         }
         if !names.insert(text) {
@@ -78,7 +78,7 @@ fn windows<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
         validator.forbid(spec, field, WINDOWS);
     }
     for field in ["hostPID", "hostIPC"] {
-        if flag(spec, field) {
+        if spec.is_true(field) {
             validator.forbid(spec, field, WINDOWS);
         }
     }
@@ -156,7 +156,7 @@ fn host_process<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
     if some != all {
         validator.invalid(spec, "if pod contains any hostProcess containers then all containers must be HostProcess containers");
     }
-    if !flag(spec, "hostNetwork") {
+    if !spec.is_true("hostNetwork") {
         validator.required(
             spec,
             "hostNetwork",
@@ -170,16 +170,13 @@ pub(super) fn container<'t>(validator: &mut Validator<'t>, context: Node<'t>) {
     if context.bool_at("allowPrivilegeEscalation") != Some(false) {
         return;
     }
-    if flag(context, "privileged") {
+    if context.is_true("privileged") {
         validator.invalid(
             context,
             "cannot set `allowPrivilegeEscalation` to false and `privileged` to true",
         );
     }
-    let added = context
-        .get("capabilities")
-        .into_iter()
-        .flat_map(|capabilities| list(capabilities, "add"));
+    let added = context.items_at("/capabilities/add");
     for _ in added.filter(|capability| capability.text() == "CAP_SYS_ADMIN") {
         validator.invalid(
             context,
@@ -365,10 +362,7 @@ fn agree<'t>(
 
 /// `validateWindowsSecurityContextOptions`: the user.
 pub(super) fn windows_options<'t>(validator: &mut Validator<'t>, options: Node<'t>) {
-    let Some(user) = options
-        .get("runAsUserName")
-        .filter(|user| !user.text().is_empty())
-    else {
+    let Some(user) = options.non_empty("runAsUserName") else {
         return;
     };
     let text = user.text();

@@ -5,7 +5,7 @@ use std::net::IpAddr;
 use rustc_hash::FxHashSet;
 
 use super::container::number_or_name;
-use super::read::{has, int, is_filled, known, list, map, text};
+use super::read::{has, is_filled, known, list, map, text};
 use super::validator::Validator;
 use crate::value::{Grammar, ip};
 use crate::yaml::Node;
@@ -78,7 +78,7 @@ pub(super) fn spec<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
         cluster_ips(validator, spec);
     }
     if kind == "ClusterIP" {
-        for port in list(spec, "ports").filter(|port| int(*port, "nodePort").unwrap_or(0) != 0) {
+        for port in list(spec, "ports").filter(|port| port.int_at("nodePort").unwrap_or(0) != 0) {
             validator.forbid(
                 port,
                 "nodePort",
@@ -99,7 +99,7 @@ fn ports<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
         FxHashSet::default(),
     );
     for port in list(spec, "ports") {
-        match port.get("name").filter(|name| !name.text().is_empty()) {
+        match port.non_empty("name") {
             None if several => validator.required(port, "name", ""),
             None => {}
             Some(name) => {
@@ -119,10 +119,10 @@ fn ports<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
             empty if empty.is_empty() => "TCP".into(),
             protocol => protocol,
         };
-        if !numbers.insert((protocol.clone(), int(port, "port"))) {
+        if !numbers.insert((protocol.clone(), port.int_at("port"))) {
             validator.duplicate(port.get("port").unwrap_or(port));
         }
-        if let Some(number) = int(port, "nodePort").filter(|number| *number != 0)
+        if let Some(number) = port.int_at("nodePort").filter(|number| *number != 0)
             && !of_node.insert((protocol, number))
             && let Some(number) = port.get("nodePort")
         {
@@ -254,7 +254,7 @@ fn traffic<'t>(validator: &mut Validator<'t>, spec: Node<'t>, kind: &str) {
             "may only be set for externally-accessible services",
         );
     }
-    let port = int(spec, "healthCheckNodePort").unwrap_or(0);
+    let port = spec.int_at("healthCheckNodePort").unwrap_or(0);
     let Some(node) = spec.get("healthCheckNodePort").filter(|_| port != 0) else {
         return;
     };

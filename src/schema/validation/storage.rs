@@ -215,17 +215,14 @@ pub(super) fn claim_template<'t>(validator: &mut Validator<'t>, template: Node<'
 
 /// `validateCSINodeDriver`.
 pub(super) fn node_driver<'t>(validator: &mut Validator<'t>, driver: Node<'t>) {
-    if let Some(name) = driver.get("name").filter(|name| !name.text().is_empty()) {
+    if let Some(name) = driver.non_empty("name") {
         volume::driver_name(validator, name);
     }
 }
 
 /// `ValidateVolumeAttachmentV1`.
 pub(super) fn attachment<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
-    if let Some(attacher) = spec
-        .get("attacher")
-        .filter(|attacher| !attacher.text().is_empty())
-    {
+    if let Some(attacher) = spec.non_empty("attacher") {
         volume::driver_name(validator, attacher);
     }
 }

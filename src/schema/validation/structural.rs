@@ -4,7 +4,7 @@ mod lists;
 
 use rustc_hash::FxHashMap;
 
-use super::read::{flag, is_filled, is_zero, list, map, text};
+use super::read::{is_filled, is_zero, list, map, text};
 use super::validator::Validator;
 use crate::schema::custom::fault_of_default;
 use crate::schema::plain::{ComplexSchema, Level};
@@ -15,7 +15,7 @@ const TYPES: &[&str] = &["array", "boolean", "integer", "number", "object", "str
 
 /// The schema of a version.
 pub(super) fn root<'t>(validator: &mut Validator<'t>, schema: Node<'t>, has_status: bool) {
-    if flag(schema, "nullable") {
+    if schema.is_true("nullable") {
         validator.forbid(schema, "nullable", "nullable cannot be true at the root");
     }
     if has_status {
@@ -246,18 +246,18 @@ fn more<'t>(validator: &mut Validator<'t>, schema: Node<'t>, parts: &Parts<'t>) 
             validator.forbid(schema, field, format!("{field} is not supported"));
         }
     }
-    if flag(schema, "uniqueItems") {
+    if schema.is_true("uniqueItems") {
         validator.forbid(schema, "uniqueItems", UNIQUE);
     }
     if let Some(preserve) = schema.get("x-kubernetes-preserve-unknown-fields")
-        && (preserve.as_bool() == Some(false) || flag(schema, "x-kubernetes-int-or-string"))
+        && (preserve.as_bool() == Some(false) || schema.is_true("x-kubernetes-int-or-string"))
     {
         validator.invalid(
             preserve,
             "must be true or undefined, and not with x-kubernetes-int-or-string",
         );
     }
-    if flag(schema, "x-kubernetes-embedded-resource") {
+    if schema.is_true("x-kubernetes-embedded-resource") {
         embedded(validator, schema);
     }
     if parts.has_list_type {
@@ -274,7 +274,7 @@ fn embedded<'t>(validator: &mut Validator<'t>, schema: Node<'t>) {
         "must not be used if x-kubernetes-embedded-resource is set",
     );
     if map(schema, "properties").next().is_none()
-        && !flag(schema, "x-kubernetes-preserve-unknown-fields")
+        && !schema.is_true("x-kubernetes-preserve-unknown-fields")
     {
         validator.required(
             schema,
@@ -286,8 +286,8 @@ fn embedded<'t>(validator: &mut Validator<'t>, schema: Node<'t>) {
 
 fn kind<'t>(validator: &mut Validator<'t>, schema: Node<'t>, level: Level, parts: &Parts<'t>) {
     let is_open = || {
-        flag(schema, "x-kubernetes-int-or-string")
-            || flag(schema, "x-kubernetes-preserve-unknown-fields")
+        schema.is_true("x-kubernetes-int-or-string")
+            || schema.is_true("x-kubernetes-preserve-unknown-fields")
     };
     let kind = parts.of.and_then(Node::as_str).unwrap_or_default();
     let place = parts.of.unwrap_or(schema);
@@ -316,7 +316,7 @@ fn kind<'t>(validator: &mut Validator<'t>, schema: Node<'t>, level: Level, parts
         kind if kind != "object" && level == Level::Root => {
             validator.invalid(place, "must be object at the root")
         }
-        kind if kind != "object" && flag(schema, "x-kubernetes-embedded-resource") => {
+        kind if kind != "object" && schema.is_true("x-kubernetes-embedded-resource") => {
             validator.invalid(
                 place,
                 "must be object if x-kubernetes-embedded-resource is true",
@@ -377,7 +377,7 @@ fn nested<'t>(validator: &mut Validator<'t>, schema: Node<'t>, is_all: bool) {
             validator.forbidden(value, "must be empty to be structural");
         }
     }
-    if flag(schema, "uniqueItems") {
+    if schema.is_true("uniqueItems") {
         validator.forbid(schema, "uniqueItems", UNIQUE);
     }
     let all = |field: &'static str| list(schema, field);

@@ -3,7 +3,7 @@
 use rustc_hash::{FxHashMap, FxHashSet};
 
 use super::downward::{OF_FILE, field_of_pod, resource_field};
-use super::read::{flag, has, is_filled, list, map, text};
+use super::read::{has, is_filled, list, map, text};
 use super::validator::Validator;
 use crate::schema::table::is_gate_enabled;
 use crate::value::Grammar;
@@ -24,7 +24,7 @@ pub(super) fn names<'t>(validator: &mut Validator<'t>, spec: Node<'t>) -> Volume
     let mut names = FxHashMap::default();
     for volume in list(spec, "volumes") {
         let is_claim = has(volume, "persistentVolumeClaim") || has(volume, "ephemeral");
-        if let Some(name) = volume.get("name").filter(|name| !name.text().is_empty())
+        if let Some(name) = volume.non_empty("name")
             && names.insert(name.text(), is_claim).is_some()
         {
             validator.duplicate(name);
@@ -82,9 +82,7 @@ pub(super) fn volume<'t>(validator: &mut Validator<'t>, volume: Node<'t>) {
     for other in sources.skip(1) {
         validator.forbidden(other, "may not specify more than 1 volume type");
     }
-    if let Some(limit) = volume
-        .get("emptyDir")
-        .and_then(|source| source.get("sizeLimit"))
+    if let Some(limit) = volume.at("/emptyDir/sizeLimit")
         && super::read::quantity(limit).is_some_and(|amount| amount.sign().is_lt())
     {
         validator.forbidden(limit, "SizeLimit field must be a valid resource quantity");
@@ -124,7 +122,7 @@ pub(super) fn iscsi<'t>(validator: &mut Validator<'t>, source: Node<'t>) {
             validator.invalid(name, "must be valid format starting with iqn, eui, or naa");
         }
     }
-    if (flag(source, "chapAuthDiscovery") || flag(source, "chapAuthSession"))
+    if (source.is_true("chapAuthDiscovery") || source.is_true("chapAuthSession"))
         && !has(source, "secretRef")
     {
         validator.required(source, "secretRef", "");
@@ -188,10 +186,7 @@ pub(super) fn fibre_channel<'t>(validator: &mut Validator<'t>, source: Node<'t>)
 
 /// `validateQuobyteVolumeSource`: hosts with ports.
 pub(super) fn quobyte<'t>(validator: &mut Validator<'t>, source: Node<'t>) {
-    let Some(registry) = source
-        .get("registry")
-        .filter(|registry| !registry.text().is_empty())
-    else {
+    let Some(registry) = source.non_empty("registry") else {
         return;
     };
     let is_pair = |pair: &str| {
@@ -258,10 +253,7 @@ pub(super) fn azure_disk<'t>(validator: &mut Validator<'t>, source: Node<'t>) {
 
 /// `ValidateCSIDriverName`: a subdomain, ignoring case.
 pub(super) fn csi_driver<'t>(validator: &mut Validator<'t>, source: Node<'t>) {
-    if let Some(driver) = source
-        .get("driver")
-        .filter(|driver| !driver.text().is_empty())
-    {
+    if let Some(driver) = source.non_empty("driver") {
         driver_name(validator, driver);
     }
 }
@@ -294,9 +286,7 @@ pub(super) fn projected<'t>(validator: &mut Validator<'t>, volume: Node<'t>) {
         let files = listed
             .flat_map(|source| list(source, "items"))
             .filter_map(|item| item.get("path"));
-        let of_bundle = source
-            .get("clusterTrustBundle")
-            .and_then(|bundle| bundle.get("path"));
+        let of_bundle = source.at("/clusterTrustBundle/path");
         for path in files
             .chain(of_bundle)
             .filter(|path| !path.text().is_empty())

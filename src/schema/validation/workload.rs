@@ -2,7 +2,7 @@
 
 use super::constraint::percent;
 use super::meta;
-use super::read::{has, int, is_filled, known, list, text};
+use super::read::{has, is_filled, known, list, text};
 use super::validator::Validator;
 use crate::value::Grammar;
 use crate::yaml::{Kind, Node, Scalar};
@@ -11,8 +11,8 @@ use crate::yaml::{Kind, Node, Scalar};
 pub(super) fn deployment<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
     selector(validator, spec, "deployment");
     template(validator, spec);
-    let deadline = int(spec, "progressDeadlineSeconds").unwrap_or(600);
-    if int(spec, "minReadySeconds").unwrap_or(0) >= deadline {
+    let deadline = spec.int_at("progressDeadlineSeconds").unwrap_or(600);
+    if spec.int_at("minReadySeconds").unwrap_or(0) >= deadline {
         let place = spec
             .get("progressDeadlineSeconds")
             .or_else(|| spec.get("minReadySeconds"));

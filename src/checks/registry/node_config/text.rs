@@ -3,7 +3,7 @@
 use super::{Mirror, NodeConfig};
 use crate::rule::{Anchor, Site};
 use crate::span::Span;
-use crate::yaml::{Node, Syntax, Tree};
+use crate::yaml::{Node, Tree};
 
 /// Reads one value of a ConfigMap: a `registries.yaml`, or a `hosts.toml`.
 pub(super) fn read<'t>(
@@ -27,8 +27,7 @@ fn registries<'t>(
     config: &mut NodeConfig<'t>,
 ) {
     let text = value.text();
-    let mut tree = Tree::default();
-    tree.parse(&text, Syntax::Yaml);
+    let tree = Tree::from_yaml(&text);
     let Some(document) = tree
         .documents()
         .next()

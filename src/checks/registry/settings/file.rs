@@ -1,6 +1,6 @@
 //! The configuration file of a registry: YAML for distribution, JSON for zot.
 
-use crate::yaml::{Node, Syntax, Tree};
+use crate::yaml::{Node, Tree};
 
 /// The settings from a configuration file.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -20,8 +20,7 @@ const ELSEWHERE: &[&str] = &["s3", "s3aws", "gcs", "azure", "swift", "oss"];
 impl FileSettings {
     /// Parses a file; `None` if it has neither format.
     pub(super) fn read(text: &str) -> Option<Self> {
-        let mut tree = Tree::default();
-        tree.parse(text, Syntax::Yaml);
+        let tree = Tree::from_yaml(text);
         let document = tree.documents().next()?;
         let root = document.root().filter(|_| document.error().is_none())?;
         let storage = root.get("storage")?;

@@ -1,6 +1,6 @@
 //! The valid combinations of `x-kubernetes-list-type`, its keys, and `x-kubernetes-map-type`.
 
-use crate::schema::validation::read::{flag, has, is_filled, list, text};
+use crate::schema::validation::read::{has, is_filled, list, text};
 use crate::schema::validation::validator::Validator;
 use crate::yaml::{Kind, Node};
 
@@ -82,7 +82,7 @@ fn list_set<'t>(validator: &mut Validator<'t>, items: Node<'t>) {
         }
         _ => {}
     }
-    if flag(items, "nullable") {
+    if items.is_true("nullable") {
         validator.forbid(
             items,
             "nullable",
@@ -131,7 +131,7 @@ fn list_map<'t>(
                 "must be a scalar type if parent array's x-kubernetes-list-type is map",
             );
         }
-        if flag(property, "nullable") {
+        if property.is_true("nullable") {
             validator.forbid(
                 property,
                 "nullable",
