@@ -24,7 +24,7 @@ if ((code > 1)); then
   exit "$code"
 fi
 
-# A summary holds 1 MiB; of a longer one only whole lines are kept.
+# A summary is limited to 1 MiB. A longer one is cut at the end of a line.
 if (($(wc -c <"$summary") <= 1000000)); then
   cat "$summary"
 else

@@ -79,7 +79,7 @@ pub enum Applicability {
     Safe,
 }
 
-/// What a [`Change`] does. All but `Set` do nothing if there is no value.
+/// The operation of a [`Change`]. All except `Set` do nothing if there is no value.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Operation {
     /// Sets the value, and creates the keys above it that are missing.
@@ -103,23 +103,23 @@ pub struct Change {
     pub location: Location,
     /// A JSON pointer (RFC 6901). `*` is each item of a list, and `-` is a new item at its end.
     pub pointer: String,
-    /// What happens there.
+    /// The operation to apply.
     pub operation: Operation,
 }
 
 /// A range of a file and its new text.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Edit {
-    /// What is replaced; empty for an insertion.
+    /// The range to replace; empty for an insertion.
     pub location: ResolvedLocation,
     /// The new text.
     pub text: String,
 }
 
-/// What resolves a finding. A rule describes it with [`Change`]s, and the report has the [`Edit`]s that make them.
+/// A fix for a finding. A rule describes it with [`Change`]s, and the report has the [`Edit`]s that make them.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Fix<E = Change> {
-    /// What it does, in the imperative.
+    /// A description, in the imperative.
     pub title: String,
     /// Whether it can be applied without review.
     pub applicability: Applicability,
@@ -415,13 +415,13 @@ pub struct Report {
     pub rules: Vec<RuleInfo>,
     /// The file sets, sorted by name.
     pub sets: Vec<FileSetInfo>,
-    /// What the change does to the cluster, with `--since` or `--diff-base`.
+    /// The effects on the cluster, with `--since` or `--diff-base`.
     pub changes: Option<Changes>,
     /// GitHub's line hashes, by path and line. They are filled in only for SARIF, and omit lines near secrets.
     pub line_hashes: BTreeMap<Arc<str>, BTreeMap<u32, String>>,
 }
 
-/// What a change does to the cluster.
+/// The effects of a change on the cluster.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Changes {
     /// The affected objects, by the directory or cluster that names their file set.
@@ -432,10 +432,10 @@ pub struct Changes {
     pub has_gaps: bool,
 }
 
-/// What a change does to one object.
+/// The effect of a change on one object.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ObjectChange {
-    /// What happens to it.
+    /// The kind of effect.
     pub action: Action,
     /// The object.
     pub object: ObjectName,
@@ -447,7 +447,7 @@ pub struct ObjectChange {
     pub has_unknown_output: bool,
 }
 
-/// What happens to an object, the most dangerous first.
+/// The kinds of effect on an object, the most dangerous first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Action {
     /// The API server refuses its update.

@@ -9,7 +9,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 /// The layers, lowest first. The table in `src/lib.rs` describes them.
-const FLOORS: &[&[&str]] = &[
+const LAYERS: &[&[&str]] = &[
     &["span"],
     &["yaml", "value", "finding"],
     &["source", "json_schema", "cel"],
@@ -59,9 +59,9 @@ const PACKAGES: &[(&str, &str)] = &[
 fn modules_use_only_lower_layers() {
     let mut wrong = Vec::new();
     for (module, file, text) in modules() {
-        let own = floor(&module).unwrap_or_else(|| panic!("`{module}` is on no floor"));
+        let own = layer(&module).unwrap_or_else(|| panic!("`{module}` is on no layer"));
         for used in names_after_crate(&text) {
-            let is_below = floor(&used).is_some_and(|other| other < own);
+            let is_below = layer(&used).is_some_and(|other| other < own);
             if used != module && !is_below {
                 wrong.push(format!("{}: `{module}` names `{used}`", file.display()));
             }
@@ -161,8 +161,8 @@ fn files_are_short() {
     assert!(long.is_empty(), "over 500 lines: {long:#?}");
 }
 
-fn floor(module: &str) -> Option<usize> {
-    FLOORS.iter().position(|floor| floor.contains(&module))
+fn layer(module: &str) -> Option<usize> {
+    LAYERS.iter().position(|layer| layer.contains(&module))
 }
 
 /// Top module, file and text of every file of the library.

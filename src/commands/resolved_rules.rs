@@ -17,7 +17,7 @@ pub(super) struct ResolvedRules {
 }
 
 impl ResolvedRules {
-    /// Of the run's configuration and those of sub-trees.
+    /// Resolves the main configuration and those of subdirectories.
     pub(super) fn new(
         configuration: &Configuration,
         nested: &[Configuration],

@@ -190,7 +190,7 @@ pub enum Color {
     Never,
 }
 
-/// What `seaworthy render` prints.
+/// The options of `seaworthy render`.
 #[derive(Clone, Debug)]
 pub struct RenderOptions {
     /// A directory with a kustomization, or a file with Flux or Argo CD objects.

@@ -24,7 +24,7 @@ enum ProfileRules {
     Default,
     /// The default rules and all opt-in warnings and errors.
     Strict,
-    /// Those that name it under `profiles`.
+    /// The rules that list it under `profiles`.
     Named,
     /// The rules of a standard, by its key in `peers`.
     Standard(&'static str),

@@ -9,7 +9,7 @@ use crate::yaml::{Kind, Style};
 
 /// A value in both styles.
 pub(super) struct Fragment {
-    /// What follows the colon of a key at column 0, including comments.
+    /// The text after the colon of a key at column 0, including comments.
     block: String,
     /// The value inside brackets; `None` for text that needs its indentation.
     flow: Option<String>,

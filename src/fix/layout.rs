@@ -1,4 +1,4 @@
-//! Where the entries of a document start and end, and which style new text should follow.
+//! Finds the range of each entry in a document, and the style for new text.
 
 use crate::span::Span;
 use crate::yaml::{Kind, Node, Style};

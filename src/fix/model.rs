@@ -1,4 +1,4 @@
-//! What a change means, on plain values. The edited text must parse to the same.
+//! Applies changes to plain values. The edited text must parse to the same result.
 
 use serde_json::{Map, Value};
 

@@ -63,7 +63,7 @@ impl Fixer<'_> {
     ///
     /// # Errors
     ///
-    /// Those of `check`.
+    /// When `check` fails.
     pub fn fix<E>(
         &self,
         report: &Report,

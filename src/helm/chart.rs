@@ -46,7 +46,7 @@ impl Chart {
     }
 
     /// Like [`Chart::load`], but also finds dependencies at their `file://` path, and accepts a placeholder as the version.
-    /// Those that are still missing become gaps of the rendering.
+    /// Dependencies that are still missing become gaps of the rendering.
     ///
     /// # Errors
     /// As [`Chart::load`].
@@ -66,7 +66,7 @@ impl Chart {
         &self.root.version
     }
 
-    /// Where the name is written.
+    /// The location of the name.
     #[must_use]
     pub fn name_place(&self) -> FileSpan {
         self.files[self.root.metadata_file].at(self.root.metadata.span_at("name"))

@@ -1,4 +1,4 @@
-//! What all steps of one rendering share.
+//! The state that all steps of one rendering share.
 
 use std::cell::RefCell;
 use std::sync::Arc;

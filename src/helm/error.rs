@@ -11,9 +11,9 @@ pub(super) const OVER_LIMIT: &str = "rendering exceeds the limits for time and m
 pub struct Error {
     /// The step that failed.
     pub kind: ErrorKind,
-    /// What is wrong, without positions.
+    /// The problem, without positions.
     pub message: String,
-    /// What to edit. `None` if the cause is not in a file.
+    /// The location to edit; `None` if the cause is not in a file.
     pub place: Option<FileSpan>,
     /// Other locations with their labels: the value involved, and the chain of includes.
     pub related: Vec<(FileSpan, String)>,

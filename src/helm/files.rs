@@ -13,7 +13,7 @@ use crate::span::Span;
 const MAX_BYTES: usize = 100 << 20;
 /// Helm's limit for one file.
 const MAX_FILE_BYTES: usize = 5 << 20;
-/// What each file or directory counts at least, which limits their number to about 25,000.
+/// The minimum size that a file or directory counts as. It limits their number to about 25,000.
 const ENTRY_BYTES: usize = 4096;
 /// Upper limit for nested directories. A link can form a loop.
 const MAX_DEPTH: usize = 32;

@@ -121,7 +121,7 @@ pub struct Rendering {
 /// A call such as `randAlphaNum 16`, whose result changes with every rendering.
 #[derive(Clone, Debug)]
 pub struct RandomValue {
-    /// Where it is written.
+    /// The location of the call.
     pub call: FileSpan,
     /// The kind of the object that contains the result.
     pub kind: String,

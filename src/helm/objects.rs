@@ -6,7 +6,7 @@ use super::template::{Data, Entry, ListKind, MapKind, Role, Source, StructType, 
 use super::{Error, ErrorKind, HelmVersion};
 use crate::value::{Constraint, SemVer};
 
-/// What Helm 3.22 and 4.3 assume without a cluster: the version and the API groups of their Kubernetes client.
+/// The defaults of Helm 3.22 and 4.3 without a cluster: the version and the API groups of their Kubernetes client.
 const KUBE_VERSION: &str = "v1.37.0";
 const API_VERSIONS: &str = "v1 admissionregistration.k8s.io/v1 admissionregistration.k8s.io/v1alpha1 admissionregistration.k8s.io/v1beta1 \
     internal.apiserver.k8s.io/v1alpha1 apps/v1 apps/v1beta1 apps/v1beta2 authentication.k8s.io/v1 \

@@ -124,7 +124,7 @@ fn one_line(text: &str) -> String {
     visible::line(&text.replace(char::is_control, " ")).into_owned()
 }
 
-/// A string as YAML has it, in quotes unless it is plainly one.
+/// Formats a YAML string, with quotes unless it is a simple word.
 fn quoted(text: &str) -> String {
     let is_plain = |c: char| c.is_ascii_alphanumeric() || "._/-".contains(c);
     let begins_well = text.starts_with(|first: char| first.is_ascii_alphabetic());

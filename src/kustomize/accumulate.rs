@@ -17,7 +17,7 @@ pub(super) struct Layer<'a> {
     pub(super) parent: Option<&'a Layer<'a>>,
 }
 
-/// What a kustomization hands to the one that includes it.
+/// The result that a kustomization passes to its parent.
 #[derive(Default)]
 pub(super) struct Accumulation {
     pub(super) resources: Vec<Resource>,

@@ -67,7 +67,7 @@ impl<'f> Builder<'f> {
     ///
     /// # Errors
     ///
-    /// Where `kustomize build` fails.
+    /// When `kustomize build` would fail.
     pub fn build(
         &mut self,
         directory: &str,
@@ -184,7 +184,7 @@ impl<'f> Builder<'f> {
         source
     }
 
-    /// Where a value was written.
+    /// Returns the location of a value.
     #[must_use]
     pub fn location(&self, origin: OriginId) -> Location {
         let origin = self.output.origins.chain(origin).next();

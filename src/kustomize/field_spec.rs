@@ -23,7 +23,7 @@ pub(super) struct FieldSpec {
 #[derive(Default)]
 pub(super) struct Configuration(Vec<(String, FieldSpec)>);
 
-/// What a transformer does to one field.
+/// The action of a transformer on one field.
 pub(super) type Visitor<'v, 'f> = dyn FnMut(&mut Builder<'f>, &mut Value) -> Result + 'v;
 
 impl Gvk {

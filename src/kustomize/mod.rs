@@ -84,11 +84,11 @@ pub struct Build {
 /// Why a build failed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Error {
-    /// What to edit; `None` if the directory to build has no readable kustomization.
+    /// The location to edit; `None` if the directory to build has no readable kustomization.
     pub location: Option<Location>,
     /// One lower-case clause.
     pub message: String,
-    /// What to change, in the imperative.
+    /// The fix, in the imperative.
     pub help: Option<String>,
 }
 
@@ -97,11 +97,11 @@ pub struct Error {
 pub struct Note {
     /// The ID of the rule that reports it.
     pub rule: &'static str,
-    /// What to edit.
+    /// The location to edit.
     pub location: Location,
     /// One lower-case clause.
     pub message: String,
-    /// What to change, in the imperative.
+    /// The fix, in the imperative.
     pub help: Option<String>,
 }
 

@@ -18,7 +18,7 @@ pub(super) enum Dialect {
     Config,
 }
 
-/// Where a text that is parsed comes from.
+/// The source of a parsed text.
 enum Provenance<'a> {
     File(SourceId),
     /// A string in a file, with the offsets of its lines in the string and in the file.

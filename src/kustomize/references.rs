@@ -16,7 +16,7 @@ struct Index<'a> {
 struct Reference<'a> {
     index: &'a Index<'a>,
     referrer: &'a Resource,
-    /// What the object that is referred to must be, by the table and by a `roleRef`.
+    /// The identities that the referenced object must match: from the table, and from a `roleRef`.
     targets: [Id<'a>; 2],
     /// The namespaces of the service accounts in a RoleBinding.
     subject_namespaces: &'a [String],

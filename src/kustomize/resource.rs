@@ -23,7 +23,7 @@ pub(super) struct Resource {
     pub(super) trail: Vec<Rc<str>>,
 }
 
-/// What identifies an object.
+/// The identity of an object.
 #[derive(Clone, Copy, Default, PartialEq, Eq, Hash)]
 pub(super) struct Id<'a> {
     pub(super) group: &'a str,

@@ -1,4 +1,4 @@
-//! What kustomize knows about kinds. Its built-in schema is that of Kubernetes 1.21, so newer kinds count as custom resources.
+//! Kustomize's tables of kinds. Its built-in schema is that of Kubernetes 1.21, so newer kinds count as custom resources.
 
 use std::sync::LazyLock;
 

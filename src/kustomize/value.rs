@@ -10,7 +10,7 @@ use crate::yaml;
 pub struct Value {
     /// The content.
     pub data: Data,
-    /// Where it was written. Only valid for the [`Builder`](super::Builder) that it came from.
+    /// The origin of the value. Only valid for the [`Builder`](super::Builder) that it came from.
     pub origin: OriginId,
 }
 
@@ -30,7 +30,7 @@ pub enum Data {
 pub struct Entry {
     /// The key.
     pub key: Rc<str>,
-    /// Where the key was written.
+    /// The origin of the key.
     pub origin: OriginId,
     /// The value.
     pub value: Value,
@@ -328,7 +328,7 @@ impl Value {
             .chain(entries.iter_mut().map(|entry| &mut entry.value))
     }
 
-    /// What it is, for a message: "a list".
+    /// Describes the type for a message: "a list".
     pub(super) fn type_name(&self) -> &'static str {
         match &self.data {
             Data::List(_) => "a list",

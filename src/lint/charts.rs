@@ -19,7 +19,7 @@ use crate::yaml::Tree;
 pub(super) struct Charts {
     /// `None` if charts with this name disagree.
     known: FxHashMap<String, Option<Constraint>>,
-    /// Where to look for the chart whose output is on standard input.
+    /// The directory to search for the chart whose output is on standard input.
     directory: Option<PathBuf>,
 }
 

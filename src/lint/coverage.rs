@@ -120,7 +120,7 @@ pub(super) fn of_unread(linter: &Linter<'_>, discovery: &Discovery) -> SetResult
     }
 }
 
-/// What a file contains.
+/// The counts of a file's contents.
 #[derive(Clone, Debug, Default)]
 struct FileStats {
     documents: usize,
@@ -233,7 +233,7 @@ fn is_helmfile(path: &str, text: &str) -> bool {
     (is_file || names.next() == Some("helmfile.d")) && (has("releases:") || has("helmfiles:"))
 }
 
-/// What was not checked in a file that has objects.
+/// Describes the unchecked parts of a file that has objects.
 fn remarks(stats: &FileStats) -> String {
     let mut remarks = Vec::new();
     match stats.broken {

@@ -42,7 +42,7 @@ pub(super) enum GroupedBy {
     Unbuilt,
     /// Flux or Argo CD deploys them to one cluster.
     GitOps,
-    /// What is deployed to another cluster, together with the objects that deploy it. Only the rules about changes see it.
+    /// The objects for another cluster, together with the objects that deploy them. Only the rules about changes see them.
     RemoteChange,
     /// The configuration declares them as a cluster.
     Cluster,
@@ -292,7 +292,7 @@ impl FileSet {
             }
         };
         let dir = rendered.project.shown(root.directory());
-        // Where Flux puts its own manifests: <https://fluxcd.io/flux/installation/bootstrap/>.
+        // Flux puts its own manifests into this directory: <https://fluxcd.io/flux/installation/bootstrap/>.
         let name = dir
             .strip_suffix("/flux-system")
             .filter(|_| is_gitops)
@@ -310,7 +310,7 @@ impl FileSet {
         )
     }
 
-    /// What reports call the set.
+    /// The name of the set in reports.
     pub(super) fn title(&self, grouped_by: GroupedBy) -> Arc<str> {
         let name = &self.name;
         match grouped_by {

@@ -421,7 +421,7 @@ fn pointer(set: &ObjectSet<'_>, violation: &Violation) -> String {
     pointer
 }
 
-/// What the API server does with the object. A case that is milder than its rule is never refused.
+/// The API server's reaction to the object. A case that is milder than its rule is never refused.
 fn server(rule: &Rule, violation: &Violation) -> Option<ApiServerAction> {
     let mut cases = rule.file.cases.0.iter();
     let case = cases.find(|(name, _)| violation.case.as_deref() == Some(name));
@@ -484,7 +484,7 @@ pub(super) fn is_same(first: &Finding, later: &Finding) -> bool {
         && kind(first) == kind(later)
 }
 
-/// What findings are sorted by: path, place, id, and then everything that can still differ.
+/// The sort key of a finding: path, location, ID, and then all other fields that can differ.
 pub(super) fn order(finding: &Finding) -> impl Ord + '_ {
     let place = &finding.place;
     let object: Option<&ObjectName> = finding.object.as_deref();

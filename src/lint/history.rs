@@ -18,7 +18,7 @@ use crate::source::SourceKind;
 /// The group of the rules that report only if there is an earlier commit.
 pub(super) const RULE_GROUP: &str = "changes";
 
-/// What a run does about the earlier commit.
+/// The way in which a run uses the earlier commit.
 #[derive(Debug, Default)]
 pub(super) enum History {
     #[default]
@@ -105,7 +105,7 @@ impl History {
         }
     }
 
-    /// What changed in all sets, after they were visited.
+    /// Returns the changes of all sets. Call it after they were visited.
     pub(super) fn take_changes(&self) -> Option<Changes> {
         let Self::Comparing(past) = self else {
             return None;
@@ -232,7 +232,7 @@ impl BaseSets {
             });
             let likeness = |index: usize| {
                 let old = &self.sets[index];
-                // Of several moved overlays of one base, the one with the most similar name.
+                // If several overlays of one base moved, take the most similar name.
                 let same_end = old
                     .name
                     .bytes()

@@ -1,4 +1,4 @@
-//! Finds files that no kustomization uses any more: unlisted versions of objects that are built from other files.
+//! Finds files that kustomizations no longer use: unlisted versions of objects that are built from other files.
 
 use std::sync::Arc;
 

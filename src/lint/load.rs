@@ -138,7 +138,7 @@ pub(super) fn object_set<'t>(
     set
 }
 
-/// What is written in the files of these kinds, which the set itself has only in rendered form.
+/// The unrendered contents of the files of these kinds. The set itself has only their rendered form.
 pub(super) fn as_written<'t>(
     inputs: &'t [Input],
     trees: &'t [Tree],
@@ -264,7 +264,7 @@ struct Templates<'t> {
     tree: Option<&'t Tree>,
 }
 
-/// What Helm writes above each object: `# Source: shop/templates/web.yaml`.
+/// The comment that Helm writes above each object: `# Source: shop/templates/web.yaml`.
 pub(super) const SOURCE: &str = "# Source: ";
 
 impl<'t> Templates<'t> {

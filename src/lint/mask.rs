@@ -30,7 +30,7 @@ impl Masks {
     /// The masks of every text of a set.
     ///
     /// In a `Secret`, all values outside its metadata are masked, even under a misspelled field. So is the annotation in which `kubectl apply` keeps
-    /// a copy of them. Of a document that does not parse and says `kind: Secret`, everything.
+    /// a copy of them. An invalid document that contains `kind: Secret` is masked completely.
     pub(super) fn of(
         sets: [&ObjectSet<'_>; 2],
         inputs: &[Input],

@@ -108,7 +108,7 @@ fn drop_repeated(rendered: &mut Vec<Finding>, written: &[Finding]) {
     });
 }
 
-/// What is the same for one mistake, whatever an overlay or a release calls the object.
+/// The identity of a mistake, independent of the name that an overlay or release gives the object.
 fn cause(finding: &Finding) -> impl Ord + use<> {
     let mut message = finding.message.clone();
     if let Some(object) = &finding.object {

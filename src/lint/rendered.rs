@@ -37,7 +37,7 @@ pub(super) struct KnownFile {
 #[derive(Clone, Debug)]
 pub(super) struct Part {
     pub(super) unit: Unit,
-    /// What findings call it. It is unique in the run.
+    /// The name in findings. It is unique in the run.
     pub(super) name: Arc<str>,
     /// The file that asks for it, as reports show it.
     pub(super) file: Arc<str>,
@@ -313,7 +313,7 @@ impl<'p> Rendered<'p> {
         };
         let origins = rendering.output.files.iter().map(|path| {
             let file = self.file(path);
-            // A base that only samples use is still judged as what it is.
+            // A base keeps its own purpose, even if only samples use it.
             let own = file.filter(|file| {
                 file.purpose != FilePurpose::default() || self.consumed.get(&file.id) != Some(&true)
             });

@@ -136,7 +136,7 @@ pub(super) fn lint(
     outcome
 }
 
-/// Runs only the rules about changes. Of the cluster that deploys the parts, only its Flux and Argo CD objects are kept.
+/// Runs only the rules about changes. It keeps only the Flux and Argo CD objects of the deploying cluster.
 fn lint_remote_change(
     linter: &Linter<'_>,
     file_set: &FileSet,
@@ -204,7 +204,7 @@ fn violations(
     found
 }
 
-/// What `--explain-set` shows; `None` if no file of the set was checked.
+/// Describes the set for `--explain-set`; `None` if no file of the set was checked.
 fn describe(set: Arc<str>, why: String, entries: &[Entry]) -> Option<FileSetInfo> {
     let checked = entries
         .iter()

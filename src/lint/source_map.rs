@@ -396,7 +396,7 @@ impl MappedText<'_> {
         })
     }
 
-    /// Where the object or container was written whose `name` is at this span. Prefixes, helpers and values only name it.
+    /// Finds the definition of the object or container whose `name` is at this span. Prefixes, helpers and values only name it.
     fn named_item(&self, span: Span, links: &[Link]) -> Option<Link> {
         let before = self
             .output(Span {

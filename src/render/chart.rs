@@ -22,7 +22,7 @@ pub(super) struct Install {
     pub(super) build_metadata: Option<&'static str>,
     /// Whether `lookup` works when it is deployed.
     pub(super) has_cluster: bool,
-    /// What to blame if the chart has no better location.
+    /// The origin to report if the chart has no better location.
     origin: OriginId,
     inline: Vec<InlineValues>,
 }
@@ -31,7 +31,7 @@ pub(super) struct Install {
 #[derive(Default)]
 struct InlineValues {
     text: String,
-    /// Where each key and value begins in the text, and where it was written.
+    /// The offset of each key and value in the text, with its original location.
     starts: Vec<(usize, FileSpan)>,
     /// If the values were a string, that string as it is written in its file.
     written: Option<String>,

@@ -1,4 +1,4 @@
-//! What rendering a chart reveals, with or without a release: errors, unused values and random values.
+//! The findings from rendering a chart, with or without a release: errors, unused values and random values.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -15,7 +15,7 @@ pub const RENDER_FAILED: &str = "chart-render-failed";
 /// Upper limit for a message. Charts write whole paragraphs into `fail`.
 const MAX_MESSAGE: usize = 90;
 
-/// What the checks need to know about a rendered chart.
+/// The facts about a rendered chart that the checks need.
 #[derive(Clone, Debug, Default)]
 pub struct ChartInfo {
     /// The paths of the charts that a release installs.

@@ -39,7 +39,7 @@ pub(super) struct Inputs {
     pub(super) sources: Vec<Resource>,
     /// The ConfigMaps and Secrets that it reads.
     pub(super) data: Vec<Resource>,
-    /// Those of its repositories that are in the project.
+    /// The repositories that it uses and that are in the project.
     pub(super) checkouts: BTreeMap<String, Checkout>,
     /// Whether a parent that was not rendered might patch it.
     pub(super) is_detached: bool,

@@ -56,7 +56,7 @@ pub struct Rendering {
     pub output: RenderedText,
     /// The directory that was rendered; `None` for a chart from elsewhere and for an ApplicationSet.
     pub directory: Option<String>,
-    /// Where the rendering is asked for: the name of the Flux or Argo CD object, or the start of the kustomization.
+    /// The location that requests the rendering: the name of the Flux or Argo CD object, or the start of the kustomization.
     pub anchor: Option<Location>,
     /// Why the real tool refuses it. There are no objects then.
     pub error: Option<Diagnostic>,
@@ -85,11 +85,11 @@ pub struct Rendering {
 pub struct Diagnostic {
     /// The ID of the rule that reports it, or `id/case`.
     pub rule: &'static str,
-    /// What to edit.
+    /// The location to edit.
     pub location: Location,
     /// One lower-case clause.
     pub message: String,
-    /// What to change, in the imperative.
+    /// The fix, in the imperative.
     pub help: Option<String>,
     /// Other locations, each with a label.
     pub related: Vec<(Location, String)>,

@@ -16,7 +16,7 @@ const ENOUGH_PATHS: usize = 2;
 /// The source that `flux bootstrap` creates for the repository that it writes to.
 const BOOTSTRAP_SOURCE: &str = "GitRepository flux-system";
 
-/// What is known about the repositories that objects refer to.
+/// The repositories that objects refer to.
 #[derive(Clone, Debug, Default)]
 pub struct Repositories {
     /// Directories by normalized URL.
@@ -31,7 +31,7 @@ pub struct Repositories {
     sources: std::sync::Arc<Resources>,
 }
 
-/// Where the files of a repository are.
+/// The location of a repository's files.
 #[derive(Clone, Debug, Hash)]
 pub(super) struct Checkout {
     pub(super) root: String,

@@ -14,7 +14,7 @@ use crate::yaml::{Node, Tree};
 pub struct Candidate {
     /// Its path in the project.
     pub path: Arc<str>,
-    /// What it starts if nothing else uses it; `None` for patches, values and the like.
+    /// The rendering that it starts if nothing else uses it; `None` for files such as patches and values.
     pub start: Option<Start>,
     /// Its objects, if it has any of Flux or Argo CD.
     pub resources: Vec<Resource>,
@@ -52,7 +52,7 @@ impl Root {
     }
 }
 
-/// What a kustomization file lists: manifests, and the files of other kustomizations.
+/// The entries of a kustomization: manifests, and the files of other kustomizations.
 #[derive(Default)]
 struct Listing {
     files: Vec<Arc<str>>,
@@ -153,7 +153,7 @@ impl Renderer<'_> {
             }
             roots.push(root);
         }
-        // Of roots that deploy each other, the first one stays.
+        // If roots deploy each other, the first one stays a root.
         let mut is_root = vec![true; roots.len()];
         for (index, root) in roots.iter().enumerate().rev() {
             let is_consumed = |file| {

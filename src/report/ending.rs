@@ -142,7 +142,7 @@ fn write_summary(
     }
 }
 
-/// Where and why a finding is suppressed.
+/// Describes the location and reason of a suppression.
 pub(super) fn suppression_note(suppression: &Suppression) -> String {
     let ResolvedLocation { path, start, .. } = &suppression.place;
     let line = start.line;

@@ -24,7 +24,7 @@ pub(super) struct CollapsedFindings {
     pub(super) files: usize,
 }
 
-/// What similar findings share: rule and case, severity, and the message without the names in it.
+/// The key of similar findings: rule and case, severity, and the message without its names.
 type Cause = (String, Severity, String);
 
 /// Keeps the first few similar findings, followed by the number of the others.

@@ -80,7 +80,7 @@ struct FindingRow<'a> {
     help: Option<&'a str>,
     /// The rule's page.
     url: Option<&'a str>,
-    /// Where to point at.
+    /// The primary location.
     #[serde(flatten)]
     at: At<'a>,
     /// JSON pointer (RFC 6901) of the field inside the object.
@@ -121,7 +121,7 @@ struct LabelRow<'a> {
 
 #[derive(Serialize)]
 struct FixRow<'a> {
-    /// What it does.
+    /// A description, in the imperative.
     title: &'a str,
     /// `safe` or `unsafe`: whether it may be applied unseen.
     applicability: Applicability,
@@ -162,7 +162,7 @@ struct CoverageRow<'a> {
 #[derive(Serialize)]
 struct SkippedRow<'a> {
     path: &'a str,
-    /// `checked` when only a part was left out, `nothing` when nothing is in it for us, `not-understood`.
+    /// `linted` if only a part was skipped, `nothing` if it has no objects, or `not-understood`.
     outcome: &'static str,
     /// In words.
     reason: &'a str,

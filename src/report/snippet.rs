@@ -19,7 +19,7 @@ pub(super) struct Snippet {
     pub(super) line: u32,
     /// The lines, each ended by a line feed.
     pub(super) text: String,
-    /// What is marked, each inside one line.
+    /// The marked ranges, each inside one line.
     pub(super) marks: Vec<Mark>,
 }
 

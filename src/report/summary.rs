@@ -28,7 +28,7 @@ pub(super) struct NotShown {
     pub(super) suppressed: usize,
     /// With low confidence.
     pub(super) possible: usize,
-    /// Of severity `info`.
+    /// The findings with severity `info`.
     pub(super) info: usize,
 }
 

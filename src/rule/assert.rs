@@ -28,7 +28,7 @@ pub(super) struct Assertions {
 pub(super) struct Assertion {
     /// The index of its case; `None` for the rule's own.
     case: Option<usize>,
-    /// Where the case applies.
+    /// The conditions of the case.
     scope: Option<Scope>,
     /// The schema, with parameters substituted; `true` for an expression.
     pub(super) schema: Value,

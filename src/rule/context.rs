@@ -1,4 +1,4 @@
-//! What a coded rule is given: the target that it checks, and a way to report.
+//! The contexts of coded rules. Each has the target to check, and methods to report.
 //!
 //! The `target` in a rule's file decides which context its function gets. Each context dereferences to the wider one, so a
 //! container rule can use `context.pod`, `context.object` and `context.graph()`:

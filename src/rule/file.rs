@@ -33,7 +33,7 @@ pub struct RuleFile {
     /// The explanation, in Markdown: why it matters, when it does not, and how to fix it.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub docs: String,
-    /// Where to read more.
+    /// Links to further reading.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub links: Vec<String>,
     /// The IDs of equivalent checks, by linter.
@@ -295,7 +295,7 @@ pub struct Case {
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct DeclaredFix {
-    /// What the fix does, as an imperative in lower case.
+    /// A description of the fix, as an imperative in lower case.
     pub title: String,
     /// Whether `--fix` applies it. Otherwise it needs `--unsafe-fixes`.
     #[serde(default)]

@@ -26,7 +26,7 @@ pub struct Site<'t> {
     pub source: SourceId,
     /// The index of the object in its set.
     pub object: Option<usize>,
-    /// What to mark.
+    /// The node to mark.
     pub mark: Anchor<'static, 't>,
 }
 
@@ -38,7 +38,7 @@ pub struct Frame<'s> {
     pub(super) source: SourceId,
 }
 
-/// Where a place is written.
+/// A place with its location in a file.
 #[derive(Debug)]
 pub struct ResolvedPlace {
     pub(super) location: Location,
@@ -77,7 +77,7 @@ pub fn label_at_name(set: &ObjectSet, index: usize, message: impl Into<String>) 
     label_in(set, index, set.graph().name_of(index).node, message)
 }
 
-/// Where an anchor of an object is written. The values of a Helm release can come from another file.
+/// Returns the location of an anchor in an object. The values of a Helm release can come from another file.
 #[must_use]
 pub fn origin_in(object: &Object, anchor: Anchor) -> Origin {
     object.origin(anchor.node(), anchor.span())

@@ -11,7 +11,7 @@ pub struct RuleError {
     pub message: String,
     /// How to fix it.
     pub help: Option<String>,
-    /// Where in its file.
+    /// The location in the rule's file.
     pub at: At,
 }
 

@@ -1,4 +1,4 @@
-//! Where a rule or a case of it applies.
+//! The conditions under which a rule or case applies.
 
 use super::kinds::Kinds;
 use super::matcher::SchemaMatcher;

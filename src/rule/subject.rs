@@ -150,7 +150,7 @@ fn in_workload<'s, 't>(
 }
 
 impl<'s, 't> Subject<'s, 't> {
-    /// What kind of target it is.
+    /// The kind of target.
     #[must_use]
     pub fn target(&self) -> Target {
         self.target

@@ -215,7 +215,7 @@ impl CustomKinds {
         faults
     }
 
-    /// Returns the transition rules that an update fails. Of several CRDs, the one that refuses least is used.
+    /// Returns the transition rules that an update fails. With several CRDs, the most permissive one applies.
     #[must_use]
     pub fn failed_transitions<'t>(
         &self,

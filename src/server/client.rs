@@ -1,4 +1,4 @@
-//! What the editor can do, what the user has set, and how the editor counts columns.
+//! The editor's capabilities, settings and unit of columns.
 
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
@@ -32,7 +32,7 @@ pub(super) struct Settings {
     pub(super) yaml_language_server: Overlap,
 }
 
-/// What yaml-language-server already reports in open files.
+/// The problems that yaml-language-server already reports in open files.
 #[derive(Clone, Copy, Default, PartialEq, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub(super) enum Overlap {

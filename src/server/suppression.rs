@@ -1,4 +1,4 @@
-//! Where a suppression comment can go without changing what a file means.
+//! Finds a line for a suppression comment that does not change the meaning of the file.
 
 use std::path::Path;
 

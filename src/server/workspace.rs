@@ -55,7 +55,7 @@ pub(super) struct Project {
     files: BTreeMap<PathBuf, FileResult>,
 }
 
-/// What the last check found in one file.
+/// The result of the last check for one file.
 #[derive(Default)]
 pub(super) struct FileResult {
     /// Indexes into the report.

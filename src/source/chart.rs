@@ -14,13 +14,13 @@ pub(super) struct Charts {
     files: Files,
     /// Whether a directory is a chart.
     known: HashMap<PathBuf, bool>,
-    /// What part of a chart a directory is.
+    /// The role of each directory in a chart.
     parts: HashMap<Arc<Path>, Option<Part>>,
     /// The charts to render. A subchart is rendered with its parent.
     pub(super) found: BTreeSet<PathBuf>,
 }
 
-/// What part of a chart a directory is; the chart is the one that Helm renders, with those under its `charts/`.
+/// The role of a directory in a chart. The chart includes the subcharts under its `charts/`.
 #[derive(Clone, Debug)]
 enum Part {
     /// `templates/` or a directory below: Helm renders every file.

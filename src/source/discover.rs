@@ -122,7 +122,7 @@ pub fn discover_snapshot(
     context.around(projects, &there, None)
 }
 
-/// Where and how to search.
+/// The settings of a search.
 struct SearchContext<'a> {
     files: Files,
     /// If set, only the files that Git tracks are found.

@@ -26,7 +26,7 @@ pub struct Excludes {
 pub struct ExcludeError {
     /// As the user wrote it.
     pub pattern: String,
-    /// What is wrong with it.
+    /// The reason why it is invalid.
     pub cause: String,
 }
 

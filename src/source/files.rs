@@ -13,7 +13,7 @@ use super::{
     read::{MAX_BYTES, MAX_SMALL, ReadError, file_bytes, read_small, too_large},
 };
 
-/// Where the files of a run are.
+/// The storage that a run reads its files from.
 #[derive(Clone, Debug)]
 pub(super) enum Files {
     /// On disk, except for unsaved texts.

@@ -21,7 +21,7 @@ use gix::{
 pub struct GitError {
     /// One line, lower case, names in backticks.
     pub message: String,
-    /// What the user can do.
+    /// The fix to suggest.
     pub help: String,
 }
 

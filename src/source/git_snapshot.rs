@@ -50,7 +50,7 @@ pub(super) enum Entry {
     Link(usize, Id),
 }
 
-/// Where a path leads, links followed.
+/// The target of a path, with links resolved.
 pub(super) enum Target<'p> {
     /// To an entry of the commit.
     Tracked(PathBuf, &'p Entry),
@@ -134,7 +134,7 @@ impl GitSnapshot {
         }
     }
 
-    /// Where a path leads.
+    /// Resolves a path.
     ///
     /// # Errors
     /// If the path does not exist, or links form a loop.

@@ -27,7 +27,7 @@ pub struct Globs {
 pub struct GlobError {
     /// As the user wrote it.
     pub pattern: String,
-    /// What is wrong with it.
+    /// The reason why it is invalid.
     pub cause: String,
 }
 

@@ -25,7 +25,7 @@ pub(super) struct Kustomizations {
     directories: HashSet<PathBuf>,
 }
 
-/// What a kustomization uses a file for. If it has several roles, the last one here applies.
+/// The role of a file in a kustomization. If it has several roles, the last one here applies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Role {
     /// The content of a ConfigMap or Secret.

@@ -13,10 +13,10 @@ const UNITS: usize = 100;
 
 const BASE: u64 = 37;
 
-/// What a unit counts for when it leaves the window.
+/// The weight of a unit when it leaves the window.
 const OLDEST: u64 = BASE.wrapping_pow(UNITS as u32);
 
-/// What comes after the last unit of a file.
+/// The marker after the last unit of a file.
 const END: u16 = u16::MAX;
 
 /// The hash of one line.

@@ -111,7 +111,7 @@ pub struct Source {
     medium: Medium,
 }
 
-/// Where the bytes of a source come from.
+/// The storage of a source's bytes.
 #[derive(Clone, Debug)]
 enum Medium {
     Disk(Buffers, PathBuf),

@@ -194,12 +194,12 @@ impl FilePurpose {
             || directory.ends_with(".template")
             || has(&SAMPLES) && !is_app
             || ["examples", "samples"].into_iter().any(is_samples);
-        // Where programs in Go keep their code, and the templates that they fill in.
+        // Go programs keep their code and their templates here.
         let is_code = directory == "pkg";
         self.is_template |= is_hidden || is_code || has(&TEMPLATES);
     }
 
-    /// Lowers a severity. What breaks a sample stays an error; what only matters in production becomes `info`.
+    /// Lowers a severity. An error that breaks a sample stays an error. A finding that matters only in production becomes `info`.
     #[must_use]
     pub fn severity(self, severity: Severity, concern: ProblemKind) -> Severity {
         let is_mild_trial = match concern {

@@ -26,15 +26,15 @@ pub(super) const MAX_SMALL: u64 = 4 << 20;
 pub struct ReadError {
     /// One line, lower case, a sentence about the file that does not name it: `is a named pipe, not a regular file`.
     pub message: String,
-    /// What the user can do.
+    /// The fix to suggest.
     pub help: Option<String>,
-    /// Whose fault it is.
+    /// The kind of cause.
     pub fault: Fault,
     /// The first invalid bytes, if they are known.
     pub spot: Option<Box<InvalidBytes>>,
 }
 
-/// Whose fault it is that a source cannot be read.
+/// The kind of cause of a read error.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Fault {
     /// It is not a text file.
@@ -207,7 +207,7 @@ pub(super) fn too_large(size: Option<u64>) -> ReadError {
     ReadError::input(message).help("split it, or exclude it with `--exclude`")
 }
 
-/// What the operating system says, as part of a sentence: lower case, without the number.
+/// The operating system's message as part of a sentence: lower case, without the number.
 pub(super) struct OsText<'a>(pub(super) &'a io::Error);
 
 impl fmt::Display for OsText<'_> {

@@ -63,7 +63,7 @@ impl Span {
         self.start == self.end
     }
 
-    /// Whether `other` lies inside.
+    /// Whether `other` is inside this span.
     #[must_use]
     pub const fn contains(self, other: Self) -> bool {
         self.start <= other.start && other.end <= self.end

@@ -1,4 +1,4 @@
-//! Where each range of a rendered text was written: the template, values file, patch or base that the user can edit.
+//! The origin of each range of a rendered text: the template, values file, patch or base that the user can edit.
 
 use std::iter;
 use std::sync::Arc;
@@ -9,7 +9,7 @@ use super::{Location, SourceId, Span};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct OriginId(u32);
 
-/// What wrote a range of rendered text.
+/// The kind of source of a range of rendered text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum OriginRole {
     /// A manifest that was taken over as it is.
@@ -28,14 +28,14 @@ pub enum OriginRole {
     Generator,
 }
 
-/// Where a piece of rendered text was written.
+/// The source of a piece of rendered text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Origin {
     /// The characters to edit; its source is an index into [`RenderedText::files`].
     pub location: Location,
     /// The kind of source text at that location.
     pub role: OriginRole,
-    /// What this one replaced or came through: the field in the base under a patch, the template action that printed a value.
+    /// The earlier origin: the field in the base under a patch, or the template action that printed a value.
     pub previous: Option<OriginId>,
 }
 
@@ -57,7 +57,7 @@ pub struct RenderedText {
     pub files: Vec<Arc<str>>,
     /// The origin of each part of the text.
     pub origins: Origins,
-    /// What could not be rendered.
+    /// The inputs that could not be rendered.
     pub gaps: Vec<Gap>,
 }
 
@@ -105,7 +105,7 @@ impl RenderedText {
         SourceId(index as u32)
     }
 
-    /// Where the start of a span was written before anything changed or included it: in the base, or in the outermost template.
+    /// The earliest origin of the start of a span: in the base, or in the outermost template.
     #[must_use]
     pub fn first_written(&self, span: Span) -> Option<Location> {
         let (_, id) = self.origins.within(span).next()?;

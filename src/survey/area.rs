@@ -11,7 +11,7 @@ pub enum Area {
     Monitoring,
     /// Backups and their destinations.
     Backup,
-    /// Where images come from.
+    /// The sources of images.
     Registry,
     /// CI, Git servers and GitOps controllers.
     Delivery,

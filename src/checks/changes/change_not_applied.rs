@@ -21,7 +21,7 @@ pub(crate) fn check(context: &SetContext) -> Option<()> {
                 .report((update.index, first.node), message)
                 .case("ignored");
         }
-        // What it deploys might not be rendered, so a change of its inputs counts.
+        // Its objects might not be rendered, so a change of its inputs counts.
         if ["spec.values", "spec.chart", "spec.source", "spec.path"]
             .iter()
             .any(|path| update.difference(path).is_some())

@@ -1,4 +1,4 @@
-//! What a change does to a running cluster. These rules only report with `--since` or `--diff-base`.
+//! The effects of a change on a running cluster. These rules only report with `--since` or `--diff-base`.
 
 pub(super) mod change_not_applied;
 pub(super) mod config_not_reloaded;

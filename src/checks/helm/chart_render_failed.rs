@@ -1,4 +1,4 @@
-//! What Helm refuses to render.
+//! Charts that Helm refuses to render.
 
 use crate::rule::SetContext;
 

@@ -20,7 +20,7 @@ pub(crate) struct Alerting<'t> {
     pub(crate) receivers: Vec<Receiver<'t>>,
 }
 
-/// Where a configuration comes from.
+/// The source of a configuration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Origin {
     /// A file of Alertmanager.

@@ -147,7 +147,7 @@ impl Heap {
         Data::List(self.bump.alloc(List { kind, items }))
     }
 
-    /// A map. Of entries with the same key, the last one is kept.
+    /// Creates a map. If a key repeats, the last entry is kept.
     pub(crate) fn map<'a>(
         &'a self,
         kind: MapKind,

@@ -58,7 +58,7 @@ pub(crate) struct Pipeline {
 pub(crate) struct Operand {
     pub span: Span,
     pub base: Base,
-    /// Where the base ends and the fields begin.
+    /// The offset between the base and the fields.
     pub base_end: u32,
 }
 

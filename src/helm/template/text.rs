@@ -8,7 +8,7 @@ use crate::span::Span;
 /// Upper limit for one string and its segments, in bytes.
 pub(super) const MAX_TEXT: usize = 32 << 20;
 
-/// What produced a value. When several values are combined, the result takes the greatest role.
+/// The kind of source of a value. When several values are combined, the result takes the greatest role.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Role {
     /// Not written in any file: the release name, the punctuation of `toYaml`.
@@ -24,7 +24,7 @@ pub(crate) enum Role {
     Gap,
 }
 
-/// Where a value was written.
+/// The location of a value in a file.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Source {
     /// An index into the files of the rendering.

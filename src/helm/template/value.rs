@@ -130,7 +130,7 @@ impl<'a> Map<'a> {
             .try_fold(Value::from(self), |value, key| value.as_map()?.get(key))
     }
 
-    /// What Go returns for a missing key.
+    /// The value that Go returns for a missing key.
     pub(super) fn zero(&self) -> Value<'a> {
         match self.kind.get() {
             MapKind::Strings | MapKind::Nil => self.heap.string(""),

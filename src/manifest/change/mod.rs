@@ -1,4 +1,4 @@
-//! What a change does to the cluster: a set compared with the same set in an earlier commit.
+//! Compares a set with the same set in an earlier commit, to find the effects on the cluster.
 
 mod deployer;
 mod summary;
@@ -70,7 +70,7 @@ impl<'t> ObjectSet<'t> {
             .get_or_init(|| Box::new(Comparison::new(previous, self)));
     }
 
-    /// What changed; `None` without `--since` or `--diff-base`, and if the texts of the set are unchanged.
+    /// The change to the set; `None` without `--since` or `--diff-base`, or if its texts are unchanged.
     #[must_use]
     pub fn change(&self) -> Option<Change<'_, 't>> {
         let comparison = self.comparison.get()?;
@@ -138,7 +138,7 @@ impl<'t> Comparison<'t> {
     }
 }
 
-/// What makes two objects the same one in a cluster: group, kind, namespace and name.
+/// The identity of an object in a cluster: group, kind, namespace and name.
 #[must_use]
 pub fn identity<'o>(object: &'o Object<'_>) -> [&'o str; 4] {
     let namespace = object

@@ -33,7 +33,7 @@ pub(super) enum Layer<'t> {
 pub(super) struct Setting<'t> {
     path: Cow<'t, str>,
     source: SourceId,
-    /// Where it is set.
+    /// The node that sets it.
     node: Node<'t>,
     /// The value, if known.
     text: Option<Cow<'t, str>>,

@@ -47,7 +47,7 @@ impl Lines {
         Some((*written)? + byte - own)
     }
 
-    /// Where each line begins in the file.
+    /// The offset of each line in the file.
     pub(super) fn starts(&self) -> impl Iterator<Item = Option<u32>> {
         self.starts.iter().map(|(_, written)| *written)
     }

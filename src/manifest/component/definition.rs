@@ -208,7 +208,7 @@ const KTHREES: Places = &[
     ("/kubeSchedulerArgs", Scheduler, Arguments),
 ];
 
-/// Where kinds of Cluster API hold the configuration of kubeadm.
+/// The fields of Cluster API kinds that contain a kubeadm configuration.
 const KUBEADM_SPECS: &[(&str, &str, &str)] = &[
     (
         "controlplane.cluster.x-k8s.io",

@@ -88,7 +88,7 @@ const PASSIVE_GROUPS: &[&str] = &[
 
 /// The namespace in which the object's controller creates objects with unknown names. The inner `None` is any namespace.
 pub(super) fn open_namespace<'t>(object: &Object<'t>) -> Option<Option<Cow<'t, str>>> {
-    // What a directory deploys is either in the set or a gap of it.
+    // The objects of a directory are either in the set or recorded as a gap.
     let deploys_directory =
         || object.is("argoproj.io", "Application") && chart_name(object).is_none();
     if !may_make_anything(object) || PASSIVE_GROUPS.contains(&object.group()) || deploys_directory()

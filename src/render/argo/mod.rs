@@ -1,4 +1,4 @@
-//! What Argo CD 3.5 applies for an Application: <https://argo-cd.readthedocs.io/en/stable/user-guide/application-specification/>.
+//! Renders an Application as Argo CD 3.5 does: <https://argo-cd.readthedocs.io/en/stable/user-guide/application-specification/>.
 
 mod application_set;
 mod generators;
@@ -60,7 +60,7 @@ pub(super) fn application(job: &mut Job<'_>, metadata: &Value, spec: &Value) -> 
             app.track(object, method);
         }
     }
-    // Of two objects with one identity, Argo CD applies the last. A check reports the pair if one source has both.
+    // If two objects have one identity, Argo CD applies the last. A check reports the pair if one source has both.
     if job.settings.is_exact || app.sources.len() > 1 {
         let mut seen = BTreeSet::new();
         objects.reverse();

@@ -13,7 +13,7 @@ const OPERATORS: [&str; 18] = [
     "%",
 ];
 
-/// What is known about a variable.
+/// The state of a variable.
 pub(super) enum Variable<'v> {
     Set(&'v str),
     Unset,

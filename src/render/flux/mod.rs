@@ -1,4 +1,4 @@
-//! What kustomize-controller 1.9 and helm-controller 1.6 apply: <https://fluxcd.io/flux/components/kustomize/kustomizations/>.
+//! Renders as kustomize-controller 1.9 and helm-controller 1.6 do: <https://fluxcd.io/flux/components/kustomize/kustomizations/>.
 
 mod artifact;
 mod envsubst;

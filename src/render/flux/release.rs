@@ -1,4 +1,4 @@
-//! What helm-controller installs: <https://fluxcd.io/flux/components/helm/helmreleases/>.
+//! Renders a HelmRelease as helm-controller does: <https://fluxcd.io/flux/components/helm/helmreleases/>.
 
 use sha2::{Digest, Sha256};
 

@@ -20,7 +20,7 @@ use crate::finding::{Entry, Finding, Outcome, Report};
 const SCHEMA: &str =
     "https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json";
 
-/// What GitHub takes of one run:
+/// GitHub's limit for the results of one run:
 /// <https://docs.github.com/en/code-security/reference/code-scanning/sarif-files/sarif-support-for-code-scanning>.
 const MAX_RESULTS: usize = 25_000;
 

@@ -22,7 +22,7 @@ pub struct Refusal<'t> {
     pub field: String,
     /// The first change in that field; see [`Difference::node`].
     pub node: Node<'t>,
-    /// What is wrong.
+    /// The reason for the refusal.
     pub reason: Reason,
 }
 

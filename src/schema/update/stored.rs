@@ -15,7 +15,7 @@ const MAX_VALUES: usize = 500_000;
 /// A value without defaults and zero values, with quantities and base64 decoded.
 #[derive(Clone, Debug)]
 pub struct Stored<'t> {
-    /// Where it is written.
+    /// The node in the manifest.
     pub node: Node<'t>,
     pub(super) content: Content<'t>,
 }

@@ -1,4 +1,4 @@
-//! Where images come from.
+//! Answers the questions about image registries.
 
 use rustc_hash::FxHashMap;
 

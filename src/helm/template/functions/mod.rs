@@ -144,7 +144,7 @@ impl Function {
     }
 }
 
-/// What functions remember between calls.
+/// The state that functions keep between calls.
 #[derive(Default)]
 pub(crate) struct Effects {
     /// Whether `lookup` was called.
@@ -161,7 +161,7 @@ pub(super) struct Call<'c, 'a> {
     pub heap: &'a Heap,
     pub effects: &'c Effects,
     pub args: &'c [Value<'a>],
-    /// Where the call is written.
+    /// The location of the call.
     pub site: Source,
 }
 

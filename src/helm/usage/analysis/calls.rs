@@ -1,4 +1,4 @@
-//! What fields and functions do with the keys that they are given.
+//! Follows the keys of values through field accesses and function calls.
 
 use super::{ANY, Analysis, Base, Dict, MAX_STEPS, MAX_TERMS, Operand, ROOT, Scope, Term, Terms};
 
