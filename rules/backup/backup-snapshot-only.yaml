@@ -1,4 +1,4 @@
-summary: Only backups are snapshots in the same storage
+summary: Backups are only snapshots in the same storage
 severity: warning
 default: on
 since: 0.1.0

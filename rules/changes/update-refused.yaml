@@ -6,8 +6,7 @@ docs: |
   Some fields cannot change once an object exists, such as a selector, a `roleRef` or the template of a Job. After the
   change is merged, every deployment fails until the object is deleted.
 
-  Revert the change, give the object a new name, or delete it before you deploy. The help of each finding says what
-  that costs. Custom resources are checked with the `oldSelf` rules of their CRD, if it is in the project or in a
+  Revert the change, give the object a new name, or delete it before you deploy. The help of each finding describes the impact. Custom resources are checked with the `oldSelf` rules of their CRD, if it is in the project or in a
   `--schema-location`.
 
   Objects that are deleted first are not reported: hooks, and objects that Flux or Argo CD updates by force. If your

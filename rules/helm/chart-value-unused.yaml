@@ -1,4 +1,4 @@
-summary: Key in the values of a chart has no effect
+summary: Chart value has no effect
 severity: warning
 default: on
 since: 0.1.0

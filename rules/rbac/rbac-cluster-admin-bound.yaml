@@ -32,7 +32,7 @@ help: |
   roleRef:
     apiGroup: rbac.authorization.k8s.io
     kind: ClusterRole
-    name: <a role of its own>
+    name: <dedicated role>
 params:
   roles: [cluster-admin]
 silences: [rbac-default-service-account-bound, rbac-anonymous-bound]

@@ -53,7 +53,7 @@ cases:
     default: on
     when:
       self: { required: [resources], properties: { resources: { contains: { const: '*' } } } }
-    message: '{kind} `{object}` can read all resources, which includes every Secret'
+    message: '{kind} `{object}` can read all resources, including Secrets'
     help: list the resources that are needed
   namespace:
     severity: info
@@ -116,7 +116,7 @@ examples:
       rules:
         - apiGroups: [""]
           resources: ['*']
-          #           ^^^ Role `app` can read all resources, which includes every Secret
+          #           ^^^ Role `app` can read all resources, including Secrets
           verbs: [get]
         - apiGroups: [""]
           resources: [secrets]

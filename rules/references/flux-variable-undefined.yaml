@@ -1,4 +1,4 @@
-summary: Flux replaces an undefined variable with nothing
+summary: Flux variable is undefined
 severity: warning
 concern: function
 default: on

@@ -9,10 +9,9 @@ docs: |
   ```yaml
   rules:
     resource-quantity-out-of-range:
-      params:
-        min: { memory: 16Mi }
-        max: { cpu: "8", memory: 32Gi }
-        max-ratio: { cpu: 10 }
+      min: { memory: 16Mi }
+      max: { cpu: "8", memory: 32Gi }
+      max-ratio: { cpu: 10 }
   ```
 
   Resources without a bound, and resources that a container does not set, are skipped.

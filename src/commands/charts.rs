@@ -54,7 +54,7 @@ pub fn charts(options: &Options) -> Result<u8, Error> {
         {
             (Some(pull), Some(build)) => (format!("Dependencies; or run: {build}"), pull),
             (None, Some(build)) if is_alias => (
-                "Dependencies from repositories that `helm repo add` has named".to_owned(),
+                "Dependencies that use an alias from `helm repo add`".to_owned(),
                 build,
             ),
             _ => {

@@ -22,7 +22,7 @@ pub fn server() -> Result<u8, Error> {
         new_check,
     );
     let is_shut_down =
-        served.map_err(|error| fail(format_args!("cannot talk to the editor: {error}")))?;
+        served.map_err(|error| fail(format_args!("cannot communicate with the editor: {error}")))?;
     Ok(if is_shut_down { CLEAN } else { FOUND })
 }
 

@@ -194,17 +194,17 @@ fn outcome_of(kind: SourceKind, stats: &FileStats, text: &str) -> (Outcome, Stri
         ) => {
             let reason = match templates == broken {
                 true => "template: render it first, then check the output",
-                false => "it does not parse",
+                false => "syntax error",
             };
             (Outcome::NotUnderstood, reason.to_owned())
         }
         (SourceKind::Origin, _) => (Outcome::Linted, remarks(stats)),
-        (SourceKind::Consumed, _) => nothing("checked as part of what is built from it"),
-        (SourceKind::Chart, _) => nothing("the description of a chart"),
-        (SourceKind::Values, _) => nothing("values of a chart"),
-        (SourceKind::Kustomization, _) => nothing("a kustomization"),
-        (SourceKind::Configuration, _) => nothing("the configuration of seaworthy"),
-        (SourceKind::Patch, _) => nothing("a patch: checked with the objects that it changes"),
+        (SourceKind::Consumed, _) => nothing("input of a build, checked through its output"),
+        (SourceKind::Chart, _) => nothing("chart metadata"),
+        (SourceKind::Values, _) => nothing("chart values"),
+        (SourceKind::Kustomization, _) => nothing("kustomization"),
+        (SourceKind::Configuration, _) => nothing("seaworthy configuration"),
+        (SourceKind::Patch, _) => nothing("patch, checked with the objects that it changes"),
         (SourceKind::Manifest, FileStats { objects: 1.., .. }) => (Outcome::Linted, remarks(stats)),
         (SourceKind::Manifest, FileStats { settings: 1.., .. }) => (
             Outcome::Linted,
@@ -216,7 +216,7 @@ fn outcome_of(kind: SourceKind, stats: &FileStats, text: &str) -> (Outcome, Stri
         (SourceKind::Manifest, FileStats { documents: 0, .. }) if text.trim().is_empty() => {
             nothing("empty")
         }
-        (SourceKind::Manifest, FileStats { documents: 0, .. }) => nothing("nothing but comments"),
+        (SourceKind::Manifest, FileStats { documents: 0, .. }) => nothing("only comments"),
         (SourceKind::Manifest, _) => {
             nothing("no Kubernetes object: `apiVersion` and `kind` are missing")
         }
@@ -238,8 +238,8 @@ fn remarks(stats: &FileStats) -> String {
     let mut remarks = Vec::new();
     match stats.broken {
         0 => {}
-        1 => remarks.push("1 document does not parse".to_owned()),
-        broken => remarks.push(format!("{broken} documents do not parse")),
+        1 => remarks.push("1 document has a syntax error".to_owned()),
+        broken => remarks.push(format!("{broken} documents have syntax errors")),
     }
     match stats.without_schema {
         0 => {}

@@ -319,7 +319,7 @@ impl FileSet {
             GroupedBy::Alternative => format!("each file in {name} separately").into(),
             GroupedBy::Kustomization | GroupedBy::Unbuilt => format!("kustomization {name}").into(),
             GroupedBy::GitOps | GroupedBy::RemoteChange => {
-                format!("what GitOps applies from {name}").into()
+                format!("GitOps root {name}").into()
             }
             GroupedBy::Chart => format!("chart {name}").into(),
             GroupedBy::Cluster => format!("cluster {name}").into(),
@@ -338,7 +338,7 @@ impl FileSet {
             );
         }
         let reason = match self.grouped_by {
-            GroupedBy::Stream => "they came as one stream",
+            GroupedBy::Stream => "they were read from standard input",
             GroupedBy::Directory | GroupedBy::Alternative => {
                 "they are in one directory, and no cluster or kustomization includes them"
             }
@@ -352,7 +352,7 @@ impl FileSet {
                 "Flux or Argo CD deploys them to one cluster"
             }
             GroupedBy::Chart => "Helm installs them as one release",
-            GroupedBy::Cluster => "`paths` of the cluster in `clusters` match them",
+            GroupedBy::Cluster => "they match the cluster's `paths` in the configuration",
         };
         reason.to_owned()
     }

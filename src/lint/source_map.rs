@@ -430,6 +430,6 @@ fn label(role: OriginRole) -> &'static str {
         OriginRole::Template | OriginRole::Placeholder => "rendered here",
         OriginRole::Value => "value set here",
         OriginRole::Manifest | OriginRole::Generator => "first written here",
-        OriginRole::Patch | OriginRole::Option => "changed here before",
+        OriginRole::Patch | OriginRole::Option => "changed here earlier",
     }
 }

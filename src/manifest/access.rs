@@ -215,7 +215,7 @@ pub fn kind_and_name<'t>(subject: Node<'t>) -> (Cow<'t, str>, Cow<'t, str>) {
 #[must_use]
 pub fn holders(binding: &Object<'_>) -> String {
     let mut all = subjects(binding);
-    let first = all.next().map_or("nobody".to_owned(), described);
+    let first = all.next().map_or("no subject".to_owned(), described);
     match all.count() {
         0 => first,
         more => format!("{first} and {more} more"),

@@ -145,7 +145,7 @@ pub(super) fn of_error(
             "read the full message:\n{}",
             error.message.trim().chars().take(2000).collect::<String>()
         )),
-        ErrorKind::Required => Some("set the values that the chart asks for".to_owned()),
+        ErrorKind::Required => Some("set the values that the chart requires".to_owned()),
         ErrorKind::Schema => Some("change the value to match `values.schema.json`".to_owned()),
         ErrorKind::Output => {
             Some("correct the indentation, or pass the value through `quote`".to_owned())

@@ -300,7 +300,7 @@ pub(super) fn by_rule<'a>(
 /// Lists the files that were checked together, and why.
 fn write_sets(sets: &[FileSetInfo], out: &mut dyn io::Write) -> io::Result<()> {
     for FileSetInfo { set, why, inputs } in sets {
-        writeln!(out, "one set: {}", visible::line(set))?;
+        writeln!(out, "file set: {}", visible::line(set))?;
         writeln!(out, "  because {}", visible::line(why))?;
         for input in inputs {
             writeln!(out, "  - {}", visible::line(input))?;
@@ -323,7 +323,7 @@ fn write_coverage(coverage: &Coverage, view: &View, out: &mut dyn io::Write) -> 
         };
         let (outcome, why) = match first.outcome {
             Outcome::Linted => (paint.good("checked together"), &alike),
-            Outcome::Nothing => ("nothing".to_owned(), reason(&entries, &alike)),
+            Outcome::Nothing => ("no objects".to_owned(), reason(&entries, &alike)),
             Outcome::NotUnderstood => {
                 let words = paint.severity(Severity::Warning, "not checked");
                 (words, reason(&entries, &alike))

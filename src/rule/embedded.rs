@@ -52,6 +52,6 @@ fn place(id: &str) -> Result<usize, usize> {
 pub fn whole(id: &str) -> Result<RuleFile, String> {
     let (.., text) = place(id)
         .map(|index| PAGES[index])
-        .map_err(|_| format!("no rule is called `{id}`"))?;
+        .map_err(|_| format!("unknown rule `{id}`"))?;
     read::read(text).map_err(|fault| format!("the page of `{id}` is damaged: {fault}"))
 }

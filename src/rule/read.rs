@@ -116,7 +116,7 @@ fn rewrite_error(words: &str) -> (String, Option<String>) {
 /// Rewrites a type error of `serde`.
 fn of_type(words: &str) -> String {
     if words.contains("untagged enum Example") {
-        return "an example is a text, or a mapping with `text`".to_owned();
+        return "an example must be a string, or a mapping with `text`".to_owned();
     }
     let parts = words.split_once(": invalid type: ");
     let parts = parts.and_then(|(path, rest)| Some((path, rest.split_once(", expected ")?)));

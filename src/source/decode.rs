@@ -47,7 +47,7 @@ fn utf16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> Result<String, ReadError> {
         return Ok(text);
     }
     let message = "is not valid UTF-16: it ends in the middle of a character".to_owned();
-    Err(at_end_of(text, message).help("the file is cut off: write it again"))
+    Err(at_end_of(text, message).help("the file is truncated; save it again"))
 }
 
 /// An error at the place that the transcoded text has reached.

@@ -75,7 +75,7 @@ impl Git {
     pub(super) fn open(root: &Path) -> Result<Self, GitError> {
         let refused = |why: gix::Error| {
             let message = format!(
-                "the git repository of `{}` cannot be read: {why}",
+                "the Git repository of `{}` cannot be read: {why}",
                 root.display()
             );
             GitError::new(message, "run `git status` for details")
@@ -113,7 +113,7 @@ impl Git {
             Ok(Some(base)) => Ok(Some(Id(base.detach()))),
             Ok(None) | Err(_) if is_shallow(&repository) => Err(GitError::new(
                 format!(
-                    "no commit that `{word}` and `HEAD` have in common is here: the clone is shallow"
+                    "the merge base of `{word}` and `HEAD` is missing: the clone is shallow"
                 ),
                 DEEPEN,
             )),
@@ -183,7 +183,7 @@ impl Git {
     pub(super) fn content(&self, id: Id) -> Result<Vec<u8>, GitError> {
         let repository = self.store.to_thread_local();
         let blob = repository.find_blob(id.0).map_err(|_| {
-            let message = format!("object {id} is not here: the clone is partial");
+            let message = format!("object {id} is missing: the clone is partial");
             GitError::new(message, "fetch everything: `git fetch --refetch --filter=blob:limit=1g`, or clone without `--filter`")
         })?;
         match lfs_object(&blob.data) {
@@ -192,7 +192,7 @@ impl Git {
                 let directory = repository.common_dir().join("lfs/objects");
                 let file = directory.join(&name[..2]).join(&name[2..4]).join(&name);
                 fs::read(file).map_err(|_| {
-                    let message = format!("object {} of Git LFS is not here", &name[..8]);
+                    let message = format!("object {} of Git LFS is missing", &name[..8]);
                     GitError::new(message, "fetch it: `git lfs fetch --all`")
                 })
             }
@@ -257,7 +257,7 @@ fn git_path(path: &Path) -> BString {
 /// How many entries a commit can have beyond four times those of the work tree.
 const MAX_ENTRIES: usize = 500_000;
 
-const DEEPEN: &str = "fetch more of it: `git fetch --unshallow`; in GitHub Actions `fetch-depth: 0` for actions/checkout, in GitLab `GIT_DEPTH: 0`";
+const DEEPEN: &str = "run `git fetch --unshallow`, or set `fetch-depth: 0` (actions/checkout) or `GIT_DEPTH: 0` (GitLab)";
 
 fn is_shallow(repository: &Repository) -> bool {
     repository.is_shallow().unwrap_or_default()
@@ -276,7 +276,7 @@ fn unknown(repository: &Repository, word: &str) -> GitError {
     } else {
         match word.split_once('/') {
             Some((remote, branch)) => format!("fetch it: `git fetch {remote} {branch}`"),
-            None => "`git log` lists commits, `git branch --all` branches".to_owned(),
+            None => "`git log` lists commits, and `git branch --all` lists branches".to_owned(),
         }
     };
     GitError::new(message, help)

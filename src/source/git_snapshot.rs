@@ -102,7 +102,7 @@ impl GitSnapshot {
                     if !git.has(commit) {
                         let name = shown(path.strip_prefix(&root).unwrap_or(&path));
                         let message =
-                            format!("submodule `{name}` was at commit {commit}, which is not here");
+                            format!("submodule `{name}` was at commit {commit}, which is missing");
                         return Err(GitError::new(
                             message,
                             format!("fetch it: `git -C {name} fetch`"),

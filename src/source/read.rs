@@ -202,7 +202,7 @@ pub(super) fn too_large(size: Option<u64>) -> ReadError {
     let limit = MAX_BYTES >> 20;
     let message = match size {
         Some(size) => format!("is {} MiB; the size limit is {limit} MiB", size >> 20),
-        None => format!("is larger than {limit} MiB, and not read further"),
+        None => format!("is larger than {limit} MiB, the size limit"),
     };
     ReadError::input(message).help("split it, or exclude it with `--exclude`")
 }

@@ -244,8 +244,8 @@ fn every_file_is_accounted_for() {
     for entry in [
         "fixtures/shop/config.yaml  2 objects",
         "a kustomization\n  fixtures/overlay/base/kustomization.yaml",
-        "a patch: checked with the objects that it changes\n  fixtures/overlay/production/limits.yaml",
-        "values of a chart\n  fixtures/chart/values.yaml",
+        "patch, checked with the objects that it changes\n  fixtures/overlay/production/limits.yaml",
+        "chart values\n  fixtures/chart/values.yaml",
         "fixtures/chart/templates/service.yaml  1 object",
         "checked together: kustomization fixtures/overlay/production",
     ] {

@@ -249,16 +249,16 @@ fn file_sets_are_explained() {
         ]);
         typed.args(["--select", "host-pid"]).args(args).run()
     };
-    let kustomization = "one set: kustomization prod\n  because the kustomization is built from them, and no other one includes it\n  - base/one.yaml\n  - plain/two.yaml\n\n";
+    let kustomization = "file set: kustomization prod\n  because the kustomization is built from them, and no other one includes it\n  - base/one.yaml\n  - plain/two.yaml\n\n";
     explain(&[])
         // Where nothing was checked, nothing is explained.
         .keeps_quiet_about("seaworthy.yaml")
-        .says("one set: cluster shop\n  because `paths` of the cluster in `clusters` match them\n  - shop/a/one.yaml\n  - shop/b/one.yaml\n\n")
+        .says("file set: cluster shop\n  because they match the cluster's `paths` in the configuration\n  - shop/a/one.yaml\n  - shop/b/one.yaml\n\n")
         .says(kustomization)
-        .says("one set: directory plain\n  because they are in one directory")
+        .says("file set: directory plain\n  because they are in one directory")
         .says("\n  - plain/one.yaml\n\n")
         .says(
-            "one set: each file in either separately\n  because `either/a.yaml` and `either/b.yaml` both define ConfigMap `one`, so they are alternatives\n  - either/a.yaml\n  - \
+            "file set: each file in either separately\n  because `either/a.yaml` and `either/b.yaml` both define ConfigMap `one`, so they are alternatives\n  - either/a.yaml\n  - \
              either/b.yaml\n\n",
         );
     // The explanation covers the file's whole set.
@@ -270,7 +270,7 @@ fn file_sets_are_explained() {
     typed
         .given(one.as_str())
         .run()
-        .says("one set: one stream\n  because they came as one stream\n  - <stdin>\n");
+        .says("file set: one stream\n  because they were read from standard input\n  - <stdin>\n");
 }
 
 /// A Flux Kustomization that applies a directory of the repository.
@@ -326,11 +326,11 @@ fn each_flux_cluster_is_one_set() {
     ]);
     ran.run()
         .says(
-            "one set: what GitOps applies from clusters/one\n  because Flux or Argo CD deploys them to one cluster\n  - apps/base/pod.yaml\n  - clusters/one/apps.yaml\n  - clusters/one/flux-system/sync.yaml\n  - \
+            "file set: GitOps root clusters/one\n  because Flux or Argo CD deploys them to one cluster\n  - apps/base/pod.yaml\n  - clusters/one/apps.yaml\n  - clusters/one/flux-system/sync.yaml\n  - \
              infrastructure/accounts/account.yaml\n\n",
         )
-        .says("one set: what GitOps applies from clusters/two\n")
-        .says("one set: directory elsewhere\n");
+        .says("file set: GitOps root clusters/two\n")
+        .says("file set: directory elsewhere\n");
 }
 
 /// The pod is in the namespace that Flux puts it into, where the account is not.
@@ -510,6 +510,6 @@ resources: [rbac.yaml]
     // Its build gives the account's namespace to the binding.
     ran.check(["--explain-set", "."])
         .run()
-        .says("one set: kustomization .")
+        .says("file set: kustomization .")
         .keeps_quiet_about("needs the field `namespace`");
 }

@@ -653,7 +653,7 @@ fn lfs_files_are_read_from_their_store() {
     tools.write(&[("tool.yaml", &POD.replace("spec:", "# new\nspec:"))]);
     let ran = tools.check(&["--since", "HEAD"]);
     ran.exits(2)
-        .complains("`tool.yaml`: object 4d7a2146 of Git LFS is not here")
+        .complains("`tool.yaml`: object 4d7a2146 of Git LFS is missing")
         .complains("git lfs fetch");
     let store = format!(".git/lfs/objects/4d/7a/{name}");
     tools.write(&[(&store, POD)]);

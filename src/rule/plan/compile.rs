@@ -149,7 +149,7 @@ impl Compiler<'_> {
             "maxProperties" => Op::Properties(Limit::AtMost(count(value)?)),
             "minItems" => Op::Items(Limit::AtLeast(count(value)?)),
             "maxItems" => Op::Items(Limit::AtMost(count(value)?)),
-            other => return Err(format!("a plan knows no `{other}`")),
+            other => return Err(format!("a plan does not support `{other}`")),
         };
         out.push(self.check(at, op));
         Ok(())
@@ -233,7 +233,7 @@ fn object(value: &Value) -> Result<&Map<String, Value>> {
 fn text(value: &Value) -> Result<&str> {
     value
         .as_str()
-        .ok_or_else(|| format!("{value} is not a text"))
+        .ok_or_else(|| format!("{value} is not a string"))
 }
 
 fn number(value: &Value) -> Result<f64> {
@@ -253,7 +253,7 @@ fn literal(value: &Value) -> Result<Literal> {
         Value::Bool(value) => Literal::Bool(*value),
         Value::Number(_) => Literal::Number(number(value)?),
         Value::String(text) => Literal::String(text.as_str().into()),
-        other => return Err(format!("a plan compares no {other}")),
+        other => return Err(format!("a plan cannot compare {other}")),
     })
 }
 

@@ -193,7 +193,7 @@ fn selectable<'t>(validator: &mut Validator<'t>, schema: Node<'t>, path: Node<'t
     let Some(names) = text.strip_prefix('.').filter(|names| !names.contains('[')) else {
         validator.invalid(
             path,
-            "is an invalid path: fields follow each other as in `.spec.color`",
+            "is an invalid path: expected a form such as `.spec.color`",
         );
         return;
     };

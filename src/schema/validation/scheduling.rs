@@ -222,7 +222,7 @@ pub(super) fn node_annotations<'t>(validator: &mut Validator<'t>, root: Node<'t>
         };
         let text = value.text();
         if !text.is_empty() && !text.trim_start().starts_with(start) {
-            validator.invalid(value, "is not the JSON that is expected here");
+            validator.invalid(value, "is not valid JSON for this field");
         }
     }
 }

@@ -121,7 +121,7 @@ pub(super) fn daemon_set<'t>(validator: &mut Validator<'t>, spec: Node<'t>) {
         (Some(1..), 1..) => validator.forbid(
             update,
             "maxSurge",
-            "may not be set when maxUnavailable is non-zero, and it is 1 where it is absent",
+            "may not be set when maxUnavailable is non-zero, and it defaults to 1",
         ),
         _ => {}
     }
