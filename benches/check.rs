@@ -248,7 +248,7 @@ fn manifest(text: &str) -> Input {
     Input {
         path: "manifest.yaml".into(),
         kind: SourceKind::Manifest,
-        usage: FilePurpose::default(),
+        purpose: FilePurpose::default(),
         syntax: seaworthy::yaml::Syntax::Yaml,
         text: Ok(text.into()),
     }

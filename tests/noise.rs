@@ -117,7 +117,7 @@ fn input(path: &Path) -> Input {
     Input {
         path: Arc::from("chart.yaml"),
         kind: SourceKind::Manifest,
-        usage: FilePurpose::default(),
+        purpose: FilePurpose::default(),
         syntax: seaworthy::yaml::Syntax::Yaml,
         text: Ok(fs::read_to_string(path).unwrap().into()),
     }

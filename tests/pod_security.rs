@@ -124,7 +124,7 @@ fn found(rules: &[Rule], cases: &[Case], level: &str, minor: u8) -> Vec<BTreeSet
     let inputs = cases.iter().enumerate().map(|(index, case)| Input {
         path: Arc::from(index.to_string()),
         kind: SourceKind::Manifest,
-        usage: FilePurpose::default(),
+        purpose: FilePurpose::default(),
         syntax: seaworthy::yaml::Syntax::Json,
         text: Ok(case.pod.into()),
     });

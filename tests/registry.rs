@@ -36,7 +36,7 @@ fn lint_texts(texts: Vec<(String, String)>) -> Report {
     let inputs = texts.into_iter().map(|(path, text)| Input {
         path: Arc::from(path),
         kind: SourceKind::Manifest,
-        usage: FilePurpose::default(),
+        purpose: FilePurpose::default(),
         syntax: seaworthy::yaml::Syntax::Yaml,
         text: Ok(text.into()),
     });

@@ -46,7 +46,7 @@ fn severities(configuration: &Configuration) -> Vec<(String, Option<Severity>)> 
     let selection = Selection::configured(&rules, configuration, &options()).unwrap();
     let severities = Severities::new(&rules, configuration).unwrap();
     let each = rules.iter().enumerate().map(|(index, rule)| {
-        let runs = selection.wants(index, &rules, None);
+        let runs = selection.enables(index, &rules, None);
         (
             rule.id.to_string(),
             runs.then(|| severities.highest(index, &rules)),

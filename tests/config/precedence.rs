@@ -28,7 +28,7 @@ fn runs(file: &str, select: &[&str], ignore: &[&str], expected: &[&str]) {
             .split_once('/')
             .map_or((**word, None), |(id, case)| (id, Some(case)));
         let rule = rules.iter().position(|rule| *rule.id == *id).unwrap();
-        selection.wants(rule, &rules, case)
+        selection.enables(rule, &rules, case)
     };
     let ran: Vec<_> = ALL.iter().filter(wants).copied().collect();
     assert_eq!(ran, expected);

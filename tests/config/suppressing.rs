@@ -78,7 +78,7 @@ fn lint(text: &str, configuration: &str) -> Vec<Finding> {
     let input = Input {
         path: "a.yaml".into(),
         kind: SourceKind::Manifest,
-        usage: FilePurpose::default(),
+        purpose: FilePurpose::default(),
         syntax: seaworthy::yaml::Syntax::Yaml,
         text: Ok(text.into()),
     };
