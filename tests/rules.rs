@@ -144,7 +144,10 @@ fn as_in_the_catalogue(rules: &[Rule]) -> Result<(), Failed> {
             continue;
         }
         let Some(entry) = entry else {
-            wrong.push(format!("`{}` is not in the catalogue", rule.id));
+            wrong.push(format!(
+                "`{}` is not in the catalogue; add it to `OWN` in tests/rules.rs",
+                rule.id
+            ));
             continue;
         };
         let severity = format!("{:?}", rule.file.severity).to_lowercase();
