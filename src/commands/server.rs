@@ -21,8 +21,8 @@ pub fn server() -> Result<u8, Error> {
         &mut io::stdout().lock(),
         new_check,
     );
-    let is_shut_down =
-        served.map_err(|error| fail(format_args!("cannot communicate with the editor: {error}")))?;
+    let is_shut_down = served
+        .map_err(|error| fail(format_args!("cannot communicate with the editor: {error}")))?;
     Ok(if is_shut_down { CLEAN } else { FOUND })
 }
 

@@ -318,9 +318,7 @@ impl FileSet {
             GroupedBy::Directory => format!("directory {name}").into(),
             GroupedBy::Alternative => format!("each file in {name} separately").into(),
             GroupedBy::Kustomization | GroupedBy::Unbuilt => format!("kustomization {name}").into(),
-            GroupedBy::GitOps | GroupedBy::RemoteChange => {
-                format!("GitOps root {name}").into()
-            }
+            GroupedBy::GitOps | GroupedBy::RemoteChange => format!("GitOps root {name}").into(),
             GroupedBy::Chart => format!("chart {name}").into(),
             GroupedBy::Cluster => format!("cluster {name}").into(),
         }

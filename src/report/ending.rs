@@ -323,7 +323,7 @@ fn write_coverage(coverage: &Coverage, view: &View, out: &mut dyn io::Write) -> 
         };
         let (outcome, why) = match first.outcome {
             Outcome::Linted => (paint.good("checked together"), &alike),
-            Outcome::Nothing => ("no objects".to_owned(), reason(&entries, &alike)),
+            Outcome::Nothing => ("other files".to_owned(), reason(&entries, &alike)),
             Outcome::NotUnderstood => {
                 let words = paint.severity(Severity::Warning, "not checked");
                 (words, reason(&entries, &alike))

@@ -112,9 +112,7 @@ impl Git {
         match repository.merge_base(other.0, head.0) {
             Ok(Some(base)) => Ok(Some(Id(base.detach()))),
             Ok(None) | Err(_) if is_shallow(&repository) => Err(GitError::new(
-                format!(
-                    "the merge base of `{word}` and `HEAD` is missing: the clone is shallow"
-                ),
+                format!("the merge base of `{word}` and `HEAD` is missing: the clone is shallow"),
                 DEEPEN,
             )),
             Ok(None) => Err(GitError::new(

@@ -243,7 +243,7 @@ fn every_file_is_accounted_for() {
         .run();
     for entry in [
         "fixtures/shop/config.yaml  2 objects",
-        "a kustomization\n  fixtures/overlay/base/kustomization.yaml",
+        "other files: kustomization\n  fixtures/overlay/base/kustomization.yaml",
         "patch, checked with the objects that it changes\n  fixtures/overlay/production/limits.yaml",
         "chart values\n  fixtures/chart/values.yaml",
         "fixtures/chart/templates/service.yaml  1 object",
