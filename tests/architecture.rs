@@ -40,7 +40,7 @@ const PACKAGES: &[(&str, &str)] = &[
     ("jsonschema", "json_schema.rs"),
     ("lsp_server", "server/mod.rs"),
     ("miette", "report/draw.rs"),
-    ("percent_encoding", "server/uri.rs"),
+    ("percent_encoding", "value/path.rs"),
     ("regex", "value/pattern.rs"),
     ("regex_syntax", "value/pattern.rs"),
     ("serde_yaml", "rule/read.rs"),

@@ -2,30 +2,19 @@
 
 use std::path::{Path, PathBuf};
 
-use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
-
 use crate::source::shown;
-
-const ESCAPED: &AsciiSet = &NON_ALPHANUMERIC
-    .remove(b'/')
-    .remove(b':')
-    .remove(b'-')
-    .remove(b'.')
-    .remove(b'_')
-    .remove(b'~');
+use crate::value::path::{percent_decode, percent_encode};
 
 /// `None` for other schemes, such as `untitled:` and `git:`.
 pub(super) fn to_path(uri: &str) -> Option<PathBuf> {
-    let rest = percent_decode_str(uri.strip_prefix("file:")?)
-        .decode_utf8()
-        .ok()?;
+    let rest = percent_decode(uri.strip_prefix("file:")?)?;
     let local = ["///", "//localhost/"]
         .iter()
         .find_map(|host| rest.strip_prefix(host));
     Some(match local {
         Some(path) if cfg!(windows) => path.into(),
         Some(path) => Path::new("/").join(path),
-        None => rest.into_owned().into(),
+        None => rest.into(),
     })
 }
 
@@ -34,5 +23,5 @@ pub(super) fn from_path(path: &Path) -> String {
     let path = shown(path).replace("//?/UNC/", "//").replace("//?/", "");
     let slashes = path.len() - path.trim_start_matches('/').len();
     let prefix = ["///", "//"].get(slashes).unwrap_or(&"");
-    format!("file:{prefix}{}", utf8_percent_encode(&path, ESCAPED))
+    format!("file:{prefix}{}", percent_encode(&path).replace("%3A", ":"))
 }

@@ -1,5 +1,15 @@
 //! Paths with `/` between their names, resolved without a file system.
 
+use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
+
+/// Everything except `/` and the unreserved characters of RFC 3986, section 2.3.
+const ESCAPED: &AsciiSet = &NON_ALPHANUMERIC
+    .remove(b'/')
+    .remove(b'-')
+    .remove(b'.')
+    .remove(b'_')
+    .remove(b'~');
+
 /// The path without empty, `.` and `..` segments, as Go's `path.Clean` does; `/` for the root.
 #[must_use]
 pub fn clean(path: &str) -> String {
@@ -46,6 +56,18 @@ pub fn is_at_or_below(path: &str, directory: &str) -> bool {
 #[must_use]
 pub fn base_name(path: &str) -> &str {
     path.rsplit('/').next().unwrap_or(path)
+}
+
+/// Encodes a path for a URI.
+#[must_use]
+pub fn percent_encode(path: &str) -> String {
+    utf8_percent_encode(path, ESCAPED).to_string()
+}
+
+/// Decodes the path of a URI; `None` if the result is not UTF-8.
+#[must_use]
+pub fn percent_decode(path: &str) -> Option<String> {
+    Some(percent_decode_str(path).decode_utf8().ok()?.into_owned())
 }
 
 #[cfg(test)]

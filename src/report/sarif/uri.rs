@@ -1,18 +1,9 @@
 //! The address of a file, as RFC 3986 defines it.
 
-use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use serde_json::{Value, json};
 
 use crate::report::STDIN;
-use crate::value::path::segments;
-
-/// Everything except `/` and the unreserved characters of section 2.3.
-const ESCAPED: &AsciiSet = &NON_ALPHANUMERIC
-    .remove(b'/')
-    .remove(b'-')
-    .remove(b'.')
-    .remove(b'_')
-    .remove(b'~');
+use crate::value::path::{percent_encode, segments};
 
 /// The `artifactLocation` of a path. Standard input becomes `stdin`, because every result needs an address.
 pub(super) fn artifact(path: &str) -> Value {
@@ -25,7 +16,7 @@ pub(super) fn artifact(path: &str) -> Value {
         _ => (String::new(), path),
     };
     let names = segments(rest);
-    let uri = format!("{root}{}", utf8_percent_encode(&names.join("/"), ESCAPED));
+    let uri = root.clone() + &percent_encode(&names.join("/"));
     if root.is_empty() && names.first() != Some(&"..") {
         json!({"uri": uri, "uriBaseId": "%SRCROOT%"})
     } else {
