@@ -2,18 +2,16 @@
 
 use std::borrow::Cow;
 
-use super::monitors::{Monitor, ScrapeKind, Targets, monitors};
+use super::monitors::{Monitor, ScrapeKind, with_targets};
 use crate::manifest::ObjectSet;
 use crate::rule::SetContext;
 use crate::value::{near, placeholder};
 use crate::yaml::Node;
 
 pub(crate) fn check(context: &SetContext) {
-    let monitors = monitors(context);
-    if monitors.is_empty() {
+    let Some((monitors, targets)) = with_targets(context) else {
         return;
-    }
-    let targets = Targets::of(context);
+    };
     for monitor in &monitors {
         let selected = targets.selected(monitor);
         // An empty selector also matches objects outside the set.

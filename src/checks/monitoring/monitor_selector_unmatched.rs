@@ -1,6 +1,6 @@
 //! Monitors that select nothing.
 
-use super::monitors::{Monitor, ScrapeKind, Targets, monitors};
+use super::monitors::{Monitor, ScrapeKind, Targets, with_targets};
 use crate::finding::{Confidence, ObjectName};
 use crate::manifest::graph::MissingReason;
 use crate::manifest::{Object, ObjectSet};
@@ -22,11 +22,9 @@ const COMPONENTS: &[&str] = &[
 ];
 
 pub(crate) fn check(context: &SetContext) {
-    let monitors = monitors(context);
-    if monitors.is_empty() {
+    let Some((monitors, targets)) = with_targets(context) else {
         return;
-    }
-    let targets = Targets::of(context);
+    };
     for monitor in &monitors {
         let name = &monitor.object.name;
         let is_external = context

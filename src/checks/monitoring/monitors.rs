@@ -62,6 +62,14 @@ pub(super) fn monitors<'s, 't>(set: &'s ObjectSet<'t>) -> Vec<Monitor<'s, 't>> {
         .collect()
 }
 
+/// Returns the monitors with an index of their targets; `None` if there is no monitor.
+pub(super) fn with_targets<'s, 't>(
+    set: &'s ObjectSet<'t>,
+) -> Option<(Vec<Monitor<'s, 't>>, Targets<'s, 't>)> {
+    let monitors = monitors(set);
+    (!monitors.is_empty()).then(|| (monitors, Targets::of(set)))
+}
+
 impl<'s, 't> Monitor<'s, 't> {
     fn of(index: usize, object: &'s Object<'t>) -> Option<Self> {
         let scraped = match &*object.kind {
