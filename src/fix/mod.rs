@@ -162,7 +162,7 @@ impl Draft {
 
     /// Makes one change, and verifies it. Only `Set` does something where the path leads nowhere.
     fn changed(
-        self,
+        mut self,
         path: &[String],
         operation: &Operation,
         to: &[String],
@@ -176,7 +176,8 @@ impl Draft {
         if is_done {
             return Some(self);
         }
-        let (layout, mut expected) = (self.layout()?, self.value.clone());
+        let (old, mut expected) = (old.cloned(), self.value.take());
+        let layout = self.layout()?;
         let mut removed = Span::default();
         let edits = match operation {
             Operation::Set(value) => {
@@ -198,8 +199,8 @@ impl Draft {
                 text::rename(&layout, path, key)?
             }
             Operation::Copy(_) => {
-                *model::entry(&mut expected, to)? = old?.clone();
-                text::set(&layout, to, old?)?
+                *model::entry(&mut expected, to)? = old.clone()?;
+                text::set(&layout, to, &old?)?
             }
             Operation::Move(_) => {
                 model::relocate(&mut expected, path, to)?;

@@ -2,8 +2,6 @@
 //!
 //! The exact quotes matter: Flux replaces variables in this text.
 
-use std::iter;
-
 use rustc_hash::FxHashMap;
 
 use super::{Data, Entry, Removal, ScalarKind, Value};
@@ -13,6 +11,8 @@ use crate::yaml::write::{self, Style, compare_keys, style_of, timestamp};
 
 /// Longer keys are written after `? `.
 const KEY_LENGTH: usize = 128;
+
+const SPACES: &str = "                                ";
 
 pub(super) type RemovedKeys = FxHashMap<OriginId, Vec<(String, Location)>>;
 
@@ -117,7 +117,9 @@ impl Writer<'_> {
 
     fn new_line(&mut self, indent: usize) {
         self.output.text.push('\n');
-        self.output.text.extend(iter::repeat_n(' ', indent));
+        for start in (0..indent).step_by(SPACES.len()) {
+            self.push(&SPACES[..SPACES.len().min(indent - start)]);
+        }
     }
 
     /// Writes a value from the current column on. Its further lines start at `indent`.

@@ -1,7 +1,7 @@
 //! The findings from rendering a chart, with or without a release: errors, unused values and random values.
 
 use std::collections::BTreeSet;
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 
 use super::{Diagnostic, Settings};
 use crate::helm::{self, Chart, ErrorKind, FileSpan, RandomValue, Release, UnmatchedKey};
@@ -88,6 +88,18 @@ impl Settings {
         release.kube_version = Some(version.to_string());
         // Helm's own list has removed APIs and no kinds, so charts would choose what no cluster serves.
         let minor = version.numbers[1].clamp(OLDEST.into(), NEWEST.into()) as u8;
+        release
+            .api_versions
+            .extend(served_apis(minor).iter().cloned());
+        release.replaces_api_versions = true;
+    }
+}
+
+/// The API versions and kinds that a supported minor version serves by default, as `.Capabilities.APIVersions` lists them.
+fn served_apis(minor: u8) -> &'static BTreeSet<String> {
+    const VERSIONS: usize = NEWEST as usize + 1;
+    static APIS: [OnceLock<BTreeSet<String>>; VERSIONS] = [const { OnceLock::new() }; VERSIONS];
+    APIS[usize::from(minor)].get_or_init(|| {
         let served = schema::kinds().iter().filter(|kind| {
             // Beta APIs that are newer than 1.23 are disabled by default.
             let is_enabled = |(since, _)| {
@@ -97,17 +109,15 @@ impl Settings {
             schema::served(kind.api_version, kind.kind, minor).is_some()
                 && schema::version_range(kind.api_version, kind.kind).is_some_and(is_enabled)
         });
-        let apis: BTreeSet<_> = served
+        served
             .flat_map(|kind| {
                 [
                     kind.api_version.to_owned(),
                     format!("{}/{}", kind.api_version, kind.kind),
                 ]
             })
-            .collect();
-        release.api_versions.extend(apis);
-        release.replaces_api_versions = true;
-    }
+            .collect()
+    })
 }
 
 /// Whether an error proves nothing about the chart or its values.

@@ -227,6 +227,7 @@ impl<'a> Renderer<'a> {
                     .filter(|path| files.has_read(path));
                 rendering.inputs = inputs.cloned().collect();
                 rendering.inputs.sort();
+                rendering.output.shrink_to_fit();
                 rendering
             });
         self.output

@@ -131,7 +131,12 @@ fn created_by<'o>(
         return Vec::new();
     }
     let words = text.split(|c: char| !c.is_alphanumeric() && !matches!(c, '-' | '.' | '_'));
+    // The empty word stands for objects without a namespace, and is needed only once.
+    let words = words.filter(|word| !word.is_empty()).chain([""]);
     let words: FxHashSet<_> = words.filter(|word| by_word.contains_key(word)).collect();
+    if words.is_empty() {
+        return Vec::new();
+    }
     let folded = text.to_ascii_lowercase().replace('_', "");
     let mut kinds = FxHashMap::default();
     let candidates = words.iter().flat_map(|word| &by_word[word]).copied();

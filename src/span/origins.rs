@@ -1,13 +1,14 @@
 //! The origin of each range of a rendered text: the template, values file, patch or base that the user can edit.
 
 use std::iter;
+use std::num::NonZeroU32;
 use std::sync::Arc;
 
 use super::{Location, SourceId, Span};
 
-/// An [`Origin`] of one [`RenderedText`].
+/// An [`Origin`] of one [`RenderedText`]. It counts from 1, so that an `Option` of it takes no more space.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct OriginId(u32);
+pub struct OriginId(NonZeroU32);
 
 /// The kind of source of a range of rendered text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -92,6 +93,13 @@ impl RenderedText {
         }
     }
 
+    /// Releases spare capacity. A finished rendering stays in memory for the whole run.
+    pub fn shrink_to_fit(&mut self) {
+        self.text.shrink_to_fit();
+        self.origins.all.shrink_to_fit();
+        self.origins.ranges.shrink_to_fit();
+    }
+
     /// Returns the index of a file in [`Self::files`], where it is added if necessary.
     pub fn add_file(&mut self, path: &str) -> SourceId {
         let index = self
@@ -149,8 +157,9 @@ pub fn narrow(text: &str, span: Span, written: &str) -> Option<Span> {
 impl Origins {
     /// Adds an origin that ranges and other origins can refer to.
     pub fn add(&mut self, origin: Origin) -> OriginId {
+        let id = OriginId(NonZeroU32::MIN.saturating_add(self.all.len() as u32));
         self.all.push(origin);
-        OriginId(self.all.len() as u32 - 1)
+        id
     }
 
     /// Gives all bytes from the end of the last range up to `end` this origin; `None` for generated text, such as separators.
@@ -206,7 +215,7 @@ impl Origins {
     }
 
     fn get(&self, id: OriginId) -> Option<&Origin> {
-        self.all.get(id.0 as usize)
+        self.all.get(id.0.get() as usize - 1)
     }
 }
 

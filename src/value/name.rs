@@ -112,9 +112,9 @@ const CLASSES: [u8; 256] = {
 };
 
 /// Whether all bytes are of the classes `outer` or `between`, and the first and the last one of `outer`.
-fn is_word(text: &str, outer: u8, between: u8) -> bool {
+fn is_word(text: impl AsRef<[u8]>, outer: u8, between: u8) -> bool {
     let is_of = |classes: u8| move |byte: &u8| CLASSES[usize::from(*byte)] & classes != 0;
-    let bytes = text.as_bytes();
+    let bytes = text.as_ref();
     let ends = [bytes.first(), bytes.last()];
     ends.into_iter().all(|byte| byte.is_some_and(is_of(outer)))
         && bytes.iter().all(is_of(outer | between))
@@ -125,7 +125,9 @@ fn is_label(text: &str) -> bool {
 }
 
 fn is_subdomain(text: &str) -> bool {
-    text.split('.').all(is_label)
+    text.as_bytes()
+        .split(|byte| *byte == b'.')
+        .all(|label| is_word(label, LOWER, DASH))
 }
 
 fn label(text: &str) -> Option<&'static str> {

@@ -135,11 +135,12 @@ pub fn timestamp(text: &str) -> Option<String> {
 /// Follows `yaml_emitter_analyze_scalar` and `yaml_emitter_select_scalar_style`.
 #[must_use]
 pub fn style_of(text: &str) -> Style {
-    let is_multiline = text.contains('\n');
-    if text.contains(|c| !is_printable(c)) {
+    // Most texts are one line of ASCII, which is much faster to test by bytes.
+    let is_ascii_line = text.bytes().all(|byte| matches!(byte, b' '..=b'~'));
+    if !is_ascii_line && text.contains(|c| !is_printable(c)) {
         return Style::Double;
     }
-    if is_multiline {
+    if !is_ascii_line && text.contains('\n') {
         return if text.ends_with(' ') || text.contains(" \n") {
             Style::Double
         } else {
@@ -166,7 +167,7 @@ pub fn style_of(text: &str) -> Style {
             .as_bytes()
             .windows(2)
             .any(|pair| matches!(pair, b": " | b" #"));
-    if starts_with_indicator || has_indicator || text.contains(is_break) {
+    if starts_with_indicator || has_indicator || !is_ascii_line && text.contains(is_break) {
         Style::Single
     } else {
         Style::Plain

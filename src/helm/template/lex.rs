@@ -39,7 +39,13 @@ pub(super) fn token(text: &str, from: usize) -> Result<Token, SyntaxError> {
         )
     };
     let name = |skip: usize| {
-        let after = rest[skip..].trim_start_matches(|c: char| c.is_alphanumeric() || c == '_');
+        // Bytes are faster than characters, and most names are ASCII.
+        let ascii = rest[skip..]
+            .bytes()
+            .take_while(u8::is_ascii_alphanumeric)
+            .count();
+        let after =
+            rest[skip + ascii..].trim_start_matches(|c: char| c.is_alphanumeric() || c == '_');
         match after.chars().next() {
             Some(c)
                 if !matches!(
