@@ -54,7 +54,7 @@ use file_policy::VariantEngine;
 use file_set::{FileSet, GroupedBy};
 use history::History;
 use kinds::DefinitionScan;
-use load::{TreePool, read};
+use load::{parse, read};
 use object_index::ObjectIndex;
 use rendered::{KnownFile, Rendered};
 use report_builder::ReportBuilder;
@@ -164,6 +164,12 @@ impl<'r> Linter<'r> {
             .iter()
             .copied()
             .filter(|&rule| set::AS_WRITTEN.contains(&&*rules[rule].id));
+        let as_written = Engine::new(rules, as_written.collect());
+        let engine = Engine::new(rules, wanted).with_cases(|rule, case| {
+            policies
+                .iter()
+                .any(|policy| policy.selection.enables(rule, rules, Some(case)))
+        });
         Self {
             rules,
             policies,
@@ -171,9 +177,8 @@ impl<'r> Linter<'r> {
             clusters: &[],
             today: Date::today(),
             compat: true,
-            as_written: Engine::new(rules, as_written.collect()),
-            engine: Engine::new(rules, wanted),
-
+            as_written,
+            engine,
             hashes_lines: false,
             history: History::None,
             charts_in: None,
@@ -274,8 +279,8 @@ impl<'r> Linter<'r> {
         let (file_sets, around): (Vec<_>, Vec<_>) =
             file_sets.partition(|file_set| requested.includes(file_set));
         let charts = Charts::of(discovery, self.charts_in.as_deref());
-        let lint = |pool: &mut TreePool, file_set: &FileSet| {
-            let (inputs, parsed) = read(discovery, file_set, &first, &rendered);
+        let lint = |file_set: &FileSet| {
+            let inputs = read(discovery, file_set, &first, &rendered);
             let file_set = &*charts.constrain(file_set, &inputs);
             let mut sources = file_set.sources.iter().map(|&id| &discovery[id]);
             let is_apart = sources.any(kinds::has_local_kinds)
@@ -284,15 +289,13 @@ impl<'r> Linter<'r> {
             let mut show = |set: &ObjectSet<'_>, name: &str, place: &PlaceOf<'_>| {
                 seen.push(observer(set, name, place));
             };
-            let check = || {
-                let trees = pool.parse(&inputs, parsed);
+            let mut check = || {
+                let trees = parse(&inputs);
                 let own = if is_apart { inputs.as_slice() } else { &[] };
                 let custom = kinds::with_local_kinds(own, &trees, &first.kinds);
-                let outcome = set::lint(
+                set::lint(
                     self, file_set, &inputs, &trees, custom, &rendered, &mut show,
-                );
-                pool.take_back(trees);
-                outcome
+                )
             };
             let outcome = match self.results {
                 Some(results) => results.set(file_set, &inputs, &first.kinds, self.today, check),
@@ -303,22 +306,17 @@ impl<'r> Linter<'r> {
         };
         let (mut results, mut seen) = (ReportBuilder::default(), Vec::new());
         for file_sets in file_sets.chunks(BATCH_SIZE) {
-            let outcomes = file_sets.par_iter().map_init(TreePool::default, lint);
+            let outcomes = file_sets.par_iter().map(lint);
             for (outcome, shown) in outcomes.collect::<Vec<_>>() {
                 results.add(outcome);
                 seen.extend(shown);
             }
         }
         if results.is_anything_missing() {
-            let around = around
-                .par_iter()
-                .map_init(TreePool::default, |pool, file_set| {
-                    let (inputs, parsed) = read(discovery, file_set, &first, &rendered);
-                    let trees = pool.parse(&inputs, parsed);
-                    let existing = set::existing(file_set, &inputs, &trees);
-                    pool.take_back(trees);
-                    existing
-                });
+            let around = around.par_iter().map(|file_set| {
+                let inputs = read(discovery, file_set, &first, &rendered);
+                set::existing(file_set, &inputs, &parse(&inputs))
+            });
             let around: Vec<_> = around.collect();
             around
                 .into_iter()
@@ -401,7 +399,7 @@ impl<'r> Linter<'r> {
         let mut file_set = FileSet::new(GroupedBy::Stream, "", sources, self.default_cluster(""));
         file_set.parts = rendered.parts().cloned().collect();
         rendered.complete(&file_set.sources, &file_set.parts, &mut inputs);
-        let trees = TreePool::default().parse(&inputs, Vec::new());
+        let trees = parse(&inputs);
         let custom = kinds::with_local_kinds(&inputs, &trees, &Arc::default());
         let outcome = set::lint(
             self,

@@ -94,7 +94,7 @@ fn rules_of_definitions() {
             return Answer::Refused;
         }
         let mut kinds = CustomKinds::default();
-        kinds.add(&definition, &tree);
+        kinds.add(&tree);
         let root = object.documents().next().unwrap().root().unwrap();
         let faults = kinds.faults(root, "example.com/v1", "Thing", MINOR);
         let said: Vec<_> = faults

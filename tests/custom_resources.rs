@@ -325,7 +325,7 @@ fn a_table_finds_the_same_faults_as_its_crds() {
         .unwrap()
         .replace("x-kubernetes-validations", "x-ignored");
     tree.parse(&text, Syntax::Yaml);
-    crds.add(&text, &tree);
+    crds.add(&tree);
     let describe = |faults: Vec<Fault>| {
         Vec::from_iter(
             faults

@@ -1,5 +1,6 @@
 //! Hostile manifests: read or refused, in bounded time and memory, without a panic.
 
+#[expect(dead_code, reason = "only the peak is measured here")]
 #[path = "oracle/heap.rs"]
 mod heap;
 
@@ -125,8 +126,7 @@ fn dense_texts_are_bounded() {
         // As in a run, the tree shares the text instead of copying it.
         let text = std::sync::Arc::<str>::from(text);
         let peak = heap::peak(|| {
-            let mut tree = Tree::default();
-            tree.parse_shared(&text, Syntax::Yaml);
+            let tree = Tree::new(text.clone(), Syntax::Yaml);
             let duplicates = tree.documents().flat_map(Document::duplicate_keys);
             assert_eq!(duplicates.count() > 0, *start == "{");
         });

@@ -1,7 +1,6 @@
 //! The first pass over the files, which finds CRDs and Flux and Argo CD objects. A CRD applies to all sets, except one under
 //! `crds/` of a chart.
 
-use std::mem;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
 
@@ -14,7 +13,7 @@ use crate::render::Resource;
 use crate::schema::CustomKinds;
 use crate::source::{Source, SourceKind};
 use crate::span::SourceId;
-use crate::yaml::{Syntax, Tree};
+use crate::yaml::Tree;
 
 /// How many bytes of text are cached until their set is checked. The rest is read again, to bound memory.
 const MAX_CACHED: usize = 32 << 20;
@@ -24,23 +23,15 @@ pub(super) struct DefinitionScan {
     /// The kinds that they define.
     pub(super) kinds: Arc<CustomKinds>,
     /// Their texts, in the order of the sources.
-    texts: Vec<Mutex<CachedFile>>,
+    texts: Vec<Mutex<Option<Arc<str>>>>,
 }
 
 /// The result for one file.
 #[derive(Default)]
 pub(super) struct FileScan {
-    kept: CachedFile,
+    text: Option<Arc<str>>,
     kinds: CustomKinds,
     pub(super) resources: Vec<Resource>,
-}
-
-/// A cached text, and its tree if it was parsed.
-#[derive(Default)]
-pub(super) struct CachedFile {
-    pub(super) text: Option<Arc<str>>,
-    /// Boxed, because few files have one.
-    pub(super) tree: Option<Box<Tree>>,
 }
 
 impl DefinitionScan {
@@ -63,9 +54,8 @@ impl DefinitionScan {
             .filter(|text| CustomKinds::may_be_in(text))
             .map(|text| {
                 definitions(cache, text, || {
-                    let (mut tree, mut defined) = (Tree::default(), CustomKinds::default());
-                    tree.parse(text, Syntax::Yaml);
-                    defined.add(text, &tree);
+                    let mut defined = CustomKinds::default();
+                    defined.add(&Tree::from_yaml(text));
                     (defined, Vec::new())
                 })
                 .0
@@ -79,7 +69,7 @@ impl DefinitionScan {
             if rendered.consumed.get(&SourceId(id)) != Some(&true) {
                 kinds.merge(reading.kinds);
             }
-            texts.push(Mutex::new(reading.kept));
+            texts.push(Mutex::new(reading.text));
         }
         Self {
             kinds: match cache {
@@ -90,11 +80,10 @@ impl DefinitionScan {
         }
     }
 
-    /// Returns the cached file. Only the first call for a source gets it.
-    pub(super) fn take(&self, id: SourceId) -> CachedFile {
-        let kept = self.texts.get(id.0 as usize);
-        let kept = kept.map(|kept| kept.lock().unwrap_or_else(PoisonError::into_inner));
-        kept.map_or_else(CachedFile::default, |mut kept| mem::take(&mut *kept))
+    /// Returns the cached text. Only the first call for a source gets it.
+    pub(super) fn take(&self, id: SourceId) -> Option<Arc<str>> {
+        let text = self.texts.get(id.0 as usize)?;
+        text.lock().unwrap_or_else(PoisonError::into_inner).take()
     }
 }
 
@@ -121,16 +110,12 @@ pub(super) fn reading(
             resources = Resource::in_file(path, text.to_string());
         }
         if !has_local_kinds(source) && CustomKinds::may_be_in(&text) {
-            let tree = reading.kept.tree.insert(Box::default());
-            tree.parse_shared(&text, source.syntax());
-            kinds.add(&text, tree);
+            kinds.add(&Tree::new(text.clone(), source.syntax()));
         }
         (kinds, resources)
     });
-    if bytes.fetch_add(text.len(), Ordering::Relaxed) + text.len() > MAX_CACHED {
-        reading.kept.tree = None;
-    } else {
-        reading.kept.text = Some(text);
+    if bytes.fetch_add(text.len(), Ordering::Relaxed) + text.len() <= MAX_CACHED {
+        reading.text = Some(text);
     }
     reading
 }
@@ -156,8 +141,8 @@ pub(super) fn with_local_kinds(
         return known.clone();
     }
     let mut kinds = CustomKinds::clone(known);
-    for (text, tree) in texts {
-        kinds.add(text, tree);
+    for (_, tree) in texts {
+        kinds.add(tree);
     }
     Arc::new(kinds)
 }

@@ -1,6 +1,5 @@
 //! Reads and parses the texts of one set, and collects their objects.
 
-use std::iter;
 use std::sync::Arc;
 
 use rustc_hash::FxHashMap;
@@ -17,57 +16,40 @@ use crate::source::{Discovery, SourceKind};
 use crate::span::SourceId;
 use crate::yaml::{Document, Tree};
 
-/// The texts of a set, and the trees of those that are parsed already.
+/// The texts of a set.
 pub(super) fn read(
     discovery: &Discovery,
     file_set: &FileSet,
     first: &DefinitionScan,
     rendered: &Rendered<'_>,
-) -> (Vec<Input>, Vec<Option<Tree>>) {
+) -> Vec<Input> {
     let input = |&id: &SourceId| {
-        let (source, kept) = (&discovery[id], first.take(id));
-        let input = Input {
+        let source = &discovery[id];
+        Input {
             path: source.path.clone(),
             kind: source.kind,
             purpose: source.purpose,
             syntax: source.syntax(),
-            text: kept.text.map_or_else(|| source.read().map(Arc::from), Ok),
-        };
-        (input, kept.tree.map(|tree| *tree))
+            text: first
+                .take(id)
+                .map_or_else(|| source.read().map(Arc::from), Ok),
+        }
     };
-    let (mut inputs, trees) = file_set.sources.iter().map(input).unzip();
+    let mut inputs = file_set.sources.iter().map(input).collect();
     rendered.complete(&file_set.sources, &file_set.parts, &mut inputs);
-    (inputs, trees)
+    inputs
 }
 
-/// The trees that a thread reuses for its sets.
-#[derive(Debug, Default)]
-pub(super) struct TreePool {
-    trees: Vec<Tree>,
-}
-
-impl TreePool {
-    /// Parses each text that has no tree yet. An unreadable input gets an empty tree.
-    pub(super) fn parse(&mut self, inputs: &[Input], parsed: Vec<Option<Tree>>) -> Vec<Tree> {
-        let parsed = parsed.into_iter().chain(iter::repeat_with(|| None));
-        let parse = |(input, parsed): (&Input, Option<Tree>)| {
-            parsed.unwrap_or_else(|| {
-                let mut tree = self.trees.pop().unwrap_or_default();
-                let text = input.text.as_ref().ok().filter(|text| {
-                    input.kind != SourceKind::Origin
-                        || !input.is_template() && has_secrets_or_directives(text)
-                });
-                tree.parse_shared(&text.cloned().unwrap_or_default(), input.syntax);
-                tree
-            })
-        };
-        inputs.iter().zip(parsed).map(parse).collect()
-    }
-
-    /// Takes the trees of a set back, for the next one.
-    pub(super) fn take_back(&mut self, trees: Vec<Tree>) {
-        self.trees.extend(trees);
-    }
+/// Parses each text. An unreadable input gets an empty tree.
+pub(super) fn parse(inputs: &[Input]) -> Vec<Tree> {
+    let parse = |input: &Input| {
+        let text = input.text.as_ref().ok().filter(|text| {
+            input.kind != SourceKind::Origin
+                || !input.is_template() && has_secrets_or_directives(text)
+        });
+        Tree::new(text.cloned().unwrap_or_default(), input.syntax)
+    };
+    inputs.iter().map(parse).collect()
 }
 
 /// Whether a file that findings are moved into needs to be parsed. Most do not.

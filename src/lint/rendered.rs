@@ -318,7 +318,8 @@ impl<'p> Rendered<'p> {
                 file.purpose != FilePurpose::default() || self.consumed.get(&file.id) != Some(&true)
             });
             Input {
-                path: self.shown(path),
+                path: file
+                    .map_or_else(|| self.project.shown(path).into(), |file| file.path.clone()),
                 kind: SourceKind::Origin,
                 purpose: own.map_or(part.purpose, |file| file.purpose),
                 syntax: syntax_of(path),

@@ -32,6 +32,7 @@ pub struct SetContext<'s, 't> {
     pub set: &'s ObjectSet<'t>,
     /// The rule's parameters.
     pub params: Params<'s>,
+    pub(super) disabled_cases: &'s [&'s str],
     pub(super) sink: &'s Sink,
 }
 
@@ -81,6 +82,12 @@ impl<'s, 't> SetContext<'s, 't> {
     /// Reports a violation, usually at `(index of the object, node)`.
     pub fn report(&self, place: impl SetPlace, message: impl Into<String>) -> Diagnostic<'s> {
         self.emit(place.locate_in(&self.set.objects), message.into())
+    }
+
+    /// Whether a case of the rule is enabled. Use it only to skip costly work: violations of disabled cases are dropped anyway.
+    #[must_use]
+    pub fn is_enabled(&self, case: &str) -> bool {
+        !self.disabled_cases.contains(&case)
     }
 
     /// Runs `check` and returns what it reported, so that the caller can add details to each.

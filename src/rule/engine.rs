@@ -22,6 +22,8 @@ type KindName = (Box<str>, Box<str>);
 pub struct Engine<'r> {
     rules: &'r [Rule],
     wanted: Vec<usize>,
+    /// By rule.
+    disabled_cases: Vec<Vec<&'r str>>,
     kinds: Mutex<FxHashMap<KindName, Arc<KindRules<'r>>>>,
 }
 
@@ -72,8 +74,19 @@ impl<'r> Engine<'r> {
         Self {
             rules,
             wanted,
+            disabled_cases: vec![Vec::new(); rules.len()],
             kinds: Mutex::default(),
         }
+    }
+
+    /// Lets the rules skip the cases that are not enabled. `is_enabled` takes the index of a rule and the name of a case.
+    #[must_use]
+    pub fn with_cases(mut self, is_enabled: impl Fn(usize, &str) -> bool) -> Self {
+        for (index, rule) in self.rules.iter().enumerate() {
+            let cases = rule.file.cases.0.iter().map(|(name, _)| name.as_str());
+            self.disabled_cases[index] = cases.filter(|case| !is_enabled(index, case)).collect();
+        }
+        self
     }
 
     /// Returns the violations in a set that pass the filter.
@@ -135,6 +148,7 @@ impl<'r> Engine<'r> {
             let context = SetContext {
                 set,
                 params: rule.params(),
+                disabled_cases: &self.disabled_cases[index],
                 sink: &sink,
             };
             match rule.check {
@@ -167,7 +181,7 @@ impl<'r> Engine<'r> {
         };
         let rules = kind.rules.by_target[slot].get_or_init(|| self.prepare(first));
         check_declared(rules, subjects, run, collector);
-        check_coded(rules, subjects, samples, collector);
+        check_coded(rules, &self.disabled_cases, subjects, samples, collector);
         subjects.clear();
     }
 
@@ -270,6 +284,7 @@ fn add_failure<'t>(
 /// Runs each rule on the whole batch before the next, because all rules together exceed the instruction cache.
 fn check_coded(
     rules: &TargetRules<'_>,
+    disabled_cases: &[Vec<&str>],
     subjects: &[Subject<'_, '_>],
     samples: &[&Object],
     collector: &mut ViolationCollector<'_>,
@@ -285,6 +300,7 @@ fn check_coded(
                     SetContext {
                         set: subject.set,
                         params,
+                        disabled_cases: &disabled_cases[*index],
                         sink: &sink,
                     },
                     subject,

@@ -123,6 +123,9 @@ impl Scope {
     }
 
     fn matches_schemas(&self, subject: &Subject<'_, '_>) -> bool {
+        if self.this.is_none() && self.pod.is_none() && self.object.is_none() {
+            return true;
+        }
         let pod = subject.workload.map(|workload| workload.pod.spec);
         let object = subject.object.map(|(_, object)| object.root);
         let nodes = [

@@ -17,6 +17,7 @@ use rustc_hash::{FxHashMap, FxHashSet};
 
 use super::update::Refusal;
 use super::{Fault, Problem};
+use crate::span::Span;
 use crate::value::{Version, near};
 use crate::yaml::{Document, Kind, Node, Tree};
 pub(super) use compile::uncompiled;
@@ -46,8 +47,10 @@ pub struct CustomKinds {
 /// One version of a kind in one CRD.
 #[derive(Debug)]
 struct CustomKind {
-    /// The document that defines it.
+    /// The text that defines it, shared with the tree that it was found in.
     text: Arc<str>,
+    /// Its document in that text.
+    span: Span,
     /// Its group, kind and version.
     name: Name,
     /// The `deprecationWarning`, if the version is deprecated.
@@ -65,7 +68,7 @@ struct Name {
 
 impl PartialEq for CustomKind {
     fn eq(&self, other: &Self) -> bool {
-        self.name == other.name && self.text == other.text
+        self.name == other.name && self.document() == other.document()
     }
 }
 
@@ -135,24 +138,22 @@ impl CustomKinds {
     }
 
     /// Adds the CRDs of a parsed text.
-    pub fn add(&mut self, text: &str, tree: &Tree) {
+    pub fn add(&mut self, tree: &Tree) {
         for document in tree.documents() {
-            self.add_document(text, document);
+            self.add_document(tree.text(), document);
         }
     }
 
-    fn add_document(&mut self, text: &str, document: Document<'_>) {
+    fn add_document(&mut self, text: &Arc<str>, document: Document<'_>) {
         self.completed.extend(completed(document));
         for object in document.root().into_iter().flat_map(objects) {
             self.installed.extend(installed::releases(object));
             self.declared.extend(declared_kind(object));
         }
-        let mut own_text = None;
         for (name, version) in versions(document) {
-            let whole = text.get(document.span().range()).unwrap_or_default();
-            let text = own_text.get_or_insert_with(|| Arc::<str>::from(whole));
             self.add_kind(Arc::new(CustomKind {
                 text: text.clone(),
+                span: document.span(),
                 name,
                 deprecation: deprecation(version),
                 schemas: OnceLock::new(),
@@ -180,7 +181,9 @@ impl CustomKinds {
         } = &kind.name;
         let key = (format!("{group}/{version}"), name.clone());
         let known = self.kinds.entry(key).or_default();
-        let is_new = known.iter().all(|other| other.text != kind.text);
+        let is_new = known
+            .iter()
+            .all(|other| other.document() != kind.document());
         if is_new && known.len() < MAX_CRDS_PER_KIND {
             known.push(kind);
         }
@@ -246,8 +249,12 @@ impl CustomKinds {
 }
 
 impl CustomKind {
+    fn document(&self) -> &str {
+        self.text.get(self.span.range()).unwrap_or_default()
+    }
+
     fn lowered(&self) -> Option<Schemas> {
-        let tree = Tree::from_yaml(&self.text);
+        let tree = Tree::from_yaml(self.document());
         let mut documents = tree.documents();
         documents.find_map(|document| {
             let mut versions = versions(document).into_iter();

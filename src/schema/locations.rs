@@ -129,7 +129,7 @@ fn add_crds(crds: &mut CustomKinds, file: &Path) -> Result<(), String> {
     }
     let mut tree = Tree::default();
     tree.parse(&text, syntax_of(&shown(file)));
-    crds.add(&text, &tree);
+    crds.add(&tree);
     let error = tree.documents().find_map(|document| document.error());
     error.map_or(Ok(()), |error| {
         let before = text.bytes().take(error.span.start as usize);

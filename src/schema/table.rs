@@ -1,6 +1,7 @@
 //! The API of every supported Kubernetes version. Generated from `schemas/kubernetes.txt` at build time.
 
 use super::name_index;
+use crate::yaml::is_same_key;
 
 /// The type of a field, as the API server decodes it.
 #[derive(Clone, Copy, Debug)]
@@ -184,7 +185,11 @@ impl Definition {
 
     #[inline]
     fn named(&self, name: &str) -> impl Iterator<Item = &'static Field> {
-        let is_at = |row: usize| self.fields.get(row).is_some_and(|field| field.name == name);
+        let is_at = |row: usize| {
+            self.fields
+                .get(row)
+                .is_some_and(|field| is_same_key(field.name.as_bytes(), name.as_bytes()))
+        };
         let rest =
             name_index::first(self.places, name, is_at).and_then(|row| self.fields.get(row..));
         let (first, rest) = rest.and_then(<[Field]>::split_first).unzip();

@@ -5,31 +5,30 @@
 
 use std::borrow::Cow;
 
-use super::Node;
+use super::{Entries, Items, Node};
 
 impl<'t> Node<'t> {
     /// The items of the list at a key or JSON pointer; none if there is no such list.
+    #[must_use]
     #[inline]
-    pub fn items_at(self, path: &str) -> impl Iterator<Item = Self> + Clone + use<'t> {
-        self.lookup(path).into_iter().flat_map(Self::items)
+    pub fn items_at(self, path: &str) -> Items<'t> {
+        self.lookup(path).unwrap_or(self.absent()).items()
     }
 
     /// The entries of the mapping at a key or JSON pointer; none if there is no such mapping.
-    #[inline]
-    pub fn entries_at(self, path: &str) -> impl Iterator<Item = Self> + use<'t> {
-        self.lookup(path).into_iter().flat_map(Self::entries)
+    #[must_use]
+    pub fn entries_at(self, path: &str) -> Entries<'t> {
+        self.lookup(path).unwrap_or(self.absent()).entries()
     }
 
     /// The text at a key or JSON pointer.
     #[must_use]
-    #[inline]
     pub fn text_at(self, path: &str) -> Option<Cow<'t, str>> {
         self.lookup(path).map(Self::text)
     }
 
     /// The text at a key or JSON pointer; empty if there is none.
     #[must_use]
-    #[inline]
     pub fn text_or_empty(self, path: &str) -> Cow<'t, str> {
         self.text_at(path).unwrap_or_default()
     }
@@ -73,7 +72,6 @@ impl<'t> Node<'t> {
 
     /// Whether the field at a key or JSON pointer has this text.
     #[must_use]
-    #[inline]
     pub fn has_text(self, path: &str, text: &str) -> bool {
         self.text_at(path).is_some_and(|own| own == text)
     }

@@ -1,9 +1,12 @@
-//! Counts the bytes that this thread has on the heap.
+//! Counts the bytes on the heap, for each thread and in total.
 
 #![expect(unsafe_code, reason = "an allocator is unsafe to implement")]
 
 use std::alloc::{GlobalAlloc, Layout, System};
 use std::cell::Cell;
+use std::sync::atomic::{AtomicUsize, Ordering};
+
+static TOTAL: AtomicUsize = AtomicUsize::new(0);
 
 thread_local! {
     /// The count is inexact for memory that moves between threads.
@@ -12,11 +15,13 @@ thread_local! {
 }
 
 fn add(bytes: usize) {
+    TOTAL.fetch_add(bytes, Ordering::Relaxed);
     NOW.set(NOW.get() + bytes as isize);
     PEAK.set(PEAK.get().max(NOW.get()));
 }
 
 fn remove(bytes: usize) {
+    TOTAL.fetch_sub(bytes, Ordering::Relaxed);
     NOW.set(NOW.get() - bytes as isize);
 }
 
@@ -46,6 +51,11 @@ unsafe impl GlobalAlloc for Counting {
 
 #[global_allocator]
 static ALLOCATOR: Counting = Counting;
+
+/// Returns the bytes that all threads have on the heap.
+pub(crate) fn total() -> usize {
+    TOTAL.load(Ordering::Relaxed)
+}
 
 /// Returns the peak heap usage that `work` adds.
 ///

@@ -103,7 +103,7 @@ pub(super) fn dump_program(container: Node) -> Option<&'static str> {
     let mut words = line
         .split(is_between_words)
         .skip_while(|word| !begins(word));
-    let words: Vec<&str> = words.next().into_iter().chain(words).collect();
+    let words: Vec<&str> = [words.next()?].into_iter().chain(words).collect();
     let is_run = |program: &&&str| {
         let mut rest = words.iter();
         program

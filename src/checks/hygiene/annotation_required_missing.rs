@@ -9,7 +9,9 @@ const CONTACTS: &[&str] = &["email", "contact"];
 pub(crate) fn check(context: &ObjectContext) {
     required::check(context, "annotations", "annotation");
     let message = "has no `email` annotation";
-    if let Some(violation) = required::check_default_key(context, "annotations", CONTACTS, message)
+    if context.is_enabled("contact")
+        && let Some(violation) =
+            required::check_default_key(context, "annotations", CONTACTS, message)
     {
         violation.case("contact");
     }

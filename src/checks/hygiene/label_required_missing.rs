@@ -27,10 +27,14 @@ const RECOMMENDED: &[&str] = &[
 pub(crate) fn check(context: &ObjectContext) {
     required::check(context, "labels", "label");
     let message = "has no `owner` label";
-    if let Some(violation) = required::check_default_key(context, "labels", OWNERS, message) {
+    if context.is_enabled("owner")
+        && let Some(violation) = required::check_default_key(context, "labels", OWNERS, message)
+    {
         violation.case("owner");
     }
-    recommended(context);
+    if context.is_enabled("recommended") {
+        recommended(context);
+    }
 }
 
 fn recommended(context: &ObjectContext) -> Option<()> {

@@ -50,6 +50,7 @@ impl<'s> Words<'s> {
         Self { all, lengths }
     }
 
+    #[inline]
     fn has(&self, text: &str) -> bool {
         self.lengths & length(text) != 0
             && self.all.iter().any(|word| word.eq_ignore_ascii_case(text))

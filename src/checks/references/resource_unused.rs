@@ -21,7 +21,9 @@ pub(crate) fn check(context: &SetContext) {
     if !context.graph().is_patched() {
         let named = named_by_pods(context);
         claims(context, &named);
-        objects(context, &named, context.params);
+        if context.is_enabled("object") {
+            objects(context, &named, context.params);
+        }
     }
 }
 

@@ -148,7 +148,8 @@ pub(super) fn may_hold_secret(name: &str) -> bool {
 pub(super) fn mentions_secret(name: &str) -> bool {
     let bytes = name.as_bytes();
     bytes.windows(2).enumerate().any(|(at, pair)| {
-        let stem: &[u8] = match [pair[0].to_ascii_lowercase(), pair[1].to_ascii_lowercase()] {
+        // This bit turns a letter into lower case.
+        let stem: &[u8] = match [pair[0] | 0x20, pair[1] | 0x20] {
             [b'b', b'e'] => b"bearer",
             [b'c', b'r'] => b"credential",
             [b'k', b'e'] => b"key",
