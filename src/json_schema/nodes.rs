@@ -1,9 +1,15 @@
 //! Adapts nodes to the JSON value interface of `jsonschema`.
+//!
+//! JSON values use the same adapter, because each representation compiles its own copy of the library: about 1 MB of code.
 
 use std::borrow::Cow;
+use std::iter;
 
 use jsonschema::JsonType;
-use jsonschema::json::{Array, Json, JsonNumber, Node as JsonNode, NodeIdentity, Object};
+use jsonschema::json::{
+    Array, Json, JsonNumber, Node as JsonNode, NodeIdentity, Object, cmp, unique,
+};
+use rustc_hash::FxHashSet;
 use serde_json::Value;
 
 use crate::yaml::{Kind, Node, Scalar};
@@ -25,18 +31,30 @@ impl Json for Nodes {
     }
 }
 
-/// A node, or a key, which is text.
+/// A node, a key, or a JSON value.
 #[derive(Clone, Copy)]
 pub(super) enum View<'a> {
     Node(Node<'a>),
     Text(&'a str),
+    Json(&'a Value),
 }
 
 impl<'a> View<'a> {
-    fn collection(self, kind: Kind) -> Option<Node<'a>> {
+    fn kind(self) -> Kind {
         match self {
-            Self::Node(node) if node.kind() == kind => Some(node),
-            _ => None,
+            Self::Node(node) => node.kind(),
+            Self::Json(Value::Object(_)) => Kind::Mapping,
+            Self::Json(Value::Array(_)) => Kind::Sequence,
+            Self::Json(_) | Self::Text(_) => Kind::Scalar,
+        }
+    }
+
+    fn len(self) -> usize {
+        match self {
+            Self::Node(node) => node.len(),
+            Self::Json(Value::Object(entries)) => entries.len(),
+            Self::Json(Value::Array(items)) => items.len(),
+            Self::Json(_) | Self::Text(_) => 0,
         }
     }
 
@@ -44,22 +62,30 @@ impl<'a> View<'a> {
         match self {
             Self::Text(text) => Some(Scalar::Str(Cow::Borrowed(text))),
             Self::Node(node) if node.kind() == Kind::Scalar => Some(node.scalar()),
-            Self::Node(_) => None,
+            Self::Json(Value::Null) => Some(Scalar::Null),
+            Self::Json(Value::Bool(value)) => Some(Scalar::Bool(*value)),
+            Self::Json(Value::String(text)) => Some(Scalar::Str(text.into())),
+            Self::Json(Value::Number(number)) => number
+                .as_i64()
+                .map(Scalar::Int)
+                .or(number.as_u64().map(Scalar::UInt))
+                .or(number.as_f64().map(Scalar::Float)),
+            Self::Node(_) | Self::Json(_) => None,
         }
     }
 }
 
 impl<'a> JsonNode<'a, Nodes> for View<'a> {
-    type Object = Mapping<'a>;
-    type Array = Sequence<'a>;
+    type Object = Self;
+    type Array = Self;
     type Number = Number;
 
-    fn as_object(&self) -> Option<Mapping<'a>> {
-        self.collection(Kind::Mapping).map(Mapping)
+    fn as_object(&self) -> Option<Self> {
+        (self.kind() == Kind::Mapping).then_some(*self)
     }
 
-    fn as_array(&self) -> Option<Sequence<'a>> {
-        self.collection(Kind::Sequence).map(Sequence)
+    fn as_array(&self) -> Option<Self> {
+        (self.kind() == Kind::Sequence).then_some(*self)
     }
 
     fn as_string(&self) -> Option<Cow<'a, str>> {
@@ -95,13 +121,16 @@ impl<'a> JsonNode<'a, Nodes> for View<'a> {
             Some(Scalar::Bool(_)) => JsonType::Boolean,
             Some(Scalar::Str(_)) => JsonType::String,
             Some(_) => JsonType::Number,
-            None if self.collection(Kind::Mapping).is_some() => JsonType::Object,
+            None if self.kind() == Kind::Mapping => JsonType::Object,
             None => JsonType::Array,
         }
     }
 
-    /// Collections never equal a value, because comparing them would expand hostile aliases.
+    /// YAML collections never equal a value, because comparing them would expand hostile aliases.
     fn equals_value(&self, expected: &Value) -> bool {
+        if let Self::Json(value) = self {
+            return cmp::equal(value, expected);
+        }
         match (expected, self.scalar()) {
             (Value::String(expected), Some(Scalar::Str(text))) => *expected == text,
             (Value::Bool(expected), Some(Scalar::Bool(value))) => *expected == value,
@@ -121,12 +150,16 @@ impl<'a> JsonNode<'a, Nodes> for View<'a> {
 
     /// `jsonschema` calls this for every error, but only names are used from the result.
     fn to_value(&self) -> Cow<'a, Value> {
+        if let Self::Json(value) = self {
+            return Cow::Borrowed(value);
+        }
         Cow::Owned(self.scalar().map_or(Value::Null, Value::from))
     }
 
     fn identity(&self) -> Option<NodeIdentity> {
         match self {
             Self::Node(node) => Some(NodeIdentity::tagged(0, node.id())),
+            Self::Json(value) => value.identity(),
             Self::Text(_) => None,
         }
     }
@@ -182,40 +215,90 @@ impl JsonNumber for Number {
     }
 }
 
-#[derive(Clone, Copy)]
-pub(super) struct Mapping<'a>(Node<'a>);
-
-impl<'a> Object<'a, Nodes> for Mapping<'a> {
-    type Node = View<'a>;
+impl<'a> Object<'a, Nodes> for View<'a> {
+    type Node = Self;
     type MemberName = Cow<'a, str>;
-    type MembersIter = Box<dyn Iterator<Item = (Cow<'a, str>, View<'a>)> + 'a>;
+    type MembersIter = Box<dyn Iterator<Item = (Cow<'a, str>, Self)> + 'a>;
 
     fn len(&self) -> usize {
-        self.0.len()
+        View::len(*self)
     }
 
-    fn get(&self, key: &Box<str>) -> Option<View<'a>> {
-        self.0.get(key).map(View::Node)
+    fn get(&self, key: &Box<str>) -> Option<Self> {
+        match *self {
+            Self::Node(node) => node.get(key).map(Self::Node),
+            Self::Json(value) => value.get(&**key).map(Self::Json),
+            Self::Text(_) => None,
+        }
     }
 
     fn members(&self) -> Self::MembersIter {
-        let member = |node: Node<'a>| (node.key_text().unwrap_or_default(), View::Node(node));
-        Box::new(self.0.entries().map(member))
+        match *self {
+            Self::Node(node) => Box::new(
+                node.entries()
+                    .map(|value| (value.key_text().unwrap_or_default(), Self::Node(value))),
+            ),
+            Self::Json(Value::Object(entries)) => Box::new(
+                entries
+                    .iter()
+                    .map(|(key, value)| (key.into(), Self::Json(value))),
+            ),
+            _ => Box::new(iter::empty()),
+        }
     }
 }
 
-#[derive(Clone, Copy)]
-pub(super) struct Sequence<'a>(Node<'a>);
-
-impl<'a> Array<'a, Nodes> for Sequence<'a> {
-    type Node = View<'a>;
-    type ElementsIter = Box<dyn Iterator<Item = View<'a>> + 'a>;
+impl<'a> Array<'a, Nodes> for View<'a> {
+    type Node = Self;
+    type ElementsIter = Box<dyn Iterator<Item = Self> + 'a>;
 
     fn len(&self) -> usize {
-        self.0.len()
+        View::len(*self)
     }
 
     fn elements(&self) -> Self::ElementsIter {
-        Box::new(self.0.items().map(View::Node))
+        match *self {
+            Self::Node(node) => Box::new(node.items().map(Self::Node)),
+            Self::Json(Value::Array(items)) => Box::new(items.iter().map(Self::Json)),
+            _ => Box::new(iter::empty()),
+        }
+    }
+
+    /// YAML collections are compared as they are written, so that no alias is expanded.
+    fn is_unique(&self) -> bool {
+        let (mut written, mut values) = (FxHashSet::default(), Vec::new());
+        for item in self.elements() {
+            match item {
+                Self::Node(node) if !written.insert((node.tag(), node.raw())) => return false,
+                Self::Node(node) if node.kind() != Kind::Scalar => {}
+                _ => values.push(item.to_value()),
+            }
+        }
+        unique::is_unique(&values)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::json_schema::Schema;
+    use crate::yaml::{Syntax, Tree};
+
+    #[test]
+    fn different_collections_are_unique() {
+        let schema = Schema::new(&serde_json::json!({"uniqueItems": true})).unwrap();
+        for (text, is_unique) in [
+            ("[{a: 1}, {a: 2}, [1], null]", true),
+            ("[{a: 1}, {a: 1}]", false),
+            ("[&x [1], *x]", false),
+            ("[a, 'a']", false),
+            ("[1, '1']", true),
+        ] {
+            let tree = Tree::new(text, Syntax::Yaml);
+            assert_eq!(
+                schema.failures(tree.root().unwrap()).is_empty(),
+                is_unique,
+                "{text}"
+            );
+        }
     }
 }

@@ -3,6 +3,8 @@
 use jsonschema::error::ValidationErrorKind;
 use serde_json::Value;
 
+use super::nodes::{Nodes, View};
+
 /// Upper limit for schemas nested in each other while one value is checked.
 const MAX_DEPTH: usize = 300;
 
@@ -11,7 +13,7 @@ const MAX_DEPTH: usize = 300;
 pub struct ValuesSchema {
     schema: Value,
     /// `None` if it has a pattern that only Go's engine accepts.
-    validator: Option<jsonschema::Validator>,
+    validator: Option<jsonschema::Validator<Nodes>>,
 }
 
 impl ValuesSchema {
@@ -23,7 +25,7 @@ impl ValuesSchema {
         let mut schema: Value = serde_json::from_str(text.trim_start_matches('\u{feff}'))
             .map_err(|error| error.to_string())?;
         keep_local_references(&mut schema, true);
-        let options = jsonschema::options()
+        let options = jsonschema::options_for::<Nodes>()
             .offline()
             .with_pattern_options(jsonschema::PatternOptions::regex());
         let validator = match options.build(&schema) {
@@ -43,12 +45,13 @@ impl ValuesSchema {
         spend: &dyn Fn() -> bool,
     ) -> Vec<(Vec<String>, String)> {
         let validator = self.validator.as_ref().filter(|validator| {
-            self.is_affordable(&self.schema, values, 0, spend) && !validator.is_valid(values)
+            self.is_affordable(&self.schema, values, 0, spend)
+                && !validator.is_valid(View::Json(values))
         });
         let mut violations = Vec::new();
         for error in validator
             .into_iter()
-            .flat_map(|validator| validator.iter_errors(values))
+            .flat_map(|validator| validator.iter_errors(View::Json(values)))
         {
             let path: Vec<_> = error
                 .instance_path()
