@@ -14,6 +14,8 @@ pub(crate) fn method(receiver: &Value<'_>, name: &str) -> Option<&'static Functi
         Data::Map(map) => match map.kind.get() {
             MapKind::Files => FILES,
             MapKind::Values(_) => VALUES,
+            // The `.Values` of a subchart are also a plain map in the values of its parent.
+            MapKind::Any if name == "AsMap" && map.get(name).is_none() => VALUES,
             MapKind::Struct(shape) if *shape == VERSION_TYPE => VERSION,
             _ => return None,
         },
