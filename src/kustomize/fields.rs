@@ -243,6 +243,16 @@ impl Builder<'_> {
                     .children_mut()
                     .try_for_each(|item| self.check_shape(item, *items, strictness))
             }
+            Record(fields)
+                if value.is_string() && fields.iter().any(|(names, _)| *names == "target") =>
+            {
+                let message = "kustomize 5 no longer accepts a string as a patch entry";
+                self.fail(value, message).map_err(|error| {
+                    error.help(
+                        "write `path:` before a file name, or `patch:` before an inline patch",
+                    )
+                })
+            }
             Record(_) => {
                 let Data::Map(entries) = &mut value.data else {
                     return self.expect(false, value, "a mapping");

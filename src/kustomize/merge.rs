@@ -334,6 +334,10 @@ impl<'s> Merger<'_, '_, 's> {
             let Some((missing, _)) = first.iter().find(|(name, _)| item.get(name).is_none()) else {
                 continue;
             };
+            // It is meant to be dropped.
+            if item.text_of("$patch") == "delete" {
+                continue;
+            }
             let (primary, _) = first[0];
             let is_twin = |other: &Value| other.text_of(primary) == item.text_of(primary);
             // With two keys, the patch is lost only where one side spells out the second key and the other does not.

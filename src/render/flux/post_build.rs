@@ -159,6 +159,10 @@ fn reparse(job: &mut Job<'_>, old: &Value, text: String, owner: &str) -> Result<
     }
     let parsed = values::parse(job.files, &format!("key: {text}"), old.origin)
         .and_then(|mut parsed| parsed.remove("key"));
+    // A variable that only the cluster has can be the missing quote.
+    if parsed.is_none() && text.contains("${") && !job.settings.is_exact {
+        return Ok(Value::string(text, old.origin));
+    }
     let new = parsed.ok_or_else(|| {
         let message = format!("value is not valid YAML after {owner} substitutes its variables");
         job.error(
