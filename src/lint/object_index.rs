@@ -4,7 +4,7 @@ use rustc_hash::{FxHashMap, FxHashSet};
 
 use crate::finding::{Confidence, Finding, ObjectName, Severity};
 use crate::manifest::ObjectSet;
-use crate::manifest::graph::OBJECT_STORE_HOST;
+use crate::manifest::graph::{OBJECT_STORE_HOST, TLS_HOST};
 use crate::source::Scripts;
 use crate::value::near;
 
@@ -76,6 +76,8 @@ impl ObjectIndex {
         }
         let lookup = Lookup::of(&self.objects);
         missing.retain(|(_, object)| lookup.contains(object) == (object.kind == OBJECT_STORE_HOST));
+        let has_tls_in_front = lookup.names.contains(&("", TLS_HOST, None, "*"));
+        missing.retain(|(_, object)| object.kind != TLS_HOST || !has_tls_in_front);
         for (finding, object) in &mut missing {
             self.weigh(finding, object, &lookup);
         }

@@ -28,7 +28,7 @@ pub use claims::{Claim, ClaimUse, StorageClass, is_default_class, is_usual_class
 pub use custom_references::{CustomReference, custom_references};
 pub use cycles::{Link, cycles};
 pub use drivers::drives;
-pub use presence::{MissingReason, OBJECT_STORE_HOST, ObjectRef, pods_with};
+pub use presence::{MissingReason, OBJECT_STORE_HOST, ObjectRef, TLS_HOST, pods_with};
 pub(super) use references::references;
 pub use references::{Reference, Referent};
 pub use routes::{Backend, Encryption, Host, Route, only_redirects};

@@ -2,8 +2,9 @@
 
 use super::certificates::covers;
 use super::class::class;
+use crate::finding::ObjectName;
 use crate::manifest::Object;
-use crate::manifest::graph::only_redirects;
+use crate::manifest::graph::{TLS_HOST, only_redirects};
 use crate::rule::{Anchor, ObjectContext};
 use crate::value::placeholder;
 use crate::yaml::Node;
@@ -69,8 +70,7 @@ pub(crate) fn check(context: &ObjectContext) {
             .params
             .strings("ignored-hosts")
             .any(|pattern| matches_ending(pattern, &name));
-        let is_covered = covered.iter().any(|pattern| covers(pattern, &name))
-            || context.graph().serves_tls(&name);
+        let is_covered = covered.iter().any(|pattern| covers(pattern, &name));
         // No certificate authority serves a name without a dot, or a top-level domain that ends in a digit.
         let is_private = !name.contains('.') || name.ends_with(|c: char| c.is_ascii_digit());
         if is_private || placeholder::is_unknown(&name) || is_ignored || is_covered {
@@ -80,6 +80,12 @@ pub(crate) fn check(context: &ObjectContext) {
         let label = tls.map(|tls| context.label(Anchor::Key(tls), "host not listed here"));
         context
             .report(host, message)
+            .absent(ObjectName {
+                api_version: String::new(),
+                kind: TLS_HOST.to_owned(),
+                namespace: String::new(),
+                name,
+            })
             .labels(label.into_iter().filter(|_| !covered.is_empty()));
     }
 }

@@ -10,6 +10,9 @@ use crate::value::near;
 /// The kind under which [`Graph::existing`] lists the hosts of object stores. A finding about such a host needs it to exist.
 pub const OBJECT_STORE_HOST: &str = "object store host";
 
+/// The kind under which the hosts that are served with TLS are listed. The name `*` stands for all hosts.
+pub const TLS_HOST: &str = "TLS host";
+
 /// The identity of a referenced object.
 #[derive(Clone, Copy, Debug)]
 pub struct ObjectRef<'w> {
@@ -190,6 +193,9 @@ impl<'s, 't> Graph<'s, 't> {
                     &pods_with(&label.0, &label.1),
                 ));
             }
+        }
+        for host in self.tls_hosts() {
+            visit(ObjectRef::new(("", TLS_HOST), None, host));
         }
         let stores = self
             .with_role(WorkloadRole::ObjectStore)

@@ -70,11 +70,11 @@ pub(super) struct Routes<'t> {
 }
 
 impl<'s, 't> Graph<'s, 't> {
-    /// Whether any route of the set, or a load balancer or tunnel in front of them, serves this lowercase host with TLS.
-    #[must_use]
-    pub fn serves_tls(self, host: &str) -> bool {
+    /// The lowercase hosts that a route serves with TLS, and `*` if a load balancer or tunnel does so for all routes.
+    pub(super) fn tls_hosts(self) -> impl Iterator<Item = &'s str> {
         let routes = self.index.routes.get_or_init(|| Routes::of(self));
-        routes.has_tls_in_front || routes.tls_hosts.contains(host)
+        let hosts = routes.tls_hosts.iter().map(|host| &**host);
+        hosts.chain(routes.has_tls_in_front.then_some("*"))
     }
 
     /// The routes that send requests to a Service, each with the edge to it: from the backend's name to the Service's.
