@@ -2,10 +2,11 @@ summary: Ceph erasure coding is unsafe or unsupported
 severity: error
 default: on
 since: 0.1.0
+review-only: [chunks]
 docs: |
   With one coding chunk, a pool has no redundancy left after one host fails. Ceph keeps accepting writes, and a second
   failure during recovery loses them. Rook's documentation calls this extremely risky. Use at least two data chunks and
-  two coding chunks (case `chunks`).
+  two coding chunks (case `chunks`, a warning if Ceph accepts the numbers).
 
   These pools must be replicated instead:
 
@@ -39,7 +40,7 @@ examples:
         failureDomain: host
         erasureCoded: { dataChunks: 2, codingChunks: 1 }
       # ------------ erasure coding set here
-        #                                            ^ pool `coded` has fewer than 2 coding chunks, so one failure leaves no redundancy
+        #                                            ^ warning: pool `coded` has fewer than 2 coding chunks, so one failure leaves no redundancy
       ---
       apiVersion: storage.k8s.io/v1
       kind: StorageClass

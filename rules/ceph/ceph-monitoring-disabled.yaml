@@ -2,6 +2,7 @@ summary: Ceph is not monitored
 severity: warning
 default: on
 since: 0.1.0
+review-only: [unwatched]
 docs: |
   A failed disk, a nearly full OSD or a missing monitor appears only in Ceph's status output. Rook sets up Prometheus
   monitoring and alerts only if `monitoring.enabled` is true. The default is false.

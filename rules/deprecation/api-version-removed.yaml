@@ -2,6 +2,7 @@ summary: API version is no longer served
 severity: error
 default: on
 since: 0.1.0
+review-only: [before-upgrade]
 docs: |
   Kubernetes removes beta APIs a few releases after their replacement. `kubectl apply` then fails with
   `no matches for kind`. A Helm release with such an object needs `helm mapkubeapis` before you can upgrade or delete
@@ -12,6 +13,8 @@ docs: |
 
   - `version-unknown` (warning): no target version is set and a maintained release still serves the API. This case also
     applies to operators, unless the repository installs a release without the API.
+  - `before-upgrade` (warning): the repository pins an older release of the operator. There is no fix, because that
+    release might not serve the new API.
   - `capabilities-guard` (opt-in): a rendered chart uses an old PodDisruptionBudget or APIService version. Without a
     cluster, Helm's `.Capabilities` lacks `policy/v1/PodDisruptionBudget` and `apiregistration.k8s.io/v1`. Render with
     your cluster's `--kube-version` and `--api-versions`.
@@ -33,6 +36,7 @@ target: object
 server: refuses
 cases:
   version-unknown: { severity: warning, server: refuses }
+  before-upgrade: { severity: warning, server: refuses }
   capabilities-guard: { default: opt-in }
 
 examples:

@@ -2,6 +2,7 @@ summary: Volume plugin was removed from Kubernetes
 severity: error
 default: on
 since: 0.1.0
+review-only: [csi-migrated]
 docs: |
   CSI drivers have replaced the built-in volume plugins. A pod with a `glusterfs`, `cephfs` or `rbd` volume is accepted
   with a warning but never starts. `gitRepo`, which ran `git` as root on the node, is disabled since 1.33.

@@ -2,6 +2,7 @@ summary: Value is an unfilled placeholder
 severity: warning
 default: on
 since: 0.1.0
+review-only: [braces]
 docs: |
   The API server accepts placeholders such as `CHANGEME`, `REPLACE_ME` and `TODO` as real values.
 

@@ -35,8 +35,8 @@ help: |
   pin the version and digest:
   image: registry.example/app:1.4.2@sha256:<digest>
 params:
-  floating-tags: [latest, stable, edge, main, master, dev, develop, nightly, snapshot, canary, development, live, preprod, prod,
-    production, qa, release, stage, staging, test, uat]
+  floating-tags: [latest, stable, edge, main, master, dev, devel, develop, nightly, snapshot, canary, development, live, preprod, prod,
+    production, qa, release, stage, staging, test, uat, alpine]
 cases:
   major-only: { severity: info, default: opt-in }
 

@@ -23,7 +23,7 @@ examples:
         selector: {matchLabels: {app: shop}}
         endpoints:
           - port: http-metrics
-      #           ^^^^^^^^^^^^ Service `shop` has no port named `http-metrics`, so nothing is scraped
+      #           ^^^^^^^^^^^^ Service `shop` has no port named `http-metrics`, so it is not scraped
       ---
       apiVersion: v1
       kind: Service
@@ -39,7 +39,7 @@ examples:
         selector: {matchExpressions: [{key: app, operator: In, values: [api]}]}
         podMetricsEndpoints:
           - port: prom
-      #           ^^^^ Deployment `api` has no port named `prom`, so nothing is scraped
+      #           ^^^^ Deployment `api` has no port named `prom`, so it is not scraped
       ---
       apiVersion: apps/v1
       kind: Deployment
@@ -58,7 +58,7 @@ examples:
         selector: {matchLabels: {app: web}}
         endpoints:
           - port: http
-      #           ^^^^ Service `web` has no port named `http`, so nothing is scraped
+      #           ^^^^ Service `web` has no port named `http`, so it is not scraped
       ---
       apiVersion: v1
       kind: Service

@@ -2,6 +2,7 @@ summary: Object refers to a missing object
 severity: warning
 default: on
 since: 0.1.0
+review-only: [crd-conversion]
 docs: |
   Kubernetes resolves references only at run time, so a broken one often surfaces when you rebuild a cluster. For
   example, a Certificate without its issuer is never issued, and a claim without its class stays `Pending`.

@@ -2,6 +2,7 @@ summary: Object is not used
 severity: warning
 default: opt-in
 since: 0.1.0
+review-only: [claim]
 docs: |
   An unmounted claim costs money and stays empty. If a pod was meant to mount it, that pod is writing its data to
   ephemeral storage. Any mention of the name in another object counts as a use.

@@ -2,6 +2,7 @@ summary: Liveness probe is the same as the readiness probe
 severity: warning
 default: on
 since: 0.1.0
+review-only: [exec]
 docs: |
   A failed readiness probe stops traffic to a pod, but a failed liveness probe kills the container. If both fail at the
   same point, busy pods are restarted. Their load moves to the remaining pods, and an overload becomes an outage.

@@ -2,6 +2,7 @@ summary: Platform pod has no resource requests or priority
 severity: warning
 default: on
 since: 0.1.0
+review-only: [priority]
 docs: |
   Pods without requests are killed first when memory runs out, and low-priority pods can be preempted. If that hits the
   network plugin, DNS, ingress controller or storage driver, one leaking application takes down the platform.
@@ -25,6 +26,7 @@ help: |
     requests:
       cpu: 100m
       memory: 128Mi
+topic: resource-missing
 silences: [cpu-request-missing, memory-request-missing, cpu-limit-missing, memory-limit-missing]
 cases:
   best-effort: {}

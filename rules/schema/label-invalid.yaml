@@ -27,11 +27,11 @@ examples:
         name: web
         labels:
           app.kubernetes.io/version: 1.4.2+build7
-          #                          ^^^^^^^^^^^^ `metadata.labels.app.kubernetes.io/version`: a valid label must be an empty string or consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character
+          #                          ^^^^^^^^^^^^ `metadata.labels.app.kubernetes.io/version` is not a valid label value
           team web: platform
-        # ^^^^^^^^ `metadata.labels.team web`: name part must consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character
+        # ^^^^^^^^ `metadata.labels.team web` is not a valid key
         annotations: { example.org/a/b: "anything: goes" }
-        #              ^^^^^^^^^^^^^^^ `metadata.annotations.example.org/a/b`: a qualified name must consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character with an optional DNS subdomain prefix and '/'
+        #              ^^^^^^^^^^^^^^^ `metadata.annotations.example.org/a/b` is not a valid key
     - |
       apiVersion: policy/v1
       kind: PodDisruptionBudget

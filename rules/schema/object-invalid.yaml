@@ -209,7 +209,7 @@ examples:
               spec:
                 restartPolicy: Never
                 serviceAccount: Report
-                #               ^^^^^^ `spec.jobTemplate.spec.template.spec.serviceAccount`: a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '-' or '.', and must start and end with an alphanumeric character
+                #               ^^^^^^ `spec.jobTemplate.spec.template.spec.serviceAccount` is not a valid DNS name
                 containers: [{ name: report, image: registry.example/report:1.4.2 }]
       ---
       apiVersion: autoscaling/v2

@@ -24,12 +24,12 @@ examples:
       apiVersion: v1
       kind: ConfigMap
       metadata: { name: Web_Config }
-      #                 ^^^^^^^^^^ `metadata.name`: a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '-' or '.', and must start and end with an alphanumeric character
+      #                 ^^^^^^^^^^ `metadata.name` is not a valid DNS name
       ---
       apiVersion: v1
       kind: Service
       metadata: { name: web.internal }
-      #                 ^^^^^^^^^^^^ `metadata.name`: a DNS-1035 label must consist of lower case alphanumeric characters or '-', start with an alphabetic character, and end with an alphanumeric character
+      #                 ^^^^^^^^^^^^ `metadata.name` is not a valid DNS label
       spec: { ports: [{ port: 80 }] }
     - |
       apiVersion: v1

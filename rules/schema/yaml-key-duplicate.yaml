@@ -2,6 +2,7 @@ summary: Mapping has a duplicate key
 severity: error
 default: on
 since: 0.1.0
+review-only: [same-value]
 docs: |
   YAML keys must be unique. `kubectl` and Helm silently use the last value, so a second `env` replaces the first.
   kustomize and Flux reject the file.

@@ -2,6 +2,7 @@ summary: Document is not valid YAML
 severity: error
 default: on
 since: 0.1.0
+review-only: [template-applied]
 docs: |
   `kubectl`, Helm and GitOps controllers cannot read this document. The message uses their wording, so you can match it
   with their logs. It points to the first invalid character, or to the unclosed quote or bracket. Other documents in the

@@ -8,11 +8,13 @@ docs: |
 
   Change the password, and store the new one like the others.
 
-  The rule applies only if such protected Secrets exist. It reports values under keys like `password` or `token`, and
-  known credential formats. Rendered charts and cluster exports are skipped.
+  The rule reports values under keys like `password` or `token`, and known credential formats. If no other Secret is
+  protected, and neither Flux nor Argo CD deploys this one, it reports only long random values.
+  Rendered charts and cluster exports are skipped.
 links:
   - https://kubernetes.io/docs/concepts/security/secrets-good-practices/
   - https://github.com/getsops/sops
+yields-to: [credential-literal]
 needs: [core/Secret]
 peers:
   kics: [b9c83569-459b-4110-8f79-6305aa33cb37]
@@ -52,6 +54,13 @@ examples:
       data:
         db-token: aHVudGVyMi1vZi10aGUtZGI=
         #         ^^^^^^^^^^^^^^^^^^^^^^^^ Secret `db` stores `db-token` unencrypted, unlike other Secrets
+    - |
+      apiVersion: v1
+      kind: Secret
+      metadata: { name: tunnel }
+      stringData:
+        token: q8Zk3Vn0Xw7Lr2Tb9Hs4Dm6Pf1Jc
+        #      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^ Secret `tunnel` stores `token` unencrypted
   good:
     - |
       # No other Secret is encrypted or external.

@@ -2,6 +2,7 @@ summary: Database stores its data on ephemeral storage
 severity: error
 default: on
 since: 0.1.0
+review-only: [loseable]
 docs: |
   If the data directory has no volume, or only an `emptyDir` or `ephemeral` volume, all data is lost when the pod is
   replaced. Any eviction or node upgrade causes this.

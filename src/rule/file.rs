@@ -108,6 +108,9 @@ pub struct RuleFile {
     /// The kind of problem. The default depends on the group.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub concern: Option<ProblemKind>,
+    /// The cases whose warnings are `info` when a whole repository is checked. The rule's own ID stands for findings without a case.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub review_only: Vec<String>,
     /// The profiles that include it.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub profiles: Vec<String>,

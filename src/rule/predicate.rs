@@ -130,6 +130,9 @@ const HELPERS: &[&str] = &[
     "fluent-bit",
 ];
 
+/// Endings of the names of containers and images whose port only serves metrics.
+const WITHOUT_CLIENTS: &[&str] = &["cadvisor", "cloudflared", "exporter", "metrics"];
+
 /// A helper is known by its image's last segment, and only beside another container, or as the pause image.
 fn is_known_helper(subject: &Subject<'_, '_>) -> bool {
     let Some(container) = subject.container else {
@@ -148,6 +151,18 @@ fn is_known_helper(subject: &Subject<'_, '_>) -> bool {
         let before = name.strip_suffix(helper);
         before.is_some_and(|before| before.is_empty() || before.ends_with('-'))
     };
+    let sleeps = ["/command/0", "/command/2", "/args/0"]
+        .iter()
+        .filter_map(|at| container.node.text_at(at))
+        .any(|word| word.starts_with("sleep") && !word.contains([';', '&', '\n']));
+    let names = [name.as_deref().unwrap_or_default(), &container.name()];
+    if sleeps
+        || names
+            .iter()
+            .any(|name| WITHOUT_CLIENTS.iter().any(|end| name.ends_with(end)))
+    {
+        return true;
+    }
     let Some(name) = name.filter(|name| HELPERS.iter().any(|helper| is_of(name, helper))) else {
         return false;
     };

@@ -16,7 +16,7 @@ pub fn is_unknown(text: &str) -> bool {
     }
     match text.as_bytes().first() {
         Some(b'E' | b'k' | b'o' | b'r') => {
-            let reference = ["ENC[", "op://", "ref+", "ko://"];
+            let reference = ["ENC[", "op://", "ref+", "ko://", "kurun://"];
             reference.iter().any(|start| text.starts_with(start))
         }
         Some(b'_' | b'@' | b'%') => is_marker(text),
@@ -28,7 +28,8 @@ pub fn is_unknown(text: &str) -> bool {
 /// Like [`is_unknown`], but only for what a program replaces. `<path:…>` is the syntax of the Argo CD Vault Plugin.
 #[must_use]
 pub fn is_substituted(text: &str) -> bool {
-    is_unknown(text) && (!text.starts_with('<') || text.starts_with("<path:"))
+    is_unknown(text)
+        && (!text.starts_with('<') || text.starts_with("<path:") || text.contains(" | "))
 }
 
 /// Returns whether an invalid value looks like a placeholder. In addition to [`is_unknown`], this matches `$PROJECT`, `$(project)`
@@ -116,6 +117,8 @@ fn is_angle_placeholder(text: &str) -> bool {
     let Some((name, _)) = rest.trim_start_matches('<').split_once('>') else {
         return false;
     };
+    // The Argo CD Vault Plugin has pipes: `< key | base64encode >`.
+    let name = name.split_once(" | ").map_or(name, |(key, _)| key.trim());
     !name.is_empty()
         && name.trim() == name
         && name

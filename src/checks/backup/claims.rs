@@ -40,6 +40,22 @@ const DISPOSABLE: &[&str] = &[
     "ollama",
     "thumbnails",
     "transcode",
+    "bulk",
+    "canary",
+    "cores",
+    "log",
+    "logs",
+    "media",
+    "nfs",
+    "recordings",
+    "metadata",
+    "mirror",
+    "mosquitto",
+    "recyclarr",
+    "redis",
+    "smb",
+    "trivy",
+    "valkey",
 ];
 
 /// Workload roles whose data can be rebuilt or discarded.
@@ -128,7 +144,31 @@ fn is_disposable(claim: &Claim) -> bool {
 
 fn is_declared(set: &ObjectSet, claim: &Claim) -> bool {
     let own = claim.root.at("/metadata/annotations");
-    own.is_some_and(|own| own.get(DECLARATION).is_some())
+    // Teams have their own markers, such as `backup-exempt: "true"` or `backup: "false"`.
+    let mut markers = claim
+        .root
+        .entries_at("/metadata/labels")
+        .chain(claim.root.entries_at("/metadata/annotations"));
+    let is_exemption = |marker: Node| {
+        let text = format!(
+            "{}={}",
+            marker.key_text().unwrap_or_default(),
+            marker.text()
+        );
+        text.contains("backup")
+            && [
+                "exempt",
+                "skip",
+                "no-backup",
+                "backup=false",
+                "backup=none",
+                "backup=disabled",
+            ]
+            .iter()
+            .any(|word| text.contains(word))
+    };
+    markers.any(is_exemption)
+        || own.is_some_and(|own| own.get(DECLARATION).is_some())
         || own
             .and_then(|own| own.get(K8UP))
             .is_some_and(|value| value.text() == "false")

@@ -22,6 +22,17 @@ pub(crate) fn check(context: &SetContext) {
     }
     let makers = BackupIndex::of(context);
     let coverage = Coverage::of(context.graph());
+    // Longhorn backs up every volume that is in no other group.
+    let mut jobs = context
+        .graph()
+        .of_kind(("longhorn.io", "RecurringJob"), None);
+    let longhorn = jobs.find(|(_, job)| {
+        job.root.has_text("/spec/task", "backup")
+            && job
+                .root
+                .items_at("/spec/groups")
+                .any(|group| group.text() == "default")
+    });
     for (index, object, database) in databases {
         let Some(violation) = evaluate(context, index, database, &makers) else {
             continue;
@@ -29,11 +40,17 @@ pub(crate) fn check(context: &SetContext) {
         let namespace = object.namespace.as_deref();
         let other = coverage
             .of_names(std::iter::once(&*object.name), namespace)
-            .or_else(|| coverage.of_namespace(namespace));
+            .or_else(|| coverage.of_namespace(namespace))
+            .or(longhorn.map(|(job, _)| job).filter(|_| {
+                object
+                    .root
+                    .text_or_empty("/spec/storage/storageClass")
+                    .contains("longhorn")
+            }));
         match other {
             None => {}
             // A file backup of a running database offers partial protection.
-            Some(other) if context.objects[other].group() == "k8up.io" => {
+            Some(other) if matches!(context.objects[other].group(), "k8up.io" | "longhorn.io") => {
                 violation
                     .edit(|it| it.labels.clear())
                     .severity(Severity::Info)

@@ -89,7 +89,9 @@ fn variables<'t>(workload: Workload<'_, 't>) -> Vec<Node<'t>> {
     let all = containers.flat_map(|container| container.node.items_at("env"));
     let named = all.filter(|variable| {
         let name = variable.text_or_empty("name");
-        VARIABLES.iter().any(|part| name.contains(part)) && !name.starts_with(SOURCES)
+        VARIABLES.iter().any(|part| name.contains(part))
+            && !name.starts_with(SOURCES)
+            && !name.contains("SOURCE")
     });
     named.filter_map(|variable| variable.get("value")).collect()
 }

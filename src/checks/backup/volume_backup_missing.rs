@@ -1,8 +1,11 @@
 //! Claims without a backup, in sets that back up other data.
 
+use rustc_hash::FxHashSet;
+
 use super::claims::claims;
 use super::coverage::Coverage;
 use crate::rule::{SetContext, label_at_name};
+use crate::value::placeholder;
 
 pub(crate) fn check(context: &SetContext) {
     let graph = context.graph();
@@ -11,7 +14,17 @@ pub(crate) fn check(context: &SetContext) {
     if witness.is_none() && !context.graph().is_complete() {
         return;
     }
+    // With a variable that only the cluster has, a VolSync source can name any claim of its application.
+    let sources = graph.of_kind(("volsync.backube", "ReplicationSource"), None);
+    let unknown = sources.filter(|(_, it)| {
+        placeholder::is_unknown(&it.root.text_or_empty("/spec/sourcePVC"))
+            && context.is_rendered(it)
+    });
+    let unknown: FxHashSet<_> = unknown.map(|(_, it)| it.source).collect();
     for claim in claims(graph) {
+        if unknown.contains(&context.objects[claim.object].source) {
+            continue;
+        }
         // A patch for the claim might also add its backup.
         if graph.is_patched_at(claim.object) || coverage.of_claim(&claim).is_some() {
             continue;

@@ -1,6 +1,7 @@
 //! Erasure coding with too few chunks, or in pools that must be replicated.
 
 use super::rook::{Pool, Purpose, cluster_of, clusters, pools, stretch_setting};
+use crate::finding::Severity;
 use crate::manifest::Object;
 use crate::manifest::graph::Graph;
 use crate::rule::{Anchor, SetContext};
@@ -71,7 +72,13 @@ fn check_chunks(
             ("chunks", Anchor::Value(chunks), message)
         }
     };
-    context.report((index, mark), message).case(case);
+    // 2+1 works, and is the default of Rook's chart.
+    let is_valid =
+        case == "chunks" && few("dataChunks").is_none() && coded.has_text("codingChunks", "1");
+    context
+        .report((index, mark), message)
+        .case(case)
+        .severity(is_valid.then_some(Severity::Warning));
     Some(())
 }
 

@@ -70,6 +70,14 @@ impl<'s, 't> OutdatedApi<'s, 't> {
         }
     }
 
+    /// Returns whether the repository pins a release of the operator that still serves the API, and so might lack the new one.
+    pub(super) fn is_pinned_before(&self, context: &ObjectContext) -> bool {
+        let installed = context.custom.installed_version(self.end.server);
+        installed.is_some_and(|version| {
+            (version.major, version.minor) > (0, 0) && !self.end.is_removed(version)
+        })
+    }
+
     /// Returns the replacement that all target versions serve.
     pub(super) fn replacement(&self) -> Option<&'static Replacement> {
         match (self.oldest, self.newest) {
@@ -81,7 +89,15 @@ impl<'s, 't> OutdatedApi<'s, 't> {
     /// Reports the object, with advice and a fix for the migration.
     pub(super) fn report(&self, context: &ObjectContext, status: &str, case: Option<&str>) {
         let diagnostic = context.report(mark(self.object), self.message(status));
-        diagnostic.case(case).help(self.help()).fix(self.fix());
+        if self.end.removed.is_some() && self.is_pinned_before(context) {
+            diagnostic.case(case).help(format!(
+                "when you upgrade {}, {}",
+                self.end.server,
+                self.help()
+            ));
+        } else {
+            diagnostic.case(case).help(self.help()).fix(self.fix());
+        }
     }
 
     /// Builds a message from `status`, such as `was removed in Flux 2.7`. It names the replacement if that fits.

@@ -11,6 +11,8 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     // seaworthy itself renders charts with the API versions of a real cluster.
     let case = if is_guarded(api.object) && !context.rendered.contains(&context.source) {
         Some("capabilities-guard")
+    } else if api.might_be_served(context) && api.is_pinned_before(context) {
+        Some("before-upgrade")
     } else {
         api.might_be_served(context).then_some("version-unknown")
     };

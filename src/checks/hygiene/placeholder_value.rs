@@ -123,6 +123,10 @@ fn evaluate(context: &ObjectContext, words: &Words, parent: Node, node: Node) ->
         return None;
     };
     let message = format!("`{key}` of {} is {why}: `{text}`", context.object);
-    context.report(node, message).case(case);
+    // These labels only describe an object.
+    context
+        .report(node, message)
+        .case(case)
+        .info_if(case == "word" && key.starts_with("app.kubernetes.io/"));
     Some(())
 }

@@ -12,6 +12,11 @@ pub(crate) fn check(context: &WorkloadContext) {
         .object
         .annotation("image.openshift.io/triggers")
         .is_some()
+        || context
+            .object
+            .root
+            .items_at("/spec/triggers")
+            .any(|trigger| trigger.has_text("type", "ImageChange"))
     {
         return;
     }

@@ -4,7 +4,7 @@ use rustc_hash::FxHashMap;
 
 use super::monitors::GROUP;
 use crate::manifest::graph::shares;
-use crate::manifest::{Object, ObjectSet, Selector, WorkloadRole};
+use crate::manifest::{Object, ObjectSet, Release, Selector, WorkloadRole};
 use crate::rule::{Anchor, SetContext};
 use crate::value::placeholder;
 use crate::yaml::Node;
@@ -42,16 +42,28 @@ pub(crate) fn check(context: &SetContext) {
                 context.objects[index].group() != GROUP && !is_exporter(context, index)
             })
         });
+    // So does the Prometheus of a chart that is not rendered.
+    let is_rendered = |index| {
+        context.appliers.iter().any(|(source, owner)| {
+            *owner == index && selecting.iter().any(|(_, it)| it.source == *source)
+        })
+    };
+    let stacks = context.indexed().filter(|(_, object)| {
+        Release::of(object).is_some_and(|release| release.chart == "kube-prometheus-stack")
+    });
+    let has_others = has_others || stacks.take(MAX_ITEMS).any(|(index, _)| !is_rendered(index));
     let is_patched = |index: usize| context.graph().is_patched_at(index);
     if selecting.is_empty() || has_others || selecting.iter().any(|(index, _)| is_patched(*index)) {
         return;
     }
     let namespaces = Namespaces::of(context);
+
     for (index, object) in objects() {
         let Some((_, field)) = KINDS.iter().find(|(kind, _)| *kind == object.kind) else {
             continue;
         };
         let labels = object.root.at("/metadata/labels");
+
         if is_patched(index) || labels.is_some_and(|labels| placeholder::is_unknown(labels.raw())) {
             continue;
         }

@@ -54,9 +54,23 @@ fn evaluate(
     {
         return None;
     }
+    // A monitor for a whole cluster lists every name that its targets might use.
+    let is_scraped = || {
+        monitor
+            .endpoints()
+            .take(16)
+            .any(|other| names.contains(&other.text_or_empty("port")))
+    };
+    if context.objects[monitor.index]
+        .root
+        .is_true("/spec/namespaceSelector/any")
+        && is_scraped()
+    {
+        return None;
+    }
     let first = *selected.first()?;
     let object = &context.objects[first];
-    let message = format!("{object} has no port named `{wanted}`, so nothing is scraped");
+    let message = format!("{object} has no port named `{wanted}`, so it is not scraped");
     let near = near::within(&wanted, names.iter().map(|name| &**name), 2);
     let all: Vec<_> = names.iter().map(|name| format!("`{name}`")).collect();
     let help = match near {

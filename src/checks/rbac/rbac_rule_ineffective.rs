@@ -130,7 +130,9 @@ impl<'t> Rule<'t> {
         let first = **wrong.first()?;
         let name = first.text();
         let group = built_in::groups_of(parts(&name).0).next()?;
-        let what = match wrong.len() {
+        let is_of_group =
+            |node: &&&Node| built_in::groups_of(parts(&node.text()).0).any(|own| own == group);
+        let what = match wrong.iter().filter(is_of_group).count() {
             1 => format!("`{name}` is"),
             count => format!("`{name}` and {} more are", count - 1),
         };
@@ -251,7 +253,7 @@ fn hint(group: &str) -> Option<String> {
     }
     let is_version = group
         .strip_prefix('v')
-        .is_some_and(|rest| rest.starts_with(|c: char| c.is_ascii_digit()));
+        .is_some_and(|rest| rest.starts_with(|c: char| c.is_ascii_digit()) && !rest.contains('.'));
     (matches!(group, "core" | "Core") || is_version).then(|| "`\"\"`".to_owned())
 }
 

@@ -59,7 +59,7 @@ fn evaluate<'t>(context: &ObjectContext<'_, 't>, index: usize, reference: &Refer
 fn lacks(object: &Object, key: &str) -> bool {
     let keys = || {
         data(object)
-            .flat_map(Node::entries)
+            .flat_map(Node::entries_and_nulls)
             .filter_map(Node::key_text)
     };
     let is_token = object

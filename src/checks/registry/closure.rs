@@ -84,6 +84,8 @@ fn by_role(registries: &Registries, pull: &Pull, role: WorkloadRole) -> Option<N
             let label = label_in(set, hop.end.object, hop.end.node, words);
             Some(Need::likely("the load balancer", Some(label)))
         }
+        // Rook's toolbox has the image of its daemons.
+        WorkloadRole::Storage if set.objects[object].name.ends_with("-tools") => None,
         WorkloadRole::Storage => storage::drives(registries, registry, object),
         WorkloadRole::CertManager => secrets::certificate(registries, registry),
         WorkloadRole::SecretOperator => secrets::waits(registries, registry),

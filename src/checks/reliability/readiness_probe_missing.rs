@@ -121,7 +121,8 @@ fn is_for_metrics(port: Node) -> bool {
     let name = port.text_or_empty("name");
     [
         "metrics",
-        "prometheus",
+        "prom",
+        "exporter",
         "monitoring",
         "profiling",
         "pprof",

@@ -89,8 +89,13 @@ fn best_effort<'t>(context: &SetContext<'_, 't>, workload: Workload<'_, 't>) -> 
     let container = containers.find(|container| container.role == Role::Regular)?;
     let mark = Anchor::missing(container.node, "resources");
     let name = &workload.object.name;
-    let message =
-        format!("platform workload `{name}` has no resource requests and is evicted first");
+    let has_priority = workload.pod.spec.get("priorityClassName").is_some();
+    let effect = if has_priority {
+        "starves on a busy node"
+    } else {
+        "is evicted first"
+    };
+    let message = format!("platform workload `{name}` has no resource requests and {effect}");
     context
         .report((workload.index, mark), message)
         .case("best-effort")

@@ -2,6 +2,7 @@
 
 use crate::manifest::pointer_to;
 use crate::rule::{Diagnostic, ObjectContext};
+use crate::schema::Fault;
 use crate::yaml::Node;
 
 /// Marks a finding that rests only on a built-in operator schema, and returns whether it does. The cluster might run another release.
@@ -30,4 +31,15 @@ pub(super) fn path(root: Node, node: Node) -> String {
         }
     }
     path
+}
+
+/// Whether the object has a field that Argo Workflows 4 replaced with its plural, without a new API version.
+pub(super) fn has_former_field(context: &ObjectContext) -> bool {
+    let is_former = |fault: &Fault| {
+        matches!(
+            fault.node.key_text().as_deref(),
+            Some("mutex" | "schedule" | "semaphore")
+        )
+    };
+    context.object.kind.contains("Workflow") && context.faults(context.index).iter().any(is_former)
 }

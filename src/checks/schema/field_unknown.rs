@@ -11,7 +11,9 @@ pub(crate) fn check(context: &ObjectContext) {
             let message = format!("`{}` has no field `{path}`", context.object.kind);
             let found = context.report(Anchor::Key(fault.node), message);
             // Another release of the operator might have the field.
-            if api::mark_built_in(context, found) && hint.is_none() {
+            if api::mark_built_in(context, found)
+                && (hint.is_none() || api::has_former_field(context))
+            {
                 found.possible();
             }
             found

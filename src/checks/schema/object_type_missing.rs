@@ -103,7 +103,9 @@ fn is_manifest(context: &DocumentContext) -> bool {
     {
         return true;
     }
+    // `install-config.yaml` of OpenShift has no kind.
     is_named(root)
+        && root.get("baseDomain").is_none()
         && match (
             non_empty_field(root, "apiVersion"),
             non_empty_field(root, "kind"),

@@ -7,6 +7,40 @@ use crate::schema::{Fault, Problem};
 use crate::span::SourceId;
 use crate::yaml::{Document, Node};
 
+/// The start of each long reason of the API server, what it asks for, and how to write that.
+const GRAMMARS: [(&str, &str, &str); 6] = [
+    (
+        "a lowercase RFC 1123 label",
+        "DNS label",
+        "use a-z, 0-9 and `-`, with a letter or digit at both ends",
+    ),
+    (
+        "a lowercase RFC 1123 subdomain",
+        "DNS name",
+        "use a-z, 0-9 and `-` between the dots, with a letter or digit at both ends of each part",
+    ),
+    (
+        "a DNS-1035 label",
+        "DNS label",
+        "use a-z, 0-9 and `-`; start with a letter, and end with a letter or digit",
+    ),
+    (
+        "a valid label must",
+        "label value",
+        "use letters, digits, `-`, `_` and `.`, with a letter or digit at both ends",
+    ),
+    (
+        "name part must consist",
+        "key",
+        "use letters, digits, `-`, `_` and `.`, with a letter or digit at both ends",
+    ),
+    (
+        "a qualified name must",
+        "key",
+        "use at most one `/`, after a DNS name: `example.com/name`",
+    ),
+];
+
 /// Reports the validation errors with these topics.
 pub(super) fn report_errors(context: &ObjectContext, topic: Topic) {
     let index = context.index;
@@ -70,18 +104,26 @@ fn is_reportable(faults: &[Fault], refusal: &Invalid) -> bool {
 fn violation(context: &ObjectContext, root: Node, kind: &str, refusal: &Invalid) {
     let path = api::path(root, refusal.place.node());
     let path = if path.is_empty() { kind } else { &path };
+    let grammar = match &refusal.error {
+        FieldErrorKind::Invalid(why) => GRAMMARS.iter().find(|(start, ..)| why.starts_with(start)),
+        _ => None,
+    };
     let message = match (&refusal.error, &refusal.place) {
         (FieldErrorKind::Required(why), Place::Missing(_, field)) => {
             with(format!("`{path}` needs the field `{field}`"), why)
         }
         (FieldErrorKind::Required(why), _) => with(format!("`{path}` must not be empty"), why),
-        (FieldErrorKind::Invalid(why), _) => format!("`{path}`: {why}"),
+        (FieldErrorKind::Invalid(why), _) => match grammar {
+            Some((_, what, _)) => format!("`{path}` is not a valid {what}"),
+            None => format!("`{path}`: {why}"),
+        },
         (FieldErrorKind::Forbidden(why), _) => format!("`{path}` is forbidden: {why}"),
         (FieldErrorKind::Duplicate, _) => format!("`{path}` is a duplicate"),
         (FieldErrorKind::Unsupported(words), _) => format!("`{path}` must be one of {words}"),
         (FieldErrorKind::NotFound(why), _) => format!("`{path}` is not found: {why}"),
     };
     let violation = place(context, root, &refusal.place, message);
+    violation.help(grammar.map(|(.., help)| *help));
     if refusal.follows {
         violation
             .case("consequence")

@@ -3,6 +3,10 @@
 use super::api;
 use crate::rule::{Anchor, ObjectContext};
 use crate::schema::Problem;
+use crate::value::placeholder;
+
+/// API groups whose server or webhook fills in fields that the CRD requires.
+const DEFAULTING: [&str; 3] = ["operator.tekton.dev", "security.openshift.io", "tekton.dev"];
 
 pub(crate) fn check(context: &ObjectContext) {
     for fault in context.faults(context.index) {
@@ -13,6 +17,12 @@ pub(crate) fn check(context: &ObjectContext) {
             path.as_str()
         };
         let (mark, message) = match &fault.problem {
+            // Installation scripts fill in `CA_BUNDLE`.
+            Problem::Unreadable(_)
+                if path.ends_with(".caBundle") && placeholder::is_blank(&fault.node.text()) =>
+            {
+                continue;
+            }
             Problem::Unreadable(words) | Problem::NotInEnum { message: words, .. } => {
                 (Anchor::Value(fault.node), format!("`{owner}` {words}"))
             }
@@ -38,10 +48,21 @@ pub(crate) fn check(context: &ObjectContext) {
             .report(mark, message)
             .fix(super::correction::fix(context, fault));
         let is_built_in = api::mark_built_in(context, found);
+        if is_built_in
+            && matches!(fault.problem, Problem::Missing(_))
+            && (DEFAULTING.contains(&context.object.group()) || api::has_former_field(context))
+        {
+            found.possible();
+        }
         if let Problem::NotInEnum { near, .. } = &fault.problem {
             found.help(near.as_ref().map(|near| format!("did you mean `{near}`?")));
             // Another release of the operator might allow more values.
-            if is_built_in && near.is_none() {
+            // OpenShift also reads `Edge` as `edge`.
+            let is_lenient = context.object.group() == "route.openshift.io"
+                && near
+                    .as_ref()
+                    .is_some_and(|near| near.eq_ignore_ascii_case(&fault.node.text()));
+            if is_built_in && (near.is_none() || is_lenient) {
                 found.possible();
             }
         }

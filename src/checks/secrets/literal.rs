@@ -13,8 +13,13 @@ const CHOICES: &[&str] = &[
 /// Dummy values for secrets that are required but unused.
 const UNUSED: &[&str] = &[
     "empty",
+    "n/a",
     "nil",
+    "nothing",
+    "ultrasecretkey",
     "ignored",
+    "local",
+    "changeit",
     "not-needed",
     "not-used",
     "sk-no-key",
@@ -29,6 +34,7 @@ const TYPES: &[&str] = &[
 
 /// Prefixes of references to a secret.
 const REFERENCES: &[&str] = &[
+    "!",
     "/",
     "./",
     "../",
@@ -102,6 +108,11 @@ pub(super) fn is_secret(text: &str) -> bool {
         && is_given(text)
         && !TYPES.contains(&&*lower)
         && !DUMMY_VALUES.iter().any(|word| lower.contains(word))
+        && ![
+            "llama", "no-key", "nokey", "not-", "optional", "required", "unused",
+        ]
+        .iter()
+        .any(|word| lower.contains(word))
         && !is_number_or_duration(&lower)
         && !is_list_of_settings(text)
         && !FILE_ENDINGS.iter().any(|ending| lower.ends_with(ending))
@@ -141,6 +152,11 @@ pub(super) fn might_be_reference(name: &str, text: &str) -> bool {
             .all(|byte| is_part(byte) || matches!(byte, b'-' | b'.'))
     };
     names::may_name_an_object(name) && is_all(|byte| byte.is_ascii_lowercase())
+        || name.ends_with("_SECRET_KEY")
+            && text.contains('-')
+            && text.len() < 24
+            && !text.contains("secret")
+            && is_all(|byte| byte.is_ascii_lowercase())
         || name == "accessKey" && is_all(|byte| byte.is_ascii_lowercase())
         || names::may_name_a_key(name) && is_all(|byte| byte.is_ascii_alphabetic())
 }
@@ -167,7 +183,9 @@ fn is_number_or_duration(text: &str) -> bool {
             .all(|byte| byte.is_ascii_digit() || matches!(byte, b'.' | b'-' | b'_'))
 }
 
-/// `a=b,c=d`; the padding of Base64 is at the end.
+/// `a=b,c=d` or `a,b`; the padding of Base64 is at the end.
 fn is_list_of_settings(text: &str) -> bool {
     text.trim_end_matches('=').contains('=')
+        || text.contains(',')
+            && !text.contains(|c: char| c.is_ascii_digit() || c.is_ascii_uppercase())
 }

@@ -1,4 +1,4 @@
-//! Plain Secrets in sets that protect other Secrets.
+//! Secrets that are stored without encryption.
 
 use super::{literal, names, shape};
 use crate::manifest::Object;
@@ -6,27 +6,37 @@ use crate::rule::SetContext;
 use crate::value::placeholder;
 use crate::yaml::{Node, base64};
 
-pub(crate) fn check(context: &SetContext) -> Option<()> {
-    let witness = context.objects.iter().position(is_protected_secret)?;
-    let (index, witness) = (witness, &context.objects[witness]);
-    let kind = witness.root.get("kind").unwrap_or(witness.root);
+pub(crate) fn check(context: &SetContext) {
+    let witness = context
+        .indexed()
+        .find(|(_, object)| is_protected_secret(object));
+    // Flux and Argo CD apply the value in Git, so it is the real one.
+    let is_deployed = |secret: &Object| context.appliers.contains_key(&secret.source);
     for context in context.each_object() {
         let secret = context.object;
         if secret.is("", "Secret")
             && is_source(secret)
-            && let Some((key, value)) = open_value(secret)
+            && let Some((key, value)) = open_value(secret, witness.is_some() || is_deployed(secret))
         {
-            let message = format!(
-                "Secret `{}` stores `{key}` unencrypted, unlike other Secrets",
-                secret.name
-            );
-            context
-                .report(value, message)
-                .likely()
-                .label((index, kind), format!("`{}` is protected", witness.name));
+            let unlike = if witness.is_some() {
+                ", unlike other Secrets"
+            } else {
+                ""
+            };
+            let found = context
+                .report(
+                    value,
+                    format!("{secret} stores `{key}` unencrypted{unlike}"),
+                )
+                .likely();
+            if let Some((index, witness)) = witness {
+                found.label(
+                    (index, witness.root.get("kind").unwrap_or(witness.root)),
+                    format!("`{}` is protected", witness.name),
+                );
+            }
         }
     }
-    Some(())
 }
 
 /// Kinds that produce a Secret without containing its plain text.
@@ -56,8 +66,8 @@ fn is_source(object: &Object) -> bool {
     object.template.is_none() && !object.is_live() && !is_encrypted(object)
 }
 
-/// The first value that is a secret, with its key.
-fn open_value<'t>(secret: &Object<'t>) -> Option<(String, Node<'t>)> {
+/// The first value that is a secret, with its key. Unless `is_strict`, only a generated value counts.
+fn open_value<'t>(secret: &Object<'t>, is_strict: bool) -> Option<(String, Node<'t>)> {
     let values = ["data", "stringData"]
         .into_iter()
         .filter_map(|map| Some((map, secret.root.get(map)?)));
@@ -72,6 +82,16 @@ fn open_value<'t>(secret: &Object<'t>) -> Option<(String, Node<'t>)> {
         let is_open = !placeholder::is_unknown(&written) && !placeholder::is_unknown(&text);
         let is_secret =
             names::is_secret(&key) && literal::is_secret(&text) || shape::find(&text).is_some();
-        (is_open && is_secret).then_some((key, value))
+        (is_open && is_secret && (is_strict || is_generated(&text))).then_some((key, value))
     })
+}
+
+/// Whether a value is long, and switches between digits, capitals and small letters more often than words do.
+fn is_generated(text: &str) -> bool {
+    let class = |byte: u8| (byte.is_ascii_digit(), byte.is_ascii_uppercase());
+    let switches = text
+        .as_bytes()
+        .windows(2)
+        .filter(|pair| class(pair[0]) != class(pair[1]));
+    text.len() >= 24 && switches.count() * 5 >= text.len() * 2 && shape::find(text).is_none()
 }

@@ -23,7 +23,9 @@ fn check_server(context: &WorkloadContext, server: &Server) -> Option<()> {
     let mut entries = server.container.node.items_at("volumeMounts");
     let entry = entries.find(|entry| entry.has_text("mountPath", &mount.node.text()))?;
     let is_root = entry.get("subPath").or(entry.get("subPathExpr")).is_none();
-    if is_root && is_ext4(context, &mount.volume)? {
+    // `PGDATA` can come from there.
+    let may_be_moved = server.container.node.is_filled("envFrom");
+    if is_root && !may_be_moved && is_ext4(context, &mount.volume)? {
         let (name, volume) = (&server.database.name, &mount.volume);
         let message =
             format!("{name} cannot initialize volume `{volume}`, whose root contains `lost+found`");

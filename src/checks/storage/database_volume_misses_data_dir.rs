@@ -20,7 +20,14 @@ fn report_unmounted<'c>(
     server: &Server,
     directory: &str,
 ) -> Option<Diagnostic<'c>> {
-    if server.mount_of(directory).is_some() || server.has_settings && !server.is_configured {
+    // In the image of Neo4j, this is a link to `/data`.
+    let is_linked = server
+        .persistent()
+        .any(|mount| mount.path == "/var/lib/neo4j/data");
+    if server.mount_of(directory).is_some()
+        || is_linked
+        || server.has_settings && !server.is_configured
+    {
         return None;
     }
     let mount = server.persistent().next()?;

@@ -156,9 +156,5 @@ pub(super) fn owner(context: &WorkloadContext) -> Owner {
 /// One replica on a named node.
 fn is_pinned(object: Node, pod: Node) -> bool {
     let replicas = defaults::REPLICAS.or(object.at("/spec/replicas"));
-    let selector = pod
-        .get("nodeSelector")
-        .and_then(|selector| selector.get("kubernetes.io/hostname"));
-    replicas.is_some_and(|replicas| replicas <= 1)
-        && (selector.is_some() || pod.get("nodeName").is_some())
+    replicas.is_some_and(|replicas| replicas <= 1) && super::one_node::selects_one_node(pod)
 }

@@ -20,8 +20,14 @@ pub(super) fn is_one_pod(modes: Node) -> bool {
 pub(super) fn is_on_one_node(set: &ObjectSet, workload: Workload, used: &ClaimUse) -> bool {
     let pod = workload.pod.spec;
     let class = used.class.as_ref();
-    let is_local = class.is_some_and(|class| is_of(class, VolumeTrait::NodeLocal));
-    let selector = pod.get("nodeSelector");
+    let is_local = class.is_some_and(|class| {
+        is_of(class, VolumeTrait::NodeLocal)
+            || class.provisioner.is_none()
+                && ["hostpath", "local", "lvm"]
+                    .iter()
+                    .any(|word| class.name.contains(word))
+    });
+
     let term = "/affinity/podAffinity/requiredDuringSchedulingIgnoredDuringExecution";
     let mut terms = pod.at(term).into_iter().flat_map(Node::items);
     is_local
@@ -29,9 +35,23 @@ pub(super) fn is_on_one_node(set: &ObjectSet, workload: Workload, used: &ClaimUs
             .claim
             .is_some_and(|claim| has_volume(set, claim, VolumeTrait::NodeLocal))
         || set.cluster.nodes == Some(1)
-        || pod.get("nodeName").is_some()
-        || selector.is_some_and(|selector| selector.get("kubernetes.io/hostname").is_some())
+        || selects_one_node(pod)
         || terms.any(|term| term.has_text("topologyKey", "kubernetes.io/hostname"))
+}
+
+/// Whether a pod spec names its node.
+pub(super) fn selects_one_node(pod: Node) -> bool {
+    let terms = pod.items_at(
+        "/affinity/nodeAffinity/requiredDuringSchedulingIgnoredDuringExecution/nodeSelectorTerms",
+    );
+    let names_host = |it: Node| {
+        it.has_text("key", "kubernetes.io/hostname")
+            && it.has_text("operator", "In")
+            && it.items_at("values").count() == 1
+    };
+    pod.get("nodeName").is_some()
+        || pod.at("/nodeSelector/kubernetes.io~1hostname").is_some()
+        || matches!(terms.collect::<Vec<_>>()[..], [term] if term.items_at("matchExpressions").any(names_host))
 }
 
 /// Whether the claim can bind a PersistentVolume of the set that has this trait.

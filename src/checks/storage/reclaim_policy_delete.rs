@@ -16,6 +16,11 @@ pub(crate) fn check(context: &SetContext) {
             .iter()
             .filter(|used| is_large(used) && !graph.has_role(used.user, DATA_STORE_ROLES)),
     );
+    // An existing volume has its own policy.
+    let uses = uses.filter(|used| {
+        used.claim
+            .is_none_or(|claim| claim.spec.get("volumeName").is_none())
+    });
     for (class, uses) in by_class(uses) {
         let object = &context.objects[class];
         let Some(mark) = deletes(object) else {

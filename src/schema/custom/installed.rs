@@ -35,6 +35,7 @@ const TRAEFIK_3_CHART: u16 = 28;
 pub(super) fn might_be_in(text: &str) -> bool {
     let has = |word: &str| memmem::find(text.as_bytes(), word.as_bytes()).is_some();
     has("FluxInstance")
+        || has("fluxcd/flux")
         || (has("chart") || has("oci://"))
             && CHARTS.iter().any(|(chart, _)| has(chart))
             && ["fluxcd.io/", "argoproj.io/", "helm.cattle.io/"]
@@ -51,6 +52,13 @@ pub(super) fn releases(object: Node<'_>) -> Vec<(&'static str, Version)> {
         "FluxInstance" => return vec![("Flux", lower_bound(spec.at("/distribution/version")))],
         // With this value, later releases still serve the removed version.
         _ if spec.raw().contains("unsafeServeV1Beta1") => return vec![("External Secrets", ANY)],
+        "GitRepository" | "OCIRepository"
+            if ["fluxcd/flux2", "fluxcd/flux-manifests"]
+                .iter()
+                .any(|end| spec.text_or_empty("url").ends_with(end)) =>
+        {
+            return vec![("Flux", lower_bound(spec.at("/ref/tag")))];
+        }
         "HelmRelease" => vec![(spec.at("/chart/spec/chart"), spec.at("/chart/spec/version"))],
         "HelmChart" => vec![(spec.get("chart"), spec.get("version"))],
         "OCIRepository" => vec![(
