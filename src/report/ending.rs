@@ -118,7 +118,20 @@ fn write_summary(
         .entries
         .iter()
         .filter(|entry| entry.outcome == Outcome::NotUnderstood && !view.show_coverage);
-    for entry in unread.take(MAX_NAMED) {
+    // Each reason is named once before any is repeated. Hidden directories come last.
+    let mut counts: BTreeMap<_, usize> = BTreeMap::new();
+    let mut unread: Vec<_> = unread
+        .map(|entry| {
+            let is_hidden = entry.path.starts_with('.');
+            let count = counts
+                .entry((is_hidden, entry.reason.split(' ').next()))
+                .or_default();
+            *count += 1;
+            ((is_hidden, *count), entry)
+        })
+        .collect();
+    unread.sort_by_key(|(rank, _)| *rank);
+    for (_, entry) in unread.into_iter().take(MAX_NAMED) {
         let head = paint.severity(Severity::Warning, "not checked:");
         writeln!(
             out,

@@ -258,7 +258,7 @@ fn a_format_name_is_not_treated_as_a_file() {
 fn a_long_list_starts_with_errors_and_shows_copies_once() {
     let pod = |name: &str, host_pid: bool| {
         format!(
-            "---\napiVersion: v1\nkind: Pod\nmetadata: {{name: {name}}}\nspec: {{hostPID: {host_pid}, containers: [{{name: web, image: nginx}}]}}\n"
+            "---\napiVersion: v1\nkind: Pod\nmetadata: {{name: {name}}}\nspec: {{hostPID: {host_pid}, containers: [{{name: web, image: {name}/web}}]}}\n"
         )
     };
     let pods = ["a", "b", "c", "d", "e", "f", "g", "h", "i"]
