@@ -7,6 +7,7 @@ mod charts;
 mod coverage;
 mod diagnostics;
 mod directives;
+
 mod enforce;
 mod example;
 mod file_policy;
@@ -26,6 +27,7 @@ mod requested;
 mod set;
 mod snapshot;
 mod source_map;
+mod triage;
 
 use std::collections::BTreeMap;
 use std::mem;
@@ -80,6 +82,7 @@ pub struct Linter<'r> {
 
     hashes_lines: bool,
     history: History,
+    triage: Option<triage::Triage>,
     charts_in: Option<PathBuf>,
     helm_version: HelmVersion,
     values: &'r [(PathBuf, String)],
@@ -181,6 +184,7 @@ impl<'r> Linter<'r> {
             engine,
             hashes_lines: false,
             history: History::None,
+            triage: None,
             charts_in: None,
             helm_version: HelmVersion::default(),
             values: &[],
@@ -249,6 +253,13 @@ impl<'r> Linter<'r> {
     #[must_use]
     pub fn reusing(mut self, results: &'r ResultCache) -> Self {
         self.results = Some(results);
+        self
+    }
+
+    /// Lowers the warnings to `info` that look intended or harmless. It is meant for a run on a whole repository.
+    #[must_use]
+    pub fn triaging(mut self, discovery: &Discovery) -> Self {
+        self.triage = Some(triage::Triage::new(discovery));
         self
     }
 

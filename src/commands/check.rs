@@ -22,6 +22,9 @@ pub fn check(options: &Options) -> Result<u8, Error> {
     let linter = run.linter(options).caching(&cache);
     let mut linter = linter.hashing_lines(options.outputs.iter().any(is_sarif));
     let threshold = configuration.threshold(options);
+    if is_overview(options, threshold) {
+        linter = linter.triaging(discovery);
+    }
     let view = view(options, threshold);
     let changed = run.past.as_ref().filter(|past| past.differs(discovery));
     if options.since.is_some() && changed.is_none() {
@@ -99,6 +102,17 @@ pub fn check(options: &Options) -> Result<u8, Error> {
     } else {
         code
     })
+}
+
+/// Whether the run shows the state of a whole repository with the usual rules, and no gate or baseline depends on its warnings.
+fn is_overview(options: &Options, threshold: Option<Severity>) -> bool {
+    let is_repository = |path: &std::path::Path| source::repository(path) == Some(path);
+    matches!(&options.paths[..], [path] if is_repository(&resolved(path)))
+        && threshold.is_none_or(|severity| severity == Severity::Error)
+        && options.since.is_none()
+        && options.select.is_empty()
+        && options.profile.is_empty()
+        && !options.write_baseline
 }
 
 /// Loads the baseline, if there is one. The file must exist unless this run writes it.

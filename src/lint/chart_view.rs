@@ -18,7 +18,8 @@ const RESOURCES: [&str; 4] = [
     "platform-pod-best-effort",
 ];
 /// The groups and rules that do not matter for `ci/*-values.yaml`: a test cluster keeps no data and no real secrets.
-const NOT_FOR_TESTS: [&str; 6] = [
+const NOT_FOR_TESTS: [&str; 7] = [
+    "hpa-metric-request-missing",
     "secrets",
     "backup",
     "chart-default-credential",
@@ -65,16 +66,10 @@ pub(super) fn adjust(
             // The password is what has to change, and it is usually in another file than its key.
             violation.location.span = value.span();
         }
-        if chart.is_authors
-            && chart.values_file.is_none()
-            && node.is_some_and(|node| is_left_blank(text, rule, node))
-        {
-            let most = if chart.expects_values || !is_error(rule, violation) {
-                Severity::Info
-            } else {
-                Severity::Warning
-            };
-            violation.severity = Some(most);
+        let has_own_values =
+            chart.is_authors || text.part.starts_at_chart && text.part.unit.owner.is_some();
+        if has_own_values && node.is_some_and(|node| is_left_blank(text, chart, rule, node)) {
+            violation.severity = Some(Severity::Info);
         }
         let links = text.links(violation.location.span);
         let offers_resources = || {
@@ -85,9 +80,13 @@ pub(super) fn adjust(
         if let Some(rank) = RESOURCES.iter().position(|id| **id == *rule.id)
             && violation.case.as_deref() != Some("priority")
             && chart.is_authors
-            && !chart.empty_resources.is_empty()
             && offers_resources()
         {
+            // The key can also be in the values of a subchart.
+            if chart.empty_resources.is_empty() {
+                violation.severity = Some(Severity::Info);
+                return true;
+            }
             unfilled.push((rank, *index, text, chart));
             return false;
         }
@@ -104,14 +103,25 @@ pub(super) fn adjust(
             && *rule.group == *"schema"
             && links.first().is_some_and(|link| {
                 let written = text.written(link.location);
-                // An empty prefix, as in `{{ .Values.tenant }}-tls`.
-                let lacks_prefix = node.is_some_and(|node| {
-                    node.text().starts_with(['-', '.'])
-                        && violation.message.contains("alphanumeric")
-                });
-                lacks_prefix || link.role == OriginRole::Value && matches!(written, "\"\"" | "''")
+                link.role == OriginRole::Value && matches!(written, "\"\"" | "''")
             });
-        if is_fine_in_test
+        let is_incomplete = chart.is_authors
+            && chart.values_file.is_none()
+            && chart.expects_values
+            && *rule.group == *"schema"
+            && (*rule.id == *"schema-violated" && (!is_error(rule, violation) || node.is_none())
+                || rule.id.ends_with("-invalid")
+                    && links
+                        .first()
+                        .is_some_and(|link| link.role == OriginRole::Value));
+        // Every user sets their own hosts.
+        let is_example = chart.is_authors
+            && (*rule.id == *"placeholder-value" && violation.case.as_deref() == Some("word")
+                || *rule.group == *"network" && violation.message.contains("example."));
+        if text.part.is_replaced
+            || is_example
+            || is_incomplete
+            || is_fine_in_test
             || is_left_to_user
             || !is_own && (chart.is_authors || !is_settable) && !is_error(rule, violation)
         {
@@ -253,58 +263,55 @@ fn depends_on_unknown(
 }
 
 /// Whether a field is invalid because a value is empty by default, as in the image `:latest`. A misspelled value does not count.
-fn is_left_blank(text: &MappedText<'_>, rule: &Rule, node: Node<'_>) -> bool {
+fn is_left_blank(text: &MappedText<'_>, chart: &ChartInfo, rule: &Rule, node: Node<'_>) -> bool {
     let is_about_content = ["-invalid", "-violated", "-null", "-unpinned"]
         .iter()
-        .any(|end| rule.id.ends_with(end));
-    let mut fields = std::iter::once(node)
+        .any(|end| rule.id.ends_with(end))
+        || ["image-missing", "volume-source-missing"].contains(&&*rule.id);
+    let has_hole = |field: &Node<'_>| {
+        let value = field.text();
+        field.is_null()
+            || value.is_empty()
+            || value.starts_with([':', '.', '-', '/'])
+                && field.as_i64().is_none()
+                && field.id() == node.id()
+            || value.ends_with([':', '-', '.'])
+            || ["/:", "-.", ".."].iter().any(|seam| value.contains(seam))
+    };
+    let is_from_value = |field: Node<'_>| {
+        let start = field.key().unwrap_or(field).span().start as usize;
+        // An empty list item has no characters of its own.
+        let start = start.saturating_sub(usize::from(field.key().is_none()));
+        let Some(&key) = text.links(Span::new(start, start + 1)).first() else {
+            return false;
+        };
+        // The action can be in the next line, as with `range`.
+        let rest = text
+            .file(key.location)
+            .get(key.location.span.start as usize..)
+            .unwrap_or_default();
+        let lines = rest
+            .split_inclusive('\n')
+            .take(if field.is_null() { 2 } else { 1 });
+        let around = Location {
+            span: Span::new(0, lines.map(str::len).sum()).after(key.location.span.start),
+            ..key.location
+        };
+        let undefined = text
+            .rendering
+            .warnings
+            .iter()
+            .filter(|warning| warning.rule == "chart-value-undefined");
+        let is_misspelled = undefined
+            .map(|warning| text.locate(warning.location))
+            .any(|at| at.source == around.source && around.span.contains(at.span));
+        (key.role == OriginRole::Value || text.written(around).contains("{{"))
+            && (chart.expects_values || !is_misspelled)
+    };
+    let fields = std::iter::once(node)
         .chain(node.entries_and_nulls())
         .filter(|field| field.kind() == Kind::Scalar);
-    is_about_content
-        && fields.any(|field| {
-            let value = field.text();
-            let has_hole = field.is_null()
-                || value.is_empty()
-                || value.starts_with([':', '.'])
-                || value.ends_with([':', '-', '.'])
-                || value.contains("/:");
-            has_hole
-                && text
-                    .links(field.key().unwrap_or(field).span())
-                    .first()
-                    .is_some_and(|key| {
-                        // The action can be in the next line, as with `range`.
-                        let lines = text
-                            .file(key.location)
-                            .get(key.location.span.start as usize..)
-                            .unwrap_or_default()
-                            .split_inclusive('\n');
-                        let length: usize = lines
-                            .take(if field.is_null() { 2 } else { 1 })
-                            .map(str::len)
-                            .sum();
-                        let around = Location {
-                            span: Span::new(0, length).after(key.location.span.start),
-                            ..key.location
-                        };
-                        let mut undefined = text
-                            .rendering
-                            .warnings
-                            .iter()
-                            .filter(|warning| warning.rule == "chart-value-undefined")
-                            .map(|warning| text.locate(warning.location));
-                        let is_expected = text
-                            .rendering
-                            .chart
-                            .as_ref()
-                            .is_some_and(|chart| chart.expects_values);
-                        (key.role == OriginRole::Value || text.written(around).contains("{{"))
-                            && (is_expected
-                                || !undefined.any(|at| {
-                                    at.source == around.source && around.span.contains(at.span)
-                                }))
-                    })
-        })
+    is_about_content && fields.filter(has_hole).any(is_from_value)
 }
 
 fn empty_resources(text: &MappedText<'_>, chart: &ChartInfo) -> Violation {

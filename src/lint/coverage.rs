@@ -85,6 +85,18 @@ pub(super) fn of_set(
         .collect()
 }
 
+/// An entry for a file that could not be checked, or not completely.
+pub(super) fn gap(path: &Arc<str>, reason: &str) -> Entry {
+    Entry {
+        path: path.clone(),
+        outcome: Outcome::NotUnderstood,
+        reason: reason.to_owned(),
+        objects: 0,
+        without_schema: 0,
+        set: Arc::default(),
+    }
+}
+
 /// Entries for the inputs that discovery skipped. A directory that could not be listed is also a finding.
 pub(super) fn of_unread(linter: &Linter<'_>, discovery: &Discovery) -> SetResult {
     let entry = |skipped: &crate::source::Skipped| Entry {
@@ -95,14 +107,10 @@ pub(super) fn of_unread(linter: &Linter<'_>, discovery: &Discovery) -> SetResult
         without_schema: 0,
         set: Arc::default(),
     };
-    let unlisted = discovery.unlisted.iter().map(|unlisted| Entry {
-        path: unlisted.path.clone(),
-        outcome: Outcome::NotUnderstood,
-        reason: unlisted.error.message.clone(),
-        objects: 0,
-        without_schema: 0,
-        set: Arc::default(),
-    });
+    let unlisted = discovery
+        .unlisted
+        .iter()
+        .map(|unlisted| gap(&unlisted.path, &unlisted.error.message));
     let findings = discovery
         .unlisted
         .iter()

@@ -2,9 +2,10 @@
 
 use std::sync::Arc;
 
+use super::coverage::gap;
 use super::source_map::{MappedText, SourceMap};
 use super::{Input, Linter};
-use crate::finding::{Entry, Label, Outcome, Violation};
+use crate::finding::{Entry, Label, Violation};
 use crate::fix;
 use crate::render::{BUILD_FAILED, Diagnostic};
 use crate::rule::{RuleViolation, violation_at};
@@ -41,13 +42,11 @@ pub(super) fn gaps(map: &SourceMap<'_>, inputs: &[Input]) -> Vec<Entry> {
             .error
             .iter()
             .map(|error| (error.location, format!("not built: {}", error.message)));
-        entries.extend(gaps.chain(failure).map(|(location, reason)| Entry {
-            path: inputs[text.locate(location).source.0 as usize].path.clone(),
-            outcome: Outcome::NotUnderstood,
-            reason,
-            objects: 0,
-            without_schema: 0,
-            set: Arc::default(),
+        entries.extend(gaps.chain(failure).map(|(location, reason)| {
+            gap(
+                &inputs[text.locate(location).source.0 as usize].path,
+                &reason,
+            )
         }));
     }
     entries

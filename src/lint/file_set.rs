@@ -8,7 +8,7 @@ use super::Linter;
 use super::rendered::{Part, Rendered};
 use crate::config::DeclaredCluster;
 use crate::manifest::Cluster;
-use crate::render::{Root, Start};
+use crate::render::{Resource, Root, Start};
 use crate::source::{Directory, Discovery, SourceKind};
 use crate::span::SourceId;
 
@@ -129,12 +129,19 @@ impl FileSet {
             .parts()
             .flat_map(|part| &part.unit.owner)
             .any(|owner| owner.has_patches());
+        let is_parent = |part: &Part| {
+            part.unit
+                .owner
+                .as_ref()
+                .is_some_and(Resource::patches_kustomizations)
+        };
+        let has_parent = rendered.parts().any(is_parent);
         for set in &mut sets {
-            set.may_be_patched = has_flux_patches
-                && !matches!(
-                    set.grouped_by,
-                    GroupedBy::GitOps | GroupedBy::RemoteChange | GroupedBy::Cluster
-                );
+            set.may_be_patched = match set.grouped_by {
+                GroupedBy::RemoteChange | GroupedBy::Cluster => false,
+                GroupedBy::GitOps => has_parent && !set.parts.iter().any(is_parent),
+                _ => has_flux_patches,
+            };
             set.may_hold_patches = has_kustomizations;
             let values_files = set
                 .parts

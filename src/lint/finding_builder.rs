@@ -138,9 +138,10 @@ impl<'a, 'r> FindingBuilder<'a, 'r> {
             place: self.place(label.location),
             message: label.message.clone(),
         });
-        let own = self.policies.at(violation.location);
-        let about = own.about(set, &violation);
-        let severity = own.policy.severity(index, self.linter.rules, about);
+        let file = &self.texts[map.shared(violation.location).source.0 as usize];
+        let suppressed = self.suppression(set, index, &violation, &covered);
+        let (linter, found) = (self.linter, (index, &violation, suppressed.is_some()));
+        let severity = linter.severity(self.policies, set, found, &file.path, file.text);
         let place = self.masked_place(rule, violation.location);
         let common = |text: Option<&str>| text.map(|text| self.text(text));
         Some(Finding {
@@ -156,9 +157,7 @@ impl<'a, 'r> FindingBuilder<'a, 'r> {
                 .and_then(|object| object.template)
                 .map(Arc::from),
             fix,
-            suppressed: self
-                .suppression(set, index, &violation, &covered)
-                .map(Box::new),
+            suppressed: suppressed.map(Box::new),
             ..of_rule(self.linter, index, violation, severity, place)
         })
     }

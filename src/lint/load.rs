@@ -146,8 +146,14 @@ pub(super) fn is_ytt_template(text: &str, tree: &Tree) -> bool {
             let code = text
                 .get(comment.range())
                 .and_then(|comment| comment.strip_prefix("#@"));
-            let starts = [" ", "overlay/", "data/", "schema/"];
-            code.is_some_and(|code| starts.iter().any(|start| code.starts_with(start)))
+            let starts = [
+                " end", " load(", " def ", " for ", " if ", " if/", "overlay/", "data/", "schema/",
+            ];
+            // `#@ a note` on a line of its own is an ordinary comment.
+            let is_value = text[..comment.start as usize]
+                .trim_end_matches(' ')
+                .ends_with(|c| c != '\n');
+            code.is_some_and(|code| is_value || starts.iter().any(|start| code.starts_with(start)))
         })
 }
 

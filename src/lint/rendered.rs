@@ -22,6 +22,10 @@ pub(super) struct Rendered<'p> {
     files: FxHashMap<Arc<str>, KnownFile>,
     /// The sources whose objects are checked through renderings, and whether one of those is meant for production.
     pub(super) consumed: FxHashMap<SourceId, bool>,
+    /// The charts that are checked as releases for production.
+    installed: FxHashSet<String>,
+    /// Whether the project has Flux or Argo CD objects, which give values to its charts.
+    pub(super) has_releases: bool,
 }
 
 /// A discovered file.
@@ -44,6 +48,10 @@ pub(super) struct Part {
     pub(super) purpose: FilePurpose,
     /// Whether the user wants all of its findings, wherever they are located.
     pub(super) is_requested: bool,
+    /// Whether it is a chart with its own values, while a release for production installs that chart.
+    pub(super) is_replaced: bool,
+    /// Whether it comes from a chart with its own values, directly or through Applications.
+    pub(super) starts_at_chart: bool,
 }
 
 impl<'p> Rendered<'p> {
@@ -59,6 +67,8 @@ impl<'p> Rendered<'p> {
             roots: Vec::new(),
             files: FxHashMap::default(),
             consumed: FxHashMap::default(),
+            installed: FxHashSet::default(),
+            has_releases: false,
         };
         let mut candidates: Vec<_> = charts
             .iter()
@@ -153,6 +163,7 @@ impl<'p> Rendered<'p> {
         let mut parts: Vec<Part> = Vec::new();
         for unit in root.units.drain(..) {
             let rendering = &unit.rendering;
+            self.has_releases |= unit.owner.is_some();
             let file = unit
                 .owner
                 .as_ref()
@@ -184,11 +195,29 @@ impl<'p> Rendered<'p> {
                     *self.consumed.entry(id).or_default() |= purpose == FilePurpose::default();
                 }
             }
+            // Charts without a release come last.
+            let is_replaced = root.start == Start::Chart
+                && unit.owner.is_none()
+                && rendering
+                    .directory
+                    .as_ref()
+                    .is_some_and(|chart| self.installed.contains(chart));
+            if is_requested && purpose == FilePurpose::default() && !rendering.consumed().is_empty()
+            {
+                self.installed.extend(
+                    rendering
+                        .chart
+                        .iter()
+                        .flat_map(|chart| chart.installed.clone()),
+                );
+            }
             parts.push(Part {
                 name: Arc::default(),
                 file: self.shown(file),
                 purpose,
                 is_requested,
+                is_replaced,
+                starts_at_chart: root.start == Start::Chart,
                 unit,
             });
         }
@@ -317,11 +346,14 @@ impl<'p> Rendered<'p> {
             let own = file.filter(|file| {
                 file.purpose != FilePurpose::default() || self.consumed.get(&file.id) != Some(&true)
             });
+            let mut purpose = own.map_or(part.purpose, |file| file.purpose);
+            // An older release that Flux or Argo CD deploys is the one that runs.
+            purpose.is_superseded &= part.unit.owner.is_none();
             Input {
                 path: file
                     .map_or_else(|| self.project.shown(path).into(), |file| file.path.clone()),
                 kind: SourceKind::Origin,
-                purpose: own.map_or(part.purpose, |file| file.purpose),
+                purpose,
                 syntax: syntax_of(path),
                 text: Ok(if seen.insert(path.clone()) {
                     self.text(rendering, path).into()

@@ -17,19 +17,30 @@ use super::source_map::SourceMap;
 use super::{
     Input, Linter, PlaceOf, SetResult, chart_view, coverage, diagnostics, directives, history,
 };
-use crate::finding::{Confidence, Entry, FileSetInfo, Outcome};
+use crate::finding::{Confidence, Entry, FileSetInfo, Outcome, Violation};
 use crate::manifest::change::Deployer;
 use crate::manifest::{ChartValues, ComponentViews, ObjectSet};
 use crate::rule::engine::Engine;
 use crate::rule::{Rule, RuleViolation};
 use crate::schema::CustomKinds;
 use crate::source::SourceKind;
-use crate::span::SourceId;
+use crate::span::{Location, SourceId};
 use crate::yaml::Tree;
 
 /// The rules that also check the files of a base as they are written: a build sorts keys, and a patch can hide a credential.
 pub(super) const AS_WRITTEN: [&str; 2] = [KEY_ORDER, "credential-literal"];
 const KEY_ORDER: &str = "key-unsorted";
+
+/// The rules that report two objects for claiming the same thing.
+const COLLISIONS: [&str; 7] = [
+    "certificate-secret-shared",
+    "default-storage-class-ambiguous",
+    "exposed-address-collision",
+    "hpa-target-shared",
+    "ingress-route-conflict",
+    "pdb-overlapping",
+    "selector-overlapping",
+];
 
 /// Passes a set to a [`super::Observer`].
 pub(super) type Show<'s> = dyn FnMut(&ObjectSet<'_>, &str, &PlaceOf<'_>) + 's;
@@ -126,6 +137,7 @@ pub(super) fn lint(
     outcome.existing = ObjectIndex::of(&set);
     outcome.entries = coverage::of_set(inputs, trees, &set, &not_evaluated, &name, &map);
     outcome.entries.extend(diagnostics::gaps(&map, inputs));
+    outcome.entries.extend(policies.unfinished());
     for part in &file_set.parts {
         let files = part.unit.rendering.consumed().iter();
         outcome
@@ -190,6 +202,9 @@ fn violations(
     let mut found = linter.violations(set, policies);
     found.retain(|(rule, found)| {
         *linter.rules[*rule].id != *KEY_ORDER || map.owner(found.location.source).is_none()
+    });
+    found.retain(|(rule, found)| {
+        !COLLISIONS.contains(&&*linter.rules[*rule].id) || !collides_with_itself(set, found)
     });
     if !linter.selects_all() {
         found = without_general(linter.rules, found);
@@ -348,4 +363,21 @@ fn without_general(rules: &[Rule], found: Vec<RuleViolation>) -> Vec<RuleViolati
     let mut kept = found;
     kept.retain(|_| !quiet.next().unwrap_or(false));
     kept
+}
+
+/// Whether a violation compares two copies of one object, which two applications deploy. The cluster has it only once.
+fn collides_with_itself(set: &ObjectSet<'_>, violation: &Violation) -> bool {
+    let object_at = |at: Location| {
+        let after = set.objects.partition_point(|object| {
+            (object.source, object.root.span().start) <= (at.source, at.span.start)
+        });
+        set.objects.get(after.checked_sub(1)?)
+    };
+    let mut others = violation
+        .labels
+        .iter()
+        .filter_map(|label| object_at(label.location));
+    object_at(violation.location).is_some_and(|own| {
+        others.any(|other| other.source != own.source && other.full_name() == own.full_name())
+    })
 }

@@ -55,6 +55,10 @@ impl Renderer<'_> {
                     .is_some()
             })
         };
+        let is_gitops = candidates
+            .iter()
+            .flat_map(|file| &file.resources)
+            .any(Resource::deploys);
         let is_any_requested = charts.iter().any(|chart| is_requested(chart));
         let roots = charts.par_iter().flat_map_iter(|chart| {
             let file: Arc<str> = paths::below(chart, "Chart.yaml").into();
@@ -67,7 +71,7 @@ impl Renderer<'_> {
             };
             let is_deployed = deployed.contains(&**chart);
             let renderings = if is_requested(chart) || might_use_requested() {
-                self.local_chart(chart, &charts, is_deployed)
+                self.local_chart(chart, &charts, is_deployed, is_gitops)
             } else {
                 Vec::new()
             };
@@ -95,12 +99,14 @@ impl Renderer<'_> {
         roots.collect()
     }
 
-    /// All renderings of the chart in a directory. `charts` are all charts of the project; `is_deployed` says whether a release uses this one.
+    /// All renderings of the chart in a directory. `charts` are all charts of the project; `is_deployed` says whether a
+    /// release uses this one, and `is_gitops` whether the project has releases at all. Some of them cannot be rendered.
     fn local_chart(
         &self,
         directory: &str,
         charts: &[Arc<str>],
         is_deployed: bool,
+        is_gitops: bool,
     ) -> Vec<Arc<Rendering>> {
         // A values file inside a chart belongs to that chart.
         let contains =
@@ -138,7 +144,16 @@ impl Renderer<'_> {
         let is_layer = |name: String| {
             name.contains("values") && !name.starts_with("values.schema") && name != "values.yaml"
         };
-        let expects_values = is_deployed || !tests.is_empty() || names(directory).any(is_layer);
+        let supplies_values = |name: String| {
+            name.starts_with("helmfile") || name.ends_with(".tf") || name.starts_with("values-")
+        };
+        let expects_values = is_deployed
+            || is_gitops
+            || !tests.is_empty()
+            || names(directory).any(is_layer)
+            || paths::ancestors(directory)
+                .flat_map(names)
+                .any(supplies_values);
         let mut all = vec![self.variant(Variant {
             expects_values,
             ..variant

@@ -106,6 +106,14 @@ impl Resource {
         !self.nodes(&["/spec/patches/0"]).is_empty()
     }
 
+    /// Whether it is a Flux Kustomization that patches other Kustomizations, which can then omit required fields.
+    #[must_use]
+    pub fn patches_kustomizations(&self) -> bool {
+        self.nodes(&["/spec/patches/*/target/kind"])
+            .iter()
+            .any(|kind| kind.text() == "Kustomization")
+    }
+
     /// The mapping that holds the object.
     #[must_use]
     pub fn root(&self) -> Option<Node<'_>> {

@@ -55,7 +55,7 @@ pub use project::Project;
 pub use project_files::ProjectFiles;
 pub use purpose::FilePurpose;
 pub use read::{Fault, InvalidBytes, MAX_BYTES, ReadError, read_file, read_text};
-pub use scripts::Scripts;
+pub use scripts::{ScriptUse, Scripts};
 pub use upwards::{absolute, is_within, nearest, resolved};
 
 /// The name of standard input, unless the user gives it another.

@@ -20,41 +20,51 @@ pub struct FilePurpose {
 }
 
 /// Words in the names of directories whose files are not applied as they are.
-const NOT_APPLIED: [&str; 30] = [
+const NOT_APPLIED: &[&str] = &[
     "archive",
     "archived",
     "archives",
     "assets",
     "attic",
     "bindata",
+    "cka",
+    "ckad",
+    "cks",
     "conformance",
     "deprecated",
     "design",
     "designs",
     "disabled",
     "e2e",
+    "exercises",
     "fake",
     "fakes",
     "fixture",
     "fixtures",
     "golden",
     "goldens",
+    "graveyard",
+    "historical",
     "invalid",
     "mocks",
     "obsolete",
     "poc",
     "podman",
     "proposals",
+    "retired",
+    "skeleton",
+    "superseded",
     "systemtest",
     "systemtests",
     "testdata",
+    "testfiles",
     "tests",
     "testsuite",
     "unused",
 ];
 
 /// Names below `test` that show that it is not a cluster.
-const TEST_DATA: [&str; 15] = [
+const TEST_DATA: &[&str] = &[
     "assets",
     "benchmark",
     "benchmarks",
@@ -73,7 +83,7 @@ const TEST_DATA: [&str; 15] = [
 ];
 
 /// Words in the names of directories with samples.
-const SAMPLES: [&str; 17] = [
+const SAMPLES: &[&str] = &[
     "demo",
     "demos",
     "example",
@@ -94,29 +104,40 @@ const SAMPLES: [&str; 17] = [
 ];
 
 /// Names of directories with documentation, development clusters or upstream files.
-const NOT_PRODUCTION: [&str; 18] = [
+const NOT_PRODUCTION: &[&str] = &[
+    "_template",
+    "_templates",
+    "_tools",
+    "benchmark",
+    "benchmarks",
     "debug",
     "dev",
     "dev-env",
+    "devel",
+    "devenv",
     "development",
     "doc",
+    "docker-desktop",
     "docs",
     "documentation",
     "getting-started",
     "hack",
     "k3d",
     "kind",
+    "kind-cluster",
     "local",
     "minikube",
+    "mock",
     "sandbox",
     "scratch",
+    "tilt",
     "test",
     "testing",
     "upstream",
 ];
 
 /// Words in the names of directories and files that another program fills in.
-const TEMPLATES: [&str; 9] = [
+const TEMPLATES: &[&str] = &[
     "boilerplate",
     "cookiecutter",
     "j2",
@@ -151,7 +172,7 @@ impl FilePurpose {
             is_superseded: false,
             is_vendored: false,
             is_template: file.starts_with('.')
-                || file.split('.').skip(1).any(|word| is_in(word, &TEMPLATES))
+                || file.split('.').skip(1).any(|word| is_in(word, TEMPLATES))
                 // A file named `web-template.yaml` might be applied by mistake.
                 || file.ends_with("-ansible.yaml"),
         };
@@ -174,11 +195,20 @@ impl FilePurpose {
         let is_of_others = directory == "vendor" && below.contains('.')
             || is_in(directory, &["node_modules", "third_party", "third-party"]);
         let is_test_data = is_in(directory, &["test"])
-            && (above == Some("src") || is_in(below, &TEST_DATA))
+            && (above == Some("src") || is_in(below, TEST_DATA))
             || directory.starts_with(['.', '_']) && has(&["snapshot", "snapshots"])
-            || has(&["test"]) && (is_hidden || has(&TEST_DATA));
-        self.is_unapplied |=
-            is_of_others || is_test_data || has(&NOT_APPLIED) || directory.starts_with("testdata");
+            || has(&["test"]) && (is_hidden || has(TEST_DATA));
+        // Input for the code of a Java program, and for `operator-sdk generate bundle`.
+        let is_generator_input = matches!(
+            (above, directory, below),
+            (Some("src"), "main", "resources") | (Some("config"), "manifests", "bases")
+        );
+        self.is_unapplied |= is_generator_input
+            || directory == "test-chart"
+            || is_of_others
+            || is_test_data
+            || has(NOT_APPLIED)
+            || directory.starts_with("testdata");
         // An app that keeps recipes.
         let is_app = is_in(directory, &["recipes"]) && above == Some("apps");
         let is_samples = |end| directory.to_ascii_lowercase().ends_with(end);
@@ -187,16 +217,29 @@ impl FilePurpose {
             .into_iter()
             .any(|word| directory.contains(word));
         self.is_sample |= is_hidden && !is_hidden_deploy
-            || is_in(directory, &NOT_PRODUCTION)
+            || is_in(directory, NOT_PRODUCTION)
             || has(&["testing"])
             || directory.starts_with("test-")
-            || has(&["local"]) && has(&["cluster", "clusters", "dev", "k8s", "kubernetes"])
+            || directory.starts_with("dev-")
+                && above.is_some_and(|above| is_in(above, &["manifests", "overlays"]))
+            || directory.starts_with("minikube")
+            || directory.ends_with("_test")
+            || has(&["local"])
+                && has(&[
+                    "cluster",
+                    "clusters",
+                    "dev",
+                    "env",
+                    "k8s",
+                    "kubernetes",
+                    "setup",
+                ])
             || directory.ends_with(".template")
-            || has(&SAMPLES) && !is_app
+            || has(SAMPLES) && !is_app
             || ["examples", "samples"].into_iter().any(is_samples);
         // Go programs keep their code and their templates here.
         let is_code = directory == "pkg";
-        self.is_template |= is_hidden || is_code || has(&TEMPLATES);
+        self.is_template |= is_hidden || is_code || has(TEMPLATES);
     }
 
     /// Lowers a severity. An error that breaks a sample stays an error. A finding that matters only in production becomes `info`.
@@ -230,12 +273,23 @@ impl FilePurpose {
 }
 
 /// The last words of the names of files to try something out: `cluster-test.yaml`, `web_dev.yaml`.
-const SAMPLE_SUFFIXES: [&str; 5] = ["dev", "example", "minikube", "sample", "test"];
+const SAMPLE_SUFFIXES: &[&str] = &[
+    "dev",
+    "example",
+    "graveyard",
+    "minikube",
+    "old",
+    "sample",
+    "test",
+];
 
 fn has_sample_name(file: &str) -> bool {
     let stem = file.split('.').next().unwrap_or_default();
     let last = stem.rsplit(['-', '_']).next();
-    last.is_some_and(|word| is_in(word, &SAMPLE_SUFFIXES))
+    last.is_some_and(|word| is_in(word, SAMPLE_SUFFIXES))
+        || ["demo-", "example-", "example_", "sample-", "test-"]
+            .iter()
+            .any(|start| file.starts_with(start))
 }
 
 fn is_in(word: &str, words: &[&str]) -> bool {
@@ -255,7 +309,7 @@ fn is_assertion(file: &str) -> bool {
 fn is_secret_form(file: &str) -> bool {
     let mut words = file.split(['-', '_', '.']);
     file.contains("secret")
-        && words.any(|word| is_in(word, &["dist", "example", "sample"]) || is_in(word, &TEMPLATES))
+        && words.any(|word| is_in(word, &["dist", "example", "sample"]) || is_in(word, TEMPLATES))
 }
 
 #[cfg(test)]

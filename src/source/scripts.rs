@@ -61,7 +61,68 @@ pub struct Scripts {
     texts: Vec<String>,
 }
 
+/// What a script does with a file.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum ScriptUse {
+    /// It writes the file.
+    Creates,
+    /// It embeds the file, or replaces text in it.
+    Completes,
+}
+
 impl Scripts {
+    /// Returns what the scripts do with YAML files, each with the names of its directory and of the file.
+    #[must_use]
+    pub fn uses(&self) -> FxHashSet<(ScriptUse, String, String)> {
+        let (mut uses, mut searched) = (FxHashSet::default(), 0);
+        for script in self
+            .files
+            .iter()
+            .filter(|file| !has_extension(file, &["md"]))
+        {
+            let text = read(script).unwrap_or_default();
+            searched += text.len();
+            if searched > MAX_BYTES {
+                break;
+            }
+            let own = script
+                .parent()
+                .and_then(Path::file_name)
+                .unwrap_or_default()
+                .to_string_lossy();
+            for line in text
+                .lines()
+                .filter(|line| line.contains(".y") && !line.trim_start().starts_with('#'))
+            {
+                let words: Vec<_> = line
+                    .split([' ', '\t', '"', '\'', '(', ')'])
+                    .filter(|word| !word.is_empty())
+                    .collect();
+                let completes = words.iter().any(|word| {
+                    matches!(*word, "//go:embed" | "envsubst" | "sed" | "templatefile")
+                });
+                for pair in words
+                    .windows(2)
+                    .filter(|pair| has_extension(pair[1], &["yaml", "yml"]))
+                {
+                    let creates = matches!(pair[0], ">" | "-o" | "--output");
+                    let action = creates
+                        .then_some(ScriptUse::Creates)
+                        .or(completes.then_some(ScriptUse::Completes));
+                    let mut names = pair[1].rsplit('/').filter(|name| *name != ".");
+                    let (name, directory) = (
+                        names.next().unwrap_or_default(),
+                        names.next().unwrap_or(&own),
+                    );
+                    uses.extend(
+                        action.map(|action| (action, directory.to_owned(), name.to_owned())),
+                    );
+                }
+            }
+        }
+        uses
+    }
+
     /// Adds a regular file, if its name shows that it can create objects.
     pub(super) fn add_file(&mut self, path: &Path) {
         if has_extension(path, EXTENSIONS) || NAMES.iter().any(|name| path.ends_with(name)) {

@@ -440,7 +440,7 @@ fn a_default_that_users_must_fill_is_not_an_error_but_a_typo_is() {
         (TEMPLATE, &template),
         ("t/values.yaml", "tag: v1\nimage: ''\nuser:\n"),
     ]);
-    repository.finds(select, &["t/values.yaml:1:6: warning"]);
+    repository.finds(select, &["t/values.yaml:1:6: info"]);
     repository.write("t/templates/a.yaml", "a: {{ .Values.user | b64enc }}");
     assert!(
         repository

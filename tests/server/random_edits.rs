@@ -127,7 +127,8 @@ fn served(editor: &mut Editor, files: &[String]) -> BTreeSet<String> {
 fn checked(root: &Path) -> BTreeSet<String> {
     let output = Command::new(program())
         .current_dir(root)
-        .args(["check", "--format", "json"])
+        // The editor shows what a review does.
+        .args(["check", "--format", "json", "--fail-on", "warning"])
         .output();
     let report: Value = serde_json::from_slice(&output.unwrap().stdout).unwrap();
     let findings = report["findings"]

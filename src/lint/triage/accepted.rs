@@ -1,0 +1,212 @@
+//! Recognises warnings that are true, but that the maintainers of a repository would not act on.
+
+use super::{Evidence, has_word, is_listed};
+use crate::manifest::graph::Axis;
+use crate::manifest::{Object, Workload};
+
+impl<'t> Evidence<'_, 't> {
+    /// Whether the files show that a warning is intended or harmless.
+    pub(in crate::lint) fn is_accepted(&self) -> bool {
+        let case = self.violation.case.as_deref().unwrap_or(&self.rule.id);
+        let chart = self
+            .part
+            .and_then(|part| part.unit.rendering.chart.as_ref());
+
+        let directory = self
+            .part
+            .filter(|part| part.unit.owner.is_none())
+            .and_then(|part| part.unit.rendering.directory.as_deref());
+        // `ci/` values switch features on without configuring them, and users set their own passwords.
+        let is_stand_in = chart.is_some_and(|chart| {
+            chart.is_authors
+                && (chart.values_file.is_some()
+                    && self.violation.container.is_none()
+                    && self.object.is_some()
+                    || self.is_of("backup secrets"))
+        });
+        self.rule
+            .file
+            .review_only
+            .iter()
+            .any(|listed| listed == case)
+            || is_stand_in
+            || directory.is_some_and(|chart| self.triage.deprecated.contains(chart))
+            || self.is_explained()
+            || self.is_about_tool()
+            || self
+                .workload()
+                .is_some_and(|workload| self.is_about_helper(workload))
+            || self.is_scaffold()
+            || self.is_unlisted()
+            || self.part.is_none()
+                && self
+                    .object
+                    .is_some_and(|object| object.is_live() && object.root.is_filled("status"))
+                && !self.is_of("secrets")
+            || self.needs_access()
+            || self.file.is_copy && chart.is_none() && !self.is_of(NEEDS_UPGRADE)
+            || self.is_of("acme-staging-issuer backup ceph monitoring")
+                && has_word(self.path, "stage staging")
+    }
+
+    /// Whether it is about the permissions of a program that manages the cluster.
+    fn needs_access(&self) -> bool {
+        let names = [self.path, self.object.map_or("", |object| &object.name)];
+        self.is_of("rbac")
+            && !self.is_of("rbac-rule-ineffective")
+            && names.iter().any(|name| has_word(name, PRIVILEGED_TOOLS))
+    }
+
+    /// Whether a sentence stands next to the setting. In the values of a chart, every setting has one.
+    fn is_explained(&self) -> bool {
+        let is_sentence = |comment: &str| {
+            comment.split_whitespace().count() >= 4 && !has_word(comment, NOT_REASONS)
+        };
+        let is_trade_off = self.violation.missing.is_none()
+            && self.is_of(TRADE_OFFS)
+            && !self.is_of(NEEDS_UPGRADE)
+            && !self.path.ends_with("values.yaml");
+        self.comments()
+            .any(|comment| is_trade_off && is_sentence(comment) || has_word(comment, REASONS))
+    }
+
+    /// Whether the object is for debugging or for trying something out.
+    fn is_about_tool(&self) -> bool {
+        let is_tool = |object: &Object| {
+            object.is("", "Pod") && !self.is_of("control-plane")
+                || has_word(&object.name, TOOL_NAMES)
+        };
+        self.object.is_some_and(is_tool)
+            || has_word(self.path, TOOL_NAMES)
+            || self.path.ends_with("-values.yaml") && has_word(self.path, "ci")
+            || self
+                .workload()
+                .is_some_and(|workload| workload.is_helm_test())
+    }
+
+    /// Whether it is in the project of an operator, in a file that its users do not install as it is.
+    fn is_scaffold(&self) -> bool {
+        self.is_generated_by_kubebuilder()
+            && (self.triage.has_charts || self.is_of("deprecation image-tag-mutable kustomize"))
+            || ["deploy/cr.", "deploy/cr-"]
+                .iter()
+                .any(|sample| self.path.starts_with(sample))
+    }
+
+    /// Whether it asks to tune a short job, an autoscaled workload, or a container that only assists the main one.
+    fn is_about_helper(&self, workload: Workload<'_, 't>) -> bool {
+        let name = self.violation.container.as_deref();
+        let mut containers = workload.pod.containers().take(64).enumerate();
+        let Some((index, container)) = containers.find(|(_, it)| Some(&*it.name()) == name) else {
+            return false;
+        };
+        let mut command = container
+            .node
+            .items_at("command")
+            .chain(container.node.items_at("args"))
+            .take(4);
+        let is_idle = command.any(|word| {
+            ["infinity", "-f /dev/null"].iter().any(|end| {
+                word.raw()
+                    .trim_end_matches(['"', '\'', ' ', '\n'])
+                    .ends_with(end)
+            })
+        });
+        // An operator completes the pod template of its custom resource.
+        let is_partial = !workload.object.is_builtin()
+            && !is_listed(&workload.object.kind, "DeploymentConfig Rollout Service");
+        match &*self.rule.id {
+            _ if is_idle && self.is_of("images reliability resources") => true,
+            _ if is_partial && self.is_of("reliability resources") => true,
+            "cpu-request-missing" | "memory-request-missing" | "memory-limit-missing" => {
+                let is_sidecar =
+                    index > 0 && workload.pod.spec.is_filled("/containers/0/resources");
+                // Whoever sized the memory has probably left out the rest as a policy.
+                let is_policy = container.node.at("/resources/requests/memory").is_some();
+                let mut scalers = self
+                    .set
+                    .graph()
+                    .autoscalers_of(workload)
+                    .filter(|scaler| scaler.axis == Axis::Vertical);
+                let is_sized = scalers.any(|scaler| {
+                    !scaler
+                        .object
+                        .root
+                        .has_text("/spec/updatePolicy/updateMode", "Off")
+                });
+                !workload.is_long_running()
+                    || container.name() == "pause"
+                    || is_sidecar
+                    || is_policy
+                    || is_sized
+            }
+            "probe-missing" | "readiness-probe-missing" => {
+                index > 0
+                    || workload.object.kind == "DaemonSet"
+                    || has_word(&workload.object.name, WORKERS)
+                    || has_word(&workload.object.name, "memcached redis valkey")
+                        && workload
+                            .pod
+                            .volumes()
+                            .all(|volume| volume.get("persistentVolumeClaim").is_none())
+                        && workload.object.kind == "Deployment"
+            }
+            "image-tag-mutable" => {
+                let image = container.node.text_or_empty("image");
+                let name = image
+                    .rsplit('/')
+                    .next()
+                    .and_then(|name| name.split(':').next());
+                // The release pipeline sets the `appVersion` in `Chart.yaml`.
+                name.is_some_and(|name| is_listed(name, SHELL_IMAGES))
+                    || container.node.has_text("imagePullPolicy", "Never")
+                    || self.path.ends_with("Chart.yaml")
+                    || workload.runs_once()
+                    || self.is_updated_by_argo()
+                    || self.triage.sets_images
+                        && self.triage.is_mentioned_in(&image)
+                        && self.part.is_none_or(|part| part.unit.owner.is_none())
+            }
+            _ => false,
+        }
+    }
+
+    /// Whether Argo CD Image Updater sets the tags of the Application.
+    fn is_updated_by_argo(&self) -> bool {
+        let owner = self.part.and_then(|part| part.unit.owner.as_ref()?.root());
+        owner.is_some_and(|owner| {
+            owner.is_filled("/metadata/annotations/argocd-image-updater.argoproj.io~1image-list")
+        })
+    }
+
+    fn workload(&self) -> Option<Workload<'_, 't>> {
+        self.set.workload(self.violation.object?)
+    }
+}
+
+/// The rules that are resolved by taking a newer release.
+const NEEDS_UPGRADE: &str =
+    "api-version-removed component-retired image-registry-retired kubernetes-version-unsupported";
+
+/// The groups whose findings can have a good reason.
+const TRADE_OFFS: &str =
+    "backup bootstrap images network rbac registry reliability resources security storage";
+
+/// Words of comments that admit a problem, or that are meant for a program.
+const NOT_REASONS: &str = "fixme renovate seaworthy todo";
+
+/// Words of comments that accept a problem.
+const REASONS: &str = "deliberate deliberately dummy ignores intentional intentionally";
+
+/// Words in the names of workloads that fetch their work, so that no request waits for them.
+const WORKERS: &str =
+    "agent agents bot celery consumer controller operator runner scheduler sidekiq worker workers";
+
+/// Words in the names of programs that need broad access for their work.
+const PRIVILEGED_TOOLS: &str = "agent applier argo argocd  authproxy backup bootstrap controller crossplane deployer flux install installer janitor operator provider runner upgrade velero";
+
+const TOOL_NAMES: &str = "benchmark busybox debug demo devcontainer dnsutils dummy e2e echo echoserver example hello helloworld httpbin iperf iperf3 loadtest \
+    mock netshoot podinfo sample smoke test toolbox whoami wip";
+
+/// Images that only provide a shell and basic commands, which hardly change.
+const SHELL_IMAGES: &str = "alpine bash busybox curl";
