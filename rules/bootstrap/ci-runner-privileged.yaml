@@ -2,7 +2,6 @@ summary: Builds run in privileged containers
 severity: warning
 default: on
 since: 0.1.0
-review-only: [ci-runner-privileged, daemon, gitlab-runner, step]
 docs: |
   Docker in Docker needs a privileged container, which has full access to the node. A merge request or a dependency's
   install script can then escape the container and reach every pod on the node.

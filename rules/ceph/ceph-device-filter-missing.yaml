@@ -2,7 +2,6 @@ summary: Ceph uses every empty disk on the nodes
 severity: warning
 default: on
 since: 0.1.0
-review-only: [wipe]
 docs: |
   With `useAllNodes` and `useAllDevices`, the operator formats every empty disk on every node, even disks that you added
   for another purpose. Changing a node label or taint also moves data.

@@ -2,7 +2,6 @@ summary: Entry of `images` matches no image
 severity: warning
 default: on
 since: 0.1.0
-review-only: [kustomize-image-unmatched]
 docs: |
   Kustomize compares `name` with the whole name of each image, including its registry. If nothing matches, it builds
   without a message, and the old image is deployed.

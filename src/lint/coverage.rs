@@ -171,6 +171,13 @@ fn entry(input: &Input, tree: &Tree, stats: &FileStats, why: &Arc<str>) -> Entry
                 "not valid JSON, and not a manifest".to_owned(),
             )
         }
+        // It has Python tags.
+        Ok(_)
+            if stats.objects == 0
+                && crate::value::path::base_name(&input.path).starts_with("mkdocs") =>
+        {
+            (Outcome::Nothing, "MkDocs configuration".to_owned())
+        }
         Ok(text) => outcome_of(input.kind, stats, text),
     };
     let reason = match input.purpose.words().filter(|_| outcome == Outcome::Linted) {

@@ -147,7 +147,12 @@ impl Repositories {
             let is_likely = count >= ENOUGH_PATHS
                 || used.repository == BOOTSTRAP_SOURCE
                 || repositories.values().all(|other| other.len() <= count);
-            is_likely.then_some((count, root))
+            // A second repository can have the same layout as the one that Flux was bootstrapped from.
+            let is_second = has_other_url
+                && repositories
+                    .get(BOOTSTRAP_SOURCE)
+                    .is_some_and(|own| own.len() > count);
+            (is_likely && !is_second).then_some((count, root))
         });
         let (count, root) = roots.max_by_key(|(count, root)| (*count, root.len()))?;
         let is_certain = count >= ENOUGH_PATHS && used.is_default_branch && !has_other_url;

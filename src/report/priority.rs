@@ -20,6 +20,7 @@ const ONE_DECISION: &[&str] = &[
     "backup-target-in-cluster",
     "field-deprecated",
     "ingress-tls-missing",
+    "kubernetes-version-unsupported",
     "monitor-not-selected",
     "node-local-storage-unreplicated",
     "placeholder-value",
@@ -36,6 +37,7 @@ const ONE_PER_FILE: &[&str] = &[
     "persistent-volume-host-path",
     "platform-version-unpinned",
     "rbac-rule-ineffective",
+    "registry-unprotected",
     "secret-in-config-map",
     "secret-literal-in-env",
 ];

@@ -33,6 +33,9 @@ pub(crate) fn check(context: &ContainerContext) {
             false => "this value is ignored",
         };
         let message = format!("container `{}` sets `{name}` twice", context.name());
-        context.report(node, message).label(earlier, label);
+        context
+            .report(node, message)
+            .label(earlier, label)
+            .info_if(variables[before].raw().trim() == variable.raw().trim());
     }
 }

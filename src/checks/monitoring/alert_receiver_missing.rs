@@ -63,6 +63,12 @@ fn without_critical(context: &SetContext, one: &Alerting) -> Option<()> {
     if critical.any(|found| found.receiver.is_some_and(|name| one.is_active(name))) {
         return None;
     }
+    if route
+        .receivers_of_any_severity()
+        .any(|name| one.is_active(name))
+    {
+        return None;
+    }
     let message = format!("critical alerts go to receiver `{receiver}`, which has no integration");
     context
         .report((one.object, route.mark), message)

@@ -225,6 +225,19 @@ impl<'t> Route<'t> {
         })
     }
 
+    /// Returns the receivers of the child routes that select neither a severity nor single alerts, but for example a namespace.
+    pub(super) fn receivers_of_any_severity(&self) -> impl Iterator<Item = &str> {
+        let is_narrow = |matcher: &Matcher| {
+            matcher.name == "severity"
+                || matcher.name == "alertname" && !matcher.operator.starts_with('!')
+        };
+        let broad = self
+            .routes
+            .iter()
+            .filter(move |child| !child.matchers.iter().any(is_narrow));
+        broad.filter_map(|child| child.receiver.as_deref())
+    }
+
     /// Returns the route for an alert whose only known label is its critical severity.
     pub(super) fn of_critical(&self) -> (&Self, Option<&str>) {
         let takes = |route: &&Self| {

@@ -37,6 +37,10 @@ impl<'t> Evidence<'_, 't> {
                 .workload()
                 .is_some_and(|workload| self.is_about_helper(workload))
             || self.is_scaffold()
+            || self
+                .workload()
+                .is_some_and(|workload| workload.object.root.has_text("/spec/replicas", "0"))
+                && self.is_of("images reliability resources")
             || self.is_unlisted()
             || self.part.is_none()
                 && self
@@ -199,8 +203,7 @@ const NOT_REASONS: &str = "fixme renovate seaworthy todo";
 const REASONS: &str = "deliberate deliberately dummy ignores intentional intentionally";
 
 /// Words in the names of workloads that fetch their work, so that no request waits for them.
-const WORKERS: &str =
-    "agent agents bot celery consumer controller operator runner scheduler sidekiq worker workers";
+const WORKERS: &str = "agent agents bot celery consumer controller operator queue runner scheduler sidekiq worker workers";
 
 /// Words in the names of programs that need broad access for their work.
 const PRIVILEGED_TOOLS: &str = "agent applier argo argocd  authproxy backup bootstrap controller crossplane deployer flux install installer janitor operator provider runner upgrade velero";

@@ -54,9 +54,13 @@ impl Evidence<'_, '_> {
         let is_stub_crd = |object| {
             self.violation.message.ends_with("has no field `spec`") && self.set.has_crd(object)
         };
-        // `oc process` and Grafana read these kinds from files.
-        let is_never_stored =
-            |object: &Object| object.kind == "Template" || object.group().ends_with(".grafana.app");
+        // `oc process`, Backstage and Grafana read these kinds from files.
+        let is_never_stored = |object: &Object| {
+            object.kind == "Template"
+                || [".grafana.app", "backstage.io"]
+                    .iter()
+                    .any(|end| object.group().ends_with(end))
+        };
         self.file.is_stub && self.is_of("schema")
             || self
                 .marked()
@@ -82,6 +86,13 @@ impl Evidence<'_, '_> {
             }
             "hpa-metric-request-missing" | "hpa-range-empty" => true,
             "gitops-dependency-broken" => self.is_filled_by_action(),
+            // The namespace of the release is only assumed.
+            "resource-duplicate" => {
+                self.object
+                    .is_some_and(|object| object.namespace.as_deref() == Some("default"))
+                    && part.unit.owner.is_none()
+                    && self.rendered.has_releases
+            }
             _ if is_overridden
                 && self.path.ends_with("values.yaml")
                 && self.is_of("images registry storage") =>
@@ -146,7 +157,7 @@ impl Evidence<'_, '_> {
         self.purpose.is_sample
             || self.purpose.is_template
             || self.file.is_template
-            || self.set.is_unbuilt
+            || self.set.is_unbuilt && self.violation.missing.is_some()
             || self.is_unlisted()
             || has_word(self.path, "patch patches reference tasks")
             || self.triage.is_scripted(ScriptUse::Completes, self.path)
