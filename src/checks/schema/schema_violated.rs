@@ -5,8 +5,8 @@ use crate::rule::{Anchor, ObjectContext};
 use crate::schema::Problem;
 use crate::value::placeholder;
 
-/// API groups whose server or webhook fills in fields that the CRD requires.
-const DEFAULTING: [&str; 3] = ["operator.tekton.dev", "security.openshift.io", "tekton.dev"];
+/// Endings of API groups in which the server, a webhook or the operator fills in fields that the built-in schema requires.
+const DEFAULTING: [&str; 3] = ["k8s.elastic.co", "security.openshift.io", "tekton.dev"];
 
 pub(crate) fn check(context: &ObjectContext) {
     for fault in context.faults(context.index) {
@@ -50,15 +50,18 @@ pub(crate) fn check(context: &ObjectContext) {
         let is_built_in = api::mark_built_in(context, found);
         if is_built_in
             && matches!(fault.problem, Problem::Missing(_))
-            && (DEFAULTING.contains(&context.object.group()) || api::has_former_field(context))
+            && (DEFAULTING
+                .iter()
+                .any(|end| context.object.group().ends_with(end))
+                || api::has_former_field(context))
         {
             found.possible();
         }
         if let Problem::NotInEnum { near, .. } = &fault.problem {
             found.help(near.as_ref().map(|near| format!("did you mean `{near}`?")));
             // Another release of the operator might allow more values.
-            // OpenShift also reads `Edge` as `edge`.
-            let is_lenient = context.object.group() == "route.openshift.io"
+            // OpenShift also reads `Edge` as `edge`, and older ScrapeConfigs allow `node` for `Node`.
+            let is_lenient = matches!(&*context.object.kind, "Route" | "ScrapeConfig")
                 && near
                     .as_ref()
                     .is_some_and(|near| near.eq_ignore_ascii_case(&fault.node.text()));
