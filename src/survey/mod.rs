@@ -1,6 +1,6 @@
 //! A one-page production-readiness report: facts from the manifests, findings, and parts that could not be checked.
 //!
-//! [`look`] collects the facts of each set while it is in memory. [`Survey::of`] combines them with the findings, and [`write()`]
+//! [`collect`] gathers the facts of each set while it is in memory. [`Survey::of`] combines them with the findings, and [`write()`]
 //! formats the page.
 
 mod answers;
