@@ -158,7 +158,7 @@ impl Linter<'_> {
         about.purpose.is_unapplied |=
             *rule.group == *"schema" && about.object.is_some_and(is_local);
         let severity = own.policy.severity(index, self.rules, about);
-        // Somebody asked for the other rules.
+        // The user chose custom and opt-in rules, so they keep their severity.
         let is_usual = || {
             (rule.file.default == rule::Default::On || !rule.file.review_only.is_empty())
                 && rule::embedded::has(&rule.id)

@@ -125,7 +125,7 @@ impl<'t> Evidence<'_, 't> {
             "cpu-request-missing" | "memory-request-missing" | "memory-limit-missing" => {
                 let is_sidecar =
                     index > 0 && workload.pod.spec.is_filled("/containers/0/resources");
-                // Whoever sized the memory has probably left out the rest as a policy.
+                // A team that requests memory has probably omitted the rest on purpose.
                 let is_policy = container.node.at("/resources/requests/memory").is_some();
                 let mut scalers = self
                     .set

@@ -1,4 +1,4 @@
-//! Recognises text that somebody completes before it reaches a cluster. Its errors cannot be proved.
+//! Recognises text that a user or script completes before it reaches a cluster. Its errors cannot be proved.
 //!
 //! A hidden error costs more than a false one, so every case needs a sign that an everyday mistake does not have.
 
