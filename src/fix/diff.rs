@@ -1,6 +1,6 @@
 //! Compares two texts. The only module that names `similar`.
 
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use similar::TextDiff;
 
@@ -13,14 +13,18 @@ const TIMEOUT: Duration = Duration::from_secs(2);
 /// Returns the edits that turn `old` into `new`, in order: one for each run of changed lines, narrowed to whole words.
 #[must_use]
 pub fn difference(old: &str, new: &str) -> Vec<Replacement> {
-    let diff = TextDiff::configure().timeout(TIMEOUT).diff_lines(old, new);
-    let (old_starts, new_starts) = (starts(diff.old_slices()), starts(diff.new_slices()));
+    let lines = |text| str::split_inclusive(text, '\n').collect::<Vec<_>>();
+    let (old_lines, new_lines) = (lines(old), lines(new));
+    let operations = similar::capture_diff_slices_deadline(
+        similar::Algorithm::Myers,
+        &old_lines,
+        &new_lines,
+        Some(Instant::now() + TIMEOUT),
+    );
+    let (old_starts, new_starts) = (starts(&old_lines), starts(&new_lines));
     let (mut edits, mut old_line, mut new_line) = (Vec::new(), 0, 0);
     let is_equal = |operation: &similar::DiffOp| operation.tag() == similar::DiffTag::Equal;
-    for run in diff
-        .ops()
-        .chunk_by(|one, next| is_equal(one) == is_equal(next))
-    {
+    for run in operations.chunk_by(|one, next| is_equal(one) == is_equal(next)) {
         let (start, new_start) = (old_starts[old_line], new_starts[new_line]);
         old_line += run
             .iter()

@@ -134,7 +134,7 @@ impl Fragment {
 /// Writes a string in a style, or in double quotes if that style would change its meaning.
 pub(super) fn quote(layout: &Layout<'_>, text: &str, style: Style) -> String {
     let is_plain = || {
-        let list = Draft::parse(format!("[{text}]"), &mut Budget::for_text(text.len()));
+        let list = Draft::new(format!("[{text}]"), &mut Budget::for_text(text.len()));
         list.is_some_and(|list| list.value == Value::from([text]))
     };
     match style {

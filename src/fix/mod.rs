@@ -63,7 +63,7 @@ pub fn edits(
     }
     let original = document.source_text().get(document.span().range())?;
     budget.spend(original.len())?;
-    let mut draft = Draft::parse(original.to_owned(), budget)?;
+    let mut draft = Draft::new(original.to_owned(), budget)?;
     let base = path_to(document.root()?, base)?;
     for change in changes {
         let below = |pointer: &str| Some([base.clone(), model::path(pointer)?].concat());
@@ -138,26 +138,25 @@ struct Draft {
 
 impl Draft {
     /// `None` unless the text is one valid document without duplicate keys.
-    fn parse(text: String, budget: &mut Budget) -> Option<Self> {
+    fn parse(text: &str, budget: &mut Budget) -> Option<Tree> {
         budget.spend(text.len())?;
-        let tree = Tree::from_yaml(&text);
+        let tree = Tree::from_yaml(text);
         let [document] = tree.documents().collect::<Vec<_>>()[..] else {
             return None;
         };
-        if document.error().is_some() || document.duplicate_keys().next().is_some() {
-            return None;
-        }
-        let value = model::value_of(document.root()?, 0, budget)?;
+        let is_valid = document.error().is_none() && document.duplicate_keys().next().is_none();
+        is_valid.then_some(tree)
+    }
+
+    fn new(text: String, budget: &mut Budget) -> Option<Self> {
+        let tree = Self::parse(&text, budget)?;
+        let value = model::value_of(tree.root()?, 0, budget)?;
         Some(Self { text, tree, value })
     }
 
     fn layout(&self) -> Option<Layout<'_>> {
         let root = self.tree.root()?;
         Some(Layout::new(root, self.tree.comments()))
-    }
-
-    fn edited(&self, edits: Vec<Replacement>, budget: &mut Budget) -> Option<Self> {
-        Self::parse(apply(&self.text, edits)?, budget)
     }
 
     /// Makes one change, and verifies it. Only `Set` does something where the path leads nowhere.
@@ -185,7 +184,7 @@ impl Draft {
                 text::set(&layout, path, value)?
             }
             Operation::Write(scalar) => {
-                *model::entry(&mut expected, path)? = Self::parse(scalar.clone(), budget)?.value;
+                *model::entry(&mut expected, path)? = Self::new(scalar.clone(), budget)?.value;
                 vec![(layout.entry(path)?.value_span(), scalar.clone())]
             }
             Operation::Remove => {
@@ -207,9 +206,14 @@ impl Draft {
                 text::relocate(&layout, path, to)?
             }
         };
-        let next = self.edited(edits, budget)?;
-        let is_intended =
-            next.value == expected && next.comments(Span::default()) == self.comments(removed);
+        let text = apply(&self.text, edits)?;
+        let next = Self {
+            tree: Self::parse(&text, budget)?,
+            text,
+            value: expected,
+        };
+        let is_intended = model::has_value(next.tree.root()?, &next.value, budget)
+            && next.comments(Span::default()) == self.comments(removed);
         is_intended.then_some(next)
     }
 

@@ -21,18 +21,47 @@ pub(super) fn value_of(node: Node<'_>, depth: usize, budget: &mut Budget) -> Opt
             .map(|item| value_of(item, depth + 1, budget))
             .collect(),
         Kind::Mapping => {
-            let entry = |value: Node<'_>| {
-                Some((
+            let mut entries = Map::new();
+            for value in node.entries_and_nulls() {
+                entries.insert(
                     value.key_text()?.into_owned(),
                     value_of(value, depth + 1, budget)?,
-                ))
-            };
-            node.entries_and_nulls().map(entry).collect()
+                );
+            }
+            Some(entries.into())
         }
         Kind::Scalar => budget
             .spend(node.span().len())
             .map(|()| node.scalar().into()),
     }
+}
+
+/// Whether [`value_of`] would return this value. It is `false` once the budget is used up.
+pub(super) fn has_value(node: Node<'_>, value: &Value, budget: &mut Budget) -> bool {
+    budget
+        .spend(1 + node.key().map_or(0, |key| key.span().len()))
+        .is_some()
+        && match (node.kind(), value) {
+            (Kind::Sequence, Value::Array(items)) => {
+                node.len() == items.len()
+                    && node
+                        .items()
+                        .zip(items)
+                        .all(|(node, item)| has_value(node, item, budget))
+            }
+            (Kind::Mapping, Value::Object(entries)) => {
+                node.entries_and_nulls().count() == entries.len()
+                    && node.entries_and_nulls().all(|node| {
+                        node.key_text()
+                            .and_then(|key| entries.get(&*key))
+                            .is_some_and(|entry| has_value(node, entry, budget))
+                    })
+            }
+            (Kind::Scalar, _) => {
+                budget.spend(node.span().len()).is_some() && *value == Value::from(node.scalar())
+            }
+            _ => false,
+        }
 }
 
 /// Returns the segments of a JSON pointer.

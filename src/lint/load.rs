@@ -14,6 +14,7 @@ use crate::manifest::{
 };
 use crate::source::{Discovery, SourceKind};
 use crate::span::SourceId;
+use crate::value::contains;
 use crate::yaml::{Document, Tree};
 
 /// The texts of a set.
@@ -140,21 +141,19 @@ pub(super) fn as_written<'t>(
 
 /// Whether a text is a ytt template, whose code is in comments.
 pub(super) fn is_ytt_template(text: &str, tree: &Tree) -> bool {
-    let may_be = memchr::memmem::find(text.as_bytes(), b"#@").is_some();
-    may_be
-        && tree.comments().iter().any(|comment| {
-            let code = text
-                .get(comment.range())
-                .and_then(|comment| comment.strip_prefix("#@"));
-            let starts = [
-                " end", " load(", " def ", " for ", " if ", " if/", "overlay/", "data/", "schema/",
-            ];
-            // `#@ a note` on a line of its own is an ordinary comment.
-            let is_value = text[..comment.start as usize]
-                .trim_end_matches(' ')
-                .ends_with(|c| c != '\n');
-            code.is_some_and(|code| is_value || starts.iter().any(|start| code.starts_with(start)))
-        })
+    tree.comments().iter().any(|comment| {
+        let code = text
+            .get(comment.range())
+            .and_then(|comment| comment.strip_prefix("#@"));
+        let starts = [
+            " end", " load(", " def ", " for ", " if ", " if/", "overlay/", "data/", "schema/",
+        ];
+        // `#@ a note` on a line of its own is an ordinary comment.
+        let is_value = text[..comment.start as usize]
+            .trim_end_matches(' ')
+            .ends_with(|c| c != '\n');
+        code.is_some_and(|code| is_value || starts.iter().any(|start| code.starts_with(start)))
+    })
 }
 
 /// Tells the rules which texts were rendered, for which object, and how completely.
@@ -257,7 +256,7 @@ pub(super) const SOURCE: &str = "# Source: ";
 
 impl<'t> Templates<'t> {
     fn new(text: &'t str, tree: &'t Tree) -> Self {
-        let has_one = memchr::memmem::find(text.as_bytes(), SOURCE.as_bytes()).is_some();
+        let has_one = contains!(text, SOURCE);
         Self {
             text,
             tree: has_one.then_some(tree),

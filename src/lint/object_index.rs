@@ -39,7 +39,14 @@ impl ObjectIndex {
         set.graph().existing(|object| {
             let namespace = object.namespace.unwrap_or_default();
             for field in [object.group, object.kind, namespace, object.name] {
-                index.objects.extend(field.split('\0').chain(["\0"]));
+                index
+                    .objects
+                    .push_str(if memchr::memchr(0, field.as_bytes()).is_some() {
+                        "?"
+                    } else {
+                        field
+                    });
+                index.objects.push('\0');
             }
         });
         let open = set.graph().open_namespaces();
@@ -74,7 +81,8 @@ impl ObjectIndex {
         if missing.is_empty() {
             return Vec::new();
         }
-        let lookup = Lookup::of(&self.objects);
+        let kinds = missing.iter().map(|(_, object)| &*object.kind).collect();
+        let lookup = Lookup::of(&self.objects, &kinds);
         missing.retain(|(_, object)| lookup.contains(object) == (object.kind == OBJECT_STORE_HOST));
         let has_tls_in_front = lookup.names.contains(&("", TLS_HOST, None, "*"));
         missing.retain(|(_, object)| object.kind != TLS_HOST || !has_tls_in_front);
@@ -112,13 +120,13 @@ impl ObjectIndex {
 }
 
 impl<'i> Lookup<'i> {
-    fn of(objects: &'i str) -> Self {
+    fn of(objects: &'i str, kinds: &FxHashSet<&str>) -> Self {
         let mut lookup = Self::default();
         let mut fields = objects.split('\0');
         while let [Some(group), Some(kind), Some(namespace), Some(name)] =
             std::array::from_fn(|_| fields.next())
         {
-            if lookup.names.insert((group, kind, Some(namespace), name)) {
+            if kinds.contains(kind) && lookup.names.insert((group, kind, Some(namespace), name)) {
                 lookup.names.insert((group, kind, None, name));
                 lookup
                     .neighbors

@@ -7,12 +7,19 @@ use crate::yaml::{Kind, Node};
 /// Returns all nodes that match a JSON pointer. `*` matches every item and entry.
 #[must_use]
 pub fn every<'t>(root: Node<'t>, pointer: &str) -> Vec<Node<'t>> {
-    let Some((before, behind)) = pointer.split_once("/*") else {
-        return root.at(pointer).into_iter().collect();
-    };
-    let of = root.at(before).into_iter();
-    let children = of.flat_map(|node| node.items().chain(node.entries()));
-    children.flat_map(|child| every(child, behind)).collect()
+    fn collect<'t>(node: Node<'t>, pointer: &str, found: &mut Vec<Node<'t>>) {
+        let Some(star) = pointer.as_bytes().windows(2).position(|pair| pair == b"/*") else {
+            return found.extend(node.at(pointer));
+        };
+        if let Some(parent) = node.at(&pointer[..star]) {
+            for child in parent.items().chain(parent.entries()) {
+                collect(child, &pointer[star + 2..], found);
+            }
+        }
+    }
+    let mut found = Vec::new();
+    collect(root, pointer, &mut found);
+    found
 }
 
 /// The JSON pointer (RFC 6901) from `root` to the node with this id; empty for the root itself, and for one that is not below it.
@@ -32,12 +39,10 @@ pub fn pointer_to(root: Node<'_>, id: u32) -> String {
 /// Adds the name of a field to a pointer.
 pub fn push_field(pointer: &mut String, name: &str) {
     pointer.push('/');
-    for letter in name.chars() {
-        match letter {
-            '~' => pointer.push_str("~0"),
-            '/' => pointer.push_str("~1"),
-            other => pointer.push(other),
-        }
+    if name.bytes().any(|byte| matches!(byte, b'~' | b'/')) {
+        pointer.push_str(&name.replace('~', "~0").replace('/', "~1"));
+    } else {
+        pointer.push_str(name);
     }
 }
 

@@ -7,6 +7,7 @@ use std::sync::Arc;
 use super::Rendering;
 use crate::manifest::{Object, every, objects};
 use crate::span::{RenderedText, SourceId};
+use crate::value::contains;
 use crate::yaml::{Node, Tree};
 
 /// A written or rendered object. Cheap to clone.
@@ -45,8 +46,7 @@ impl Resource {
     /// Whether a text might contain a Flux or Argo CD object. Much faster than parsing it.
     #[must_use]
     pub fn may_be_in(text: &str) -> bool {
-        let has = |part: &str| memchr::memmem::find(text.as_bytes(), part.as_bytes()).is_some();
-        has(".toolkit.fluxcd.io/v") || has("argoproj.io/v")
+        contains!(text, ".toolkit.fluxcd.io/v") || contains!(text, "argoproj.io/v")
     }
 
     /// Reads the objects of a file.

@@ -192,6 +192,10 @@ struct Entry {
 }
 
 impl Sink {
+    pub(super) fn is_empty(&mut self) -> bool {
+        self.0.get_mut().is_empty()
+    }
+
     /// Adds a violation and returns its id.
     pub(super) fn push(&self, violation: Violation) -> usize {
         self.0.borrow_mut().push(Entry {

@@ -305,8 +305,10 @@ fn check_coded(
                     },
                     subject,
                 );
-                for violation in sink.drain() {
-                    collector.add(*index, violation, Some(subject));
+                if !sink.is_empty() {
+                    for violation in sink.drain() {
+                        collector.add(*index, violation, Some(subject));
+                    }
                 }
             }
         }

@@ -18,6 +18,7 @@ use rustc_hash::{FxHashMap, FxHashSet};
 use super::update::Refusal;
 use super::{Fault, Problem};
 use crate::span::Span;
+use crate::value::contains;
 use crate::value::{Version, near};
 use crate::yaml::{Document, Kind, Node, Tree};
 pub(super) use compile::uncompiled;
@@ -76,8 +77,9 @@ impl CustomKinds {
     /// Returns whether the text might contain a CRD, a mutating webhook or an operator release, without parsing it.
     #[must_use]
     pub fn may_be_in(text: &str) -> bool {
-        let has = |word: &str| memchr::memmem::find(text.as_bytes(), word.as_bytes()).is_some();
-        has("CustomResourceDefinition") || has(WEBHOOK) || installed::might_be_in(text)
+        contains!(text, "CustomResourceDefinition")
+            || contains!(text, WEBHOOK)
+            || installed::might_be_in(text)
     }
 
     /// Returns whether no CRD with a usable version was found.

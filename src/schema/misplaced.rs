@@ -44,7 +44,7 @@ pub(super) fn belongs_under(
             if !seen.contains(&below.name) {
                 seen.push(below.name);
                 let dot = if path.is_empty() { "" } else { "." };
-                queue.push_back((below, format!("{path}{dot}{}{mark}", field.name), depth + 1));
+                queue.push_back((below, [&path, dot, field.name, mark].concat(), depth + 1));
             }
         }
     }

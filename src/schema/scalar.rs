@@ -96,10 +96,11 @@ fn not_a_word(words: &[&str], text: &str) -> Option<Cow<'static, str>> {
 
 /// Returns the message for an empty item in a list of enum values, which gets no default.
 pub(super) fn fault_of_blank(item: Node<'_>, of: Type) -> Option<Cow<'static, str>> {
-    let is_blank =
-        matches!(item.scalar(), Scalar::Null) || item.as_str().is_some_and(|text| text.is_empty());
+    let is_blank = || {
+        matches!(item.scalar(), Scalar::Null) || item.as_str().is_some_and(|text| text.is_empty())
+    };
     match of {
-        Type::Enum(words) if item.kind() == Kind::Scalar && is_blank => Some(one_of(words)),
+        Type::Enum(words) if item.kind() == Kind::Scalar && is_blank() => Some(one_of(words)),
         _ => None,
     }
 }

@@ -162,12 +162,18 @@ impl Definition {
     /// The field of this name in this minor version.
     #[must_use]
     pub fn field(&self, name: &str, minor: u8) -> Option<&'static Field> {
-        let mut named = self.named(name);
-        let first = named.next()?;
+        let is_at = |row: usize| {
+            self.fields
+                .get(row)
+                .is_some_and(|field| is_same_key(field.name.as_bytes(), name.as_bytes()))
+        };
+        let first = self
+            .fields
+            .get(name_index::first(self.places, name, is_at)?)?;
         if first.is_in(minor) {
             return Some(first);
         }
-        named.find(|field| field.is_in(minor))
+        self.named(name).find(|field| field.is_in(minor))
     }
 
     /// The fields of this minor version.
@@ -183,20 +189,8 @@ impl Definition {
         Some((from, to))
     }
 
-    #[inline]
     fn named(&self, name: &str) -> impl Iterator<Item = &'static Field> {
-        let is_at = |row: usize| {
-            self.fields
-                .get(row)
-                .is_some_and(|field| is_same_key(field.name.as_bytes(), name.as_bytes()))
-        };
-        let rest =
-            name_index::first(self.places, name, is_at).and_then(|row| self.fields.get(row..));
-        let (first, rest) = rest.and_then(<[Field]>::split_first).unzip();
-        let rest = rest.unwrap_or_default().iter();
-        first
-            .into_iter()
-            .chain(rest.take_while(move |field| field.name == name))
+        self.fields.iter().filter(move |field| field.name == name)
     }
 }
 

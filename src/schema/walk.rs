@@ -79,11 +79,13 @@ pub(super) fn faults<'t>(
     let mut walk = Walk {
         root: definition,
         minor,
-        pending: vec![(root, Type::Object(definition), Use::All)],
+        pending: Vec::with_capacity(24),
         shared: FxHashSet::default(),
         others,
         faults: Vec::new(),
     };
+    walk.pending
+        .push((root, Type::Object(definition), Use::All));
     while let Some((node, of, usage)) = walk.pending.pop() {
         if !(node.alias().is_some() && walk.is_known(node, of)) {
             walk.validate(node, of, usage);
@@ -148,7 +150,10 @@ impl<'t> Walk<'_, 't> {
                 for blank in node.nulls().filter(|_| usage == Use::All) {
                     self.fault(blank, Problem::Blank(*of));
                 }
-                let values = node.entries().map(|value| (value, *of, usage));
+                let values = node
+                    .entries()
+                    .filter(|value| !is_valid_string(*value, *of))
+                    .map(|value| (value, *of, usage));
                 self.pending.extend(values);
             }
             (Kind::Sequence, Type::List(of)) => {
@@ -157,7 +162,10 @@ impl<'t> Walk<'_, 't> {
                         self.fault(item, Problem::Unreadable(words));
                     }
                 }
-                let items = node.items().map(|item| (item, *of, usage));
+                let items = node
+                    .items()
+                    .filter(|item| !is_valid_string(*item, *of))
+                    .map(|item| (item, *of, usage));
                 self.pending.extend(items);
             }
             // `[YOUR_KEY]`
@@ -251,9 +259,7 @@ impl<'t> Walk<'_, 't> {
                         || self.is_kept(field, value) && !self.is_lost(node, field, value);
                     let is_input = is_kept && !(is_root && field.name == "status");
                     let usage = if is_input { usage } else { Use::None };
-                    // Fast path: most fields are valid strings.
-                    let is_read = matches!(field.of, Type::String) && value.is_str();
-                    if !is_read && is_left(&name, value) {
+                    if !is_valid_string(value, field.of) && is_left(&name, value) {
                         self.pending.push((value, field.of, usage));
                     }
                 }
@@ -402,6 +408,11 @@ pub(super) fn is_source_kept(spec: Node<'_>, source: Node<'_>) -> bool {
             (&*text("apiGroup"), &*text("kind")),
             ("", "PersistentVolumeClaim") | ("snapshot.storage.k8s.io", "VolumeSnapshot")
         )
+}
+
+/// Most values are valid strings, which need no further look.
+fn is_valid_string(value: Node<'_>, of: Type) -> bool {
+    matches!(of, Type::String) && value.is_str()
 }
 
 fn is_capital(text: &str) -> bool {

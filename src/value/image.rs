@@ -60,8 +60,10 @@ fn is_authority(segment: &str) -> bool {
 }
 
 fn split_port(authority: &str) -> (Option<&str>, Option<&str>) {
-    match authority.rsplit_once(':') {
-        Some((host, port)) if !port.contains(']') => (Some(host), Some(port)),
+    match memchr::memrchr(b':', authority.as_bytes()) {
+        Some(at) if !authority[at..].contains(']') => {
+            (Some(&authority[..at]), Some(&authority[at + 1..]))
+        }
         _ => (Some(authority), None),
     }
 }

@@ -32,3 +32,13 @@ pub use version::Version;
 pub fn is_digits(text: &str) -> bool {
     !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit())
 }
+
+/// Whether a text contains a constant word. Preparing a search costs as much as searching a manifest, so it is done only once.
+macro_rules! contains {
+    ($text:expr, $word:expr) => {{
+        static FINDER: std::sync::LazyLock<memchr::memmem::Finder> =
+            std::sync::LazyLock::new(|| memchr::memmem::Finder::new($word));
+        FINDER.find($text.as_bytes()).is_some()
+    }};
+}
+pub(crate) use contains;

@@ -177,11 +177,11 @@ fn search_domain(text: &str) -> Option<&'static str> {
 }
 
 fn qualified(text: &str) -> Option<Cow<'static, str>> {
-    let (prefix, name) = match text.split_once('/') {
-        Some((prefix, name)) => (Some(prefix), name),
+    let (prefix, name) = match memchr::memchr(b'/', text.as_bytes()) {
+        Some(at) => (Some(&text[..at]), &text[at + 1..]),
         None => (None, text),
     };
-    if name.contains('/') {
+    if prefix.is_some() && name.contains('/') {
         return Some(
             format!("a qualified name {QUALIFIED} with an optional DNS subdomain prefix and '/'")
                 .into(),

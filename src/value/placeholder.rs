@@ -36,10 +36,13 @@ pub fn is_substituted(text: &str) -> bool {
 /// and words such as `PROJECT_ID` anywhere in the text.
 #[must_use]
 pub fn is_blank(text: &str) -> bool {
-    // Fast path for quantities: `500m`, `1.5Gi`.
+    // Fast path for images and for quantities such as `1.5Gi`.
     let is_short = text.len() < SHORTEST_VARIABLE;
-    if is_short && text.bytes().all(|b| b.is_ascii_alphanumeric() || b == b'.') {
-        return false;
+    if text
+        .bytes()
+        .all(|b| matches!(b, b'a'..=b'z' | b'-'..=b':') || is_short && b.is_ascii_uppercase())
+    {
+        return !is_short && is_unknown(text);
     }
     // `CRON_TZ=UTC` is a setting.
     let is_word = |c: char| c.is_ascii_alphanumeric() || matches!(c, '_' | '$' | '=');

@@ -4,6 +4,7 @@ use super::ci;
 use crate::manifest::{Object, Release, Workload, every};
 use crate::rule::{Anchor, SetContext};
 use crate::span::Span;
+use crate::value::contains;
 use crate::yaml::Node;
 
 pub(crate) fn check(context: &SetContext) {
@@ -137,7 +138,7 @@ fn check_values<'t>(context: &SetContext<'_, 't>, index: usize, release: &Releas
 /// `privileged = true` under `[runners.kubernetes]` in the configuration of a GitLab runner, or `[[runners]]` with the Docker
 /// executor: <https://docs.gitlab.com/runner/configuration/advanced-configuration/>.
 fn in_text<'t>(context: &SetContext<'_, 't>, index: usize, node: Node<'t>) -> Option<()> {
-    memchr::memmem::find(node.raw().as_bytes(), b"privileged")?;
+    contains!(node.raw(), "privileged").then_some(())?;
     let text = node.text();
     let section = ["[runners.kubernetes]", "[runners.docker]"]
         .iter()

@@ -9,14 +9,13 @@ pub(crate) fn check(context: &ObjectContext) {
     if let Some(workload) = context.as_workload() {
         for volume in workload.pod.volumes() {
             let name = volume.text_or_empty("name");
-            sources(context, volume, &format!("volume `{name}`"));
+            sources(context, volume, format_args!("volume `{name}`"));
         }
     }
     if object.is("", "PersistentVolume")
         && let Some(spec) = object.root.get("spec")
     {
-        let what = format!("PersistentVolume `{}`", object.name);
-        sources(context, spec, &what);
+        sources(context, spec, format_args!("{object}"));
     }
     class(context);
 }
@@ -25,7 +24,7 @@ pub(crate) fn check(context: &ObjectContext) {
 fn sources<'c, 't>(
     context: &'c ObjectContext<'_, 't>,
     holder: Node<'t>,
-    what: &str,
+    what: std::fmt::Arguments,
 ) -> Vec<Diagnostic<'c>> {
     let source = |entry: Node<'t>| {
         let key = entry.key_text()?;

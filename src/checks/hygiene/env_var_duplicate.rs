@@ -8,7 +8,7 @@ use crate::yaml::Node;
 
 pub(crate) fn check(context: &ContainerContext) {
     let variables: Vec<_> = context.node.items_at("env").collect();
-    let mut last = FxHashMap::default();
+    let mut last = FxHashMap::with_capacity_and_hasher(variables.len(), Default::default());
     for (at, variable) in variables.iter().enumerate() {
         let Some(node) = variable.get("name") else {
             continue;

@@ -30,7 +30,11 @@ pub(crate) fn check(context: &ObjectContext) {
     if context.object.is_builtin() && context.object.kind != "CustomResourceDefinition" && !is_seen
     {
         let words = Words::of(context.params.strings("words"));
-        if might_have_one(context.node, &words) {
+        if context
+            .node
+            .entries()
+            .any(|value| !is_free_text(value) && might_have_one(value, &words))
+        {
             walk(context, &words, context.node);
         }
     }

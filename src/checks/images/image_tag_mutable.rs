@@ -67,14 +67,14 @@ fn evaluate<'c>(
             format!("image `{text}` has no tag, so it defaults to `latest`"),
         ),
         Some(tag) => {
-            let mark = Anchor::end_of(node, &text, tag.len());
+            let mark = || Anchor::end_of(node, &text, tag.len());
             let name = name(&text, tag);
             if is_floating(tag, context) {
                 let message = format!("image `{name}` uses the mutable tag `{tag}`");
-                context.report(mark, message)
+                context.report(mark(), message)
             } else if is_major(tag, &image) {
                 let message = format!("image `{name}` is pinned only to the major version `{tag}`");
-                context.report(mark, message).case("major-only")
+                context.report(mark(), message).case("major-only")
             } else {
                 return None;
             }

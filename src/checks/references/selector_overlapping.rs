@@ -28,7 +28,7 @@ pub(crate) fn check(context: &ObjectContext) {
 /// Reports an earlier workload in the namespace whose selector overlaps in both directions.
 fn mutual<'t>(context: &ObjectContext<'_, 't>, own: Workload<'_, 't>) -> Option<()> {
     let (node, selector) = selector_of(own)?;
-    if super::unmatched::is_open(&selector) || own.object.is_controlled() {
+    if own.object.is_controlled() {
         return None;
     }
     let namespace = own.object.namespace.as_deref();
@@ -45,6 +45,9 @@ fn mutual<'t>(context: &ObjectContext<'_, 't>, own: Workload<'_, 't>) -> Option<
             && !other.object.is_controlled()
             && !is_same(own, *other)
     })?;
+    if super::unmatched::is_open(&selector) {
+        return None;
+    }
     let what = other.object.to_string();
     let violation = context
         .report(

@@ -21,11 +21,7 @@ pub(super) fn name_in_full(image: &str) -> Option<String> {
     } else {
         ""
     };
-    Some(format!(
-        "{}{port}/{library}{}",
-        host.to_ascii_lowercase(),
-        image.path
-    ))
+    Some([&host.to_ascii_lowercase(), &port, "/", library, image.path].concat())
 }
 
 /// Whether a name starts with a prefix at a segment boundary. A leading `*.` matches any subdomain on any port.

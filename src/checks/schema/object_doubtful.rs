@@ -67,9 +67,8 @@ pub(crate) fn check(context: &ObjectContext) {
     let mut warnings = addresses(object);
     warnings.extend(ignored(object));
     warnings.extend(host_name(object));
-    let spec = context.as_workload().map(|workload| workload.pod.spec);
-    for volume in spec.into_iter().flat_map(|spec| every(spec, "/volumes/*")) {
-        warnings.extend(paths(volume));
+    if let Some(workload) = context.as_workload() {
+        warnings.extend(workload.pod.volumes().flat_map(paths));
     }
     for (case, node, text_of_warning) in warnings {
         let message = format!("`{}` {text_of_warning}", api::path(object.root, node));
@@ -145,23 +144,23 @@ fn ignored<'t>(object: &Object<'t>) -> Vec<ServerWarning<'t>> {
 /// Finds a name that is valid for the object but not as a pod hostname.
 fn host_name<'t>(object: &Object<'t>) -> Option<ServerWarning<'t>> {
     // In a cluster export, the name of a static pod is generated.
-    let is_host = !object.is_live() && HOSTS.iter().any(|(group, kind)| object.is(group, kind));
-    let name = object.root.at("/metadata/name").filter(|_| is_host)?;
+    if !HOSTS.iter().any(|(group, kind)| object.is(group, kind)) || object.is_live() {
+        return None;
+    }
+    let name = object.root.at("/metadata/name")?;
     let text = name.text();
-    let is_name = Grammar::Subdomain.fault(&text).is_none();
-    let text_of_warning = Grammar::Label.fault(&text).filter(|_| is_name)?;
+
+    let text_of_warning = Grammar::Label
+        .fault(&text)
+        .filter(|_| Grammar::Subdomain.fault(&text).is_none())?;
     let text_of_warning = format!("is used as a pod hostname, which {text_of_warning}");
     Some(("host-name", name, text_of_warning))
 }
 
 /// Finds keys of one volume with the same path, or with a path below another's file.
 fn paths<'t>(volume: Node<'t>) -> Vec<ServerWarning<'t>> {
-    let items = [
-        "/configMap/items/*",
-        "/secret/items/*",
-        "/downwardAPI/items/*",
-    ];
-    let items = items.iter().flat_map(|items| every(volume, items));
+    let sources = volume.each_of(["configMap", "secret", "downwardAPI"]);
+    let items = sources.flat_map(|source| source.items_at("items"));
     let (mut files, mut directories) = (FxHashSet::default(), FxHashSet::default());
     let mut warnings = Vec::new();
     for node in items.filter_map(|item| item.get("path")) {

@@ -30,8 +30,10 @@ pub(crate) fn check(context: &ContainerContext) {
 
 /// Returns the case, confidence and message for a variable.
 fn verdict(name: &str, text: &str) -> Option<(Option<&'static str>, Confidence, &'static str)> {
-    let is_named = names::is_secret(name);
-    let may_hold = names::may_hold_secret(name) || names::may_name_an_object(name);
+    let is_mentioned = names::mentions_secret(name);
+    let is_named = is_mentioned && names::is_secret(name);
+    let may_hold =
+        is_mentioned && (names::may_hold_secret(name) || names::may_name_an_object(name));
     let (case, what) = if is_secret(name, text) {
         let what = "contains a plain-text secret";
         return Some((None, Confidence::Likely, what));

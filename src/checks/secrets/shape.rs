@@ -179,22 +179,28 @@ const TWILIO: &str = "SK";
 const TOKEN: &str = "eyJ";
 const PEM: &str = "-----BEGIN ";
 
-/// Whether the text contains any credential prefix. One pass covers all formats.
+/// Whether the text contains any credential prefix.
 pub(super) fn may_hold(text: &str) -> bool {
     let is_key = |at: usize| text[at + TWILIO.len()..].bytes().take(32).all(is_any_hex);
     let mut keys = memchr::memmem::find_iter(text.as_bytes(), TWILIO);
-    PREFIX_SEARCHER
-        .as_ref()
-        .is_none_or(|prefixes| prefixes.find(text).is_some())
-        || keys.any(is_key)
+    PREFIX_SEARCHERS.iter().any(|prefixes| {
+        prefixes
+            .as_ref()
+            .is_none_or(|prefixes| prefixes.find(text).is_some())
+    }) || keys.any(is_key)
 }
 
 /// `None` if the CPU lacks the required SIMD instructions.
-static PREFIX_SEARCHER: LazyLock<Option<packed::Searcher>> = LazyLock::new(|| {
+/// Short prefixes have their own searcher, because they would make the other one stop at many false matches.
+static PREFIX_SEARCHERS: LazyLock<[Option<packed::Searcher>; 2]> = LazyLock::new(|| {
     let starts = SHAPES.iter().map(|shape| shape.start);
     let starts = starts.filter(|start| *start != TWILIO);
     let names = named::HINTS.iter().copied();
-    packed::Searcher::new(starts.chain([TOKEN, PEM]).chain(names))
+    let (short, long): (Vec<_>, Vec<_>) = starts
+        .chain([TOKEN, PEM])
+        .chain(names)
+        .partition(|start| start.len() < 4);
+    [short, long].map(packed::Searcher::new)
 });
 
 /// The first credential of a text.

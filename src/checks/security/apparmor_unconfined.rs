@@ -60,5 +60,5 @@ fn annotations<'t>(workload: Workload<'_, 't>) -> Vec<Setting<'t>> {
 /// Returns a container's annotation.
 pub(super) fn annotation<'t>(pod: &PodSpec<'t>, container: Container<'t>) -> Option<Node<'t>> {
     let annotations = pod.annotations()?;
-    annotations.get(&format!("{ANNOTATION}{}", container.name()))
+    annotations.get(&[ANNOTATION, &container.name()].concat())
 }

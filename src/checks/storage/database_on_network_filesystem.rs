@@ -11,7 +11,11 @@ use crate::yaml::{Kind, Node};
 
 pub(crate) fn check(context: &WorkloadContext) {
     let workload = context.workload;
-    if !workload.is_long_running() {
+    let can_be_remote = workload.object.root.is_filled("/spec/volumeClaimTemplates")
+        || context.pod.volumes().any(|volume| {
+            volume.has_any(&["azureFile", "ephemeral", "nfs", "persistentVolumeClaim"])
+        });
+    if !workload.is_long_running() || !can_be_remote {
         return;
     }
     let servers = database::servers(context);
@@ -32,8 +36,8 @@ pub(crate) fn check(context: &WorkloadContext) {
     for container in context.pod.containers() {
         for mount in container.node.items_at("volumeMounts") {
             if let (Some(name), Some(at)) = (mount.get("name"), mount.get("mountPath"))
-                && let Some(what) = files_of(container, &path::clean(&at.text()))
                 && let Some(remote) = remote(context, workload, &name.text())
+                && let Some(what) = files_of(container, &path::clean(&at.text()))
             {
                 remote.violation(context, container, what, at);
             }

@@ -4,6 +4,7 @@ use std::borrow::Cow;
 
 use super::{Component, Form, Program, Setting, setting};
 use crate::span::{SourceId, Span};
+use crate::value::contains;
 use crate::yaml::{Kind, Node, Tree};
 
 /// Returns the component for the kind of a configuration file.
@@ -40,7 +41,7 @@ const MAX_COUNT: usize = 256;
 
 /// Reads a text that is a configuration file.
 fn read<'t>(value: Node<'t>) -> Option<(Program, Vec<Setting<'t>>)> {
-    memchr::memmem::find(value.raw().as_bytes(), b"config.k8s.io")?;
+    contains!(value.raw(), "config.k8s.io").then_some(())?;
     let text = value.text();
     let tree = Tree::from_yaml(&text);
     let roots = tree.documents().filter_map(|document| document.root());

@@ -177,8 +177,11 @@ fn written<'t>(workload: Workload<'_, 't>) -> Option<Node<'t>> {
 
 /// Returns a selector value. For the pod name label, returns the prefix that all pods share.
 pub(super) fn stem<'v>(key: &str, value: &'v str) -> &'v str {
+    if key != POD_NAME {
+        return value;
+    }
     match value.rsplit_once('-') {
-        Some((stem, number)) if key == POD_NAME && number.parse::<u32>().is_ok() => stem,
+        Some((stem, number)) if number.parse::<u32>().is_ok() => stem,
         _ => value,
     }
 }

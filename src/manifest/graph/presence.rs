@@ -320,7 +320,7 @@ impl<'s, 't> Graph<'s, 't> {
 /// Returns the name for pods that are identified by a label: `app=web`.
 #[must_use]
 pub fn pods_with(key: &str, value: &str) -> String {
-    format!("{key}={value}")
+    [key, "=", value].concat()
 }
 
 impl ObjectLookup {

@@ -3,6 +3,7 @@
 use memchr::memmem;
 
 use crate::value::Version;
+use crate::value::contains;
 use crate::yaml::Node;
 
 /// Chart names, and the name of their operator in `tables/api-versions.yaml`. Except for Flux and Traefik, a chart has the same
@@ -34,9 +35,9 @@ const TRAEFIK_3_CHART: u16 = 28;
 /// Returns whether the text might install a known operator, without parsing it.
 pub(super) fn might_be_in(text: &str) -> bool {
     let has = |word: &str| memmem::find(text.as_bytes(), word.as_bytes()).is_some();
-    has("FluxInstance")
-        || has("fluxcd/flux")
-        || (has("chart") || has("oci://"))
+    contains!(text, "FluxInstance")
+        || contains!(text, "fluxcd/flux")
+        || (contains!(text, "chart") || contains!(text, "oci://"))
             && CHARTS.iter().any(|(chart, _)| has(chart))
             && ["fluxcd.io/", "argoproj.io/", "helm.cattle.io/"]
                 .into_iter()

@@ -2,9 +2,9 @@
 
 use super::read::{is_blank, is_zero};
 use super::validator::{Validator, words};
-use crate::schema::name_index;
+use crate::schema::{Definition, name_index};
 use crate::value::{Grammar, Quantity, ip};
-use crate::yaml::{Kind, Node, Scalar};
+use crate::yaml::{Kind, Node, Scalar, is_same_key};
 use std::cmp::Ordering;
 
 /// A constraint on a field. Absent and empty values satisfy all but the first three. In a list, every item is checked, even if
@@ -69,13 +69,6 @@ pub(super) struct Row {
     constraints: &'static [Constraint],
 }
 
-impl Row {
-    /// Returns the first field of the path.
-    pub(super) fn field(&self) -> Option<&'static str> {
-        self.path.first().copied()
-    }
-}
-
 /// A definition with constraints.
 #[derive(Debug)]
 struct Constrained {
@@ -91,13 +84,13 @@ include!(concat!(env!("OUT_DIR"), "/constraints.rs"));
 pub(super) fn rows(name: &str, group: &str) -> &'static [Row] {
     let is_at = |row| {
         let row: Option<&Constrained> = CONSTRAINED.get(row);
-        row.is_some_and(|row| row.name == name)
+        row.is_some_and(|row| is_same_key(row.name.as_bytes(), name.as_bytes()))
     };
     let Some(first) = name_index::first(PLACES, name, is_at) else {
         return &[];
     };
     let named = CONSTRAINED.iter().skip(first);
-    let mut named = named.take_while(|row| row.name == name);
+    let mut named = named.take_while(|row| is_same_key(row.name.as_bytes(), name.as_bytes()));
     let of_all = named.clone().find(|row| row.group.is_empty());
     let of_group = named.find(|row| row.group == group);
     of_group.or(of_all).map_or(&[], |found| found.rows)
@@ -113,8 +106,14 @@ pub(super) fn grammar_of_names(kind: &str, group: &str) -> Grammar {
     named.next().unwrap_or(Grammar::Subdomain)
 }
 
-/// Validates a value against a row.
-pub(super) fn validate<'t>(validator: &mut Validator<'t>, node: Node<'t>, row: &Row) {
+/// Validates a value against a row, unless the API server drops the row's field.
+#[inline]
+pub(super) fn validate<'t>(
+    validator: &mut Validator<'t>,
+    node: Node<'t>,
+    definition: &Definition,
+    row: &Row,
+) {
     let Some((field, above)) = row.path.split_last() else {
         for constraint in row.constraints {
             together(validator, node, *constraint);
@@ -125,6 +124,19 @@ pub(super) fn validate<'t>(validator: &mut Validator<'t>, node: Node<'t>, row: &
         return;
     };
     let value = parent.get(field);
+    let is_required = || {
+        row.constraints
+            .iter()
+            .any(|it| matches!(it, Constraint::Required | Constraint::Present))
+    };
+    let is_kept = || {
+        definition
+            .field(above.first().unwrap_or(field), validator.minor)
+            .is_some_and(|field| field.is_kept(validator.minor))
+    };
+    if value.is_none() && !is_required() || !is_kept() {
+        return;
+    }
     for constraint in row.constraints {
         match (constraint, value) {
             (Constraint::Required, Some(value)) if !is_zero(value) => {}
@@ -160,14 +172,13 @@ fn together<'t>(validator: &mut Validator<'t>, node: Node<'t>, constraint: Const
             .iter()
             .filter_map(|field| node.get(field))
             .filter(|value| !(value.kind() == Kind::Sequence && value.is_empty()))
-            .collect::<Vec<_>>()
     };
     match constraint {
-        Constraint::Exactly(fields) | Constraint::Any(fields) if there(fields).is_empty() => {
+        Constraint::Exactly(fields) | Constraint::Any(fields) if there(fields).next().is_none() => {
             validator.invalid(node, format!("one of {} is required", words(fields)));
         }
         Constraint::Exactly(fields) => {
-            for other in there(fields).into_iter().skip(1) {
+            for other in there(fields).skip(1) {
                 validator.forbidden(other, format!("only one of {} may be set", words(fields)));
             }
         }
@@ -287,9 +298,9 @@ fn unique<'t>(validator: &mut Validator<'t>, node: Node<'t>, by: &[&str]) {
     let mut seen = rustc_hash::FxHashSet::default();
     for item in node.items() {
         let (place, key) = match by {
-            [] => (item, item.text().into_owned()),
+            [] => (item, item.text()),
             [only] => match item.get(only) {
-                Some(value) => (value, value.text().into_owned()),
+                Some(value) => (value, value.text()),
                 None => continue,
             },
             fields => (
@@ -297,7 +308,8 @@ fn unique<'t>(validator: &mut Validator<'t>, node: Node<'t>, by: &[&str]) {
                 fields
                     .iter()
                     .map(|field| super::read::text(item, field) + "\n")
-                    .collect(),
+                    .collect::<String>()
+                    .into(),
             ),
         };
         if !key.is_empty() && !seen.insert(key) {

@@ -85,20 +85,15 @@ const NOT_VALIDATED: &[(&str, &str)] = &[
 
 /// Validates each value of a known definition once. Dropped fields are skipped.
 fn walk<'t>(validator: &mut Validator<'t>, root: Node<'t>, definition: &'static Definition) {
-    let mut pending = vec![(root, definition)];
+    let mut pending = Vec::with_capacity(32);
+    pending.push((root, definition));
     let mut seen = FxHashSet::default();
     while let Some((node, definition)) = pending.pop() {
         if node.alias().is_some() && !seen.insert((node.id(), definition.name)) {
             continue;
         }
         for row in constraint::rows(definition.name, validator.group) {
-            let is_field = |name| {
-                let field = definition.field(name, validator.minor);
-                field.is_some_and(|field| field.is_kept(validator.minor))
-            };
-            if row.field().is_none_or(is_field) {
-                constraint::validate(validator, node, row);
-            }
+            constraint::validate(validator, node, definition, row);
         }
         if let Some(hook) = hooks::of(definition.name, validator.group) {
             hook(validator, node);

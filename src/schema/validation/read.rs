@@ -32,10 +32,12 @@ pub(super) fn is_zero(node: Node<'_>) -> bool {
     match node.kind() {
         Kind::Mapping => false,
         Kind::Sequence => node.is_empty(),
-        Kind::Scalar => match node.scalar() {
-            Scalar::Null | Scalar::Bool(false) | Scalar::Int(0) => true,
-            Scalar::Str(text) => text.is_empty(),
-            _ => false,
+        Kind::Scalar => match node.as_str() {
+            Some(text) => text.is_empty(),
+            None => matches!(
+                node.scalar(),
+                Scalar::Null | Scalar::Bool(false) | Scalar::Int(0)
+            ),
         },
     }
 }

@@ -148,13 +148,13 @@ pub(super) fn requirements<'t>(validator: &mut Validator<'t>, required: Node<'t>
     for side in [limits, requests].into_iter().flatten() {
         amounts(validator, side, rule);
     }
-    let names: Vec<_> = map(required, "limits")
-        .chain(map(required, "requests"))
-        .map(|(name, _)| name)
-        .collect();
-    if names.iter().any(|name| is_huge_page(name))
-        && !names.iter().any(|name| matches!(&**name, "cpu" | "memory"))
-    {
+    let has_name = |is_it: fn(&str) -> bool| {
+        [limits, requests].into_iter().flatten().any(|side| {
+            side.entries_and_nulls()
+                .any(|value| is_it(&value.key_text().unwrap_or_default()))
+        })
+    };
+    if has_name(is_huge_page) && !has_name(|name| matches!(name, "cpu" | "memory")) {
         validator.forbidden(required, "HugePages require cpu or memory");
     }
     for (name, value) in map(required, "requests") {

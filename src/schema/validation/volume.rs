@@ -79,8 +79,10 @@ pub(super) fn volume<'t>(validator: &mut Validator<'t>, volume: Node<'t>) {
     let is_kept = |source: &&&str| keeps_images || **source != "image";
     let sources = SOURCES.iter().filter(is_kept);
     let sources = sources.filter_map(|source| volume.get(source));
-    for other in sources.skip(1) {
-        validator.forbidden(other, "may not specify more than 1 volume type");
+    if volume.len() > 1 + usize::from(has(volume, "name")) {
+        for other in sources.skip(1) {
+            validator.forbidden(other, "may not specify more than 1 volume type");
+        }
     }
     if let Some(limit) = volume.at("/emptyDir/sizeLimit")
         && super::read::quantity(limit).is_some_and(|amount| amount.sign().is_lt())
