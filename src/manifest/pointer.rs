@@ -25,7 +25,7 @@ pub fn every<'t>(root: Node<'t>, pointer: &str) -> Vec<Node<'t>> {
 /// The JSON pointer (RFC 6901) from `root` to the node with this id; empty for the root itself, and for one that is not below it.
 #[must_use]
 pub fn pointer_to(root: Node<'_>, id: u32) -> String {
-    let mut pointer = String::new();
+    let mut pointer = String::with_capacity(56);
     let mut at = root;
     while at.id() != id {
         let Some(child) = child_towards(at, id, &mut pointer) else {

@@ -26,6 +26,7 @@ impl Needs {
     }
 
     /// Whether a need might be met, given the keys of the text and one object of each kind in the set.
+    #[inline]
     pub(super) fn might_be_met(&self, keys: &KeySet, objects: &[&Object]) -> bool {
         self.keys.iter().any(|key| keys.might_contain(*key))
             || match &self.kinds {

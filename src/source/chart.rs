@@ -92,7 +92,7 @@ impl Charts {
     pub(super) fn is_crds(&mut self, directory: &Path) -> bool {
         let mut above = directory
             .ancestors()
-            .filter(|directory| directory.ends_with("crds"));
+            .filter(|directory| directory.file_name().is_some_and(|name| name == "crds"));
         above.any(|crds| crds.parent().is_some_and(|chart| self.is_chart(chart)))
     }
 

@@ -185,11 +185,8 @@ impl FilePurpose {
     }
 
     fn enter(&mut self, above: Option<&str>, directory: &str, below: &str) {
-        let has = |words: &[&str]| {
-            directory
-                .split(['-', '_', '.'])
-                .any(|word| is_in(word, words))
-        };
+        let own: Vec<_> = directory.split(['-', '_', '.']).collect();
+        let has = |words: &[&str]| own.iter().any(|word| is_in(word, words));
         let is_hidden = directory.starts_with('.');
         // `vendor/github.com`, as Go keeps the code of others; `vendor/nginx` may well be applied.
         let is_of_others = directory == "vendor" && below.contains('.')

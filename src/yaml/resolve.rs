@@ -57,6 +57,10 @@ fn dotted(text: &str) -> Plain {
 
 fn number(text: &str) -> Plain {
     let bytes = text.as_bytes();
+    // Fast path for `500m` and `1Gi`. `+.inf` ends in a hexadecimal digit.
+    if matches!(bytes.last(), Some(b'g'..=b'z')) {
+        return Plain::String;
+    }
     if bytes.len() < 18
         && (bytes[0] != b'0' || bytes.len() == 1)
         && bytes.iter().all(u8::is_ascii_digit)

@@ -52,7 +52,7 @@ impl Names {
     /// The slot of a name, after the table is built.
     pub(super) fn get(&self, name: &str) -> Option<SlotId> {
         let (other, slot) = self.table.get(place(name, self.table.len().max(1)))?;
-        if **other == *name && *slot != 0 {
+        if crate::yaml::is_same_key(other.as_bytes(), name.as_bytes()) && *slot != 0 {
             return Some(*slot);
         }
         if self.table.len() < 1 << 16 {
