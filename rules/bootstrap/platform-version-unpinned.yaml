@@ -1,6 +1,7 @@
 summary: Platform component has no pinned version
 severity: warning
 default: on
+review-only: [node-image]
 since: 0.1.0
 docs: |
   A chart without a version or a base on the `main` branch changes over time. A rebuilt cluster runs different software

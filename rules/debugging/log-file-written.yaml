@@ -1,6 +1,7 @@
 summary: Container writes its log to a file
 severity: warning
 default: on
+review-only: [node]
 since: 0.1.0
 formerly: [logs-to-files]
 docs: |

@@ -1,6 +1,7 @@
 summary: Pod has a duplicate port or container name
 severity: error
 default: on
+review-only: [number, name-across]
 since: 0.1.0
 docs: |
   The containers of a pod share one network, so only one can listen on each port. One container can list the same number

@@ -2,7 +2,7 @@ summary: Manifest sets a field that the server manages
 severity: warning
 default: on
 since: 0.1.0
-review-only: [status, cluster-ip]
+review-only: [status, cluster-ip, last-applied]
 docs: |
   Output of `kubectl get -o yaml` contains fields that belong to the source cluster. Remove them before you commit it.
 

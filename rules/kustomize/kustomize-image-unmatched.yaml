@@ -1,6 +1,7 @@
 summary: Entry of `images` matches no image
 severity: warning
 default: on
+review-only: [kustomize-image-unmatched]
 since: 0.1.0
 docs: |
   Kustomize compares `name` with the whole name of each image, including its registry. If nothing matches, it builds

@@ -1,6 +1,7 @@
 summary: Role allows impersonation
 severity: warning
 default: on
+review-only: [rbac-impersonation-granted]
 since: 0.1.0
 docs: |
   `impersonate` on users, groups or ServiceAccounts lets a client act as any of them. Without `resourceNames`, this
@@ -51,6 +52,11 @@ cases:
     when:
       self: { required: [resourceNames], properties: { resourceNames: { minItems: 1 } } }
     message: "{kind} `{object}` can impersonate the subjects that it lists"
+  attributes:
+    severity: info
+    when:
+      self: { properties: { resources: { items: { pattern: '^(userextras(/.*)?|uids)$' } } } }
+    message: "{kind} `{object}` can set the attributes of a user that it impersonates"
   namespace:
     severity: info
     kinds: [rbac.authorization.k8s.io/Role]

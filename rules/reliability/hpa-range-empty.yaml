@@ -1,6 +1,7 @@
 summary: Autoscaler has no range to scale in
 severity: warning
 default: on
+review-only: [equal]
 since: 0.1.0
 docs: |
   An autoscaler needs `maxReplicas` above `minReplicas` (default 1). Raise the maximum, or remove the autoscaler and set

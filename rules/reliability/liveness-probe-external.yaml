@@ -1,6 +1,7 @@
 summary: Liveness probe depends on another service
 severity: warning
 default: on
+review-only: [path]
 since: 0.1.0
 docs: |
   If a liveness probe checks a database or another service, a brief outage there restarts every pod. The restarts fix

@@ -1,6 +1,7 @@
 summary: Container has no probes
 severity: warning
 default: on
+review-only: [serving]
 since: 0.1.0
 docs: |
   Without probes, Kubernetes knows only whether the process is running. A pod gets traffic before it can respond,

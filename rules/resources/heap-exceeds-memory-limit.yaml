@@ -1,6 +1,7 @@
 summary: Heap size does not fit in the memory limit
 severity: error
 default: on
+review-only: [tight]
 since: 0.1.0
 docs: |
   A process needs memory beyond its heap for threads, code, buffers and garbage collection. If the heap fills the limit,

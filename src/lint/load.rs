@@ -98,7 +98,9 @@ pub(super) fn object_set<'t>(
             if input.kind == SourceKind::Manifest && document.error().is_none() {
                 let objects = objects(source, document, templates.of(document)).into_iter();
                 let is_patch = |object: &Object<'_>| {
-                    file_set.may_hold_patches && index < file_set.sources.len() && object.is_patch()
+                    index < file_set.sources.len()
+                        && (file_set.may_hold_patches && object.is_patch()
+                            || object.is_hive_patch())
                 };
                 set.objects
                     .extend(objects.filter(|object| !is_patch(object)));

@@ -365,7 +365,7 @@ fn without_general(rules: &[Rule], found: Vec<RuleViolation>) -> Vec<RuleViolati
     kept
 }
 
-/// Whether a violation compares two copies of one object, which two applications deploy. The cluster has it only once.
+/// Whether a violation compares two copies of one object. The cluster has it only once.
 fn collides_with_itself(set: &ObjectSet<'_>, violation: &Violation) -> bool {
     let object_at = |at: Location| {
         let after = set.objects.partition_point(|object| {
@@ -378,6 +378,6 @@ fn collides_with_itself(set: &ObjectSet<'_>, violation: &Violation) -> bool {
         .iter()
         .filter_map(|label| object_at(label.location));
     object_at(violation.location).is_some_and(|own| {
-        others.any(|other| other.source != own.source && other.full_name() == own.full_name())
+        others.any(|other| !std::ptr::eq(other, own) && other.full_name() == own.full_name())
     })
 }

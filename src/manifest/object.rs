@@ -190,6 +190,13 @@ impl<'t> Object<'t> {
         self.is("kind.x-k8s.io", "Cluster") || self.is("k3d.io", "Simple")
     }
 
+    /// Whether it is an entry for the `patches` of a SyncSet, which names the object to change:
+    /// <https://github.com/openshift/hive/blob/master/docs/syncset.md>.
+    #[must_use]
+    pub fn is_hive_patch(&self) -> bool {
+        self.root.get("patch").is_some() && self.root.get("name").is_some()
+    }
+
     /// Returns whether the object is an OpenShift DeploymentConfig, whose pod template is used unchanged.
     #[must_use]
     pub fn is_deployment_config(&self) -> bool {

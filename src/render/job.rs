@@ -276,7 +276,21 @@ impl<'a> Job<'a> {
             .iter()
             .find(|one| &*one.kind == kind && &*one.name == name);
         match found {
-            Some(found) => Ok(self.import(found)?.as_ref().map(data_of)),
+            Some(found) => {
+                // Flux creates such an object only once, so that another controller can fill it.
+                let is_seed = |object: &Value| {
+                    object
+                        .get("metadata")
+                        .and_then(|metadata| metadata.get("annotations"))
+                        .is_some_and(|it| {
+                            it.text_of("kustomize.toolkit.fluxcd.io/ssa") == "IfNotPresent"
+                        })
+                };
+                let object = self
+                    .import(found)?
+                    .filter(|object| self.settings.is_exact || !is_seed(object));
+                Ok(object.as_ref().map(data_of))
+            }
             None if self.settings.is_exact && !reference.flag("optional") => Err(self.error(
                 reference,
                 format!("{kind} `{name}` was not found"),

@@ -135,7 +135,10 @@ fn is_marker(text: &str) -> bool {
         text.strip_prefix(mark)
             .and_then(|rest| rest.strip_suffix(mark))
             .is_some_and(|name| {
-                !name.is_empty() && name.bytes().all(|b| b.is_ascii_uppercase() || b == b'_')
+                !name.is_empty()
+                    && name
+                        .bytes()
+                        .all(|b| matches!(b, b'A'..=b'Z' | b'0'..=b'9' | b'_'))
             })
     })
 }

@@ -179,7 +179,14 @@ fn is_declared(set: &ObjectSet, claim: &Claim) -> bool {
 fn is_share(graph: Graph, claim: &Claim) -> bool {
     let name = claim.root.text_at("/spec/volumeName");
     let volume = name.and_then(|name| graph.cluster_wide(("", "PersistentVolume"), &name));
-    volume.is_some_and(|(_, volume)| source_of(volume, VolumeTrait::NetworkFileSystem).is_some())
+    let is_remote = |(_, volume)| source_of(volume, VolumeTrait::NetworkFileSystem).is_some();
+    // Without a class, a claim binds one of the static volumes.
+    let is_static = volume.is_none() && claim.root.has_text("/spec/storageClassName", "");
+    let mut volumes = graph
+        .of_kind(("", "PersistentVolume"), None)
+        .take(64)
+        .peekable();
+    volume.is_some_and(is_remote) || is_static && volumes.peek().is_some() && volumes.all(is_remote)
 }
 
 fn is_rebuilt(graph: Graph, claim: &Claim) -> bool {

@@ -42,10 +42,11 @@ pub(crate) fn check(context: &SetContext) {
             .of_names(std::iter::once(&*object.name), namespace)
             .or_else(|| coverage.of_namespace(namespace))
             .or(longhorn.map(|(job, _)| job).filter(|_| {
+                // Longhorn makes itself the default class.
                 object
                     .root
-                    .text_or_empty("/spec/storage/storageClass")
-                    .contains("longhorn")
+                    .text_at("/spec/storage/storageClass")
+                    .is_none_or(|class| class.contains("longhorn"))
             }));
         match other {
             None => {}

@@ -13,8 +13,11 @@ pub(crate) fn check(context: &WorkloadContext) {
         .into_iter()
         .filter(|volume| !volume.mounts.is_empty() && reaches(&volume.path));
     let mut reaching = reaching.peekable();
-    let is_ci =
-        |object| ci::part(object, Some(context.workload)).is_some() || is_for_builds(object);
+    // A CronJob with this socket removes old images.
+    let is_ci = |object: &Object| {
+        object.kind != "CronJob"
+            && (ci::part(object, Some(context.workload)).is_some() || is_for_builds(object))
+    };
     if reaching.peek().is_none() || !is_ci(object) {
         return;
     }

@@ -23,8 +23,14 @@ pub(crate) fn check(context: &SetContext) {
 }
 
 fn check_workload(context: &SetContext, workload: Workload) {
-    let is_ci = ci::part(workload.object, Some(workload)).is_some();
-    if !is_ci || is_sandboxed(workload.pod.spec) {
+    let is_ci = || ci::part(workload.object, Some(workload)).is_some();
+    if !workload
+        .pod
+        .containers()
+        .any(|container| container.node.is_true("/securityContext/privileged"))
+        || !is_ci()
+        || is_sandboxed(workload.pod.spec)
+    {
         return;
     }
     for container in workload.pod.containers() {

@@ -17,7 +17,8 @@ pub(crate) fn check(context: &ObjectContext) {
     for resource in resources(object) {
         match resource.kind {
             "CephCluster" => check_cluster(context, &resource),
-            "CephFilesystem" => {
+            // Rook treats this older field like the newer one.
+            "CephFilesystem" if !resource.spec.is_true("preservePoolsOnDelete") => {
                 let found = unpreserved(context, &resource, "preserveFilesystemOnDelete");
                 if let Some(found) = found {
                     found.case("filesystem");

@@ -48,8 +48,9 @@ struct Words<'s> {
 }
 
 impl<'s> Words<'s> {
-    fn of(all: impl Iterator<Item = &'s str>) -> Self {
-        let all: Vec<_> = all.collect();
+    fn of(words: impl Iterator<Item = &'s str>) -> Self {
+        let mut all = Vec::with_capacity(32);
+        all.extend(words);
         let lengths = all.iter().fold(0, |bits, word| bits | length(word));
         Self { all, lengths }
     }

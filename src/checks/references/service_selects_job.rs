@@ -18,7 +18,16 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
         .iter()
         .find(|(_, workload)| runs_to_completion(*workload));
     let (edge, workload) = finite?;
-    let is_reached = !workload.is_helm_test() && has_a_port(context.node, *workload);
+    // These hooks run before or after the release gets traffic.
+    let is_outside = workload
+        .object
+        .annotation("helm.sh/hook")
+        .is_some_and(|hooks| {
+            hooks
+                .split(',')
+                .all(|hook| matches!(hook.trim(), "pre-install" | "pre-delete" | "post-delete"))
+        });
+    let is_reached = !workload.is_helm_test() && !is_outside && has_a_port(context.node, *workload);
     let what = workload.object.to_string();
     let message = if is_reached {
         format!(

@@ -14,6 +14,13 @@ pub(crate) fn check(context: &ObjectContext) -> Option<()> {
     if replicas == 0 && kind == "ScaledObject" {
         return None;
     }
+    if autoscaler.most().and_then(|most| most.as_i64()) == Some(replicas)
+        && autoscaler
+            .least()
+            .is_some_and(|(least, _)| least == replicas)
+    {
+        return None;
+    }
     let (case, message) = if replicas == 0 {
         let message = format!("{kind} `{name}` is inactive while `replicas` is 0");
         ("zero", message)

@@ -22,11 +22,11 @@ pub(crate) fn check(context: &WorkloadContext) {
     if links.is_some_and(|links| links.as_bool() != Some(true)) {
         return;
     }
-    // With its own command, a container runs a client or unsets the variable.
+    // With its own command, a container runs a client or unsets the variable. `envFrom` can replace it.
     for container in context
         .pod
         .containers()
-        .filter(|container| container.node.get("command").is_none())
+        .filter(|container| !container.node.has_any(&["command", "envFrom"]))
     {
         for (reader, image) in readers(container) {
             evaluate(context, container, reader, image);

@@ -10,7 +10,7 @@ use crate::yaml::Node;
 pub(super) struct Place<'t> {
     /// The scalar.
     pub(super) node: Node<'t>,
-    purpose: Purpose<'t>,
+    pub(super) purpose: Purpose<'t>,
     /// The measured resource.
     pub(super) measure: Measure,
     /// The role of the amount.
@@ -21,7 +21,7 @@ pub(super) struct Place<'t> {
 
 /// The purpose of a quantity. It is formatted lazily, because most quantities are fine.
 #[derive(Clone)]
-enum Purpose<'t> {
+pub(super) enum Purpose<'t> {
     Request(Owner<'t>),
     Limit(Owner<'t>),
     Quota,
@@ -31,7 +31,7 @@ enum Purpose<'t> {
 
 /// The owner of a request or limit.
 #[derive(Clone)]
-enum Owner<'t> {
+pub(super) enum Owner<'t> {
     Container(Container<'t>),
     Pod,
     Claim(Cow<'t, str>),

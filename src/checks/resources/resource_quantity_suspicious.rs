@@ -3,7 +3,7 @@
 use std::borrow::Cow;
 
 use super::amount;
-use super::places::{Bound, Measure, Place, places};
+use super::places::{Bound, Measure, Place, Purpose, places};
 use crate::rule::ObjectContext;
 use crate::value::Quantity;
 use crate::value::quantity::Suffix;
@@ -84,7 +84,10 @@ fn bytes(
         });
         return Some(("milli", format!("in millibytes{instead}").into()));
     }
-    if place.measure == Measure::HugePages {
+    // A volume for one small file.
+    let is_scratch =
+        matches!(place.purpose, Purpose::SizeLimit(_)) && suffix != Suffix::Absent && is_small;
+    if place.measure == Measure::HugePages || is_scratch {
         return None;
     }
     if is_small && place.bound != Bound::Frame {

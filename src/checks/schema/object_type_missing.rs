@@ -40,7 +40,10 @@ pub(crate) fn check(context: &DocumentContext) {
         {
             check_items(context, items);
         }
-    } else if !context.patches.contains(&context.source)
+    } else if context
+        .document
+        .is_none_or(|document| document.error().is_none())
+        && !context.patches.contains(&context.source)
         && !root.entries().any(is_directive)
         && is_manifest(context)
     {

@@ -26,6 +26,14 @@ pub(crate) fn check(context: &ObjectContext) {
 
 fn unquoted(context: &ObjectContext, root: Node, node: Node, what: &str) {
     let (path, raw) = (api::path(root, node), node.raw());
+    // Argo Workflows reads any scalar as a parameter (`AnyString`), and its usual CRDs have no schema.
+    if context.object.group() == "argoproj.io"
+        && context.object.kind.contains("Workflow")
+        && path.contains(".parameters[")
+        && !context.has_crd(context.object)
+    {
+        return;
+    }
     let message = format!("`{path}` must be a string, but `{raw}` is {what}");
     let fixed = format!("\"{raw}\"");
     let found = context.report(node, message);

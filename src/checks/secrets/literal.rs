@@ -28,8 +28,8 @@ const UNUSED: &[&str] = &[
 
 /// Types of a field, in schemas that are kept in a ConfigMap.
 const TYPES: &[&str] = &[
-    "any", "bool", "boolean", "bytes", "char", "int", "integer", "keyword", "number", "object",
-    "password", "secret", "str", "string", "text", "token", "varchar",
+    "any", "bool", "boolean", "bytes", "char", "generate", "ignore", "int", "integer", "keyword",
+    "number", "object", "password", "secret", "str", "string", "text", "token", "varchar",
 ];
 
 /// Prefixes of references to a secret.
@@ -67,6 +67,7 @@ const REFERENCES: &[&str] = &[
 /// The placeholder words.
 const DUMMY_VALUES: &[&str] = &[
     "dummy",
+    "fake",
     "fixme",
     "insert",
     "placeholder",
@@ -109,7 +110,19 @@ pub(super) fn is_secret(text: &str) -> bool {
         && !TYPES.contains(&&*lower)
         && !DUMMY_VALUES.iter().any(|word| lower.contains(word))
         && ![
-            "llama", "no-key", "nokey", "not-", "optional", "required", "unused",
+            "+age:",
+            "llama",
+            "-llm",
+            "no-key",
+            "noauth",
+            "no-auth",
+            "dontcare",
+            "throwaway",
+            "nokey",
+            "not-",
+            "optional",
+            "required",
+            "unused",
         ]
         .iter()
         .any(|word| lower.contains(word))

@@ -30,7 +30,7 @@ pub(crate) fn check(context: &ObjectContext) {
                 .lines()
                 .filter(|line| names::mentions_secret(line) || line.contains('@'));
             // In source code, a word without quotes is a keyword or a variable.
-            let is_source = [".js", ".lua", ".py", ".rb", ".sql", ".ts"]
+            let is_source = [".html", ".js", ".lua", ".py", ".rb", ".sql", ".ts"]
                 .iter()
                 .any(|ending| key.ends_with(ending));
             let lines = lines

@@ -1,5 +1,6 @@
 //! Shared checks for single-node claims.
 
+use crate::manifest::Release;
 use crate::manifest::graph::{Claim, ClaimUse, Graph, StorageClass};
 use crate::manifest::{ObjectSet, VolumeTrait, Workload, WorkloadRole, makes, source_of};
 use crate::yaml::Node;
@@ -31,6 +32,7 @@ pub(super) fn is_on_one_node(set: &ObjectSet, workload: Workload, used: &ClaimUs
     let term = "/affinity/podAffinity/requiredDuringSchedulingIgnoredDuringExecution";
     let mut terms = pod.at(term).into_iter().flat_map(Node::items);
     is_local
+        || is_of_local_path_chart(set, used)
         || used
             .claim
             .is_some_and(|claim| has_volume(set, claim, VolumeTrait::NodeLocal))
@@ -106,3 +108,30 @@ pub(super) fn is_on_file_server(set: &ObjectSet, used: &ClaimUse) -> bool {
             && (used.class.as_ref().is_some_and(is_nfs) || has_volume(set, claim, wanted))
     })
 }
+
+/// Whether a release of the chart `local-path-provisioner` creates the class of the claim.
+fn is_of_local_path_chart(set: &ObjectSet, used: &ClaimUse) -> bool {
+    let name = used
+        .claim
+        .and_then(|claim| claim.spec.text_at("storageClassName"));
+    let kinds = [
+        ("helm.toolkit.fluxcd.io", "HelmRelease"),
+        ("argoproj.io", "Application"),
+    ]
+    .into_iter();
+    let releases = kinds
+        .flat_map(|kind| set.graph().of_kind(kind, None).take(MAX_RELEASES))
+        .filter_map(|(_, object)| Release::of(object));
+    let mut classes = releases
+        .filter(|release| release.chart == "local-path-provisioner")
+        .filter_map(|release| release.values?.get("storageClass"));
+    classes.any(|class| {
+        name.as_ref().map_or_else(
+            || class.is_true("defaultClass"),
+            |name| class.has_text("name", name),
+        )
+    })
+}
+
+/// Bounds the work for each claim.
+const MAX_RELEASES: usize = 256;

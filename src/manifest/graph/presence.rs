@@ -6,6 +6,7 @@ use super::index::HashIndex;
 use super::{Graph, pods, products, shares};
 use crate::manifest::{Object, ObjectSet, WorkloadRole};
 use crate::value::near;
+use crate::value::placeholder;
 
 /// The kind under which [`Graph::existing`] lists the hosts of object stores. A finding about such a host needs it to exist.
 pub const OBJECT_STORE_HOST: &str = "object store host";
@@ -93,10 +94,21 @@ impl<'s, 't> Graph<'s, 't> {
             return None;
         }
         let mut like = self.of_kind((group, kind), namespace).take(MAX_COMPARED);
+        let mut others = self.of_kind((group, kind), None).take(MAX_COMPARED);
+        let might_be_it = |other: &Object| {
+            placeholder::is_unknown(&other.name)
+                && other
+                    .namespace
+                    .as_deref()
+                    .is_none_or(|own| Some(own) == namespace || placeholder::is_unknown(own))
+        };
         let near = like.find(|(_, other)| near::is_typo(name, &other.name));
         Some(match near {
             Some((index, _)) => MissingReason::Misspelled(index),
-            None if self.is_patched() => MissingReason::Unknown,
+            // A variable can stand for any name.
+            None if self.is_patched() || others.any(|(_, other)| might_be_it(other)) => {
+                MissingReason::Unknown
+            }
             None => self.proof_of_absence(namespace, self.witness(wanted)),
         })
     }

@@ -73,7 +73,9 @@ impl Variables {
         };
         for reference in post_build.items_of("substituteFrom") {
             let data = job.referenced_data(reference)?;
-            variables.is_open |= data.is_none() && !job.settings.is_exact;
+            // Another controller fills a source that is empty.
+            variables.is_open |= data.as_ref().is_none_or(|data| data.entries().is_empty())
+                && !job.settings.is_exact;
             for entry in data.iter().flat_map(Value::entries) {
                 variables.set(job, entry, job.can_use(reference, &entry.value))?;
             }
