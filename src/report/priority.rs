@@ -11,6 +11,9 @@ use crate::finding::{Finding, Severity};
 /// A list of at most this many entries fits on a screen, and stays in the order of the files.
 const SHORT: usize = 10;
 
+/// What is repeated more often than this is a habit, not separate mistakes.
+const HABIT: usize = 3;
+
 /// The rules whose warnings call for one decision, however many objects they concern. That is also true of a rule
 /// that fills more than a screen, unless each workload needs its own value.
 const ONE_DECISION: &[&str] = &[
@@ -18,11 +21,16 @@ const ONE_DECISION: &[&str] = &[
     "backup-key-in-cluster",
     "backup-suspended",
     "backup-target-in-cluster",
+    "capability-unknown",
+    "chart-default-credential",
     "field-deprecated",
+    "host-path-volume",
     "ingress-tls-missing",
     "kubernetes-version-unsupported",
     "monitor-not-selected",
+    "node-daemon-evictable",
     "node-local-storage-unreplicated",
+    "persistent-volume-host-path",
     "placeholder-value",
     "rbac-default-service-account-bound",
     "volume-backup-missing",
@@ -30,11 +38,10 @@ const ONE_DECISION: &[&str] = &[
 
 /// The rules whose warnings in one file are resolved together.
 const ONE_PER_FILE: &[&str] = &[
-    "chart-default-credential",
     "env-var-duplicate",
+    "env-var-expansion-undefined",
     "flux-variable-undefined",
     "kustomize-image-unmatched",
-    "persistent-volume-host-path",
     "platform-version-unpinned",
     "rbac-rule-ineffective",
     "registry-unprotected",
@@ -48,6 +55,10 @@ pub(super) fn merge_copies(topics: Vec<Topic<'_>>) -> Vec<Topic<'_>> {
         return topics;
     }
     let counts = count_rules(&topics);
+    let mut repeats: FxHashMap<_, usize> = FxHashMap::default();
+    for topic in &topics {
+        *repeats.entry(statement(topic.lead)).or_default() += 1;
+    }
     let mut merged: Vec<Topic<'_>> = Vec::new();
     let mut first: FxHashMap<_, usize> = FxHashMap::default();
     for topic in topics {
@@ -56,7 +67,11 @@ pub(super) fn merge_copies(topics: Vec<Topic<'_>>) -> Vec<Topic<'_>> {
             .findings()
             .map(|finding| (&finding.rule, &finding.case, finding.severity))
             .collect();
+        let habit = Some(statement(lead))
+            .filter(|it| lead.suppressed.is_none() && repeats[it] > HABIT)
+            .map(Cause::Habit);
         let keys: Vec<_> = causes(lead, counts[&*lead.rule])
+            .chain(habit)
             .map(|cause| (rules.clone(), cause))
             .collect();
         let original = keys.iter().find_map(|key| first.get(key).copied());
@@ -78,17 +93,39 @@ enum Cause<'a> {
     Copy([&'a str; 4]),
     /// The end of the path of a chart's template, the kind, the field and the container. The project can also have the rendered file.
     Template([&'a str; 4]),
+    /// The file and the byte. Overlays repeat what is written there.
+    Location(&'a str, u32),
+    /// A [`statement`] that is repeated many times.
+    Habit(String),
 
     /// The publisher of an image, an operator, a file, or nothing.
     Subject(&'a str),
+}
+
+/// The message without list indices and the names of overlays.
+fn statement(finding: &Finding) -> String {
+    without_overlays(finding)
+        .split(['[', ']'])
+        .step_by(2)
+        .collect()
+}
+
+fn without_overlays(finding: &Finding) -> &str {
+    let message = &*finding.message;
+    if finding.only_in.is_empty() {
+        message
+    } else {
+        message
+            .rsplit_once(" (in ")
+            .map_or(message, |(start, _)| start)
+    }
 }
 
 /// `count` is the number of entries of its rule.
 fn causes(finding: &Finding, count: usize) -> impl Iterator<Item = Cause<'_>> {
     let (rule, path) = (&*finding.rule, &*finding.place.path);
     let is_warning = finding.severity < Severity::Error;
-    // Without the names of overlays.
-    let message = finding.message.split(" (in ").next().unwrap_or_default();
+    let message = without_overlays(finding);
     let object = finding
         .object
         .as_deref()
@@ -119,6 +156,7 @@ fn causes(finding: &Finding, count: usize) -> impl Iterator<Item = Cause<'_>> {
         "api-version-removed" | "component-retired" | "kustomize-patch-unmatched" => Some(message),
         "image-registry-retired" if is_warning => message.split(' ').next(),
         "gitops-source-in-cluster" => Some(""),
+
         _ if *finding.group == *"ceph" => Some(path),
         // One `include` puts several labels into a selector.
         "chart-selector-unstable" => Some(path),
@@ -134,15 +172,27 @@ fn causes(finding: &Finding, count: usize) -> impl Iterator<Item = Cause<'_>> {
         _ => None,
     };
 
-    [copy, template, subject.map(Cause::Subject)]
-        .into_iter()
-        .flatten()
-        .filter(|_| finding.suppressed.is_none())
+    [
+        Some(Cause::Location(path, finding.place.start.byte)).filter(|_| {
+            !finding.only_in.is_empty() && object.is_some() && !path.ends_with("Chart.yaml")
+        }),
+        copy,
+        template,
+        subject.map(Cause::Subject),
+    ]
+    .into_iter()
+    .flatten()
+    .filter(|_| finding.suppressed.is_none())
 }
 
 /// Sorts a long list by severity and urgency. Among equals, a rare rule comes before one that repeats many times.
 pub(super) fn sort(topics: &mut [Topic<'_>]) {
-    if topics.len() <= SHORT {
+    if topics
+        .iter()
+        .map(|topic| 1 + topic.copies.len())
+        .sum::<usize>()
+        <= SHORT
+    {
         return;
     }
     let counts = count_rules(topics);
