@@ -26,6 +26,8 @@ pub(super) struct Rendered<'p> {
     installed: FxHashSet<String>,
     /// Whether the project has Flux or Argo CD objects, which give values to its charts.
     pub(super) has_releases: bool,
+    /// Whether Flux or Argo CD deploys at least a third of the YAML files.
+    pub(super) is_gitops: bool,
 }
 
 /// A discovered file.
@@ -69,6 +71,7 @@ impl<'p> Rendered<'p> {
             consumed: FxHashMap::default(),
             installed: FxHashSet::default(),
             has_releases: false,
+            is_gitops: false,
         };
         let mut candidates: Vec<_> = charts
             .iter()
@@ -117,6 +120,13 @@ impl<'p> Rendered<'p> {
             rendered.add(root);
         }
         rendered.name_parts();
+        let deployed: FxHashSet<_> = rendered
+            .parts()
+            .filter(|part| part.unit.owner.is_some())
+            .flat_map(|part| part.unit.rendering.consumed())
+            .filter(|path| rendered.files.contains_key(*path))
+            .collect();
+        rendered.is_gitops = deployed.len() * 3 > rendered.files.len();
         rendered
     }
 

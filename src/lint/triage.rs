@@ -4,38 +4,18 @@
 //! hides the mistakes. `docs/how-findings-are-made.md` lists the signs for users.
 
 mod accepted;
+mod repository;
 mod unfinished;
 
-use std::collections::BTreeSet;
-use std::sync::{Arc, OnceLock};
-
-use rustc_hash::FxHashSet;
+use std::sync::Arc;
 
 use super::rendered::{Part, Rendered};
 use crate::finding::Violation;
 use crate::manifest::{Object, ObjectSet};
 use crate::rule::Rule;
-use crate::source::{Discovery, FilePurpose, ProjectFiles, ScriptUse, Scripts};
-use crate::value::path;
+use crate::source::{FilePurpose, ProjectFiles};
 
-/// The facts about a repository that triage needs.
-#[derive(Debug)]
-pub(super) struct Triage {
-    /// The distinctive words in the names of the repository and its owner.
-    own_words: Vec<String>,
-    /// The path of the repository, as reports show it.
-    root: String,
-    has_charts: bool,
-    /// The directories of the charts that get values from a parent chart, or from a file for production next to their own.
-    overridden: BTreeSet<String>,
-    /// The directories of the charts that are marked `deprecated`.
-    deprecated: BTreeSet<Arc<str>>,
-    /// Whether a pipeline or a build tool replaces the images that the repository builds.
-    sets_images: bool,
-    scripts: Scripts,
-    /// Read when an error first needs them.
-    uses: OnceLock<FxHashSet<(ScriptUse, String, String)>>,
-}
+pub(super) use repository::Triage;
 
 /// The signs that take a search through a whole file.
 #[derive(Clone, Debug)]
@@ -43,11 +23,15 @@ pub(super) struct FileSigns {
     /// It is rendered from a chart of the repository, or it looks like the release of a project and never mentions this one.
     is_copy: bool,
     /// It shows no sign of Kubernetes, Helm or kustomize, so another YAML parser probably reads it.
-    is_foreign: bool,
+    pub(super) is_foreign: bool,
     /// It is a sample as kubebuilder generates it.
     is_stub: bool,
     /// A line starts with an action of a template language, outside of any string.
     is_template: bool,
+    /// It is a template whose values can switch on a readiness probe.
+    offers_probe: bool,
+    /// A comment speaks of backups, so the author has thought about them.
+    discusses_backups: bool,
 }
 
 /// A violation and its surroundings.
@@ -69,108 +53,16 @@ pub(super) struct Evidence<'a, 't> {
 }
 
 impl Triage {
-    pub(super) fn new(discovery: &Discovery) -> Self {
-        let mut own_words = Vec::new();
-        for (url, _) in discovery.project.remotes() {
-            let names = url.trim_end_matches('/').rsplit(['/', ':']).take(2);
-            let all = names
-                .flat_map(words)
-                .filter(|word| word.len() > 2 && !is_listed(word, COMMON_WORDS));
-            own_words.extend(all.map(str::to_owned));
-        }
-        let text = |path: &str| discovery.project.text(path).unwrap_or_default();
-        let (mut overridden, mut deprecated) = (BTreeSet::new(), BTreeSet::new());
-        for chart in &discovery.charts {
-            let metadata = text(&path::join(chart, "Chart.yaml").unwrap_or_default());
-            deprecated.extend(
-                metadata
-                    .contains("\ndeprecated: true")
-                    .then(|| chart.clone()),
-            );
-            let mut names = discovery.project.list(chart).into_iter().flatten();
-            let has_layer = names.any(|(name, _)| {
-                name.starts_with("values") && has_word(&name, "prd prod production")
-            });
-            overridden.extend(has_layer.then(|| chart.to_string()));
-            let targets = metadata
-                .split("file://")
-                .skip(1)
-                .filter_map(|rest| rest.split(['"', '\'', ' ', '\r', '\n']).next());
-            overridden.extend(targets.filter_map(|target| path::join(chart, target)));
-        }
-        let workflows = discovery
-            .project
-            .list(".github/workflows")
-            .into_iter()
-            .flatten()
-            .map(|(name, _)| format!(".github/workflows/{name}"));
-        let mut pipelines = workflows.chain(
-            [
-                ".gitlab-ci.yml",
-                "Jenkinsfile",
-                "Makefile",
-                "Tiltfile",
-                "skaffold.yaml",
-            ]
-            .map(String::from),
-        );
-        let sets_images = pipelines.any(|file| {
-            let text = text(&file);
-            text.contains(" set image")
-                || text.contains("docker_build(")
-                || text.lines().any(|line| {
-                    (line.contains("sed ") || line.contains("yq "))
-                        && has_word(line, "sed yq")
-                        && has_word(line, "image latest newTag")
-                })
-                || text.contains("apiVersion: skaffold/")
-        });
-        Self {
-            own_words,
-            overridden,
-            deprecated,
-            sets_images,
-            scripts: discovery.scripts.clone(),
-            uses: OnceLock::new(),
-            root: discovery.project.shown("") + "/",
-            has_charts: !discovery.charts.is_empty(),
-        }
-    }
-
-    /// Returns the part of a shown path that is inside the repository.
-    pub(super) fn relative<'p>(&self, path: &'p str) -> &'p str {
-        path.strip_prefix(&self.root).unwrap_or(path)
-    }
-
-    /// Whether a script does this with the file at a path in the repository.
-    fn is_scripted(&self, action: ScriptUse, path: &str) -> bool {
-        let mut names = path.rsplit('/').map(str::to_owned);
-        let (name, directory) = (
-            names.next().unwrap_or_default(),
-            names.next().unwrap_or_default(),
-        );
-        self.uses
-            .get_or_init(|| self.scripts.uses())
-            .contains(&(action, directory, name))
-    }
-
-    fn is_mentioned_in(&self, text: &str) -> bool {
-        words(text).any(|word| {
-            self.own_words
-                .iter()
-                .any(|own| word.eq_ignore_ascii_case(own))
-        })
-    }
-
     pub(super) fn signs(&self, path: &str, text: &str) -> FileSigns {
         let has = |sign: &str| text.contains(sign);
         let is_release = RELEASE_SIGNS.iter().any(|sign| has(sign))
+            || UPSTREAM_IMAGES.iter().any(|image| has(image))
             || has("\nkind: ClusterRole\n")
                 && (has("\nkind: Deployment") || has("\nkind: DaemonSet"));
 
         FileSigns {
-            is_copy: self.has_charts && has("# Source: ")
-                || is_release && !self.own_words.is_empty() && !self.is_mentioned_in(text)
+            is_copy: !self.charts.is_empty() && has("# Source: ")
+                || is_release && self.is_foreign(text)
                 || text.len() > 100_000 && has(" Authors\n"),
             is_foreign: !(has("apiVersion")
                 || has("kind:")
@@ -183,6 +75,16 @@ impl Triage {
                     || line.starts_with("# {{")
                     || line.starts_with("{%")
             }),
+            offers_probe: has(".readinessProbe"),
+            discusses_backups: text.lines().filter_map(|line| line.split_once("# ")).any(
+                |(_, comment)| {
+                    comment.split(' ').count() > 3
+                        && has_word(
+                            comment,
+                            "backed backup backups disposable reproducible volsync",
+                        )
+                },
+            ),
             is_stub: has("Add fields here") || has("spec:\n  foo: bar"),
         }
     }
@@ -203,6 +105,22 @@ impl Evidence<'_, '_> {
             && self.object.is_some()
             && !self.set.is_unbuilt
             && self.sibling("kustomization.yaml").is_some()
+    }
+
+    /// Whether it is in a skeleton that people or generators copy. The templates of a chart are not.
+    fn is_skeleton(&self) -> bool {
+        let chart = repository::parents(self.path)
+            .find(|directory| self.triage.charts.contains(*directory));
+        let directory = chart
+            .or(repository::parents(self.path).next_back())
+            .unwrap_or_default();
+        self.part.is_none_or(|part| part.unit.owner.is_none())
+            && directory.split('/').any(|name| {
+                is_listed(
+                    name.trim_start_matches(['_', '.']),
+                    "template templates tmpl",
+                ) || has_word(name, "boilerplate scaffold")
+            })
     }
 
     /// A file in the same directory.
@@ -253,11 +171,6 @@ fn rest_of_line(text: &str, byte: usize) -> &str {
 /// How many bytes around a finding are read. A file can be one long line.
 const REACH: usize = 400;
 
-/// Words that many repositories have in their names.
-const COMMON_WORDS: &str = "app apps argo argocd bootstrap chart charts cloud cluster clusters config configs controller csi deploy \
-    deployment deployments dev driver fleet flux git gitops helm home homelab infra infrastructure k3s k8s kube kubernetes kustomize \
-    lab labs manifest manifests open operator ops org platform project services sigs stack system the";
-
 /// Texts that release tools and upstream projects write, and that users rarely do.
 const RELEASE_SIGNS: &[&str] = &[
     "\n# Source: ",
@@ -266,10 +179,22 @@ const RELEASE_SIGNS: &[&str] = &[
     " addonmanager.kubernetes.io/mode: ",
     " app.kubernetes.io/version: ",
     " helm.sh/chart: ",
+    "\"helm.sh/chart\": ",
+    "\"app.kubernetes.io/version\": ",
     "Authors",
     "DO NOT EDIT",
+    "Downloaded from",
     "/releases/download/",
     "raw.githubusercontent.com",
+];
+
+/// The publishers of add-ons that are installed by copying their manifests.
+const UPSTREAM_IMAGES: &[&str] = &[
+    "nvcr.io/nvidia/k8s-",
+    "quay.io/metallb/",
+    "rancher/",
+    "registry.k8s.io/sig-storage/",
+    "tektoncd/",
 ];
 
 fn words(text: &str) -> impl Iterator<Item = &str> {

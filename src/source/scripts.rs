@@ -68,6 +68,8 @@ pub enum ScriptUse {
     Creates,
     /// It embeds the file, or replaces text in it.
     Completes,
+    /// It applies the file to a cluster for development.
+    Develops,
 }
 
 impl Scripts {
@@ -90,6 +92,7 @@ impl Scripts {
                 .and_then(Path::file_name)
                 .unwrap_or_default()
                 .to_string_lossy();
+            let develops = script.ends_with("Tiltfile").then_some(ScriptUse::Develops);
             for line in text
                 .lines()
                 .filter(|line| line.contains(".y") && !line.trim_start().starts_with('#'))
@@ -99,7 +102,10 @@ impl Scripts {
                     .filter(|word| !word.is_empty())
                     .collect();
                 let completes = words.iter().any(|word| {
-                    matches!(*word, "//go:embed" | "envsubst" | "sed" | "templatefile")
+                    matches!(
+                        *word,
+                        "--dry-run=client" | "//go:embed" | "envsubst" | "sed" | "templatefile"
+                    )
                 });
                 for pair in words
                     .windows(2)
@@ -108,7 +114,8 @@ impl Scripts {
                     let creates = matches!(pair[0], ">" | "-o" | "--output");
                     let action = creates
                         .then_some(ScriptUse::Creates)
-                        .or(completes.then_some(ScriptUse::Completes));
+                        .or(completes.then_some(ScriptUse::Completes))
+                        .or(develops);
                     let mut names = pair[1].rsplit('/').filter(|name| *name != ".");
                     let (name, directory) = (
                         names.next().unwrap_or_default(),

@@ -1,8 +1,10 @@
 //! Recognises warnings that are true, but that the maintainers of a repository would not act on.
 
+use super::repository::parents;
 use super::{Evidence, has_word, is_listed};
 use crate::manifest::graph::Axis;
 use crate::manifest::{Object, Workload};
+use crate::source::{ProjectFiles, ScriptUse};
 
 impl<'t> Evidence<'_, 't> {
     /// Whether the files show that a warning is intended or harmless.
@@ -12,17 +14,20 @@ impl<'t> Evidence<'_, 't> {
             .part
             .and_then(|part| part.unit.rendering.chart.as_ref());
 
-        let directory = self
+        let is_overridden = self
             .part
-            .filter(|part| part.unit.owner.is_none())
-            .and_then(|part| part.unit.rendering.directory.as_deref());
-        // `ci/` values switch features on without configuring them, and users set their own passwords.
+            .and_then(|part| part.unit.rendering.directory.as_ref())
+            .is_some_and(|chart| self.triage.overridden.contains(chart));
+        // `ci/` values switch features on without configuring them, and users set their own passwords, tags and probes.
         let is_stand_in = chart.is_some_and(|chart| {
             chart.is_authors
-                && (chart.values_file.is_some()
-                    && self.violation.container.is_none()
+                && ((chart.values_file.is_some()
+                    || is_overridden && self.violation.container.is_none())
                     && self.object.is_some()
-                    || self.is_of("backup secrets"))
+                    || self.is_of("backup env-var-expansion-undefined secrets")
+                    || self.is_of("image-tag-mutable") && self.path.ends_with("values.yaml")
+                    || self.is_of("probe-missing readiness-probe-missing")
+                        && self.file.offers_probe)
         });
         self.rule
             .file
@@ -30,7 +35,10 @@ impl<'t> Evidence<'_, 't> {
             .iter()
             .any(|listed| listed == case)
             || is_stand_in
-            || directory.is_some_and(|chart| self.triage.deprecated.contains(chart))
+            || self.is_in_foreign_chart() || self.is_skeleton() || self.is_not_deployed() || self.triage.has_local_storage && self.is_of("rwo-volume-rolling-update") && case == "hangs"
+|| self.is_of("resources") && has_word(self.path, "qa sandbox") || self.file.discusses_backups && self.is_of("database-backup-missing volume-backup-missing") || self.is_for_local_cluster() || self.triage.is_scripted(ScriptUse::Develops, self.path)
+// Flux or Argo CD can restore it, because they read another server. `gitops-source-in-cluster` reports the rest.
+|| self.is_of("forge-in-cluster") && self.rendered.has_releases
             || self.is_explained()
             || self.is_about_tool()
             || self
@@ -50,15 +58,66 @@ impl<'t> Evidence<'_, 't> {
             || self.needs_access()
             || self.file.is_copy && chart.is_none() && !self.is_of(NEEDS_UPGRADE)
             || self.is_of("acme-staging-issuer backup ceph monitoring")
-                && has_word(self.path, "stage staging")
+                && has_word(self.path, "ci ephemeral preview restore stage staging")
+    }
+
+    /// Whether it is in a chart that is deprecated, or that another project maintains.
+    fn is_in_foreign_chart(&self) -> bool {
+        let is_copy = |directory: &str| {
+            let parent = directory
+                .rsplit_once("charts/")
+                .map(|(parent, _)| parent.trim_end_matches('/'));
+            let metadata = || {
+                self.rendered
+                    .project
+                    .text(&format!("{directory}/Chart.yaml"))
+            };
+            (self.rendered.has_releases
+                || parent.is_some_and(|parent| self.triage.charts.contains(parent)))
+                && metadata().is_some_and(|text| {
+                    text.contains("\nmaintainers:") && self.triage.is_foreign(&text)
+                })
+        };
+        self.part.is_some_and(|part| part.unit.owner.is_none())
+            && parents(self.path)
+                .any(|directory| self.triage.unmaintained.contains(directory) || is_copy(directory))
+    }
+
+    /// Whether the manifests lie next to the configuration of a kind cluster, and nothing else deploys them.
+    fn is_for_local_cluster(&self) -> bool {
+        let has_kind = |directory: &str| {
+            ["kind-cluster", "kind-config"].iter().any(|name| {
+                self.rendered
+                    .project
+                    .read(&format!("{directory}/{name}.yaml"))
+                    .is_ok()
+            })
+        };
+        self.part.is_none_or(|part| {
+            part.unit.owner.is_none() && !part.starts_at_chart && !part.file.contains("prod")
+        }) && !self.path.contains("prod")
+            && parents(self.path).skip(1).any(has_kind)
+    }
+
+    /// Whether Flux or Argo CD deploys much of the repository, but not this object.
+    fn is_not_deployed(&self) -> bool {
+        self.rendered.is_gitops
+            && self.set.appliers.is_empty()
+            && self.object.is_some()
+            && !self.is_of("bootstrap control-plane")
+            && self
+                .part
+                .is_none_or(|part| part.unit.owner.is_none() && !part.starts_at_chart)
     }
 
     /// Whether it is about the permissions of a program that manages the cluster.
     fn needs_access(&self) -> bool {
         let names = [self.path, self.object.map_or("", |object| &object.name)];
+        // The guides of dashboards create such an account to log in with.
+        let is_login = has_word(names[1], "admin") && has_word(self.path, "dashboard headlamp");
         self.is_of("rbac")
             && !self.is_of("rbac-rule-ineffective")
-            && names.iter().any(|name| has_word(name, PRIVILEGED_TOOLS))
+            && (is_login || names.iter().any(|name| has_word(name, PRIVILEGED_TOOLS)))
     }
 
     /// Whether a sentence stands next to the setting. In the values of a chart, every setting has one.
@@ -91,7 +150,8 @@ impl<'t> Evidence<'_, 't> {
     /// Whether it is in the project of an operator, in a file that its users do not install as it is.
     fn is_scaffold(&self) -> bool {
         self.is_generated_by_kubebuilder()
-            && (self.triage.has_charts || self.is_of("deprecation image-tag-mutable kustomize"))
+            && (!self.triage.charts.is_empty()
+                || self.is_of("deprecation image-tag-mutable kustomize"))
             || ["deploy/cr.", "deploy/cr-"]
                 .iter()
                 .any(|sample| self.path.starts_with(sample))
@@ -116,6 +176,13 @@ impl<'t> Evidence<'_, 't> {
                     .ends_with(end)
             })
         });
+        let image = container.node.text_or_empty("image");
+        let name = image
+            .rsplit('/')
+            .next()
+            .and_then(|name| name.split([':', '@']).next())
+            .unwrap_or_default();
+        let is_shell = is_listed(name, SHELL_IMAGES);
         // An operator completes the pod template of its custom resource.
         let is_partial = !workload.object.is_builtin()
             && !is_listed(&workload.object.kind, "DeploymentConfig Rollout Service");
@@ -140,6 +207,8 @@ impl<'t> Evidence<'_, 't> {
                 });
                 !workload.is_long_running()
                     || container.name() == "pause"
+                    || container.node.is_true("tty")
+                    || is_shell
                     || is_sidecar
                     || is_policy
                     || is_sized
@@ -156,16 +225,12 @@ impl<'t> Evidence<'_, 't> {
                         && workload.object.kind == "Deployment"
             }
             "image-tag-mutable" => {
-                let image = container.node.text_or_empty("image");
-                let name = image
-                    .rsplit('/')
-                    .next()
-                    .and_then(|name| name.split(':').next());
                 // The release pipeline sets the `appVersion` in `Chart.yaml`.
-                name.is_some_and(|name| is_listed(name, SHELL_IMAGES))
+                is_shell
                     || container.node.has_text("imagePullPolicy", "Never")
                     || self.path.ends_with("Chart.yaml")
                     || workload.runs_once()
+                    || self.triage.is_updated(self.rendered.project, name)
                     || self.is_updated_by_argo()
                     || self.triage.sets_images
                         && self.triage.is_mentioned_in(&image)
@@ -200,16 +265,17 @@ const TRADE_OFFS: &str =
 const NOT_REASONS: &str = "fixme renovate seaworthy todo";
 
 /// Words of comments that accept a problem.
-const REASONS: &str = "deliberate deliberately dummy ignores intentional intentionally";
+const REASONS: &str =
+    "deliberate deliberately disposable dummy ignores intentional intentionally throwaway";
 
 /// Words in the names of workloads that fetch their work, so that no request waits for them.
 const WORKERS: &str = "agent agents bot celery consumer controller operator queue runner scheduler sidekiq worker workers";
 
 /// Words in the names of programs that need broad access for their work.
-const PRIVILEGED_TOOLS: &str = "agent applier argo argocd  authproxy backup bootstrap controller crossplane deployer flux install installer janitor operator provider runner upgrade velero";
+const PRIVILEGED_TOOLS: &str = "agent applier argo argocd authproxy backup bootstrap controller crossplane deployer flux install installer janitor operator provider runner upgrade velero";
 
 const TOOL_NAMES: &str = "benchmark busybox debug demo devcontainer dnsutils dummy e2e echo echoserver example hello helloworld httpbin iperf iperf3 loadtest \
-    mock netshoot podinfo sample smoke test toolbox whoami wip";
+    mock netshoot podinfo sample sim simulator smoke test toolbox whoami wip";
 
 /// Images that only provide a shell and basic commands, which hardly change.
-const SHELL_IMAGES: &str = "alpine bash busybox curl";
+const SHELL_IMAGES: &str = "alpine bash busybox curl pause";

@@ -14,12 +14,28 @@ impl Evidence<'_, '_> {
     pub(in crate::lint) fn is_not_applied(&self) -> bool {
         let is_kubernetes_own =
             |object: &Object| object.namespace.as_deref() == Some("kube-system");
+        // <https://fluxcd.io/flux/components/kustomize/kustomizations/#kustomizetoolkitfluxcdiossa>
+        let is_merged = |object: &Object| {
+            object
+                .annotation("kustomize.toolkit.fluxcd.io/ssa")
+                .is_some_and(|mode| mode.eq_ignore_ascii_case("merge"))
+        };
         match self.part {
             _ if self.is_stand_in() => true,
+            _ if self.is_of("build-failed helm") && self.is_skeleton() => true,
+            _ if self.is_of("image-reference-invalid")
+                && self.triage.sets_images
+                && self.path.contains("kustomization.") =>
+            {
+                true
+            }
             Some(part) if part.starts_at_chart => self.awaits_values(part),
             // The cluster comes with these workloads, so a partial manifest is merged into them.
             Some(part) if part.unit.owner.is_some() => {
                 self.is_fragment() && self.object.is_some_and(is_kubernetes_own)
+                    || self.is_gap()
+                        && self.violation.missing.is_some()
+                        && self.object.is_some_and(is_merged)
             }
             Some(part) if *self.rule.id == *BUILD_FAILED => self.awaits_files(part),
             Some(part) => {
@@ -30,14 +46,16 @@ impl Evidence<'_, '_> {
             }
             // The API server has accepted an object that was exported from it.
             None if self.is_of("object-invalid")
-                && self
-                    .object
-                    .is_some_and(|object| object.is_live() && object.is_controlled()) =>
+                && self.object.is_some_and(|object| {
+                    object.is_controlled() && (object.is_live() || object.root.is_filled("status"))
+                }) =>
             {
                 true
             }
             None if self.rule.id.starts_with("yaml-") => {
-                self.file.is_foreign || self.file.is_template && !self.set.is_unbuilt
+                self.file.is_foreign
+                    || self.has_variable()
+                    || self.file.is_template && !self.set.is_unbuilt
             }
             // Samples in one directory are alternatives.
             None if self.is_of("network references resources") => {
@@ -52,7 +70,11 @@ impl Evidence<'_, '_> {
     /// Whether the object, its CRD or the marked path only stands for a real one.
     fn is_stand_in(&self) -> bool {
         let is_stub_crd = |object| {
-            self.violation.message.ends_with("has no field `spec`") && self.set.has_crd(object)
+            ["objects", "parameters", "spec"].iter().any(|field| {
+                self.violation
+                    .message
+                    .ends_with(&format!("has no field `{field}`"))
+            }) && self.set.has_crd(object)
         };
         // `oc process`, Backstage and Grafana read these kinds from files.
         let is_never_stored = |object: &Object| {
@@ -62,6 +84,10 @@ impl Evidence<'_, '_> {
                     .any(|end| object.group().ends_with(end))
         };
         self.file.is_stub && self.is_of("schema")
+            || self.is_gap()
+                && self
+                    .object
+                    .is_some_and(|object| object.kind == "ClusterServiceVersion")
             || self
                 .marked()
                 .trim_start_matches("./")
@@ -78,14 +104,26 @@ impl Evidence<'_, '_> {
         let is_overridden = self.triage.overridden.contains(chart);
         let says = |words| self.violation.message.contains(words);
         match &*self.rule.id {
-            // A generator fills in the chart itself.
-            _ if self.is_of("helm") && chart.split('/').any(|name| name == "templates") => true,
+            // A chart that only exercises a library chart.
+            _ if chart.ends_with("-test") => true,
             RENDER_FAILED => {
-                (is_overridden || self.rendered.has_releases) && says("is not set")
+                let mut values = self
+                    .whole_line()
+                    .split([' ', '(', ')', '{', '}', '|'])
+                    .filter_map(|word| word.split_once(".Values."));
+                says("is not set") && (is_overridden || self.rendered.has_releases || values.any(|(_, path)| self.triage.sets_value(self.rendered.project, path)))
+// An empty tag leaves a colon at the end of the line.
+|| says("mapping values") && self.whole_line().contains("}}:{{")
                     || is_overridden && says("template") && says("not defined")
             }
             "hpa-metric-request-missing" | "hpa-range-empty" => true,
             "gitops-dependency-broken" => self.is_filled_by_action(),
+            // The result depends on the values, or on the name of the release.
+            "schema-violated" | "selector-labels-mismatched"
+                if is_overridden && self.whole_line().contains("{{") =>
+            {
+                true
+            }
             // The namespace of the release is only assumed.
             "resource-duplicate" => {
                 self.object
@@ -95,18 +133,80 @@ impl Evidence<'_, '_> {
             }
             _ if is_overridden
                 && self.path.ends_with("values.yaml")
-                && self.is_of("images registry storage") =>
+                && self.is_of("chart-default-credential images registry storage") =>
             {
                 true
             }
-            _ => self.is_placeholder() || self.is_gap() && self.is_filled_by_action(),
+            _ => {
+                self.is_placeholder()
+                    || self.is_default_to_replace()
+                    || self.is_gap() && self.is_filled_by_action()
+            }
         }
+    }
+
+    /// Whether an invalid default of a chart is a note such as `yourSecretName` or `Set the tag`.
+    fn is_default_to_replace(&self) -> bool {
+        let is_note = |value: &str| {
+            value.contains("__")
+                || value.starts_with(char::is_alphabetic)
+                    && (value.contains(' ')
+                        || value.starts_with(char::is_lowercase)
+                            && value.contains(char::is_uppercase))
+        };
+        // An image consists of several values, of which only one is marked.
+        let image = self
+            .violation
+            .message
+            .split('`')
+            .nth(1)
+            .filter(|_| self.is_of("image-reference-invalid"));
+        self.rule.id.ends_with("-invalid")
+            && self.violation.missing.is_none()
+            && !self.path.contains("templates/")
+            && is_note(image.unwrap_or(self.marked()))
+    }
+
+    /// Whether the marked line has a variable such as `{{NAMESPACE}}`, which only a script can replace.
+    fn has_variable(&self) -> bool {
+        let mut names = self
+            .line()
+            .split(['{', '}'])
+            .map(str::trim)
+            .filter(|name| name.len() > 2);
+        self.line().contains("}}")
+            && names.any(|name| {
+                name.bytes()
+                    .all(|byte| byte.is_ascii_uppercase() || byte == b'_')
+            })
+    }
+
+    /// The line that the marked text starts in.
+    fn whole_line(&self) -> &str {
+        let start = self.violation.location.span.start as usize;
+        let mut before = self
+            .text
+            .as_bytes()
+            .get(..start)
+            .unwrap_or_default()
+            .iter()
+            .rev()
+            .take(super::REACH);
+        rest_of_line(
+            self.text,
+            start - before.position(|byte| *byte == b'\n').unwrap_or_default(),
+        )
+    }
+
+    /// The line from the marked text on.
+    fn line(&self) -> &str {
+        rest_of_line(self.text, self.violation.location.span.start as usize)
     }
 
     /// Whether an empty or incomplete field gets its content from an action in the marked line, or from one that starts the next.
     fn is_filled_by_action(&self) -> bool {
         let start = self.violation.location.span.start as usize;
-        let line = rest_of_line(self.text, start);
+        let line = self.line();
         let next = rest_of_line(self.text, start + line.len() + 1);
         let is_block = line.trim_end().ends_with(':') && next.trim_start().starts_with("{{");
         match self.violation.missing.as_deref() {
@@ -203,14 +303,15 @@ impl Evidence<'_, '_> {
         self.is_of(ABOUT_VALUES) && (value.is_some_and(is_note) || self.comments().any(is_request))
     }
 
-    /// Whether a required field is missing in a workload that has neither a selector nor containers with images.
+    /// Whether a required field is missing in an object that only sets annotations, or in a workload without selector and images.
     fn is_fragment(&self) -> bool {
         let is_partial = |object: &Object| {
             let has = |pointer| object.root.at(pointer).is_some();
-            object.group() == "apps"
-                && has("/spec")
-                && !has("/spec/selector")
-                && !has("/spec/template/spec/containers/0/image")
+            !has("/spec") && has("/metadata/annotations") && object.root.len() == 3
+                || object.group() == "apps"
+                    && has("/spec")
+                    && !has("/spec/selector")
+                    && !has("/spec/template/spec/containers/0/image")
         };
         self.is_gap() && self.violation.missing.is_some() && self.object.is_some_and(is_partial)
     }
