@@ -31,7 +31,7 @@ assert:
       properties:
         httpGet: &host
           properties:
-            host: { anyOf: [{ const: '' }, { pattern: '^(127\..*|169\.254\..*|fd00:.*|localhost|\[?::1\]?)$' }] }
+            host: { anyOf: [{ const: '' }, { pattern: '^(127\..*|169\.254\..*|localhost|\[?::1\]?)$' }] }
         tcpSocket: *host
     readinessProbe: *handler
     startupProbe: *handler
@@ -47,7 +47,7 @@ cases:
           properties:
             httpGet: &not-loopback
               properties:
-                host: { not: { type: string, pattern: '^(127\..*|169\.254\..*|fd00:.*|localhost|\[?::1\]?)$' } }
+                host: { not: { type: string, pattern: '^(127\..*|169\.254\..*|localhost|\[?::1\]?)$' } }
             tcpSocket: *not-loopback
         readinessProbe: *loopback
         startupProbe: *loopback

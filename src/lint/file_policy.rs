@@ -189,13 +189,11 @@ impl Linter<'_> {
         about.purpose.is_unapplied |= evidence.is_not_applied();
         about.purpose.is_vendored |= severity == Severity::Warning && evidence.is_accepted();
         let lowered = own.policy.severity(index, self.rules, about);
-        // A file that cannot be parsed or built is named anyway, and the file of another program lacks no check.
+        // A file that cannot be parsed or built is named anyway.
         let is_named = ["yaml-syntax-error", BUILD_FAILED, RENDER_FAILED].contains(&&*rule.id);
-        if severity == Severity::Error
-            && lowered < severity
-            && !is_named
-            && !evidence.file.is_foreign
-        {
+        let is_foreign =
+            evidence.part.is_none() && evidence.object.is_none() && evidence.file.is_foreign;
+        if severity == Severity::Error && lowered < severity && !is_named && !is_foreign {
             own.unfinished.get_or_init(|| path.clone());
         }
         lowered

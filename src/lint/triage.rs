@@ -30,7 +30,7 @@ pub(super) struct FileSigns {
     is_template: bool,
     /// It is a template whose values can switch on a readiness probe.
     offers_probe: bool,
-    /// A comment speaks of backups, so the author has thought about them.
+    /// A comment mentions backups, so the author has thought about them.
     discusses_backups: bool,
 }
 
@@ -79,6 +79,7 @@ impl Triage {
             discusses_backups: text.lines().filter_map(|line| line.split_once("# ")).any(
                 |(_, comment)| {
                     comment.split(' ').count() > 3
+                        && !has_word(comment, accepted::NOT_REASONS)
                         && has_word(
                             comment,
                             "backed backup backups disposable reproducible volsync",

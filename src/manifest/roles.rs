@@ -338,12 +338,12 @@ pub fn role_of_kind(object: &Object<'_>) -> Option<WorkloadRole> {
 /// Returns whether a path ends in the pattern's segments. `*` matches the rest of a segment.
 fn is_end(pattern: &str, path: &str) -> bool {
     // Fast path for patterns without `*`.
-    if !pattern.bytes().any(|byte| byte == b'*') {
+    if !pattern.contains('*') {
         let before = path.strip_suffix(pattern);
         return before.is_some_and(|before| before.is_empty() || before.ends_with('/'));
     }
-    let mut path = path.rsplit(['/']);
-    let mut pattern = pattern.rsplit(['/']);
+    let mut path = path.rsplit('/');
+    let mut pattern = pattern.rsplit('/');
     pattern.all(|wanted| {
         path.next()
             .is_some_and(|segment| is_segment(wanted, segment))

@@ -285,10 +285,10 @@ impl Job<'_> {
 
     fn chart_error(&mut self, error: &helm::Error, install: &Install) -> Stop {
         let has_variables = install.release.name.contains("${")
-            || install.inline.iter().any(|inline| {
-                inline.text.contains("${")
-                    || inline.text.contains("\"{{ ") && !inline.text.contains("{{ .")
-            });
+            || install
+                .inline
+                .iter()
+                .any(|inline| inline.text.contains("${"));
         let is_uncertain = self.rendering.is_partial
             || self.inputs.is_detached
             || has_variables

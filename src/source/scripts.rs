@@ -101,12 +101,12 @@ impl Scripts {
                     .split([' ', '\t', '"', '\'', '(', ')'])
                     .filter(|word| !word.is_empty())
                     .collect();
-                let completes = words.iter().any(|word| {
-                    matches!(
-                        *word,
-                        "--dry-run=client" | "//go:embed" | "envsubst" | "sed" | "templatefile"
-                    )
-                });
+                // Without an output format, a dry run only validates the file.
+                let prints = line.contains("--dry-run=client") && line.contains(" -o");
+                let completes = prints
+                    || words.iter().any(|word| {
+                        matches!(*word, "//go:embed" | "envsubst" | "sed" | "templatefile")
+                    });
                 for pair in words
                     .windows(2)
                     .filter(|pair| has_extension(pair[1], &["yaml", "yml"]))

@@ -57,14 +57,7 @@ pub(crate) fn endpoints<'t>(set: &ObjectSet<'t>) -> Vec<Endpoint<'t>> {
         }
     }
     for workload in set.workloads() {
-        // rclone copies in both directions, so an address can also be the source.
-        let copies = || {
-            workload
-                .pod
-                .images()
-                .any(|image| image.text().contains("rclone"))
-        };
-        if makes_backups(workload).is_none() || copies() {
+        if makes_backups(workload).is_none() {
             continue;
         }
         for node in variables(workload) {

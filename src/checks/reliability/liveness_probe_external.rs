@@ -51,11 +51,8 @@ pub(crate) fn check(context: &ContainerContext) -> Option<()> {
 
 fn other_host<'c>(context: &'c ContainerContext, http: Node) -> Option<Diagnostic<'c>> {
     let host = http.get("host")?;
-    // A pod on the host network can bind a link-local or unique local address of its node.
-    let is_own = context.pod.spec.is_true("hostNetwork")
-        && ["169.254.", "fd00:"]
-            .iter()
-            .any(|start| host.text().starts_with(start));
+    // A pod on the host network can bind a link-local address of its node.
+    let is_own = context.pod.spec.is_true("hostNetwork") && host.text().starts_with("169.254.");
     (!is_own && is_elsewhere(&host.text())).then(|| remote(context, "host", host, &host.text()))
 }
 

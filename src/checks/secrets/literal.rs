@@ -5,9 +5,10 @@ use crate::value::placeholder;
 
 /// Common option values.
 const CHOICES: &[&str] = &[
-    "always", "auto", "basic", "compat", "default", "disabled", "enabled", "false", "files",
-    "never", "no", "none", "null", "off", "on", "optional", "required", "true", "yes", "bcrypt",
-    "bearer", "cookie", "header", "jwt", "ldap", "oauth", "oauth2", "oidc", "opaque", "plain",
+    "generate", "ignore", "always", "auto", "basic", "compat", "default", "disabled", "enabled",
+    "false", "files", "never", "no", "none", "null", "off", "on", "optional", "required", "true",
+    "yes", "bcrypt", "bearer", "cookie", "header", "jwt", "ldap", "oauth", "oauth2", "oidc",
+    "opaque", "plain",
 ];
 
 /// Dummy values for secrets that are required but unused.
@@ -28,8 +29,8 @@ const UNUSED: &[&str] = &[
 
 /// Types of a field, in schemas that are kept in a ConfigMap.
 const TYPES: &[&str] = &[
-    "any", "bool", "boolean", "bytes", "char", "generate", "ignore", "int", "integer", "keyword",
-    "number", "object", "password", "secret", "str", "string", "text", "token", "varchar",
+    "any", "bool", "boolean", "bytes", "char", "int", "integer", "keyword", "number", "object",
+    "password", "secret", "str", "string", "text", "token", "varchar",
 ];
 
 /// Prefixes of references to a secret.
@@ -112,7 +113,6 @@ pub(super) fn is_secret(text: &str) -> bool {
         && ![
             "+age:",
             "llama",
-            "-llm",
             "no-key",
             "noauth",
             "no-auth",

@@ -262,7 +262,7 @@ const TRADE_OFFS: &str =
     "backup bootstrap images network rbac registry reliability resources security storage";
 
 /// Words of comments that admit a problem, or that are meant for a program.
-const NOT_REASONS: &str = "fixme renovate seaworthy todo";
+pub(super) const NOT_REASONS: &str = "fixme renovate seaworthy todo";
 
 /// Words of comments that accept a problem.
 const REASONS: &str =

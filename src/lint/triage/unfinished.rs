@@ -23,12 +23,7 @@ impl Evidence<'_, '_> {
         match self.part {
             _ if self.is_stand_in() => true,
             _ if self.is_of("build-failed helm") && self.is_skeleton() => true,
-            _ if self.is_of("image-reference-invalid")
-                && self.triage.sets_images
-                && self.path.contains("kustomization.") =>
-            {
-                true
-            }
+
             Some(part) if part.starts_at_chart => self.awaits_values(part),
             // The cluster comes with these workloads, so a partial manifest is merged into them.
             Some(part) if part.unit.owner.is_some() => {
@@ -70,11 +65,10 @@ impl Evidence<'_, '_> {
     /// Whether the object, its CRD or the marked path only stands for a real one.
     fn is_stand_in(&self) -> bool {
         let is_stub_crd = |object| {
-            ["objects", "parameters", "spec"].iter().any(|field| {
-                self.violation
-                    .message
-                    .ends_with(&format!("has no field `{field}`"))
-            }) && self.set.has_crd(object)
+            (self.violation.message.ends_with("has no field `spec`")
+                || Object::is(object, "template.openshift.io", "Template")
+                    && self.is_of("field-unknown"))
+                && self.set.has_crd(object)
         };
         // `oc process`, Backstage and Grafana read these kinds from files.
         let is_never_stored = |object: &Object| {
@@ -104,16 +98,16 @@ impl Evidence<'_, '_> {
         let is_overridden = self.triage.overridden.contains(chart);
         let says = |words| self.violation.message.contains(words);
         match &*self.rule.id {
-            // A chart that only exercises a library chart.
-            _ if chart.ends_with("-test") => true,
             RENDER_FAILED => {
                 let mut values = self
                     .whole_line()
                     .split([' ', '(', ')', '{', '}', '|'])
                     .filter_map(|word| word.split_once(".Values."));
-                says("is not set") && (is_overridden || self.rendered.has_releases || values.any(|(_, path)| self.triage.sets_value(self.rendered.project, path)))
-// An empty tag leaves a colon at the end of the line.
-|| says("mapping values") && self.whole_line().contains("}}:{{")
+                says("is not set")
+                    && (is_overridden
+                        || self.rendered.has_releases
+                        || values
+                            .any(|(_, path)| self.triage.sets_value(self.rendered.project, path)))
                     || is_overridden && says("template") && says("not defined")
             }
             "hpa-metric-request-missing" | "hpa-range-empty" => true,
@@ -148,11 +142,14 @@ impl Evidence<'_, '_> {
     /// Whether an invalid default of a chart is a note such as `yourSecretName` or `Set the tag`.
     fn is_default_to_replace(&self) -> bool {
         let is_note = |value: &str| {
+            let is_example = |start| {
+                value
+                    .strip_prefix(start)
+                    .is_some_and(|rest| rest.starts_with(char::is_uppercase))
+            };
             value.contains("__")
-                || value.starts_with(char::is_alphabetic)
-                    && (value.contains(' ')
-                        || value.starts_with(char::is_lowercase)
-                            && value.contains(char::is_uppercase))
+                || value.starts_with(char::is_uppercase) && value.split(' ').count() > 2
+                || ["my", "some", "your"].into_iter().any(is_example)
         };
         // An image consists of several values, of which only one is marked.
         let image = self
